@@ -25,8 +25,8 @@ const ClassPage = lazyComponent(
 
 /** Reads the route from the URL fragment. Works even if another program has escaped the link. */
 function useAddress(): ReturnType<typeof useHashLocation> {
-  const [path, go] = useHashLocation();
-  return [pathOf(path), go];
+  const [path, navigateTo] = useHashLocation();
+  return [pathOf(path), navigateTo];
 }
 useAddress.hrefs = (href: string) => `#${href}`;
 

@@ -4,7 +4,7 @@ import { makeReport } from '../run/resilience/report';
 import { createJobRunner } from '../run/resilience/runner';
 import { BUDGET_EVENTS } from '../run/resilience/sizing';
 import { FIX_KINDS } from '../run/fixes/kinds';
-import { findFixes, FIX_EVENTS } from '../run/fixes/find-fixes';
+import { findFixes, FIX_EVENT_BUDGET } from '../run/fixes/find-fixes';
 import { builtIn, loadParts } from '../scenario/parts';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { check, sized } from './measure';
@@ -58,7 +58,7 @@ export async function reportSec(): Promise<number> {
 export async function fixesSec(): Promise<number> {
   const { report, ask } = await reported();
   const startMs = processorMs();
-  const { mends: fixes, unmended } = await findFixes(builtIn, report, ask, budget(FIX_EVENTS));
+  const { mends: fixes, unmended } = await findFixes(builtIn, report, ask, budget(FIX_EVENT_BUDGET));
   check(fixes.length + unmended.length > 0, 'No mend was tried.');
   return (processorMs() - startMs) / 1000;
 }

@@ -1,5 +1,5 @@
 /** The end of each edit: the network follows the references, and the limits of a scenario are kept. */
-import { communicatingPairs } from '../kernel/talks';
+import { communicatingPairs } from '../kernel/required-links';
 import { LIMITS } from '../scenario/schema';
 import { calleesOf } from '../nodes/serving/operations';
 import type { Scenario, ScenarioLink } from '../scenario/types';

@@ -36,13 +36,13 @@ export function mergeFiles(paths: readonly string[]): void {
   for (const path of paths) {
     for (const { text, place } of linesOf(path)) {
       const line = parseShardLine(text);
-      const problem = (line ? null : jsonProblem(text, place)) ?? joining.note(line, place);
+      const problem = (line ? null : jsonProblem(text, place)) ?? joining.record(line, place);
       if (problem !== null) throw new UsageError(problem);
     }
   }
-  const problem = joining.problem();
+  const problem = joining.missingRunsError();
   if (problem !== null) throw new UsageError(problem);
-  for (const place of joining.places()) {
+  for (const place of joining.locations()) {
     const line = parseShardLine(read(place));
     if (!line) throw new UsageError(`A line was changed while it was read: ${place.name}.`);
     process.stdout.write(`${untaggedLine(line)}\n`);

@@ -10,7 +10,7 @@ import { localTimeUs } from './lifecycle';
 import type { Message, NodeId, Status, Timer } from './message';
 import { observeValue, setGauge } from './metrics';
 import { createStateChange } from './state-change';
-import { answerBytes, DEFAULT_BYTES, transmit } from './network';
+import { defaultResponseBytes, DEFAULT_BYTES, transmit } from './network';
 import { kindOf, Observer } from './observer';
 import type { NameList } from './model';
 import type { ParamValues } from './params';
@@ -100,7 +100,7 @@ export class NodeContext implements Context {
     this.node = node;
   }
 
-  reply(message: Message, status: Status, body: Plain = null, bytes = answerBytes(message, status)): void {
+  reply(message: Message, status: Status, body: Plain = null, bytes = defaultResponseBytes(message, status)): void {
     if (message.role === 'request') countEnd(this.sim, this.node, status);
     const { link, type, call, callSlot, attempt, request } = message;
     const to = this.sim.world.links[link].from;
@@ -145,8 +145,8 @@ export class NodeContext implements Context {
 
   private dueUs(delayUs: number): number {
     const { clockRate } = this.node;
-    const trueUs = clockRate === 1 ? delayUs : delayUs / clockRate;
-    return this.sim.world.nowUs + (trueUs > 0 ? Math.round(trueUs) : 0);
+    const simulatedUs = clockRate === 1 ? delayUs : delayUs / clockRate;
+    return this.sim.world.nowUs + (simulatedUs > 0 ? Math.round(simulatedUs) : 0);
   }
 
   moveTimer(handle: EventHandle, delayUs: number): boolean {
@@ -165,8 +165,8 @@ export class NodeContext implements Context {
   work(name: string, durationUs: number, data: Plain = null): EventHandle {
     const { sim, node } = this;
     const { world } = sim;
-    const stretched = node.slow === 1 ? durationUs : durationUs * node.slow;
-    const workUs = stretched > 0 ? Math.round(stretched) : 0;
+    const slowedUs = node.slow === 1 ? durationUs : durationUs * node.slow;
+    const workUs = slowedUs > 0 ? Math.round(slowedUs) : 0;
     const paused = node.pauses > 0;
     const atUs = paused ? PARKED_US : world.nowUs + workUs;
     const meta = eventMeta(EVENT.work, node.index);

@@ -8,7 +8,7 @@ import { PROBE } from './probe';
 import type { Simulation } from './simulation';
 import type { SimNode } from './world';
 
-const PROBE_EVERY_US = 500_000;
+const HEALTH_CHECK_INTERVAL_US = 500_000;
 
 export function markDead({ dead }: SimNode, id: NodeId): void {
   if (dead && !dead.has(id)) dead.set(id, 0);
@@ -26,7 +26,7 @@ export function shouldSkip(sim: Simulation, node: SimNode, id: NodeId): boolean 
   if (probeAtUs === undefined) return false;
   const { nowUs } = sim.world;
   if (probeAtUs <= nowUs) {
-    node.dead?.set(id, nowUs + PROBE_EVERY_US);
+    node.dead?.set(id, nowUs + HEALTH_CHECK_INTERVAL_US);
     // No call has this id, so only `updateLiveness` sees the response.
     const call = ++node.callsMade;
     transmit(sim, node, sim.indexOf(id), 'control', PROBE, null, null, call, 0, 1, 0, DEFAULT_BYTES, 0);

@@ -41,18 +41,18 @@ export function defineNode<const P extends ParamSpecs, S, M extends Messages = M
 ): AnyNodeKind {
   const spec = typed as unknown as AnySpec;
   const { traits = [], steps } = spec;
-  const all = [...traits, spec];
-  const isSource = lastDefined(all, 'isSource');
+  const behaviours = [...traits, spec];
+  const isSource = lastDefined(behaviours, 'isSource');
   return {
     ...spec,
-    ...lifecycleHandlers(spec, all),
+    ...lifecycleHandlers(spec, behaviours),
     isSource,
-    takes: lastDefined(all, 'takes'),
+    takes: lastDefined(behaviours, 'takes'),
     params: mergeWithTraits(spec.params, traits, ({ params }) => params),
-    groups: mergeGroups(all),
+    groups: mergeGroups(behaviours),
     metrics: mergeWithTraits(spec.metrics, traits, ({ metrics }) => metrics),
-    policies: [...new Set(all.flatMap(({ policies = [] }) => policies))],
-    roots: all.flatMap(({ roots = [] }) => roots),
+    policies: [...new Set(behaviours.flatMap(({ policies = [] }) => policies))],
+    roots: behaviours.flatMap(({ roots = [] }) => roots),
     steps: { ...steps, events: mergeWithTraits(steps?.events, traits, ({ events }) => events) },
     onMessage: dispatchToTraits(
       spec,
@@ -61,9 +61,9 @@ export function defineNode<const P extends ParamSpecs, S, M extends Messages = M
       spec.onMessage ?? (isSource ? ignore : failRequests),
     ),
     onOutcome: dispatchToTraits(spec, 'outcomes', 'data', spec.onOutcome ?? ignore),
-    onTimer: dispatchByName(spec, all, 'timers'),
-    onWork: dispatchByName(spec, all, 'works'),
-    onProbe: lastDefined(all, 'onProbe'),
+    onTimer: dispatchByName(spec, behaviours, 'timers'),
+    onWork: dispatchByName(spec, behaviours, 'works'),
+    onProbe: lastDefined(behaviours, 'onProbe'),
     summary: spec.summary ?? lastDefined(traits, 'summary') ?? requestsSummary,
     inspect: spec.inspect ?? ((state) => inspectWithTraits(traits, state)),
     detail: lastDefined(traits, 'detail'),
@@ -72,17 +72,17 @@ export function defineNode<const P extends ParamSpecs, S, M extends Messages = M
 
 function lifecycleHandlers(
   spec: AnySpec,
-  all: readonly AnyBehaviour[],
+  behaviours: readonly AnyBehaviour[],
 ): Pick<NodeKind, 'boot' | 'restart' | 'onParams'> {
-  const calls = mergeUnique(spec, all, (one) => one.calls);
+  const calls = mergeUnique(spec, behaviours, (one) => one.calls);
   const setPolicies = (ctx: Context): void => {
-    for (const [key, usesOf] of calls) ctx.usePolicies(key, usesOf(ctx.params));
+    for (const [key, policiesFor] of calls) ctx.usePolicies(key, policiesFor(ctx.params));
   };
   const start = (ctx: Context, durable?: Plain): unknown => {
     const isRestart = durable !== undefined;
     setPolicies(ctx);
     const state = spec.state(ctx, (isRestart ? durable : spec.disk?.(ctx)) as undefined, isRestart);
-    for (const { onStart } of all) onStart?.(ctx, state, isRestart);
+    for (const { onStart } of behaviours) onStart?.(ctx, state, isRestart);
     return state;
   };
   return {
@@ -90,13 +90,13 @@ function lifecycleHandlers(
     restart: spec.disk && start,
     onParams: (ctx, state) => {
       setPolicies(ctx);
-      for (const { onParams } of all) onParams?.(ctx, state);
+      for (const { onParams } of behaviours) onParams?.(ctx, state);
     },
   };
 }
 
-function lastDefined<T, K extends keyof T>(all: readonly T[], field: K): T[K] | undefined {
-  return all.findLast((one) => one[field] !== undefined)?.[field];
+function lastDefined<T, K extends keyof T>(behaviours: readonly T[], field: K): T[K] | undefined {
+  return behaviours.findLast((one) => one[field] !== undefined)?.[field];
 }
 
 type Table<T> = Readonly<Record<string, T>> | undefined;
@@ -111,9 +111,9 @@ function mergeWithTraits<T>(
   return { ...Object.fromEntries(fromTraits.filter(([name]) => !Object.hasOwn(own, name))), ...own };
 }
 
-function mergeGroups(all: readonly AnyBehaviour[]): NodeKind['groups'] {
+function mergeGroups(behaviours: readonly AnyBehaviour[]): NodeKind['groups'] {
   const joined = new Map<string, string[]>();
-  for (const [title, names] of all.flatMap(({ groups = {} }) => Object.entries(groups)))
+  for (const [title, names] of behaviours.flatMap(({ groups = {} }) => Object.entries(groups)))
     joined.set(title, [...new Set([...(joined.get(title) ?? []), ...names])]);
   return Object.fromEntries(joined);
 }
@@ -121,11 +121,11 @@ function mergeGroups(all: readonly AnyBehaviour[]): NodeKind['groups'] {
 /** Merges tables by name. @throws Error when a name occurs twice */
 function mergeUnique<B, T>(
   { kind }: AnySpec,
-  all: readonly B[],
+  behaviours: readonly B[],
   select: (one: B) => Table<T>,
 ): Map<string, T> {
   const table = new Map<string, T>();
-  for (const [name, entry] of all.flatMap((one) => Object.entries(select(one) ?? {}))) {
+  for (const [name, entry] of behaviours.flatMap((one) => Object.entries(select(one) ?? {}))) {
     if (table.has(name)) throw new Error(`The kind ${kind} declares "${name}" twice: rename one of them.`);
     table.set(name, entry);
   }
@@ -149,10 +149,10 @@ function dispatchToTraits<E>(
 
 function dispatchByName(
   spec: AnySpec,
-  all: readonly AnyBehaviour[],
+  behaviours: readonly AnyBehaviour[],
   list: 'timers' | 'works',
 ): Handler<Context, unknown, Named> {
-  const table = mergeUnique(spec, all, (one) => one[list]);
+  const table = mergeUnique(spec, behaviours, (one) => one[list]);
   // A few names are found faster in a list than in a map.
   const [names, handlers] = [[...table.keys()], [...table.values()]];
   return (ctx, state, event) => {

@@ -19,7 +19,7 @@ import {
 import { findInFlight, applyMessageAction } from './network';
 import { combinationProblem, coerceValue, type ParamValue } from './params';
 import type { Simulation } from './simulation';
-import { findUnlinkedPair } from './talks';
+import { findUnlinkedPair } from './required-links';
 import type { LinkRule, OpenClip, SimLink, SimNode } from './world';
 
 /** The beginning or the end of an input. */
@@ -53,8 +53,8 @@ export function applyEdge(sim: Simulation, edge: InputEdge): string | null {
 }
 
 function beginInput(sim: Simulation, input: Input): string | null {
-  const problem = inputProblem(sim.model, input);
-  if (problem !== null) return problem;
+  const errorMessage = inputProblem(sim.model, input);
+  if (errorMessage !== null) return errorMessage;
   switch (actionSpec(input.action)?.target) {
     case 'node':
     case 'source':
@@ -89,8 +89,8 @@ function beginOnNode(sim: Simulation, input: Input): string | null {
   const { index } = node;
   sim.touched[index]++;
   if (!node.present && input.action !== 'join') return `${node.id} is not present.`;
-  const instant = applyInstantOnNode(sim, node, input);
-  if (instant !== undefined) return instant;
+  const instantResult = applyInstantOnNode(sim, node, input);
+  if (instantResult !== undefined) return instantResult;
   const value = Number(input.args[0] ?? 0);
   openClip(sim, input, index, value);
   switch (input.action) {
@@ -152,19 +152,19 @@ function runNodeAction(sim: Simulation, node: SimNode, name: string, arg: string
   if (!node.up) return `${node.id} is down.`;
   if (node.pauses > 0) return `${node.id} is paused.`;
   const action = sim.kindOf(node).actions?.[name];
-  const refusal = action?.refuse?.(node.state, node.params) ?? null;
-  return refusal ?? action?.run(sim.enter(node), node.state, arg) ?? null;
+  const rejection = action?.refuse?.(node.state, node.params) ?? null;
+  return rejection ?? action?.run(sim.enter(node), node.state, arg) ?? null;
 }
 
 /** Computes the combined effect of the open clips of one action on a node. */
 function applyCombinedClips(sim: Simulation, node: SimNode, action: string): void {
-  const open = sim.world.clips.filter((clip) => clip.action === action && clip.node === node.index);
-  const product = open.reduce((factor, clip) => factor * Number(clip.value), 1);
+  const openClips = sim.world.clips.filter((clip) => clip.action === action && clip.node === node.index);
+  const product = openClips.reduce((factor, clip) => factor * Number(clip.value), 1);
   if (action === 'slow') setSlow(sim, node, product);
   else if (action === 'drift') setClockRate(sim, node, product);
   else if (action === 'memory') {
-    const own = sim.model.nodes[node.index].memoryLimitBytes;
-    node.memoryLimitBytes = Math.min(own, ...open.map((clip) => Number(clip.value)));
+    const scenarioLimit = sim.model.nodes[node.index].memoryLimitBytes;
+    node.memoryLimitBytes = Math.min(scenarioLimit, ...openClips.map((clip) => Number(clip.value)));
     if (node.memoryBytes > node.memoryLimitBytes) sim.die(node, 'out of memory');
   } else if (action === 'spike') {
     node.trafficFactor = product;
@@ -182,13 +182,13 @@ const REORDER_WINDOW_US = 100_000;
 function beginOnLink(sim: Simulation, input: Input): string | null {
   const links = linksOf(sim, input.target);
   if (input.action === 'restore') {
-    const closed = endClips(
+    const closedCount = endClips(
       sim,
       (clip) =>
         actionSpec(clip.action)?.closedBy?.includes('restore') === true &&
         links.some((link) => link.rules.some((rule) => rule.clip === clip.id)),
     );
-    return closed > 0 ? null : `${input.target} has no fault to remove.`;
+    return closedCount > 0 ? null : `${input.target} has no fault to remove.`;
   }
   const value = Number(input.args[0] ?? 0);
   openClip(sim, input, -1, value);
@@ -254,10 +254,10 @@ function setParam(sim: Simulation, input: Input): string | null {
 
 /** Recomputes a parameter: the last open `set`, on the node or on its group, overrides the scenario's value. */
 function refreshParam(sim: Simulation, node: SimNode, param: string): void {
-  const own = sim.model.nodes[node.index];
-  const names = [`${own.id}.${param}`, `${own.group}.${param}`];
+  const modelNode = sim.model.nodes[node.index];
+  const names = [`${modelNode.id}.${param}`, `${modelNode.group}.${param}`];
   const last = sim.world.clips.findLast((clip) => clip.action === 'set' && names.includes(clip.target));
-  const value = last ? last.value : own.params[param];
+  const value = last ? last.value : modelNode.params[param];
   if (node.params[param] === value) return;
   node.params = { ...node.params, [param]: value };
   sim.touched[node.index]++;
@@ -279,21 +279,21 @@ export function restartProcess(sim: Simulation, node: SimNode, by: string): void
 
 /** Ends every open fault, or those of one target. Nodes that died without a crash fault restart. */
 function heal(sim: Simulation, target: string): string | null {
-  const everything = target === '' || target === '*';
-  const node = everything ? undefined : sim.model.nodeIndex.get(target);
+  const healsAll = target === '' || target === '*';
+  const node = healsAll ? undefined : sim.model.nodeIndex.get(target);
   const isFault = (clip: OpenClip): boolean => actionSpec(clip.action)?.closedBy?.includes('heal') === true;
-  let healed = endClips(
+  let healedCount = endClips(
     sim,
-    (clip) => isFault(clip) && (everything || clip.node === node || clip.target === target),
+    (clip) => isFault(clip) && (healsAll || clip.node === node || clip.target === target),
   );
   for (const one of sim.world.nodes) {
-    if (!everything && one.index !== node) continue;
+    if (!healsAll && one.index !== node) continue;
     if (one.present && !one.up && one.crashes === 0) {
       restartNode(sim, one);
-      healed++;
+      healedCount++;
     }
   }
-  return healed > 0 ? null : 'There is nothing to heal.';
+  return healedCount > 0 ? null : 'There is nothing to heal.';
 }
 
 function endClips(sim: Simulation, matches: (clip: OpenClip) => boolean): number {

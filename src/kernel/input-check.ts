@@ -17,8 +17,8 @@ import { coerceValue, namesIn, paramProblem } from './params';
 /** The problem with an input, in a sentence, or null. */
 export function inputProblem(model: Model, input: Input): string | null {
   const { action, target, args } = input;
-  const problem = argProblem(action, args);
-  if (problem !== null) return problem;
+  const errorMessage = argProblem(action, args);
+  if (errorMessage !== null) return errorMessage;
   switch (actionSpec(action)?.target) {
     case 'node':
     case 'source':
@@ -89,8 +89,8 @@ function actionProblem({ nodes, nodeIndex }: Model, { target, args }: Input): st
 
 /** As `inputProblem`, for an input that a user types. An argument that the action would ignore is an error too. */
 export function typedInputProblem(model: Model, input: Input): string | null {
-  const problem = inputProblem(model, input);
-  if (problem !== null || input.action !== 'do') return problem;
+  const errorMessage = inputProblem(model, input);
+  if (errorMessage !== null || input.action !== 'do') return errorMessage;
   const [name, argument] = input.args.map(String) as [string, string?];
   const { actions } = model.nodes[model.nodeIndex.get(input.target) ?? 0].kind;
   const action = actions?.[name];
@@ -106,11 +106,11 @@ function knobProblem({ nodes, groups }: Model, { target, args }: Input): string 
     const specs = nodes[index].kind.params;
     if (!Object.hasOwn(specs, knob.param)) return `${knob.node} has no setting called ${knob.param}.`;
     const spec = specs[knob.param];
-    const problem = paramProblem(target, spec, coerceValue(spec, args[0]));
-    if (problem !== null) return problem;
+    const errorMessage = paramProblem(target, spec, coerceValue(spec, args[0]));
+    if (errorMessage !== null) return errorMessage;
     if (spec.restarts) return `${target} can only change when the run restarts.`;
-    const unknown = spec.type === 'ref' && namesIn(spec, args[0]).find((name) => !groups.has(name));
-    if (unknown) return `${target} names ${unknown.slice(0, 40)}, which is no node or group.`;
+    const unknownName = spec.type === 'ref' && namesIn(spec, args[0]).find((name) => !groups.has(name));
+    if (unknownName) return `${target} names ${unknownName.slice(0, 40)}, which is no node or group.`;
   }
   return null;
 }

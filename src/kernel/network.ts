@@ -32,7 +32,7 @@ import type { LinkRule, SimLink, SimNode } from './world';
 export const DEFAULT_BYTES = 200;
 
 /** [K-N12] The size of a response when its sender gives none. */
-export function answerBytes({ sizes, type }: Message, status: Status): number {
+export function defaultResponseBytes({ sizes, type }: Message, status: Status): number {
   return sizes?.read && type === 'read' && isGood(status) ? sizes.read : DEFAULT_BYTES;
 }
 
@@ -106,7 +106,7 @@ export function putOnLink(sim: Simulation, link: SimLink, message: Message, extr
 
 function applyRules(sim: Simulation, link: SimLink, message: Message, baseExtraUs: number): void {
   let extraUs = baseExtraUs;
-  let overtaken = false;
+  let mayBeOvertaken = false;
   let copies = 1;
   for (const rule of link.rules) {
     const effect = ruleEffect(sim, link, rule);
@@ -117,10 +117,10 @@ function applyRules(sim: Simulation, link: SimLink, message: Message, baseExtraU
     if (effect === 'twice') copies++;
     else if (effect > 0) {
       extraUs += effect;
-      if (rule.kind === 'reorder') overtaken = true;
+      if (rule.kind === 'reorder') mayBeOvertaken = true;
     }
   }
-  for (let i = 0; i < copies; i++) scheduleDelivery(sim, link, message, extraUs, overtaken);
+  for (let i = 0; i < copies; i++) scheduleDelivery(sim, link, message, extraUs, mayBeOvertaken);
 }
 
 /** What a rule does to one message: drop it, deliver it twice, or delay it by this many microseconds. */
@@ -152,7 +152,7 @@ function scheduleDelivery(
   link: SimLink,
   message: Message,
   extraUs: number,
-  overtaken: boolean,
+  mayBeOvertaken: boolean,
 ): void {
   const spec = sim.model.links[link.index];
   const { nowUs } = sim.world;
@@ -164,7 +164,7 @@ function scheduleDelivery(
   const { latencyUs } = spec;
   const flightUs = latencyUs.name === 'constant' ? latencyUs.mean : drawLatencyUs(sim, link, spec);
   let atUs = departUs + flightUs + extraUs;
-  if (spec.ordered && !overtaken) {
+  if (spec.ordered && !mayBeOvertaken) {
     if (atUs < link.lastAtUs) atUs = link.lastAtUs;
     link.lastAtUs = atUs;
   }

@@ -7,7 +7,7 @@ import { LATENCY_OF, latencyIndex, recordLatency } from './latencies';
 import type { Model } from './model';
 import type { ParamValues } from './params';
 import type { Plain } from './plain';
-import { referencedPeers } from './talks';
+import { referencedPeers } from './required-links';
 import { US_PER_MS } from './time';
 import type { World } from './world';
 
@@ -72,8 +72,8 @@ export class Observer {
   /** Records how long something other than a request, such as a job, waited for a node. Lost items are not recorded. */
   waited(id: string, tookUs: number): void {
     const { model, world } = this.run;
-    const place = latencyIndex(model.nodeIndex.get(id) ?? 0, LATENCY_OF.wait);
-    recordLatency(world.metrics.latencies, place, Math.max(0, Math.round(tookUs)) / US_PER_MS);
+    const index = latencyIndex(model.nodeIndex.get(id) ?? 0, LATENCY_OF.wait);
+    recordLatency(world.metrics.latencies, index, Math.max(0, Math.round(tookUs)) / US_PER_MS);
   }
 
   /**
@@ -96,12 +96,12 @@ export class Observer {
   }
 
   /** @param memo results so far, so that each name is followed once. A cycle contributes no endpoint */
-  private endsOf(name: string, op: Operation, known: Map<string, Endpoint[]>): Endpoint[] {
-    if (!known.has(name)) known.set(name, []).set(name, [...new Set(this.follow(name, op, known))]);
-    return known.get(name) ?? [];
+  private endsOf(name: string, op: Operation, memo: Map<string, Endpoint[]>): Endpoint[] {
+    if (!memo.has(name)) memo.set(name, []).set(name, [...new Set(this.follow(name, op, memo))]);
+    return memo.get(name) ?? [];
   }
 
-  private follow(name: string, op: Operation, known: Map<string, Endpoint[]>): Endpoint[] {
+  private follow(name: string, op: Operation, memo: Map<string, Endpoint[]>): Endpoint[] {
     const { model, world } = this.run;
     const members = model.groups.get(name) ?? [];
     return members.flatMap((index) => {
@@ -117,7 +117,7 @@ export class Observer {
         ...(kind.data?.alsoTo?.(tables) ?? []),
       ];
       if (next.length === 0) return [{ name, isStore: false }];
-      const ends = next.map((one) => this.endsOf(one, op, known));
+      const ends = next.map((one) => this.endsOf(one, op, memo));
       return (answersFrom && ends.find((some) => some.some(({ isStore }) => isStore))) ?? ends.flat();
     });
   }
@@ -125,7 +125,7 @@ export class Observer {
   /** The nodes that a node's reads can reach now: over links that are not cut, and through running nodes. */
   reachedByReads(from: SeenNode): SeenNode[] {
     const { model, world } = this.run;
-    const isOpen = (a: number, b: number): boolean =>
+    const isUncut = (a: number, b: number): boolean =>
       !world.links[model.linkMatrix[a * world.nodes.length + b]]?.rules.some(({ kind }) => kind === 'cut');
     const reached = new Set([from]);
     for (const { index, params } of reached) {
@@ -137,7 +137,7 @@ export class Observer {
       ];
       for (const to of next.flatMap((name) => model.groups.get(name) ?? [])) {
         const node = world.nodes[to];
-        if (node.up && node.pauses === 0 && isOpen(index, to) && isOpen(to, index)) reached.add(node);
+        if (node.up && node.pauses === 0 && isUncut(index, to) && isUncut(to, index)) reached.add(node);
       }
     }
     return [...reached];

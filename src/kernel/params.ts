@@ -187,8 +187,8 @@ export function paramProblem(name: string, spec: ParamSpec, value: unknown): str
       return numberProblem(name, spec, value);
     case 'choice': {
       if (spec.options.some((option) => option.value === value)) return null;
-      const wanted = spec.options.map((option) => option.value).join(', ');
-      return `${name} must be one of ${wanted}, not ${formatValue(value)}.`;
+      const allowed = spec.options.map((option) => option.value).join(', ');
+      return `${name} must be one of ${allowed}, not ${formatValue(value)}.`;
     }
     case 'switch':
       return typeof value === 'boolean' ? null : `${name} must be true or false, not ${formatValue(value)}.`;
@@ -245,10 +245,10 @@ export function isRelevant(spec: Pick<CommonSpec, 'when'>, values: Readonly<Para
 export function combinationProblem(specs: ParamSpecs, values: Readonly<ParamValues>): string | null {
   for (const [name, spec] of Object.entries(specs)) {
     if (spec.type !== 'number') continue;
-    const problem =
+    const errorMessage =
       boundProblem(specs, values, name, spec, spec.atMost, 1) ??
       boundProblem(specs, values, name, spec, spec.atLeast, -1);
-    if (problem !== null) return problem;
+    if (errorMessage !== null) return errorMessage;
   }
   return null;
 }

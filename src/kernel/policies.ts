@@ -44,8 +44,8 @@ export function usePolicies(sim: Simulation, node: SimNode, key: string, uses: r
   const before = node.policies.get(key) ?? [];
   const policies = sorted.map(({ id, params }): PolicyState => {
     const withDefaults = { ...defaultsOf(policyKind(sim, id)), ...params };
-    const kept = before.find((policy) => policy.id === id);
-    if (kept) return { ...kept, params: withDefaults };
+    const existing = before.find((policy) => policy.id === id);
+    if (existing) return { ...existing, params: withDefaults };
     return {
       id,
       params: withDefaults,

@@ -16,7 +16,7 @@ import {
 } from './queue-layout';
 
 /** A bucket up to this long is sorted into the front at once. */
-const SORTED_BUCKET = 16;
+const MAX_SORTED_BUCKET = 16;
 /** First and last event of each bucket. The wheel is built when the first event does not fit in front. */
 const BUCKETS_LENGTH = LEVELS * 512;
 /** A refill stops when it has moved this many events. */
@@ -192,27 +192,27 @@ export function refill(q: EventQueue): void {
     const level = lowestBit(occupied[LEVELS * LEVEL_WORDS]);
     const word = lowestBit(occupied[level * LEVEL_WORDS]);
     const wordAt = level * LEVEL_WORDS + 1 + word;
-    let left = occupied[wordAt];
+    let remainingBits = occupied[wordAt];
     let digit = 0;
-    while (left !== 0 && q.frontTail < REFILL_BATCH) {
-      const next = (word << 5) + lowestBit(left);
+    while (remainingBits !== 0 && q.frontTail < REFILL_BATCH) {
+      const next = (word << 5) + lowestBit(remainingBits);
       const first = buckets[2 * ((level << 8) + next)];
       if (level > 0 && !isShort(links, first)) break;
       digit = next;
       buckets[2 * ((level << 8) + digit)] = buckets[2 * ((level << 8) + digit) + 1] = 0;
-      left &= left - 1;
+      remainingBits &= remainingBits - 1;
       sortIntoFront(q, first);
     }
     if (q.frontTail > 0) {
-      occupied[wordAt] = left;
-      if (left === 0) clearWord(occupied, level, word);
+      occupied[wordAt] = remainingBits;
+      if (remainingBits === 0) clearWord(occupied, level, word);
       advanceReference(q, level, digit);
       q.frontEndUs = endOfBucket(q, level);
       q.frontLimit = q.frontTail < LARGE_FRONT / 2 ? LARGE_FRONT : 2 * q.frontTail;
       q.wheelCount -= q.frontTail;
       return;
     }
-    spread(q, level, (word << 5) + lowestBit(left));
+    spread(q, level, (word << 5) + lowestBit(remainingBits));
   }
 }
 
@@ -253,7 +253,7 @@ function spread(q: EventQueue, level: number, digit: number): void {
 
 function isShort(links: Int32Array, first: number): boolean {
   let entry = first;
-  for (let i = 0; i < SORTED_BUCKET; i++) {
+  for (let i = 0; i < MAX_SORTED_BUCKET; i++) {
     if (entry === 0) return true;
     entry = links[(entry - 1) * LINK_STRIDE + NEXT];
   }

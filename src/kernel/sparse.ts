@@ -33,18 +33,18 @@ export function valueAt(numbers: Sparse, index: number): number {
 export function addSparse(a: Sparse, weightA: number, b: Sparse, weightB: number): Sparse {
   let used = 0;
   for (let i = 0, j = 0; i < a.length || j < b.length;) {
-    const ofA = i < a.length ? a[i] : Infinity;
-    const ofB = j < b.length ? b[j] : Infinity;
+    const indexA = i < a.length ? a[i] : Infinity;
+    const indexB = j < b.length ? b[j] : Infinity;
     let sum = 0;
-    if (ofA <= ofB) {
+    if (indexA <= indexB) {
       sum += a[i + 1] * weightA;
       i += 2;
     }
-    if (ofB <= ofA) {
+    if (indexB <= indexA) {
       sum += b[j + 1] * weightB;
       j += 2;
     }
-    scratch[used++] = Math.min(ofA, ofB);
+    scratch[used++] = Math.min(indexA, indexB);
     scratch[used++] = sum;
   }
   return scratch.slice(0, used);

@@ -32,8 +32,8 @@ export function membersInCallOrder(
   const { nodes } = sim.world;
   const members = (sim.model.groups.get(group) ?? []).filter((i) => nodes[i].present && i !== node.index);
   if (members.length === 0) return [];
-  const living = node.dead?.size ? members.filter((i) => !shouldSkip(sim, node, nodes[i].id)) : members;
-  const candidates = living.length > 0 ? living : members;
+  const alive = node.dead?.size ? members.filter((i) => !shouldSkip(sim, node, nodes[i].id)) : members;
+  const candidates = alive.length > 0 ? alive : members;
   // [K-C17] The most recent leader comes first.
   if (members.some((i) => nodes[i].leadsSinceUs >= 0))
     return candidates
@@ -49,8 +49,8 @@ export function membersInCallOrder(
 /** [K-C16] A key sticks to its member. Only the keys of a dead member are spread over the others. */
 function stickyIndex(affinity: number, members: readonly number[], candidates: readonly number[]): number {
   const number = Math.abs(Math.trunc(affinity));
-  const own = candidates.indexOf(members[number % members.length || 0]);
-  return own >= 0 ? own : Math.floor(number / members.length) % candidates.length || 0;
+  const homeIndex = candidates.indexOf(members[number % members.length || 0]);
+  return homeIndex >= 0 ? homeIndex : Math.floor(number / members.length) % candidates.length || 0;
 }
 
 function drawMember(sim: Simulation, node: SimNode, count: number): number {

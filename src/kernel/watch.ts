@@ -25,9 +25,9 @@ export class InvariantWatch {
     subject: null,
   };
 
-  constructor(sim: Simulation, on: boolean) {
+  constructor(sim: Simulation, isEnabled: boolean) {
     this.sim = sim;
-    this.subscribers = on ? sim.model.subscribers : NO_SUBSCRIBERS;
+    this.subscribers = isEnabled ? sim.model.subscribers : NO_SUBSCRIBERS;
   }
 
   /** A node has reported a change of state. Invariants with the trigger `state` must be checked. */
@@ -61,15 +61,15 @@ export class InvariantWatch {
    */
   check(node: number): void {
     const { world, model } = this.sim;
-    const only = this.othersChanged ? ANY_NODE : node;
+    const changedNode = this.othersChanged ? ANY_NODE : node;
     let remaining = this.pending;
     this.pending = 0;
     this.othersChanged = false;
     for (; remaining !== 0; remaining &= remaining - 1) {
       const index = 31 - Math.clz32(remaining & -remaining);
       const state = world.invariants[index];
-      const held = model.invariants[index].check(state.memo, world, only);
-      if (!held && state.brokenAtUs < 0) this.recordViolation(index);
+      const holds = model.invariants[index].check(state.memo, world, changedNode);
+      if (!holds && state.brokenAtUs < 0) this.recordViolation(index);
     }
   }
 

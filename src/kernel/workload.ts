@@ -44,7 +44,7 @@ export function nextArrivalUs(shape: Shape, ratePerSec: number, fromUs: number, 
   if (ratePerSec <= 0) return Infinity;
   if (shape.name === 'steady') return fromUs + (area * US_PER_S) / ratePerSec;
   const stepUs = shape.periodUs / STEPS;
-  let left = area;
+  let areaLeft = area;
   let atUs = fromUs;
   // At least one step in a period has a rate above 0, so this ends.
   for (;;) {
@@ -52,8 +52,8 @@ export function nextArrivalUs(shape: Shape, ratePerSec: number, fromUs: number, 
     const endUs = (step + 1) * stepUs;
     const rate = (ratePerSec * shapeFactor(shape, (step + 0.5) * stepUs)) / US_PER_S;
     const inStep = rate * (endUs - atUs);
-    if (inStep >= left) return atUs + left / rate;
-    left -= inStep;
+    if (inStep >= areaLeft) return atUs + areaLeft / rate;
+    areaLeft -= inStep;
     atUs = endUs;
   }
 }

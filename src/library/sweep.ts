@@ -74,7 +74,7 @@ export async function makeRuns(
   const workOff = async (thread: (run: number) => Promise<SweepRunResult>): Promise<void> => {
     while (given < runs.count) {
       const place = given++;
-      inOrder.note(place, await thread(runAt(place)));
+      inOrder.add(place, await thread(runAt(place)));
     }
   };
   const count = Math.max(1, Math.min(workers, runs.count));

@@ -132,9 +132,9 @@ function toneOf(message: Message): Tone {
 export function describeLocalEvent(model: Model, node: number, subject: Named | CallTimer): string {
   const { name } = subject;
   if (name === RESTART_TIMER) return '{me} restarts';
-  const general = `{me} is done with its ${spell(name)}`;
+  const genericText = `{me} is done with its ${spell(name)}`;
   const { steps } = model.nodes[node].kind;
-  if (!('purpose' in subject)) return steps?.timer?.(subject) ?? steps?.events?.[name] ?? general;
+  if (!('purpose' in subject)) return steps?.timer?.(subject) ?? steps?.events?.[name] ?? genericText;
   const policy = subject.policy.replaceAll('-', ' ');
   return {
     giveUp: '{me} times out on a call',
@@ -142,7 +142,7 @@ export function describeLocalEvent(model: Model, node: number, subject: Named | 
     retry: '{me} retries a call',
     hedge: '{me} sends a hedged request',
     wait: '{me} asks to call again',
-    policy: model.policies.get(subject.policy)?.events?.[name] ?? general,
+    policy: model.policies.get(subject.policy)?.events?.[name] ?? genericText,
   }[subject.purpose];
 }
 
@@ -150,10 +150,10 @@ function describeInput(model: Model, edge: InputEdge): { text: string; tone: Ton
   const words = inputWords(edge.input);
   const { target } = edge.input;
   const node = model.nodeIndex.has(target) ? target : null;
-  const [begins, ends] = reportsFindings(model)
+  const [startPrefix, endPrefix] = reportsFindings(model)
     ? ['a fault: ', 'a fault is over: ']
     : ['you: ', 'you: end of '];
-  return { text: (edge.ends ? ends : begins) + words, tone: 'chosen', node };
+  return { text: (edge.ends ? endPrefix : startPrefix) + words, tone: 'chosen', node };
 }
 
 function describeTransition(

@@ -9,10 +9,10 @@ import { trailFor } from './stepping/trail';
 import { positionOnTrail } from './stepping/trail-step';
 import { caseStory } from './trace/case-story';
 
-const parts = { caseStory, failureIn, isKeyEvent, lossSteps, positionOnTrail, trailFor };
+const helpers = { caseStory, failureIn, isKeyEvent, lossSteps, positionOnTrail, trailFor };
 
-export type FailureHelpers = typeof parts;
+export type FailureHelpers = typeof helpers;
 
 export function installFailureHelpers(): void {
-  forCases.parts = parts;
+  forCases.parts = helpers;
 }

@@ -6,9 +6,9 @@ import { isMoment } from './slider/range';
 
 /** The clips that get a shaded band. An input that only ends another is omitted, as that band's end shows it. */
 export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
-  const ended = new Set(clips.filter(({ closedEarly }) => closedEarly).map(({ endsAtUs }) => endsAtUs));
+  const earlyEndTimes = new Set(clips.filter(({ closedEarly }) => closedEarly).map(({ endsAtUs }) => endsAtUs));
   return clips.filter(
-    (clip) => !isMoment(clip) || clip.input.action === 'set' || !ended.has(clip.input.atUs),
+    (clip) => !isMoment(clip) || clip.input.action === 'set' || !earlyEndTimes.has(clip.input.atUs),
   );
 }
 
@@ -35,7 +35,7 @@ export function titledClips(clips: readonly Clip[], titles: Titles): Clip[] {
 /** Keeps only the clips whose input id is in `names`, and labels each with that name. */
 export function namedClips(clips: readonly Clip[], names: ReadonlyMap<string, string>): Clip[] {
   return clips.flatMap((clip) => {
-    const words = names.get(clip.input.id);
-    return words === undefined ? [] : { ...clip, words };
+    const label = names.get(clip.input.id);
+    return label === undefined ? [] : { ...clip, words: label };
   });
 }

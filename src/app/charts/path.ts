@@ -1,24 +1,24 @@
 /** Lines as SVG paths. */
 
-interface Place {
+interface OptionalPoint {
   x: number | null;
   y: number | null;
 }
 
 /** Half the length of the stroke that stands for a point without neighbours. */
-const DOT = 1;
+const DOT_HALF_LENGTH = 1;
 
 /** A path through points, interrupted where one is missing. A single point between two gaps becomes a dot. */
-export function pathOf(places: readonly Place[]): string {
+export function pathOf(points: readonly OptionalPoint[]): string {
   let path = '';
   let pen: { x: number; y: number; drawn: boolean } | null = null;
-  const lift = (): void => {
-    if (pen && !pen.drawn) path += `M${round(pen.x - DOT)} ${round(pen.y)}h${2 * DOT}`;
+  const liftPen = (): void => {
+    if (pen && !pen.drawn) path += `M${round(pen.x - DOT_HALF_LENGTH)} ${round(pen.y)}h${2 * DOT_HALF_LENGTH}`;
     pen = null;
   };
-  for (const { x, y } of places) {
+  for (const { x, y } of points) {
     if (x === null || y === null) {
-      lift();
+      liftPen();
       continue;
     }
     if (pen) {
@@ -27,7 +27,7 @@ export function pathOf(places: readonly Place[]): string {
     }
     pen = { x, y, drawn: pen !== null };
   }
-  lift();
+  liftPen();
   return path;
 }
 
@@ -38,10 +38,10 @@ export function bandPath(
   toY: (y: number) => number,
 ): string {
   if (points.length === 0) return '';
-  const place = (x: number, y: number): string => `${round(toX(x))} ${round(toY(y))}`;
-  const there = points.map(([x, , high]) => place(x, high));
-  const back = points.map(([x, low]) => place(x, low)).reverse();
-  return `M${[...there, ...back].join('L')}Z`;
+  const coordinates = (x: number, y: number): string => `${round(toX(x))} ${round(toY(y))}`;
+  const upperEdge = points.map(([x, , high]) => coordinates(x, high));
+  const lowerEdge = points.map(([x, low]) => coordinates(x, low)).reverse();
+  return `M${[...upperEdge, ...lowerEdge].join('L')}Z`;
 }
 
 function round(value: number): string {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatReading, formatValueTick, shareOf, valueScale } from './ticks';
+import { formatReading, formatValueTick, axisFractionOf, valueScale } from './ticks';
 
 const linear = (min: number, max: number, top = 0) => ({ log: false, top, min, max });
 const log = (min: number, max: number) => ({ log: true, top: 0, min, max });
@@ -103,7 +103,7 @@ describe('numbers at an axis', () => {
   });
 
   it('stand where the axis has them', () => {
-    expect(shareOf({ log: false, low: 0, high: 40, ticks: [] }, 10)).toBe(0.25);
-    expect(shareOf({ log: true, low: 1, high: 100, ticks: [] }, 10)).toBeCloseTo(0.5, 12);
+    expect(axisFractionOf({ log: false, low: 0, high: 40, ticks: [] }, 10)).toBe(0.25);
+    expect(axisFractionOf({ log: true, low: 1, high: 100, ticks: [] }, 10)).toBeCloseTo(0.5, 12);
   });
 });

@@ -24,17 +24,17 @@ const SHRINK_THRESHOLD = 0.35;
 /**
  * An axis that contains all values of the lines. The previous axis is kept while it fits, so that charts do not jump.
  */
-export function valueScale(extent: ValueExtent, before: ValueScale | null): ValueScale {
-  return extent.log ? logScale(extent, before) : linearScale(extent, before);
+export function valueScale(extent: ValueExtent, previous: ValueScale | null): ValueScale {
+  return extent.log ? logScale(extent, previous) : linearScale(extent, previous);
 }
 
-function linearScale({ top, min, max }: ValueExtent, before: ValueScale | null): ValueScale {
+function linearScale({ top, min, max }: ValueExtent, previous: ValueScale | null): ValueScale {
   const high = Math.max(0, max);
   if (top > 0 && high <= top && min >= 0) return { log: false, low: 0, high: top, ticks: [0, top / 2, top] };
   const low = Math.min(0, min);
   const fits =
-    before && !before.log && before.low <= low && before.high >= high && !isDefaultScale(before, top);
-  if (fits && high - low > SHRINK_THRESHOLD * (before.high - before.low)) return before;
+    previous && !previous.log && previous.low <= low && previous.high >= high && !isDefaultScale(previous, top);
+  if (fits && high - low > SHRINK_THRESHOLD * (previous.high - previous.low)) return previous;
   const step = roundStep((high - low) / 3);
   const [first, last] = [Math.floor(low / step), Math.max(1, Math.ceil(high / step))];
   const ticks: number[] = [];
@@ -62,25 +62,25 @@ const MIN_LOG_STEPS = 2;
 const MAX_LOG_TICKS = 4;
 
 /** A logarithmic axis. Its ends are 1, 2 or 5 times a power of ten. Three such steps are a decade. */
-function logScale({ min, max }: ValueExtent, before: ValueScale | null): ValueScale {
-  if (!(max > 0)) return before?.log ? before : { log: true, low: 1, high: 100, ticks: [1, 10, 100] };
+function logScale({ min, max }: ValueExtent, previous: ValueScale | null): ValueScale {
+  if (!(max > 0)) return previous?.log ? previous : { log: true, low: 1, high: 100, ticks: [1, 10, 100] };
   let low = logStepBelow(Math.max(min, Number.MIN_VALUE));
   // The steps are symmetrical around 1: the step above a value is the inverse of the step below the inverse value.
   const high = -logStepBelow(1 / max);
-  const needed = Math.max(MIN_LOG_STEPS, high - low);
-  if (before?.log) {
-    const [lowBefore, highBefore] = [logStepBelow(before.low), logStepBelow(before.high)];
-    if (lowBefore <= low && highBefore >= high && highBefore - lowBefore - needed <= 1) return before;
+  const neededSteps = Math.max(MIN_LOG_STEPS, high - low);
+  if (previous?.log) {
+    const [lowBefore, highBefore] = [logStepBelow(previous.low), logStepBelow(previous.high)];
+    if (lowBefore <= low && highBefore >= high && highBefore - lowBefore - neededSteps <= 1) return previous;
   }
-  low = high - needed;
+  low = high - neededSteps;
   const all: number[] = [];
   for (let i = low; i <= high; i++) all.push(logStepValue(i));
-  const tens = all.filter((_, i) => (low + i) % 3 === 0);
-  const ticks = all.length <= MAX_LOG_TICKS ? all : tens.length > 1 ? thin(tens) : endsAndMiddle(all);
+  const powersOfTen = all.filter((_, i) => (low + i) % 3 === 0);
+  const ticks = all.length <= MAX_LOG_TICKS ? all : powersOfTen.length > 1 ? thinTicks(powersOfTen) : endsAndMiddle(all);
   return { log: true, low: logStepValue(low), high: logStepValue(high), ticks };
 }
 
-function thin(values: readonly number[]): number[] {
+function thinTicks(values: readonly number[]): number[] {
   const every = Math.ceil(values.length / MAX_LOG_TICKS);
   return values.filter((_, i) => i % every === 0);
 }
@@ -124,7 +124,7 @@ export function formatReading(value: number | null, unit: string): string {
 }
 
 /** The position of a value on the axis, from 0 at the bottom to 1 at the top. */
-export function shareOf(scale: ValueScale, value: number): number {
+export function axisFractionOf(scale: ValueScale, value: number): number {
   const at = scale.log ? Math.log10 : (x: number): number => x;
   return (at(value) - at(scale.low)) / (at(scale.high) - at(scale.low));
 }

@@ -3,8 +3,8 @@ import type { SweepFigure } from '../../run/sweep/figures';
 import type { ChartSpec } from '../../scenario/types';
 
 /** The display unit of a chart. Fractions are shown as percentages. */
-export function shownUnit(spec: ChartSpec): string {
-  return isShare(spec) ? '%' : spec.unit;
+export function displayUnit(spec: ChartSpec): string {
+  return isFractionChart(spec) ? '%' : spec.unit;
 }
 
 /** The display unit of a whole-run metric, and the factor that converts its values to that unit. */
@@ -13,11 +13,11 @@ export function unitOfFigure(
   charts: readonly ChartSpec[],
 ): { unit: string; factor: number } {
   const chart = 'series' in figure ? charts.find(({ title }) => title === figure.chart) : undefined;
-  const isPercent = chart ? isShare(chart) : 'signal' in figure && figure.unit === '';
+  const isPercent = chart ? isFractionChart(chart) : 'signal' in figure && figure.unit === '';
   return isPercent ? { unit: '%', factor: 100 } : { unit: figure.unit, factor: 1 };
 }
 
 /** Tells whether the values of a chart are shares of 1, which are shown as percentages. */
-export function isShare({ unit, series }: ChartSpec): boolean {
+export function isFractionChart({ unit, series }: ChartSpec): boolean {
   return (unit === '' || unit === '%') && series.every(({ stat }) => stat === 'share' || stat === 'ratio');
 }

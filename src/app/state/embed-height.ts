@@ -2,9 +2,9 @@
 import { create } from 'zustand';
 
 /** A diagram that stretches to fill its space shows everything from this height on. */
-export const GOOD_HEIGHT = 400;
+export const FULL_DIAGRAM_HEIGHT = 400;
 /** Charts are hidden where they would leave the diagram less than this. */
-export const USABLE_HEIGHT = 330;
+export const MIN_DIAGRAM_HEIGHT = 330;
 
 /** The size is 0 until the diagram has been laid out. */
 export const useEmbedSize = create<{ width: number; height: number }>(() => ({ width: 0, height: 0 }));
@@ -13,8 +13,8 @@ export const useEmbedSize = create<{ width: number; height: number }>(() => ({ w
 const HEIGHT_STEP = 20;
 
 /** At a given width the height only grows, so that it does not change with each narration. */
-export function requestEmbedHeight(width: number, exact: number): void {
-  const height = Math.ceil(exact / HEIGHT_STEP) * HEIGHT_STEP;
-  const known = useEmbedSize.getState();
-  if (width !== known.width || height > known.height) useEmbedSize.setState({ width, height });
+export function requestEmbedHeight(width: number, exactHeight: number): void {
+  const height = Math.ceil(exactHeight / HEIGHT_STEP) * HEIGHT_STEP;
+  const current = useEmbedSize.getState();
+  if (width !== current.width || height > current.height) useEmbedSize.setState({ width, height });
 }

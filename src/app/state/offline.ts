@@ -17,7 +17,7 @@ const FIRST_CHECK_MS = 10_000;
 const CHECK_EVERY_MS = 3_600_000;
 
 /** The update that is waiting, if there is one: `activate` switches to it. */
-export const useNewVersion = create<{ takeOver: (() => void) | null }>(() => ({ takeOver: null }));
+export const useNewVersion = create<{ activate: (() => void) | null }>(() => ({ activate: null }));
 
 export function registerServiceWorker(): void {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator) || LOCAL_HOSTS.includes(location.hostname))
@@ -28,8 +28,8 @@ export function registerServiceWorker(): void {
   });
 }
 
-function post(worker: ServiceWorker | null, words: ToServiceWorker): void {
-  worker?.postMessage(words);
+function post(worker: ServiceWorker | null, message: ToServiceWorker): void {
+  worker?.postMessage(message);
 }
 
 function watchRegistration(registration: ServiceWorkerRegistration): void {
@@ -62,11 +62,11 @@ async function offerUpdate(worker: ServiceWorker): Promise<void> {
     post(worker, 'take over');
     return;
   }
-  const takeOver = (): void => {
+  const activate = (): void => {
     // Another tab may have accepted it meanwhile.
     if (worker.state !== 'installed') void reloadPage();
     navigator.serviceWorker.addEventListener('controllerchange', () => void reloadPage());
     post(worker, 'take over');
   };
-  useNewVersion.setState({ takeOver });
+  useNewVersion.setState({ activate });
 }

@@ -71,11 +71,11 @@ export function useBuilderHistory(
   scenario: Scenario,
   onChange: (next: Scenario) => void,
 ): History {
-  const [known, setKnown] = useState(() => withPresent(stacksById.get(id) ?? storedSteps(id), scenario));
-  const { past, future } = known.present === scenario ? known : withPresent(known, scenario);
+  const [stacks, setStacks] = useState(() => withPresent(stacksById.get(id) ?? storedSteps(id), scenario));
+  const { past, future } = stacks.present === scenario ? stacks : withPresent(stacks, scenario);
   const moveTo = (before: UndoStacks['past'], next: Scenario, after: UndoStacks['future']): void => {
     const steps = { past: before, present: { ...next, title: scenario.title }, future: after };
-    setKnown(steps);
+    setStacks(steps);
     onChange(steps.present);
     stacksById.set(id, steps);
     writeText(

@@ -15,8 +15,8 @@ export function defaultViews({ view, beside = TOPOLOGY }: Opening): string[] {
 
 /** The views that show something that the default layout lacks. */
 export function otherViews(all: readonly string[], opening: Opening): string[] {
-  const first = defaultViews(opening);
-  return all.filter((id) => !first.includes(id) || (id === TOPOLOGY && opening.cards !== undefined));
+  const defaults = defaultViews(opening);
+  return all.filter((id) => !defaults.includes(id) || (id === TOPOLOGY && opening.cards !== undefined));
 }
 
 /**
@@ -39,12 +39,12 @@ export function toggleView(
   fitsTwo: boolean,
 ): string[] {
   const { view, beside } = opening;
-  const main = view && (view.share > 0.5 || beside !== undefined) ? view.id : TOPOLOGY;
+  const mainView = view && (view.share > 0.5 || beside !== undefined) ? view.id : TOPOLOGY;
   if (chosen.includes(id)) {
     const rest = chosen.filter((one) => one !== id);
-    return rest[0] === main ? [] : rest;
+    return rest[0] === mainView ? [] : rest;
   }
   if (!fitsTwo && id === TOPOLOGY && !opening.view && !opening.cards) return [];
   if (!fitsTwo || (chosen.length === 0 && id === TOPOLOGY)) return [id];
-  return [chosen[0] ?? (id === 'twin' ? TOPOLOGY : main), id];
+  return [chosen[0] ?? (id === 'twin' ? TOPOLOGY : mainView), id];
 }

@@ -4,7 +4,7 @@ import { formatSince } from '../../ui/format';
 import { violationsToShow } from '../state/lesson/violations';
 import { currentLessonStep, lessonFor } from '../state/lesson/store';
 import { awaitsPrediction, useGuide } from '../state/guide';
-import { hoverHandlers } from '../state/pointed';
+import { hoverHandlers } from '../state/hovered-link';
 import { MenuButton } from '../state/loading/menus';
 import { controller } from '../state/run/controller';
 import { NONE, notify, useLab } from '../state/run/store';
@@ -29,21 +29,21 @@ async function showViolation({ brokenAtUs, brokenAtEvent }: ViolationMoment): Pr
 
 /** A button for one violation, or a menu for several. Hidden while a guide waits for the user's prediction. */
 export function InvariantBadge() {
-  const known = useLab((state) => state.opened?.invariants) ?? NONE;
+  const definitions = useLab((state) => state.opened?.invariants) ?? NONE;
   const lesson = useLab(lessonFor);
   const step = useLab((state) => {
     const lessonStep = currentLessonStep(state);
     return lessonStep && state.position.us <= lessonStep.toldUs ? lessonStep.index : null;
   });
   const statuses = useLab((state) => state.invariants);
-  const broken = violationsToShow(statuses, lesson, step);
+  const violations = violationsToShow(statuses, lesson, step);
   const isAwaitingPrediction = useGuide(awaitsPrediction);
-  const firstViolation = broken.at(0);
+  const firstViolation = violations.at(0);
   if (!firstViolation || isAwaitingPrediction) return null;
-  const titleOf = (id: string): string => known.find((one) => one.id === id)?.title ?? id;
+  const titleOf = (id: string): string => definitions.find((one) => one.id === id)?.title ?? id;
   const labelOf = (id: string): string => lesson?.broken?.[id] ?? `“${titleOf(id)}”`;
-  const mark = <CircleAlert size={16} aria-hidden="true" />;
-  if (broken.length === 1) {
+  const icon = <CircleAlert size={16} aria-hidden="true" />;
+  if (violations.length === 1) {
     return (
       <button
         type="button"
@@ -52,7 +52,7 @@ export function InvariantBadge() {
         onClick={() => void showViolation(firstViolation)}
         {...hoverHandlers({ event: firstViolation.brokenAtEvent })}
       >
-        {mark}{' '}
+        {icon}{' '}
         <span>
           Invariant violated
           <span>
@@ -67,11 +67,11 @@ export function InvariantBadge() {
     <MenuButton
       button={
         <button type="button" className={styles.badge}>
-          {mark}{' '}
+          {icon}{' '}
           <span>
             Invariants violated
             <span>
-              : {labelOf(firstViolation.id)}, and {broken.length - 1} more
+              : {labelOf(firstViolation.id)}, and {violations.length - 1} more
             </span>
           </span>
         </button>
@@ -81,7 +81,7 @@ export function InvariantBadge() {
       groups={() => [
         {
           title: 'See how it was violated',
-          items: broken.map((one) => ({
+          items: violations.map((one) => ({
             id: one.id,
             title: `${lesson?.broken?.[one.id] ?? titleOf(one.id)}, ${formatSince(one.brokenAtUs)}`,
             note: one.says,

@@ -33,17 +33,17 @@ export interface OpenViews {
 export function useShownViews(): OpenViews {
   const lab = useLab((state) => state.lab);
   const labId = useLab((state) => state.labId);
-  const pinned = useLab((state) => state.baseline !== null);
+  const hasBaseline = useLab((state) => state.baseline !== null);
   const fitsTwoViews = useMedia(FITS_TWO_VIEWS);
   const chosen = useOpenViews();
   const stored = usePrefs((prefs) => prefs.views[labId]);
-  const wanted = chosen.labId === labId ? chosen.open : (stored ?? NONE);
+  const requestedIds = chosen.labId === labId ? chosen.open : (stored ?? NONE);
   const all = [
     TOPOLOGY,
     ...(lab?.views ?? []).filter((id) => VIEWS[id]),
-    ...COMPARISON_VIEWS.filter((id) => wanted.includes(id) || (pinned && id !== 'sweep')),
+    ...COMPARISON_VIEWS.filter((id) => requestedIds.includes(id) || (hasBaseline && id !== 'sweep')),
   ];
-  const userViews = knownViews(wanted, all).slice(0, fitsTwoViews ? 2 : 1);
+  const userViews = knownViews(requestedIds, all).slice(0, fitsTwoViews ? 2 : 1);
   const hasStep = useLab((state) => state.step !== null);
   const isStepping = useGuide(isStepped) || hasStep;
   const [lessonLayout, isGuided] = [useLessonLayout(), useGuide(({ guide }) => guide !== null)];
@@ -53,11 +53,11 @@ export function useShownViews(): OpenViews {
   const isDefault = userViews.length === 0;
   // Preload the code of the default views while the run is opening.
   const defaultIds = defaultViews(defaultLayout).join(' ');
-  const hasOpened = defaultLayout.opened !== undefined;
+  const hasExpandedCard = defaultLayout.opened !== undefined;
   useEffect(() => {
     for (const id of defaultIds.split(' ')) void VIEWS[id]?.preload();
-    for (const one of hasOpened ? [OpenedDetail, Wires] : []) void one.preload();
-  }, [defaultIds, hasOpened]);
+    for (const one of hasExpandedCard ? [OpenedDetail, Wires] : []) void one.preload();
+  }, [defaultIds, hasExpandedCard]);
   return {
     all,
     others: otherViews(all, defaultLayout),

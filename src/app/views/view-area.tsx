@@ -6,15 +6,15 @@ import { ChosenMessage } from '../diagram/canvas/letter';
 import { Legend } from '../diagram/canvas/legend';
 import { SystemButtons } from '../diagram/canvas/system-buttons';
 import { AggregationNotice } from '../diagram/canvas/aggregation-notice';
-import { LoadError } from '../state/loading/missing';
+import { LoadError } from '../state/loading/load-error';
 import { lazyComponent } from '../state/loading/lazy-component';
 import { useLab } from '../state/run/store';
 import { useSize } from '../../ui/use-size';
 import { useShare } from '../state/share';
 import { WIDE_SCREEN } from '../state/sheet';
 import { useMedia } from '../../ui/use-media';
-import { useOpeningCards } from './opening';
-import { ViewLayout } from './picture';
+import { useOpeningCards } from './use-opening-cards';
+import { ViewLayout } from './view-layout';
 import { TOPOLOGY } from '../state/view-choice';
 import { ViewButtons } from './view-buttons';
 import { useShownViews } from './use-shown-views';
@@ -36,23 +36,23 @@ interface ViewAreaProps {
 
 /** The canvas, and at most one more view beside it. */
 export function ViewArea({ tools, Settings }: ViewAreaProps) {
-  const missing = useLab((state) => state.missing);
+  const loadError = useLab((state) => state.missing);
   const awaitsGuide = useShare((share) => share.awaitsGuide);
-  const wide = useMedia(WIDE_SCREEN);
+  const isWideScreen = useMedia(WIDE_SCREEN);
   const bar = useRef<HTMLDivElement>(null);
   const barSize = useSize(bar);
   const views = useShownViews();
   const { open, opening } = views;
   const cards = useOpeningCards(opening);
-  if (missing) {
+  if (loadError) {
     return (
       <main className={styles.loadError}>
-        <LoadError {...missing} />
+        <LoadError {...loadError} />
       </main>
     );
   }
   // The toolbar overlays a corner of the node diagram when that is the only view. Other views end above it.
-  const isBarOverlaid = wide && open.length === 1 && open[0] === TOPOLOGY;
+  const isBarOverlaid = isWideScreen && open.length === 1 && open[0] === TOPOLOGY;
   return (
     <main
       className={classes(

@@ -11,10 +11,10 @@ import styles from './view-area.module.css';
 const MAX_BUTTONS = 2;
 
 /** A toggle for each of the lab's views, and a button that restores the default layout. */
-export function ViewButtons({ all, others, open, opening, toggle, showDefault: showFirst }: OpenViews) {
+export function ViewButtons({ all, others, open, opening, toggle, showDefault }: OpenViews) {
   const isLabView = (id: string): boolean => !COMPARISON_VIEWS.includes(id);
-  const offered = opening ? others : all;
-  const inMenu = others.filter(isLabView).length > MAX_BUTTONS ? offered.filter(isLabView) : [];
+  const offeredIds = opening ? others : all;
+  const inMenu = others.filter(isLabView).length > MAX_BUTTONS ? offeredIds.filter(isLabView) : [];
   const itemOf = (id: string): MenuItem => ({
     id,
     title: viewTitle(id),
@@ -26,11 +26,11 @@ export function ViewButtons({ all, others, open, opening, toggle, showDefault: s
   return (
     <div className={styles.views} role="group" aria-label="Views">
       {!opening && (
-        <button type="button" className={styles.view} onClick={showFirst}>
+        <button type="button" className={styles.view} onClick={showDefault}>
           <ArrowLeft size={14} aria-hidden="true" /> Overview
         </button>
       )}
-      {offered
+      {offeredIds
         .filter((id) => !inMenu.includes(id))
         .map(itemOf)
         .map(({ id, title, chosen, run }) => (

@@ -19,7 +19,7 @@ export class GroupPen extends SvgPen {
 
   /** Adds elements that are written already. */
   insert(svg: string): void {
-    this.parts.push(svg);
+    this.elements.push(svg);
   }
 
   /** Draws with the origin at a point, larger or smaller by a factor. */

@@ -52,7 +52,7 @@ const AVERAGING_SEC = 2;
 /** The number of sections that a card shows when its lab does not choose them. */
 const DEFAULT_SECTIONS = 2;
 /** A wire shows the first message of each time step, for the last `steps` steps. */
-const SAMPLE = { stepsASecond: 4, steps: 5 };
+const WIRE_SAMPLING = { stepsPerSec: 4, steps: 5 };
 
 /** The nodes currently present under a node id or group name. */
 function presentNodesNamed({ model, sim }: Session, name: string): SimNode[] {
@@ -83,7 +83,7 @@ function detailContext(
       : shared.members.reduce((all, { id }) => all + of(`${id}.${name}`), 0);
   const since = (us: number): number => Math.max(0, nowUs - us);
   const steadySec = AVERAGING_SEC * Math.max(1, spec.scenario.pace);
-  const steadyUs = since(steadySec * US_PER_S);
+  const averagingFromUs = since(steadySec * US_PER_S);
   return {
     ...shared,
     node,
@@ -95,16 +95,16 @@ function detailContext(
     steadySec,
     troubleUs: lastInputUs(session),
     count: (name, overUs) => sum(name, (one) => countOf(model, metrics, one, since(overUs), nowUs, nowUs)),
-    rate: (name) => sum(name, (one) => rateOf(model, metrics, one, steadyUs, nowUs, nowUs) || 0),
-    mean: (name) => meanOf(model, metrics, qualifiedName(name), steadyUs, nowUs, nowUs),
+    rate: (name) => sum(name, (one) => rateOf(model, metrics, one, averagingFromUs, nowUs, nowUs) || 0),
+    mean: (name) => meanOf(model, metrics, qualifiedName(name), averagingFromUs, nowUs, nowUs),
   };
 }
 
 /** Samples a few recent messages on each link to and from the node. They are chosen by send time, not by outcome. */
 function sampledWires({ item }: KindDetail, context: Watched): Wire[] {
   if (!item) return [];
-  const stepUs = context.secondUs / SAMPLE.stepsASecond;
-  const firstStep = Math.floor(context.nowUs / stepUs) - SAMPLE.steps + 1;
+  const stepUs = context.secondUs / WIRE_SAMPLING.stepsPerSec;
+  const firstStep = Math.floor(context.nowUs / stepUs) - WIRE_SAMPLING.steps + 1;
   const byLink = new Map<number, { from: string; to: string; items: Item[]; step: number }>();
   for (const { kind, subject, atUs } of context.recent()) {
     const step = Math.floor(atUs / stepUs);
@@ -112,13 +112,13 @@ function sampledWires({ item }: KindDetail, context: Watched): Wire[] {
     const message = subject as Message;
     const { from, to, link, number } = message;
     if ((from !== context.node.id && to !== context.node.id) || byLink.get(link)?.step === step) continue;
-    const shown = item(message, context);
-    if (shown)
+    const drawnItem = item(message, context);
+    if (drawnItem)
       byLink.set(link, {
         from,
         to,
         step,
-        items: [...(byLink.get(link)?.items ?? []), { ...shown, id: number }],
+        items: [...(byLink.get(link)?.items ?? []), { ...drawnItem, id: number }],
       });
   }
   return [...byLink.values()].map(({ from, to, items }) => ({ from, to, items }));
@@ -133,20 +133,20 @@ function drawSections(kind: KindDetail, node: SimNode, context: Watched): Map<st
       throw new Error(`The detail of ${node.kind} has no part called ${name}.`);
     return node.up ? parts[name]({ ...context, state: node.state as object }) : null;
   };
-  const isChosen = context.shows.length > 0;
-  const shown = new Map<string, readonly Widget[]>();
-  for (const name of isChosen ? context.shows : Object.keys({ ...parts, ...lasting })) {
-    const drawn = isChosen || shown.size < DEFAULT_SECTIONS ? draw(name) : null;
-    if (drawn) shown.set(name, [drawn].flat());
+  const hasChosenSections = context.shows.length > 0;
+  const widgetsBySection = new Map<string, readonly Widget[]>();
+  for (const name of hasChosenSections ? context.shows : Object.keys({ ...parts, ...lasting })) {
+    const drawn = hasChosenSections || widgetsBySection.size < DEFAULT_SECTIONS ? draw(name) : null;
+    if (drawn) widgetsBySection.set(name, [drawn].flat());
   }
-  return shown;
+  return widgetsBySection;
 }
 
 function recentEntries(session: Session): TraceEntry[] {
-  const [found, { events }] = [[] as TraceEntry[], session.sim.world];
+  const [entries, { events }] = [[] as TraceEntry[], session.sim.world];
   if (events > 0)
-    new PastTrace(session).visit(Math.max(1, events - RECENT_EVENTS), events, (entry) => found.push(entry));
-  return found;
+    new PastTrace(session).visit(Math.max(1, events - RECENT_EVENTS), events, (entry) => entries.push(entry));
+  return entries;
 }
 
 function hasFault({ model, sim }: Session, { from, to }: Wire | Arrow): boolean {
@@ -168,7 +168,7 @@ export function viewOfDetails(session: Session, { cards, ...options }: DetailsRe
   let entries: TraceEntry[] | undefined;
   const recent = (): TraceEntry[] => (entries ??= recentEntries(session));
   const finding = forCases.parts?.failureIn(session) ?? null;
-  const shown: Record<string, CardDetail> = {};
+  const cardDetails: Record<string, CardDetail> = {};
   const wires: DetailsView['wires'][number][] = [];
   const arrows: DetailsView['arrows'][number][] = [];
   for (const { id, shows = [] } of cards) {
@@ -177,19 +177,19 @@ export function viewOfDetails(session: Session, { cards, ...options }: DetailsRe
     const kind = node && session.catalogue.detail?.(node.kind);
     if (!node || !kind) continue;
     const baseContext = detailContext(session, node, { ...options, recent, shows, members, finding });
-    const [lender, name] = parseBorrowedDetail(shows);
-    const drawBorrowed = session.catalogue.detail?.(lender)?.lends?.[name];
+    const [lendingKind, name] = parseBorrowedDetail(shows);
+    const drawBorrowed = session.catalogue.detail?.(lendingKind)?.lends?.[name];
     if (drawBorrowed) {
-      const { arrows: own = [], ...detail } = drawBorrowed(baseContext);
-      shown[id] = detail;
-      arrows.push(...own.map((arrow) => ({ ...arrow, isFaulty: hasFault(session, arrow) })));
+      const { arrows: borrowedArrows = [], ...detail } = drawBorrowed(baseContext);
+      cardDetails[id] = detail;
+      arrows.push(...borrowedArrows.map((arrow) => ({ ...arrow, isFaulty: hasFault(session, arrow) })));
       continue;
     }
-    const parts = drawSections(kind, node, baseContext);
-    const context = shows.length > 0 ? baseContext : { ...baseContext, shows: [...parts.keys()] };
+    const sections = drawSections(kind, node, baseContext);
+    const context = shows.length > 0 ? baseContext : { ...baseContext, shows: [...sections.keys()] };
     const head = node.up ? kind.head?.({ ...context, state: node.state as object }) : null;
     const follows = kind.follows?.(context);
-    shown[id] = { ...head, ...(follows && { follows }), widgets: [...parts.values()].flat() };
+    cardDetails[id] = { ...head, ...(follows && { follows }), widgets: [...sections.values()].flat() };
     for (const arrow of kind.arrows?.(context) ?? [])
       arrows.push({ ...arrow, isFaulty: hasFault(session, arrow) });
     const sampled = sampledWires(kind, context);
@@ -197,5 +197,5 @@ export function viewOfDetails(session: Session, { cards, ...options }: DetailsRe
       if (!wires.some(({ from, to }) => from === wire.from && to === wire.to))
         wires.push({ ...wire, isFaulty: hasFault(session, wire) });
   }
-  return { nowUs: session.playheadUs, cards: shown, wires, arrows };
+  return { nowUs: session.playheadUs, cards: cardDetails, wires, arrows };
 }

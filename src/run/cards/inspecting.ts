@@ -7,7 +7,7 @@ import type { Simulation } from '../../kernel/simulation';
 import { valueAt } from '../../kernel/sparse';
 import type { SimNode } from '../../kernel/world';
 import { machinesOf, offeredActions, viewOfSummary, type NodeDetails } from './summaries';
-import { metricPlace } from '../metrics/metrics-of';
+import { lookUpMetric } from '../metrics/metrics-of';
 
 /** The state of a running node, as its kind presents it to the inspector. */
 function inspectState(sim: Simulation, node: SimNode): Plain {
@@ -47,7 +47,7 @@ export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number):
     policies,
     machines: machinesOf(sim, node),
     counters: REQUEST_COUNTERS.map((name) => {
-      const { index } = metricPlace(sim.model, `${node.id}.requests.${name}`);
+      const { index } = lookUpMetric(sim.model, `${node.id}.requests.${name}`);
       const total = metrics.fast.reduce(
         (sum, window) => sum + valueAt(window.counters, index),
         metrics.counters[index],

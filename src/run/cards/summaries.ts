@@ -14,7 +14,7 @@ import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { gridAt, type StepGrid } from '../../scenario/signals';
 import { measure } from '../metrics/measure';
-import { metricPlace } from '../metrics/metrics-of';
+import { lookUpMetric } from '../metrics/metrics-of';
 import { signalsNow, type Signals } from '../metrics/signals';
 
 /** The window over which a summary's metrics are computed. It is long enough to give steady numbers. */
@@ -74,18 +74,18 @@ export function viewOfSummary(
   step?: StepGrid | null,
 ): SummaryView {
   const kind = sim.kindOf(node);
-  const life = !node.present ? 'absent' : node.up ? 'up' : 'down';
+  const lifecycleStatus = !node.present ? 'absent' : node.up ? 'up' : 'down';
   const summary: NodeSummary = node.up
     ? kind.summary(node.state, node.params, node.policies, sim.world.nodes, localTimeUs(node, playheadUs))
     : { headline: { value: '', unit: '', help: '' }, meters: [] };
   const read = (value: number | string | Reading): number | string =>
     typeof value === 'object' ? readMetric(sim, node.id, value, playheadUs) : value;
-  const now = (): Signals =>
+  const currentSignals = (): Signals =>
     signalsNow({ model: sim.model, sim, playheadUs }, { node: node.id }, gridAt(step, playheadUs));
   const { value } = summary.headline;
   return {
     id: node.id,
-    life,
+    life: lifecycleStatus,
     ...(findingIn(sim)?.nodes.at(0)?.id === node.id && { isBlamed: true }),
     died: node.died,
     ...(isKilled(node) && { killed: true }),
@@ -95,7 +95,7 @@ export function viewOfSummary(
     isolated: isIsolated(sim, node),
     headline: {
       ...summary.headline,
-      ...(isHitRatio(value) ? hitPercent(sim, node, playheadUs, now()) : { value: read(value) }),
+      ...(isHitRatio(value) ? hitPercent(sim, node, playheadUs, currentSignals()) : { value: read(value) }),
     },
     chip: summary.chip ?? null,
     ...(summary.leads !== undefined && { leads: summary.leads }),
@@ -109,7 +109,7 @@ export function viewOfSummary(
     })),
     slots: summary.slots ?? null,
     note: summary.note ?? '',
-    ...(kind.isSource && { signals: clientSignals(now()) }),
+    ...(kind.isSource && { signals: clientSignals(currentSignals()) }),
     ...(kind.isSource &&
       !kind.data?.onlyWrites?.(node.params) &&
       readsStaleData(sim, node) && { getsOld: true }),
@@ -159,12 +159,12 @@ function statOf(sim: Simulation, id: string, reading: Reading, playheadUs: numbe
     measure({ model, sim, playheadUs }, stat === 'ratio' ? 'count' : stat, [qualifiedName(name)], fromUs);
   if (stat !== 'ratio')
     return stat === 'mean' && isUnknownGauge(sim, qualifiedName(metric)) ? NaN : read(metric);
-  const base = read(over);
-  return base > 0 ? read(metric) / base : NaN;
+  const denominator = read(over);
+  return denominator > 0 ? read(metric) / denominator : NaN;
 }
 
 function isUnknownGauge({ model, world }: Simulation, name: string): boolean {
-  const { type, index } = metricPlace(model, name);
+  const { type, index } = lookUpMetric(model, name);
   return type === 'gauge' && Number.isNaN(world.metrics.gauges[index]);
 }
 
@@ -219,28 +219,28 @@ export type ViewRequest = Pick<NodeView, 'name' | 'ask'>;
 
 /** Whether nodes of this kind provide data for the view with this name. */
 export function providesView({ pictures = [] }: AnyNodeKind, name: string): boolean {
-  return pictures.some((picture) => picture.name === name);
+  return pictures.some((provider) => provider.name === name);
 }
 
 export function snapshotNode<V extends NodeView = NodeView>(
   sim: Simulation,
   node: SimNode,
-  of: Pick<V, 'name' | 'ask'> | null,
+  request: Pick<V, 'name' | 'ask'> | null,
 ): NodeSnapshot<V> {
   const machine = machinesOf(sim, node).at(0);
-  const mode = machine && {
+  const currentState = machine && {
     id: machine.mode,
     title: machine.chart.modes.find(({ id }) => id === machine.mode)?.title ?? machine.mode,
     sinceUs: machine.sinceUs,
   };
   // Each module declares the data type of its views by name, so the cast is safe.
-  const picture = of && (viewDataOf(sim, node, of) as V['picture'] | null);
-  return { id: node.id, up: node.up, mode: mode ?? null, dial: dialOf(sim, node), picture };
+  const viewData = request && (viewDataOf(sim, node, request) as V['picture'] | null);
+  return { id: node.id, up: node.up, mode: currentState ?? null, dial: dialOf(sim, node), picture: viewData };
 }
 
 function viewDataOf(sim: Simulation, node: SimNode, { name, ask }: ViewRequest): Plain {
-  const picture = sim.kindOf(node).pictures?.find((one) => one.name === name);
-  return picture && node.state !== null ? picture.draw(node.state, node.params, ask, sim.world) : null;
+  const provider = sim.kindOf(node).pictures?.find((one) => one.name === name);
+  return provider && node.state !== null ? provider.draw(node.state, node.params, ask, sim.world) : null;
 }
 
 /** The node's countdown timer, converted from its local clock to simulated time. */
@@ -263,8 +263,8 @@ export function offeredActions(kind: AnyNodeKind, params: ParamValues): OfferedA
 /** The state machines of a node: its own, and those of its call policies. */
 export function machinesOf(sim: Simulation, node: SimNode): MachineView[] {
   if (!node.up) return [];
-  const own = sim.kindOf(node).machines?.(node.state, node.params) ?? [];
-  const ofPolicies = [...node.policies].flatMap(([key, policies]) =>
+  const nodeMachines = sim.kindOf(node).machines?.(node.state, node.params) ?? [];
+  const policyMachines = [...node.policies].flatMap(([key, policies]) =>
     policies.flatMap((policy): MachineView[] => {
       const view = policyKind(sim, policy.id).machine?.(policy.state, policy.params);
       if (!view) return [];
@@ -272,5 +272,5 @@ export function machinesOf(sim: Simulation, node: SimNode): MachineView[] {
       return [{ ...view, id, last: policy.lastChange, sinceUs: policy.stateSinceUs }];
     }),
   );
-  return [...own, ...ofPolicies];
+  return [...nodeMachines, ...policyMachines];
 }

@@ -19,11 +19,11 @@ import { TrialRunner } from './trial-runner';
 import type { Fix, FixSearch } from './types';
 
 /** The budget of simulator events. Once it is spent, no further failure is taken up. */
-export const FIX_EVENTS = 3_000_000;
+export const FIX_EVENT_BUDGET = 3_000_000;
 /** An edit helps when it removes this fraction of the impact, and at least `IMPACT_THRESHOLD` of all requests. */
 const MIN_GAIN = 0.3;
 /** A later candidate is preferred only when its impact is lower by more than this. */
-const CLEARLY_LESS = 0.04;
+const MIN_IMPACT_DIFFERENCE = 0.04;
 /** A slow component is fixed before a lost one only when it has four times the impact. */
 const SLOW_WEIGHT = 1 / 4;
 /** How many fixes are shown for the loss of a component, and for other failures. */
@@ -43,7 +43,7 @@ interface FixTarget {
   /** The row of the report. Null for an overload, which has no row and is measured first. */
   row: Failure | null;
   /** For an overload, the factor by which the capacity must grow; else null. */
-  needs: number | null;
+  capacityFactor: number | null;
 }
 
 interface SearchContext extends FixOptions {
@@ -59,28 +59,28 @@ export async function findFixes(
   runJob: RunJob,
   options: FixOptions = {},
 ): Promise<FixSearch> {
-  const { budgetEvents = FIX_EVENTS, onProgress } = options;
+  const { budgetEvents = FIX_EVENT_BUDGET, onProgress } = options;
   const targets = targetsOf(report);
-  const found: FixSearch = { mends: [], unmended: [] };
-  if (targets.length === 0) return found;
+  const result: FixSearch = { mends: [], unmended: [] };
+  if (targets.length === 0) return result;
   const runner = new TrialRunner(runJob, report);
   const [scenario] = await Promise.all([runJob({ does: 'turned' }), runner.runBaselines(budgetEvents / 50)]);
   const context: SearchContext = { ...options, kinds, scenario, report, runner };
   for (const [index, target] of targets.entries()) {
     if (index > 0 && runner.events > budgetEvents) {
-      const left = targets.slice(index).map(({ title }) => title);
-      found.unmended.push(`To save time, nothing was tried for these: ${left.join('; ')}.`);
+      const skippedTitles = targets.slice(index).map(({ title }) => title);
+      result.unmended.push(`To save time, nothing was tried for these: ${skippedTitles.join('; ')}.`);
       break;
     }
     onProgress?.(
       Math.min(0.99, Math.max(index / targets.length, runner.events / budgetEvents)),
       `Fixing ${target.part}`,
     );
-    const fixed = await fixOne(context, target, found.mends);
-    if (typeof fixed === 'string') found.unmended.push(fixed);
-    else found.mends.push(...fixed);
+    const fixesOrReason = await fixOne(context, target, result.mends);
+    if (typeof fixesOrReason === 'string') result.unmended.push(fixesOrReason);
+    else result.mends.push(...fixesOrReason);
   }
-  return found;
+  return result;
 }
 
 /** An overload first. Then, ordered by impact, each component's worse loss (crash or kill) and its slowdown. */
@@ -89,20 +89,20 @@ function targetsOf({ failures, calm: baseline, load }: Report): FixTarget[] {
   const weight = (one: Failure): number => mean(one.harmed) * (isSlow(one) ? SLOW_WEIGHT : 1);
   const rows = failures
     .filter(
-      ({ harms: impacts, harmed: impacted }) =>
-        impacts && mean(impacted) > mean(baseline.harmed) + IMPACT_THRESHOLD,
+      ({ harms: hasImpact, harmed: impacted }) =>
+        hasImpact && mean(impacted) > mean(baseline.harmed) + IMPACT_THRESHOLD,
     )
     .filter(
       (one, i, all) =>
         all.findIndex((other) => other.part === one.part && isSlow(other) === isSlow(one)) === i,
     )
     .sort((a, b) => weight(b) - weight(a))
-    .map((row): FixTarget => ({ part: row.part, title: row.title, fault: faultOf(row), row, needs: null }));
-  const part = load?.full.at(0);
-  if (!load || part === undefined || load.times[1] >= 1) return rows;
-  const title = `${part} ${load.fallsBehind ? 'falls behind' : 'is overloaded'}`;
+    .map((row): FixTarget => ({ part: row.part, title: row.title, fault: faultOf(row), row, capacityFactor: null }));
+  const bottleneck = load?.full.at(0);
+  if (!load || bottleneck === undefined || load.times[1] >= 1) return rows;
+  const title = `${bottleneck} ${load.fallsBehind ? 'falls behind' : 'is overloaded'}`;
   return [
-    { part, title, fault: { action: 'spike', factor: 1 }, row: null, needs: 1 / load.times[0] },
+    { part: bottleneck, title, fault: { action: 'spike', factor: 1 }, row: null, capacityFactor: 1 / load.times[0] },
     ...rows,
   ];
 }
@@ -119,41 +119,41 @@ const helps = (before: number, after: number): boolean =>
 async function fixOne(
   context: SearchContext,
   target: FixTarget,
-  known: readonly Fix[],
+  knownFixes: readonly Fix[],
 ): Promise<Fix[] | string> {
   const { kinds, scenario, report, runner, limits } = context;
-  const { fault, row, needs, title } = target;
+  const { fault, row, capacityFactor: needs, title } = target;
   const card = cardOf(scenario, target.part);
-  const isLost = fault.action === 'crash' || fault.action === 'kill';
+  const isComponentLost = fault.action === 'crash' || fault.action === 'kill';
   const allowed = (
-    card ? candidatesFor({ kinds, scenario, card, isLost, needs, p99Ms: report.calm.p99Ms }) : []
+    card ? candidatesFor({ kinds, scenario, card, isLost: isComponentLost, needs, p99Ms: report.calm.p99Ms }) : []
   ).filter((one) => !limits || breachOf(kinds, limits, scenario, one.scenario) === null);
   if (allowed.length === 0) return `The report knows no fix for when ${title}.`;
   const budget = Math.max(limits?.budget ?? Infinity, costOf(scenario));
   const candidates = allowed.filter((one) => costOf(one.scenario) <= budget);
   if (candidates.length === 0) return `The budget allows no fix for when ${title}.`;
   const before = row?.harmed ?? rangeOf((await runner.runAllSeeds(null, fault)).map(impactOf));
-  const index = row ? report.seeds.indexOf(row.run.seed) : 0;
-  const tried = await Promise.all(
+  const seedIndex = row ? report.seeds.indexOf(row.run.seed) : 0;
+  const trials = await Promise.all(
     candidates.map(async (one) => ({
       ...one,
-      impact: impactOf(await runner.runSeed(one.scenario, fault, index)),
+      impact: impactOf(await runner.runSeed(one.scenario, fault, seedIndex)),
     })),
   );
-  let left = tried.filter(({ impact }) => helps(before[1], impact));
+  let remaining = trials.filter(({ impact }) => helps(before[1], impact));
   const fixes: Fix[] = [];
-  while (left.length > 0 && fixes.length < (isLost ? MAX_FIXES.lost : MAX_FIXES.other)) {
-    const least = Math.min(...left.map(({ impact }) => impact));
-    const best = left.filter(({ impact }) => impact <= least + CLEARLY_LESS)[0];
+  while (remaining.length > 0 && fixes.length < (isComponentLost ? MAX_FIXES.lost : MAX_FIXES.other)) {
+    const lowestImpact = Math.min(...remaining.map(({ impact }) => impact));
+    const best = remaining.filter(({ impact }) => impact <= lowestImpact + MIN_IMPACT_DIFFERENCE)[0];
     const fix =
-      known.find(({ says }) => says === best.says) ??
-      (await verifyCandidate(context, target, best, before, index));
+      knownFixes.find(({ says }) => says === best.says) ??
+      (await verifyCandidate(context, target, best, before, seedIndex));
     if (fix) fixes.push(fix);
-    left = left.filter((one) => (fix ? one.means !== best.means : one !== best));
+    remaining = remaining.filter((one) => (fix ? one.means !== best.means : one !== best));
   }
-  if (fixes.length > 0) return fixes.filter((one) => !known.includes(one));
-  const means = [...new Set(candidates.map((one) => one.means))];
-  return `Nothing helps much when ${title}. Tried: ${joinWithConjunction(means, 'and')}.`;
+  if (fixes.length > 0) return fixes.filter((one) => !knownFixes.includes(one));
+  const techniques = [...new Set(candidates.map((one) => one.means))];
+  return `Nothing helps much when ${title}. Tried: ${joinWithConjunction(techniques, 'and')}.`;
 }
 
 /**
@@ -164,7 +164,7 @@ async function verifyCandidate(
   { part, title, fault }: FixTarget,
   candidate: Candidate,
   before: Range,
-  index: number,
+  seedIndex: number,
 ): Promise<Fix | null> {
   const changed = candidate.scenario;
   const [runs, baselines] = await Promise.all([
@@ -175,19 +175,19 @@ async function verifyCandidate(
   const hurtsBaseline = mean(baselines.map(({ added }) => added)) > IMPACT_THRESHOLD;
   if (hurtsBaseline || after[1] >= before[0] || !helps(mean(before), mean(after))) return null;
   const euros = costOf(changed, scenario.prices) - costOf(scenario, scenario.prices);
-  const also = describeSideEffect(runs[index]);
-  const worse = await findRegressions(runner, report, [scenario, changed], title);
-  const causes = worse.length > 0 ? growthWords(kinds, changed) : [];
-  const costs = [
+  const sideEffect = describeSideEffect(runs[seedIndex]);
+  const regressions = await findRegressions(runner, report, [scenario, changed], title);
+  const causes = regressions.length > 0 ? growthWords(kinds, changed) : [];
+  const tradeOffs = [
     formatMonthlyCost(euros),
     ...describeBaselineTradeOffs(baselines),
-    ...worse,
+    ...regressions,
     ...causes.filter((words) => !report.growth.includes(words)),
     candidate.catch ?? [],
-    also === null ? [] : `In the failure, ${also}.`,
+    sideEffect === null ? [] : `In the failure, ${sideEffect}.`,
   ];
   const { says, why } = candidate;
-  const { run } = runs[index];
+  const { run } = runs[seedIndex];
   return {
     says,
     why,
@@ -195,9 +195,9 @@ async function verifyCandidate(
     cures: title,
     before,
     after,
-    costs: costs.flat().join(' '),
+    costs: tradeOffs.flat().join(' '),
     euros,
-    harmsElsewhere: worse.length > 0,
+    harmsElsewhere: regressions.length > 0,
     run,
     scenario: changed,
   };

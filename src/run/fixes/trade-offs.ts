@@ -12,7 +12,7 @@ import type { TrialRunner } from './trial-runner';
 /** A failure has got worse when one run's impact is this far above the range in the report. */
 const REGRESSION_MARGIN = 0.1;
 /** Smaller increases than these, in relative latency and in the share of failed or slow requests, may be noise. */
-const NOISE = { longer: 0.05, harmed: 0.003 };
+const NOISE = { latencyRatio: 0.05, harmed: 0.003 };
 
 export const mean = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0) / values.length;
 
@@ -27,18 +27,18 @@ export function formatMonthlyCost(euros: number): string {
 export function describeBaselineTradeOffs(baselines: readonly TrialComparison[]): string[] {
   const meansBeforeAndAfter = (read: (one: TrialComparison['baseline']) => number): number[] =>
     (['baseline', 'tried'] as const).map((which) => mean(baselines.map((one) => read(one[which]))));
-  const [[impacted, impactedNow], [ms, msNow]] = [
+  const [[impacted, impactedNow], [meanMs, meanMsNow]] = [
     meansBeforeAndAfter(impactShare),
     meansBeforeAndAfter(({ meanUs }) => meanUs / US_PER_MS),
   ];
   const formatPercent = (share: number): string => `${(100 * share).toFixed(1)} %`;
-  const also = baselines.map((one) => describeSideEffect(one)).find((words) => words !== null);
+  const sideEffect = baselines.map((one) => describeSideEffect(one)).find((words) => words !== null);
   return [
     impactedNow > impacted + NOISE.harmed &&
       `Without a failure, ${formatPercent(impactedNow)} of requests are failed or slow, not ${formatPercent(impacted)}.`,
-    msNow > ms * (1 + NOISE.longer) &&
-      `Latency is ${formatAmountRange([msNow, msNow])} ms, not ${formatAmountRange([ms, ms])}.`,
-    also !== undefined && `Without a failure, ${also}.`,
+    meanMsNow > meanMs * (1 + NOISE.latencyRatio) &&
+      `Latency is ${formatAmountRange([meanMsNow, meanMsNow])} ms, not ${formatAmountRange([meanMs, meanMs])}.`,
+    sideEffect !== undefined && `Without a failure, ${sideEffect}.`,
   ].filter((words) => words !== false);
 }
 
@@ -52,8 +52,8 @@ export async function findRegressions(
   [before, after]: readonly Scenario[],
   fixedTitle: string,
 ): Promise<string[]> {
-  const old = cardsOf(before).map(({ name }) => name);
-  const rows = failures
+  const oldComponents = cardsOf(before).map(({ name }) => name);
+  const worsenedFailures = failures
     .filter(
       ({ title, fault, harmed: impacted }) =>
         title !== fixedTitle && fault !== 'kill' && impacted[1] < 1 - REGRESSION_MARGIN,
@@ -63,8 +63,8 @@ export async function findRegressions(
       const change = `${formatPercentRange(row.harmed)} → ${formatPercentRange(run.share)}`;
       return run.share > row.harmed[1] + REGRESSION_MARGIN ? `It is worse when ${row.title}: ${change}.` : [];
     });
-  const added = cardsOf(after)
-    .filter(({ name }) => !old.includes(name))
+  const newComponentCrashes = cardsOf(after)
+    .filter(({ name }) => !oldComponents.includes(name))
     .map(async ({ name }) => {
       const fault: Fault = { action: 'crash', part: name };
       const impacted = rangeOf((await runner.runAllSeeds(after, fault)).map(({ run }) => run.share));
@@ -72,5 +72,5 @@ export async function findRegressions(
         ? `A crash of the new component ${name} affects ${formatPercentRange(impacted)}.`
         : [];
     });
-  return (await Promise.all([...rows, ...added])).flat();
+  return (await Promise.all([...worsenedFailures, ...newComponentCrashes])).flat();
 }

@@ -45,16 +45,16 @@ export class TrialRunner {
 
   /** Runs one seed, given by its index. @param modifiedScenario the modified scenario, or null for the original */
   async runSeed(
-    changed: Scenario | null,
+    modifiedScenario: Scenario | null,
     fault: Trial['fault'],
     seedIndex: number,
   ): Promise<TrialComparison> {
-    const trial = { ...this.trials[seedIndex], fault, ...(changed && { changed }) };
+    const trial = { ...this.trials[seedIndex], fault, ...(modifiedScenario && { changed: modifiedScenario }) };
     return compare(trial, await this.runTrial(trial), this.baselines[seedIndex]);
   }
 
-  runAllSeeds(changed: Scenario | null, fault: Trial['fault']): Promise<TrialComparison[]> {
-    return Promise.all(this.trials.map((_, seedIndex) => this.runSeed(changed, fault, seedIndex)));
+  runAllSeeds(modifiedScenario: Scenario | null, fault: Trial['fault']): Promise<TrialComparison[]> {
+    return Promise.all(this.trials.map((_, seedIndex) => this.runSeed(modifiedScenario, fault, seedIndex)));
   }
 
   private async runTrial(trial: Trial): Promise<TrialResult> {

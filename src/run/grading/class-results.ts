@@ -78,8 +78,8 @@ export async function collectResults(sources: readonly ResultSource[]): Promise<
     unread: [],
     notes: [],
   };
-  const files: ResolvedGuide[] = [];
-  const found = sources.flatMap((source) => linksIn(source, files, all));
+  const fileGuides: ResolvedGuide[] = [];
+  const found = sources.flatMap((source) => linksIn(source, fileGuides, all));
   if (found.length > CLASS_LIMITS.links) {
     const [first, ...rest] = found.splice(CLASS_LIMITS.links);
     all.unread.push(
@@ -95,15 +95,15 @@ export async function collectResults(sources: readonly ResultSource[]): Promise<
     if (!guides.has(key)) guides.set(key, await guideOf(link));
     link.known = guides.get(key) ?? null;
   }
-  const known = [...[...guides.values()].flatMap((one) => (one?.ok ? [one.value] : [])), ...files];
-  const piles = new SubmissionGrouper(all, known);
+  const resolvedGuides = [...[...guides.values()].flatMap((one) => (one?.ok ? [one.value] : [])), ...fileGuides];
+  const grouper = new SubmissionGrouper(all, resolvedGuides);
   const problems: [LocatedLink, string | null][] = [];
-  for (const link of links) problems.push([link, await piles.add(link)]);
+  for (const link of links) problems.push([link, await grouper.add(link)]);
   const names = all.piles.flatMap(({ handed }) => handed.map(({ name }) => name)).filter(Boolean);
   for (const [link, problem] of problems)
     if (problem !== null) all.unread.push(describeUnreadLink(link, problem, names));
-  const quoted = links.filter((link) => isBareGuide(link) && link.isQuoted).length;
-  if (quoted > 0) all.notes.push(`The link to the guide itself is quoted ${counted(quoted, 'time')}.`);
+  const quotedCount = links.filter((link) => isBareGuide(link) && link.isQuoted).length;
+  if (quotedCount > 0) all.notes.push(`The link to the guide itself is quoted ${counted(quotedCount, 'time')}.`);
   all.piles.sort((a, b) => b.handed.length - a.handed.length);
   return all;
 }
@@ -142,7 +142,7 @@ export const TOO_LARGE = `it has more than ${CLASS_LIMITS.bytes / 1e6} MB`;
 
 function linksIn(
   source: ResultSource,
-  files: ResolvedGuide[],
+  fileGuides: ResolvedGuide[],
   { unread, challenges }: CollectedResults,
 ): LocatedLink[] {
   const name = oneLine(source.name);
@@ -154,7 +154,7 @@ function linksIn(
   if ('bytes' in source && /^\s*\{/.test(text.value) && /"faultline"\s*:\s*"guide"/.test(text.value)) {
     const read = readFile(name, source.bytes);
     if (!read.ok) unread.push(read.problem);
-    else if ('guide' in read.value) files.push(resolveOwnGuide(read.value.guide, null));
+    else if ('guide' in read.value) fileGuides.push(resolveOwnGuide(read.value.guide, null));
     return [];
   }
   if ('bytes' in source && isChallenge(source.bytes)) {
@@ -236,7 +236,7 @@ class SubmissionGrouper {
   /** Adds the result that a link carries. @returns why the link is unusable, or null */
   async add(link: LocatedLink): Promise<string | null> {
     const { known, result, answers } = link;
-    if (result) return this.addNamed(link, result);
+    if (result) return this.addNamedResult(link, result);
     if (!known) return 'a link to a lab, without a result. Ask for the link under “Your result”.';
     if (!known.ok) return known.problem;
     if (answers === null)
@@ -247,25 +247,25 @@ class SubmissionGrouper {
     const [, code, revision] = /^([\dyn]*)(?:\.(.*))?/.exec(answers) as (string | undefined)[];
     if ('id' in guide && (revision ?? FIRST_REVISIONS[`${labId}/${guide.id}`]) !== mark) return OLDER_VERSION;
     // Text that follows the link may look like more answers, so cut the code to the guide's length.
-    const own = (code ?? '').slice(0, 2 * guide.stops.length);
-    const path = 'id' in guide ? `${own}.${mark}` : own;
-    return this.put(link, known.value, { name: '', atSec: null, answers: own, tries: {} }, path);
+    const answerCode = (code ?? '').slice(0, 2 * guide.stops.length);
+    const path = 'id' in guide ? `${answerCode}.${mark}` : answerCode;
+    return this.addSubmission(link, known.value, { name: '', atSec: null, answers: answerCode, tries: {} }, path);
   }
 
-  private async addNamed(link: LocatedLink, { version, packed }: Packed): Promise<string | null> {
+  private async addNamedResult(link: LocatedLink, { version, packed }: Packed): Promise<string | null> {
     const read = await readResult(version, packed);
     if (!read.ok) return `the result was not read: ${read.problem} ${ASK_AGAIN}`;
     const { known } = link;
-    const fits = ({ mark }: ResolvedGuide): boolean => mark === read.value.mark;
+    const hasSameFingerprint = ({ mark }: ResolvedGuide): boolean => mark === read.value.mark;
     // If the guide in this link is damaged, look for it among the guides from other links and files.
-    const guide = known?.ok && fits(known.value) ? known.value : this.known.find(fits);
-    if (guide) return this.put(link, guide, read.value, `${version}.${packed}.e`);
+    const guide = known?.ok && hasSameFingerprint(known.value) ? known.value : this.known.find(hasSameFingerprint);
+    if (guide) return this.addSubmission(link, guide, read.value, `${version}.${packed}.e`);
     const who = `the result of “${read.value.name}”`;
     if (known?.ok && 'id' in known.value.guide) return `${who}: ${OLDER_VERSION}`;
     return `${who} has no whole guide in its link. Add the file of its guide, or the link to it.`;
   }
 
-  private async put(
+  private async addSubmission(
     link: LocatedLink,
     known: ResolvedGuide,
     { name, atSec, answers, tries, acts }: Omit<Result, 'mark' | 'atSec'> & { atSec: number | null },
@@ -273,16 +273,16 @@ class SubmissionGrouper {
   ): Promise<string | null> {
     const work = readWork(known.guide, answers, tries, acts);
     if (!work) return ANSWERS_MISMATCH;
-    const pile = await this.submissionsFor(known);
-    if (!pile) return `there is no lab called ${known.labId}.`;
+    const submissions = await this.submissionsFor(known);
+    if (!submissions) return `there is no lab called ${known.labId}.`;
     const key = `${known.labId} ${known.mark} ${code}`;
     const before = this.seen.get(key);
     this.seen.set(key, link);
     // Anonymous results with the same answers have the same link, so a repeat is not always a duplicate.
     const isAdjacent = before?.source === link.source && link.line <= before.lastLine;
-    if (before && (atSec !== null || link.isQuoted || before.isQuoted || isAdjacent)) pile.copies.push(name);
+    if (before && (atSec !== null || link.isQuoted || before.isQuoted || isAdjacent)) submissions.copies.push(name);
     else
-      pile.handed.push({
+      submissions.handed.push({
         name,
         atSec,
         work,
@@ -301,15 +301,15 @@ class SubmissionGrouper {
       this.all.notes.push(`“${oneLine(guide.title)}”: ${OTHER_VERSION}`);
     const { scenario, invariants, knobs } = originalLab ?? currentLab;
     const { title, stops } = guide;
-    const pile = {
+    const submissions = {
       lab: { scenario, invariants, knobs },
       guide: { id: key, title, stops },
       handed: [],
       copies: [],
     };
-    this.byGuide.set(key, pile);
-    this.all.piles.push(pile);
-    return pile;
+    this.byGuide.set(key, submissions);
+    this.all.piles.push(submissions);
+    return submissions;
   }
 }
 
@@ -329,20 +329,20 @@ export async function gradeSubmissions(
   judge: Judge,
   onProgress: (share: number) => void = () => undefined,
 ): Promise<ClassResults> {
-  const rights = await judge.rights();
-  const marked = handed.map((one): Marked & { judged: Record<number, Judged> } => ({ ...one, judged: {} }));
+  const correctAnswers = await judge.rights();
+  const graded = handed.map((one): Marked & { judged: Record<number, Judged> } => ({ ...one, judged: {} }));
   const goals = guide.stops.flatMap(({ goal }, index) => (goal ? [index] : []));
   for (const [k, index] of goals.entries()) {
-    const known = new Map<string, Judged>();
-    for (const [i, { work, judged }] of marked.entries()) {
+    const gradeByKnobs = new Map<string, Judged>();
+    for (const [i, { work, judged }] of graded.entries()) {
       if (!(index in work.tries)) continue;
       const key = JSON.stringify(work.tries[index]);
-      judged[index] = known.get(key) ?? (await judge.tryGoal(index, work.tries[index]));
-      known.set(key, judged[index]);
-      onProgress((k + (i + 1) / marked.length) / goals.length);
+      judged[index] = gradeByKnobs.get(key) ?? (await judge.tryGoal(index, work.tries[index]));
+      gradeByKnobs.set(key, judged[index]);
+      onProgress((k + (i + 1) / graded.length) / goals.length);
     }
   }
-  return { guide, rights, marked, copies };
+  return { guide, rights: correctAnswers, marked: graded, copies };
 }
 
 /** The error message for a guide that could not be run. It lists the results left ungraded. */

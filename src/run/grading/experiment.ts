@@ -12,9 +12,9 @@ export function runExperiment(
   catalogue: Catalogue,
   lab: Lab,
   experiment: Experiment,
-  beside = false,
+  isComparisonRun = false,
 ): Session {
-  const { inputs, ...setup } = experimentSetup(lab, experiment, beside);
+  const { inputs, ...setup } = experimentSetup(lab, experiment, isComparisonRun);
   const session = new Session(
     catalogue,
     { ...setup, log: createLog(inputs) },
@@ -32,6 +32,6 @@ export function judgeExperiment(
   claims: Claims,
 ): { held: boolean; says: string } {
   const run = runViewOf(runExperiment(catalogue, lab, experiment));
-  const other = experiment.beside ? runViewOf(runExperiment(catalogue, lab, experiment, true)) : run;
-  return claims[experiment.id](run, other);
+  const comparisonRun = experiment.beside ? runViewOf(runExperiment(catalogue, lab, experiment, true)) : run;
+  return claims[experiment.id](run, comparisonRun);
 }

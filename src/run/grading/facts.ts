@@ -10,9 +10,9 @@ import { runViewOf } from '../metrics/view';
 /** The value that a fact about a metric asserts bounds on. @throws Error when the run lacks the metric */
 export function measureFact(session: Session, fact: Extract<Fact, { metric: string }>): number {
   const { metric, stat, over, fromSec = 0 } = fact;
-  const of = (names: readonly string[]): number =>
+  const measureSum = (names: readonly string[]): number =>
     measure(session, stat === 'now' ? 'last' : stat, names, fromSec * US_PER_S);
-  return over ? of([metric]) / of(over) : of([metric]);
+  return over ? measureSum([metric]) / measureSum(over) : measureSum([metric]);
 }
 
 /** Tells whether a fact holds at the playhead. @throws Error when the run lacks what the fact names */
@@ -20,8 +20,8 @@ export function factHolds(session: Session, fact: Fact): boolean {
   if ('isRight' in fact) return fact.isRight;
   if ('promise' in fact) return runViewOf(session).held(fact.promise) === fact.held;
   if ('metric' in fact) {
-    const figure = measureFact(session, fact);
-    return figure >= (fact.atLeast ?? -Infinity) && figure <= (fact.atMost ?? Infinity);
+    const value = measureFact(session, fact);
+    return value >= (fact.atLeast ?? -Infinity) && value <= (fact.atMost ?? Infinity);
   }
   const node = nodeOf(session.sim.world, fact.node);
   if (!node) throw new Error(`There is no node called ${fact.node}.`);

@@ -31,19 +31,19 @@ const WINDOW_US = 100_000;
 /** An attempt must keep at least this fraction of the baseline's successful responses. */
 const MIN_SUCCESS_SHARE = 0.5;
 /** The event limit of an attempt: `times` the baseline's events, but at least `atLeast`. */
-const MAX_EVENTS = { times: 20, always: 1_000_000 };
+const MAX_EVENTS = { times: 20, atLeast: 1_000_000 };
 
 interface GoalMeasurement extends Pick<Judged, 'figures' | 'hung'> {
-  answers: number;
+  successCount: number;
   events: number;
   /** For each input, the status of its target nodes just before it: `absent`, `present` or `leads`, comma-separated. */
-  hit: string[];
+  targetStatuses: string[];
   /** Ids of the inputs that had no effect. */
-  refused: string[];
+  rejectedInputIds: string[];
 }
 
 export class GoalJudge {
-  private readonly begin: (knobs: KnobValues) => Session;
+  private readonly createSession: (knobs: KnobValues) => Session;
   private readonly lab: GuideLab;
   private readonly goal: Goal;
   private readonly untilUs: number;
@@ -51,44 +51,44 @@ export class GoalJudge {
 
   /** @throws Error when the stop has no goal */
   constructor(catalogue: Catalogue, lab: GuideLab, guide: Guide, index: number) {
-    const stop = guide.stops.at(index);
-    if (!stop?.goal) throw new Error(`Slide ${index + 1} has no goal.`);
-    this.begin = (knobs) => createSessionFor(catalogue, lab, guide, index, knobs);
+    const slide = guide.stops.at(index);
+    if (!slide?.goal) throw new Error(`Slide ${index + 1} has no goal.`);
+    this.createSession = (knobs) => createSessionFor(catalogue, lab, guide, index, knobs);
     this.lab = lab;
-    this.goal = stop.goal;
-    this.untilUs = stopUs(stop);
+    this.goal = slide.goal;
+    this.untilUs = stopUs(slide);
   }
 
   /** @throws Error when the baseline cannot be run, or lacks a metric or invariant that the goal names */
   *judge(knobs: KnobValues): Resumable<Judged> {
     const baseline = (this.baseline ??= yield* this.runBaseline());
-    const refused = (refusal: string): Judged => ({ isMet: false, figures: [], hung: 0, refusal });
-    const problem = knobsProblem(baseline.trouble, this.goal, knobs);
-    if (problem !== null) return refused(problem);
+    const rejectAttempt = (refusal: string): Judged => ({ isMet: false, figures: [], hung: 0, refusal });
+    const knobsError = knobsProblem(baseline.trouble, this.goal, knobs);
+    if (knobsError !== null) return rejectAttempt(knobsError);
     try {
-      const maxEvents = Math.max(MAX_EVENTS.always, MAX_EVENTS.times * baseline.measured.events);
+      const maxEvents = Math.max(MAX_EVENTS.atLeast, MAX_EVENTS.times * baseline.measured.events);
       const attempt =
         Object.keys(knobs).length === 0
           ? baseline.measured
-          : yield* this.measure(this.begin(knobs), maxEvents);
-      if (!attempt) return refused('With these settings the run takes too long to compute.');
+          : yield* this.measure(this.createSession(knobs), maxEvents);
+      if (!attempt) return rejectAttempt('With these settings the run takes too long to compute.');
       const { figures, hung } = attempt;
       const refusal = findDodgedFault(baseline.measured, attempt, baseline.inputs);
-      const { answers } = baseline.measured;
-      if (refusal === null && attempt.answers < MIN_SUCCESS_SHARE * answers) {
-        const shortfall = `successful requests fell from ${answers} to ${attempt.answers}, and at least half must stay`;
+      const { successCount: answers } = baseline.measured;
+      if (refusal === null && attempt.successCount < MIN_SUCCESS_SHARE * answers) {
+        const shortfall = `successful requests fell from ${answers} to ${attempt.successCount}, and at least half must stay`;
         return { isMet: false, figures, hung, refusal, shortfall };
       }
       const isMet = refusal === null && this.goal.aims.every((aim, i) => isWithin(aim, figures[i]));
       return { isMet, figures, hung, refusal };
     } catch (error) {
-      if (error instanceof ScenarioProblem || error instanceof RunStopped) return refused(error.message);
+      if (error instanceof ScenarioProblem || error instanceof RunStopped) return rejectAttempt(error.message);
       throw error;
     }
   }
 
   private *runBaseline(): Resumable<NonNullable<GoalJudge['baseline']>> {
-    const session = this.begin({});
+    const session = this.createSession({});
     const { inputs } = session.branch;
     const sources = session.model.nodes.filter(({ kind }) => kind.isSource).map(({ id }) => id);
     const measured = yield* this.measure(session, Infinity);
@@ -110,26 +110,26 @@ export class GoalJudge {
       for (const input of inputs)
         if (Math.max(0, input.atUs - 1) === us) hit.push(targetStatuses(session, input));
     }
-    const [answers, ...atStop] = readers.map((read) => read());
-    const waiting = aims.map((aim) =>
+    const [answers, ...valuesAtSlide] = readers.map((read) => read());
+    const pendingTrackers = aims.map((aim) =>
       aim.stat === 'failed' ? trackPendingRequests(session, aim.metric) : null,
     );
-    for (let us = this.untilUs; us < this.untilUs + GRACE_PERIOD_US && waiting.some((one) => one?.().open);) {
+    for (let us = this.untilUs; us < this.untilUs + GRACE_PERIOD_US && pendingTrackers.some((one) => one?.().open);) {
       us += GRACE_PERIOD_US / 20;
       if (!(yield* advanceInSlices(session, us, maxEvents))) return null;
     }
-    const lateFailures = waiting.map((one) => one?.().lost ?? 0);
-    const figures = atStop.map((figure, i) =>
-      Number.isFinite(figure) ? roundAsDisplayed(figure) + lateFailures[i] : null,
+    const lateFailures = pendingTrackers.map((one) => one?.().lost ?? 0);
+    const figures = valuesAtSlide.map((value, i) =>
+      Number.isFinite(value) ? roundAsDisplayed(value) + lateFailures[i] : null,
     );
     const refused = session.refusals.take().map(({ input }) => input.id);
     return {
       figures,
-      hung: waiting.find(Boolean)?.().open ?? 0,
-      answers,
+      hung: pendingTrackers.find(Boolean)?.().open ?? 0,
+      successCount: answers,
       events: session.sim.world.events,
-      hit,
-      refused,
+      targetStatuses: hit,
+      rejectedInputIds: refused,
     };
   }
 }
@@ -137,8 +137,8 @@ export class GoalJudge {
 const SUCCESS_COUNT: Aim = { says: '', metric: 'throughputPerSec', stat: 'count' };
 
 /** Rounds a value as it is displayed, so that the grade agrees with what the student sees. */
-function roundAsDisplayed(figure: number): number {
-  return Math.abs(figure) >= 100 ? Math.round(figure) : Number(figure.toPrecision(3));
+function roundAsDisplayed(value: number): number {
+  return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
 }
 
 /** Starts measuring a target at the playhead. @returns a function that reads its value so far */
@@ -169,10 +169,10 @@ function targetStatuses({ sim, playheadUs }: Session, { action, target }: Input)
   const states = names.map((name) => {
     const node = nodeOf(sim.world, name);
     if (!node?.present) return 'absent';
-    const leading = sim.kindOf(node).narration?.leads?.mode;
+    const leaderState = sim.kindOf(node).narration?.leads?.mode;
     const leads =
       viewOfSummary(sim, node, playheadUs).leads ??
-      machinesOf(sim, node).some(({ mode }) => mode === leading);
+      machinesOf(sim, node).some(({ mode }) => mode === leaderState);
     return leads ? 'leads' : 'present';
   });
   return states.join();
@@ -188,12 +188,12 @@ function findDodgedFault(
   inputs: readonly Input[],
 ): string | null {
   for (const [i, input] of inputs.entries()) {
-    const [words, was, is] = [inputWords(input), baseline.hit[i].split(','), attempt.hit[i].split(',')];
-    const isNewlyRejected = attempt.refused.includes(input.id) && !baseline.refused.includes(input.id);
-    if (isNewlyRejected || was.some((one, k) => (one === 'absent') !== (is[k] === 'absent')))
-      return `With these settings, “${words}” does not happen as in the task.`;
-    if (was.some((one, k) => one === 'leads' && is[k] !== one))
-      return `With these settings another node is leader, so “${words}” misses the leader.`;
+    const [inputText, baselineStatuses, attemptStatuses] = [inputWords(input), baseline.targetStatuses[i].split(','), attempt.targetStatuses[i].split(',')];
+    const isNewlyRejected = attempt.rejectedInputIds.includes(input.id) && !baseline.rejectedInputIds.includes(input.id);
+    if (isNewlyRejected || baselineStatuses.some((one, k) => (one === 'absent') !== (attemptStatuses[k] === 'absent')))
+      return `With these settings, “${inputText}” does not happen as in the task.`;
+    if (baselineStatuses.some((one, k) => one === 'leads' && attemptStatuses[k] !== one))
+      return `With these settings another node is leader, so “${inputText}” misses the leader.`;
   }
   return null;
 }

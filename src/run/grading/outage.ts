@@ -37,37 +37,37 @@ interface ClaimedRun {
 }
 
 function claimedRunsOf({ stops }: Guide): ClaimedRun[] {
-  const ofStops = stops.map(({ caption, atSec, shows = [] }, i): Claim => {
+  const slideClaims = stops.map(({ caption, atSec, shows = [] }, i): Claim => {
     const answers = i > 0 ? stops[i - 1].question?.answers : undefined;
     const correctTexts = new Set<string>();
     // Exactly one answer must be correct, and it must be the same one for every seed.
-    const also = (session: Session): boolean => {
-      const right = answers?.filter(({ when }) => when.every((fact) => factHolds(session, fact))) ?? [];
-      return !answers || (right.length === 1 && correctTexts.add(right[0].text).size === 1);
+    const extraCheck = (session: Session): boolean => {
+      const correctAnswers = answers?.filter(({ when }) => when.every((fact) => factHolds(session, fact))) ?? [];
+      return !answers || (correctAnswers.length === 1 && correctTexts.add(correctAnswers[0].text).size === 1);
     };
-    return { id: `stop-${i + 1}`, title: caption, atSec, facts: shows, extraCheck: also };
+    return { id: `stop-${i + 1}`, title: caption, atSec, facts: shows, extraCheck };
   });
-  const ofActs = stops.flatMap(({ onCall }, index) => {
+  const actionRuns = stops.flatMap(({ onCall }, index) => {
     if (!onCall) return [];
     const { untilSec: atSec, over, acts } = onCall;
     const isOver = (session: Session): boolean => over.every((fact) => factHolds(session, fact));
-    const idle: Act = { title: 'Do nothing', inputs: [], says: '', ends: false, shows: [] };
-    return [idle, ...acts].map((act, i): ClaimedRun => {
+    const doNothing: Act = { title: 'Do nothing', inputs: [], says: '', ends: false, shows: [] };
+    return [doNothing, ...acts].map((act, i): ClaimedRun => {
       const title = `${act.title}: the outage ${act.ends ? 'ends' : 'goes on'}`;
       const facts = act.ends ? [...over, ...act.shows] : act.shows;
-      const also = (session: Session): boolean => isOver(session) === act.ends;
-      return { index, act, claims: [{ id: `act-${i}`, title, atSec, facts, extraCheck: also }] };
+      const extraCheck = (session: Session): boolean => isOver(session) === act.ends;
+      return { index, act, claims: [{ id: `act-${i}`, title, atSec, facts, extraCheck }] };
     });
   });
-  return [{ index: stops.length - 1, claims: ofStops }, ...ofActs];
+  return [{ index: stops.length - 1, claims: slideClaims }, ...actionRuns];
 }
 
 /** The range of a fact's metric over the seeds: `mean of db.queueLength 180 to 200`. */
 function describeRange(fact: Fact, figures: readonly number[]): string[] {
   if (!('metric' in fact)) return [];
-  const [least, most] = [Math.min(...figures), Math.max(...figures)].map((one) => Number(one.toPrecision(3)));
+  const [min, max] = [Math.min(...figures), Math.max(...figures)].map((one) => Number(one.toPrecision(3)));
   const what = `${fact.over ? 'share' : fact.stat} of ${fact.metric}`;
-  return [`${what} ${least}${most === least ? '' : ` to ${most}`}`];
+  return [`${what} ${min}${max === min ? '' : ` to ${max}`}`];
 }
 
 /** Checks every claim, starting with the lab's own seed. @throws Error when a run lacks what a fact names */
@@ -79,23 +79,23 @@ export function judgeOutage(
 ): JudgedFact[] {
   return claimedRunsOf(guide).flatMap(({ index, act, claims }) => {
     const { inputs, ...setup } = stopSetup(lab, guide, index, act);
-    const tallies = claims.map(({ facts }) => ({
+    const results = claims.map(({ facts }) => ({
       missed: [] as number[],
       figures: facts.map((): number[] => []),
     }));
     for (let seed = setup.seed; seed < setup.seed + seeds; seed++) {
       const spec = { ...setup, seed, log: createLog(inputs) };
       const session = new Session(catalogue, spec, { clockMs: () => 0, recorded: false });
-      for (const [i, { atSec, facts, extraCheck: also }] of claims.entries()) {
+      for (const [i, { atSec, facts, extraCheck }] of claims.entries()) {
         session.advance(Math.round(atSec * US_PER_S));
         for (const [k, fact] of facts.entries())
-          if ('metric' in fact) tallies[i].figures[k].push(measureFact(session, fact));
-        if (also?.(session) === false || !facts.every((fact) => factHolds(session, fact)))
-          tallies[i].missed.push(seed);
+          if ('metric' in fact) results[i].figures[k].push(measureFact(session, fact));
+        if (extraCheck?.(session) === false || !facts.every((fact) => factHolds(session, fact)))
+          results[i].missed.push(seed);
       }
     }
     return claims.map(({ id, title, facts }, i) => {
-      const { missed, figures } = tallies[i];
+      const { missed, figures } = results[i];
       const count = `${seeds - missed.length} of ${seeds} seeds${missed.length > 0 ? `, not seed ${missed[0]}` : ''}`;
       const says = `${[count, ...facts.flatMap((fact, k) => describeRange(fact, figures[k]))].join('; ')}.`;
       return { id, title, held: missed.length === 0, says };

@@ -29,8 +29,8 @@ export interface SuggestedQuestion extends Question {
 /** A snapshot of the run at a slide. `held` lists the invariants not yet violated. */
 interface RunSnapshot {
   atSec: number;
-  failed: number;
-  answered: number;
+  failedCount: number;
+  successCount: number;
   held: { id: string; title: string }[];
   nodes: { id: string; group: string; up: boolean; machines: MachineView[] }[];
 }
@@ -55,8 +55,8 @@ function snapshotRun(session: Session, { atSec }: Stop): RunSnapshot {
   const view = runViewOf(session);
   return {
     atSec,
-    failed: Math.round(view.count('errorsPerSec', 0)),
-    answered: view.count('throughputPerSec', 0),
+    failedCount: Math.round(view.count('errorsPerSec', 0)),
+    successCount: view.count('throughputPerSec', 0),
     held: model.invariants.filter(({ id }) => view.held(id)),
     nodes: sim.world.nodes
       .filter(({ present }) => present)
@@ -75,26 +75,26 @@ function questionsBetween(before: RunSnapshot, now: RunSnapshot, session: Sessio
     const correctIndices = answers.flatMap(({ when }, i) =>
       when.every((fact) => factHolds(session, fact)) ? [i] : [],
     );
-    const fits = correctIndices.length === 1 && answers.length > 1 && answers.length <= GUIDE_LIMITS.answers;
-    return fits ? [{ ...question, right: correctIndices[0] }] : [];
+    const isUnambiguous = correctIndices.length === 1 && answers.length > 1 && answers.length <= GUIDE_LIMITS.answers;
+    return isUnambiguous ? [{ ...question, right: correctIndices[0] }] : [];
   };
   const errors = { metric: 'errorsPerSec', stat: 'count', fromSec: before.atSec } as const;
   // A metrics window that straddles a slide is prorated, so the fact can disagree with the exact totals. The question
   // is dropped in that case.
-  const failing = keepIfUnambiguous({
+  const failureQuestions = keepIfUnambiguous({
     asks: 'Will any request fail?',
     answers: [
       { text: 'Yes', when: [{ ...errors, atLeast: 1 }] },
       { text: 'No', when: [{ ...errors, atMost: 0 }] },
     ],
-  }).filter(({ right }) => (right === 0) === now.failed > before.failed && now.failed + now.answered > 0);
-  const invariants = before.held.map(({ id, title }) => ({
+  }).filter(({ right }) => (right === 0) === now.failedCount > before.failedCount && now.failedCount + now.successCount > 0);
+  const invariantQuestions = before.held.map(({ id, title }) => ({
     asks: `Will “${title}” hold?`,
     answers: [true, false].map((held) => ({ text: held ? 'Yes' : 'No', when: [{ promise: id, held }] })),
   }));
   return [
-    ...failing,
-    ...[...roleQuestions(now), ...stateQuestions(before, now), ...invariants].flatMap(keepIfUnambiguous),
+    ...failureQuestions,
+    ...[...roleQuestions(now), ...stateQuestions(before, now), ...invariantQuestions].flatMap(keepIfUnambiguous),
   ];
 }
 
@@ -124,19 +124,19 @@ function stateQuestions(before: RunSnapshot, now: RunSnapshot): Question[] {
   return now.nodes.flatMap(({ id: node, up, machines }) => {
     const earlier = before.nodes.find(({ id }) => id === node);
     // Skip state machines that track the latest transaction or key: they describe another one at the next slide.
-    const lasting = (up ? machines : (earlier?.machines ?? []).filter(isRole)).filter(
+    const stableMachines = (up ? machines : (earlier?.machines ?? []).filter(isRole)).filter(
       ({ id, title }) =>
         !title.startsWith(PER_OPERATION_TITLE_PREFIX) &&
         (title === ROLE_TITLE ||
           earlier?.machines.some((one) => one.id === id && one.title === title) === true),
     );
-    return lasting.map((machine) => {
-      const modes = machine.chart.modes.map(({ id: mode, title }): GuideAnswer => ({
+    return stableMachines.map((machine) => {
+      const stateAnswers = machine.chart.modes.map(({ id: mode, title }): GuideAnswer => ({
         text: title,
         when: [{ node, machine: machine.id, mode }],
       }));
-      const down = isRole(machine) ? [{ text: 'Down', when: [{ node, up: false }] }] : [];
-      return { asks: stateQuestionText(node, machine, ids), answers: [...modes, ...down] };
+      const downAnswer = isRole(machine) ? [{ text: 'Down', when: [{ node, up: false }] }] : [];
+      return { asks: stateQuestionText(node, machine, ids), answers: [...stateAnswers, ...downAnswer] };
     });
   });
 }
@@ -146,6 +146,6 @@ function stateQuestionText(node: string, machine: MachineView, nodes: readonly s
   if (isRole(machine)) return `In which state will ${node} be?`;
   if (nodes.includes(id)) return `What will ${node} think of ${id}?`;
   const callee = id.split('/')[0];
-  const towards = callee !== id && callee !== DEFAULT_CALL_KEY ? ` for ${callee}` : '';
-  return `In which state will “${title}” of ${node}${towards} be?`;
+  const calleeSuffix = callee !== id && callee !== DEFAULT_CALL_KEY ? ` for ${callee}` : '';
+  return `In which state will “${title}” of ${node}${calleeSuffix} be?`;
 }

@@ -59,12 +59,12 @@ export function* visitStops(
 ): Resumable<void> {
   const { stops } = guide;
   let session: Session | null = null;
-  for (const [index, stop] of stops.entries()) {
-    if (!session || stop.run) {
-      const next = stops.findIndex(({ run }, i) => i > index && run !== undefined);
-      session = createSessionFor(catalogue, lab, guide, (next < 0 ? stops.length : next) - 1);
+  for (const [index, slide] of stops.entries()) {
+    if (!session || slide.run) {
+      const nextRunIndex = stops.findIndex(({ run }, i) => i > index && run !== undefined);
+      session = createSessionFor(catalogue, lab, guide, (nextRunIndex < 0 ? stops.length : nextRunIndex) - 1);
     }
-    yield* advanceInSlices(session, stopUs(stop));
+    yield* advanceInSlices(session, stopUs(slide));
     visit(session, index);
   }
 }
@@ -75,24 +75,24 @@ export function* visitStops(
  * @throws Error when the run lacks what a fact names
  */
 export function* findCorrectAnswers(catalogue: Catalogue, lab: GuideLab, guide: Guide): Resumable<Rights> {
-  const rights: Record<number, number[]> = {};
-  if (guide.stops.every(({ question }) => !question)) return rights;
+  const correctAnswers: Record<number, number[]> = {};
+  if (guide.stops.every(({ question }) => !question)) return correctAnswers;
   yield* visitStops(catalogue, lab, guide, (session, index) => {
-    const asked = index > 0 && !guide.stops[index].run ? guide.stops[index - 1].question : undefined;
-    if (asked)
-      rights[index - 1] = asked.answers.flatMap(({ when }, i) =>
+    const question = index > 0 && !guide.stops[index].run ? guide.stops[index - 1].question : undefined;
+    if (question)
+      correctAnswers[index - 1] = question.answers.flatMap(({ when }, i) =>
         when.every((fact) => factHolds(session, fact)) ? [i] : [],
       );
   });
   for (const [index, { onCall }] of guide.stops.entries()) {
     if (!onCall) continue;
-    rights[ENDING] = [];
+    correctAnswers[ENDING] = [];
     for (const [i, act] of onCall.acts.entries()) {
       const { inputs, ...setup } = stopSetup(lab, guide, index, act);
       const session = new Session(catalogue, { ...setup, log: createLog(inputs) }, HEADLESS);
       yield* advanceInSlices(session, Math.round(onCall.untilSec * US_PER_S));
-      if (onCall.over.every((fact) => factHolds(session, fact))) rights[ENDING].push(i);
+      if (onCall.over.every((fact) => factHolds(session, fact))) correctAnswers[ENDING].push(i);
     }
   }
-  return rights;
+  return correctAnswers;
 }

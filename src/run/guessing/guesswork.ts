@@ -12,7 +12,7 @@ import { isOverloadedAtBaseline, estimateCapacityNear, findCapacity } from '../r
 import { lagsAtBaseline } from '../resilience/verdict';
 import type { Guesswork, TriedGuess, Variation } from './types';
 import { rankGuesses, type Variant } from './variants';
-import { WeakestPartSearch, weakestParts } from './weakest';
+import { WeakestComponentSearch, weakestComponents } from './weakest';
 import { concludeSensitivity, NEAR_LIMIT } from './words';
 
 /** The analysis may take this multiple of the report's events. The search for fixes is not included. */
@@ -20,7 +20,7 @@ const BUDGET_FACTOR = 2.5;
 /** The number of runs per seed that are near the capacity. */
 const LOAD_RUNS = 5;
 /** Consumers whose capacity is below this multiple of the load may lag with other seeds. */
-const NEARLY_BEHIND = 1.25;
+const NEAR_LAG_FACTOR = 1.25;
 
 export interface GuessOptions extends ReportOptions {
   /** The budget of simulator events, in place of the one that is derived from the report. */
@@ -52,13 +52,13 @@ export async function analyzeSensitivity(
   if (candidates.length + fixed.length === 0) return undefined;
   const budget = mostEvents ?? (await budgetOf(report, runJob));
   const context: AnalysisContext = { plan, report, runJob, options, events: 0 };
-  const weakest = inReportOrder(report, weakestParts(report));
+  const weakest = inReportOrder(report, weakestComponents(report));
   const tried: TriedGuess[] = [];
   for (const [index, candidate] of candidates.entries()) {
     // Stop early, since the next guess is likely to cost about as much as each of the others.
     if (index > 0 && context.events * (1 + 0.5 / index) > budget) break;
-    const done = Math.max(index / candidates.length, context.events / budget);
-    onProgress?.(Math.min(0.99, done), `Halving and doubling ${candidate.title}`);
+    const progress = Math.max(index / candidates.length, context.events / budget);
+    onProgress?.(Math.min(0.99, progress), `Halving and doubling ${candidate.title}`);
     const halved = candidate.halved && (await evaluateVariant(context, candidate.halved));
     const doubled = candidate.doubled && (await evaluateVariant(context, candidate.doubled));
     if (halved === undefined || doubled === undefined) continue;
@@ -68,8 +68,8 @@ export async function analyzeSensitivity(
   const untried = candidates
     .filter(({ target }) => !tried.some((one) => one.target === target))
     .map(({ target, title }) => ({ target, title }));
-  const found = { weakest, tried, untried, fixed };
-  return { ...concludeSensitivity(report, found), ...found };
+  const findings = { weakest, tried, untried, fixed };
+  return { ...concludeSensitivity(report, findings), ...findings };
 }
 
 /** Orders components as the report's rows do, so that equal sets compare as equal. */
@@ -82,14 +82,14 @@ async function budgetOf(
   { runs, seeds, calm: baseline, load, slowRise, failures: [{ run }] }: Report,
   runJob: RunJob,
 ): Promise<number> {
-  const { eventsPerSec, cacheWarmUpUs: fillingUs } = await runJob({
+  const { eventsPerSec, cacheWarmUpUs } = await runJob({
     does: 'survey',
     fromUs: run.fromUs,
     toUs: run.toUs,
   });
-  const loaded = (load?.run.asked ?? 0) + (slowRise?.run.asked ?? 0);
-  const us = runs * (run.toUs - run.fromUs) + run.toUs + seeds.length * (2 * run.fromUs + fillingUs);
-  const sec = us / US_PER_S + (LOAD_RUNS * seeds.length * loaded) / baseline.perSec[1];
+  const loadTestRequests = (load?.run.asked ?? 0) + (slowRise?.run.asked ?? 0);
+  const us = runs * (run.toUs - run.fromUs) + run.toUs + seeds.length * (2 * run.fromUs + cacheWarmUpUs);
+  const sec = us / US_PER_S + (LOAD_RUNS * seeds.length * loadTestRequests) / baseline.perSec[1];
   return BUDGET_FACTOR * eventsPerSec * sec;
 }
 
@@ -103,9 +103,9 @@ async function evaluateVariant(context: AnalysisContext, variant: Variant): Prom
   const { survey, size, trials } = setup;
   // A warm-up is simulated only once, although each run includes it in its count of events.
   const eventsUntil = (us: number): number => (survey.eventsPerSec * us) / US_PER_S;
-  const recordEvents = (tried: TrialResult): TrialResult => {
-    context.events += Math.round(Math.max(0, tried.events - eventsUntil(tried.fromUs)));
-    return tried;
+  const recordEvents = (result: TrialResult): TrialResult => {
+    context.events += Math.round(Math.max(0, result.events - eventsUntil(result.fromUs)));
+    return result;
   };
   context.events += Math.round(eventsUntil(size.toUs + 2 * size.fromUs + survey.cacheWarmUpUs));
   const baselines: Promise<TrialResult>[] = [];
@@ -113,20 +113,20 @@ async function evaluateVariant(context: AnalysisContext, variant: Variant): Prom
     (baselines[index] ??= runJob({ does: 'trial', ...trials[index] }).then(recordEvents));
   const run: RunTrial = async (fault, index, change) => {
     const trial = { ...trials[index], ...change, fault };
-    const [baseline, tried] = await Promise.all([baselineOf(index), runJob({ does: 'trial', ...trial })]);
-    return compare(trial, recordEvents(tried), baseline);
+    const [baseline, result] = await Promise.all([baselineOf(index), runJob({ does: 'trial', ...trial })]);
+    return compare(trial, recordEvents(result), baseline);
   };
   const baseline = await baselineOf(0);
   if (baseline.asked === 0) return undefined;
   const [weakest, load] = await Promise.all([
-    new WeakestPartSearch(context.report, setup, run).weakest(),
+    new WeakestComponentSearch(context.report, setup, run).weakest(),
     variantCapacity(context.report, variant, setup, baselineOf, run),
   ]);
-  const middle = load?.tips ? (load.perSec[0] + load.perSec[1]) / 2 : null;
+  const capacityPerSec = load?.tips ? (load.perSec[0] + load.perSec[1]) / 2 : null;
   return {
     value,
     weakest: lagsAtBaseline(load) ? load.full.slice(0, 1) : inReportOrder(context.report, weakest),
-    tipsPerSec: middle && Number(middle.toPrecision(2)),
+    tipsPerSec: capacityPerSec && Number(capacityPerSec.toPrecision(2)),
     isOverloaded: load?.tips === true && load.times[1] < NEAR_LIMIT,
   };
 }
@@ -140,13 +140,13 @@ async function variantCapacity(
 ): Promise<Load | null> {
   const baseline = await baselineOf(0);
   if (!load?.tips && !baseline.backlog && !isOverloadedAtBaseline(baseline)) return null;
-  const times = load?.tips ? (headroom * (load.times[0] + load.times[1])) / 2 : 1;
-  const estimate = await estimateCapacityNear(survey, baseline, run, times);
+  const expectedFactor = load?.tips ? (headroom * (load.times[0] + load.times[1])) / 2 : 1;
+  const estimate = await estimateCapacityNear(survey, baseline, run, expectedFactor);
   const mayBeBehind =
-    baseline.backlog !== null || (estimate?.fallsBehind && estimate.times[0] < NEARLY_BEHIND);
+    baseline.backlog !== null || (estimate?.fallsBehind && estimate.times[0] < NEAR_LAG_FACTOR);
   if (!mayBeBehind && (estimate || !isOverloadedAtBaseline(baseline))) return estimate;
   // The report's full search decides borderline cases, and uses all seeds when consumers may be the weakest component.
-  const sudden: Survey = { ...survey, scalingUs: null };
+  const surveyWithoutScaling: Survey = { ...survey, scalingUs: null };
   const baselines = mayBeBehind ? await Promise.all(trials.map((_, index) => baselineOf(index))) : [baseline];
-  return (await findCapacity(sudden, baselines, run)).load;
+  return (await findCapacity(surveyWithoutScaling, baselines, run)).load;
 }

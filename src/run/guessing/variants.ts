@@ -26,15 +26,15 @@ interface Candidate extends Guess {
 
 const COUNT_RANGE = { min: 1, max: LIMITS.nodes, integer: true, unit: '' };
 /** Weights for effects that the utilisation estimate misses. On this scale, 1 is a guess that doubles the headroom. */
-const WEIGHT = { spare: 0.9, timeoutOfSpread: 0.5, timeout: 0.1, otherPart: 0.5 };
+const WEIGHT = { redundancy: 0.9, timeoutInCascade: 0.5, timeout: 0.1, otherComponent: 0.5 };
 
 function titleOf({ card, owner, spec }: GuessedValue): string {
   const isOfOneMember = card.members.length > 1 && card.members.some(({ id }) => id === owner);
-  const of = isOfOneMember ? owner : card.name;
+  const ownerName = isOfOneMember ? owner : card.name;
   // Only numeric parameters have titles that are nouns, so the others are quoted.
-  if (spec && spec.type !== 'number') return `“${spec.title}” of ${of}`;
+  if (spec && spec.type !== 'number') return `“${spec.title}” of ${ownerName}`;
   const what = spec?.title.replace(/^\p{Lu}(?!\p{Lu})/u, (letter) => letter.toLowerCase());
-  return `the ${what ?? `number of ${unitOf(card.part)[1]}`} of ${of}`;
+  return `the ${what ?? `number of ${unitOf(card.part)[1]}`} of ${ownerName}`;
 }
 
 const highestUtilisation = (kinds: Kinds, scenario: Scenario): number =>
@@ -59,17 +59,17 @@ function variantOf(kinds: Kinds, scenario: Scenario, guess: GuessedValue, factor
 /** A heuristic for how much a guess matters. It decides only the order in which guesses are tested. */
 function weightOf(kinds: Kinds, scenario: Scenario, report: Report, candidate: Candidate): number {
   const { target, value, halved, doubled } = candidate;
-  const [less, more] = [halved, doubled].map((one) => one?.headroom ?? 1);
+  const [halvedHeadroom, doubledHeadroom] = [halved, doubled].map((one) => one?.headroom ?? 1);
   const [before, after] = [halved, doubled].map((one) => loadsOf(kinds, one?.scenario ?? scenario));
-  const shifts = before.map(({ name, share }) =>
+  const utilisationShifts = before.map(({ name, share }) =>
     Math.abs(share - (after.find((one) => one.name === name)?.share ?? 0)),
   );
   const decidesRedundancy = target.endsWith(`.${COUNT}`) && value <= 2;
-  const timeout = report.failures[0].spreads ? WEIGHT.timeoutOfSpread : WEIGHT.timeout;
+  const timeout = report.failures[0].spreads ? WEIGHT.timeoutInCascade : WEIGHT.timeout;
   return (
-    Math.max(less / more, more / less) +
-    (WEIGHT.otherPart * Math.max(0, ...shifts)) / (highestUtilisation(kinds, scenario) || 1) +
-    (decidesRedundancy ? WEIGHT.spare : 0) +
+    Math.max(halvedHeadroom / doubledHeadroom, doubledHeadroom / halvedHeadroom) +
+    (WEIGHT.otherComponent * Math.max(0, ...utilisationShifts)) / (highestUtilisation(kinds, scenario) || 1) +
+    (decidesRedundancy ? WEIGHT.redundancy : 0) +
     (/timeout/i.test(target) ? timeout : 0)
   );
 }

@@ -16,7 +16,7 @@ const PREFIX_FRACTION = 1 / 6;
 /** A margin, since a run with a fault may have somewhat more requests than the baseline. */
 const REQUEST_MARGIN = 1.2;
 /** A collateral impact this large is unlikely to fall below the threshold with another seed. */
-const CLEAR_SPREAD = 0.5;
+const CLEAR_COLLATERAL_IMPACT = 0.5;
 /** How much higher the impact may be with other seeds, on top of the width of the row's range in the report. */
 const NOISE = { factor: 1.3, share: 0.05 };
 
@@ -24,19 +24,19 @@ interface Row {
   part: Part;
   fault: Fault;
   /** The same row in the report of the original system. */
-  old: Failure | undefined;
+  originalRow: Failure | undefined;
   /** The runs so far, by seed index. */
   runs: TrialComparison[];
 }
 
-const middle = ({ harmed: [low, high] }: Failure): number => (low + high) / 2;
+const midImpact = ({ harmed: [low, high] }: Failure): number => (low + high) / 2;
 
 /** The components of the first row and of the rows that are about as bad. */
-function worstParts(failures: readonly Failure[]): string[] {
+function worstComponents(failures: readonly Failure[]): string[] {
   const first = failures.at(0);
   if (!first || !(first.harms || spreadsWidely(first))) return [];
   const isClose = (one: Failure): boolean =>
-    one.harmed[0] >= first.harmed[0] - IMPACT_THRESHOLD || middle(one) >= middle(first) - 0.01;
+    one.harmed[0] >= first.harmed[0] - IMPACT_THRESHOLD || midImpact(one) >= midImpact(first) - 0.01;
   const rows = failures.filter(
     (one) => (spreadsWidely(first) ? spreadsWidely(one) : one.harms) && isClose(one),
   );
@@ -44,12 +44,12 @@ function worstParts(failures: readonly Failure[]): string[] {
 }
 
 /** The weakest component of a report, and those that are about as weak. */
-export const weakestParts = ({ load, failures }: Report): string[] =>
-  lagsAtBaseline(load) ? load.full.slice(0, 1) : worstParts(failures);
+export const weakestComponents = ({ load, failures }: Report): string[] =>
+  lagsAtBaseline(load) ? load.full.slice(0, 1) : worstComponents(failures);
 
-const worstOf = (rows: readonly Row[]): string[] => worstParts(rankFailures(rows.map(summarizeFailure), []));
+const worstOf = (rows: readonly Row[]): string[] => worstComponents(rankFailures(rows.map(summarizeFailure), []));
 
-export class WeakestPartSearch {
+export class WeakestComponentSearch {
   private readonly rows: Row[];
   /** The worst failure of the original system. */
   private readonly worstFailure: Failure;
@@ -66,7 +66,7 @@ export class WeakestPartSearch {
           (one) =>
             one.part === part.name && one.fault === fault.action && one.sparesLeader === fault.sparesLeader,
         );
-        return { part, fault, old, runs: [] };
+        return { part, fault, originalRow: old, runs: [] };
       }),
     );
   }
@@ -78,10 +78,10 @@ export class WeakestPartSearch {
 
   /** Runs further seeds of each row while it may still be among the worst. @returns the rows that remain so */
   private async runWhile(rows: readonly Row[], isContender: (row: Row) => boolean, seeds = Infinity) {
-    const most = Math.min(seeds, this.setup.size.seeds);
+    const maxSeeds = Math.min(seeds, this.setup.size.seeds);
     await Promise.all(
       rows.map(async (row) => {
-        while (row.runs.length === 0 || (row.runs.length < most && isContender(row)))
+        while (row.runs.length === 0 || (row.runs.length < maxSeeds && isContender(row)))
           row.runs.push(await this.run(row.fault, row.runs.length));
       }),
     );
@@ -97,37 +97,37 @@ export class WeakestPartSearch {
     const isWide = (row: Row): boolean => spreadsWidely(summarizeFailure(row));
     const all = this.rows.filter(({ part }) => part.notNeededBy.length > 0);
     // A killed component rejects at once and blocks no workers, so its impact seldom spreads unless a crash's does.
-    const likely = all.filter(({ fault, old }) => fault.action !== 'kill' || old?.spreads);
+    const likely = all.filter(({ fault, originalRow: old }) => fault.action !== 'kill' || old?.spreads);
     const first = await this.runWhile(likely, isWide, 1);
     // In a system that is overloaded without a fault, one seed says nothing about the next.
     const isClear = (row: Row): boolean =>
       !isOverloadedAtBaseline(row.runs[0].baseline) &&
-      (summarizeFailure(row).spreads?.harmed[0] ?? 0) >= CLEAR_SPREAD &&
-      row.old !== undefined &&
-      spreadsWidely(row.old);
+      (summarizeFailure(row).spreads?.harmed[0] ?? 0) >= CLEAR_COLLATERAL_IMPACT &&
+      row.originalRow !== undefined &&
+      spreadsWidely(row.originalRow);
     const parts = new Set(first.map(({ part }) => part));
     if (parts.size === 1 && first.some(isClear)) return worstOf(first);
-    const wide = await this.runWhile(
+    const widelySpreading = await this.runWhile(
       all.filter(({ part }) => parts.has(part)),
       isWide,
     );
-    return wide.length > 0 ? worstOf(wide) : null;
+    return widelySpreading.length > 0 ? worstOf(widelySpreading) : null;
   }
 
   private async byLoss(): Promise<string[] | null> {
     const singlePoints = this.rows.filter(
-      ({ part, fault, old }) =>
+      ({ part, fault, originalRow: old }) =>
         part.members === 1 && fault.action === 'crash' && old?.harms === true && old.harmed[0] === 1,
     );
     const prefixRuns = await Promise.all(singlePoints.map((row) => this.runPrefix(row)));
-    const lost = singlePoints.filter(
+    const lostComponents = singlePoints.filter(
       (_, i) => prefixRuns[i].run.share === 1 && prefixRuns[i].added > IMPACT_THRESHOLD,
     );
-    if (lost.length === 0) return null;
+    if (lostComponents.length === 0) return null;
     const isFatal = (row: Row): boolean =>
       summarizeFailure(row).harms && summarizeFailure(row).harmed[0] >= 1 - IMPACT_THRESHOLD;
-    const others = this.setup.size.parts.filter((part) => !lost.some((row) => row.part === part));
-    const fatal = await Promise.all(
+    const others = this.setup.size.parts.filter((part) => !lostComponents.some((row) => row.part === part));
+    const fatalComponents = await Promise.all(
       others.map(async (part) => {
         for (const row of this.rows.filter((one) => one.part === part))
           if (
@@ -138,36 +138,36 @@ export class WeakestPartSearch {
         return [];
       }),
     );
-    return [...lost.map(({ part }) => part), ...fatal.flat()].map(({ name }) => name).sort();
+    return [...lostComponents.map(({ part }) => part), ...fatalComponents.flat()].map(({ name }) => name).sort();
   }
 
   /** Whether a prefix of the row's run has so many good responses that the whole run's impact is below `share`. */
   private async isMild(row: Row, share: number): Promise<boolean> {
-    const good = REQUEST_MARGIN * (1 - share);
-    if (row.runs.length > 0 || good > PREFIX_FRACTION * (1 - (row.old?.harmed[0] ?? 0))) return false;
+    const neededGoodShare = REQUEST_MARGIN * (1 - share);
+    if (row.runs.length > 0 || neededGoodShare > PREFIX_FRACTION * (1 - (row.originalRow?.harmed[0] ?? 0))) return false;
     const { run, baseline } = await this.runPrefix(row);
-    return run.asked - run.harmed > good * baseline.asked;
+    return run.asked - run.harmed > neededGoodShare * baseline.asked;
   }
 
   private async byImpact(): Promise<string[]> {
-    const worst = this.rows.filter(({ old }) => old === this.worstFailure);
-    const leader = (await this.runWhile(worst, () => true)).map(summarizeFailure).at(0);
-    const least = leader?.harms ? leader.harmed[0] - IMPACT_THRESHOLD : 0;
-    const areMild = await Promise.all(this.rows.map((row) => this.isMild(row, least)));
+    const worstRows = this.rows.filter(({ originalRow: old }) => old === this.worstFailure);
+    const worst = (await this.runWhile(worstRows, () => true)).map(summarizeFailure).at(0);
+    const minImpact = worst?.harms ? worst.harmed[0] - IMPACT_THRESHOLD : 0;
+    const areMild = await Promise.all(this.rows.map((row) => this.isMild(row, minImpact)));
     const rows = this.rows.filter((_, i) => !areMild[i]);
     await this.runWhile(rows, () => true, 1);
     for (;;) {
       const [first] = rankFailures(rows.map(summarizeFailure), []);
       const contenders = rows.filter((row) => {
-        const { harms: impacts, harmed: impacted } = summarizeFailure(row);
-        const [low, high] = row.old?.harmed ?? [0, 1];
+        const { harms: hasImpact, harmed: impacted } = summarizeFailure(row);
+        const [low, high] = row.originalRow?.harmed ?? [0, 1];
         const upperBound = NOISE.factor * impacted[1] + NOISE.share + high - low;
-        const mayHaveImpact = impacts || row.old?.harms !== false || row.runs.some(({ added }) => added > 0);
+        const mayHaveImpact = hasImpact || row.originalRow?.harms !== false || row.runs.some(({ added }) => added > 0);
         return mayHaveImpact && upperBound >= (first.harms ? first.harmed[0] - IMPACT_THRESHOLD : 0);
       });
-      const unsure = contenders.filter(({ runs }) => runs.length < this.setup.size.seeds);
-      if (unsure.length === 0) return worstOf(rows);
-      await this.runWhile(unsure, () => true);
+      const undecided = contenders.filter(({ runs }) => runs.length < this.setup.size.seeds);
+      if (undecided.length === 0) return worstOf(rows);
+      await this.runWhile(undecided, () => true);
     }
   }
 }

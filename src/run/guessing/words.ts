@@ -12,7 +12,7 @@ export const GUESSES_HEADING = 'Sensitivity to guessed values';
 /** A system whose capacity is below this multiple of its load is near its limit. */
 export const NEAR_LIMIT = 1.15;
 /** A smaller ratio between the two capacities of a guess may be due to the coarse search. */
-const CLEAR_SWING = 1.5;
+const MIN_CAPACITY_SWING = 1.5;
 const MAX_NAMED = 3;
 /** How the sentences about single variations begin. The rows repeat those, so the summary leaves them out. */
 const VARIATION_OPENING = 'With ';
@@ -29,9 +29,9 @@ interface Change {
 const titles = (guesses: readonly Guess[]): string[] => guesses.map(({ title }) => title);
 
 /** Lists the first few items and counts the rest. The rows below name them all. */
-function listFirstFew(words: readonly string[], last: string): string {
+function listFirstFew(words: readonly string[], conjunction: string): string {
   const rest = words.length - MAX_NAMED;
-  return joinWithConjunction(rest > 1 ? [...words.slice(0, MAX_NAMED), `${rest} more`] : words, last);
+  return joinWithConjunction(rest > 1 ? [...words.slice(0, MAX_NAMED), `${rest} more`] : words, conjunction);
 }
 
 function changesOf({ tried }: SensitivityFindings): Change[] {
@@ -55,27 +55,27 @@ function describeWeakest(parts: readonly string[]): string {
 }
 
 function describeWhatHolds({ weakest, tried, untried }: SensitivityFindings): string {
-  const count = tried.filter(({ holds }) => holds).length;
-  const others = tried.length - count;
-  const left = untried.length > 0 ? `${untried.length} ${untried.length > 1 ? 'were' : 'was'} not tried` : '';
+  const holdingCount = tried.filter(({ holds }) => holds).length;
+  const changingCount = tried.length - holdingCount;
+  const untriedNote = untried.length > 0 ? `${untried.length} ${untried.length > 1 ? 'were' : 'was'} not tried` : '';
   if (tried.length === 0) return 'No guess could be tried.';
-  const stays =
+  const conclusion =
     weakest.length === 0
       ? 'No single failure has much impact'
       : `${joinWithConjunction(weakest, 'and')} ${weakest.length > 1 ? 'stay the weakest components' : 'stays the weakest component'}`;
-  if (count === 0) {
-    const each = others > 1 ? `Each of the ${others} guesses that were tried` : 'The guess that was tried';
-    return `${each} changes which component is the weakest${left && `; ${left}`}.`;
+  if (holdingCount === 0) {
+    const each = changingCount > 1 ? `Each of the ${changingCount} guesses that were tried` : 'The guess that was tried';
+    return `${each} changes which component is the weakest${untriedNote && `; ${untriedNote}`}.`;
   }
   const which =
-    count === 1
+    holdingCount === 1
       ? tried.find(({ holds }) => holds)?.title
-      : `any one of ${others === 0 ? 'these ' : ''}${count} guesses`;
-  const when = count === 1 ? `with ${which ?? ''}` : `when ${which ?? ''} is`;
-  const rest = [others > 0 ? `${counted(others, 'other changes', 'others change')} that` : '', left].filter(
+      : `any one of ${changingCount === 0 ? 'these ' : ''}${holdingCount} guesses`;
+  const when = holdingCount === 1 ? `with ${which ?? ''}` : `when ${which ?? ''} is`;
+  const rest = [changingCount > 0 ? `${counted(changingCount, 'other changes', 'others change')} that` : '', untriedNote].filter(
     Boolean,
   );
-  return `${stays} ${when} halved or doubled${rest.length > 0 ? `; ${rest.join(', and ')}` : ''}.`;
+  return `${conclusion} ${when} halved or doubled${rest.length > 0 ? `; ${rest.join(', and ')}` : ''}.`;
 }
 
 /** One sentence for each conclusion that differs from the report's. */
@@ -114,20 +114,20 @@ function capacitySensitivity({ load, slowRise }: Report, { tried, untried }: Sen
       return swing === null ? [] : { guess, swing };
     })
     .sort((a, b) => b.swing - a.swing);
-  const most = swings.at(0)?.swing ?? 1;
-  const near = Math.max(CLEAR_SWING, Math.sqrt(most * Math.sqrt(most)));
-  const guesses = swings.filter(({ swing }) => swing >= near).map(({ guess }) => guess);
+  const maxSwing = swings.at(0)?.swing ?? 1;
+  const minSwing = Math.max(MIN_CAPACITY_SWING, Math.sqrt(maxSwing * Math.sqrt(maxSwing)));
+  const guesses = swings.filter(({ swing }) => swing >= minSwing).map(({ guess }) => guess);
   if (guesses.length === 0) return { guesses, says: [] };
   const what = slowRise ? 'capacity after a sudden step' : 'capacity';
   if (swings.length === 1) return { guesses, says: [`The ${what} depends on ${guesses[0].title}.`] };
-  const among = tried.some((guess) => !hasBothCapacities(guess) && !guesses.includes(guess))
+  const opening = tried.some((guess) => !hasBothCapacities(guess) && !guesses.includes(guess))
     ? 'As far as it was found, the'
     : untried.length > 0
       ? 'Of those tried, the'
       : 'The';
   return {
     guesses,
-    says: [`${among} ${what} depends most on ${joinWithConjunction(titles(guesses), 'and')}.`],
+    says: [`${opening} ${what} depends most on ${joinWithConjunction(titles(guesses), 'and')}.`],
   };
 }
 
@@ -139,7 +139,7 @@ export function concludeSensitivity(
   const isNearLimit = load?.tips === true && load.times[1] < NEAR_LIMIT;
   const overloads = changesOf(findings).filter(({ is: variation }) => variation.isOverloaded && !isNearLimit);
   const capacity = capacitySensitivity(report, findings);
-  const first = [
+  const measureFirst = [
     ...new Set([
       ...findings.tried.filter(({ holds }) => !holds),
       ...capacity.guesses,
@@ -155,7 +155,7 @@ export function concludeSensitivity(
       : [],
     capacity.says,
   ].flat();
-  return { says, measureFirst: first.map(({ target }) => target) };
+  return { says, measureFirst: measureFirst.map(({ target }) => target) };
 }
 
 export function formatGuessValue(value: number, { unit }: Pick<TriedGuess, 'unit'>): string {

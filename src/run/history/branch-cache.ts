@@ -19,18 +19,18 @@ const MAX_INACTIVE_MARKS = 20_000;
 export function shrinkInactiveCaches(
   caches: ReadonlyMap<string, BranchCache>,
   currentId: string,
-  budget: number,
+  budgetBytes: number,
 ): void {
   const others = [...caches].filter(([id]) => id !== currentId).map(([, one]) => one);
   for (const one of others) {
-    one.list = thinCheckpoints(one.list, Infinity, budget / others.length, 0);
+    one.list = thinCheckpoints(one.list, Infinity, budgetBytes / others.length, 0);
     one.marks = limitMarks(one.marks, MAX_INACTIVE_MARKS / others.length);
   }
   let bytes = others.reduce((sum, { list }) => sum + bytesOf(list), 0);
-  const lastOf = ({ list }: BranchCache): number => list[list.length - 1].events;
+  const lastEventOf = ({ list }: BranchCache): number => list[list.length - 1].events;
   // Branches that are fast to run again lose their checkpoints first.
-  for (const one of others.sort((a, b) => lastOf(a) - lastOf(b))) {
-    if (bytes <= budget) return;
+  for (const one of others.sort((a, b) => lastEventOf(a) - lastEventOf(b))) {
+    if (bytes <= budgetBytes) return;
     const [start] = one.list;
     bytes -= bytesOf(one.list) - bytesOf([start]);
     one.list = [start];

@@ -41,8 +41,8 @@ const MIN_GAP_SHARE = 1 / 8;
  * checkpoints are far apart, and most new ones that are close together would be removed at once.
  */
 export function isFarEnoughFromPrevious(list: readonly Checkpoint[], events: number): boolean {
-  const reach = Math.max(events, list[list.length - 1].events);
-  return events - checkpointAtEvent(list, events).events >= (reach / list.length) * MIN_GAP_SHARE;
+  const furthestEvent = Math.max(events, list[list.length - 1].events);
+  return events - checkpointAtEvent(list, events).events >= (furthestEvent / list.length) * MIN_GAP_SHARE;
 }
 
 /** Enough memory for seeks that take less than 50 ms, even in a run of several hours. */
@@ -50,7 +50,7 @@ export const BUDGET_BYTES = 192 * 1024 * 1024;
 const SAMPLED_WINDOWS = 50;
 const SAMPLED_ITEMS = 1_000;
 /** The number of checkpoints on each side of the playhead that are protected from thinning, if the budget allows. */
-const KEPT_AROUND = 8;
+const PROTECTED_PER_SIDE = 8;
 
 /** Takes a checkpoint. @param reachedUs the time up to which all events have been handled */
 export function takeCheckpoint(world: World, reachedUs = world.nowUs): Checkpoint {
@@ -127,12 +127,12 @@ function worldBytes(world: World, paged: Paged[]): number {
     0,
   );
   const windows = (metrics.fast.length + metrics.slow.length) * 8 + metrics.counters.byteLength * 4;
-  const asked = metrics.cohorts.reduce((sum, counts) => sum + (counts?.byteLength ?? 0), 0);
+  const cohortBytes = metrics.cohorts.reduce((sum, counts) => sum + (counts?.byteLength ?? 0), 0);
   return (
     arrays +
     histograms +
     windows +
-    asked +
+    cohortBytes +
     8 * heapWordsOf([world.nodes, world.links, world.invariants], paged) +
     2_000
   );
@@ -192,11 +192,11 @@ function heapWordsOfObject(value: Record<string, unknown>, paged: Paged[]): numb
 
 /** Measures only an evenly spaced sample of a long collection, and extrapolates. */
 function heapWordsOfItems(items: Iterable<unknown>, size: number, paged: Paged[]): number {
-  const every = Math.ceil(size / SAMPLED_ITEMS);
+  const stride = Math.ceil(size / SAMPLED_ITEMS);
   let words = 0;
-  let place = 0;
-  for (const item of items) if (place++ % every === 0) words += heapWordsOf(item, paged);
-  return size === 0 ? 0 : words * (size / Math.ceil(size / every));
+  let index = 0;
+  for (const item of items) if (index++ % stride === 0) words += heapWordsOf(item, paged);
+  return size === 0 ? 0 : words * (size / Math.ceil(size / stride));
 }
 
 /**
@@ -205,8 +205,8 @@ function heapWordsOfItems(items: Iterable<unknown>, size: number, paged: Paged[]
  */
 export function checkpointAtEvent(list: readonly Checkpoint[], events: number): Checkpoint {
   const at = countUpTo(list, (checkpoint) => checkpoint.events <= events) - 1;
-  const beyond = at > 0 && list[at].events === events && list[at].nowUs > list[at].world.nowUs;
-  return list[Math.max(0, beyond ? at - 1 : at)];
+  const isPastEvent = at > 0 && list[at].events === events && list[at].nowUs > list[at].world.nowUs;
+  return list[Math.max(0, isPastEvent ? at - 1 : at)];
 }
 
 /** The last checkpoint whose events all happened at or before a time. */
@@ -214,12 +214,12 @@ export function checkpointAtTime(list: readonly Checkpoint[], us: number): Check
   return list[Math.max(0, countUpTo(list, (checkpoint) => checkpoint.nowUs <= us) - 1)];
 }
 
-function countUpTo(list: readonly Checkpoint[], fits: (checkpoint: Checkpoint) => boolean): number {
+function countUpTo(list: readonly Checkpoint[], matches: (checkpoint: Checkpoint) => boolean): number {
   let low = 0;
   let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (fits(list[middle])) low = middle + 1;
+    if (matches(list[middle])) low = middle + 1;
     else high = middle;
   }
   return low;
@@ -243,28 +243,28 @@ export function thinCheckpoints(
   list: readonly Checkpoint[],
   playheadEvents: number,
   budget: number,
-  around = KEPT_AROUND,
+  protectedPerSide = PROTECTED_PER_SIDE,
 ): readonly Checkpoint[] {
   let bytes = bytesOf(list);
   if (bytes <= budget) return list;
-  const kept = [...list];
-  while (bytes > budget && kept.length > 2 * around + 2) {
-    const here = countUpTo(kept, (checkpoint) => checkpoint.events <= playheadEvents);
+  const remaining = [...list];
+  while (bytes > budget && remaining.length > 2 * protectedPerSide + 2) {
+    const playheadIndex = countUpTo(remaining, (checkpoint) => checkpoint.events <= playheadEvents);
     let victim = -1;
-    let smallest = Infinity;
-    for (let i = 1; i < kept.length - 1; i++) {
-      if (Math.abs(i - here) <= around) continue;
-      const gap = kept[i + 1].events - kept[i - 1].events;
-      if (gap < smallest) {
-        smallest = gap;
+    let smallestGap = Infinity;
+    for (let i = 1; i < remaining.length - 1; i++) {
+      if (Math.abs(i - playheadIndex) <= protectedPerSide) continue;
+      const gap = remaining[i + 1].events - remaining[i - 1].events;
+      if (gap < smallestGap) {
+        smallestGap = gap;
         victim = i;
       }
     }
     if (victim < 0) break;
-    const [before, gone, after] = kept.slice(victim - 1);
-    bytes += addedBytes(after, before) - addedBytes(after, gone) - addedBytes(gone, before);
-    kept.splice(victim, 1);
+    const [before, removed, after] = remaining.slice(victim - 1);
+    bytes += addedBytes(after, before) - addedBytes(after, removed) - addedBytes(removed, before);
+    remaining.splice(victim, 1);
   }
   // When worlds hold much data, even the protected checkpoints can exceed the budget. Then fewer are protected.
-  return bytes > budget && around > 0 ? thinCheckpoints(kept, playheadEvents, budget, around >> 1) : kept;
+  return bytes > budget && protectedPerSide > 0 ? thinCheckpoints(remaining, playheadEvents, budget, protectedPerSide >> 1) : remaining;
 }

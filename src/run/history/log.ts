@@ -70,13 +70,13 @@ export function addInput(
   input: Input,
   playheadUs: number,
   /** The inputs to store, when `input` expands to several. */
-  parts: readonly Input[] = [input],
+  expandedInputs: readonly Input[] = [input],
 ): { log: InputLog; forked: boolean } {
   const branch = currentBranch(log);
   if (playheadUs >= branch.headUs) {
-    return { log: changeBranch(log, { inputs: [...branch.inputs, ...parts] }), forked: false };
+    return { log: changeBranch(log, { inputs: [...branch.inputs, ...expandedInputs] }), forked: false };
   }
-  const inputs = [...branch.inputs.filter((known) => known.atUs <= playheadUs), ...parts];
+  const inputs = [...branch.inputs.filter((known) => known.atUs <= playheadUs), ...expandedInputs];
   return { log: withFork(log, `after ${inputWords(input)}`, inputs, playheadUs), forked: true };
 }
 
@@ -100,17 +100,17 @@ function freshBranchId(log: InputLog): string {
 
 /** A title that no other branch has. A number is added when the title exists. */
 function freshTitle(log: InputLog, title: string): string {
-  const taken = new Set(log.branches.map((branch) => branch.title));
+  const takenTitles = new Set(log.branches.map((branch) => branch.title));
   let number = 1;
-  while (taken.has(number === 1 ? title : `${title} (${number})`)) number++;
+  while (takenTitles.has(number === 1 ? title : `${title} (${number})`)) number++;
   return number === 1 ? title : `${title} (${number})`;
 }
 
 /** The time up to which two branches are the same. */
 export function sharedUntilUs(log: InputLog, a: string, b: string): number {
-  const limits = sharedTimesByAncestor(log, a);
+  const sharedTimes = sharedTimesByAncestor(log, a);
   for (const [id, limitUs] of sharedTimesByAncestor(log, b)) {
-    const other = limits.get(id);
+    const other = sharedTimes.get(id);
     if (other !== undefined) return Math.min(limitUs, other);
   }
   return 0;
@@ -118,16 +118,16 @@ export function sharedUntilUs(log: InputLog, a: string, b: string): number {
 
 /** A branch and its ancestors, each with the time up to which the branch equals it. */
 function sharedTimesByAncestor(log: InputLog, id: string): Map<string, number> {
-  const limits = new Map<string, number>();
+  const sharedTimes = new Map<string, number>();
   let limitUs = Infinity;
   let branch = log.branches.find((one) => one.id === id);
-  while (branch && !limits.has(branch.id)) {
-    limits.set(branch.id, limitUs);
+  while (branch && !sharedTimes.has(branch.id)) {
+    sharedTimes.set(branch.id, limitUs);
     limitUs = Math.min(limitUs, branch.forkAtUs);
     const { parentId } = branch;
     branch = log.branches.find((one) => one.id === parentId);
   }
-  return limits;
+  return sharedTimes;
 }
 
 /** An id that no input of the log uses. */
@@ -162,8 +162,8 @@ export function clipsOf(inputs: readonly Input[], marks: readonly Mark[] = []): 
   const sorted = inputs.filter((input) => !input.muted).sort((a, b) => a.atUs - b.atUs);
   for (const input of sorted) {
     for (const clip of clips) {
-      const open = clip.endsAtUs === null || clip.endsAtUs > input.atUs;
-      if (open && closes(input, clip.input)) {
+      const isOpen = clip.endsAtUs === null || clip.endsAtUs > input.atUs;
+      if (isOpen && closes(input, clip.input)) {
         clip.endsAtUs = input.atUs;
         clip.closedEarly = true;
       }
@@ -179,8 +179,8 @@ const ENDED_BY: Readonly<Partial<Record<LifecycleEffect, readonly string[]>>> = 
   resumes: ['pause'],
 };
 
-function closeClipsAtMark({ node, atUs }: Mark, life: LifecycleEffect, clips: readonly Clip[]): void {
-  const actions = ENDED_BY[life];
+function closeClipsAtMark({ node, atUs }: Mark, effect: LifecycleEffect, clips: readonly Clip[]): void {
+  const actions = ENDED_BY[effect];
   if (actions === undefined) return;
   for (const clip of clips) {
     if (!actions.includes(clip.input.action) || clip.input.target !== node || clip.input.atUs >= atUs)

@@ -70,11 +70,11 @@ export function marksBefore(list: MarkList, us: number): MarkList {
 }
 
 /** Thins the marks evenly to about `maxCount`. Invariant violations are always kept. */
-export function limitMarks(list: MarkList, most: number): MarkList {
+export function limitMarks(list: MarkList, maxCount: number): MarkList {
   const { marks, upTo } = list;
-  if (marks.length <= most) return list;
-  const every = Math.ceil(marks.length / most);
-  return { marks: marks.filter(({ kind }, i) => i % every === 0 || kind === 'broken'), upTo };
+  if (marks.length <= maxCount) return list;
+  const stride = Math.ceil(marks.length / maxCount);
+  return { marks: marks.filter(({ kind }, i) => i % stride === 0 || kind === 'broken'), upTo };
 }
 
 /**
@@ -82,8 +82,8 @@ export function limitMarks(list: MarkList, most: number): MarkList {
  * @param firstUnread number of the first entry that has not been read
  * @returns the same number for the next call
  */
-export function collectMarks(list: MarkList, recorder: Recorder, model: Model, scanned: number): number {
-  for (let i = Math.max(scanned, recorder.first); i < recorder.written; i++) {
+export function collectMarks(list: MarkList, recorder: Recorder, model: Model, firstUnread: number): number {
+  for (let i = Math.max(firstUnread, recorder.first); i < recorder.written; i++) {
     const at = i % recorder.size;
     const code = recorder.kinds[at];
     if (code !== ENTRY.mode && code !== ENTRY.node && code !== ENTRY.invariant && code !== ENTRY.log)
@@ -127,8 +127,8 @@ function markOf(code: number, subject: unknown, node: string, before: readonly M
 }
 
 function epochMark(epoch: number, node: string, before: readonly Mark[]): MarkContent | null {
-  const known = before.findLast((mark) => mark.node === node && mark.epoch !== undefined);
-  return known?.epoch === epoch ? null : { kind: 'epoch', text: String(epoch), epoch };
+  const lastEpochMark = before.findLast((mark) => mark.node === node && mark.epoch !== undefined);
+  return lastEpochMark?.epoch === epoch ? null : { kind: 'epoch', text: String(epoch), epoch };
 }
 
 function thinMarks(marks: readonly Mark[]): Mark[] {

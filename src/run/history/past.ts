@@ -121,8 +121,8 @@ export class PastTrace {
   }
 
   private segmentCovering(from: number, to: number): TraceSegment | null {
-    const held = this.segments.find((one) => one.from <= from && one.to >= to);
-    if (held) return held;
+    const cached = this.segments.find((one) => one.from <= from && one.to >= to);
+    if (cached) return cached;
     const checkpoint = checkpointAtEvent(this.traced.kept, from - 1);
     const events = to - checkpoint.events;
     if (events > MAX_REPLAY_EVENTS) return null;
@@ -202,18 +202,18 @@ export function replayTimeRange(
 ): boolean {
   const recorder = createRecorder(SLICE_ENTRIES);
   const sim = replayFrom(traced, checkpointAtTime(traced.kept, fromUs - 1), recorder);
-  let seen = 0;
+  let visitedCount = 0;
   const visitNewEntries = (): void => {
-    for (let i = Math.max(seen, recorder.first); i < recorder.written; i++) {
+    for (let i = Math.max(visitedCount, recorder.first); i < recorder.written; i++) {
       const at = i % recorder.size;
       if (recorder.times[at] >= fromUs) visit(recorder, at);
     }
-    seen = recorder.written;
+    visitedCount = recorder.written;
   };
-  for (let left = maxEvents; left > 0 && !shouldStop(); left -= SLICE_EVENTS) {
-    const handled = sim.advance(toUs, Math.min(SLICE_EVENTS, left));
+  for (let eventsLeft = maxEvents; eventsLeft > 0 && !shouldStop(); eventsLeft -= SLICE_EVENTS) {
+    const handled = sim.advance(toUs, Math.min(SLICE_EVENTS, eventsLeft));
     visitNewEntries();
-    if (handled < Math.min(SLICE_EVENTS, left)) return true;
+    if (handled < Math.min(SLICE_EVENTS, eventsLeft)) return true;
   }
   return sim.nextUs() > toUs;
 }

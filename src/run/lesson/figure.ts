@@ -21,8 +21,8 @@ export function startMeasuringFigure(session: Session, { stat, metric }: Omit<Fi
   }
   const names = requireMetrics(model, metric);
   if (stat === 'max' && !isHistogram(session, names)) {
-    let most = -Infinity;
-    return () => (most = Math.max(most, measure(session, 'last', names)));
+    let maxSoFar = -Infinity;
+    return () => (maxSoFar = Math.max(maxSoFar, measure(session, 'last', names)));
   }
   if (stat !== 'count') return () => measure(session, stat, names, fromUs);
   // A difference of totals is exact even when measuring starts in the middle of a metrics window.

@@ -78,18 +78,18 @@ type RecordedRun = LessonRunResult & { at: (sec: number) => LessonRunResult };
 function playAndRecord(
   catalogue: Catalogue,
   lab: Lab,
-  one: Play,
-  press: LessonStepStart,
-  like?: LessonRunResult,
+  play: Play,
+  start: LessonStepStart,
+  referenceRun?: LessonRunResult,
 ): RecordedRun {
   const values = new Map<number, number>();
   let read = (): number => NaN;
   const watch = (session: Session, us: number | null): void => {
-    if (us === Math.round((one.figure.fromSec ?? 0) * US_PER_S))
-      read = startMeasuringFigure(session, one.figure);
+    if (us === Math.round((play.figure.fromSec ?? 0) * US_PER_S))
+      read = startMeasuringFigure(session, play.figure);
     if (us !== null) values.set(us, read());
   };
-  const run = playLessonRun(catalogue, lab, one, press, { like, watch });
+  const run = playLessonRun(catalogue, lab, play, start, { like: referenceRun, watch });
   return { ...run, at: (sec) => ({ ...run, value: values.get(Math.round(sec * US_PER_S)) ?? run.value }) };
 }
 
@@ -97,17 +97,17 @@ export function judgeLesson(
   catalogue: Catalogue,
   lab: Lab,
   lesson: Lesson,
-  press: LessonStepStart,
+  start: LessonStepStart,
 ): LessonStepVerdict[] {
   const cache = new Map<Play, RecordedRun>();
-  const played = (one: Play): RecordedRun => {
-    const run = cache.get(one) ?? playAndRecord(catalogue, lab, one, press, one.like && played(one.like));
-    cache.set(one, run);
+  const runOf = (play: Play): RecordedRun => {
+    const run = cache.get(play) ?? playAndRecord(catalogue, lab, play, start, play.like && runOf(play.like));
+    cache.set(play, run);
     return run;
   };
   return lessonStepsOf(lesson).map((lessonStep) => {
-    const [now, before] = [played(lessonStep.now), played(lessonStep.before)];
-    const flaws = [
+    const [now, before] = [runOf(lessonStep.now), runOf(lessonStep.before)];
+    const objections = [
       ...now.refusals,
       ...before.refusals,
       ...(lessonStep.id === 'break' ? now.brokenBefore : []).map(
@@ -116,23 +116,23 @@ export function judgeLesson(
     ];
     const atSec = lessonStep.words?.atSec;
     if (atSec !== undefined && !supportsClaim(lesson, lessonStep, now.at(atSec), before.at(atSec)))
-      flaws.push(`The claim does not hold after ${atSec} s, when it is told.`);
-    const held = supportsClaim(lesson, lessonStep, now, before) && flaws.length === 0;
+      objections.push(`The claim does not hold after ${atSec} s, when it is told.`);
+    const held = supportsClaim(lesson, lessonStep, now, before) && objections.length === 0;
     return {
       id: lessonStep.id,
       button: lessonStep.button,
       held,
-      says: [describeComparison(lessonStep, now, before), ...new Set(flaws)].join(' '),
+      says: [describeComparison(lessonStep, now, before), ...new Set(objections)].join(' '),
     };
   });
 }
 
 function describeComparison(lessonStep: LessonStep, now: LessonRunResult, before: LessonRunResult): string {
-  const [, then, later] = CLAIMS[lessonStep.claim];
-  const [was, is] = [before, now].map(({ value }) =>
+  const [, beforeLabel, nowLabel] = CLAIMS[lessonStep.claim];
+  const [beforeValue, nowValue] = [before, now].map(({ value }) =>
     String(value >= 10 ? Math.round(value) : Number(value.toPrecision(2))),
   );
-  const [first, second] = [lessonStep.before.figure.says, lessonStep.now.figure.says];
-  if (first !== second) return `${was} ${first}, and ${is} ${second}.`;
-  return `${first.charAt(0).toUpperCase()}${first.slice(1)}: ${was} ${then}, ${is} ${later}.`;
+  const [beforeName, nowName] = [lessonStep.before.figure.says, lessonStep.now.figure.says];
+  if (beforeName !== nowName) return `${beforeValue} ${beforeName}, and ${nowValue} ${nowName}.`;
+  return `${beforeName.charAt(0).toUpperCase()}${beforeName.slice(1)}: ${beforeValue} ${beforeLabel}, ${nowValue} ${nowLabel}.`;
 }

@@ -53,23 +53,23 @@ export const SAMPLE_INTERVAL_US = 100 * US_PER_MS;
 export function playLessonRun(
   catalogue: Catalogue,
   lab: Pick<Lab, 'scenario' | 'invariants'>,
-  { knobs, turned = {}, when, figure, ...own }: Play,
+  { knobs, turned: changedKnobs = {}, when, figure, ...play }: Play,
   press: LessonStepStart,
-  { like, from, watch }: PlayOptions = {},
+  { like: referenceRun, from, watch }: PlayOptions = {},
 ): LessonRunResult {
   const { scenario, invariants } = lab;
   const spec = { scenario, knobs, seed: press.seed, invariants, log: createLog() };
   const session = new Session(catalogue, spec, { clockMs: () => 0, recorded: false });
-  const pressUs = like?.atUs ?? Math.round(press.atSec * US_PER_S);
+  const pressUs = referenceRun?.atUs ?? Math.round(press.atSec * US_PER_S);
   if (from) fastForwardFrom(session, from, pressUs);
   while (!session.advance(Math.min(pressUs, session.playheadUs + US_PER_S)) || session.playheadUs < pressUs)
     watch?.(session, null);
-  if (!like && own.inputs.some((text) => text.includes('$'))) waitForLeader(session);
-  for (const [target, value] of Object.entries(turned)) session.act({ action: 'set', target, args: [value] });
-  if (when && !like) waitForGauge(session, when);
-  const [atUs, brokenBefore] = [session.playheadUs, violatedInvariants(session)];
-  const inputs = like?.inputs ?? own.inputs.map((text) => resolveRoles(session, text));
-  const due = experimentSetup(lab, { inputs }, false).inputs;
+  if (!referenceRun && play.inputs.some((text) => text.includes('$'))) waitForLeader(session);
+  for (const [target, value] of Object.entries(changedKnobs)) session.act({ action: 'set', target, args: [value] });
+  if (when && !referenceRun) waitForGauge(session, when);
+  const [atUs, violatedBefore] = [session.playheadUs, violatedInvariants(session)];
+  const inputs = referenceRun?.inputs ?? play.inputs.map((text) => resolveRoles(session, text));
+  const scheduledInputs = experimentSetup(lab, { inputs }, false).inputs;
   const [fromUs, toUs] = [figure.fromSec ?? 0, figure.toSec ?? WATCHED_SEC * scenario.pace].map((sec) =>
     Math.round(sec * US_PER_S),
   );
@@ -79,10 +79,10 @@ export function playLessonRun(
     if (us === fromUs) read = startMeasuringFigure(session, figure);
     if (figure.stat === 'max' || us === toUs) value = read();
     watch?.(session, us);
-    for (const input of due) if (input.atUs === us) injectInput(session, input);
+    for (const input of scheduledInputs) if (input.atUs === us) injectInput(session, input);
   }
   const refusals = session.refusals.take().map(({ sentence }) => sentence);
-  return { value, atUs, inputs, brokenBefore, broken: violatedInvariants(session), refusals, session };
+  return { value, atUs, inputs, brokenBefore: violatedBefore, broken: violatedInvariants(session), refusals, session };
 }
 
 /** Fast-forwards to another session's last checkpoint before both `us` and that session's first input. */
@@ -97,8 +97,8 @@ function fastForwardFrom(session: Session, { model, kept, branch }: Session, us:
 }
 
 function waitForLeader(session: Session): void {
-  const lastUs = session.playheadUs + LEADER_TIMEOUT_US;
-  while (!leaderOf(session) && session.playheadUs < lastUs)
+  const deadlineUs = session.playheadUs + LEADER_TIMEOUT_US;
+  while (!leaderOf(session) && session.playheadUs < deadlineUs)
     session.advance(session.playheadUs + SAMPLE_INTERVAL_US);
 }
 
@@ -107,8 +107,8 @@ function leaderOf({ sim }: Session): SimNode | undefined {
 }
 
 function waitForGauge(session: Session, { gauge, above }: NonNullable<Play['when']>): void {
-  const lastUs = session.playheadUs + GAUGE_TIMEOUT_US;
-  while (sumOfGauges(session, gauge) <= above && session.playheadUs < lastUs)
+  const deadlineUs = session.playheadUs + GAUGE_TIMEOUT_US;
+  while (sumOfGauges(session, gauge) <= above && session.playheadUs < deadlineUs)
     session.advance(session.playheadUs + US_PER_MS);
 }
 

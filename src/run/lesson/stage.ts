@@ -68,18 +68,18 @@ const CACHED_RUNS = 4;
  * @param heartbeat called regularly during a run
  */
 export function createStepRunner(
-  shown: Session,
+  shownSession: Session,
   { lesson, index, press }: LessonStepRequest,
   heartbeat: () => void,
 ): (which: 'now' | 'before') => SampledRun {
   const lessonStep = lessonStepsOf(lesson)[index];
-  const cachedRun = (one: Play, id: LessonStep['id']): SampledRun => {
-    const total = countedOf(lesson, id, one.figure) ?? one.figure;
-    const figures = { ...lesson.figures, figure: one.figure, total };
-    const key = JSON.stringify([shown.spec.scenario, one, press, figures]);
+  const cachedRun = (play: Play, id: LessonStep['id']): SampledRun => {
+    const total = countedOf(lesson, id, play.figure) ?? play.figure;
+    const figures = { ...lesson.figures, figure: play.figure, total };
+    const key = JSON.stringify([shownSession.spec.scenario, play, press, figures]);
     const run =
       runCache.get(key) ??
-      playAndSample(shown, one, press, figures, one.like && cachedRun(one.like, 'break'), heartbeat);
+      playAndSample(shownSession, play, press, figures, play.like && cachedRun(play.like, 'break'), heartbeat);
     runCache.delete(key);
     runCache.set(key, run);
     for (const old of [...runCache.keys()].slice(0, -CACHED_RUNS)) runCache.delete(old);
@@ -89,11 +89,11 @@ export function createStepRunner(
 }
 
 function playAndSample(
-  shown: Session,
-  one: Play,
+  shownSession: Session,
+  play: Play,
   press: LessonStepStart,
   figures: Readonly<Record<string, Figure>>,
-  like: LessonRunResult | undefined,
+  referenceRun: LessonRunResult | undefined,
   heartbeat: () => void,
 ): SampledRun {
   const readers = Object.entries(figures).map(([name, figure]) => ({
@@ -111,27 +111,27 @@ function playAndSample(
       reader.values.push(us > Math.round(toSec * US_PER_S) ? (reader.values.at(-1) ?? NaN) : reader.read());
     }
   };
-  const { spec } = shown;
-  const isSame = spec.seed === press.seed && JSON.stringify(spec.knobs) === JSON.stringify(one.knobs);
-  const played = playLessonRun(shown.catalogue, spec, one, press, {
-    like,
+  const { spec } = shownSession;
+  const hasSameStart = spec.seed === press.seed && JSON.stringify(spec.knobs) === JSON.stringify(play.knobs);
+  const played = playLessonRun(shownSession.catalogue, spec, play, press, {
+    like: referenceRun,
     watch,
-    from: isSame ? shown : undefined,
+    from: hasSameStart ? shownSession : undefined,
   });
   return { ...played, numbers: Object.fromEntries(readers.map(({ name, values }) => [name, values])) };
 }
 
 export function stageLessonStep(
-  shown: Session,
+  shownSession: Session,
   request: LessonStepRequest,
   heartbeat: () => void,
 ): StagedLessonStep {
   const { lesson, index, press } = request;
   const lessonStep = lessonStepsOf(lesson)[index];
-  const [now, before] = (['now', 'before'] as const).map(createStepRunner(shown, request, heartbeat));
-  const last = now.numbers.figure.length - 1;
+  const [now, before] = (['now', 'before'] as const).map(createStepRunner(shownSession, request, heartbeat));
+  const lastIndex = now.numbers.figure.length - 1;
   const outcomeIndex = Math.min(
-    last,
+    lastIndex,
     Math.round(((lessonStep.words?.atSec ?? Infinity) * US_PER_S) / SAMPLE_INTERVAL_US),
   );
   const atOutcome = (run: SampledRun): SampledRun => ({ ...run, value: run.numbers.figure[outcomeIndex] });
@@ -143,7 +143,7 @@ export function stageLessonStep(
     before: seriesOf(before),
     everyUs: SAMPLE_INTERVAL_US,
     toldUs: now.atUs + outcomeIndex * SAMPLE_INTERVAL_US,
-    endUs: now.atUs + last * SAMPLE_INTERVAL_US,
+    endUs: now.atUs + lastIndex * SAMPLE_INTERVAL_US,
     held:
       supportsClaim(lesson, lessonStep, now, before) &&
       supportsClaim(lesson, lessonStep, atOutcome(now), atOutcome(before)) &&
@@ -160,7 +160,7 @@ function seriesOf({ session, atUs, numbers }: SampledRun): LessonRunSeries {
   return { knobs: session.spec.knobs, inputs: session.branch.inputs, atUs, numbers };
 }
 
-function resolvedRoles(written: readonly string[], given: readonly string[]): Record<string, string> {
-  const [roles, names] = [written, given].map((texts) => texts.join(' ').split(/<?->|[ ,.]/));
+function resolvedRoles(withRoles: readonly string[], withNodeIds: readonly string[]): Record<string, string> {
+  const [roles, names] = [withRoles, withNodeIds].map((texts) => texts.join(' ').split(/<?->|[ ,.]/));
   return Object.fromEntries(roles.flatMap((role, i) => (role.startsWith('$') ? [[role, names[i]]] : [])));
 }

@@ -6,7 +6,7 @@ import { valueAt } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
 import type { ChartSeries } from '../../scenario/types';
 import { chartData, type ChartLine } from './charts';
-import { metricPlace, totalCount } from './metrics-of';
+import { lookUpMetric, totalCount } from './metrics-of';
 import { balancing, logOf, openSession } from '../testing/sessions';
 
 const session = openSession(balancing, { recorded: false });
@@ -58,7 +58,7 @@ describe('lines from windows', () => {
 
   it('a stretch of the past shows what was counted there', () => {
     const [line] = linesOf({ metric: 'requests.arrived' }, 60 * US_PER_S, 70 * US_PER_S);
-    const { index } = metricPlace(model, 'requests.arrived');
+    const { index } = lookUpMetric(model, 'requests.arrived');
     expect(sum(values(line))).toBe(countBetween(metrics, index, 60 * US_PER_S, 70 * US_PER_S, playheadUs));
     expect([times(line)[0], times(line).at(-1)]).toEqual([60.1, 70]);
   });
@@ -68,7 +68,7 @@ describe('lines from windows', () => {
       (metric) => linesOf({ metric, stat: 'mean' }, 0, playheadUs, 100 * US_PER_S)[0],
     );
     const areaOf = (name: string): number => {
-      const { index } = metricPlace(model, name);
+      const { index } = lookUpMetric(model, name);
       const closed = sum(
         metrics.fast.map(({ gauges, fromUs, toUs }) => valueAt(gauges, index) * (toUs - fromUs)),
       );
@@ -121,7 +121,7 @@ describe('lines from windows', () => {
 
   it('the newest value of such a gauge is the present one, also at the very moment of its change', () => {
     const session = openSession(balancing, { recorded: false });
-    const { index } = metricPlace(session.model, 'lb.inFlight');
+    const { index } = lookUpMetric(session.model, 'lb.inFlight');
     const seen = new Set<number>();
     for (let i = 0; i < 300; i++) {
       session.stepEvent();
@@ -154,7 +154,7 @@ describe('lines from windows', () => {
     const ratio = { metric: 'requests.completed', over: 'requests.arrived', stat: 'ratio' } as const;
     const [line] = linesOf(ratio, 60 * US_PER_S, 70 * US_PER_S, 0.5 * US_PER_S);
     const count = (metric: string, toUs: number): number =>
-      countBetween(metrics, metricPlace(model, metric).index, toUs - 5 * US_PER_S, toUs, playheadUs);
+      countBetween(metrics, lookUpMetric(model, metric).index, toUs - 5 * US_PER_S, toUs, playheadUs);
     expect(times(line).length).toBeGreaterThanOrEqual(20);
     for (const [i, at] of times(line).entries()) {
       const toUs = at * US_PER_S;
@@ -196,7 +196,7 @@ describe('lines from histograms', () => {
     ['p99', 0.99],
   ] as const)('%s is read over the trailing five seconds', (stat, q) => {
     const [line] = linesOf({ metric: 'responseTimeMs', stat }, 60 * US_PER_S);
-    const { index } = metricPlace(model, 'responseTimeMs');
+    const { index } = lookUpMetric(model, 'responseTimeMs');
     for (const [i, at] of times(line).entries()) {
       const us = at * US_PER_S;
       const last = i === times(line).length - 1;
@@ -210,7 +210,7 @@ describe('lines from histograms', () => {
 
   it('a mean of samples is theirs, not that of some gauge', () => {
     const [line] = linesOf({ metric: 's1.responseTimeMs', stat: 'mean' }, 70 * US_PER_S, 75 * US_PER_S);
-    const { index } = metricPlace(model, 's1.responseTimeMs');
+    const { index } = lookUpMetric(model, 's1.responseTimeMs');
     const all = histogramBetween(metrics, index, 70 * US_PER_S, 75 * US_PER_S - 1);
     expect([values(line).at(-1), line.samples]).toEqual([meanOf(all), all.count]);
     expect(all.count).toBeGreaterThan(10);

@@ -7,7 +7,7 @@ import { meanOver, windowsBetween } from '../../kernel/readings';
 import { sparse, valueAt, type Sparse } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
 import { isLevel, type ChartSeries, type ChartSpec, type Level } from '../../scenario/types';
-import { DERIVED_METRICS, requireMetrics, metricPlace } from './metrics-of';
+import { DERIVED_METRICS, requireMetrics, lookUpMetric } from './metrics-of';
 
 /** Length of the trailing window for percentiles, means of samples and ratios. */
 function trailingUs({ overSec = 5 }: ChartSeries): number {
@@ -41,7 +41,7 @@ export function chartData(
     const names = metricNames(model, series);
     return names.map(({ label, metrics: parts, id }) => {
       const colour = series.colour ?? '';
-      if (placeOfFirst(model, parts)?.type === 'histogram')
+      if (firstStoredMetric(model, parts)?.type === 'histogram')
         return histogramLine(model, metrics, label, colour, parts, series, fromUs, toUs);
       return windowLine(model, metrics, { label, colour, parts, id, series }, fromUs, toUs, stepUs);
     });
@@ -50,8 +50,8 @@ export function chartData(
 }
 
 /** Where the first of these metrics is stored; undefined for a derived metric, which is not stored. */
-function placeOfFirst(model: Model, parts: readonly string[]): RegisteredMetric | undefined {
-  return model.catalog.places.get(parts[0]);
+function firstStoredMetric(model: Model, names: readonly string[]): RegisteredMetric | undefined {
+  return model.catalog.places.get(names[0]);
 }
 
 interface LineSpec {
@@ -84,10 +84,10 @@ function countersOf(model: Model, names: readonly string[]): { plus: number[]; m
   const minus: number[] = [];
   for (const name of names) {
     if (Object.hasOwn(DERIVED_METRICS, name)) {
-      plus.push(...DERIVED_METRICS[name].plus.map((part) => metricPlace(model, part).index));
-      minus.push(...DERIVED_METRICS[name].minus.map((part) => metricPlace(model, part).index));
+      plus.push(...DERIVED_METRICS[name].plus.map((part) => lookUpMetric(model, part).index));
+      minus.push(...DERIVED_METRICS[name].minus.map((part) => lookUpMetric(model, part).index));
     } else if (/[*{]/.test(name)) plus.push(...countersOf(model, requireMetrics(model, name)).plus);
-    else plus.push(metricPlace(model, name).index);
+    else plus.push(lookUpMetric(model, name).index);
   }
   return { plus, minus };
 }
@@ -117,18 +117,18 @@ function windowLine(
   const lookbackUs = line.series.stat === 'ratio' ? trailingUs(line.series) : 0;
   const windows = windowsBetween(metrics, fromUs - lookbackUs, toUs, toUs);
   const value = pointCalculator(model, line);
-  const shown = firstWindowAfter(windows, fromUs);
+  const firstShown = firstWindowAfter(windows, fromUs);
   const points: number[] = [];
-  let from = shown;
-  for (let i = shown; i < windows.length; i++) {
+  let from = firstShown;
+  for (let i = firstShown; i < windows.length; i++) {
     const window = windows[i];
     if (!endsStep(windows, i, stepUs)) continue;
-    const back = lookbackUs > 0 ? firstWindowAfter(windows, window.toUs - lookbackUs) : from;
+    const lookbackIndex = lookbackUs > 0 ? firstWindowAfter(windows, window.toUs - lookbackUs) : from;
     // The latest point uses the gauges' current values, as the node cards do, not those of the last closed window.
     const isNow = isLevel(line.series.stat) && i === windows.length - 1 && window.toUs >= metrics.fromUs;
     const point = isNow
       ? [{ ...window, ends: sparse(metrics.gauges) }]
-      : windows.slice(Math.min(from, back), i + 1);
+      : windows.slice(Math.min(from, lookbackIndex), i + 1);
     points.push(window.toUs / US_PER_S, value(point));
     from = i + 1;
   }
@@ -137,10 +137,10 @@ function windowLine(
 
 /** Returns the function that computes the value of a point from its windows. */
 function pointCalculator(model: Model, line: LineSpec): (windows: readonly FastWindow[]) => number {
-  const { series, parts } = line;
+  const { series, parts: names } = line;
   const { stat } = series;
   if (stat === 'mean' || isLevel(stat)) {
-    const indices = parts.map((part) => metricPlace(model, part).index);
+    const indices = names.map((part) => lookUpMetric(model, part).index);
     const sum = (gauges: Sparse): number =>
       indices.reduce((total, index) => total + valueAt(gauges, index), 0);
     if (isLevel(stat))
@@ -151,17 +151,17 @@ function pointCalculator(model: Model, line: LineSpec): (windows: readonly FastW
         );
     return (windows) => indices.reduce((total, index) => total + meanOver(windows, index), 0);
   }
-  const own = countersOf(model, parts);
-  if (series.less !== undefined) own.minus.push(...countersOf(model, [series.less]).plus);
-  if (series.stat === 'count') return (windows) => count(windows, own);
-  if (series.stat === 'rate') return (windows) => (count(windows, own) * US_PER_S) / spanOf(windows);
-  const base =
+  const numerator = countersOf(model, names);
+  if (series.less !== undefined) numerator.minus.push(...countersOf(model, [series.less]).plus);
+  if (series.stat === 'count') return (windows) => count(windows, numerator);
+  if (series.stat === 'rate') return (windows) => (count(windows, numerator) * US_PER_S) / spanOf(windows);
+  const denominator =
     series.stat === 'share'
       ? countersOf(model, shareDenominator(model, series))
       : countersOf(model, [line.id === '' ? (series.over ?? '') : `${line.id}.${series.over ?? ''}`]);
   return (windows) => {
-    const all = count(windows, base);
-    return all > 0 ? count(windows, own) / all : NaN;
+    const all = count(windows, denominator);
+    return all > 0 ? count(windows, numerator) / all : NaN;
   };
 }
 
@@ -178,8 +178,8 @@ function spanOf(windows: readonly FastWindow[]): number {
 /** The denominator of a share: the series' metrics for all members of its group. */
 function shareDenominator(model: Model, series: ChartSeries): string[] {
   const members = model.groups.get(series.of ?? '') ?? [];
-  const parts = typeof series.metric === 'string' ? [series.metric] : series.metric;
-  return members.flatMap((index) => parts.map((part) => `${model.nodes[index].id}.${part}`));
+  const names = typeof series.metric === 'string' ? [series.metric] : series.metric;
+  return members.flatMap((index) => names.map((part) => `${model.nodes[index].id}.${part}`));
 }
 
 const QUANTILES: Partial<Record<ChartSeries['stat'], number>> = { p50: 0.5, p95: 0.95, p99: 0.99 };
@@ -193,12 +193,12 @@ function histogramLine(
   metrics: Metrics,
   label: string,
   colour: string,
-  parts: readonly string[],
+  names: readonly string[],
   series: ChartSeries,
   fromUs: number,
   toUs: number,
 ): ChartLine {
-  const indices = parts.map((part) => metricPlace(model, part).index);
+  const indices = names.map((part) => lookUpMetric(model, part).index);
   const q = QUANTILES[series.stat];
   const lookbackUs = trailingUs(series);
   const points: number[] = [];

@@ -8,7 +8,7 @@ import type { Figure } from '../../scenario/lesson';
 import { victimOf, type SignalScope } from '../../scenario/signals';
 import { totalsSince, type ReplayableRun } from './exact-count';
 import { isHistogram, measure } from './measure';
-import { requireMetrics, metricPlace } from './metrics-of';
+import { requireMetrics, lookUpMetric } from './metrics-of';
 import { signalSourcesOf } from './scope';
 import { endCounters, ERROR_REASONS, storedWindows, type Span } from './signals';
 
@@ -49,7 +49,7 @@ export function firstCountTimes(
 ): { node: string; us: number }[] {
   const windows = storedWindows(run, sinceUs);
   return requireMetrics(run.model, pattern).flatMap((name) => {
-    const first = windows.find(({ counters }) => valueAt(counters, metricPlace(run.model, name).index) > 0);
+    const first = windows.find(({ counters }) => valueAt(counters, lookUpMetric(run.model, name).index) > 0);
     return first ? { node: name.split('.')[0], us: Math.max(sinceUs, first.fromUs) } : [];
   });
 }
@@ -69,7 +69,7 @@ export function lessonChartData(
   if (metric === 'errorsPerSec' || victimOf(metric) !== '')
     return runningTotal(run, endCounters(signalSourcesOf(model, scope), ERROR_REASONS), sinceUs, range);
   const names = requireMetrics(model, metric);
-  const indices = names.map((name) => metricPlace(model, name).index);
+  const indices = names.map((name) => lookUpMetric(model, name).index);
   if (stat === 'count' || stat === 'broken') return runningTotal(run, indices, sinceUs, range);
   if (!isHistogram(run, names))
     return { sinceUs, ...gaugeSeries(run, names, request.pressUs === undefined, range) };
@@ -83,10 +83,10 @@ export function lessonChartData(
 
 function runningTotal(run: ReplayableRun, counters: number[], sinceUs: number, range: Span): LessonChartData {
   const totals = [{ us: sinceUs, total: 0 }, ...totalsSince(run, counters, sinceUs)];
-  const shown = totals.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
+  const inRange = totals.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
   return {
     sinceUs,
-    points: shown.flatMap(({ us, total }) => [us, total]),
+    points: inRange.flatMap(({ us, total }) => [us, total]),
     value: totals[totals.length - 1].total,
   };
 }
@@ -98,23 +98,23 @@ function runningTotal(run: ReplayableRun, counters: number[], sinceUs: number, r
 function gaugeSeries(
   run: ReplayableRun,
   names: string[],
-  isOfGroup: boolean,
+  plotsGroupMax: boolean,
   range: Span,
 ): Omit<LessonChartData, 'sinceUs'> {
   const { model } = run;
   const [named, gauge] = names[0].split('.');
-  const group = model.nodes.find(({ id }) => isOfGroup && names.length === 1 && id === named)?.group;
+  const group = model.nodes.find(({ id }) => plotsGroupMax && names.length === 1 && id === named)?.group;
   const members = model.nodes
     .filter((node) => node.group === group && model.catalog.places.has(`${node.id}.${gauge}`))
     .map(({ id }) => id);
   // The named member comes first, so that it wins a tie.
   const ids = members.length > 1 ? [named, ...members.filter((id) => id !== named)] : [];
-  const sums = (ids.length > 0 ? ids.map((id) => [`${id}.${gauge}`]) : [names]).map((some) =>
-    some.map((name) => metricPlace(model, name).index),
+  const gaugeIndexSets = (ids.length > 0 ? ids.map((id) => [`${id}.${gauge}`]) : [names]).map((some) =>
+    some.map((name) => lookUpMetric(model, name).index),
   );
   const windows = storedWindows(run, range.fromUs - 1);
   const levels = windows.map(({ ends }) =>
-    sums.map((some) => some.reduce((sum, i) => sum + valueAt(ends, i), 0)),
+    gaugeIndexSets.map((some) => some.reduce((sum, i) => sum + valueAt(ends, i), 0)),
   );
   const highest = levels.map((all) =>
     all.every(Number.isNaN) ? NaN : Math.max(...all.map((one) => one || 0)),

@@ -4,7 +4,7 @@ import { windowsBetween } from '../../kernel/readings';
 import { valueAt } from '../../kernel/sparse';
 import type { Stat } from '../../scenario/measure';
 import type { Session } from '../session';
-import { countOf, histogramOf, meanOf, metricPlace, rateOf } from './metrics-of';
+import { countOf, histogramOf, meanOf, lookUpMetric, rateOf } from './metrics-of';
 
 /** Tells whether some metrics are histograms. */
 export function isHistogram({ model }: Pick<Session, 'model'>, names: readonly string[]): boolean {
@@ -27,10 +27,10 @@ export function measure(
     return stat === 'mean' ? total / names.length : total;
   }
   if (stat === 'last' || (stat === 'max' && !isHistogram({ model }, names))) {
-    const now = sum((name) => metrics.gauges[metricPlace(model, name).index]);
+    const now = sum((name) => metrics.gauges[lookUpMetric(model, name).index]);
     if (stat === 'last' && toUs >= playheadUs) return now;
     const levels = windowsBetween(metrics, fromUs, toUs, playheadUs).map(({ ends }) =>
-      sum((name) => valueAt(ends, metricPlace(model, name).index)),
+      sum((name) => valueAt(ends, lookUpMetric(model, name).index)),
     );
     if (toUs >= playheadUs) levels.push(now);
     return stat === 'max' ? Math.max(0, ...levels.filter((level) => level > 0)) : (levels.at(-1) ?? NaN);

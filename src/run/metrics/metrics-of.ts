@@ -39,10 +39,10 @@ export const DERIVED_METRICS: Readonly<Record<string, DerivedMetric>> = {
 };
 
 /** The type and storage index of a metric. @throws Error when there is none, which is a bug in a lab or kind */
-export function metricPlace(model: Model, name: string): RegisteredMetric {
-  const place = model.catalog.places.get(name);
-  if (!place) throw new Error(`There is no metric called ${name}.`);
-  return place;
+export function lookUpMetric(model: Model, name: string): RegisteredMetric {
+  const metric = model.catalog.places.get(name);
+  if (!metric) throw new Error(`There is no metric called ${name}.`);
+  return metric;
 }
 
 /**
@@ -60,8 +60,8 @@ export function metricsMatching({ catalog }: Model, pattern: string): string[] {
     .replaceAll('.', '\\.')
     .replaceAll('*', '[^.]*')
     .replace(/\{(.*?)\}/g, (_, list: string) => `(${list.replaceAll(',', '|')})`);
-  const wanted = new RegExp(`^${source}$`);
-  return [...catalog.places.keys(), ...Object.keys(DERIVED_METRICS)].filter((name) => wanted.test(name));
+  const regex = new RegExp(`^${source}$`);
+  return [...catalog.places.keys(), ...Object.keys(DERIVED_METRICS)].filter((name) => regex.test(name));
 }
 
 /** Tells whether a run of the model has a metric with this name. */
@@ -80,7 +80,7 @@ export function countOf(
 ): number {
   const sum = (names: readonly string[]): number =>
     names.reduce(
-      (total, one) => total + countBetween(m, metricPlace(model, one).index, fromUs, toUs, nowUs),
+      (total, one) => total + countBetween(m, lookUpMetric(model, one).index, fromUs, toUs, nowUs),
       0,
     );
   if (!Object.hasOwn(DERIVED_METRICS, name)) return sum([name]);
@@ -109,35 +109,35 @@ export function meanOf(
   toUs: number,
   nowUs: number,
 ): number {
-  const place = metricPlace(model, name);
-  if (place.type === 'gauge') return gaugeMean(m, place.index, fromUs, toUs, nowUs);
-  return meanOfSamples(histogramBetween(m, place.index, fromUs, toUs));
+  const metric = lookUpMetric(model, name);
+  if (metric.type === 'gauge') return gaugeMean(m, metric.index, fromUs, toUs, nowUs);
+  return meanOfSamples(histogramBetween(m, metric.index, fromUs, toUs));
 }
 
 /** Mean of a gauge (over time) or histogram (over samples) since the warm-up. */
 export function totalMean(model: Model, m: Metrics, name: string, nowUs: number): number {
-  const place = metricPlace(model, name);
-  if (place.type === 'gauge') return totalsOf(m, nowUs).mean(place.index);
+  const metric = lookUpMetric(model, name);
+  if (metric.type === 'gauge') return totalsOf(m, nowUs).mean(metric.index);
   return meanOfSamples(totalHistogram(model, m, name, nowUs));
 }
 
 /** A histogram of all samples since the warm-up; empty when the metric is not a histogram. */
 export function totalHistogram(model: Model, m: Metrics, name: string, nowUs: number): Histogram {
-  const place = metricPlace(model, name);
-  return place.type === 'histogram' ? totalsOf(m, nowUs).histogram(place.index) : createHistogram();
+  const metric = lookUpMetric(model, name);
+  return metric.type === 'histogram' ? totalsOf(m, nowUs).histogram(metric.index) : createHistogram();
 }
 
 /** A histogram between two times; empty when the metric is not a histogram. */
 export function histogramOf(model: Model, m: Metrics, name: string, fromUs: number, toUs: number): Histogram {
-  const place = metricPlace(model, name);
-  return place.type === 'histogram' ? histogramBetween(m, place.index, fromUs, toUs) : createHistogram();
+  const metric = lookUpMetric(model, name);
+  return metric.type === 'histogram' ? histogramBetween(m, metric.index, fromUs, toUs) : createHistogram();
 }
 
 /** Total of a counter, or a derived one, since the warm-up. */
 export function totalCount(model: Model, m: Metrics, name: string, nowUs: number): number {
   const totals = totalsOf(m, nowUs);
   const sum = (names: readonly string[]): number =>
-    names.reduce((total, one) => total + totals.count(metricPlace(model, one).index), 0);
+    names.reduce((total, one) => total + totals.count(lookUpMetric(model, one).index), 0);
   if (!Object.hasOwn(DERIVED_METRICS, name)) return sum([name]);
   return sum(DERIVED_METRICS[name].plus) - sum(DERIVED_METRICS[name].minus);
 }

@@ -2,7 +2,7 @@
 import { LATENCY_OF, latencyIndex } from '../../kernel/latencies';
 import type { Model } from '../../kernel/model';
 import { hasHitRatio, type SignalScope } from '../../scenario/signals';
-import { metricsMatching, metricPlace } from './metrics-of';
+import { metricsMatching, lookUpMetric } from './metrics-of';
 
 export interface SignalSources {
   /** Indices of the nodes whose requests count. */
@@ -25,10 +25,10 @@ export interface SignalSources {
 const sourcesCache = new WeakMap<Model, Map<string, SignalSources>>();
 
 export function signalSourcesOf(model: Model, scope: SignalScope): SignalSources {
-  const ofModel = sourcesCache.get(model) ?? new Map<string, SignalSources>();
+  const byScope = sourcesCache.get(model) ?? new Map<string, SignalSources>();
   const key = JSON.stringify(scope);
-  const sources = ofModel.get(key) ?? findSources(model, scope);
-  sourcesCache.set(model, ofModel.set(key, sources));
+  const sources = byScope.get(key) ?? findSources(model, scope);
+  sourcesCache.set(model, byScope.set(key, sources));
   return sources;
 }
 
@@ -40,18 +40,18 @@ function findSources(model: Model, scope: SignalScope): SignalSources {
   const named = indicesOf(model, names);
   const nodes = named.length > 0 ? named : clients;
   const isServer = scope.node !== undefined && !nodes.every(isClient);
-  const hasOthers = clients.some((index) => !nodes.includes(index));
+  const omitsClients = clients.some((index) => !nodes.includes(index));
   const histogram = isServer ? model.catalog.places.get(`${scope.node ?? ''}.responseTimeMs`) : undefined;
-  const waits = indicesOf(model, scope.waits?.of ?? []);
+  const waitingNodes = indicesOf(model, scope.waits?.of ?? []);
   const kinds = scope.victims ? [LATENCY_OF.request] : [LATENCY_OF.request, LATENCY_OF.aside];
   return {
     nodes,
-    names: hasOthers ? names : [],
+    names: omitsClients ? names : [],
     requests: nodes.map((index) => model.nodeMetrics[index].requests),
     isServer,
     latencies:
-      waits.length > 0
-        ? waits.map((index) => latencyIndex(index, LATENCY_OF.wait))
+      waitingNodes.length > 0
+        ? waitingNodes.map((index) => latencyIndex(index, LATENCY_OF.wait))
         : nodes.flatMap((index) => kinds.map((kind) => latencyIndex(index, kind))),
     serverLatency: histogram?.index ?? null,
     ...cacheCounters(model, scope),
@@ -70,9 +70,9 @@ function cacheCounters(model: Model, { hits, node }: SignalScope): Pick<SignalSo
       hasHitRatio(id, (name) => model.catalog.places.has(name)),
   );
   const indices = (pattern: string | undefined, counter: string): number[] => {
-    const own = pattern === undefined ? [] : metricsMatching(model, pattern);
-    const names = own.length > 0 ? own : caches.map(({ id }) => `${id}.${counter}`);
-    return names.map((name) => metricPlace(model, name).index);
+    const matching = pattern === undefined ? [] : metricsMatching(model, pattern);
+    const names = matching.length > 0 ? matching : caches.map(({ id }) => `${id}.${counter}`);
+    return names.map((name) => lookUpMetric(model, name).index);
   };
   return { hits: indices(hits?.metric, 'hits'), lookups: indices(hits?.over, 'lookups') };
 }

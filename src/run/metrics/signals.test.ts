@@ -10,7 +10,7 @@ import type { Lab } from '../../scenario/types';
 import type { Session } from '../session';
 import { balancing, openSession } from '../testing/sessions';
 import { lessonChartData } from './lesson';
-import { requireMetrics, metricPlace } from './metrics-of';
+import { requireMetrics, lookUpMetric } from './metrics-of';
 import { ERROR_REASONS, signalsIn, signalsNow, windowsOf, type Span } from './signals';
 
 const S = 1_000_000;
@@ -56,7 +56,7 @@ function watch(session: Session, lab: Lab, untilUs: number) {
   const counters = [
     lab.hits?.metric ? requireMetrics(model, lab.hits.metric) : caches.map(({ id }) => `${id}.hits`),
     lab.hits?.over ? requireMetrics(model, lab.hits.over) : caches.map(({ id }) => `${id}.lookups`),
-  ].map((names) => names.map((name) => metricPlace(model, name).index));
+  ].map((names) => names.map((name) => lookUpMetric(model, name).index));
   world.metrics.warmUpUs = 0;
   const lookups = [{ us: -1, totals: [0, 0] }];
   const wasUp = world.nodes.map(() => true);

@@ -76,7 +76,7 @@ export function endCounters({ requests }: SignalSources, statuses: readonly Stat
 export function signalsIn(run: MeasuredRun, scope: SignalScope, spans: readonly Span[]): Signals[] {
   const sources = signalSourcesOf(run.model, scope);
   const stored = storedWindows(run, spans.at(0)?.fromUs ?? Infinity);
-  const ends = endCounters(sources, ['completed', 'cancelled', ...ERROR_REASONS]);
+  const endCounterIndices = endCounters(sources, ['completed', 'cancelled', ...ERROR_REASONS]);
   let inFlight = inFlightNow(run, sources);
   // Backwards from the playhead, because only the present number of requests in flight is stored.
   const signals: Signals[] = [];
@@ -84,7 +84,7 @@ export function signalsIn(run: MeasuredRun, scope: SignalScope, spans: readonly 
   for (const span of spans.toReversed()) {
     for (; end > 0 && stored[end - 1].fromUs >= span.toUs; end--) {
       const later = [stored[end - 1]];
-      inFlight -= countIn(later, sources.requests) - countIn(later, ends);
+      inFlight -= countIn(later, sources.requests) - countIn(later, endCounterIndices);
     }
     let first = end;
     while (first > 0 && stored[first - 1].fromUs >= span.fromUs) first--;
@@ -113,14 +113,14 @@ function measureWindow(
   { fromUs, toUs }: Span,
   windows: readonly FastWindow[],
 ): Omit<Signals, 'inFlight' | 'waitingMs'> {
-  const ended = (...statuses: Status[]): number => countIn(windows, endCounters(sources, statuses));
+  const countEnded = (...statuses: Status[]): number => countIn(windows, endCounters(sources, statuses));
   const rate = (count: number): number => (count * US_PER_S) / (toUs - fromUs);
-  const [completed, degraded, errors] = [ended('completed'), ended('degraded'), ended(...ERROR_REASONS)];
+  const [completed, degraded, errors] = [countEnded('completed'), countEnded('degraded'), countEnded(...ERROR_REASONS)];
   const latencies = sources.isServer
     ? serverLatencies(run, sources, fromUs, toUs)
     : latenciesIn(windows, sources);
   const lookups = countIn(windows, sources.lookups);
-  const reasons = ERROR_REASONS.map((reason) => [reason, rate(ended(reason))] as const);
+  const reasons = ERROR_REASONS.map((reason) => [reason, rate(countEnded(reason))] as const);
   return {
     fromUs,
     toUs,
@@ -141,7 +141,7 @@ function measureWindow(
 function latenciesIn(windows: readonly FastWindow[], { latencies }: SignalSources): Histogram {
   const all = createHistogram();
   for (const window of windows)
-    if (window.latencies.length > 0) for (const place of latencies) addClosed(all, window.latencies, place);
+    if (window.latencies.length > 0) for (const index of latencies) addClosed(all, window.latencies, index);
   return all;
 }
 
@@ -179,19 +179,19 @@ const MERGED_SEC = [1, 2, 5, 10, 20, 60, 120, 600, 3_600, 36_000, 360_000];
  * Divides a range into windows, up to the current one. It uses longer windows than the grid's when more than `maxCount`
  * would be needed, or when the run stores only longer ones.
  */
-export function windowsOf(run: MeasuredRun, grid: Grid, range: Span, most = Infinity): Span[] {
+export function windowsOf(run: MeasuredRun, grid: Grid, range: Span, maxCount = Infinity): Span[] {
   const { fast } = run.sim.world.metrics;
   const oldest = fast.at(firstWindowAfter(fast, windowStart(grid, range.fromUs)));
   const storedUs = oldest ? oldest.toUs - oldest.fromUs : COUNTED_US;
   const fits = ({ windowUs, originUs }: Grid): boolean =>
-    windowUs % storedUs === 0 && originUs % storedUs === 0 && range.toUs - range.fromUs <= most * windowUs;
+    windowUs % storedUs === 0 && originUs % storedUs === 0 && range.toUs - range.fromUs <= maxCount * windowUs;
   const merged = MERGED_SEC.map((sec): Grid => ({ windowUs: sec * US_PER_S, originUs: 0 }));
-  const used = [grid, { ...grid, windowUs: US_PER_S }, ...merged].find(fits) ?? merged[merged.length - 1];
+  const chosenGrid = [grid, { ...grid, windowUs: US_PER_S }, ...merged].find(fits) ?? merged[merged.length - 1];
   const spans: Span[] = [];
   // A lesson step may end just after a window has begun. Rounding down leaves out that sliver.
   const endUs = Math.min(range.toUs - (range.toUs % COUNTED_US), run.playheadUs);
-  for (let fromUs = windowStart(used, range.fromUs); fromUs < endUs; fromUs += used.windowUs)
-    if (fromUs >= 0) spans.push({ fromUs, toUs: fromUs + used.windowUs });
+  for (let fromUs = windowStart(chosenGrid, range.fromUs); fromUs < endUs; fromUs += chosenGrid.windowUs)
+    if (fromUs >= 0) spans.push({ fromUs, toUs: fromUs + chosenGrid.windowUs });
   return spans;
 }
 
@@ -203,7 +203,7 @@ export function singleLatencies(
   run: MeasuredRun,
   scope: SignalScope,
   range: Span,
-  most: number,
+  maxCount: number,
 ): number[] | null {
   const sources = signalSourcesOf(run.model, scope);
   const pairs: number[] = [];
@@ -211,7 +211,7 @@ export function singleLatencies(
     if (window.fromUs >= range.toUs) break;
     const { base, counts, count, min, max } = latenciesIn([window], sources);
     const endedUs = (window.fromUs + Math.min(window.toUs, run.sim.world.metrics.closesAtUs)) / 2;
-    if (pairs.length / 2 + count > most) return null;
+    if (pairs.length / 2 + count > maxCount) return null;
     for (const [i, samples] of counts.entries())
       for (let left = samples; left > 0; left--)
         pairs.push(endedUs, Math.min(max, Math.max(min, bucketMiddle(base + i))));

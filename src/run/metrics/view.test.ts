@@ -4,7 +4,7 @@ import { countBetween, histogramBetween, totalsOf } from '../../kernel/readings'
 import { conservationProblems } from '../../kernel/testing/conservation';
 import { US_PER_S } from '../../kernel/time';
 import { parseInput } from '../../scenario/read-input';
-import { hasMetric, metricPlace } from './metrics-of';
+import { hasMetric, lookUpMetric } from './metrics-of';
 import { chain, logOf, openSession } from '../testing/sessions';
 import { summarise, runViewOf } from './view';
 
@@ -17,7 +17,7 @@ const view = runViewOf(session);
 const { model, playheadUs } = session;
 const { metrics } = session.sim.world;
 const totals = totalsOf(metrics, playheadUs);
-const index = (name: string): number => metricPlace(model, name).index;
+const index = (name: string): number => lookUpMetric(model, name).index;
 
 describe('a finished run as claims read it', () => {
   it('counts since the warm-up, or between two times', () => {
@@ -100,7 +100,7 @@ describe('a finished run as claims read it', () => {
     const long = openSession({ ...chain, warmUpSec: 5 }, { recorded: false });
     long.advance(700 * US_PER_S);
     const all = totalsOf(long.sim.world.metrics, long.playheadUs).histogram(
-      metricPlace(long.model, 'responseTimeMs').index,
+      lookUpMetric(long.model, 'responseTimeMs').index,
     );
     expect(runViewOf(long).mean('responseTimeMs')).toBe(meanOf(all));
     expect(conservationProblems(long.sim)).toEqual([]);

@@ -9,7 +9,7 @@ import {
   countOf,
   histogramOf,
   meanOf,
-  metricPlace,
+  lookUpMetric,
   totalCount,
   totalHistogram,
   totalMean,
@@ -40,8 +40,8 @@ export function runViewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>
       return meanOf(model, metrics, metric, ...range(fromSec, toSec), playheadUs);
     },
     quantile: (metric, q, fromSec, toSec) => {
-      const whole = fromSec === undefined && toSec === undefined;
-      const values = whole
+      const isWholeRun = fromSec === undefined && toSec === undefined;
+      const values = isWholeRun
         ? totalHistogram(model, metrics, metric, playheadUs)
         : histogramOf(model, metrics, metric, ...range(fromSec, toSec));
       return quantile(values, q);
@@ -49,7 +49,7 @@ export function runViewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>
     lastSec: (metric) => {
       const parts = Object.hasOwn(DERIVED_METRICS, metric) ? DERIVED_METRICS[metric].plus : [metric];
       const last = Math.max(
-        ...parts.map((part) => lastCountUs(metrics, metricPlace(model, part).index, playheadUs)),
+        ...parts.map((part) => lastCountUs(metrics, lookUpMetric(model, part).index, playheadUs)),
       );
       return last < 0 ? -1 : last / US_PER_S;
     },
@@ -60,10 +60,10 @@ export function runViewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>
     },
     picture: (name) => {
       const index = model.invariants.findIndex(({ picture }) => picture?.name === name);
-      const shown =
+      const view =
         index < 0 ? undefined : viewOfInvariant(model.invariants[index], sim.world.invariants[index].memo);
-      if (shown === undefined) throw new Error(`No invariant of the run gives the picture ${name}.`);
-      return shown.picture;
+      if (view === undefined) throw new Error(`No invariant of the run gives the picture ${name}.`);
+      return view.picture;
     },
   };
 }

@@ -17,11 +17,11 @@ const BLOCKING_QUEUE_SHARE = 0.15;
 /** A queue that is non-empty for this share of the time does not drain. */
 const NEVER_DRAINS_SHARE = 0.95;
 
-const partOfNode = (parts: readonly Part[], id: string): Part | undefined =>
-  parts.find(({ nodes }) => nodes.includes(id));
+const componentOfNode = (components: readonly Part[], id: string): Part | undefined =>
+  components.find(({ nodes }) => nodes.includes(id));
 
-const deepestOf = (parts: readonly Part[]): Part | undefined =>
-  parts.toSorted((a, b) => a.calls.length - b.calls.length).at(0);
+const deepestOf = (components: readonly Part[]): Part | undefined =>
+  components.toSorted((a, b) => a.calls.length - b.calls.length).at(0);
 
 /** Whether requests queue or are rejected anywhere, in which case a lower load may help. */
 export const showsOverload = ({ nodeLoads }: TrialResult): boolean =>
@@ -44,50 +44,50 @@ export const saturatedNodes = ({ tried, baseline }: TrialComparison): NodeLoad[]
     );
   });
 
-export function findBottleneck(compared: TrialComparison, parts: readonly Part[]): Bottleneck | null {
+export function findBottleneck(compared: TrialComparison, components: readonly Part[]): Bottleneck | null {
   const { backlog, nodeLoads } = compared.tried;
-  const unnoticed = compared.added > IMPACT_THRESHOLD ? [] : saturatedNodes(compared);
+  const silentlySaturated = compared.added > IMPACT_THRESHOLD ? [] : saturatedNodes(compared);
   const part = backlog
-    ? backlogBottleneck(backlog, nodeLoads, parts)
-    : (deepestOf(unnoticed.flatMap(({ node }) => partOfNode(parts, node) ?? [])) ??
-      requestBottleneck(compared, parts));
+    ? backlogBottleneck(backlog, nodeLoads, components)
+    : (deepestOf(silentlySaturated.flatMap(({ node }) => componentOfNode(components, node) ?? [])) ??
+      requestBottleneck(compared, components));
   if (!part) return null;
   const { name } = part;
   const isIdle = nodeLoads.some(({ node, busy }) => node === backlog?.consumer && busy < HIGH_UTILISATION);
   if (backlog?.window && isIdle && part.nodes.includes(backlog.consumer)) {
     const { topic, size } = backlog.window;
-    const why = `${partOfNode(parts, topic)?.name ?? topic} sends it only ${size} messages at a time, so some of its workers are idle.`;
+    const why = `${componentOfNode(components, topic)?.name ?? topic} sends it only ${size} messages at a time, so some of its workers are idle.`;
     return { name, why };
   }
-  return { name, why: explainEarlySaturation(part, nodeLoads, parts) };
+  return { name, why: explainEarlySaturation(part, nodeLoads, components) };
 }
 
 /** The bottleneck behind a backlog: the consumers, unless they call a component that is saturated or rejects them. */
 function backlogBottleneck(
   { consumer }: Backlog,
   nodeLoads: readonly NodeLoad[],
-  parts: readonly Part[],
+  components: readonly Part[],
 ): Part | undefined {
-  const workers = partOfNode(parts, consumer);
+  const consumers = componentOfNode(components, consumer);
   const saturated = nodeLoads
     .flatMap(({ node, busy, refused }) =>
-      busy >= HIGH_UTILISATION || refused > IMPACT_THRESHOLD / 2 ? (partOfNode(parts, node) ?? []) : [],
+      busy >= HIGH_UTILISATION || refused > IMPACT_THRESHOLD / 2 ? (componentOfNode(components, node) ?? []) : [],
     )
-    .filter(({ name }) => workers?.calls.includes(name));
-  return deepestOf(saturated) ?? workers;
+    .filter(({ name }) => consumers?.calls.includes(name));
+  return deepestOf(saturated) ?? consumers;
 }
 
 /** Saturation propagates to callers, so the bottleneck is the deepest component with the clearest symptom. */
 function requestBottleneck(
   { tried: { nodeLoads }, baseline, run }: TrialComparison,
-  parts: readonly Part[],
+  components: readonly Part[],
 ): Part | undefined {
-  const depthOf = (one: NodeLoad): number => partOfNode(parts, one.node)?.depth ?? 0;
+  const depthOf = (one: NodeLoad): number => componentOfNode(components, one.node)?.depth ?? 0;
   const addedLatency = (one: NodeLoad, index: number): number =>
     one.residenceUs - baseline.nodeLoads[index].residenceUs;
-  const most = (read: (one: NodeLoad, index: number) => number): number =>
+  const maxOverNodes = (read: (one: NodeLoad, index: number) => number): number =>
     Math.max(...nodeLoads.map((one, index) => (depthOf(one) > 0 ? read(one, index) : 0)));
-  const [maxQueued, maxAddedLatency] = [most(({ queued }) => queued), most(addedLatency)];
+  const [maxQueued, maxAddedLatency] = [maxOverNodes(({ queued }) => queued), maxOverNodes(addedLatency)];
   const rejectionThreshold = Math.min(IMPACT_THRESHOLD, run.share) / 2;
   const symptoms: ((one: NodeLoad, index: number) => boolean)[] = [
     ({ queued }) => queued >= Math.max(0.5, 0.85 * maxQueued),
@@ -98,7 +98,7 @@ function requestBottleneck(
   for (const symptom of symptoms) {
     const found = nodeLoads.filter((one, index) => depthOf(one) > 0 && symptom(one, index));
     found.sort((a, b) => depthOf(b) - depthOf(a) || b.queued - a.queued);
-    if (found.length > 0) return partOfNode(parts, found[0].node);
+    if (found.length > 0) return componentOfNode(components, found[0].node);
   }
   return undefined;
 }
@@ -106,29 +106,29 @@ function requestBottleneck(
 function explainEarlySaturation(
   { name, nodes, calls, hasPrimary }: Part,
   nodeLoads: readonly NodeLoad[],
-  parts: readonly Part[],
+  components: readonly Part[],
 ): string | null {
-  const used = nodeLoads.filter(({ node, busy }) => nodes.includes(node) && busy > 0);
-  if (used.length === 0) return null;
-  const waitedFor = nodeLoads
+  const busyNodes = nodeLoads.filter(({ node, busy }) => nodes.includes(node) && busy > 0);
+  if (busyNodes.length === 0) return null;
+  const blockingCallee = nodeLoads
     .filter(
       ({ node, queued }) =>
-        queued >= BLOCKING_QUEUE_SHARE && calls.includes(partOfNode(parts, node)?.name ?? ''),
+        queued >= BLOCKING_QUEUE_SHARE && calls.includes(componentOfNode(components, node)?.name ?? ''),
     )
     .sort((a, b) => b.queued - a.queued)
     .at(0);
-  if (waitedFor)
-    return `The workers of ${name} are held longer than usual, because their calls queue at ${partOfNode(parts, waitedFor.node)?.name ?? ''}.`;
-  const busy = used.reduce((sum, one) => sum + one.busy, 0) / used.length;
-  const most = Math.max(...used.map((one) => one.busy));
+  if (blockingCallee)
+    return `The workers of ${name} are held longer than usual, because their calls queue at ${componentOfNode(components, blockingCallee.node)?.name ?? ''}.`;
+  const busy = busyNodes.reduce((sum, one) => sum + one.busy, 0) / busyNodes.length;
+  const maxBusy = Math.max(...busyNodes.map((one) => one.busy));
   // A primary and its replicas do different work, so their mean utilisation means nothing.
-  if ((hasPrimary ? most : busy) >= HIGH_UTILISATION) return null;
-  if (most >= HIGH_UTILISATION) return `The instances of ${name} do not share the load evenly.`;
-  const first = used.filter(({ busyAtFirst }) => busyAtFirst > 0);
+  if ((hasPrimary ? maxBusy : busy) >= HIGH_UTILISATION) return null;
+  if (maxBusy >= HIGH_UTILISATION) return `The instances of ${name} do not share the load evenly.`;
+  const initiallyBusy = busyNodes.filter(({ busyAtFirst }) => busyAtFirst > 0);
   if (
-    first.length > 0 &&
-    first.every(({ busyAtFirst }) => busyAtFirst >= Math.max(HIGH_UTILISATION, busy + INITIAL_EXCESS))
+    initiallyBusy.length > 0 &&
+    initiallyBusy.every(({ busyAtFirst }) => busyAtFirst >= Math.max(HIGH_UTILISATION, busy + INITIAL_EXCESS))
   )
     return 'It is saturated only at first, until caches are warm or more servers have started.';
-  return `On average ${name} is only ${formatPercentRange(hasPrimary ? most : busy)} utilised then: requests arrive in bursts, and some queue too long.`;
+  return `On average ${name} is only ${formatPercentRange(hasPrimary ? maxBusy : busy)} utilised then: requests arrive in bursts, and some queue too long.`;
 }

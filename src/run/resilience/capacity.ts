@@ -21,7 +21,7 @@ const MIN_RUN_US = 2 * US_PER_S;
 /**
  * Slow calls fill workers and queues slowly, so a load is held for this multiple of the baseline p99, up to a limit.
  */
-const HOLD = { p99s: 30, mostSec: 600 };
+const LOAD_HOLD = { p99s: 30, mostSec: 600 };
 
 type LoadRun = TrialComparison & { factor: number; heldPerSec?: number };
 type RunAtLoad = (factor: number) => Promise<TrialComparison>;
@@ -53,7 +53,7 @@ function createLoadRunner(
   run: RunTrial,
   waitUs = 0,
 ): RunAtLoad {
-  const holdUs = Math.min(HOLD.mostSec, Math.floor((HOLD.p99s * (p99Us ?? 0)) / US_PER_S)) * US_PER_S;
+  const holdUs = Math.min(LOAD_HOLD.mostSec, Math.floor((LOAD_HOLD.p99s * (p99Us ?? 0)) / US_PER_S)) * US_PER_S;
   const fromUs =
     baseline.fromUs + Math.max(waitUs, !waitUs && isOverloadedAtBaseline(baseline) ? 0 : cacheWarmUpUs);
   const change = { fromUs, toUs: fromUs + Math.max(holdUs, baseline.toUs - baseline.fromUs) };
@@ -70,42 +70,42 @@ export async function findCapacity(
   const bracketsAfter = (waitUs: number | null): Promise<CapacityBracket[]> =>
     Promise.all(
       (hasClients && waitUs !== null ? baselines : []).map(async (baseline, seedIndex) => {
-        const spike = createLoadRunner(survey, baseline, seedIndex, run, waitUs ?? 0);
-        const below = !waitUs && isOverloadedAtBaseline(baseline) ? await searchDownwards(spike) : null;
+        const runAtLoad = createLoadRunner(survey, baseline, seedIndex, run, waitUs ?? 0);
+        const below = !waitUs && isOverloadedAtBaseline(baseline) ? await searchDownwards(runAtLoad) : null;
         return (
           below ??
           (impactShare(baseline) < 1 - IMPACT_THRESHOLD
-            ? searchUpwards(spike)
+            ? searchUpwards(runAtLoad)
             : { held: null, tipped: null, isCut: false })
         );
       }),
     );
-  const [sudden, slow] = await Promise.all([bracketsAfter(0), bracketsAfter(scalingUs)]);
-  const isCut = [...sudden, ...slow].some((bracket) => bracket.isCut && !bracket.tipped);
-  return { load: summarizeCapacity(sudden, parts), slowRise: summarizeCapacity(slow, parts), isCut };
+  const [stepBrackets, rampBrackets] = await Promise.all([bracketsAfter(0), bracketsAfter(scalingUs)]);
+  const isCut = [...stepBrackets, ...rampBrackets].some((bracket) => bracket.isCut && !bracket.tipped);
+  return { load: summarizeCapacity(stepBrackets, parts), slowRise: summarizeCapacity(rampBrackets, parts), isCut };
 }
 
 /** `held`: sustained. `tipped`: saturated. `behind`: consumers lag. Null for a run that ended too soon to tell. */
-function outcomeOf(loaded: TrialComparison): 'held' | 'tipped' | 'behind' | null {
-  if (loaded.added > IMPACT_THRESHOLD || loaded.tried.backlog?.isFailing) return 'tipped';
-  if (loaded.tried.backlog) return 'behind';
-  if (saturatedNodes(loaded).length > 0) return 'tipped';
-  return loaded.run.toUs - loaded.run.fromUs >= MIN_RUN_US ? 'held' : null;
+function outcomeOf(loadRun: TrialComparison): 'held' | 'tipped' | 'behind' | null {
+  if (loadRun.added > IMPACT_THRESHOLD || loadRun.tried.backlog?.isFailing) return 'tipped';
+  if (loadRun.tried.backlog) return 'behind';
+  if (saturatedNodes(loadRun).length > 0) return 'tipped';
+  return loadRun.run.toUs - loadRun.run.fromUs >= MIN_RUN_US ? 'held' : null;
 }
 
 /** Doubles the load until the system saturates, and then bisects. */
 async function searchUpwards(run: RunAtLoad): Promise<CapacityBracket> {
   const bracket: CapacityBracket = { held: null, tipped: null, isCut: false };
-  for (let factor = 2, left = BISECTIONS; factor <= LOAD_FACTOR.most;) {
-    const loaded = { ...(await run(factor)), factor };
-    const [{ held }, outcome] = [bracket, outcomeOf(loaded)];
+  for (let factor = 2, bisectionsLeft = BISECTIONS; factor <= LOAD_FACTOR.most;) {
+    const loadRun = { ...(await run(factor)), factor };
+    const [{ held }, outcome] = [bracket, outcomeOf(loadRun)];
     if (outcome === null) return { ...bracket, isCut: true };
     // Lagging consumers work at full speed, so one such run gives their capacity.
-    if (outcome === 'behind') return { ...bracket, tipped: loaded };
-    bracket[outcome] = loaded;
+    if (outcome === 'behind') return { ...bracket, tipped: loadRun };
+    bracket[outcome] = loadRun;
     // Closed-loop clients wait for their responses, so the load cannot rise further.
-    if (!bracket.tipped && held && requestRate(loaded.tried) < MIN_RISE * requestRate(held.tried)) break;
-    if (bracket.tipped && left-- === 0) break;
+    if (!bracket.tipped && held && requestRate(loadRun.tried) < MIN_RISE * requestRate(held.tried)) break;
+    if (bracket.tipped && bisectionsLeft-- === 0) break;
     factor = bracket.tipped ? ((bracket.held?.factor ?? 1) + bracket.tipped.factor) / 2 : 2 * factor;
   }
   return bracket;
@@ -123,7 +123,7 @@ export async function estimateCapacityNear(
   run: RunTrial,
   expected: number,
 ): Promise<Load | null> {
-  const [spike, searchesDown] = [
+  const [runAtLoad, searchesDown] = [
     createLoadRunner(survey, baseline, 0, run),
     isOverloadedAtBaseline(baseline),
   ];
@@ -134,15 +134,15 @@ export async function estimateCapacityNear(
   let factor = Math.min(high, Math.max(low * BRACKET_RATIO, expected * Math.sqrt(BRACKET_RATIO)));
   for (let stride = BRACKET_RATIO; high > 1.001 * BRACKET_RATIO * low || !bracket.tipped; stride *= stride) {
     if (factor > LOAD_FACTOR.most || factor < LOAD_FACTOR.least) return null;
-    const loaded = { ...(await spike(factor)), factor };
+    const loadRun = { ...(await runAtLoad(factor)), factor };
     const outcome = searchesDown
-      ? impactShare(loaded.tried) > IMPACT_THRESHOLD
+      ? impactShare(loadRun.tried) > IMPACT_THRESHOLD
         ? 'tipped'
         : 'held'
-      : outcomeOf(loaded);
-    if (outcome === 'behind') return summarizeCapacity([{ ...bracket, tipped: loaded }], survey.parts);
+      : outcomeOf(loadRun);
+    if (outcome === 'behind') return summarizeCapacity([{ ...bracket, tipped: loadRun }], survey.parts);
     if (outcome === null || (outcome === 'held' && factor >= high)) return null;
-    bracket[outcome] = loaded;
+    bracket[outcome] = loadRun;
     [low, high] = outcome === 'held' ? [factor, high] : [low, factor];
     const middle = Math.sqrt(low * high);
     if (!bracket.tipped) factor = Math.min(high, factor * stride);
@@ -160,11 +160,11 @@ export async function estimateCapacityNear(
 /** Halves the load of an overloaded system, and then bisects. Null when requests fail under any load. */
 async function searchDownwards(run: RunAtLoad): Promise<CapacityBracket | null> {
   const bracket: CapacityBracket = { held: null, tipped: null, isCut: false };
-  for (let factor = 1, left = BISECTIONS; factor >= LOAD_FACTOR.least;) {
-    const loaded = { ...(await run(factor)), factor };
-    bracket[impactShare(loaded.tried) > IMPACT_THRESHOLD ? 'tipped' : 'held'] = loaded;
+  for (let factor = 1, bisectionsLeft = BISECTIONS; factor >= LOAD_FACTOR.least;) {
+    const loadRun = { ...(await run(factor)), factor };
+    bracket[impactShare(loadRun.tried) > IMPACT_THRESHOLD ? 'tipped' : 'held'] = loadRun;
     if (!bracket.tipped) return null;
-    if (bracket.held && left-- === 0) return bracket;
+    if (bracket.held && bisectionsLeft-- === 0) return bracket;
     factor = bracket.held ? (bracket.held.factor + bracket.tipped.factor) / 2 : factor / 2;
   }
   return null;
@@ -185,40 +185,40 @@ function rejectedShare({ nodes, hasPrimary }: Part, { tried, baseline }: TrialCo
 }
 
 /** The capacity that a run shows: its load minus the excess, which piled up or was the first to be rejected. */
-function capacityIn(loaded: LoadRun, parts: readonly Part[]): number {
-  const { tried, added, heldPerSec = 0 } = loaded;
-  const refused = Math.max(0, ...parts.map((part) => rejectedShare(part, loaded)));
+function capacityIn(loadRun: LoadRun, parts: readonly Part[]): number {
+  const { tried, added, heldPerSec = 0 } = loadRun;
+  const maxRejectedShare = Math.max(0, ...parts.map((part) => rejectedShare(part, loadRun)));
   const limit =
     requestRate(tried) *
     (1 -
-      (tried.backlog?.share ?? Math.min(refused, Math.max(added, IMPACT_THRESHOLD), 2 * IMPACT_THRESHOLD)));
+      (tried.backlog?.share ?? Math.min(maxRejectedShare, Math.max(added, IMPACT_THRESHOLD), 2 * IMPACT_THRESHOLD)));
   return tried.backlog?.isFailing ? Math.max(limit, heldPerSec) : limit;
 }
 
 function summarizeCapacity(brackets: readonly CapacityBracket[], parts: readonly Part[]): Load | null {
   const capacityOf = (one: LoadRun): number => capacityIn(one, parts);
-  const tips = brackets.some(({ tipped }) => tipped !== null);
+  const saturates = brackets.some(({ tipped }) => tipped !== null);
   const runs = brackets
     .flatMap(
       ({ held, tipped }) =>
-        (tips ? tipped && { ...tipped, heldPerSec: held ? requestRate(held.tried) : 0 } : held) ?? [],
+        (saturates ? tipped && { ...tipped, heldPerSec: held ? requestRate(held.tried) : 0 } : held) ?? [],
     )
     .sort((a, b) => capacityOf(a) - capacityOf(b));
   if (runs.length === 0) return null;
-  const full = tips ? runs.flatMap((one) => findBottleneck(one, parts) ?? []) : [];
+  const bottlenecks = saturates ? runs.flatMap((one) => findBottleneck(one, parts) ?? []) : [];
   const heldUs = brackets
     .flatMap(({ held, tipped }) => held ?? tipped ?? [])
     .map(({ run }) => run.toUs - run.fromUs);
   return {
-    tips,
+    tips: saturates,
     seeds: runs.length,
     perSec: rangeOf(runs.map(capacityOf)),
     times: rangeOf(runs.map((one) => capacityOf(one) / requestRate(one.baseline))),
-    full: [...new Set(full.map(({ name }) => name))],
+    full: [...new Set(bottlenecks.map(({ name }) => name))],
     fallsBehind:
-      full.length > 0 &&
+      bottlenecks.length > 0 &&
       runs.every(({ tried, added }) => tried.backlog !== null && added <= IMPACT_THRESHOLD),
-    why: full.find(({ why }) => why !== null)?.why ?? null,
+    why: bottlenecks.find(({ why }) => why !== null)?.why ?? null,
     heldSec: Math.floor(Math.min(...heldUs) / US_PER_S),
     isClosedLoop: runs.every((one) => requestRate(one.tried) < 0.6 * one.factor * requestRate(one.baseline)),
     // Impact metrics are totals since time 0, and this run may be longer than the baseline.

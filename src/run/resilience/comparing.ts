@@ -78,16 +78,16 @@ export function collateralImpact(
   { notNeededBy }: Part,
   runs: readonly TrialComparison[],
 ): Failure['spreads'] {
-  const tallyOf = ({ sorts }: TrialResult, sort: string): RequestCounts =>
-    sorts.get(sort) ?? { asked: 0, harmed: 0 };
+  const countsOf = ({ sorts }: TrialResult, requestClass: string): RequestCounts =>
+    sorts.get(requestClass) ?? { asked: 0, harmed: 0 };
   const spreads = notNeededBy
-    .filter((sort) =>
+    .filter((requestClass) =>
       runs.every(
         ({ tried, baseline }) =>
-          addedImpact(tallyOf(tried, sort), tallyOf(baseline, sort)) > IMPACT_THRESHOLD,
+          addedImpact(countsOf(tried, requestClass), countsOf(baseline, requestClass)) > IMPACT_THRESHOLD,
       ),
     )
-    .map((to) => ({ to, harmed: rangeOf(runs.map(({ tried }) => impactShare(tallyOf(tried, to)))) }));
+    .map((to) => ({ to, harmed: rangeOf(runs.map(({ tried }) => impactShare(countsOf(tried, to)))) }));
   return spreads.sort((a, b) => b.harmed[1] - a.harmed[1]).at(0) ?? null;
 }
 
@@ -102,8 +102,8 @@ const noiseCeiling = (count: number): number => Math.min(3 * (count + 1), 1.25 *
 export function describeSideEffect({ tried, baseline }: TrialComparison, loadFactor = 1): string | null {
   const violatedTitle = tried.broken.find((title) => !baseline.broken.includes(title));
   if (violatedTitle !== undefined) return `The invariant “${violatedTitle}” is violated`;
-  for (const [words, count] of tried.sideEffects)
-    if (count > loadFactor * noiseCeiling(baseline.sideEffects.get(words) ?? 0))
-      return counted(Math.round(count), words, words);
+  for (const [label, count] of tried.sideEffects)
+    if (count > loadFactor * noiseCeiling(baseline.sideEffects.get(label) ?? 0))
+      return counted(Math.round(count), label, label);
   return null;
 }

@@ -52,14 +52,14 @@ export async function injectFailures(
   run: RunTrial,
 ): Promise<Pick<Report, 'failures' | 'slowness'>> {
   const runAllSeeds = async (part: Part, fault: Fault): Promise<FaultRuns> => {
-    const runs = await Promise.all(Array.from({ length: size.seeds }, (_, nth) => run(fault, nth)));
+    const runs = await Promise.all(Array.from({ length: size.seeds }, (_, seedIndex) => run(fault, seedIndex)));
     return { part, fault, runs };
   };
   const all = await Promise.all(
     size.parts.flatMap((part) => faultsToInject(part).map((one) => runAllSeeds(part, one))),
   );
-  const slowed = all.filter(({ fault }) => fault.action === 'slow' && size.seeksSlowness);
-  const slowness = await findSlowdownThresholds(slowed, run);
+  const slowdownRuns = all.filter(({ fault }) => fault.action === 'slow' && size.seeksSlowness);
+  const slowness = await findSlowdownThresholds(slowdownRuns, run);
   return { failures: rankFailures(all.map(summarizeFailure), slowness), slowness };
 }
 
@@ -85,42 +85,42 @@ const bySensitivity = (a: SlowdownThreshold, b: SlowdownThreshold): number =>
   a.factor - b.factor || b.run.share - a.run.share;
 
 /** Finds each component's smallest harmful slowdown with its worst seed. The most sensitive one gets all seeds. */
-async function findSlowdownThresholds(slowed: readonly FaultRuns[], run: RunTrial): Promise<Slowness[]> {
-  const tried = await Promise.all(
-    slowed.map(async (one) => {
-      const least = await findSlowdownThreshold(one, one.runs.indexOf(worstRun(one.runs)), run);
-      return least ? { ...one, leasts: [least] } : [];
+async function findSlowdownThresholds(slowdownRuns: readonly FaultRuns[], run: RunTrial): Promise<Slowness[]> {
+  const perComponent = await Promise.all(
+    slowdownRuns.map(async (one) => {
+      const threshold = await findSlowdownThreshold(one, one.runs.indexOf(worstRun(one.runs)), run);
+      return threshold ? { ...one, leasts: [threshold] } : [];
     }),
   );
-  const found = tried.flat().sort((a, b) => bySensitivity(a.leasts[0], b.leasts[0]));
+  const found = perComponent.flat().sort((a, b) => bySensitivity(a.leasts[0], b.leasts[0]));
   for (const first of found.slice(0, 1)) {
-    const others = [...first.runs.keys()].filter((nth) => nth !== first.leasts[0].nth);
-    const more = await Promise.all(others.map((nth) => findSlowdownThreshold(first, nth, run)));
+    const others = [...first.runs.keys()].filter((seedIndex) => seedIndex !== first.leasts[0].nth);
+    const more = await Promise.all(others.map((seedIndex) => findSlowdownThreshold(first, seedIndex, run)));
     first.leasts.push(...more.filter((one) => one !== null));
   }
   return found.map(({ part, fault, leasts }) => {
-    const [least] = leasts.sort(bySensitivity);
+    const [threshold] = leasts.sort(bySensitivity);
     const factors = rangeOf(leasts.map(({ factor }) => factor));
-    const title = faultTitle(part, fault, least.tried.hitLeader, factors);
-    return { part: part.name, factor: least.factor, factors, title, run: least.run };
+    const title = faultTitle(part, fault, threshold.tried.hitLeader, factors);
+    return { part: part.name, factor: threshold.factor, factors, title, run: threshold.run };
   });
 }
 
 /** Binary search over the slowdown factors. Null when even the largest has no excessive impact. */
 async function findSlowdownThreshold(
   { fault, runs }: FaultRuns,
-  nth: number,
+  seedIndex: number,
   run: RunTrial,
 ): Promise<SlowdownThreshold | null> {
-  let least = runs[nth].added > IMPACT_THRESHOLD ? { factor: SLOW_FACTOR, nth, ...runs[nth] } : null;
-  for (let factors = least ? MILDER_FACTORS : HARSHER_FACTORS; factors.length > 0;) {
+  let threshold = runs[seedIndex].added > IMPACT_THRESHOLD ? { factor: SLOW_FACTOR, nth: seedIndex, ...runs[seedIndex] } : null;
+  for (let factors = threshold ? MILDER_FACTORS : HARSHER_FACTORS; factors.length > 0;) {
     const middle = factors.length >> 1;
     const factor = factors[middle];
-    const tried = { factor, nth, ...(await run({ ...fault, action: 'slow', factor }, nth)) };
-    if (tried.added > IMPACT_THRESHOLD) least = tried;
-    factors = least === tried ? factors.slice(0, middle) : factors.slice(middle + 1);
+    const tried = { factor, nth: seedIndex, ...(await run({ ...fault, action: 'slow', factor }, seedIndex)) };
+    if (tried.added > IMPACT_THRESHOLD) threshold = tried;
+    factors = threshold === tried ? factors.slice(0, middle) : factors.slice(middle + 1);
   }
-  return least;
+  return threshold;
 }
 
 export const spreadsWidely = ({ spreads }: Failure): boolean => (spreads?.harmed[0] ?? 0) >= WIDE_SPREAD;
@@ -131,11 +131,11 @@ export const spreadsWidely = ({ spreads }: Failure): boolean => (spreads?.harmed
  */
 export function rankFailures(failures: Failure[], slowness: readonly Slowness[]): Failure[] {
   const spreads = (one: Failure): number => Number(spreadsWidely(one));
-  const impact = ({ harms: impacts, harmed: [low, high] }: Failure): number =>
-    impacts ? wholePercent(low) + wholePercent(high) : 0;
+  const impact = ({ harms: hasImpact, harmed: [low, high] }: Failure): number =>
+    hasImpact ? wholePercent(low) + wholePercent(high) : 0;
   const toleratedSlowdown = (one: Failure): number =>
     slowness.find(({ part }) => part === one.part)?.factor ?? Number.MAX_VALUE;
-  const hasOnlySideEffect = ({ harms: impacts, also }: Failure): number => Number(!impacts && also !== null);
+  const hasOnlySideEffect = ({ harms: hasImpact, also }: Failure): number => Number(!hasImpact && also !== null);
   return failures.sort(
     (a, b) =>
       spreads(b) - spreads(a) ||

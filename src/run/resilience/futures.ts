@@ -117,7 +117,7 @@ function* findOutage(factory: SimulationFactory, nowUs: number): Sliced<Incident
   };
 }
 
-function* endsWell(sim: Simulation, { goal, endUs }: Incident): Sliced<boolean> {
+function* reachesGoal(sim: Simulation, { goal, endUs }: Incident): Sliced<boolean> {
   if ('promise' in goal) {
     const state = sim.world.invariants[sim.model.invariants.findIndex(({ id }) => id === goal.promise)];
     const work = runTo(sim, endUs);
@@ -130,21 +130,21 @@ function* endsWell(sim: Simulation, { goal, endUs }: Incident): Sliced<boolean> 
 
 export function* runFutures(
   factory: SimulationFactory,
-  { trouble, atUs, inputs, count }: JobOf<'futures'>,
+  { trouble: incident, atUs, inputs, count }: JobOf<'futures'>,
 ): Sliced<Futures> {
-  const sim = yield* factory.startBefore(trouble.fromUs, 'promise' in trouble.goal);
+  const sim = yield* factory.startBefore(incident.fromUs, 'promise' in incident.goal);
   const failedBefore = countFailed(sim);
   yield* runTo(sim, atUs - 1);
   const snapshot = copyWorld(sim.world);
   sim.setInputs(inputs);
-  const isOwnWell = yield* endsWell(sim, trouble);
+  const isOwnWell = yield* reachesGoal(sim, incident);
   const sums = { well: 0, failed: 0 };
-  for (let nth = 1; nth <= count; nth++) {
+  for (let seedOffset = 1; seedOffset <= count; seedOffset++) {
     const world = copyWorld(snapshot);
-    world.seed = (snapshot.seed + nth) >>> 0;
+    world.seed = (snapshot.seed + seedOffset) >>> 0;
     world.random = createStreams();
     sim.restore(world);
-    if (yield* endsWell(sim, trouble)) sums.well++;
+    if (yield* reachesGoal(sim, incident)) sums.well++;
     sums.failed += countFailed(sim) - failedBefore;
     yield;
   }

@@ -16,7 +16,7 @@ export interface WorkOptions {
   /** The approximate budget of simulator events for all runs together. */
   budgetEvents?: number;
   /** Called after each job, with the share of the work that is done. */
-  onProgress?: (done: number, doing: string) => void;
+  onProgress?: (doneShare: number, statusText: string) => void;
 }
 
 /** A component that can fail: a card of the diagram, a group member with a role of its own, or a zone. */
@@ -207,11 +207,11 @@ type Thread = (job: Job) => Promise<JobResult>;
 
 /** Dispatches each job to the next free thread. After one job has thrown, all that start later fail with its error. */
 export function dispatchTo(threads: readonly Thread[]): RunJob {
-  const free = [...threads];
+  const freeThreads = [...threads];
   const waiting: ((thread: Thread) => void)[] = [];
   let failure: Promise<JobResult> | null = null;
   return async (job) => {
-    const thread = free.pop() ?? (await new Promise<Thread>((resolve) => waiting.push(resolve)));
+    const thread = freeThreads.pop() ?? (await new Promise<Thread>((resolve) => waiting.push(resolve)));
     const result = failure ?? thread(job);
     try {
       return await result;
@@ -221,7 +221,7 @@ export function dispatchTo(threads: readonly Thread[]): RunJob {
     } finally {
       const next = waiting.shift();
       if (next) next(thread);
-      else free.push(thread);
+      else freeThreads.push(thread);
     }
   };
 }

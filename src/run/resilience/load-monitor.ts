@@ -23,15 +23,15 @@ const [UNPROCESSED_METRICS, FAILED_METRICS] = [
 class NodeMonitor {
   readonly node: SimNode;
   /** The requests in flight, summed over the samples. */
-  open = 0;
+  inFlightSum = 0;
   /** The number of samples in which the queue was not empty. */
   queued = 0;
-  private lastEmpty = 0;
+  private lastEmptySample = 0;
   /** The busy workers and the busy cores, each summed over the samples. */
   private workers = 0;
   private cores = 0;
-  private disk = 0;
-  private atFirst = 0;
+  private diskBusySamples = 0;
+  private initialUtilisation = 0;
   private readonly sim: Simulation;
   private readonly before: Record<string, number> = {};
   private readonly gauges: string[];
@@ -51,15 +51,15 @@ class NodeMonitor {
 
   read(samples: number): void {
     const { sim, gauges } = this;
-    this.open += this.node.openRequests;
+    this.inFlightSum += this.node.openRequests;
     // A disk serves the first write of its queue, so only the others are waiting.
     const writes = readMetric(sim, gauges[3]);
-    if (writes > 0) this.disk++;
+    if (writes > 0) this.diskBusySamples++;
     if (readMetric(sim, gauges[0]) > 0 || writes > 1) this.queued++;
-    else this.lastEmpty = samples;
+    else this.lastEmptySample = samples;
     this.workers += readMetric(sim, gauges[1]);
     this.cores += readMetric(sim, gauges[2]);
-    if (samples === INITIAL_SAMPLES) this.atFirst = this.load(samples).busy;
+    if (samples === INITIAL_SAMPLES) this.initialUtilisation = this.load(samples).busy;
   }
 
   load(samples: number): NodeLoad {
@@ -70,11 +70,11 @@ class NodeMonitor {
       node: this.node.id,
       queued: this.queued / samples,
       refused: (this.count('rejected') + this.count('dropped')) / arrived,
-      queuedAtEnd: 1 - this.lastEmpty / samples,
+      queuedAtEnd: 1 - this.lastEmptySample / samples,
       // Little's law.
-      residenceUs: (this.open * SAMPLE_INTERVAL_US) / arrived,
-      busy: Math.max(used(this.workers, 'workers'), used(this.cores, 'cores'), this.disk / samples),
-      busyAtFirst: this.atFirst,
+      residenceUs: (this.inFlightSum * SAMPLE_INTERVAL_US) / arrived,
+      busy: Math.max(used(this.workers, 'workers'), used(this.cores, 'cores'), this.diskBusySamples / samples),
+      busyAtFirst: this.initialUtilisation,
     };
   }
 }
@@ -107,7 +107,7 @@ class ConsumerMonitor {
   }
 
   private slowest(): NodeMonitor {
-    return this.consumers.reduce((a, b) => (b.open > a.open ? b : a));
+    return this.consumers.reduce((a, b) => (b.inFlightSum > a.inFlightSum ? b : a));
   }
 
   /** The messages processed. Consumers share a queue, but each group gets all of a topic, so the slowest counts. */
@@ -123,25 +123,25 @@ class ConsumerMonitor {
 
   backlog(countsFailed: boolean): Backlog {
     const failed = countsFailed ? this.sum(FAILED_METRICS) - this.before.failed : 0;
-    const left = Math.max(0, this.sum(UNPROCESSED_METRICS) - this.before.left + failed);
+    const unprocessed = Math.max(0, this.sum(UNPROCESSED_METRICS) - this.before.left + failed);
     const consumer = this.slowest();
     const { id, params } = consumer.node;
     const isFailing =
       consumer.count('failed') + consumer.count('rejected') > LAG_THRESHOLD.share * consumer.count('arrived');
     const size = Number(this.node.params.window);
     const window = size <= Number(params.workers) ? { topic: this.node.id, size } : null;
-    return { consumer: id, share: left / Math.max(1, left + this.processed()), isFailing, window };
+    return { consumer: id, share: unprocessed / Math.max(1, unprocessed + this.processed()), isFailing, window };
   }
 }
 
 export class LoadMonitor {
   private samples = 0;
   private readonly nodes: NodeMonitor[];
-  private readonly feeds: ConsumerMonitor[];
+  private readonly consumerMonitors: ConsumerMonitor[];
 
   constructor(sim: Simulation) {
     this.nodes = sim.world.nodes.map((node) => new NodeMonitor(sim, node));
-    this.feeds = sim.world.nodes.flatMap((node) => {
+    this.consumerMonitors = sim.world.nodes.flatMap((node) => {
       const names = [node.id, sim.model.nodes[node.index].group];
       const consumers = this.nodes.filter(
         ({ node: { params } }) =>
@@ -155,7 +155,7 @@ export class LoadMonitor {
   read(): void {
     this.samples++;
     for (const one of this.nodes) one.read(this.samples);
-    for (const one of this.feeds) one.read();
+    for (const one of this.consumerMonitors) one.read();
   }
 
   /** Whether a node is nearly saturated or messages often wait, with too few requests yet to tell if that lasts. */
@@ -165,7 +165,7 @@ export class LoadMonitor {
       one.count('arrived') < ENOUGH_MESSAGES / 4;
     return (
       this.nodes.some(isUndersampled) ||
-      this.feeds.some(
+      this.consumerMonitors.some(
         (one) => one.waits + one.retries > this.samples / 2 && one.processed() < ENOUGH_MESSAGES,
       )
     );
@@ -180,7 +180,7 @@ export class LoadMonitor {
     const isSaturated = this.nodeLoads().some(
       ({ queued, refused }) => queued > LAG_THRESHOLD.waits || refused > LAG_THRESHOLD.share,
     );
-    const all = this.feeds
+    const all = this.consumerMonitors
       .filter(
         ({ waits, retries }) => waits + (isSaturated ? retries : 0) > LAG_THRESHOLD.waits * this.samples,
       )

@@ -26,10 +26,10 @@ function faultEndings(clips: readonly Clip[]): Mitigation[] {
     const end = { id: input.id, fromUs: input.atUs, toUs: endsAtUs ?? Infinity };
     byTitle.set(titleOf(input), [...(byTitle.get(titleOf(input)) ?? []), end]);
   }
-  const each = [...byTitle].map(([title, ends]) => ({ title, ends })).reverse();
-  return each.length > 1
-    ? [{ title: 'healing everything', ends: each.flatMap(({ ends }) => ends), isAll: true }, ...each]
-    : each;
+  const perFault = [...byTitle].map(([title, ends]) => ({ title, ends })).reverse();
+  return perFault.length > 1
+    ? [{ title: 'healing everything', ends: perFault.flatMap(({ ends }) => ends), isAll: true }, ...perFault]
+    : perFault;
 }
 
 /** A mitigation that reverts the change of a knob or the removal of a node. */
@@ -57,10 +57,10 @@ function revertInput({ model }: Simulation, inputs: readonly Input[], input: Inp
 
 /** Restarts of the nodes that went down by themselves, and of the two with the longest backlogs. */
 function restarts({ world }: Simulation): Mitigation[] {
-  const dead = world.nodes.filter(({ present, up, crashes }) => present && !up && crashes === 0);
+  const selfCrashed = world.nodes.filter(({ present, up, crashes }) => present && !up && crashes === 0);
   const backlogged = world.nodes.filter(({ up, openRequests }) => up && openRequests >= MIN_BACKLOG);
   return [
-    ...dead.map(({ id: target, sinceUs: afterUs }) => ({
+    ...selfCrashed.map(({ id: target, sinceUs: afterUs }) => ({
       title: `starting ${target} again`,
       ends: [],
       adds: { action: 'restart', target, args: [], afterUs },
@@ -86,11 +86,11 @@ export function listMitigations(
   const clips = clipsOf(inputs).filter(
     ({ input, endsAtUs }) => input.atUs < toUs && (endsAtUs ?? Infinity) >= fromUs,
   );
-  const lasting = clips.filter(({ closedEarly }) => !closedEarly).reverse();
+  const unreverted = clips.filter(({ closedEarly }) => !closedEarly).reverse();
   return [
     ...faultEndings(clips),
     ...restarts(sim),
-    ...lasting.flatMap(({ input }) => revertInput(sim, inputs, input)),
+    ...unreverted.flatMap(({ input }) => revertInput(sim, inputs, input)),
   ];
 }
 
@@ -106,8 +106,8 @@ export function applyMitigation(
     const untilUs = lastsUs === undefined ? null : atUs + lastsUs;
     return atUs > afterUs ? [...inputs, { ...added, id, atUs, untilUs, muted: false }] : null;
   }
-  const open = ends.filter(({ fromUs, toUs }) => fromUs < atUs && atUs < toUs).map((end) => end.id);
-  return open.length > 0
-    ? inputs.map((input) => (open.includes(input.id) ? { ...input, untilUs: atUs } : input))
+  const activeIds = ends.filter(({ fromUs, toUs }) => fromUs < atUs && atUs < toUs).map((end) => end.id);
+  return activeIds.length > 0
+    ? inputs.map((input) => (activeIds.includes(input.id) ? { ...input, untilUs: atUs } : input))
     : null;
 }

@@ -13,7 +13,7 @@ import {
 /** Randomness played no part when at most this share of the futures ends well without a mitigation. */
 const NEGLIGIBLE_SHARE = 0.1;
 
-export const formatMoment = (us: number): string => `${Number((us / US_PER_S).toFixed(1))} s`;
+export const formatTenthsOfSec = (us: number): string => `${Number((us / US_PER_S).toFixed(1))} s`;
 
 export const sentenceCase = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -32,7 +32,7 @@ export function describeWorkingInterval(result: NoReturnAnalysis, curve: Mitigat
   const between = curve.points.filter(({ atUs }) => atUs > first.atUs && atUs < last.atUs);
   const gaps = between.some(({ well }) => well < 0.5) ? ' (not at every moment)' : '';
   const isFromStart = first.atUs <= result.trouble.fromUs + US_PER_S / 10;
-  const [from, until] = [formatMoment(first.atUs), formatMoment(last.atUs)];
+  const [from, until] = [formatTenthsOfSec(first.atUs), formatTenthsOfSec(last.atUs)];
   if (worksUntilEnd(result, curve))
     return (isFromStart && gaps === '' ? `at every moment tried, up to ${until}` : `from ${from} on`) + gaps;
   if (first === last) return `only at ${from}`;
@@ -43,8 +43,8 @@ export function describeWorkingInterval(result: NoReturnAnalysis, curve: Mitigat
 export function describeNoReturn(result: NoReturnAnalysis): { says: string; adds: string } {
   const { luck, curves } = result;
   if (luck.every(mostlyEndsWell) && !('promise' in result.trouble.goal)) return describeSelfRecovery(result);
-  const helping = curves.filter(({ saving }) => saving !== null);
-  const open = helping.filter((curve) => worksUntilEnd(result, curve));
+  const workingCurves = curves.filter(({ saving }) => saving !== null);
+  const stillWorking = workingCurves.filter((curve) => worksUntilEnd(result, curve));
   const describeCurves = (subset: readonly MitigationCurve[], verbPhrase: string): string[] => {
     const each = subset.map(
       (curve, i) =>
@@ -54,17 +54,17 @@ export function describeNoReturn(result: NoReturnAnalysis): { says: string; adds
   };
   const sentences = [
     ...describeCurves(
-      helping.filter((one) => !open.includes(one)),
+      workingCurves.filter((one) => !stillWorking.includes(one)),
       'would have saved it',
     ),
-    ...describeCurves(open, 'ends the outage'),
+    ...describeCurves(stillWorking, 'ends the outage'),
   ];
-  const none =
+  const noMitigationText =
     curves.length > 0 ? 'No mitigation that was tried would have saved it.' : 'There was no fault to heal.';
-  if (sentences.length === 0) return { says: describeRandomness(result), adds: none };
+  if (sentences.length === 0) return { says: describeRandomness(result), adds: noMitigationText };
   return {
     says: sentences.join(' '),
-    adds: [...describeCostOfWaiting(open.at(0)), describeRandomness(result)].join(' '),
+    adds: [...describeCostOfWaiting(stillWorking.at(0)), describeRandomness(result)].join(' '),
   };
 }
 
@@ -73,9 +73,9 @@ function describeRandomness({ luck, futures }: NoReturnAnalysis): string {
   const first = luck.find(({ well }) => well > NEGLIGIBLE_SHARE);
   if (!first)
     return 'It was bound to happen: without a mitigation, it also goes wrong with other random traffic.';
-  const lost = luck.at(luck.findLastIndex(({ well }) => well > 0) + 1);
-  const then = `at ${formatMoment(first.atUs)}, ${Math.round(first.well * futures)} of ${futures} continuations end well without help`;
-  return `${mostlyEndsWell(first) ? 'It was bad luck' : 'Luck played a part'}: ${then}.${lost ? ` From ${formatMoment(lost.atUs)} on, none does.` : ''}`;
+  const firstHopelessPoint = luck.at(luck.findLastIndex(({ well }) => well > 0) + 1);
+  const evidence = `at ${formatTenthsOfSec(first.atUs)}, ${Math.round(first.well * futures)} of ${futures} continuations end well without help`;
+  return `${mostlyEndsWell(first) ? 'It was bad luck' : 'Luck played a part'}: ${evidence}.${firstHopelessPoint ? ` From ${formatTenthsOfSec(firstHopelessPoint.atUs)} on, none does.` : ''}`;
 }
 
 function describeCostOfWaiting(curve: MitigationCurve | undefined): string[] {
@@ -83,9 +83,9 @@ function describeCostOfWaiting(curve: MitigationCurve | undefined): string[] {
   // The median of all pairwise slopes, among the moments with the best outcomes: futures that never recover would hide
   // the cost of waiting.
   const best = Math.max(...curve.points.map(({ well }) => well));
-  const good = curve.points.filter(({ well }) => well >= best - NEGLIGIBLE_SHARE / 2);
-  const slopes = good.flatMap((a, i) =>
-    good.slice(i + 1).map((b) => ((b.failed - a.failed) * US_PER_S) / (b.atUs - a.atUs)),
+  const bestPoints = curve.points.filter(({ well }) => well >= best - NEGLIGIBLE_SHARE / 2);
+  const slopes = bestPoints.flatMap((a, i) =>
+    bestPoints.slice(i + 1).map((b) => ((b.failed - a.failed) * US_PER_S) / (b.atUs - a.atUs)),
   );
   const perSec = slopes.sort((a, b) => a - b).at(slopes.length >> 1) ?? 0;
   return perSec >= 0.5 ? [`Each second of waiting costs about ${formatFailedRequests(perSec)}.`] : [];
@@ -103,13 +103,13 @@ function describeSelfRecovery({ luck, curves }: NoReturnAnalysis): { says: strin
   return {
     says: `There is no point of no return: the system recovers by itself${failed < 1 ? '' : `, after about ${formatFailedRequests(failed)}`}.`,
     adds: best
-      ? `${sentenceCase(best.title)} at ${formatMoment(best.atUs)} would have left about ${formatFailedRequests(best.failed)}.`
+      ? `${sentenceCase(best.title)} at ${formatTenthsOfSec(best.atUs)} would have left about ${formatFailedRequests(best.failed)}.`
       : '',
   };
 }
 
 export function describePoint(title: string, { atUs, well }: Futures, futures: number): string {
-  return `${sentenceCase(title)} at ${formatMoment(atUs)}: ${Math.round(well * futures)} of ${futures} continuations end well`;
+  return `${sentenceCase(title)} at ${formatTenthsOfSec(atUs)}: ${Math.round(well * futures)} of ${futures} continuations end well`;
 }
 
 export function describeFuturesMethod({
@@ -117,10 +117,10 @@ export function describeFuturesMethod({
   futures,
   untried,
 }: NoReturnAnalysis): string {
-  const well = 'promise' in goal ? `“${goal.title}” still holds` : 'requests succeed as usual';
+  const goalText = 'promise' in goal ? `“${goal.title}” still holds` : 'requests succeed as usual';
   return [
     `From each moment, the run was continued ${futures} times with other random traffic and delays.`,
-    `Such a continuation ends well if ${well} at ${formatMoment(endUs)}.`,
+    `Such a continuation ends well if ${goalText} at ${formatTenthsOfSec(endUs)}.`,
     `A mitigation counts as working if at least ${Math.ceil(MIN_SUCCESS_SHARE * futures)} of the ${futures} end well.`,
     ...(untried.length > 0 ? [`Not tried: ${untried.join(', ')}.`] : []),
   ].join(' ');

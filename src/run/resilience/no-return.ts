@@ -6,9 +6,9 @@ import { US_PER_S } from '../../kernel/time';
 import type { RunJob, ResiliencePlan, WorkOptions, Futures, JobOf, Mitigation, Incident } from './jobs';
 import { applyMitigation } from './mitigations';
 
-const MOMENTS = 12;
+const TIME_COUNT = 12;
 /** The number of continuations from each moment. The budget decides it, within this range. */
-const FUTURES = { most: 20, least: 4 };
+const CONTINUATIONS = { most: 20, least: 4 };
 const MAX_MITIGATIONS = 5;
 const BUDGET_EVENTS = 4_000_000;
 /** All moments are multiples of this. */
@@ -58,40 +58,40 @@ export async function findNoReturn(
   const justAfterInputs = inputs
     .map(({ atUs }) => floorToGrid(atUs) + GRID_US)
     .filter((us) => us > fromUs && us <= toUs);
-  const moments = [
-    ...new Set([...evenMoments(fromUs, toUs, MOMENTS - 1), ...justAfterInputs.slice(-MAX_MITIGATIONS)]),
+  const timesUs = [
+    ...new Set([...evenTimesUs(fromUs, toUs, TIME_COUNT - 1), ...justAfterInputs.slice(-MAX_MITIGATIONS)]),
   ];
-  const jobs = (moments.length + EDGE_STEPS) * (mitigations.length + 1);
-  const affordableFutures = budgetEvents / ((jobs * eventsPerSec * (endUs - (fromUs + toUs) / 2)) / US_PER_S);
+  const jobCount = (timesUs.length + EDGE_STEPS) * (mitigations.length + 1);
+  const affordableFutures = budgetEvents / ((jobCount * eventsPerSec * (endUs - (fromUs + toUs) / 2)) / US_PER_S);
   if (affordableFutures < 1 / 2)
     return 'This run has too much traffic to try it again so often, so lower its load and ask again.';
-  const count = Math.max(FUTURES.least, Math.min(FUTURES.most, Math.floor(affordableFutures)));
-  let done = 0;
-  const tryAt = (rescue: Mitigation | null) => async (atUs: number) => {
-    const changed = rescue ? applyMitigation(inputs, rescue, atUs) : inputs;
+  const futureCount = Math.max(CONTINUATIONS.least, Math.min(CONTINUATIONS.most, Math.floor(affordableFutures)));
+  let doneCount = 0;
+  const tryAt = (mitigation: Mitigation | null) => async (atUs: number) => {
+    const mitigatedInputs = mitigation ? applyMitigation(inputs, mitigation, atUs) : inputs;
     const futures =
-      changed && (await runJob({ does: 'futures', trouble: incident, atUs, inputs: changed, count }));
+      mitigatedInputs && (await runJob({ does: 'futures', trouble: incident, atUs, inputs: mitigatedInputs, count: futureCount }));
     onProgress?.(
-      Math.min(0.99, ++done / jobs),
-      rescue ? `Trying ${rescue.title}` : 'Trying without any mitigation',
+      Math.min(0.99, ++doneCount / jobCount),
+      mitigation ? `Trying ${mitigation.title}` : 'Trying without any mitigation',
     );
     return futures;
   };
-  const [luck, ...scans] = await Promise.all([
-    scanMoments(moments, tryAt(null), ({ well }) => well > 0),
-    ...mitigations.map((rescue) => scanMoments(moments, tryAt(rescue), mostlyEndsWell)),
+  const [unmitigated, ...scans] = await Promise.all([
+    scanTimes(timesUs, tryAt(null), ({ well }) => well > 0),
+    ...mitigations.map((mitigation) => scanTimes(timesUs, tryAt(mitigation), mostlyEndsWell)),
   ]);
   const curves = scans.map((points, i) => ({
     rescue: mitigations[i],
     points,
-    saving: workingInterval(points, luck),
+    saving: workingInterval(points, unmitigated),
   }));
   const lastUs = ({ saving }: MitigationCurve): number => saving?.last.atUs ?? -1;
-  const latestUs = Math.max(-1, ...curves.filter(({ rescue }) => !rescue.isAll).map(lastUs));
+  const latestUs = Math.max(-1, ...curves.filter(({ rescue: mitigation }) => !mitigation.isAll).map(lastUs));
   return {
     trouble: incident,
-    futures: count,
-    luck,
+    futures: futureCount,
+    luck: unmitigated,
     curves: curves
       .filter(
         (curve) =>
@@ -106,24 +106,24 @@ export function floorToGrid(us: number): number {
   return Math.floor(us / GRID_US) * GRID_US;
 }
 
-function evenMoments(fromUs: number, toUs: number, count: number): number[] {
+function evenTimesUs(fromUs: number, toUs: number, count: number): number[] {
   return Array.from({ length: count + 1 }, (_, i) => floorToGrid(fromUs + ((toUs - fromUs) * i) / count));
 }
 
 /** Tries the moments, then refines around the first and the last good one. Bisection would miss good intervals. */
-async function scanMoments(
-  moments: readonly number[],
+async function scanTimes(
+  timesUs: readonly number[],
   tryAt: (atUs: number) => Promise<Futures | null>,
   isGood: (futures: Futures) => boolean,
 ): Promise<Futures[]> {
   const tried: { atUs: number; futures: Futures | null }[] = [];
-  for (let next = moments; next.length > 0;) {
+  for (let next = timesUs; next.length > 0;) {
     tried.push(...(await Promise.all(next.map(async (atUs) => ({ atUs, futures: await tryAt(atUs) })))));
     tried.sort((a, b) => a.atUs - b.atUs);
     const [first, last] = trueIndexRange(tried.map(({ futures }) => futures !== null && isGood(futures)));
     const gaps = [first - 1, last].filter((index) => index >= 0 && index < tried.length - 1);
-    const finer = gaps.flatMap((index) => evenMoments(tried[index].atUs, tried[index + 1].atUs, EDGE_STEPS));
-    next = [...new Set(finer)].filter((us) => !tried.some(({ atUs }) => atUs === us));
+    const finerTimesUs = gaps.flatMap((index) => evenTimesUs(tried[index].atUs, tried[index + 1].atUs, EDGE_STEPS));
+    next = [...new Set(finerTimesUs)].filter((us) => !tried.some(({ atUs }) => atUs === us));
   }
   return tried.flatMap(({ futures }) => futures ?? []);
 }
@@ -133,9 +133,9 @@ function trueIndexRange(values: readonly boolean[]): [first: number, last: numbe
   return [values.indexOf(true), values.lastIndexOf(true)];
 }
 
-function workingInterval(points: readonly Futures[], luck: readonly Futures[]): MitigationCurve['saving'] {
+function workingInterval(points: readonly Futures[], unmitigated: readonly Futures[]): MitigationCurve['saving'] {
   const [first, last] = trueIndexRange(points.map(mostlyEndsWell));
   const helps = (point: Futures): boolean =>
-    mostlyEndsWell(point) && !mostlyEndsWell(luck.find(({ atUs }) => atUs >= point.atUs) ?? point);
+    mostlyEndsWell(point) && !mostlyEndsWell(unmitigated.find(({ atUs }) => atUs >= point.atUs) ?? point);
   return points.some(helps) ? { first: points[first], last: points[last] } : null;
 }

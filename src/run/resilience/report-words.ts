@@ -119,8 +119,8 @@ export function describeSample(
 ): string {
   const when = `From ${fromUs / US_PER_S} to ${toUs / US_PER_S} s`;
   const count = `${impacted.toLocaleString('en')} of ${counted(asked, 'request')}`;
-  const more = unsent > 0 ? `, and waiting users send ${unsent.toLocaleString('en')} fewer` : '';
-  return `${formatPercentRange(share)} failed or slow in this run. ${when}, ${count} fail or take over ${limitMs} ms${more}.`;
+  const unsentNote = unsent > 0 ? `, and waiting users send ${unsent.toLocaleString('en')} fewer` : '';
+  return `${formatPercentRange(share)} failed or slow in this run. ${when}, ${count} fail or take over ${limitMs} ms${unsentNote}.`;
 }
 
 export const SLOWNESS_HEADING = 'How slow a component must get to affect requests';

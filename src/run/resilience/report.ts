@@ -39,11 +39,11 @@ export async function prepareRuns(
   runJob: RunJob,
   options: ReportOptions,
 ): Promise<ReportSetup | string> {
-  const warmSec = Math.max(WARM_UP_SEC, Math.ceil(plan.scenario.warmUpSec ?? 0));
+  const warmUpSec = Math.max(WARM_UP_SEC, Math.ceil(plan.scenario.warmUpSec ?? 0));
   const survey = await runJob({
     does: 'survey',
-    fromUs: warmSec * US_PER_S,
-    toUs: (warmSec + FAULT_SEC) * US_PER_S,
+    fromUs: warmUpSec * US_PER_S,
+    toUs: (warmUpSec + FAULT_SEC) * US_PER_S,
   });
   if (survey.asked === 0) return survey.hasClients ? NO_REPORT.noRequests : NO_REPORT.noClients;
   if (survey.parts.length === 0) return NO_REPORT.noParts;
@@ -51,13 +51,13 @@ export async function prepareRuns(
   const p99Ms = survey.p99Us / US_PER_MS;
   const limitMs = options.limitMs ?? defaultLimitMs(p99Ms);
   const limitUs = limitMs * US_PER_MS;
-  const size = sizeReport(survey, warmSec, limitUs, options.budgetEvents ?? BUDGET_EVENTS);
+  const size = sizeReport(survey, warmUpSec, limitUs, options.budgetEvents ?? BUDGET_EVENTS);
   if (size.parts.length === 0) return NO_REPORT.tooHeavy;
   const { fromUs, toUs, mostEvents } = size;
   const seeds = Array.from({ length: size.seeds }, (_, i) => (plan.seed + i) >>> 0);
   const trials = seeds.map((seed): Trial => {
-    const later = faultOffsetUs(seed);
-    return { seed, fault: null, fromUs: fromUs + later, toUs: toUs + later, limitUs, mostEvents };
+    const offsetUs = faultOffsetUs(seed);
+    return { seed, fault: null, fromUs: fromUs + offsetUs, toUs: toUs + offsetUs, limitUs, mostEvents };
   });
   return { survey, p99Ms, limitMs, size, trials };
 }
@@ -85,8 +85,8 @@ export async function makeReport(
     progress.runs++;
     progress.work += 'part' in fault ? 1 : LOAD_WORK;
     if (result.toUs - result.fromUs < toUs - fromUs) progress.short++;
-    const doing = 'part' in fault ? `Breaking ${fault.part}` : 'Raising the load';
-    options.onProgress?.(Math.min(0.99, progress.work / work), doing);
+    const statusText = 'part' in fault ? `Breaking ${fault.part}` : 'Raising the load';
+    options.onProgress?.(Math.min(0.99, progress.work / work), statusText);
     return compare(trial, result, baselines[seedIndex]);
   };
   const [{ failures, slowness }, { isCut, ...loads }] = await Promise.all([
@@ -120,7 +120,7 @@ export async function makeReport(
 }
 
 function estimateWork({ parts, seeds, seeksSlowness }: ReportSize, { scalingUs }: Survey): number {
-  const slowed = seeksSlowness ? parts.filter(({ canSlow }) => canSlow).length : 0;
+  const slowedCount = seeksSlowness ? parts.filter(({ canSlow }) => canSlow).length : 0;
   const loads = (scalingUs === null ? 1 : 2) * LOAD_RUNS * LOAD_WORK;
-  return seeds * (parts.flatMap(faultsToInject).length + loads) + 2 * slowed;
+  return seeds * (parts.flatMap(faultsToInject).length + loads) + 2 * slowedCount;
 }

@@ -19,7 +19,7 @@ export class SimulationFactory {
   readonly plan: ResiliencePlan;
   readonly model: Model;
   private readonly snapshots = new Map<string, World>();
-  private changed: { text: string; ground: SimulationFactory } | null = null;
+  private modified: { text: string; factory: SimulationFactory } | null = null;
 
   /** @throws ScenarioProblem when the scenario or a knob is invalid */
   constructor(catalogue: Catalogue, plan: ResiliencePlan) {
@@ -31,12 +31,12 @@ export class SimulationFactory {
   /** The factory for a modified scenario. The last one is cached, since its runs come one after the other. */
   forScenario(scenario: Scenario): SimulationFactory {
     const text = JSON.stringify(scenario);
-    if (this.changed?.text !== text)
-      this.changed = {
+    if (this.modified?.text !== text)
+      this.modified = {
         text,
-        ground: new SimulationFactory(this.catalogue, { ...this.plan, scenario, knobs: {}, invariants: [] }),
+        factory: new SimulationFactory(this.catalogue, { ...this.plan, scenario, knobs: {}, invariants: [] }),
       };
-    return this.changed.ground;
+    return this.modified.factory;
   }
 
   /** A simulation at time 0. It closes no metric windows, so its counters are totals since the start. */
@@ -55,11 +55,11 @@ export class SimulationFactory {
     us: number,
     checksInvariants: boolean,
     seed = this.plan.seed,
-    early: readonly Input[] = [],
+    warmUpInputs: readonly Input[] = [],
   ): Sliced<Simulation> {
     const sim = this.start(checksInvariants, seed);
-    const key = `${seed} ${us} ${String(checksInvariants)} ${JSON.stringify(early)}`;
-    if (early.length > 0) sim.setInputs(early);
+    const key = `${seed} ${us} ${String(checksInvariants)} ${JSON.stringify(warmUpInputs)}`;
+    if (warmUpInputs.length > 0) sim.setInputs(warmUpInputs);
     if (!this.snapshots.has(key)) yield* runTo(sim, us - 1);
     const world = this.snapshots.get(key) ?? sim.world;
     this.snapshots.set(key, world);
@@ -70,7 +70,7 @@ export class SimulationFactory {
 
 /** The current value of a counter or gauge; 0 if there is none of that name. */
 export function readMetric({ model, world }: Simulation, metric: string): number {
-  const place = model.catalog.places.get(metric);
-  if (!place || place.type === 'histogram') return 0;
-  return world.metrics[place.type === 'gauge' ? 'gauges' : 'counters'][place.index] || 0;
+  const registered = model.catalog.places.get(metric);
+  if (!registered || registered.type === 'histogram') return 0;
+  return world.metrics[registered.type === 'gauge' ? 'gauges' : 'counters'][registered.index] || 0;
 }

@@ -9,7 +9,7 @@ const MIN_FAULT_SEC = 3;
 /** The budget of simulator events for all runs with faults together. */
 export const BUDGET_EVENTS = 1_500_000;
 /** Runs per component: three faults with three seeds, and two for its slowdown threshold. Light: two seeds only. */
-const RUNS_OF_PART = { whole: 11, light: 6 };
+const RUNS_PER_COMPONENT = { full: 11, light: 6 };
 
 /**
  * Offsets for the start of a fault. At a round time it would be in phase with health checks and leases, and always
@@ -35,33 +35,33 @@ export interface ReportSize {
 /** Shortens the runs first. Then it drops a seed and the slowdown search, and finally the least busy components. */
 export function sizeReport(
   { parts, eventsPerSec }: Survey,
-  warmSec: number,
+  warmUpSec: number,
   limitUs: number,
   budget: number,
 ): ReportSize {
   const limitSec = limitUs / US_PER_S;
   const affordableSec = budget / eventsPerSec;
-  const fitsSec = Math.floor(affordableSec / (RUNS_OF_PART.whole * parts.length) - limitSec);
-  const sec = Math.max(MIN_FAULT_SEC, Math.min(FAULT_SEC, fitsSec));
+  const fitsSec = Math.floor(affordableSec / (RUNS_PER_COMPONENT.full * parts.length) - limitSec);
+  const faultSec = Math.max(MIN_FAULT_SEC, Math.min(FAULT_SEC, fitsSec));
   const isLight = fitsSec < MIN_FAULT_SEC;
   // Leaving out a component is worse than a longer wait, so the budget may be exceeded threefold here.
-  const maxParts = Math.floor((3 * affordableSec) / (RUNS_OF_PART.light * (sec + limitSec)));
-  const fromSec = Math.max(1, Math.min(warmSec, Math.floor(affordableSec / 20)));
-  const omitted = parts.slice(maxParts).map(({ name }) => name);
+  const maxComponents = Math.floor((3 * affordableSec) / (RUNS_PER_COMPONENT.light * (faultSec + limitSec)));
+  const fromSec = Math.max(1, Math.min(warmUpSec, Math.floor(affordableSec / 20)));
+  const omitted = parts.slice(maxComponents).map(({ name }) => name);
   const cuts = [
-    sec < FAULT_SEC && `To save time, each failure ran for ${sec} s instead of ${FAULT_SEC} s.`,
-    fromSec < warmSec && `The system warmed up for ${fromSec} s instead of ${warmSec} s.`,
+    faultSec < FAULT_SEC && `To save time, each failure ran for ${faultSec} s instead of ${FAULT_SEC} s.`,
+    fromSec < warmUpSec && `The system warmed up for ${fromSec} s instead of ${warmUpSec} s.`,
     isLight && 'Two runs were made instead of three, and only one slowdown was tried.',
     omitted.length > 0 &&
       `Left out: the ${counted(omitted.length, 'component')} with the least traffic (${omitted.join(', ')}).`,
   ];
   return {
-    parts: parts.slice(0, maxParts),
+    parts: parts.slice(0, maxComponents),
     seeds: isLight ? 2 : 3,
     seeksSlowness: !isLight,
     fromUs: fromSec * US_PER_S,
-    toUs: (fromSec + sec) * US_PER_S,
-    mostEvents: Math.max(budget / 25, 3 * eventsPerSec * (sec + limitSec)),
+    toUs: (fromSec + faultSec) * US_PER_S,
+    mostEvents: Math.max(budget / 25, 3 * eventsPerSec * (faultSec + limitSec)),
     cuts: cuts.filter((cut) => cut !== false),
   };
 }

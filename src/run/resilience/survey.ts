@@ -36,19 +36,19 @@ export function* survey(factory: SimulationFactory, { fromUs, toUs }: JobOf<'sur
   const counts = new Map<string, number>();
   for (const requestClass of tracker.requests.map((one) => tracker.classOf(one)))
     counts.set(requestClass, (counts.get(requestClass) ?? 0) + 1);
-  const sorts = [...counts]
+  const requestClasses = [...counts]
     .filter(([, count]) => count >= MIN_CLASS_SIZE)
     .map(([requestClass]) => requestClass);
   const counted = tracker.requests.filter(({ sentUs }) => sentUs >= (fromUs * endUs) / toUs);
-  const times = counted.filter(({ isGood }) => isGood).map(({ sentUs, endedUs }) => endedUs - sentUs);
+  const latenciesUs = counted.filter(({ isGood }) => isGood).map(({ sentUs, endedUs }) => endedUs - sentUs);
   const eventsPerSec = (sim.world.events * US_PER_S) / endUs;
   const isCold = factory.model.nodes.some(({ params }) => params.startsWarm === false);
   return {
-    parts: partsOf(factory, visits, sorts),
+    parts: componentsOf(factory, visits, requestClasses),
     hasClients: factory.model.nodes.some(({ kind, present }) => kind.isSource && present),
     isPastWarmUp: endUs >= fromUs,
     asked: counted.length,
-    p99Us: times.sort((a, b) => a - b).at(Math.floor(0.99 * times.length)) ?? null,
+    p99Us: latenciesUs.sort((a, b) => a - b).at(Math.floor(0.99 * latenciesUs.length)) ?? null,
     eventsPerSec,
     cacheWarmUpUs: isCold
       ? Math.min(CACHE_WARM_UP.sec, Math.floor(CACHE_WARM_UP.events / eventsPerSec)) * US_PER_S
@@ -64,20 +64,20 @@ function watchVisits({ model }: SimulationFactory, tracker: RequestTracker): Vis
   });
   // Maps events to requests: a message without a request id is attributed to the request that caused it.
   const requestByEvent = new Map<number, TrackedRequest>();
-  tracker.onEntry = ({ kinds, subjects, events, causes, nodes, times }, at) => {
+  tracker.onEntry = ({ kinds, subjects, events, causes, nodes, times: latenciesUs }, at) => {
     const message = kinds[at] === ENTRY.deliver ? (subjects[at] as Message) : null;
-    const own = message ? tracker.requestOf(message) : undefined;
-    const request = own ?? requestByEvent.get(events[at]) ?? requestByEvent.get(causes[at]);
+    const ownRequest = message ? tracker.requestOf(message) : undefined;
+    const request = ownRequest ?? requestByEvent.get(events[at]) ?? requestByEvent.get(causes[at]);
     if (request) requestByEvent.set(events[at], request);
     if (!message) return;
-    const here = visits[nodes[at]];
-    here.messages++;
-    if (request) here.sorts.add(tracker.classOf(request));
-    if (own) here.depth = Math.max(here.depth, message.hops);
-    if (!own || message.role !== 'reply') return;
+    const nodeVisits = visits[nodes[at]];
+    nodeVisits.messages++;
+    if (request) nodeVisits.sorts.add(tracker.classOf(request));
+    if (ownRequest) nodeVisits.depth = Math.max(nodeVisits.depth, message.hops);
+    if (!ownRequest || message.role !== 'reply') return;
     const sender = visits[model.nodeIndex.get(message.from) ?? 0];
     sender.responses++;
-    if (times[at] <= own.endedUs) sender.awaited++;
+    if (latenciesUs[at] <= ownRequest.endedUs) sender.awaited++;
   };
   return visits;
 }
@@ -99,7 +99,7 @@ export function membersOf({ model, plan }: SimulationFactory, name: string): num
 }
 
 /** A card is one component, unless its members have different roles: different kinds, or different callees. */
-function partNameOf({ model: { nodes, groups }, plan }: SimulationFactory, { id, group }: ModelNode): string {
+function componentNameOf({ model: { nodes, groups }, plan }: SimulationFactory, { id, group }: ModelNode): string {
   const card = cardOf(plan.scenario, id);
   if (card && hasHelpers(card)) return card.name;
   const roleOf = ({ kind, params }: ModelNode): string =>
@@ -111,16 +111,16 @@ function partNameOf({ model: { nodes, groups }, plan }: SimulationFactory, { id,
   return new Set(groups.get(group)?.map((index) => roleOf(nodes[index]))).size > 1 ? id : group;
 }
 
-function partsOf(factory: SimulationFactory, visits: readonly Visits[], sorts: readonly string[]): Part[] {
+function componentsOf(factory: SimulationFactory, visits: readonly Visits[], requestClasses: readonly string[]): Part[] {
   const { nodes, groups } = factory.model;
   const zones = factory.plan.scenario.nodes.flatMap(({ zone }) => zone ?? []);
-  const names = nodes.map((node) => partNameOf(factory, node));
+  const names = nodes.map((node) => componentNameOf(factory, node));
   const calls = drawnLinks(factory.catalogue, factory.plan.scenario).filter(isCall);
   const found = [...new Set([...names, ...zones])].flatMap((name) => {
     const members = membersOf(factory, name).filter((index) => nodes[index].present);
     if (members.length === 0) return [];
-    const seen = members.map((index) => visits[index]);
-    const others = sorts.filter((requestClass) => seen.every((one) => !one.sorts.has(requestClass)));
+    const memberVisits = members.map((index) => visits[index]);
+    const absentClasses = requestClasses.filter((requestClass) => memberVisits.every((one) => !one.sorts.has(requestClass)));
     const { kind, params } = nodes[members[0]];
     const card = cardOf(factory.plan.scenario, name);
     const part: Part = {
@@ -133,12 +133,12 @@ function partsOf(factory: SimulationFactory, visits: readonly Visits[], sorts: r
       hasStandby: card && hasStandby(card),
       calls: card ? [...reached(calls, [card.name])].slice(1) : [],
       canSlow: groups.has(name) && !Object.hasOwn(unaffectedBy(kind, params), 'slow'),
-      notNeededBy: seen.some((one) => one.sorts.size > 0) ? others : [],
+      notNeededBy: memberVisits.some((one) => one.sorts.size > 0) ? absentClasses : [],
       depth: Math.max(
-        ...seen.map(({ depth, responses: answers, awaited }) => (awaited > answers / 2 ? depth : 0)),
+        ...memberVisits.map(({ depth, responses, awaited }) => (awaited > responses / 2 ? depth : 0)),
       ),
     };
-    return [{ part, messages: seen.reduce((sum, { messages }) => sum + messages, 0) }];
+    return [{ part, messages: memberVisits.reduce((sum, { messages }) => sum + messages, 0) }];
   });
   return found.sort((a, b) => b.messages - a.messages).map(({ part }) => part);
 }

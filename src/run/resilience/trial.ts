@@ -16,21 +16,21 @@ const MAX_EXTENSION = { us: 600 * US_PER_S, events: 3 };
 
 export function* runTrial(factory: SimulationFactory, trial: Trial): Sliced<TrialResult> {
   const { seed, fault, fromUs, limitUs, mostEvents } = trial;
-  const isLoad = fault?.action === 'spike';
-  const isReducedLoad = isLoad && fault.factor < 1;
-  const early = isReducedLoad
+  const isLoadTest = fault?.action === 'spike';
+  const isReducedLoad = isLoadTest && fault.factor < 1;
+  const warmUpInputs = isReducedLoad
     ? reducedLoadInputs(factory, fault.factor)
     : trial.isScaled
       ? scalingInputs(factory.model)
       : [];
   // Load tests skip the invariants, since some take longer to check under load than the run itself.
-  const sim = yield* factory.startBefore(fromUs, !isLoad, seed, early);
-  const hit = isReducedLoad ? [] : targetsOf(factory, sim, trial);
-  const hitLeader = hit.length === 1 && isLeader(sim, hit[0]);
+  const sim = yield* factory.startBefore(fromUs, !isLoadTest, seed, warmUpInputs);
+  const targets = isReducedLoad ? [] : targetsOf(factory, sim, trial);
+  const hitLeader = targets.length === 1 && isLeader(sim, targets[0]);
   const args = fault && 'factor' in fault ? [fault.factor] : [];
   const action = fault?.action ?? '';
-  const inputs = early.concat(
-    hit.map(({ id: target }, i): Input => {
+  const inputs = warmUpInputs.concat(
+    targets.map(({ id: target }, i): Input => {
       return { id: `i${i + 1}`, atUs: fromUs, untilUs: null, action, target, args, muted: false };
     }),
   );
@@ -40,7 +40,7 @@ export function* runTrial(factory: SimulationFactory, trial: Trial): Sliced<Tria
   const tailUs = Math.ceil(limitUs / SAMPLE_INTERVAL_US) * SAMPLE_INTERVAL_US;
   let us = fromUs;
   const isInconclusive = (): boolean =>
-    isLoad && us < fromUs + MAX_EXTENSION.us && monitor?.isInconclusive() === true;
+    isLoadTest && us < fromUs + MAX_EXTENSION.us && monitor?.isInconclusive() === true;
   function* runWhile(shouldContinue: () => boolean): Sliced<void> {
     while (shouldContinue() && (yield* tracker.runTo(us + SAMPLE_INTERVAL_US))) {
       us += SAMPLE_INTERVAL_US;
@@ -115,17 +115,17 @@ function countRequests(tracker: RequestTracker, toUs: number, limitUs: number) {
   for (const request of tracker.requests) {
     if (request.sentUs >= toUs) break;
     const name = tracker.classOf(request);
-    const sort = sorts.get(name) ?? { asked: 0, harmed: 0 };
-    sorts.set(name, sort);
+    const classCounts = sorts.get(name) ?? { asked: 0, harmed: 0 };
+    sorts.set(name, classCounts);
     all.asked++;
-    sort.asked++;
+    classCounts.asked++;
     if (request.isGood) {
       good.count++;
       good.us += request.endedUs - request.sentUs;
     }
     if (request.isGood && request.endedUs - request.sentUs <= limitUs) continue;
     all.harmed++;
-    sort.harmed++;
+    classCounts.harmed++;
     firstImpactUs ??= request.sentUs;
   }
   return { ...all, sorts, firstImpactUs, meanUs: good.us / Math.max(1, good.count) };
@@ -136,14 +136,14 @@ function readImpactMetrics(sim: Simulation): Map<string, number> {
   const labels = new Map<string, string>();
   for (const node of sim.world.nodes) {
     sampleGauges(sim, node, sim.world.nowUs);
-    for (const { metric, many } of sim.kindOf(node).narration?.impact ?? []) {
+    for (const { metric, many: label } of sim.kindOf(node).narration?.impact ?? []) {
       // Queueing already shows in the failed or slow requests, and a retry that succeeds is no impact.
       if (metric === QUEUE_METRIC || metric === 'retries') continue;
-      const own = `${node.id}.${metric}`;
-      labels.set(sim.model.catalog.places.has(own) ? own : metric, many);
+      const nodeMetric = `${node.id}.${metric}`;
+      labels.set(sim.model.catalog.places.has(nodeMetric) ? nodeMetric : metric, label);
     }
   }
   const sums = new Map<string, number>();
-  for (const [metric, many] of labels) sums.set(many, (sums.get(many) ?? 0) + readMetric(sim, metric));
+  for (const [metric, label] of labels) sums.set(label, (sums.get(label) ?? 0) + readMetric(sim, metric));
   return sums;
 }

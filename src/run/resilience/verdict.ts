@@ -21,31 +21,31 @@ export function concludeReport(findings: ReportFindings, parts: readonly Part[])
   const { failures, load, calm: baseline } = findings;
   const [first] = failures;
   // The worst row of each single point of failure.
-  const fatal = failures
+  const fatalFailures = failures
     .filter(
-      ({ fault, harms: impacts, harmed: impacted }) =>
-        fault !== 'slow' && impacts && impacted[0] >= 1 - IMPACT_THRESHOLD,
+      ({ fault, harms: hasImpact, harmed: impacted }) =>
+        fault !== 'slow' && hasImpact && impacted[0] >= 1 - IMPACT_THRESHOLD,
     )
     .filter((one, i, all) => all.findIndex(({ part }) => part === one.part) === i);
-  const singlePoints = fatal.flatMap(({ part }) => parts.filter(({ name }) => name === part));
+  const singlePoints = fatalFailures.flatMap(({ part }) => parts.filter(({ name }) => name === part));
   if (lagsAtBaseline(load))
     return {
       says: `The weakest component is ${load.full[0]}: it falls behind without any failure. It keeps up with ${formatAmountRange(load.perSec)} req/s, and clients send ${formatAmountRange(baseline.perSec)}.`,
       weakest: load.full[0],
-      adds: describeSinglePoints(singlePoints, fatal),
+      adds: describeSinglePoints(singlePoints, fatalFailures),
     };
   if (!first.spreads && singlePoints.length > 1 && singlePoints[0].name === first.part)
     return {
-      says: `The weakest components are ${joinWithConjunction(singlePoints.map(nameOf), 'and')}: losing any one of them affects ${formatCombinedShare(fatal)} requests.`,
+      says: `The weakest components are ${joinWithConjunction(singlePoints.map(nameOf), 'and')}: losing any one of them affects ${formatCombinedShare(fatalFailures)} requests.`,
       weakest: first.part,
       adds: [],
     };
   const others = singlePoints.filter(({ name }) => name !== first.part);
-  const rows = fatal.filter(({ part }) => part !== first.part);
-  const isOutdone =
+  const rows = fatalFailures.filter(({ part }) => part !== first.part);
+  const hasLargerFailure =
     first.spreads !== null && failures.some(({ harmed: impacted }) => impacted[0] > first.harmed[0]);
   const adds = [
-    ...(isOutdone ? ['A cascading failure like this is listed first, even above larger numbers.'] : []),
+    ...(hasLargerFailure ? ['A cascading failure like this is listed first, even above larger numbers.'] : []),
     ...describeSinglePoints(others, rows),
   ];
   return { ...headline(findings), adds };
@@ -69,31 +69,31 @@ function formatCombinedShare(rows: readonly Failure[]): string {
 
 function headline(findings: ReportFindings): Pick<Report, 'says' | 'weakest'> {
   const { failures, slowness, load, calm: baseline } = findings;
-  const [{ part, title, harms: impacts, harmed: impacted, spreads, also }] = failures;
-  const blame = (weakest: string, when: string, consequence: string) => {
+  const [{ part, title, harms: hasImpact, harmed: impacted, spreads, also }] = failures;
+  const nameWeakest = (weakest: string, when: string, consequence: string) => {
     const what = when.startsWith(`${weakest} `)
       ? `it${when.slice(weakest.length)}`
       : when.replace(/^the (leader|primary) of \S+/, 'its $1');
     return { says: `The weakest component is ${weakest}: when ${what}, ${consequence}.`, weakest };
   };
   if (spreads)
-    return blame(
+    return nameWeakest(
       part,
       title,
       `${formatPercentRange(spreads.harmed)} of ${spreads.to} are failed or slow, though they do not depend on it`,
     );
-  if (impacts) return blame(part, title, `${formatShareOf(impacted)} requests are failed or slow`);
+  if (hasImpact) return nameWeakest(part, title, `${formatShareOf(impacted)} requests are failed or slow`);
   if (baseline.harmed[1] >= 1 - IMPACT_THRESHOLD)
     return {
       says: 'Nearly all requests are failed or slow without any failure, so no component stands out.',
       weakest: null,
     };
-  if (also !== null) return blame(part, title, also.replace(/^The /, 'the '));
-  const holds = 'No single failure has much impact';
+  if (also !== null) return nameWeakest(part, title, also.replace(/^The /, 'the '));
+  const noImpactText = 'No single failure has much impact';
   const [bottleneck, slow] = [load?.full.at(0), slowness.at(0)];
   if (bottleneck !== undefined)
-    return { says: `${holds}, and under load the weakest component is ${bottleneck}.`, weakest: bottleneck };
+    return { says: `${noImpactText}, and under load the weakest component is ${bottleneck}.`, weakest: bottleneck };
   return slow
-    ? { says: `${holds}, until ${slow.title}.`, weakest: slow.part }
-    : { says: `${holds}.`, weakest: null };
+    ? { says: `${noImpactText}, until ${slow.title}.`, weakest: slow.part }
+    : { says: `${noImpactText}.`, weakest: null };
 }

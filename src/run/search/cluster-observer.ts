@@ -26,10 +26,10 @@ export class ClusterObserver {
   readonly requests: { node: string; clockUs: number }[] = [];
   private awaited: { cue: Cue; node?: string; seen?: readonly string[] } | null = null;
   /** The number of broadcasts per message type, in order of first appearance. */
-  private readonly counts = new Map<string, number>();
+  private readonly broadcastCounts = new Map<string, number>();
   /** The broadcasts in progress, by node and type; and by node, the last one that set or confirmed its role. */
   private readonly partialBroadcasts = new Map<string, Broadcast & { to: Set<string> }>();
-  private readonly last = new Map<string, Broadcast & { leads: boolean }>();
+  private readonly lastRoleBroadcasts = new Map<string, Broadcast & { leads: boolean }>();
   private readonly sim: Simulation;
   /** The targets of the search: its nodes, allowed faults and time range. */
   private readonly aim: Aim;
@@ -64,15 +64,15 @@ export class ClusterObserver {
   waitFor(cue: Cue, node?: string): readonly string[] {
     const { sim, aim } = this;
     const untilUs = Math.min(aim.untilUs, this.nowUs + CUE_TIMEOUT_US);
-    const wanted: ClusterObserver['awaited'] = (this.awaited = { cue, node });
-    while (!this.isOver && !wanted.seen && sim.advance(untilUs - 1, 1) > 0) {
+    const awaited: ClusterObserver['awaited'] = (this.awaited = { cue, node });
+    while (!this.isOver && !awaited.seen && sim.advance(untilUs - 1, 1) > 0) {
       if (cue === 'write')
         for (const id of aim.nodes) if (this.wroteUs(id) >= this.nowUs) this.recordCue(cue, id);
     }
     this.awaited = null;
     const nextUs = (Math.floor(sim.world.nowUs / US_PER_MS) + 1) * US_PER_MS;
-    this.advanceBy((wanted.seen ? nextUs : untilUs) - this.nowUs);
-    return wanted.seen ?? [];
+    this.advanceBy((awaited.seen ? nextUs : untilUs) - this.nowUs);
+    return awaited.seen ?? [];
   }
 
   /** A kind that has a disk keeps the time of its last write in its durable state. */
@@ -81,8 +81,8 @@ export class ClusterObserver {
   }
 
   private recordCue(cue: Cue, ...nodes: string[]): void {
-    const { awaited: wanted } = this;
-    if (wanted?.cue === cue && (wanted.node ?? nodes[0]) === nodes[0]) wanted.seen ??= nodes;
+    const { awaited } = this;
+    if (awaited?.cue === cue && (awaited.node ?? nodes[0]) === nodes[0]) awaited.seen ??= nodes;
   }
 
   private observeMessage(message: Message): void {
@@ -119,13 +119,13 @@ export class ClusterObserver {
    */
   private recordBroadcast(node: string, type: string, atUs: number): void {
     this.recordCue('burst', node);
-    const count = (this.counts.get(type) ?? 0) + 1;
-    const [[first], ...later] = this.counts.set(type, count);
-    const leads = type !== first && later.every(([, other]) => other <= count);
-    const last = this.last.get(node);
-    if (!leads && last?.leads && atUs < last.atUs + HEARTBEAT_VALID_US) return;
-    this.last.set(node, { type, atUs, leads });
-    if (!leads) this.recordCue('candidate', node);
+    const count = (this.broadcastCounts.get(type) ?? 0) + 1;
+    const [[first], ...later] = this.broadcastCounts.set(type, count);
+    const isLeader = type !== first && later.every(([, other]) => other <= count);
+    const last = this.lastRoleBroadcasts.get(node);
+    if (!isLeader && last?.leads && atUs < last.atUs + HEARTBEAT_VALID_US) return;
+    this.lastRoleBroadcasts.set(node, { type, atUs, leads: isLeader });
+    if (!isLeader) this.recordCue('candidate', node);
     else if (!last?.leads || last.type !== type) {
       this.leader = node;
       this.recordCue('leader', node);

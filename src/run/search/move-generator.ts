@@ -77,7 +77,7 @@ export class MoveGenerator {
     return list.map(() => rest.splice(this.below(rest.length), 1)[0]);
   }
 
-  move(action: string, target: string, forMs: number, more: Partial<Move> = {}): Move {
+  move(action: string, target: string, forMs: number, overrides: Partial<Move> = {}): Move {
     const order = this.shuffled(this.aim.nodes);
     const args = LINK_FAULT_ARGS[action];
     return {
@@ -88,18 +88,18 @@ export class MoveGenerator {
       action,
       target,
       args: args ? [this.pick(args)] : [],
-      ...more,
+      ...overrides,
     };
   }
 
   /** The target of a partition between the first and the last nodes. Any nodes in between still reach both sides. */
-  sides(first: number, last = this.aim.nodes.length - first): string {
-    const places = this.aim.nodes.map((_, place) => `$${place}`);
-    return `${places.slice(0, first).join()} | ${places.slice(-last).join()}`;
+  partitionTarget(first: number, last = this.aim.nodes.length - first): string {
+    const placeholders = this.aim.nodes.map((_, index) => `$${index}`);
+    return `${placeholders.slice(0, first).join()} | ${placeholders.slice(-last).join()}`;
   }
 
-  minority(): string {
-    return this.sides(1 + this.below(this.aim.nodes.length >> 1));
+  minorityPartition(): string {
+    return this.partitionTarget(1 + this.below(this.aim.nodes.length >> 1));
   }
 }
 

@@ -33,16 +33,16 @@ export function drawMoves(aim: Aim, seed: number): Move[] {
   if (aim.actions.length === 0) return [];
   const schedules = aim.hasStorms && seed % 2 === 0 ? STORMS : schedulesOf(aim);
   // Schedules are drawn without replacement, so that a few consecutive seeds cover all of them.
-  const turn = Math.abs(aim.hasStorms ? (seed - 1) >> 1 : seed - 1);
-  const deck = new MoveGenerator(aim, Math.floor(turn / schedules.length), 'search/schedules').shuffled(
+  const drawIndex = Math.abs(aim.hasStorms ? (seed - 1) >> 1 : seed - 1);
+  const shuffledSchedules = new MoveGenerator(aim, Math.floor(drawIndex / schedules.length), 'search/schedules').shuffled(
     schedules,
   );
-  return keepAllowedMoves(aim, deck[turn % deck.length](new MoveGenerator(aim, seed)));
+  return keepAllowedMoves(aim, shuffledSchedules[drawIndex % shuffledSchedules.length](new MoveGenerator(aim, seed)));
 }
 
 /** The applicable schedules for a seed without a storm. One that is listed twice is drawn twice as often. */
 function schedulesOf({ actions, hasStorms, nodes, rushOf }: Aim): Schedule[] {
-  const has = (...randomRounds: string[]): boolean => randomRounds.some((action) => actions.includes(action));
+  const has = (...wanted: string[]): boolean => wanted.some((action) => actions.includes(action));
   const rows: [boolean, ...Schedule[]][] = [
     [
       actions.some((action) => !CLOCK_FAULTS.includes(action)),
@@ -65,7 +65,7 @@ function schedulesOf({ actions, hasStorms, nodes, rushOf }: Aim): Schedule[] {
     [!hasStorms && has('skew'), sameClockAgain],
     [rushOf !== undefined, spikeWithRestarts, spikeWithRestarts],
   ];
-  return rows.flatMap(([fits, ...schedules]) => (fits ? schedules : []));
+  return rows.flatMap(([applies, ...schedules]) => (applies ? schedules : []));
 }
 
 /** Drops the moves whose action is not allowed. The next move inherits their wait and their nodes. */
@@ -87,7 +87,7 @@ function randomFault(random: MoveGenerator): Move {
   const action = random.pick(actions.includes('partition') ? ['partition', ...actions] : actions);
   const target =
     action === 'partition'
-      ? random.minority()
+      ? random.minorityPartition()
       : action in LINK_FAULT_ARGS
         ? `$0${random.pick(['<->', '->'])}${store}`
         : '$0';
@@ -130,8 +130,8 @@ function earlyFault(random: MoveGenerator): Move[] {
 const faultPeriodMs = ({ aim }: MoveGenerator): number => (aim.untilUs - aim.fromUs) / US_PER_MS;
 
 /** Up to `maxRounds` rounds, spread over the run. */
-function randomRounds(random: MoveGenerator, most: number, round: (restMs: number) => Move[]): Move[] {
-  const length = 1 + random.below(most);
+function randomRounds(random: MoveGenerator, maxRounds: number, round: (restMs: number) => Move[]): Move[] {
+  const length = 1 + random.below(maxRounds);
   const longestMs = 10 * Math.floor((0.15 * faultPeriodMs(random)) / (length + 0.6));
   return Array.from({ length }, () => round(random.ms(100, longestMs))).flat();
 }
@@ -160,7 +160,7 @@ function faultsAtCriticalMoments(random: MoveGenerator): Move[] {
     const [action, when] = [random.pick(possible), { restMs, cue: random.pick(CRITICAL_CUES) }];
     if (action !== 'crash')
       return [
-        random.move(action, action === 'pause' ? '$0' : random.minority(), random.ms(200, 2_500), when),
+        random.move(action, action === 'pause' ? '$0' : random.minorityPartition(), random.ms(200, 2_500), when),
       ];
     const crash = random.move(
       action,
@@ -168,7 +168,7 @@ function faultsAtCriticalMoments(random: MoveGenerator): Move[] {
       random.pick([BRIEF_CRASH_MS, BRIEF_CRASH_MS, random.ms(100, 600)]),
       when,
     );
-    const cut = random.move('partition', random.sides(1), random.ms(100, 600), { at: 'same' });
+    const cut = random.move('partition', random.partitionTarget(1), random.ms(100, 600), { at: 'same' });
     return [
       crash,
       ...random.pick([[], [cut], crashOthers(random, crash.forMs), crashOthers(random, crash.forMs)]),
@@ -189,12 +189,12 @@ function lateMessages(random: MoveGenerator): Move[] {
     const [cue, target] =
       random.below(3) > 0 ? (['message', `${other}->$0`] as const) : (['reply', `$0->${other}`] as const);
     const args = [random.pick(LATE_MS) * US_PER_MS];
-    const late = random.move('latency', target, random.pick([50, 50, 100, 300]), { restMs, cue, args });
+    const delay = random.move('latency', target, random.pick([50, 50, 100, 300]), { restMs, cue, args });
     const crash = random.move('crash', random.pick(['$0', '$1']), BRIEF_CRASH_MS, {
       at: 'same',
       afterMs: random.ms(50, 150),
     });
-    const moves = !random.store && random.below(3) === 0 ? onAllLinks(random, late) : [late];
+    const moves = !random.store && random.below(3) === 0 ? onAllLinks(random, delay) : [delay];
     return random.below(3) === 0 && random.aim.actions.includes('crash') ? [...moves, crash] : moves;
   });
 }
@@ -204,11 +204,11 @@ const DRIFTS = [0.5, 0.8, 1.25, 2];
 
 /** Skews or drifts some clocks, in addition to random faults. */
 function wrongClocks(random: MoveGenerator): Move[] {
-  const clocks = random.aim.nodes.slice(random.below(random.aim.nodes.length)).map((_, place) => {
+  const clocks = random.aim.nodes.slice(random.below(random.aim.nodes.length)).map((_, index) => {
     const [action, value] =
       random.below(3) > 0 ? ['skew', random.pick(SKEWS_MS) * US_PER_MS] : ['drift', random.pick(DRIFTS)];
-    const when = { at: place === 0 ? 'cued' : 'same', afterMs: random.ms(100, 900), args: [value] } as const;
-    return random.move(action, `$${place}`, random.ms(1_000, 6_500), when);
+    const when = { at: index === 0 ? 'cued' : 'same', afterMs: random.ms(100, 900), args: [value] } as const;
+    return random.move(action, `$${index}`, random.ms(1_000, 6_500), when);
   });
   return random.aim.actions.every((action) => CLOCK_FAULTS.includes(action))
     ? clocks
@@ -217,19 +217,19 @@ function wrongClocks(random: MoveGenerator): Move[] {
 
 /** Makes a clock repeat a timestamp: for two requests, or at two starts, as on a machine without a clock battery. */
 function sameClockAgain(random: MoveGenerator): Move[] {
-  const skew = (more: Partial<Move>): Move =>
-    random.move('skew', '$0', faultPeriodMs(random), { at: 'same', args: [-random.aim.untilUs], ...more });
-  const restart = (more: Partial<Move>): Move[] => [
-    random.move('crash', '$0', BRIEF_CRASH_MS, { cue: 'confirmation', ...more }),
+  const skew = (overrides: Partial<Move>): Move =>
+    random.move('skew', '$0', faultPeriodMs(random), { at: 'same', args: [-random.aim.untilUs], ...overrides });
+  const restart = (overrides: Partial<Move>): Move[] => [
+    random.move('crash', '$0', BRIEF_CRASH_MS, { cue: 'confirmation', ...overrides }),
     skew({ afterMs: BRIEF_CRASH_MS - 1 }),
   ];
   // Requests that wait at a paused node are handled in the same microsecond.
   const pause = random.move('pause', '$0', 500, { at: 'same', afterMs: 1 });
-  const again = { cue: 'request', repeatsClock: true } as const;
+  const sameTimestamp = { cue: 'request', repeatsClock: true } as const;
   return randomRounds(random, 4, (restMs) =>
     random.below(3) === 0 || !random.aim.actions.includes('crash')
-      ? [skew({ ...again, restMs, at: 'cued' }), skew(again)]
-      : [...restart({ restMs }), pause, ...restart({ at: 'same' }), random.pick([pause, pause, skew(again)])],
+      ? [skew({ ...sameTimestamp, restMs, at: 'cued' }), skew(sameTimestamp)]
+      : [...restart({ restMs }), pause, ...restart({ at: 'same' }), random.pick([pause, pause, skew(sameTimestamp)])],
   );
 }
 

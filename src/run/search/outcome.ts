@@ -25,10 +25,10 @@ const MAX_EVENTS = 1_000_000;
 export function runUntilOutcome(sim: Simulation, detector: Detector, untilUs: number): number {
   let foundUs = detector.check(sim);
   while (foundUs < 0) {
-    const left = MAX_EVENTS - sim.world.events;
-    if (left <= 0) return -1;
+    const eventsLeft = MAX_EVENTS - sim.world.events;
+    if (eventsLeft <= 0) return -1;
     const { atChanges = false } = detector;
-    if (sim.advance(untilUs, atChanges ? left : 1, atChanges) === 0) return detector.end(untilUs);
+    if (sim.advance(untilUs, atChanges ? eventsLeft : 1, atChanges) === 0) return detector.end(untilUs);
     foundUs = detector.check(sim);
   }
   return foundUs;
@@ -58,11 +58,11 @@ export function outcomeProblem(
   if ('mode' in when) {
     const size = model.groups.get(when.of)?.length ?? 0;
     if (size === 0) return errorMessage(`is about ${when.of}, which is no node or group`);
-    const fits = Number.isInteger(when.atLeast) && when.atLeast >= 1 && when.atLeast <= size;
-    return fits ? null : errorMessage(`needs a whole number from 1 to ${size} of ${when.of}`);
+    const isValid = Number.isInteger(when.atLeast) && when.atLeast >= 1 && when.atLeast <= size;
+    return isValid ? null : errorMessage(`needs a whole number from 1 to ${size} of ${when.of}`);
   }
-  const wrong = metricProblem(when, model);
-  return wrong === null ? null : errorMessage(wrong);
+  const metricError = metricProblem(when, model);
+  return metricError === null ? null : errorMessage(metricError);
 }
 
 function metricProblem({ metric, above, below, overSec, onceHealed }: MetricCondition, model: Model) {
@@ -76,8 +76,8 @@ function metricProblem({ metric, above, below, overSec, onceHealed }: MetricCond
     if (below !== undefined) return `can never see ${metric} fall: a counter only grows`;
     return onceHealed === true ? 'needs overSec to tell what came after the faults' : null;
   }
-  const fits = overSec > 0 && Number.isInteger((overSec * US_PER_S) / STEP_US);
-  return fits ? null : 'needs overSec in whole tenths of a second';
+  const isValid = overSec > 0 && Number.isInteger((overSec * US_PER_S) / STEP_US);
+  return isValid ? null : 'needs overSec in whole tenths of a second';
 }
 
 /**
@@ -88,8 +88,8 @@ export function detectorOf(model: Model, { when }: Outcome, healedUs: number): D
   if ('invariant' in when) return invariantDetector(model, when.invariant);
   if ('mode' in when) return stateDetector(model.groups.get(when.of) ?? [], when.mode, when.atLeast);
   const fromUs = when.onceHealed === true ? healedUs : 0;
-  const place = model.catalog.places.get(when.metric);
-  if (place?.type === 'gauge') return gaugeDetector(model, when, place.index, fromUs);
+  const metric = model.catalog.places.get(when.metric);
+  if (metric?.type === 'gauge') return gaugeDetector(model, when, metric.index, fromUs);
   const { plus, minus } = Object.hasOwn(DERIVED_METRICS, when.metric)
     ? DERIVED_METRICS[when.metric]
     : { plus: [when.metric], minus: [] };
@@ -105,16 +105,16 @@ function invariantDetector(model: Model, id: string): Detector {
   return { atChanges: true, check: (sim) => sim.world.invariants[index].brokenAtUs, end: NEVER };
 }
 
-function stateDetector(members: readonly number[], mode: string, atLeast: number): Detector {
+function stateDetector(members: readonly number[], state: string, atLeast: number): Detector {
   let changes = -1;
-  const check = ({ activity: happenings, world }: Simulation): number => {
+  const check = ({ activity, world }: Simulation): number => {
     // Only a transition can raise the count: a node that stops leaves its state, but enters none.
-    if (happenings.stateChanges === changes) return -1;
-    changes = happenings.stateChanges;
+    if (activity.stateChanges === changes) return -1;
+    changes = activity.stateChanges;
     let count = 0;
     for (const index of members) {
       const node = world.nodes[index];
-      if (node.up && node.mode === mode) count++;
+      if (node.up && node.mode === state) count++;
     }
     return count >= atLeast ? world.nowUs : -1;
   };
@@ -135,10 +135,10 @@ function gaugeDetector(model: Model, when: MetricCondition, index: number, fromU
 /** Tells whether a value has passed the threshold. For `below`, the value must first have reached the threshold. */
 function thresholdCheck({ above, below = 0 }: MetricCondition): (value: number) => boolean {
   if (above !== undefined) return (value) => value > above;
-  let risen = false;
+  let hasRisen = false;
   return (value) => {
-    risen ||= value >= below;
-    return risen && value < below;
+    hasRisen ||= value >= below;
+    return hasRisen && value < below;
   };
 }
 

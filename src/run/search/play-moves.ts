@@ -23,16 +23,16 @@ export function playMoves(sim: Simulation, aim: Aim, moves: readonly Move[]): In
   for (const move of moves) {
     const { cue, at, action } = move;
     observer.advanceBy((move.restMs ?? 0) * US_PER_MS);
-    const cued = cue ? observer.waitFor(cue, at === 'same' && cue !== 'leader' ? order[0] : undefined) : [];
+    const cuedNodes = cue ? observer.waitFor(cue, at === 'same' && cue !== 'leader' ? order[0] : undefined) : [];
     observer.advanceBy(move.afterMs * US_PER_MS);
     const atUs = observer.nowUs;
     if (observer.isOver) break;
     if (at !== 'same') {
-      const first = cued.length > 0 ? cued : [observer.leader ?? move.order[0]];
+      const first = cuedNodes.length > 0 ? cuedNodes : [observer.leader ?? move.order[0]];
       order = [...new Set([...(at === 'cued' ? first : []), ...move.order])];
     }
     const untilUs = Math.min(aim.untilUs, atUs + move.forMs * US_PER_MS);
-    const target = move.target.replace(/\$(\d+)/g, (_, place: string) => order[Number(place)]);
+    const target = move.target.replace(/\$(\d+)/g, (_, index: string) => order[Number(index)]);
     let { args } = move;
     if (action === 'latency') args = [Math.min(args[0], aim.untilUs + MAX_LATE_ARRIVAL_US - untilUs)];
     if (action === 'skew') args = [skewOf(move, target, observer)];

@@ -51,8 +51,8 @@ const PARTITION = 'partition';
  */
 export function faultMenu(model: Model, healed: boolean): FaultMenu {
   const present = model.nodes.filter((node) => node.present);
-  const machines = present.filter(({ kind }) => !kind.isSource);
-  const onNodes = machines.flatMap(({ id, kind, params }) => {
+  const servers = present.filter(({ kind }) => !kind.isSource);
+  const onNodes = servers.flatMap(({ id, kind, params }) => {
     const unaffected = unaffectedBy(kind, params);
     return ON_NODES.filter((action) => !Object.hasOwn(unaffected, action)).map((action) =>
       faultOf(action, id),
@@ -60,7 +60,7 @@ export function faultMenu(model: Model, healed: boolean): FaultMenu {
   });
   const onLinks = linkTargets(model).flatMap((target) => ON_LINKS.map((action) => faultOf(action, target)));
   const spikes = present.filter(({ kind }) => kind.isSource).map(({ id }) => faultOf('spike', id));
-  const kindActions = (healed ? [] : machines).flatMap(({ id, kind, params }) =>
+  const kindActions = (healed ? [] : servers).flatMap(({ id, kind, params }) =>
     Object.entries(kind.actions ?? {})
       .filter(([, action]) => !action.isUnsearched && (action.offered?.(params) ?? true))
       .map(([name]): Fault => ({ action: 'do', target: id, values: [name] })),
@@ -132,10 +132,10 @@ function drawFault(menu: FaultMenu, { untilUs, healed }: ScheduleRules, below: R
 
 /** Divides nodes into two sides. Each side has at least one node. */
 function drawSides(ids: readonly string[], below: RandomBelow): string {
-  const right = ids.map(() => below(2) === 1);
-  const lone = below(ids.length);
-  if (right.every((one) => one === right[0])) right[lone] = !right[lone];
-  const side = (which: boolean): string => ids.filter((_, index) => right[index] === which).join(',');
+  const isOnRightSide = ids.map(() => below(2) === 1);
+  const flippedIndex = below(ids.length);
+  if (isOnRightSide.every((one) => one === isOnRightSide[0])) isOnRightSide[flippedIndex] = !isOnRightSide[flippedIndex];
+  const side = (which: boolean): string => ids.filter((_, index) => isOnRightSide[index] === which).join(',');
   return `${side(false)} | ${side(true)}`;
 }
 

@@ -21,9 +21,9 @@ export interface SeedBlockResult<H> {
  * No seed is in two shards, and all shards together have every seed.
  * @param to the last seed of the range
  */
-export function shardOf(from: number, to: number, part: number, of: number): Seeds {
-  const first = from + part - 1;
-  return { from: first, step: of, count: Math.max(0, Math.floor((to - first) / of) + 1) };
+export function shardOf(from: number, to: number, shardNumber: number, shardCount: number): Seeds {
+  const first = from + shardNumber - 1;
+  return { from: first, step: shardCount, count: Math.max(0, Math.floor((to - first) / shardCount) + 1) };
 }
 
 /** The seeds that remain after the first `tried` ones. */
@@ -39,7 +39,7 @@ export class SeedScheduler<H extends { seed: number }> {
   hit: H | null = null;
   private readonly seeds: Seeds;
   private readonly blockSize: number;
-  private given = 0;
+  private assignedCount = 0;
 
   constructor(seeds: Seeds, blockSize = 64) {
     this.seeds = seeds;
@@ -48,10 +48,10 @@ export class SeedScheduler<H extends { seed: number }> {
 
   /** The next block; null when no remaining block can contain a lower hit. */
   take(): Seeds | null {
-    const rest = remainingSeeds(this.seeds, this.given);
+    const rest = remainingSeeds(this.seeds, this.assignedCount);
     const block = { ...rest, count: Math.min(this.blockSize, rest.count) };
     if (!this.mayHaveLowerHit(block)) return null;
-    this.given += block.count;
+    this.assignedCount += block.count;
     return block;
   }
 
@@ -60,7 +60,7 @@ export class SeedScheduler<H extends { seed: number }> {
     return seeds.count > 0 && (this.hit === null || seeds.from < this.hit.seed);
   }
 
-  note({ tried, hit }: SeedBlockResult<H>): void {
+  record({ tried, hit }: SeedBlockResult<H>): void {
     this.runs += tried;
     if (hit && (this.hit === null || hit.seed < this.hit.seed)) this.hit = hit;
   }
@@ -82,7 +82,7 @@ export class SeedScheduler<H extends { seed: number }> {
       let rest = block;
       while (this.mayHaveLowerHit(rest)) {
         const searched = await searchBlock(rest);
-        this.note(searched);
+        this.record(searched);
         if (searched.hit) break;
         rest = remainingSeeds(rest, searched.tried);
       }

@@ -15,7 +15,7 @@ const MAX_RUNS = 400;
  * One way to simplify a schedule. It gives candidates, the simplest first. Every accepted candidate is simpler, so
  * the process ends.
  */
-type Pass = (hit: SearchHit, grid: number) => Iterable<readonly Input[]>;
+type Pass = (hit: SearchHit, gridStepUs: number) => Iterable<readonly Input[]>;
 
 const PASSES: readonly Pass[] = [removeFaults, shortenFault, weakenFault, narrowFault, roundFaultTime];
 
@@ -25,18 +25,18 @@ type AcceptedCandidate = { hit: SearchHit; index: number } | null;
 /** Yields rounds of candidates. The caller runs them, in one thread or several, and passes back the first that hits. */
 export function* shrinkRounds(
   found: SearchHit,
-  grid: number,
+  gridStepUs: number,
   maxRuns: number,
 ): Generator<(readonly Input[])[], void, AcceptedCandidate> {
-  let [hit, left] = [found, maxRuns];
+  let [hit, runsLeft] = [found, maxRuns];
   // A simplification in a later pass may allow another one in an earlier pass.
   for (let changed = true; changed;) {
     changed = false;
     for (const pass of PASSES) {
       for (;;) {
-        const candidates = [...pass(hit, grid)].slice(0, left);
+        const candidates = [...pass(hit, gridStepUs)].slice(0, runsLeft);
         const simpler = yield candidates;
-        left -= simpler ? simpler.index + 1 : candidates.length;
+        runsLeft -= simpler ? simpler.index + 1 : candidates.length;
         if (!simpler) break;
         hit = simpler.hit;
         changed = true;
@@ -90,19 +90,19 @@ function withInput(inputs: readonly Input[], index: number, change: Partial<Inpu
 }
 
 /** Candidates with one shorter fault: cut off at the hit, or reduced to its first or last half or three quarters. */
-function* shortenFault({ inputs, atUs: hitUs }: SearchHit, grid: number): Generator<readonly Input[]> {
+function* shortenFault({ inputs, atUs: hitUs }: SearchHit, gridStepUs: number): Generator<readonly Input[]> {
   for (const [index, { action, atUs, untilUs }] of inputs.entries()) {
     if (!ACTIONS[action as ActionName].lasts) continue;
-    const hitEndUs = (Math.floor(hitUs / grid) + 1) * grid;
+    const hitEndUs = (Math.floor(hitUs / gridStepUs) + 1) * gridStepUs;
     if (untilUs === null || untilUs > hitEndUs) {
       if (hitEndUs > atUs) yield withInput(inputs, index, { untilUs: hitEndUs });
       continue;
     }
-    const steps = Math.round((untilUs - atUs) / grid);
-    for (const less of new Set([Math.floor(steps / 2), Math.floor(steps / 4)])) {
-      if (less < 1) continue;
-      yield withInput(inputs, index, { untilUs: untilUs - less * grid });
-      yield withInput(inputs, index, { atUs: atUs + less * grid });
+    const steps = Math.round((untilUs - atUs) / gridStepUs);
+    for (const removedSteps of new Set([Math.floor(steps / 2), Math.floor(steps / 4)])) {
+      if (removedSteps < 1) continue;
+      yield withInput(inputs, index, { untilUs: untilUs - removedSteps * gridStepUs });
+      yield withInput(inputs, index, { atUs: atUs + removedSteps * gridStepUs });
     }
   }
 }
@@ -134,9 +134,9 @@ function* narrowFault({ inputs }: SearchHit): Generator<readonly Input[]> {
     }
     for (const [which, side] of sides.entries()) {
       if (side.length < 2) continue;
-      for (const gone of side) {
-        const left = sides.map((ids, i) => (i === which ? ids.filter((id) => id !== gone) : ids));
-        yield withInput(inputs, index, { target: left.map((ids) => ids.join(',')).join(' | ') });
+      for (const removedId of side) {
+        const remainingSides = sides.map((ids, i) => (i === which ? ids.filter((id) => id !== removedId) : ids));
+        yield withInput(inputs, index, { target: remainingSides.map((ids) => ids.join(',')).join(' | ') });
       }
     }
   }

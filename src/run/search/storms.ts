@@ -13,7 +13,7 @@ import {
 } from './move-generator';
 
 const ROUNDS = 14;
-const rounds = (round: () => Move[]): Move[] => Array.from({ length: ROUNDS }, round).flat();
+const repeatRounds = (round: () => Move[]): Move[] => Array.from({ length: ROUNDS }, round).flat();
 
 /** A new partition about twice a second, short crashes, and slow links throughout. */
 function partitionChurn(random: MoveGenerator): Move[] {
@@ -23,20 +23,20 @@ function partitionChurn(random: MoveGenerator): Move[] {
   let afterMs = 500;
   return [
     ...slow,
-    ...rounds(() => {
-      const split = random.move('partition', random.minority(), random.ms(300, 850), { afterMs });
-      afterMs = split.forMs;
+    ...repeatRounds(() => {
+      const partition = random.move('partition', random.minorityPartition(), random.ms(300, 850), { afterMs });
+      afterMs = partition.forMs;
       return random.below(3) === 0
-        ? [split, random.move('crash', '$0', BRIEF_CRASH_MS, { at: 'any' })]
-        : [split];
+        ? [partition, random.move('crash', '$0', BRIEF_CRASH_MS, { at: 'any' })]
+        : [partition];
     }),
   ];
 }
 
 /** Each new leader is cut off, before or while its first messages arrive. */
 function cutOffEachLeader(random: MoveGenerator): Move[] {
-  return rounds(() => [
-    random.move('partition', random.minority(), random.ms(400, 900), {
+  return repeatRounds(() => [
+    random.move('partition', random.minorityPartition(), random.ms(400, 900), {
       cue: 'leader',
       afterMs: random.pick([0, 0, random.ms(10, 60), random.ms(100, 300)]),
     }),
@@ -46,8 +46,8 @@ function cutOffEachLeader(random: MoveGenerator): Move[] {
 /** A candidate reaches only a bare majority. When it has won, it and its voters restart. */
 function bareMajorityWin(random: MoveGenerator): Move[] {
   const half = random.aim.nodes.length >> 1;
-  return rounds(() => [
-    random.move('partition', random.sides(1, half), random.ms(300, 700), { cue: 'candidate' }),
+  return repeatRounds(() => [
+    random.move('partition', random.partitionTarget(1, half), random.ms(300, 700), { cue: 'candidate' }),
     random.move('crash', '$0', random.pick([BRIEF_CRASH_MS, 300]), {
       cue: 'leader',
       at: 'same',
@@ -59,7 +59,7 @@ function bareMajorityWin(random: MoveGenerator): Move[] {
 
 /** Messages to a candidate are delayed until a later term. */
 function lateVotes(random: MoveGenerator): Move[] {
-  return rounds(() => [
+  return repeatRounds(() => [
     ...onAllLinks(
       random,
       random.move('latency', '$1->$0', random.ms(200, 700), {
@@ -67,7 +67,7 @@ function lateVotes(random: MoveGenerator): Move[] {
         args: [random.ms(400, 900) * US_PER_MS],
       }),
     ),
-    random.move('partition', random.minority(), random.ms(400, 700), {
+    random.move('partition', random.minorityPartition(), random.ms(400, 700), {
       cue: 'leader',
       afterMs: random.ms(0, 400),
     }),
@@ -80,10 +80,10 @@ function lateVotes(random: MoveGenerator): Move[] {
  */
 function lateResponses(random: MoveGenerator): Move[] {
   const half = random.aim.nodes.length >> 1;
-  return rounds(() => {
+  return repeatRounds(() => {
     const stallMs = random.ms(800, 1_600);
     return [
-      random.move('partition', random.sides(half), stallMs + 250, {
+      random.move('partition', random.partitionTarget(half), stallMs + 250, {
         cue: 'leader',
         afterMs: random.ms(150, 300),
       }),
@@ -100,9 +100,9 @@ function lateResponses(random: MoveGenerator): Move[] {
 
 /** Leaders are cut off alternately: one immediately, and one just after it has caught up on its predecessors' work. */
 function alternateLeaderCuts(random: MoveGenerator): Move[] {
-  return rounds(() =>
+  return repeatRounds(() =>
     [random.ms(40, 160), 0].map((afterMs) =>
-      random.move('partition', random.sides(random.aim.nodes.length >> 1), random.ms(450, 650), {
+      random.move('partition', random.partitionTarget(random.aim.nodes.length >> 1), random.ms(450, 650), {
         cue: 'leader',
         afterMs,
       }),
@@ -116,11 +116,11 @@ function alternateLeaderCuts(random: MoveGenerator): Move[] {
  */
 export function rivalCandidates(random: MoveGenerator): Move[] {
   const half = random.aim.nodes.length >> 1;
-  const twice = duplicateOnAllLinks(random);
+  const duplicates = duplicateOnAllLinks(random);
   return [
-    ...random.pick([[], twice]),
-    ...rounds(() => {
-      const split = random.move('partition', random.sides(1, half), random.ms(400, 900), {
+    ...random.pick([[], duplicates]),
+    ...repeatRounds(() => {
+      const partition = random.move('partition', random.partitionTarget(1, half), random.ms(400, 900), {
         cue: 'candidate',
       });
       const voters = Array.from({ length: half }, () =>
@@ -132,10 +132,10 @@ export function rivalCandidates(random: MoveGenerator): Move[] {
       });
       const forMs = random.ms(80, 200);
       return random.pick([
-        [split, ...voters, winner],
-        [{ ...split, target: random.pick([split.target, random.sides(half)]) }, winner],
+        [partition, ...voters, winner],
+        [{ ...partition, target: random.pick([partition.target, random.partitionTarget(half)]) }, winner],
         [
-          { ...split, forMs },
+          { ...partition, forMs },
           random.move('crash', '$0', BRIEF_CRASH_MS, { at: 'same', afterMs: forMs - BRIEF_CRASH_MS }),
         ],
       ]);
@@ -152,17 +152,17 @@ const ARRIVAL_MS = 40;
  */
 export function winnerRestarts(random: MoveGenerator): Move[] {
   const half = random.aim.nodes.length >> 1;
-  return rounds(() => {
+  return repeatRounds(() => {
     const forMs = random.pick([70, 90, 250]);
-    const away = Array.from({ length: half }, (_, index) =>
+    const pauses = Array.from({ length: half }, (_, index) =>
       random.move('pause', `$${half + 1 + index}`, forMs - ARRIVAL_MS + 30 * index, {
         at: 'same',
         afterMs: index === 0 ? ARRIVAL_MS : 0,
       }),
     );
     return [
-      random.move('partition', random.sides(1, half), forMs, { cue: 'candidate' }),
-      ...away,
+      random.move('partition', random.partitionTarget(1, half), forMs, { cue: 'candidate' }),
+      ...pauses,
       random.move('crash', '$0', BRIEF_CRASH_MS, {
         at: 'same',
         afterMs: forMs - ARRIVAL_MS - BRIEF_CRASH_MS - 1,
@@ -179,7 +179,7 @@ export function duplicatesWithRestarts(random: MoveGenerator): Move[] {
   return [
     ...duplicateOnAllLinks(random),
     crash(random.ms(1_000, 3_500)),
-    ...rounds(() => [crash(random.ms(700, 1_000))]),
+    ...repeatRounds(() => [crash(random.ms(700, 1_000))]),
   ];
 }
 
@@ -188,18 +188,18 @@ export function duplicatesWithRestarts(random: MoveGenerator): Move[] {
  * connected first to the old leader, and then to the node whose place in the majority it took.
  */
 export function missedElection(random: MoveGenerator): Move[] {
-  const places = random.aim.nodes.map((_, place) => `$${place}`);
-  const [last, voters] = [places[places.length - 1], places.slice(2, -1).join()];
-  return rounds(() => {
+  const slots = random.aim.nodes.map((_, slot) => `$${slot}`);
+  const [last, voters] = [slots[slots.length - 1], slots.slice(2, -1).join()];
+  return repeatRounds(() => {
     const [awayMs, helpsMs, meetsMs] = [random.ms(650, 800), random.ms(350, 550), random.ms(150, 250)];
-    const same = (action: string, target: string, forMs: number, afterMs = 0): Move =>
+    const sameNodes = (action: string, target: string, forMs: number, afterMs = 0): Move =>
       random.move(action, target, forMs, { at: 'same', afterMs });
     return [
-      random.move('partition', random.sides(1), awayMs + helpsMs + BRIEF_CRASH_MS, { afterMs: 1_100 }),
-      same('crash', '$1', awayMs),
-      same('crash', last, helpsMs + meetsMs, awayMs),
-      same('crash', '$1', BRIEF_CRASH_MS, helpsMs),
-      same('partition', `$0,$1,${last} | ${voters}`, meetsMs + 900),
+      random.move('partition', random.partitionTarget(1), awayMs + helpsMs + BRIEF_CRASH_MS, { afterMs: 1_100 }),
+      sameNodes('crash', '$1', awayMs),
+      sameNodes('crash', last, helpsMs + meetsMs, awayMs),
+      sameNodes('crash', '$1', BRIEF_CRASH_MS, helpsMs),
+      sameNodes('partition', `$0,$1,${last} | ${voters}`, meetsMs + 900),
     ];
   });
 }
@@ -209,7 +209,7 @@ export function lostLeader(random: MoveGenerator): Move[] {
   const action = random.pick(
     ['crash', 'pause', 'partition'].filter((one) => random.aim.actions.includes(one)),
   );
-  const target = action === 'partition' ? random.sides(1) : '$0';
+  const target = action === 'partition' ? random.partitionTarget(1) : '$0';
   return [random.move(action, target, 7_000, { cue: 'leader', afterMs: random.ms(200, 1_500) })];
 }
 
@@ -218,21 +218,21 @@ export function lostLeader(random: MoveGenerator): Move[] {
  * other nodes' clocks are set back, and each of them is isolated for a while.
  */
 export function leaderWithSlowClock(random: MoveGenerator): Move[] {
-  const places = random.aim.nodes.map((_, place) => `$${place}`);
-  return rounds(() => {
+  const slots = random.aim.nodes.map((_, slot) => `$${slot}`);
+  return repeatRounds(() => {
     const forMs = random.ms(1_000, 1_800);
-    const cut = random.move('partition', random.minority(), forMs, { afterMs: random.ms(1_200, 2_000) });
-    const back = (place: string): Move =>
-      random.move('skew', place, forMs, { at: 'same', args: [-4_000 * US_PER_MS] });
-    const alone = places
+    const cut = random.move('partition', random.minorityPartition(), forMs, { afterMs: random.ms(1_200, 2_000) });
+    const setClockBack = (slot: string): Move =>
+      random.move('skew', slot, forMs, { at: 'same', args: [-4_000 * US_PER_MS] });
+    const isolations = slots
       .slice(2)
-      .map((place, index) =>
-        random.move('partition', `${places.slice(1, index + 2).join()} | ${place}`, 650, { at: 'same' }),
+      .map((slot, index) =>
+        random.move('partition', `${slots.slice(1, index + 2).join()} | ${slot}`, 650, { at: 'same' }),
       );
     return random.pick([
-      [cut, back('$0')],
+      [cut, setClockBack('$0')],
       [cut, random.move('drift', '$0', forMs, { at: 'same', args: [0.1] })],
-      [{ ...cut, target: random.sides(1) }, ...alone, ...places.slice(1).map(back)],
+      [{ ...cut, target: random.partitionTarget(1) }, ...isolations, ...slots.slice(1).map(setClockBack)],
     ]);
   });
 }

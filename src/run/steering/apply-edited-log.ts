@@ -26,29 +26,29 @@ export function applyEditedLog(session: Session, log: InputLog): number {
 function inheritCaches(
   before: InputLog,
   after: InputLog,
-  known: ReadonlyMap<string, BranchCache>,
+  caches: ReadonlyMap<string, BranchCache>,
 ): Map<string, BranchCache> {
-  const found = new Map<string, BranchCache>();
+  const inherited = new Map<string, BranchCache>();
   for (const { id, inputs } of after.branches) {
-    const own = before.branches.filter((branch) => branch.id === id);
-    const [best] = (own.length > 0 ? own : before.branches)
+    const sameBranch = before.branches.filter((branch) => branch.id === id);
+    const [best] = (sameBranch.length > 0 ? sameBranch : before.branches)
       .map((branch) => ({ id: branch.id, us: firstDifferenceUs(branch.inputs, inputs) }))
       .sort((a, b) => (a.us === b.us ? 0 : b.us - a.us));
-    const { list, marks } = known.get(best.id) as BranchCache;
-    found.set(id, {
+    const { list, marks } = caches.get(best.id) as BranchCache;
+    inherited.set(id, {
       list: list.filter(({ events, nowUs }) => events === 0 || nowUs < best.us),
       marks: marksBefore(marks, best.us),
     });
   }
-  return found;
+  return inherited;
 }
 
 /** Ids of the inputs that the edit has removed or changed. */
 function changedInputs(before: InputLog, after: InputLog): string[] {
-  const rest = after.branches.flatMap(({ inputs }) => inputs);
+  const editedInputs = after.branches.flatMap(({ inputs }) => inputs);
   return before.branches
     .flatMap(({ inputs }) => inputs)
-    .filter((input) => !rest.some((one) => sameInput(one, input)))
+    .filter((input) => !editedInputs.some((one) => sameInput(one, input)))
     .map(({ id }) => id);
 }
 

@@ -71,7 +71,7 @@ class EventReplayer {
   }
 
   /** A description of the last event. */
-  get words(): string | null {
+  get description(): string | null {
     if (this.atUs === Infinity) return null;
     for (let i = 0; i < entryCount(this.recorder); i++) {
       const description = describeEntry(this.model, entryAt(this.recorder, i));
@@ -95,11 +95,11 @@ export function compareRuns(here: ComparedRun, there: ComparedRun, untilUs: numb
   const a = new EventReplayer(here);
   const b = new EventReplayer(there);
   let first: DifferingEvents | null = null;
-  let left = MAX_EVENTS;
+  let eventsLeft = MAX_EVENTS;
   /** Compares one event of each run. */
   const compareNext = (): Divergence | null => {
     const [hasEventA, hasEventB] = [a.next(untilUs), b.next(untilUs)];
-    if (left-- <= 0 || !(hasEventA || hasEventB)) return { first, effect: null };
+    if (eventsLeft-- <= 0 || !(hasEventA || hasEventB)) return { first, effect: null };
     first ??= differs(a, b) ? differingEvents(a, b) : null;
     skipInputs(a, untilUs);
     skipInputs(b, untilUs);
@@ -133,7 +133,7 @@ function differingEvents(a: EventReplayer, b: EventReplayer): DifferingEvents {
   const atUs = Math.min(a.atUs, b.atUs);
   return {
     atUs,
-    here: a.atUs === atUs ? a.words : null,
-    there: b.atUs === atUs ? b.words : null,
+    here: a.atUs === atUs ? a.description : null,
+    there: b.atUs === atUs ? b.description : null,
   };
 }

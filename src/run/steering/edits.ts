@@ -127,9 +127,9 @@ function branchOf(log: InputLog, id: string): Branch {
 
 function rename(log: InputLog, id: string, title: string): InputLog {
   branchOf(log, id);
-  const words = title.trim().replace(/\s+/g, ' ').slice(0, TITLE_LENGTH);
-  if (words === '') throw new EditProblem('A branch needs a name.');
-  const branches = log.branches.map((one) => (one.id === id ? { ...one, title: words } : one));
+  const cleanTitle = title.trim().replace(/\s+/g, ' ').slice(0, TITLE_LENGTH);
+  if (cleanTitle === '') throw new EditProblem('A branch needs a name.');
+  const branches = log.branches.map((one) => (one.id === id ? { ...one, title: cleanTitle } : one));
   return { ...log, branches };
 }
 
@@ -138,12 +138,12 @@ function rename(log: InputLog, id: string, title: string): InputLog {
  * takes its place.
  */
 function discard(log: InputLog, id: string): InputLog {
-  const gone = branchOf(log, id);
+  const removed = branchOf(log, id);
   if (log.branches.length === 1) throw new EditProblem('The last branch cannot be deleted.');
   const rest = log.branches.filter((one) => one.id !== id);
-  const newRoot = gone.parentId === null ? rest.find((one) => one.parentId === id) : undefined;
-  const parentId = gone.parentId ?? newRoot?.id ?? null;
-  const limitUs = gone.parentId === null ? (newRoot?.forkAtUs ?? 0) : gone.forkAtUs;
+  const newRoot = removed.parentId === null ? rest.find((one) => one.parentId === id) : undefined;
+  const parentId = removed.parentId ?? newRoot?.id ?? null;
+  const limitUs = removed.parentId === null ? (newRoot?.forkAtUs ?? 0) : removed.forkAtUs;
   const branches = rest.map((one) => {
     if (one === newRoot) return { ...one, parentId: null, forkAtUs: 0 };
     return one.parentId === id ? { ...one, parentId, forkAtUs: Math.min(one.forkAtUs, limitUs) } : one;
@@ -156,11 +156,11 @@ function discard(log: InputLog, id: string): InputLog {
 function bookmark(log: InputLog, mark: Bookmark): InputLog {
   branchOf(log, mark.branch);
   const note = mark.note.trim().slice(0, NOTE_LENGTH);
-  const marks = log.bookmarks ?? [];
-  const put = { ...mark, us: validTimeUs(mark.us), note };
-  const known = marks.some(({ id }) => id === mark.id);
+  const bookmarks = log.bookmarks ?? [];
+  const cleaned = { ...mark, us: validTimeUs(mark.us), note };
+  const exists = bookmarks.some(({ id }) => id === mark.id);
   return {
     ...log,
-    bookmarks: known ? marks.map((one) => (one.id === mark.id ? put : one)) : [...marks, put],
+    bookmarks: exists ? bookmarks.map((one) => (one.id === mark.id ? cleaned : one)) : [...bookmarks, cleaned],
   };
 }

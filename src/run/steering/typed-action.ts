@@ -19,34 +19,34 @@ const ROLE = /(?<![\w-])(?:the\s+|an?\s+)?\$?(leader|primary|follower)(?!\w|-\w)
 export function parseTypedAction(session: Session, typed: string): ParsedAction {
   if (typed.length > MAX_LENGTH)
     return { ok: false, problem: `An input has at most ${MAX_LENGTH} characters.` };
-  const given = typed.trim();
-  const words = resolveRoles(session, given.replace(/^([\w$-]+\.\w+)\s*=\s*/, 'set $1 '));
-  if (typeof words !== 'string')
+  const trimmed = typed.trim();
+  const resolved = resolveRoles(session, trimmed.replace(/^([\w$-]+\.\w+)\s*=\s*/, 'set $1 '));
+  if (typeof resolved !== 'string')
     return {
       ok: false,
-      problem: `There is no ${words.vacant} now, so "${given}" was not done.`,
+      problem: `There is no ${resolved.vacant} now, so "${trimmed}" was not done.`,
       isVacant: true,
     };
   const { model } = session;
-  const text = /^[\d.]/.test(words) ? words : `${NOW} ${words}`;
+  const text = /^[\d.]/.test(resolved) ? resolved : `${NOW} ${resolved}`;
   const read = readInput(model, text, 'typed', (target, word) => readValue(model, target, word));
   if (!read.ok)
     return {
       ok: false,
-      problem: read.problem.replace(/"[^"]*"/, (quote) => restoreQuote(quote, text, given)),
+      problem: read.problem.replace(/"[^"]*"/, (quote) => restoreQuote(quote, text, trimmed)),
     };
   const { atUs, untilUs, action, target, args } = read.value;
   if (atUs === 0)
     return { ok: true, value: { action, target, args, ...(untilUs !== null && { lastsUs: untilUs }) } };
   return {
     ok: false,
-    problem: `The input "${given}" happens now: leave out its time, or begin with 0s..5s to say how long it lasts.`,
+    problem: `The input "${trimmed}" happens now: leave out its time, or begin with 0s..5s to say how long it lasts.`,
   };
 }
 
 /** Makes an error message quote what the user typed, not the rewritten text that was parsed. */
-function restoreQuote(quote: string, text: string, given: string): string {
-  return text.startsWith(quote.slice(1, -1)) ? `"${given}"` : quote;
+function restoreQuote(quote: string, text: string, trimmed: string): string {
+  return text.startsWith(quote.slice(1, -1)) ? `"${trimmed}"` : quote;
 }
 
 /** Replaces roles with node ids. If a node or group is named like a role, that name takes precedence. */
@@ -70,13 +70,13 @@ function isArgument(before: string): boolean {
 
 /** The leader. If several nodes believe that they lead, the one whose state changed last. */
 function leaderOf({ sim, playheadUs, marks }: Session): SimNode | undefined {
-  const changed = ({ id }: SimNode): number =>
+  const lastTransitionOf = ({ id }: SimNode): number =>
     marks.findLastIndex(
       ({ kind, node, event }) => kind === 'mode' && node === id && event <= sim.world.events,
     );
   return sim.world.nodes
     .filter((node) => node.up && viewOfSummary(sim, node, playheadUs).leads === true)
-    .sort((a, b) => changed(b) - changed(a))
+    .sort((a, b) => lastTransitionOf(b) - lastTransitionOf(a))
     .at(0);
 }
 

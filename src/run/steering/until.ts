@@ -7,7 +7,7 @@ import type { SignalFigure } from '../../scenario/signal-figures';
 import { PLAIN_GRID, type SignalScope } from '../../scenario/signals';
 import type { ChartSpec } from '../../scenario/types';
 import { chartData } from '../metrics/charts';
-import { metricPlace } from '../metrics/metrics-of';
+import { lookUpMetric } from '../metrics/metrics-of';
 import { signalsNow } from '../metrics/signals';
 import type { Session } from '../session';
 import { describeEntry } from '../describe-trace';
@@ -92,7 +92,7 @@ function untilGauge(
   { gauge, above }: StopCondition & { kind: 'gauge' },
   limitUs: number,
 ): RunUntilTask {
-  const { index } = metricPlace(session.model, gauge);
+  const { index } = lookUpMetric(session.model, gauge);
   const isAbove = (): boolean => session.sim.world.metrics.gauges[index] > above;
   return {
     goOn: () => {
@@ -132,13 +132,13 @@ function untilEvent(session: Session, until: EventCondition, limitUs: number): R
 function findEntryOfEvent(
   recorder: Recorder,
   event: number,
-  wanted: (entry: TraceEntry) => boolean,
+  matches: (entry: TraceEntry) => boolean,
 ): TraceEntry | null {
   let found: TraceEntry | null = null;
   for (let i = recorder.written - 1; i >= recorder.first; i--) {
     if (recorder.events[i % recorder.size] !== event) break;
     const entry = entryAt(recorder, i - recorder.first);
-    if (wanted(entry)) found = entry;
+    if (matches(entry)) found = entry;
   }
   return found;
 }
@@ -160,8 +160,8 @@ function isAwaited(session: Session, until: EventCondition, entry: TraceEntry): 
     case 'mode': {
       if (kind !== 'mode' || node !== until.node) return false;
       const { machine, change } = subject as { machine: string; change: StateChange };
-      const right = until.machine === null || machine === until.machine;
-      return right && change.to === until.mode && change.from !== change.to;
+      const isSameMachine = until.machine === null || machine === until.machine;
+      return isSameMachine && change.to === until.mode && change.from !== change.to;
     }
   }
 }
@@ -200,11 +200,11 @@ function readingOf(session: Session, until: ReadingCondition): number {
 }
 
 function describeReading(until: ReadingCondition, reading: number): string {
-  const words = (chart: string, label: string, value: number, unit: string): string =>
+  const format = (chart: string, label: string, value: number, unit: string): string =>
     `${chart}, ${label}: ${Number(value.toPrecision(4))} ${unit}`.trim();
-  if (until.kind === 'metric') return words(until.chart.title, until.line, reading, until.chart.unit);
+  if (until.kind === 'metric') return format(until.chart.title, until.line, reading, until.chart.unit);
   const { chart, label, unit } = until.figure;
-  return unit === '' ? words(chart, label, 100 * reading, '%') : words(chart, label, reading, unit);
+  return unit === '' ? format(chart, label, 100 * reading, '%') : format(chart, label, reading, unit);
 }
 
 function untilReading(session: Session, until: ReadingCondition, limitUs: number): RunUntilTask {

@@ -31,9 +31,9 @@ function endpointWordings({ nodes, nodeIndex }: Model, { from, to }: Message) {
 }
 
 export function describeMessage(model: Model, message: Message): MessageDescription {
-  for (const words of endpointWordings(model, message)) {
-    const own = words.letter?.(message);
-    if (own) return own;
+  for (const wording of endpointWordings(model, message)) {
+    const protocolDescription = wording.letter?.(message);
+    if (protocolDescription) return protocolDescription;
   }
   return { ...genericDescription(message, nameOf(model, message)), fields: firstFields(message) };
 }
@@ -41,8 +41,8 @@ export function describeMessage(model: Model, message: Message): MessageDescript
 /** The name of a message in a sentence, without an article: `read`, `health probe`. */
 function nameOf(model: Model, message: Message): string {
   const { type } = message;
-  const lists = [...endpointWordings(model, message).map(({ messages = {} }) => messages), MESSAGE_NAMES];
-  return lists.find((names) => Object.hasOwn(names, type))?.[type] ?? spell(type);
+  const nameTables = [...endpointWordings(model, message).map(({ messages = {} }) => messages), MESSAGE_NAMES];
+  return nameTables.find((names) => Object.hasOwn(names, type))?.[type] ?? spell(type);
 }
 
 /** A clause for the arrival of a message. @param isPast it has already arrived, so the receiver is the subject */
@@ -50,7 +50,7 @@ export function describeArrival(model: Model, message: Message, isPast: boolean)
   const { role, status, type, connection } = message;
   const [from, to] = [`{${message.from}}`, `{${message.to}}`];
   const { says, title, arrives } = describeMessage(model, message);
-  const hasProtocolWording = endpointWordings(model, message).some((words) => words.letter?.(message));
+  const hasProtocolWording = endpointWordings(model, message).some((wording) => wording.letter?.(message));
   if (hasProtocolWording) return arrives ?? reaches(`the message “${title}”`, from, to);
   if (connection) return says;
   const named = type === CANCEL ? REPLIES.cancelled.arrives : withArticle(nameOf(model, message));
@@ -73,11 +73,11 @@ function genericDescription(message: Message, name: string): Omit<MessageDescrip
 }
 
 function firstFields({ body, request, attempt, role }: Message): MessageDescription['fields'] {
-  const own = typeof body === 'object' ? Object.entries(body ?? {}) : [['value', body]];
+  const bodyFields = typeof body === 'object' ? Object.entries(body ?? {}) : [['value', body]];
   const fields = [
     ...(request > 0 ? [['request', request]] : []),
     ...(role === 'request' && attempt > 1 ? [['attempt', attempt]] : []),
-    ...own.filter(([name]) => name !== 'type' && name !== '$shared'),
+    ...bodyFields.filter(([name]) => name !== 'type' && name !== '$shared'),
   ] as [string, unknown][];
   return fields
     .flatMap(([name, value]) => {

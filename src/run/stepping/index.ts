@@ -39,11 +39,11 @@ export function stepBack(session: Session, followed: string | null): NarratedSte
   const behind = trailStep(session, followed, (trail) => trail.findLast((event) => event < events));
   if (behind) return seekToPosition(session, behind);
   const follows = operationFollowed(followed);
-  const isBetween = session.playheadUs > nowUs;
+  const isBetweenEvents = session.playheadUs > nowUs;
   for (let stop = stopUpTo(session, events, follows); ; stop = stopUpTo(session, stop.event - 1, follows)) {
     const position = positionForStop(session, stop);
     if (!stop) return seekToPosition(session, { ...position, events: 0 });
-    if (position.events < events + Number(isBetween)) return seekToPosition(session, position);
+    if (position.events < events + Number(isBetweenEvents)) return seekToPosition(session, position);
   }
 }
 
@@ -110,25 +110,25 @@ function trailStep(
  * @param handledEvents the session does not rewind to before these events, and the next step comes after them
  * @param keepsPosition if true, the session does not advance either
  */
-function positionForStop(session: Session, stop: StepStop | null, passed = 0, stays = false): StepPosition {
+function positionForStop(session: Session, stop: StepStop | null, handledEvents = 0, keepsPosition = false): StepPosition {
   const { model } = session;
-  const [event, follows, of] = [stop?.event ?? 0, stop?.follows ?? null, operationOf(stop)];
-  const after = stopAfter(session, Math.max(event, passed), follows);
+  const [event, follows, operation] = [stop?.event ?? 0, stop?.follows ?? null, operationOf(stop)];
+  const after = stopAfter(session, Math.max(event, handledEvents), follows);
   const trigger = after?.trigger ?? null;
-  const sent = trigger?.kind === 'deliver' ? Math.max(event, trigger.cause) : event;
-  const hasEnded = of !== undefined && follows === null;
-  const events = stays ? passed : Math.max(passed, hasEnded ? event : sent);
+  const sentEvent = trigger?.kind === 'deliver' ? Math.max(event, trigger.cause) : event;
+  const hasEnded = operation !== undefined && follows === null;
+  const events = keepsPosition ? handledEvents : Math.max(handledEvents, hasEnded ? event : sentEvent);
   const next = previewNextStep(model, trigger);
-  const before = hasEnded ? `${of} is over. Then ` : describeOperationSwitch(follows, operationOf(after));
+  const prefix = hasEnded ? `${operation} is over. Then ` : describeOperationSwitch(follows, operationOf(after));
   // A message that has not been sent yet cannot be drawn on its link.
-  const shown = next && {
+  const preview = next && {
     ...next,
     of: operationOf(after),
-    parts: say`${before}${next.parts}`,
-    letter: sent > events ? null : next.letter,
+    parts: say`${prefix}${next.parts}`,
+    letter: sentEvent > events ? null : next.letter,
   };
   const [parts, nodes] = [narrationPartsOf(model, stop), nodesInvolved(model, stop)];
-  return { events, narration: { size: 'protocol', event, parts, nodes, of, follows, next: shown } };
+  return { events, narration: { size: 'protocol', event, parts, nodes, of: operation, follows, next: preview } };
 }
 
 function operationOf(stop: StepStop | null): string | undefined {

@@ -21,8 +21,8 @@ export function describeTrigger(model: Model, trigger: NonNullable<NextEvent>): 
   if (trigger.kind === 'input')
     return `the run reaches ${reportsFindings(model) ? 'this' : 'what you did'}: ${describeAction(model, trigger)}`;
   if (trigger.kind === 'deliver') return describeArrival(model, trigger.subject as Message, false);
-  const own = describeLocalEvent(model, trigger.node, trigger.subject as Named | CallTimer);
-  return own.replaceAll('{me}', `{${model.nodes[trigger.node].id}}`);
+  const template = describeLocalEvent(model, trigger.node, trigger.subject as Named | CallTimer);
+  return template.replaceAll('{me}', `{${model.nodes[trigger.node].id}}`);
 }
 
 /** Kinds of effects, the most important one first. */
@@ -31,14 +31,14 @@ const EFFECTS: readonly TraceEntry['kind'][] = ['mode', 'node', 'drop', 'log', '
 /** The sentences for an event: its protocol steps, or else its trigger and its most important effect. */
 export function narrateEvent(model: Model, observed: ObservedEvent): string[] {
   const { trigger, steps, entries } = observed;
-  const broken = entries.filter(({ kind }) => kind === 'invariant').map((one) => narrateEntry(model, one));
+  const violations = entries.filter(({ kind }) => kind === 'invariant').map((one) => narrateEntry(model, one));
   // A restart reports steps for many operations. Only those of the first one are narrated.
-  const first = steps.find(({ of }) => of !== undefined)?.of;
-  const own = steps.flatMap(({ says, of }) => (of === undefined || of === first ? [says] : []));
+  const firstOperation = steps.find(({ of }) => of !== undefined)?.of;
+  const stepTexts = steps.flatMap(({ says, of }) => (of === undefined || of === firstOperation ? [says] : []));
   // The protocol step of a `do` action already says what was done.
-  if (trigger.kind === 'input' && (trigger.input.action !== 'do' || own.length === 0))
-    return [describeAction(model, trigger), ...own, ...broken];
-  if (own.length > 0) return [...own, ...broken];
+  if (trigger.kind === 'input' && (trigger.input.action !== 'do' || stepTexts.length === 0))
+    return [describeAction(model, trigger), ...stepTexts, ...violations];
+  if (stepTexts.length > 0) return [...stepTexts, ...violations];
   // A lost message never arrived, so there is no arrival to narrate.
   if (entries.at(0)?.kind === 'drop') return [narrateEntry(model, entries[0])];
   const triggerClause =
@@ -51,7 +51,7 @@ export function narrateEvent(model: Model, observed: ObservedEvent): string[] {
   return [
     triggerClause,
     ...effects.slice(0, 1).map((effect) => describeEffect(model, effect, observed)),
-    ...broken,
+    ...violations,
   ];
 }
 
@@ -73,8 +73,8 @@ function isWorthNarrating({ kind, subject }: TraceEntry): boolean {
   return from !== to;
 }
 
-function describeEffect(model: Model, effect: TraceEntry, { entries, modes }: ObservedEvent): string {
-  if (effect.kind === 'mode') return describeTransition(model, effect, modes);
+function describeEffect(model: Model, effect: TraceEntry, { entries, modes: states }: ObservedEvent): string {
+  if (effect.kind === 'mode') return describeTransition(model, effect, states);
   const more = effect.kind === 'send' ? entries.filter(({ kind }) => kind === 'send').length - 1 : 0;
   const others = more > 0 ? `, and sends ${more} more ${more === 1 ? 'message' : 'messages'}` : '';
   return narrateEntry(model, effect) + others;
@@ -97,20 +97,20 @@ function narrateEntry(model: Model, entry: TraceEntry): string {
 function describeTransition(
   model: Model,
   { node, subject }: TraceEntry,
-  modes: ObservedEvent['modes'],
+  states: ObservedEvent['modes'],
 ): string {
   // `machine` is empty for the node itself, `key/policy` for a policy, and else what the machine is about.
   const { machine, change } = subject as { machine: string; change: StateChange };
   const me = `{${model.nodes[node].id}}`;
   const [about, policy] = machine.split('/') as [string, string?];
-  const [was, is] = [change.from, change.to].map(
-    (mode) => modes.find(({ id }) => id === mode)?.title.toLowerCase() ?? spell(mode, '-'),
+  const [fromTitle, toTitle] = [change.from, change.to].map(
+    (state) => states.find(({ id }) => id === state)?.title.toLowerCase() ?? spell(state, '-'),
   );
   if (model.nodeIndex.has(about) && policy === undefined)
-    return `${me} now marks {${about}} as ${is}, no longer as ${was}`;
-  const whose =
+    return `${me} now marks {${about}} as ${toTitle}, no longer as ${fromTitle}`;
+  const subjectText =
     about === ''
       ? me
       : `the ${model.policies.get(policy ?? '')?.title.toLowerCase() ?? escapeBraces(policy ?? about)} of ${me}`;
-  return `${whose} goes from “${was}” to “${is}”`;
+  return `${subjectText} goes from “${fromTitle}” to “${toTitle}”`;
 }

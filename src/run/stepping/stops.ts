@@ -34,10 +34,10 @@ function stopFor(observed: ObservedEvent, followed: string | null): StepStop | n
 /** Like `stopFor`, but starts following the operation of the event's first major step that `matches`. */
 function stopWithNewOperation(
   observed: ObservedEvent,
-  fits: (step: ProtocolStep) => boolean | undefined,
+  matches: (step: ProtocolStep) => boolean | undefined,
 ): StepStop | null {
-  const taken = observed.steps.find((step) => step.of !== undefined && !step.isMinor && fits(step));
-  return stopFor(observed, taken?.of ?? null);
+  const followedStep = observed.steps.find((step) => step.of !== undefined && !step.isMinor && matches(step));
+  return stopFor(observed, followedStep?.of ?? null);
 }
 
 function anyStop(observed: ObservedEvent): StepStop | null {
@@ -48,13 +48,13 @@ function anyStop(observed: ObservedEvent): StepStop | null {
 function firstStop(
   traced: TraceSource,
   events: number,
-  wanted: (observed: ObservedEvent) => StepStop | null,
+  accept: (observed: ObservedEvent) => StepStop | null,
 ): StepStop | null {
   const observer = new StepObserver(traced, events);
   let fallback: StepStop | null = null;
-  for (let left = MAX_EVENTS, observed; left > 0 && (observed = observer.next()); left--) {
+  for (let eventsLeft = MAX_EVENTS, observed; eventsLeft > 0 && (observed = observer.next()); eventsLeft--) {
     if (fallback && observed.trigger.atUs > fallback.trigger.atUs + SEARCH_TIMEOUT_US) break;
-    const stop = wanted(observed);
+    const stop = accept(observed);
     if (stop) return stop;
     fallback ??= anyStop(observed);
   }
@@ -80,31 +80,31 @@ export function stopAtReaction(traced: TraceSource, events: number): StepStop | 
       ? stopWithNewOperation(observed, ({ notices }) => notices)
       : null,
   );
-  const of = stop?.steps.find(({ needsPast }) => needsPast)?.of;
-  if (!stop || of === undefined) return stop;
+  const operation = stop?.steps.find(({ needsPast }) => needsPast)?.of;
+  if (!stop || operation === undefined) return stop;
   const opening = (observed: ObservedEvent): StepStop | null =>
-    observed.steps.some((step) => step.opens && step.of === of) ? stopFor(observed, of) : null;
+    observed.steps.some((step) => step.opens && step.of === operation) ? stopFor(observed, operation) : null;
   return lastStop(traced, stop.event, opening) ?? stop;
 }
 
 /** The last stop at or before an event: of the followed operation if it has one, or else of any. */
 export function stopUpTo(traced: TraceSource, event: number, follows: string | null): StepStop | null {
-  const own = follows === null ? null : lastStop(traced, event, (observed) => stopFor(observed, follows));
-  return own ?? lastStop(traced, event, anyStop);
+  const followedStop = follows === null ? null : lastStop(traced, event, (observed) => stopFor(observed, follows));
+  return followedStop ?? lastStop(traced, event, anyStop);
 }
 
 /** The last stop at or before an event that passes `accept`. It replays checkpoint intervals, latest first. */
 function lastStop(
   traced: TraceSource,
   event: number,
-  wanted: (observed: ObservedEvent) => StepStop | null,
+  accept: (observed: ObservedEvent) => StepStop | null,
 ): StepStop | null {
   for (let last = event; last > 0 && event - last < MAX_EVENTS;) {
     const from = checkpointAtEvent(traced.kept, last - 1).events;
     const observer = new StepObserver(traced, from);
     let found: StepStop | null = null;
-    for (let left = last - from, observed; left > 0 && (observed = observer.next()); left--)
-      found = wanted(observed) ?? found;
+    for (let eventsLeft = last - from, observed; eventsLeft > 0 && (observed = observer.next()); eventsLeft--)
+      found = accept(observed) ?? found;
     if (found) return found;
     last = from;
   }

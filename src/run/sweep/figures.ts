@@ -30,8 +30,8 @@ export function figuresOf(charts: readonly ChartSpec[]): LineFigure[] {
     series
       .filter(({ of }) => of === undefined)
       .map((one) => {
-        const words = isLevel(one.stat) ? WHOLE_RUN_STAT[one.stat].words : '';
-        return { chart: title, unit, label: one.label + words, series: one };
+        const suffix = isLevel(one.stat) ? WHOLE_RUN_STAT[one.stat].words : '';
+        return { chart: title, unit, label: one.label + suffix, series: one };
       }),
   );
 }
@@ -46,20 +46,20 @@ export function figureValue(
   const { series } = figure;
   const { stat, over = '' } = series;
   const names = typeof series.metric === 'string' ? [series.metric] : series.metric;
-  const sum = (of: readonly string[], field: string, otherwise: number): number =>
-    of.reduce((total, name) => total + fieldOf(metrics, name, field, otherwise), 0);
+  const sum = (of: readonly string[], field: string, fallback: number): number =>
+    of.reduce((total, name) => total + fieldOf(metrics, name, field, fallback), 0);
   if (stat === 'ratio') {
     const all = sum([over], 'count', 0);
     return all > 0 ? sum(names, 'count', 0) / all : NaN;
   }
   // The summary leaves out counters that are 0 and histograms without samples. The former have the value 0, the
   // latter have none.
-  const counts = stat === 'rate' || stat === 'count';
-  return sum(names, isLevel(stat) ? WHOLE_RUN_STAT[stat].field : stat, counts ? 0 : NaN);
+  const isCounter = stat === 'rate' || stat === 'count';
+  return sum(names, isLevel(stat) ? WHOLE_RUN_STAT[stat].field : stat, isCounter ? 0 : NaN);
 }
 
-function fieldOf(metrics: RunSummary['metrics'], name: string, field: string, otherwise: number): number {
-  if (!Object.hasOwn(metrics, name)) return otherwise;
+function fieldOf(metrics: RunSummary['metrics'], name: string, field: string, fallback: number): number {
+  if (!Object.hasOwn(metrics, name)) return fallback;
   const values: Readonly<Record<string, number>> = { ...metrics[name] };
-  return Object.hasOwn(values, field) ? values[field] : otherwise;
+  return Object.hasOwn(values, field) ? values[field] : fallback;
 }

@@ -37,13 +37,13 @@ function join(...files: string[][]): string | string[] {
   for (const [file, lines] of files.entries()) {
     for (const [line, text] of lines.entries()) {
       const name = `line ${line + 1} of file ${file + 1}`;
-      const problem = joining.note(parseShardLine(text), { name, text });
+      const problem = joining.record(parseShardLine(text), { name, text });
       if (problem !== null) return problem;
     }
   }
-  const problem = joining.problem();
+  const problem = joining.missingRunsError();
   if (problem !== null) return problem;
-  return [...joining.places()].map(({ text }) => untaggedLine(parseShardLine(text) as ShardLine));
+  return [...joining.locations()].map(({ text }) => untaggedLine(parseShardLine(text) as ShardLine));
 }
 
 describe('shards of a sweep', () => {

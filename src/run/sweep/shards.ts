@@ -51,9 +51,9 @@ function isShardLine(line: unknown): line is ShardLine {
   const { sweep } = line;
   if (typeof sweep !== 'object' || sweep === null) return false;
   const { id, run, runs, shard } = sweep as Partial<Record<keyof ShardTag, unknown>>;
-  const whole =
+  const isValidRun =
     Number.isInteger(run) && Number.isInteger(runs) && Number(run) >= 1 && Number(run) <= Number(runs);
-  return whole && typeof id === 'string' && typeof shard === 'string' && /^\d+\/[1-9]\d*$/.test(shard);
+  return isValidRun && typeof id === 'string' && typeof shard === 'string' && /^\d+\/[1-9]\d*$/.test(shard);
 }
 
 /** The line as an unsharded sweep would have written it, without the tag. */
@@ -64,48 +64,48 @@ export function untaggedLine({ sweep: _, ...summary }: ShardLine): string {
 /** Collects the lines of shards from any number of files, and reports problems. */
 export class ShardMerger<P extends { name: string }> {
   private first: ShardTag | null = null;
-  private readonly found = new Map<number, P>();
+  private readonly locationByRun = new Map<number, P>();
 
   /**
    * Records a line.
    * @param location the position of the line, and the name of its file
    * @returns an error message, or null
    */
-  note(line: ShardLine | null, place: P): string | null {
-    if (!line) return `A line is not of a shard of a sweep: ${place.name}.`;
+  record(line: ShardLine | null, location: P): string | null {
+    if (!line) return `A line is not of a shard of a sweep: ${location.name}.`;
     const { sweep } = line;
     this.first ??= sweep;
     if (sweep.id !== this.first.id || sweep.runs !== this.first.runs) {
-      return `A line is of another sweep than those before it: ${place.name}.`;
+      return `A line is of another sweep than those before it: ${location.name}.`;
     }
-    const before = this.found.get(sweep.run);
-    if (before) return `Two lines are the same run: ${before.name} and ${place.name}.`;
-    this.found.set(sweep.run, place);
+    const before = this.locationByRun.get(sweep.run);
+    if (before) return `Two lines are the same run: ${before.name} and ${location.name}.`;
+    this.locationByRun.set(sweep.run, location);
     return null;
   }
 
   /** Called after the last line. @returns an error message if runs are missing, or null */
-  problem(): string | null {
+  missingRunsError(): string | null {
     if (!this.first) return 'There is no line in any of the files.';
     const { runs, shard } = this.first;
-    const missing = runs - this.found.size;
+    const missing = runs - this.locationByRun.size;
     if (missing === 0) return null;
-    const of = Number(shard.split('/')[1]);
-    const parts = new Set<number>();
-    for (let run = 1; run <= runs; run++) if (!this.found.has(run)) parts.add(((run - 1) % of) + 1);
-    const named = [...parts]
+    const shardCount = Number(shard.split('/')[1]);
+    const missingShards = new Set<number>();
+    for (let run = 1; run <= runs; run++) if (!this.locationByRun.has(run)) missingShards.add(((run - 1) % shardCount) + 1);
+    const named = [...missingShards]
       .sort((a, b) => a - b)
       .slice(0, 5)
-      .map((part) => `${part}/${of}`);
-    const others = parts.size > named.length ? [`${parts.size - named.length} more`] : [];
+      .map((part) => `${part}/${shardCount}`);
+    const others = missingShards.size > named.length ? [`${missingShards.size - named.length} more`] : [];
     return `Of ${runs} runs ${missing} are missing, all from shard ${[...named, ...others].join(', ')}.`;
   }
 
   /** The positions of the lines, in the order of the whole sweep. */
-  *places(): Generator<P> {
-    for (let run = 1; run <= this.found.size; run++) {
-      const place = this.found.get(run);
-      if (place) yield place;
+  *locations(): Generator<P> {
+    for (let run = 1; run <= this.locationByRun.size; run++) {
+      const location = this.locationByRun.get(run);
+      if (location) yield location;
     }
   }
 }

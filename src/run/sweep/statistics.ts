@@ -43,10 +43,10 @@ function sumOf(values: Float64Array): number {
  */
 function quantileOf(sorted: Float64Array, q: number): number {
   if (sorted.length === 0) return NaN;
-  const place = (sorted.length - 1) * q;
-  const below = Math.floor(place);
+  const position = (sorted.length - 1) * q;
+  const below = Math.floor(position);
   const above = Math.min(below + 1, sorted.length - 1);
-  return sorted[below] + (place - below) * (sorted[above] - sorted[below]);
+  return sorted[below] + (position - below) * (sorted[above] - sorted[below]);
 }
 
 /** Student's factor for 1 to 10 degrees of freedom, for which the series is not exact enough. */

@@ -129,7 +129,7 @@ describe('results that come as they please', () => {
           const come = new Set<number>();
           for (const place of order) {
             come.add(place);
-            book.note(place, `v${place}`);
+            book.add(place, `v${place}`);
             let whole = 0;
             while (come.has(whole)) whole++;
             expect(taken).toHaveLength(whole);

@@ -136,23 +136,23 @@ export class Sweeper {
 
 /** Puts results that arrive in any order back into their order. */
 export class ReorderBuffer<T> {
-  private readonly early = new Map<number, T>();
-  private readonly take: (value: T, place: number) => void;
+  private readonly buffered = new Map<number, T>();
+  private readonly emit: (value: T, position: number) => void;
   private next = 0;
 
   /** @param take receives the values in order */
-  constructor(take: (value: T, place: number) => void) {
-    this.take = take;
+  constructor(take: (value: T, position: number) => void) {
+    this.emit = take;
   }
 
   /** Adds the value for a position. Each position is added once, and the first is 0. */
-  note(place: number, value: T): void {
-    this.early.set(place, value);
+  add(position: number, value: T): void {
+    this.buffered.set(position, value);
     for (;;) {
-      const due = this.early.get(this.next);
+      const due = this.buffered.get(this.next);
       if (due === undefined) return;
-      this.early.delete(this.next);
-      this.take(due, this.next);
+      this.buffered.delete(this.next);
+      this.emit(due, this.next);
       this.next++;
     }
   }

@@ -9,7 +9,7 @@ import { builtIn as kinds } from '../../scenario/parts';
 import { COUNT, type Scenario } from '../../scenario/types';
 import { analyzeSensitivity, type GuessOptions } from '../guessing/guesswork';
 import type { Guesswork, TriedGuess, Variation } from '../guessing/types';
-import { weakestParts } from '../guessing/weakest';
+import { weakestComponents } from '../guessing/weakest';
 import type { Report } from '../resilience/findings';
 import type { ResiliencePlan } from '../resilience/jobs';
 import { makeReport, type ReportOptions } from '../resilience/report';
@@ -37,8 +37,8 @@ function contradictionsOf({ weakest, tipsPerSec, isOverloaded }: Variation, full
   const [low, high] = load?.tips ? load.perSec : [Infinity, Infinity];
   const isNamed = weakest.length === 0 || weakest.includes(fullReport.weakest ?? '');
   return [
-    (weakest.toSorted().join() !== weakestParts(fullReport).join() || !isNamed) &&
-      `the weakest are ${weakestParts(fullReport).join()}, not ${weakest.join()}: ${says}`,
+    (weakest.toSorted().join() !== weakestComponents(fullReport).join() || !isNamed) &&
+      `the weakest are ${weakestComponents(fullReport).join()}, not ${weakest.join()}: ${says}`,
     tipsPerSec !== null &&
       (tipsPerSec * TOLERANCE < low || tipsPerSec > high * TOLERANCE) &&
       `it tips over at ${low}–${high}, not near ${tipsPerSec}`,

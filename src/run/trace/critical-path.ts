@@ -34,20 +34,20 @@ function followBack(
   fromUs: number,
   untilUs: number,
 ): { fromUs: number; toUs: number }[] {
-  const own: { fromUs: number; toUs: number }[] = [];
+  const ownPeriods: { fromUs: number; toUs: number }[] = [];
   let atUs = untilUs;
   while (atUs > fromUs) {
     const last = lastEndedBy(calls, atUs);
     const endedUs = last?.endedUs ?? fromUs;
     if (last === null || endedUs <= fromUs) break;
-    if (endedUs < atUs) own.push({ fromUs: endedUs, toUs: atUs });
+    if (endedUs < atUs) ownPeriods.push({ fromUs: endedUs, toUs: atUs });
     markHop(hops, last, endedUs);
     const sentUs = markEarlierAttempts(calls, last);
-    if (sentUs >= atUs) return own;
+    if (sentUs >= atUs) return ownPeriods;
     atUs = sentUs;
   }
-  if (atUs > fromUs) own.push({ fromUs, toUs: atUs });
-  return own;
+  if (atUs > fromUs) ownPeriods.push({ fromUs, toUs: atUs });
+  return ownPeriods;
 }
 
 /** Marks a hop that the request waited for until its end: both network transits, and the callee's own work. */
@@ -59,8 +59,8 @@ function markHop(hops: readonly Hop[], hop: Hop, endedUs: number): void {
   }
   const index = hops.indexOf(hop);
   const calls = hops.filter(({ parent }) => parent === index);
-  const own = followBack(hops, calls, arrivedUs, answeredUs);
-  critical.push({ fromUs: hop.sentUs, toUs: arrivedUs }, ...own, { fromUs: answeredUs, toUs: endedUs });
+  const ownPeriods = followBack(hops, calls, arrivedUs, answeredUs);
+  critical.push({ fromUs: hop.sentUs, toUs: arrivedUs }, ...ownPeriods, { fromUs: answeredUs, toUs: endedUs });
 }
 
 /**

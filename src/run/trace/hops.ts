@@ -20,8 +20,8 @@ class HopCollector {
       this.set(message, message.to, { answeredUs: atUs, end: status ?? 'completed' });
     else if (type === CANCEL) {
       const { deadlineUs = 0 } = this.byKey.get(keyOf(from, message)) ?? {};
-      const givenUp = deadlineUs > 0 && atUs >= deadlineUs;
-      this.set(message, from, { endedUs: atUs, end: givenUp ? 'timedOut' : 'cancelled' });
+      const hasTimedOut = deadlineUs > 0 && atUs >= deadlineUs;
+      this.set(message, from, { endedUs: atUs, end: hasTimedOut ? 'timedOut' : 'cancelled' });
     }
   }
 
@@ -80,14 +80,14 @@ class HopCollector {
    * caller has received and not yet responded to.
    */
   private parentOf({ from, call }: Message, atUs: number): number {
-    const same = this.hops.find((one) => one.from === from && one.call === call);
-    if (same !== undefined) return same.parent;
+    const earlierAttempt = this.hops.find((one) => one.from === from && one.call === call);
+    if (earlierAttempt !== undefined) return earlierAttempt.parent;
     let found = -1;
-    let fewest = Infinity;
+    let fewestChildren = Infinity;
     for (const [index, { to, arrivedUs, answeredUs }] of this.hops.entries()) {
       if (to !== from || arrivedUs === null || arrivedUs > atUs || answeredUs !== null) continue;
       const children = this.hops.filter(({ parent }) => parent === index).length;
-      if (children < fewest) [found, fewest] = [index, children];
+      if (children < fewestChildren) [found, fewestChildren] = [index, children];
     }
     return found;
   }
@@ -111,11 +111,11 @@ function closeUnanswered(hops: readonly Hop[], nowUs: number): void {
     );
     const parent = hop.parent < 0 ? undefined : hops[hop.parent];
     const unneededUs = Math.min(winner?.endedUs ?? Infinity, parent?.answeredUs ?? Infinity);
-    const givenUpUs = hop.deadlineUs > 0 && hop.deadlineUs <= nowUs ? hop.deadlineUs : Infinity;
-    const endedUs = Math.min(unneededUs, givenUpUs);
+    const timeoutUs = hop.deadlineUs > 0 && hop.deadlineUs <= nowUs ? hop.deadlineUs : Infinity;
+    const endedUs = Math.min(unneededUs, timeoutUs);
     if (endedUs === Infinity) continue;
     hop.endedUs = endedUs;
-    hop.end = unneededUs <= givenUpUs ? 'unneeded' : 'timedOut';
+    hop.end = unneededUs <= timeoutUs ? 'unneeded' : 'timedOut';
   }
 }
 

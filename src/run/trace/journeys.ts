@@ -63,14 +63,14 @@ interface ObservedRequest extends EndedRequest {
 export function showJourneys({ recorder, playheadUs, model }: Session, query: JourneyQuery): JourneysView {
   const atUs = playheadUs;
   if (recorder === null) return { atUs, recent: [], journey: null };
-  const seen = requestsIn(recorder, clientsOf(model), playheadUs);
-  const recent = [...seen.values()]
+  const requests = requestsIn(recorder, clientsOf(model), playheadUs);
+  const recent = [...requests.values()]
     .filter(({ endedUs, source }) => endedUs >= 0 && (query.client ?? source) === source)
     .sort((a, b) => a.endedUs - b.endedUs)
     .slice(-MAX_RECENT)
     .map(({ request, startedUs, endedUs, good }) => ({ request, startedUs, endedUs, good }));
-  const wanted = seen.get(selectRequest(recorder, recent, query));
-  return { atUs, recent, journey: wanted === undefined ? null : journeyOf(recorder, wanted, playheadUs) };
+  const selected = requests.get(selectRequest(recorder, recent, query));
+  return { atUs, recent, journey: selected === undefined ? null : journeyOf(recorder, selected, playheadUs) };
 }
 
 /** The numbers of the client requests that were sent in an interval and failed, oldest first. */
@@ -80,10 +80,10 @@ export function failedRequests(
   toUs: number,
 ): number[] {
   if (recorder === null) return [];
-  const lost = [...requestsIn(recorder, clientsOf(model), sim.world.nowUs).values()].filter(
+  const failed = [...requestsIn(recorder, clientsOf(model), sim.world.nowUs).values()].filter(
     ({ startedUs, endedUs, good }) => !good && endedUs >= 0 && startedUs >= fromUs && startedUs < toUs,
   );
-  return lost.map(({ request }) => request);
+  return failed.map(({ request }) => request);
 }
 
 function clientsOf({ nodes }: TraceSource['model']): ReadonlySet<string> {
@@ -129,7 +129,7 @@ function requestsIn(
   clients: ReadonlySet<string>,
   nowUs: number,
 ): Map<number, ObservedRequest> {
-  const seen = new Map<number, ObservedRequest>();
+  const requests = new Map<number, ObservedRequest>();
   const { kinds, subjects, times, size } = recorder;
   for (let i = recorder.first; i < recorder.written; i++) {
     const at = i % size;
@@ -140,20 +140,20 @@ function requestsIn(
     if (request === 0) continue;
     if (kind === ENTRY.send && role === 'request') {
       if (!clients.has(message.from)) continue;
-      const known = seen.get(request);
+      const known = requests.get(request);
       if (known !== undefined) known.deadlineUs = message.deadlineUs;
-      else if (message.attempt === 1) seen.set(request, startRequest(message, times[at]));
+      else if (message.attempt === 1) requests.set(request, startRequest(message, times[at]));
     } else if (kind === ENTRY.deliver && role === 'reply') {
-      const known = seen.get(request);
+      const known = requests.get(request);
       if (known?.source === message.to && !known.good)
         endRequest(known, times[at], message.status ?? 'completed');
     }
   }
-  for (const one of seen.values()) {
+  for (const one of requests.values()) {
     const hasTimedOut = one.deadlineUs > 0 && one.deadlineUs <= nowUs;
     if (!one.good && hasTimedOut && one.endedUs < one.deadlineUs) one.endedUs = one.deadlineUs;
   }
-  return seen;
+  return requests;
 }
 
 function startRequest({ request, from, deadlineUs }: Message, atUs: number): ObservedRequest {

@@ -97,8 +97,8 @@ export function showHistory(
     return history ? [{ node: node.id, history }] : [];
   });
   const recorded = histories.flatMap(({ history }) => operationsOf(history));
-  const found = flaw !== null && stillApplies(flaw, recorded) ? flaw : null;
-  const check = found ? resultOfViolation(found) : checkLinearizability(recorded);
+  const stillValid = flaw !== null && stillApplies(flaw, recorded) ? flaw : null;
+  const check = stillValid ? resultOfViolation(stillValid) : checkLinearizability(recorded);
   const all = histories.flatMap((one) => operationViews(one, check));
   const wanted = all.filter((one) => isWanted(one, query));
   const shown: HistoryView = {
@@ -123,9 +123,9 @@ function sessionsOf(
   shown: readonly OperationView[],
 ): HistoryView['sessions'] {
   return histories.flatMap(({ node, history }) => {
-    const mine = shown.filter((one) => one.node === node).map(({ client }) => client);
-    const open = history.open.flatMap((one) => (one === null ? [] : [one.session]));
-    const ids = [...new Set([...mine, ...open])].sort((a, b) => sessionNumber(a) - sessionNumber(b));
+    const nodeSessions = shown.filter((one) => one.node === node).map(({ client }) => client);
+    const pendingSessions = history.open.flatMap((one) => (one === null ? [] : [one.session]));
+    const ids = [...new Set([...nodeSessions, ...pendingSessions])].sort((a, b) => sessionNumber(a) - sessionNumber(b));
     return ids.map((id) => ({ id, node }));
   });
 }
@@ -169,8 +169,8 @@ function minimizeViolation(
   const { misfit, order, shard, sentence } = verdict;
   const operations = recorded.map(({ checked }) => checked);
   const ofKey = [...operations.keys()].filter((index) => operations[index].command.key === shard);
-  const breaksUs = operations[misfit].returnedAt ?? Infinity;
-  const before = ofKey.filter((index) => operations[index].calledAt <= breaksUs);
+  const violationUs = operations[misfit].returnedAt ?? Infinity;
+  const before = ofKey.filter((index) => operations[index].calledAt <= violationUs);
   const part = smallestPart(keyValueModel(), operations, before, MAX_CONFIGURATIONS);
   return {
     part: part.map((index) => recorded[index]),
@@ -182,8 +182,8 @@ function minimizeViolation(
 
 /** Whether all operations of a violation are still in the history. The user may have rewound or edited the past. */
 function stillApplies({ part, misfit }: LinearizabilityViolation, recorded: readonly Recorded[]): boolean {
-  const there = new Set(recorded.map(({ record }) => record));
-  return [...part, misfit].every(({ record }) => there.has(record));
+  const records = new Set(recorded.map(({ record }) => record));
+  return [...part, misfit].every(({ record }) => records.has(record));
 }
 
 function resultOfViolation(flaw: LinearizabilityViolation): CheckResult {
@@ -200,12 +200,12 @@ function resultOfViolation(flaw: LinearizabilityViolation): CheckResult {
 /** Places each linearization point as early as the operation's invocation and the operations before it allow. */
 function linearizationPoints(order: readonly Recorded[]): CheckResult['effects'] {
   const effects: CheckResult['effects'] = new Map();
-  const places = new Map<string, number>();
+  const countByKey = new Map<string, number>();
   let us = -Infinity;
   for (const { record, checked } of order) {
     us = Math.max(us, checked.calledAt);
-    const place = (places.get(checked.command.key) ?? 0) + 1;
-    places.set(checked.command.key, place);
+    const place = (countByKey.get(checked.command.key) ?? 0) + 1;
+    countByKey.set(checked.command.key, place);
     effects.set(record, { us, place });
   }
   return effects;
@@ -218,8 +218,8 @@ function operationViews({ node, history }: NodeHistory, check: CheckResult): Ope
     if (record)
       shown.push(toOperationView(node, record.client, record, record.outcome, record.endedUs, check));
   }
-  for (const open of history.open)
-    if (open) shown.push(toOperationView(node, open.session, open, 'open', null, check));
+  for (const pending of history.open)
+    if (pending) shown.push(toOperationView(node, pending.session, pending, 'open', null, check));
   return shown;
 }
 

@@ -144,13 +144,13 @@ function reasonsOfRejection(past: PastTrace, entry: TraceEntry): TraceEntry[] {
 function reasonsOfTimeout(past: PastTrace, timeout: TraceEntry): TraceEntry[] {
   const sent = timedOutRequest(past, timeout);
   if (sent === null) return [];
-  const fate = traceUntilTimeout(past, sent, timeout);
-  if (fate.drop !== null) return [fate.drop];
-  if (fate.last === null) return toList(faultOnLink(past, sent, timeout.atUs, ['latency']));
-  const { node } = fate.last;
+  const progress = traceUntilTimeout(past, sent, timeout);
+  if (progress.drop !== null) return [progress.drop];
+  if (progress.last === null) return toList(faultOnLink(past, sent, timeout.atUs, ['latency']));
+  const { node } = progress.last;
   return [
-    fate.last,
-    ...toList(node < 0 ? null : faultOnNode(past, past.traced.model, node, fate.last, timeout)),
+    progress.last,
+    ...toList(node < 0 ? null : faultOnNode(past, past.traced.model, node, progress.last, timeout)),
   ];
 }
 
@@ -194,8 +194,8 @@ function traceUntilTimeout(
       return;
     }
     if (kind === 'input' || kind === 'send' || event === timeout.cause) return;
-    const starts = kind === 'deliver' || kind === 'timer' || kind === 'work' || kind === 'call';
-    if (!starts || !(isSameMessage || isSameRequest || events.has(cause))) return;
+    const startsEvent = kind === 'deliver' || kind === 'timer' || kind === 'work' || kind === 'call';
+    if (!startsEvent || !(isSameMessage || isSameRequest || events.has(cause))) return;
     // A source that starts its next request does not work on this one.
     if (kind === 'timer' && isRoot(past.traced.model, entry.node, subject)) return;
     events.add(event);

@@ -59,8 +59,8 @@ export class ShivizWriter {
       return;
     }
     if (row.node === null) return;
-    const known = kind === 'deliver' ? (this.messageClocks.get(keyOf(subject as Message)) ?? null) : null;
-    const clock = this.write(row.node, row.text, entry.atUs, known ?? this.actionFor(event, row.node));
+    const receivedClock = kind === 'deliver' ? (this.messageClocks.get(keyOf(subject as Message)) ?? null) : null;
+    const clock = this.write(row.node, row.text, entry.atUs, receivedClock ?? this.actionFor(event, row.node));
     if (kind === 'send') this.messageClocks.set(keyOf(subject as Message), clock);
   }
 
@@ -76,10 +76,10 @@ export class ShivizWriter {
     host: string,
     text: string,
     atUs: number,
-    known: ReadonlyMap<string, number> | null,
+    receivedClock: ReadonlyMap<string, number> | null,
   ): ReadonlyMap<string, number> {
     const clock = new Map(this.clocks.get(host));
-    for (const [other, count] of known ?? []) clock.set(other, Math.max(count, clock.get(other) ?? 0));
+    for (const [other, count] of receivedClock ?? []) clock.set(other, Math.max(count, clock.get(other) ?? 0));
     clock.set(host, (clock.get(host) ?? 0) + 1);
     this.clocks.set(host, clock);
     if (this.events >= this.mostEvents) {
@@ -125,8 +125,8 @@ export function shivizLog(
   const { recorder, sim } = traced;
   const endUs = Math.min(toUs, traced.playheadUs);
   const take = (entry: TraceEntry): void => {
-    const inside = entry.atUs >= fromUs && entry.atUs <= endUs && entry.event <= sim.world.events;
-    if (inside && !writer.isCut) writer.take(entry);
+    const isInRange = entry.atUs >= fromUs && entry.atUs <= endUs && entry.event <= sim.world.events;
+    if (isInRange && !writer.isCut) writer.take(entry);
   };
   const oldest = recorder !== null && entryCount(recorder) > 0 ? entryAt(recorder, 0) : null;
   if (recorder !== null && oldest !== null && (oldest.event === 0 || oldest.atUs < fromUs)) {

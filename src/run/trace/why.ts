@@ -70,9 +70,9 @@ const TOO_LONG = 'What came before is left out: the chain is very long.';
 export function explainWhy(traced: TraceSource, query: WhyQuery): CausalChain | null {
   const past = new PastTrace(traced);
   if (query.about === 'lost') return explainFailedRequest(past, query);
-  const { parts } = forCases;
+  const { parts: helpers } = forCases;
   const story =
-    parts && query.about === 'event' && !query.entry && !query.node ? parts.caseStory(past, query.event) : [];
+    helpers && query.about === 'event' && !query.entry && !query.node ? helpers.caseStory(past, query.event) : [];
   const steps = story.flatMap(({ entry, part, said }) => {
     const row = rowOf(traced.model, entry);
     // Only lost messages are highlighted, so that their links stand out.
@@ -96,9 +96,9 @@ function explainFailedRequest(
   let first: CausalChain | null = null;
   for (const request of failedRequests(past.traced, fromUs, toUs).slice(0, MAX_FAILED_EXAMINED)) {
     const entry = findEndOfRequest(past, request);
-    const why = entry && new ChainBuilder(past).build(entry);
-    if (why?.steps.some(({ root }) => root === 'input')) return why;
-    first ??= why;
+    const chain = entry && new ChainBuilder(past).build(entry);
+    if (chain?.steps.some(({ root }) => root === 'input')) return chain;
+    first ??= chain;
   }
   return first;
 }
@@ -143,22 +143,22 @@ class ChainBuilder {
   }
 
   /** An entry and its chain of causes, up to a root or an event that is already included. */
-  private follow(first: TraceEntry, firstPart: WhyStep['part']): DraftStep[] {
+  private follow(first: TraceEntry, firstRole: WhyStep['part']): DraftStep[] {
     const drafts: DraftStep[] = [];
     let entry = first;
-    let part = firstPart;
-    const isCase = reportsFindings(this.past.traced.model);
+    let role = firstRole;
+    const isCounterexample = reportsFindings(this.past.traced.model);
     while (drafts.length < MAX_STEPS) {
-      if (isCase && drafts.length >= MAX_COUNTEREXAMPLE_STEPS) {
+      if (isCounterexample && drafts.length >= MAX_COUNTEREXAMPLE_STEPS) {
         this.cut = TOO_LONG;
         break;
       }
       const head = this.headOf(entry);
       if (head === null) break;
-      const known = this.includedEvents.has(entry.event);
-      if (known && part === 'cause') break;
-      drafts.push({ entry, part, root: null });
-      if (known) break;
+      const isIncluded = this.includedEvents.has(entry.event);
+      if (isIncluded && role === 'cause') break;
+      drafts.push({ entry, part: role, root: null });
+      if (isIncluded) break;
       this.includedEvents.add(entry.event);
       if (head !== entry) drafts.push({ entry: head, part: 'cause', root: null });
       const root = rootOf(this.past, head);
@@ -169,7 +169,7 @@ class ChainBuilder {
       const before = this.headOfEvent(head.cause);
       if (before === null) break;
       entry = before;
-      part = 'cause';
+      role = 'cause';
     }
     return drafts;
   }
@@ -271,7 +271,7 @@ function findMessage(past: PastTrace, link: number, number: number): TraceEntry 
 function findEndOfRequest(past: PastTrace, request: number): TraceEntry | null {
   const { recorder, sim, model } = past.traced;
   if (recorder === null || request <= 0) return null;
-  const known: { first: Message | null; sentBy: number; last: TraceEntry | null; end: TraceEntry | null } = {
+  const search: { first: Message | null; sentBy: number; last: TraceEntry | null; end: TraceEntry | null } = {
     first: null,
     sentBy: -1,
     last: null,
@@ -279,21 +279,21 @@ function findEndOfRequest(past: PastTrace, request: number): TraceEntry | null {
   };
   const visit = (entry: TraceEntry): void => {
     const { kind, subject, node, cause } = entry;
-    const { first } = known;
-    if (kind === 'call' && first !== null && cause === known.sentBy) {
+    const { first } = search;
+    if (kind === 'call' && first !== null && cause === search.sentBy) {
       const timer = subject as CallTimer;
-      const own = model.nodes[node].id === first.from && timer.slot === first.callSlot;
-      if (own && timer.purpose === 'giveUp') known.end = entry;
+      const isOwnCall = model.nodes[node].id === first.from && timer.slot === first.callSlot;
+      if (isOwnCall && timer.purpose === 'giveUp') search.end = entry;
     }
     if (kind !== 'send' && kind !== 'deliver' && kind !== 'drop') return;
     const message = messageIn(subject);
     if (message.request !== request) return;
-    if (first === null && kind === 'send') Object.assign(known, { first: message, sentBy: entry.event });
-    known.last = entry;
-    if (kind === 'deliver' && message.role === 'reply' && message.to === first?.from) known.end = entry;
+    if (first === null && kind === 'send') Object.assign(search, { first: message, sentBy: entry.event });
+    search.last = entry;
+    if (kind === 'deliver' && message.role === 'reply' && message.to === first?.from) search.end = entry;
   };
   past.visit(Math.max(0, recorder.events[recorder.first % recorder.size] + 1), sim.world.events, visit);
-  return known.end ?? known.last;
+  return search.end ?? search.last;
 }
 
 function findLastChange(past: PastTrace, node: string): TraceEntry | null {

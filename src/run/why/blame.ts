@@ -32,12 +32,12 @@ export function blameCaption(facts: RequestFacts): CauseCaption | null {
 /** Where and when to show a lasting cause: halfway through the request's wait, but while the action is in effect. */
 function midpointOfWait(
   { diagnosis: { hop, arrival, node }, request, endUs }: RequestFacts,
-  act?: Clip | null,
+  action?: Clip | null,
 ) {
   const fromUs = arrival?.atUs ?? request.start.atUs;
   const halfUs = Math.round((fromUs + Math.min(endUs, hop?.answeredUs ?? hop?.endedUs ?? endUs)) / 2);
-  const lastUs = act?.lasts && (act.endsAtUs ?? 0) > fromUs ? (act.endsAtUs ?? 0) - 1 : Infinity;
-  return { node, atUs: Math.min(endUs, Math.max(Math.min(halfUs, lastUs), act?.input.atUs ?? 0)) };
+  const lastUs = action?.lasts && (action.endsAtUs ?? 0) > fromUs ? (action.endsAtUs ?? 0) - 1 : Infinity;
+  return { node, atUs: Math.min(endUs, Math.max(Math.min(halfUs, lastUs), action?.input.atUs ?? 0)) };
 }
 
 function describeNodeFault({ input: { action, args } }: Clip): string {
@@ -49,42 +49,42 @@ function captionForBlame(facts: RequestFacts, blame: Blame): Caption {
   const { model, diagnosis, request } = facts;
   const { node, loss, refusal, hop } = diagnosis;
   const { input } = blame.act;
-  const you = (named = ''): string => `you ${describeAction(model, input, named)}`;
+  const youDid = (named = ''): string => `you ${describeAction(model, input, named)}`;
   const at = midpointOfWait(facts, blame.act);
   if (blame.how === 'node') {
     const isUnreplicated = request.wrong?.name === 'lostWrites' && input.action !== 'slow';
     const state = `{${blame.node}} ${isUnreplicated ? 'stops before the next primary has a copy' : describeNodeFault(blame.act)}`;
-    const opened =
+    const breakerText =
       refusal?.policy === 'circuit-breaker' &&
-      `Too many calls to {${blame.node}} failed: ${you(blame.node)}.`;
+      `Too many calls to {${blame.node}} failed: ${youDid(blame.node)}.`;
     const label = input.action === 'slow' ? 'slow' : input.action === 'pause' ? 'paused' : 'down';
-    return caption({ ...at, node: blame.node }, label, opened, `${state}: ${you(blame.node)}.`);
+    return caption({ ...at, node: blame.node }, label, breakerText, `${state}: ${youDid(blame.node)}.`);
   }
   if (blame.how === 'apart') {
     const names = formatNodeList(blame.others);
     const isStaleRead = isStale(request.wrong?.name);
-    const isAll = blame.loss.why !== 'loss' && blame.loss.why !== 'input';
+    const losesAll = blame.loss.why !== 'loss' && blame.loss.why !== 'input';
     const what = isStaleRead
       ? `{${node}} has missed messages from ${names}`
-      : `{${node}} ${isAll ? 'cannot reach' : 'loses messages to'} ${names}`;
+      : `{${node}} ${losesAll ? 'cannot reach' : 'loses messages to'} ${names}`;
     const isDown = blame.loss.why === 'down' && !isStaleRead;
     const action =
-      isDown && blame.others.length > 1 ? `you took them down` : you(isDown ? blame.others[0] : 'link');
-    return caption(at, 'isolated', `${what}: ${action}.`, `{${node}} loses messages: ${you('link')}.`);
+      isDown && blame.others.length > 1 ? `you took them down` : youDid(isDown ? blame.others[0] : 'link');
+    return caption(at, 'isolated', `${what}: ${action}.`, `{${node}} loses messages: ${youDid('link')}.`);
   }
   if (!loss) {
-    const says = `Messages between {${hop?.from ?? node}} and {${node}} are late: ${you('link')}.`;
+    const says = `Messages between {${hop?.from ?? node}} and {${node}} are late: ${youDid('link')}.`;
     return caption(at, 'slow link', says);
   }
   const { from, to, role } = loss.message;
-  const there = { ...loss, node: to };
-  if (loss.why === 'down') return caption(there, 'down', `{${to}} is down and gets nothing: ${you(to)}.`);
+  const atReceiver = { ...loss, node: to };
+  if (loss.why === 'down') return caption(atReceiver, 'down', `{${to}} is down and gets nothing: ${youDid(to)}.`);
   const what = role === 'reply' ? 'The response' : 'It';
   const named = parseLinkTarget(input.target) ? 'link' : '';
   return caption(
-    role === 'reply' ? { ...there, node: from } : there,
+    role === 'reply' ? { ...atReceiver, node: from } : atReceiver,
     'lost',
-    `${what} never reaches {${to}}: ${you(named)}.`,
+    `${what} never reaches {${to}}: ${youDid(named)}.`,
   );
 }
 
@@ -94,7 +94,7 @@ function captionForContention(facts: RequestFacts): CauseCaption | null {
   const { arrival, node } = diagnosis;
   if (!contention || !arrival) return null;
   const earlier = actions.filter(({ input }) => input.atUs <= arrival.atUs);
-  const you = (act: Clip, named = ''): string => `you ${describeAction(model, act.input, named)}`;
+  const youDid = (act: Clip, named = ''): string => `you ${describeAction(model, act.input, named)}`;
   const cause = (act: Clip | null, label: string, ...says: (string | false)[]): CauseCaption => ({
     act,
     caption: caption(midpointOfWait(facts, act), label, ...says),
@@ -107,42 +107,42 @@ function captionForContention(facts: RequestFacts): CauseCaption | null {
       (act) => overlaps(act, arrival.atUs, endUs) && targetsNode(model, act.input, heldBy.node),
     );
   if (isCrowded && heldBy && blockingAction) {
-    const held = `${heldBy.workers} of ${heldBy.of} workers wait for {${heldBy.node}}`;
+    const heldText = `${heldBy.workers} of ${heldBy.of} workers wait for {${heldBy.node}}`;
     const at = { ...midpointOfWait(facts, blockingAction), node: heldBy.node };
-    const says = `${held}: ${you(blockingAction, heldBy.node)}.`;
-    return { act: blockingAction, caption: caption(at, 'no free worker', says, `${held}.`) };
+    const says = `${heldText}: ${youDid(blockingAction, heldBy.node)}.`;
+    return { act: blockingAction, caption: caption(at, 'no free worker', says, `${heldText}.`) };
   }
   const act = earlier.findLast(({ input }) => targetsNode(model, input, node)) ?? earlier.at(-1) ?? null;
   if (facts.missed !== null && sameKey > 1) {
     const stampede = `{${node}} has ${sameKey + 1} reads of this key`;
-    const emptied = earlier.findLast(({ input }) => targetsNode(model, input, facts.missed ?? ''));
+    const cacheAction = earlier.findLast(({ input }) => targetsNode(model, input, facts.missed ?? ''));
     return cause(
-      emptied ?? null,
+      cacheAction ?? null,
       'same key',
-      !!emptied && `${stampede}: ${you(emptied)}.`,
-      !!emptied && `${stampede}, after your change to {${facts.missed}}.`,
+      !!cacheAction && `${stampede}: ${youDid(cacheAction)}.`,
+      !!cacheAction && `${stampede}, after your change to {${facts.missed}}.`,
       `${stampede} at once.`,
     );
   }
   if (!isCrowded) return null;
-  const before = [...scan.requests.values()]
+  const earlierQueueLengths = [...scan.requests.values()]
     .flatMap(({ arrivals }) =>
       arrivals.filter((each) => each.node === node && each.atUs < (act?.input.atUs ?? 0)),
     )
     .map(({ ahead }) => ahead);
-  const hasGrown = act !== null && before.length > 0 && before.every((ahead) => ahead < arrival.ahead / 2);
-  const grew = hasGrown && `The queue grew after ${you(act)}.`;
-  const stuck =
+  const hasGrown = act !== null && earlierQueueLengths.length > 0 && earlierQueueLengths.every((ahead) => ahead < arrival.ahead / 2);
+  const growthText = hasGrown && `The queue grew after ${youDid(act)}.`;
+  const backlogText =
     retries > arrival.ahead / 3
       ? `${countWords(retries, 'of them is a retry', 'of them are retries')}.`
       : abandoned > arrival.ahead / 3 && `${abandoned} of them already timed out.`;
-  if (!grew && !stuck) return null;
+  if (!growthText && !backlogText) return null;
   return cause(
-    grew ? act : null,
-    stuck ? 'backlog' : 'queue grew',
-    grew && stuck && `${grew} ${stuck}`,
-    grew,
-    !grew && stuck,
+    growthText ? act : null,
+    backlogText ? 'backlog' : 'queue grew',
+    growthText && backlogText && `${growthText} ${backlogText}`,
+    growthText,
+    !growthText && backlogText,
   );
 }
 

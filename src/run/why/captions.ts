@@ -30,14 +30,14 @@ export function missedCache(model: Model, { hops, hop }: Diagnosis): string | nu
   const isCache = (id: string): boolean => nodeOf(model, id).kind.glyph === 'cache';
   if (hop?.type !== 'read' || isCache(hop.to)) return null;
   if (isCache(hop.from)) return hop.from;
-  const asked = hops.find(
+  const cacheHop = hops.find(
     (one) =>
       one.from === hop.from &&
       isCache(one.to) &&
       hopSucceeded(one) &&
       (one.endedUs ?? Infinity) <= hop.sentUs,
   );
-  return asked?.to ?? null;
+  return cacheHop?.to ?? null;
 }
 
 const NOUNS = ['read', 'write', 'payment', 'order', 'query', 'request', 'login', 'scan'];
@@ -86,17 +86,17 @@ function turningPointCaption(facts: RequestFacts): Caption {
   if (loss?.message.role === 'reply' && loss.message.status === 'completed')
     return caption(answered, 'done', `${me} does the work and sends its response.`);
   if (!arrival) {
-    const passes = hop.parent >= 0 && `{${hop.from}} calls ${me} for it, and waits.`;
-    return caption(sent, 'sent', passes, `It waits for the response of ${me}.`);
+    const forwardText = hop.parent >= 0 && `{${hop.from}} calls ${me} for it, and waits.`;
+    return caption(sent, 'sent', forwardText, `It waits for the response of ${me}.`);
   }
   const isAtOnce = hop.answeredUs === arrival.atUs;
-  const misses = missed !== null && `It misses in {${missed}}`;
+  const missText = missed !== null && `It misses in {${missed}}`;
   if (arrival.isQueued && (fate !== 'answered' || arrival.ahead > 0)) {
     const behind = arrival.ahead > 0 ? `, behind ${countWords(arrival.ahead, 'other')}` : '';
     return caption(
       arrival,
       'waits',
-      misses && `${misses}, and waits in ${me}${behind}.`,
+      missText && `${missText}, and waits in ${me}${behind}.`,
       `It waits in the queue of ${me}${behind}.`,
     );
   }
@@ -105,11 +105,11 @@ function turningPointCaption(facts: RequestFacts): Caption {
     const full =
       arrival.ahead > 0 ? `its queue is full, ${arrival.ahead} queued` : 'all its workers are busy';
     const refuses = isFull ? `${me} rejects it: ${full}.` : `${me} rejects it.`;
-    return caption(answered, 'rejected', misses && `${misses}. ${refuses}`, refuses);
+    return caption(answered, 'rejected', missText && `${missText}. ${refuses}`, refuses);
   }
   if (hop.end === 'failed' && hop.answeredUs !== null)
     return caption(answered, 'error', `${me} responds with an error.`);
-  if (misses) return caption(arrival, 'miss', `${misses}, and goes on to ${me}.`);
+  if (missText) return caption(arrival, 'miss', `${missText}, and goes on to ${me}.`);
   const reaches = hop.parent < 0 ? `It reaches ${me}` : `{${hop.from}} forwards it to ${me}`;
   if (!hopSucceeded(hop))
     return caption(
@@ -159,32 +159,32 @@ function endCaption({
     return caption(end, 'fallback', `After ${after}, ${me} gets only a fallback response.`);
   if (end.status === 'completed') {
     const by = attempts.at(-1)?.to ?? '';
-    const leads = nodeOf(model, by).kind.narration?.leads?.mode;
+    const leaderState = nodeOf(model, by).kind.narration?.leads?.mode;
     const isNewLeader = scan.traced.marks.some(
       ({ node, moved, atUs }) =>
-        node === by && moved && moved.change.to === leads && atUs > start.atUs && atUs <= endUs,
+        node === by && moved && moved.change.to === leaderState && atUs > start.atUs && atUs <= endUs,
     );
-    const usual =
+    const usualText =
       fate === 'slow' &&
       usualUs !== null &&
       endUs - start.atUs > 2 * usualUs &&
       ` Usual: ${formatLatency(usualUs)}.`;
-    const gets = `After ${after}, ${me} gets its response.`;
+    const outcomeText = `After ${after}, ${me} gets its response.`;
     return caption(
       end,
       'succeeded',
-      isNewLeader && `The new ${spell(leads ?? '')} {${by}} responds, after ${after}.`,
-      usual && gets + usual,
-      gets,
+      isNewLeader && `The new ${spell(leaderState ?? '')} {${by}} responds, after ${after}.`,
+      usualText && outcomeText + usualText,
+      outcomeText,
     );
   }
-  const gets =
+  const outcomeText =
     end.status === 'timedOut' ? 'times out' : end.status === 'rejected' ? 'is rejected' : 'gets an error';
-  const budget = unpaid && `The retry budget of {${unpaid.node}} is empty. After ${after}, it fails.`;
+  const budgetText = unpaid && `The retry budget of {${unpaid.node}} is empty. After ${after}, it fails.`;
   return caption(
     end,
     end.status === 'timedOut' ? 'times out' : 'fails',
-    budget ?? false,
-    `After ${after}, ${me} ${gets}.`,
+    budgetText ?? false,
+    `After ${after}, ${me} ${outcomeText}.`,
   );
 }

@@ -23,20 +23,20 @@ const SIGNIFICANCE = 4;
 
 /** The caption for the cause, when several faults were necessary; else null. */
 export function combinedFaultsCaption(facts: RequestFacts, cause: CauseCaption | null): CauseCaption | null {
-  const needed = necessaryFaults(facts);
-  const last = needed.at(-1);
-  if (!last || needed.length < 2) return null;
-  const actions = describeActions(facts.model, needed);
-  const all = needed.length === 2 ? 'both faults' : `${numberWord(needed.length)} faults`;
+  const necessary = necessaryFaults(facts);
+  const last = necessary.at(-1);
+  if (!last || necessary.length < 2) return null;
+  const actions = describeActions(facts.model, necessary);
+  const faultCountText = necessary.length === 2 ? 'both faults' : `${numberWord(necessary.length)} faults`;
   const at = cause?.caption ?? { node: facts.diagnosis.node, atUs: facts.request.start.atUs };
   return {
-    act: cause?.act && needed.includes(cause.act) ? cause.act : last,
+    act: cause?.act && necessary.includes(cause.act) ? cause.act : last,
     caption: caption(
       at.atUs > last.input.atUs ? at : { node: at.node, atUs: last.input.atUs },
-      all,
-      `It took ${all}: you ${actions}.`,
+      faultCountText,
+      `It took ${faultCountText}: you ${actions}.`,
       `You ${actions}.`,
-      `It took ${all} together.`,
+      `It took ${faultCountText} together.`,
     ),
   };
 }
@@ -50,12 +50,12 @@ function describeActions(model: Model, faults: readonly Clip[]): string {
 }
 
 function necessaryFaults(facts: RequestFacts): Clip[] {
-  const { scan, actions: acts, request, endUs } = facts;
+  const { scan, actions, request, endUs } = facts;
   const { model, sim, recorder, marks, branch, kept: checkpoints } = scan.traced;
   const fromUs = Math.max(scan.fromUs, request.start.atUs - AROUND_US);
   const untilUs = Math.min(scan.untilUs, endUs + AROUND_US);
   const earliestUs = untilUs - (MAX_EVENTS * sim.world.nowUs) / sim.world.events;
-  const faults = acts
+  const faults = actions
     .filter((act) => act.input.action !== 'set' && act.input.atUs > Math.max(0, earliestUs))
     .filter((act) => overlaps(act, fromUs, endUs))
     .slice(-MAX_FAULTS);
@@ -71,9 +71,9 @@ function necessaryFaults(facts: RequestFacts): Clip[] {
   return faults.filter(({ input }) => {
     const inputs = branch.inputs.filter((other) => other !== input);
     const earlier = checkpoints.filter(({ nowUs }) => nowUs < input.atUs);
-    const without = { model, sim, recorder, marks, branch: { inputs }, kept: earlier };
+    const runWithoutFault = { model, sim, recorder, marks, branch: { inputs }, kept: earlier };
     try {
-      const other = scanRun(without, fromUs, untilUs);
+      const other = scanRun(runWithoutFault, fromUs, untilUs);
       return other.untilUs === untilUs && SIGNIFICANCE * impactedIn(other) <= impacted;
     } catch (error) {
       // Without the fault the run stops earlier, so there is nothing to compare.

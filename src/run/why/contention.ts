@@ -32,25 +32,25 @@ export function contentionAt(
   const others = (jobs: Station['queue']): Message[] =>
     jobs.flatMap((job) => (job && !isOwn(job.message) ? job.message : []));
   const [waiting, inService] = [others(station.queue.slice(station.head)), others(station.workers)];
-  const open = calls.filter(({ id, request }) => id !== 0 && request !== 0);
-  const blockers = [...new Set(open.map(({ to }) => to))]
+  const pendingCalls = calls.filter(({ id, request }) => id !== 0 && request !== 0);
+  const blockers = [...new Set(pendingCalls.map(({ to }) => to))]
     .map((to) => ({
       node: to,
       workers: inService.filter(({ request }) =>
-        open.some((call) => call.to === to && call.request === request),
+        pendingCalls.some((call) => call.to === to && call.request === request),
       ).length,
       of: station.workers.length,
     }))
     .sort((a, b) => b.workers - a.workers)
     .filter(({ workers, of }) => workers > of / 2);
   const key = keyOf(message);
-  const isSame = (one: Message): boolean =>
+  const hasSameKey = (one: Message): boolean =>
     key !== undefined && keyOf(one) === key && one.type === message.type;
   return {
     isFull: station.idle.length === 0 && ahead >= Number(params.queueCapacity),
     retries: waiting.filter(({ attempt }) => attempt > 1).length,
     abandoned: waiting.filter(({ deadlineUs }) => deadlineUs > 0 && deadlineUs <= atUs).length,
-    sameKey: [...waiting, ...inService].filter(isSame).length,
+    sameKey: [...waiting, ...inService].filter(hasSameKey).length,
     heldBy: blockers.at(0) ?? null,
   };
 }

@@ -65,13 +65,13 @@ export function diagnose(scan: Scan, actions: readonly Clip[], request: ScannedR
   const hops = hopsOf(recorder, request.number, untilUs);
   const durationUs = (hop: Hop | null): number => (hop ? (hop.endedUs ?? untilUs) - hop.sentUs : 0);
   const attempts = hops.filter(({ parent }) => parent < 0);
-  const bad = attempts.filter((hop) => !hopSucceeded(hop));
+  const failedAttempts = attempts.filter((hop) => !hopSucceeded(hop));
   const isStaleRead = isStale(request.wrong?.name);
   const candidates =
     isStaleRead || request.wrong?.name === 'lostWrites'
       ? attempts.slice(-1)
-      : bad.length > 0
-        ? bad
+      : failedAttempts.length > 0
+        ? failedAttempts
         : attempts;
   const deepest = (hop: Hop): Hop => {
     const children = hops.filter(({ parent }) => hops[parent] === hop);
@@ -90,8 +90,8 @@ export function diagnose(scan: Scan, actions: readonly Clip[], request: ScannedR
   // A call that began just before its caller timed out is not what took the time.
   const matters = (child: Hop, hop: Hop): boolean =>
     child.end !== 'open' && child.end !== 'cancelled' ? true : durationUs(child) > durationUs(hop) / 2;
-  const ends = candidates.length > 0 ? candidates.map(deepest) : [null];
-  const diagnoses = ends.map((hop) => diagnoseHop(scan, actions, request, hops, hop));
+  const deepestHops = candidates.length > 0 ? candidates.map(deepest) : [null];
+  const diagnoses = deepestHops.map((hop) => diagnoseHop(scan, actions, request, hops, hop));
   return (
     diagnoses.find(({ blame }) => blame) ?? diagnoses.sort((a, b) => durationUs(b.hop) - durationUs(a.hop))[0]
   );
@@ -139,22 +139,22 @@ function blameOf(
   const fromUs = hop?.sentUs ?? request.start.atUs;
   const isLostWrite = request.wrong?.name === 'lostWrites';
   const toUs = isLostWrite ? requestEndUs(request, scan) : (hop?.endedUs ?? requestEndUs(request, scan));
-  const open = actions.filter((clip) => overlaps(clip, fromUs, toUs));
+  const activeActions = actions.filter((clip) => overlaps(clip, fromUs, toUs));
   const suspect = refusal?.to ?? node;
-  const nodeFault = open.findLast(
+  const nodeFault = activeActions.findLast(
     ({ input }) =>
       ['crash', 'kill', 'pause', 'slow'].includes(input.action) &&
       (input.action !== 'slow' || Number(input.args[0]) > 1) &&
       targetsNode(scan.traced.model, input, suspect),
   );
   if (nodeFault) return { how: 'node', act: nodeFault, node: suspect };
-  const slowed = open.findLast(
+  const latencyFault = activeActions.findLast(
     ({ input: { action, target } }) =>
       action === 'latency' &&
       hop &&
       (touchesLink(action, target, hop.from, node) || touchesLink(action, target, node, hop.from)),
   );
-  if (slowed) return { how: 'link', act: slowed };
+  if (latencyFault) return { how: 'link', act: latencyFault };
   const isStaleRead = isStale(request.wrong?.name);
   // If the request was queued, the node's lost messages are not what delayed it.
   if (!isStaleRead && !isLostWrite && request.arrivals.some((each) => each.node === node && each.isQueued))
@@ -182,7 +182,7 @@ function blameLostMessages(
   incoming: boolean,
   fromUs: number,
   toUs: number,
-  only: string | undefined,
+  onlyPeer: string | undefined,
 ): Blame | undefined {
   const peerOf = ({ message }: Loss): string => (incoming ? message.from : message.to);
   const lost = losses.filter(
@@ -190,13 +190,13 @@ function blameLostMessages(
       (incoming ? loss.message.to : loss.message.from) === node &&
       loss.atUs >= fromUs &&
       loss.atUs <= toUs &&
-      (only ?? peerOf(loss)) === peerOf(loss) &&
+      (onlyPeer ?? peerOf(loss)) === peerOf(loss) &&
       !nodeOf(model, peerOf(loss)).kind.isSource &&
       actionBehindLoss(actions, loss),
   );
   const loss = lost.at(-1);
   const act = loss && actionBehindLoss(actions, loss);
   if (!loss || !act) return undefined;
-  const alike = lost.filter((each) => actionBehindLoss(actions, each)?.input.action === act.input.action);
-  return { how: 'apart', act, loss, others: [...new Set(alike.map(peerOf))].sort() };
+  const sameActionLosses = lost.filter((each) => actionBehindLoss(actions, each)?.input.action === act.input.action);
+  return { how: 'apart', act, loss, others: [...new Set(sameActionLosses.map(peerOf))].sort() };
 }

@@ -9,7 +9,7 @@ import { RequestSelector } from './request-selector';
 import { contentionAt } from './contention';
 import { legsOf, attemptBars } from './request-path';
 import { scanRun, type ScannedRequest, type Scan } from './scan';
-import { aftermathCaptions } from './sequence';
+import { aftermathCaptions } from './aftermath';
 import type { TimeBar, RequestOutcome, Replay, ReplayQuery } from './types';
 import { requestEndUs, diagnose } from './diagnosis';
 import { attributeToReport, withoutBraces } from './wording';
@@ -61,8 +61,8 @@ function buildUserReplay(traced: TraceSource, query: ReplayQuery): Replay | null
       tries: [],
       act: actionBar(scan, act),
     };
-  const answered = about?.about === 'event' ? undefined : selector.select({ ...query, isAnswered: true });
-  return answered ? explainRequest(scan, actions, selector, answered) : null;
+  const succeeded = about?.about === 'event' ? undefined : selector.select({ ...query, isAnswered: true });
+  return succeeded ? explainRequest(scan, actions, selector, succeeded) : null;
 }
 
 function explainRequest(
@@ -89,12 +89,12 @@ function explainRequest(
     isNewSince: (us) => selector.isNewSince(fate, us),
   });
   const isFallback = request.end?.status === 'degraded';
-  const plain = isFallback
+  const defaultQuestion = isFallback
     ? 'Why did this request get a fallback?'
     : QUESTIONS[fate === 'wrong' ? 'failed' : fate];
   return {
     request: { number: request.number, fate },
-    question: request.wrong ? ANOMALIES[request.wrong.name].question : plain,
+    question: request.wrong ? ANOMALIES[request.wrong.name].question : defaultQuestion,
     captions,
     legs: legsOf(request, endUs),
     tries: attemptBars(request, diagnosis, endUs),

@@ -20,7 +20,7 @@ interface BaselineLatency {
 export class RequestSelector {
   private readonly scan: Scan;
   private readonly actions: readonly Clip[];
-  private readonly all: ScannedRequest[];
+  private readonly requests: ScannedRequest[];
   private readonly latencyBySource = new Map<string, BaselineLatency | null>();
   /** The time of the first action in the scanned interval, or else the start of the interval. */
   private readonly firstActionUs: number;
@@ -30,23 +30,23 @@ export class RequestSelector {
     this.scan = scan;
     this.actions = actions;
     // Records that travel in the batch of another request have no trace of their own, so they are left out.
-    this.all = [...scan.requests.values()].filter((one) => one.entries.length + one.refusals.length > 0);
+    this.requests = [...scan.requests.values()].filter((one) => one.entries.length + one.refusals.length > 0);
     this.firstActionUs = actions.find(({ input }) => input.atUs >= scan.fromUs)?.input.atUs ?? scan.fromUs;
     this.hasBaseline =
-      this.firstActionUs === scan.fromUs || this.all.some(({ end }) => end && end.atUs < this.firstActionUs);
+      this.firstActionUs === scan.fromUs || this.requests.some(({ end }) => end && end.atUs < this.firstActionUs);
   }
 
   /** The latency of a request's source before the first action, or over the whole scan if nothing ended before it. */
   baselineLatency({ start: { node } }: ScannedRequest): BaselineLatency | null {
     if (!this.latencyBySource.has(node)) {
-      const good = this.all.filter(({ start, end }) => start.node === node && end?.status === 'completed');
+      const good = this.requests.filter(({ start, end }) => start.node === node && end?.status === 'completed');
       const baseline = good.filter(({ end }) => (end?.atUs ?? 0) < this.firstActionUs);
-      const times = (baseline.length > 0 ? baseline : good)
+      const latenciesUs = (baseline.length > 0 ? baseline : good)
         .map((one) => this.latencyUs(one))
         .sort((a, b) => a - b);
-      const [medianUs, highUs] = [0.5, SLOW.share].map((share) => times[Math.floor(times.length * share)]);
+      const [medianUs, highUs] = [0.5, SLOW.share].map((share) => latenciesUs[Math.floor(latenciesUs.length * share)]);
       const slowUs = Math.max(SLOW.medians * medianUs, highUs, SLOW.leastUs);
-      this.latencyBySource.set(node, times.length > 0 ? { medianUs, slowUs } : null);
+      this.latencyBySource.set(node, latenciesUs.length > 0 ? { medianUs, slowUs } : null);
     }
     return this.latencyBySource.get(node) ?? null;
   }
@@ -66,19 +66,19 @@ export class RequestSelector {
     return isLate && !isAnswered && !this.hasSourceEnded(one) ? 'open' : null;
   }
 
-  isNewSince(fate: RequestOutcome, us: number): boolean {
-    const before = this.all.filter(({ end }) => end && end.atUs < us);
-    return before.length > 0 && before.every((one) => this.outcomeOf(one) !== fate);
+  isNewSince(outcome: RequestOutcome, us: number): boolean {
+    const before = this.requests.filter(({ end }) => end && end.atUs < us);
+    return before.length > 0 && before.every((one) => this.outcomeOf(one) !== outcome);
   }
 
   /** The request that best answers a query; undefined when none fits. */
   select({ about, isAnswered, not = [], impact }: ReplayQuery): ScannedRequest | undefined {
     if (about?.about === 'request') {
-      const asked = this.all.find(({ number }) => number === about.request);
-      return asked && (asked.end || !this.hasSourceEnded(asked)) ? asked : undefined;
+      const requested = this.requests.find(({ number }) => number === about.request);
+      return requested && (requested.end || !this.hasSourceEnded(requested)) ? requested : undefined;
     }
-    const left = this.all.filter(({ number }) => !not.includes(number)).reverse();
-    const matching = left.filter((one) =>
+    const candidates = this.requests.filter(({ number }) => !not.includes(number)).reverse();
+    const matching = candidates.filter((one) =>
       about?.about === 'node'
         ? one.start.node === about.node ||
           one.refusals.some(({ to }) => to === about.node) ||
@@ -87,12 +87,12 @@ export class RequestSelector {
     );
     if (isAnswered) return matching.find((one) => this.outcomeOf(one) === 'answered');
     if (about?.about === 'event' && this.scan.broken.some(({ event }) => event === about.event))
-      return left.find(({ wrong }) => wrong?.event === about.event) ?? this.groupBySeverity(left)[0].at(0);
-    const ranks = this.groupBySeverity(matching);
+      return candidates.find(({ wrong }) => wrong?.event === about.event) ?? this.groupBySeverity(candidates)[0].at(0);
+    const bySeverity = this.groupBySeverity(matching);
     // The user clicked on a count of failed requests, so a failed one is preferred.
-    if (about?.about === 'lost' && ranks[1].length > 0) return this.best([ranks[1]]);
+    if (about?.about === 'lost' && bySeverity[1].length > 0) return this.pickBest([bySeverity[1]]);
     const victim = victimOf(impact?.metric);
-    return this.best([ranks[1].filter(({ start }) => start.node === victim)]) ?? this.best(ranks);
+    return this.pickBest([bySeverity[1].filter(({ start }) => start.node === victim)]) ?? this.pickBest(bySeverity);
   }
 
   /**
@@ -101,35 +101,35 @@ export class RequestSelector {
    */
   private groupBySeverity(some: readonly ScannedRequest[]): ScannedRequest[][] {
     const since = some.filter((one) => (one.wrong?.atUs ?? one.end?.atUs ?? Infinity) >= this.firstActionUs);
-    const having = (fate: RequestOutcome): ScannedRequest[] =>
-      since.filter((one) => this.outcomeOf(one) === fate);
-    const wrong = having('wrong');
-    const slow = having('slow');
+    const withOutcome = (outcome: RequestOutcome): ScannedRequest[] =>
+      since.filter((one) => this.outcomeOf(one) === outcome);
+    const wrong = withOutcome('wrong');
+    const slow = withOutcome('slow');
     const longestUs = slow.reduce((most, one) => Math.max(most, this.latencyUs(one)), 0);
     return [
       wrong.filter((one) => !isStale(one.wrong?.name)),
-      having('failed'),
+      withOutcome('failed'),
       wrong.filter((one) => isStale(one.wrong?.name)),
       slow.filter((one) => this.latencyUs(one) > longestUs / 2),
-      having('open').reverse(),
+      withOutcome('open').reverse(),
     ];
   }
 
   /**
    * Prefers a request that leads to a user action, then one whose outcome is new, since any run has a few slow ones.
    */
-  private best(ranks: readonly ScannedRequest[][]): ScannedRequest | undefined {
+  private pickBest(bySeverity: readonly ScannedRequest[][]): ScannedRequest | undefined {
     const isNew = (one: ScannedRequest): boolean => {
-      const fate = this.outcomeOf(one);
-      if (fate !== 'slow' && fate !== 'open') return true;
+      const outcome = this.outcomeOf(one);
+      if (outcome !== 'slow' && outcome !== 'open') return true;
       return this.latencyUs(one) > 2 * (this.baselineLatency(one)?.slowUs ?? 0);
     };
-    const examined = ranks.map((rank) => rank.slice(0, MAX_EXAMINED));
+    const examined = bySeverity.map((rank) => rank.slice(0, MAX_EXAMINED));
     for (const rank of examined) {
       const blamed = rank.find((one) => diagnose(this.scan, this.actions, one).blame);
-      const fate = rank.length > 0 ? this.outcomeOf(rank[0]) : null;
+      const outcome = rank.length > 0 ? this.outcomeOf(rank[0]) : null;
       const found =
-        blamed ?? (fate && this.isNewSince(fate, this.firstActionUs) ? rank.find(isNew) : undefined);
+        blamed ?? (outcome && this.isNewSince(outcome, this.firstActionUs) ? rank.find(isNew) : undefined);
       if (found) return found;
     }
     return examined.flat().find(isNew);

@@ -11,14 +11,14 @@ import { replayFrom, type TraceSource } from '../history/past';
 import { isStale, isAnomaly, type AnomalyName } from './anomalies';
 
 /** An event at a node. */
-export interface Moment {
+export interface NodeEvent {
   atUs: number;
   event: number;
   node: string;
 }
 
 /** The arrival of one of a request's messages at a node. */
-export interface Arrival extends Moment {
+export interface Arrival extends NodeEvent {
   message: Message;
   /** The length of the node's queue just before. */
   ahead: number;
@@ -28,17 +28,17 @@ export interface Arrival extends Moment {
 /** Everything that the scan has observed about one client request. */
 export interface ScannedRequest {
   number: number;
-  start: Moment;
-  end: (Moment & { status: Status }) | null;
+  start: NodeEvent;
+  end: (NodeEvent & { status: Status }) | null;
   /** The sends, deliveries and losses of its messages, and the spans of work done for it. */
   entries: TraceEntry[];
   arrivals: Arrival[];
   /** Calls that a client-side policy, such as a circuit breaker, rejected before they were sent. */
-  refusals: (Moment & { policy: string; to: string })[];
+  refusals: (NodeEvent & { policy: string; to: string })[];
   /** When a retry was due, but the retry budget had no token for it. */
-  unpaid: Moment | null;
+  unpaid: NodeEvent | null;
   /** The consistency anomaly that it met, such as a stale read or a lost write. */
-  wrong: (Moment & { name: AnomalyName }) | null;
+  wrong: (NodeEvent & { name: AnomalyName }) | null;
 }
 
 export interface Scan {
@@ -49,7 +49,7 @@ export interface Scan {
   requests: Map<number, ScannedRequest>;
   losses: (LostMessage & { atUs: number; event: number })[];
   /** Each increase of an impact counter, with the name of the metric without its node. */
-  counts: (Moment & { metric: string; by: number })[];
+  counts: (NodeEvent & { metric: string; by: number })[];
   /** The violations of invariants. */
   broken: TraceEntry[];
   /** The impact gauges, such as queue lengths, at the start and at the end of the scan. */
@@ -76,7 +76,7 @@ export function scanRun(traced: TraceSource, fromUs: number, untilUs: number): S
     piled: [],
   };
   const reader = new ScanReader(scan, sim);
-  for (let left = MAX_EVENTS; left > 0; left--) {
+  for (let eventsLeft = MAX_EVENTS; eventsLeft > 0; eventsLeft--) {
     const call = nextCall(sim);
     recorder.first = recorder.written;
     if (sim.advance(untilUs, 1) === 0) break;
@@ -84,18 +84,18 @@ export function scanRun(traced: TraceSource, fromUs: number, untilUs: number): S
       Array.from({ length: entryCount(recorder) }, (_, i) => entryAt(recorder, i)),
       call,
     );
-    if (left === 1) scan.untilUs = sim.world.nowUs;
+    if (eventsLeft === 1) scan.untilUs = sim.world.nowUs;
   }
-  scan.piled = readImpactGauges(sim).map((pile, i) => ({ ...pile, before: before[i].now }));
+  scan.piled = readImpactGauges(sim).map((gauge, i) => ({ ...gauge, before: before[i].now }));
   return scan;
 }
 
 function readImpactGauges({ model, world }: Simulation): Omit<Scan['piled'][number], 'before'>[] {
   return model.nodes.flatMap(({ id, kind }) =>
     (kind.narration?.impact ?? []).flatMap((impact) => {
-      const place = model.catalog.places.get(`${id}.${impact.metric}`);
-      return place?.type === 'gauge'
-        ? { node: id, impact, now: Math.round(world.metrics.gauges[place.index] || 0) }
+      const metric = model.catalog.places.get(`${id}.${impact.metric}`);
+      return metric?.type === 'gauge'
+        ? { node: id, impact, now: Math.round(world.metrics.gauges[metric.index] || 0) }
         : [];
     }),
   );
@@ -141,8 +141,8 @@ class ScanReader {
   private readonly scan: Scan;
   private readonly sim: Simulation;
   private readonly counters: Float64Array;
-  private readonly queues: (number | undefined)[];
-  private readonly queued: number[];
+  private readonly queueGaugeIndices: (number | undefined)[];
+  private readonly queueLengths: number[];
   private readonly unpaid: number[];
   /** For each node, the impact counters that it can increase. */
   private readonly impactCounters: { metric: string; index: number }[][];
@@ -156,8 +156,8 @@ class ScanReader {
     this.counters = world.metrics.counters.slice();
     this.lastRequestNumber = world.requests;
     this.unpaid = world.nodes.map(deniedRetriesAt);
-    this.queues = model.nodes.map(({ id }) => places.get(`${id}.queueLength`)?.index);
-    this.queued = model.nodes.map((_, index) => this.queueAt(index));
+    this.queueGaugeIndices = model.nodes.map(({ id }) => places.get(`${id}.queueLength`)?.index);
+    this.queueLengths = model.nodes.map((_, index) => this.queueAt(index));
     this.impactCounters = model.nodes.map(({ id, kind }) =>
       Object.keys({ ...kind.metrics, ...kind.runMetrics }).flatMap((metric) => {
         const place = places.get(`${id}.${metric}`) ?? places.get(metric);
@@ -188,7 +188,7 @@ class ScanReader {
     const reply = replies.find(({ role }) => role === 'reply');
     const request = scan.requests.get(call?.request ?? (message?.request || (reply?.request ?? 0)));
     if (request && message?.role === 'request') {
-      const ahead = this.queued[index];
+      const ahead = this.queueLengths[index];
       request.arrivals.push({ ...at, message, ahead, isQueued: this.queueAt(index) > ahead });
     }
     const timer = head.subject as CallTimer;
@@ -197,27 +197,27 @@ class ScanReader {
     this.readNode(index, at, request);
   }
 
-  private begin(at: Moment, entries: readonly TraceEntry[]): void {
+  private begin(at: NodeEvent, entries: readonly TraceEntry[]): void {
     const number = ++this.lastRequestNumber;
     const node = entries.map(messageOf).find((message) => message?.request === number)?.from ?? at.node;
-    const nothing = { end: null, entries: [], arrivals: [], refusals: [], unpaid: null, wrong: null };
-    if (node !== '') this.scan.requests.set(number, { number, start: { ...at, node }, ...nothing });
+    const emptyFields = { end: null, entries: [], arrivals: [], refusals: [], unpaid: null, wrong: null };
+    if (node !== '') this.scan.requests.set(number, { number, start: { ...at, node }, ...emptyFields });
   }
 
-  private readNode(index: number, moment: Moment, request?: ScannedRequest): void {
+  private readNode(index: number, nodeEvent: NodeEvent, request?: ScannedRequest): void {
     const { model, world } = this.sim;
     const { id, kind } = model.nodes[index];
-    const at = { ...moment, node: id };
-    this.queued[index] = this.queueAt(index);
-    const unpaid = deniedRetriesAt(world.nodes[index]);
-    if (request && unpaid > this.unpaid[index]) request.unpaid = at;
-    this.unpaid[index] = unpaid;
+    const at = { ...nodeEvent, node: id };
+    this.queueLengths[index] = this.queueAt(index);
+    const deniedRetries = deniedRetriesAt(world.nodes[index]);
+    if (request && deniedRetries > this.unpaid[index]) request.unpaid = at;
+    this.unpaid[index] = deniedRetries;
     for (const status of kind.isSource ? STATUSES : []) {
       const ended = this.takeCounterIncrease(model.nodeMetrics[index].requests + requestOffset(status));
       if (ended > 0 && request?.start.node === id) request.end = { ...at, status };
     }
-    for (const { metric, index: place } of this.impactCounters[index]) {
-      const by = this.takeCounterIncrease(place);
+    for (const { metric, index: slot } of this.impactCounters[index]) {
+      const by = this.takeCounterIncrease(slot);
       if (by <= 0) continue;
       this.scan.counts.push({ ...at, metric, by });
       // Only the source of a read can judge whether the response is stale.
@@ -232,12 +232,12 @@ class ScanReader {
    * primary acknowledged is among them. A loss is counted when that node acknowledges too late, or when another takes
    * over.
    */
-  private findLostWrite(index: number, { event, node }: Moment): ScannedRequest | undefined {
+  private findLostWrite(index: number, { event, node }: NodeEvent): ScannedRequest | undefined {
     const { model, world } = this.sim;
     const { group } = model.nodes[index];
-    const { state, stateSinceUs: modeSinceUs } = world.nodes[index];
+    const { state, stateSinceUs } = world.nodes[index];
     const { durable } = state as { durable?: { primary?: string } };
-    const tookOver = durable?.primary === node && modeSinceUs === world.nowUs;
+    const tookOver = durable?.primary === node && stateSinceUs === world.nowUs;
     let [newest, found]: [number, ScannedRequest | undefined] = [-1, undefined];
     for (const one of this.scan.requests.values()) {
       const entry = one.entries.find((each) => {
@@ -256,15 +256,15 @@ class ScanReader {
     return this.sim.model.nodes[this.sim.indexOf(id)].group;
   }
 
-  private takeCounterIncrease(place: number): number {
-    const now = this.sim.world.metrics.counters[place];
-    const by = now - this.counters[place];
-    this.counters[place] = now;
+  private takeCounterIncrease(slot: number): number {
+    const now = this.sim.world.metrics.counters[slot];
+    const by = now - this.counters[slot];
+    this.counters[slot] = now;
     return by;
   }
 
   private queueAt(index: number): number {
-    const place = this.queues[index];
-    return place === undefined ? 0 : this.sim.world.metrics.gauges[place] || 0;
+    const slot = this.queueGaugeIndices[index];
+    return slot === undefined ? 0 : this.sim.world.metrics.gauges[slot] || 0;
   }
 }

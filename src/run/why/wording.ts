@@ -1,7 +1,7 @@
 /** Helpers that build and format the captions of a *Why?* replay. */
 import { US_PER_MS } from '../../kernel/time';
 import { timeWords } from '../narration/quantities';
-import type { Moment } from './scan';
+import type { NodeEvent } from './scan';
 import type { Caption, Replay } from './types';
 
 const MAX_WORDS = 14;
@@ -12,7 +12,7 @@ export function fitsCaption(says: string): boolean {
 
 /** A caption with the first of its wordings that is short enough, or else with the last. */
 export function caption(
-  { atUs, event, node }: Omit<Moment, 'event'> & { event?: number },
+  { atUs, event, node }: Omit<NodeEvent, 'event'> & { event?: number },
   label: string,
   ...wordings: (string | false | undefined)[]
 ): Caption {

@@ -12,7 +12,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   // Edits of a scenario, and what can be said of it without a run.
   builder: [
     'kernel/params',
-    'kernel/talks',
+    'kernel/required-links',
     'kernel/maths',
     'nodes/serving/operations',
     'scenario',

@@ -41,13 +41,13 @@ export function ChartCard({
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { isLesson = false, readings } = chart;
-  const look = useMemo(
+  const chartStyle = useMemo(
     (): ChartStyle | null =>
       size && { ...size, fontSize, namesFaults: index === 0, ground: isLesson ? 'raised' : 'panel' },
     [size, fontSize, index, isLesson],
   );
-  const placed = useChartLayout(chart, row.frame, look, index);
-  const above =
+  const laidOut = useChartLayout(chart, row.frame, chartStyle, index);
+  const fractionAbove =
     readings.length === 1 ? 1 - Math.min(1, (readings[0]?.value ?? 0) / chart.top || 0) : undefined;
   return (
     <figure
@@ -63,22 +63,22 @@ export function ChartCard({
         <span className={styles.subtitle}>{chart.subtitle}</span>
         {children}
       </div>
-      <div className={styles.numbers} data-numbers style={{ '--above': above } as CSSProperties}>
+      <div className={styles.numbers} data-numbers style={{ '--above': fractionAbove } as CSSProperties}>
         {readings.map((reading, i) => (
           <LargeNumber key={i} {...reading} />
         ))}
       </div>
       <div ref={box} className={styles.plot}>
-        {placed && (
+        {laidOut && (
           <Surface
             row={row}
             lab={lab}
             chart={chart}
-            plot={placed.layout.plot}
-            range={placed.frame.range}
+            plot={laidOut.layout.plot}
+            range={laidOut.frame.range}
             describedBy={`${id}words`}
           >
-            <Drawing {...placed} />
+            <Drawing {...laidOut} />
           </Surface>
         )}
       </div>

@@ -10,15 +10,15 @@ import { resetZoom, useChartView } from './view';
 
 /** Offers the zoom, which all charts share, and this chart's downloads. The download code is loaded on demand. */
 export function ChartMenu({ chart, frame }: { chart: Chart; frame: Frame }) {
-  const download = (form: 'CSV' | 'PNG') => (): void => {
+  const download = (format: 'CSV' | 'PNG') => (): void => {
     void loadAndRun(
       'The code that saves charts',
       () => import('./downloads'),
       async ({ downloadCsv, downloadPng }) => {
-        if (form === 'CSV') downloadCsv(chart, frame);
+        if (format === 'CSV') downloadCsv(chart, frame);
         else await downloadPng(chart, frame);
       },
-      `${chart.title} could not be saved as ${form}.`,
+      `${chart.title} could not be saved as ${format}.`,
     );
   };
   const showWholeRun = (): void => {

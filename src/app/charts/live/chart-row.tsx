@@ -17,8 +17,8 @@ const COMPACT_LAYOUT = { height: 180, width: 1000 };
 export function ChartRow({ isExpanded = false, leastWidth = MIN_WIDTH }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const shown = useRow(isExpanded ? 'all' : 'row');
-  const { fromUs, toUs } = shown?.row.frame.range ?? {};
+  const current = useRow(isExpanded ? 'all' : 'row');
+  const { fromUs, toUs } = current?.row.frame.range ?? {};
   useEffect(() => {
     useChartView.setState({ shown: fromUs === undefined || toUs === undefined ? null : { fromUs, toUs } });
   }, [fromUs, toUs]);
@@ -30,13 +30,13 @@ export function ChartRow({ isExpanded = false, leastWidth = MIN_WIDTH }) {
       role="group"
       aria-label="Charts"
     >
-      {shown &&
+      {current &&
         size &&
         (isNarrow && !isExpanded ? (
-          <FirstChart {...shown} />
+          <FirstChart {...current} />
         ) : (
           <AllCharts
-            {...shown}
+            {...current}
             isLow={
               isNarrow ||
               (!isExpanded && size.height < COMPACT_LAYOUT.height && size.width >= COMPACT_LAYOUT.width)
@@ -78,7 +78,7 @@ export function AllCharts({ row, lab, isLow }: { row: Row; lab: Lab; isLow: bool
 
 function FirstChart({ row, lab }: { row: Row; lab: Lab }) {
   const [chart, ...others] = row.first;
-  const figures = chart?.isLesson
+  const otherReadings = chart?.isLesson
     ? others.flatMap(({ id, readings }) =>
         readings.map(({ number, words, ink }, i) => {
           const name =
@@ -100,7 +100,7 @@ function FirstChart({ row, lab }: { row: Row; lab: Lab }) {
             className={styles.otherReadings}
             title={others.map(({ title, subtitle }) => `${title}: ${subtitle}`).join('\n')}
           >
-            {figures}
+            {otherReadings}
           </p>
         </ChartCard>
       </div>

@@ -16,7 +16,7 @@ export function downloadCsv(chart: Chart, frame: Frame): void {
 export async function downloadPng(chart: Chart, frame: Frame): Promise<void> {
   const token = readTokens();
   const { width, height } = SIZE;
-  const look = {
+  const chartStyle = {
     width: width - 2 * MARGIN,
     height: height - 2 * MARGIN,
     fontSize: 13,
@@ -26,7 +26,7 @@ export async function downloadPng(chart: Chart, frame: Frame): Promise<void> {
   const text = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" font-family="${token('sans').replaceAll('"', "'")}">`,
     `<rect width="${width}" height="${height}" fill="${token('panel')}"/>`,
-    `<g transform="translate(${MARGIN} ${MARGIN})">${chartSvg(chart, frame, look, token)}</g></svg>`,
+    `<g transform="translate(${MARGIN} ${MARGIN})">${chartSvg(chart, frame, chartStyle, token)}</g></svg>`,
   ].join('');
   saveBlob(await pngOf({ ...SIZE, text }), `${fileName(chart, frame)}.png`);
 }

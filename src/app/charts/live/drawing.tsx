@@ -5,7 +5,7 @@ import { cssColour, labelPaint, patchPaint } from '../model/paint';
 import { Plot } from './lazy-plot';
 import type { LaidOutChart } from './use-chart-layout';
 
-function patches(all: readonly Patch[]) {
+function renderPatches(all: readonly Patch[]) {
   return all.map((patch, i) => <rect key={i} {...patchPaint(patch, cssColour)} />);
 }
 
@@ -15,7 +15,7 @@ export const Drawing = memo(function Drawing({ chart, frame, look, layout }: Lai
   return (
     <>
       <svg width={width} height={height} aria-hidden="true">
-        {patches(layout.under)}
+        {renderPatches(layout.under)}
       </svg>
       <Plot
         series={chart.series}
@@ -26,7 +26,7 @@ export const Drawing = memo(function Drawing({ chart, frame, look, layout }: Lai
         height={height}
       />
       <svg width={width} height={height} aria-hidden="true">
-        {patches(layout.over)}
+        {renderPatches(layout.over)}
         {layout.labels.map((label, i) => (
           <text key={i} {...labelPaint(label, look, cssColour)}>
             {label.text}

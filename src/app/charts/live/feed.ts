@@ -17,7 +17,7 @@ import { chosenRange, useLinkZoom } from './link-zoom';
 import { spreadsOf, useChartView, useSpreads } from './view';
 
 /** For a scripted run: a fixed time range that covers all of it, and labels for some inputs, by input id. */
-export interface Script {
+export interface ScriptedRun {
   range: Range;
   names: ReadonlyMap<string, string>;
 }
@@ -55,43 +55,43 @@ function dependencies(): readonly unknown[] {
 export class RowReader {
   /** True if the last row lacked data that the worker was still computing. */
   isUnfinished = false;
-  private readonly setting: RowConfig;
-  private readonly script: Script | undefined;
-  private firstRun: ChartRowData | null = null;
-  private comparedUs = -1;
-  private last: Row | null = null;
+  private readonly config: RowConfig;
+  private readonly script: ScriptedRun | undefined;
+  private cachedComparison: ChartRowData | null = null;
+  private lastComparisonUs = -1;
+  private lastRow: Row | null = null;
 
-  constructor(setting: RowConfig, script?: Script) {
-    this.setting = setting;
+  constructor(config: RowConfig, script?: ScriptedRun) {
+    this.config = config;
     this.script = script;
   }
 
   async read(): Promise<Row | null> {
-    const { setting, script } = this;
-    const { held } = useForecast.getState();
+    const { config, script } = this;
+    const { held: previewed } = useForecast.getState();
     const { us } = playheadNow();
-    const range = held ? forecastRange(us) : this.rangeAt(us);
-    const rowRequest = rowRequestOf(setting, range, us, held !== null);
+    const range = previewed ? forecastRange(us) : this.rangeAt(us);
+    const rowRequest = rowRequestOf(config, range, us, previewed !== null);
     this.isUnfinished = false;
     const [data, forecast, other] = await Promise.all([
       controller.tryRequest('row', rowRequest),
-      held && controller.tryRequest('forecast', { act: held.act, row: rowRequest }),
-      held ? undefined : this.otherRun(rowRequest, us),
+      previewed && controller.tryRequest('forecast', { act: previewed.act, row: rowRequest }),
+      previewed ? undefined : this.fetchComparison(rowRequest, us),
     ]);
     if (!data) return null;
     this.isUnfinished ||= forecast !== null && forecast.atUs < range.toUs;
     const { clips, marks, summaries } = useLab.getState();
     const isContinuation =
-      !held && this.last && this.last.frame.forecast === undefined && this.last.atUs <= data.atUs;
+      !previewed && this.lastRow && this.lastRow.frame.forecast === undefined && this.lastRow.atUs <= data.atUs;
     const row = rowOf({
-      ...{ ...setting, range, data, marks, other },
-      clips: script ? namedClips(clips, script.names) : titledClips(clips, setting.opened),
+      ...{ ...config, range, data, marks, other },
+      clips: script ? namedClips(clips, script.names) : titledClips(clips, config.opened),
       absent: new Set(Object.values(summaries).flatMap(({ id, life }) => (life === 'absent' ? id : []))),
-      forecast: held && forecast ? { words: held.words, data: forecast } : undefined,
-      earlier: isContinuation && stepAt(setting.subject, us) ? this.last?.first : undefined,
+      forecast: previewed && forecast ? { words: previewed.words, data: forecast } : undefined,
+      earlier: isContinuation && stepAt(config.subject, us) ? this.lastRow?.first : undefined,
     });
-    const spread = (chart: Chart): Chart => withSpreads(chart, held ? [] : spreadsOf(chart.id, data.stepUs));
-    return (this.last = { ...row, first: row.first.map(spread), more: row.more.map(spread) });
+    const addSpreads = (chart: Chart): Chart => withSpreads(chart, previewed ? [] : spreadsOf(chart.id, data.stepUs));
+    return (this.lastRow = { ...row, first: row.first.map(addSpreads), more: row.more.map(addSpreads) });
   }
 
   private rangeAt(us: number): Range {
@@ -100,52 +100,52 @@ export class RowReader {
       useChartView.getState().scrubbed ??
       chosenRange(us) ??
       this.script?.range ??
-      rangeAt(this.setting.subject, us, isStepping)
+      rangeAt(this.config.subject, us, isStepping)
     );
   }
 
-  private async otherRun(rowRequest: ChartRowRequest, us: number): Promise<RowInput['other']> {
+  private async fetchComparison(rowRequest: ChartRowRequest, us: number): Promise<RowInput['other']> {
     const state = useLab.getState();
     const comparison = comparisonRunOf(state);
     if (comparison) {
       const data = await controller.tryRequest('row', rowRequest, comparison.run);
-      this.isUnfinished = data !== null && data.atUs < us && data.atUs !== this.comparedUs;
-      this.comparedUs = data?.atUs ?? -1;
+      this.isUnfinished = data !== null && data.atUs < us && data.atUs !== this.lastComparisonUs;
+      this.lastComparisonUs = data?.atUs ?? -1;
       return data ? { name: comparison.title, data, isFirstRun: false } : undefined;
     }
     // The worker computes these comparison runs (`ghost`) to their end, so each is fetched only once.
-    const [step, unfixed] = [stepAt(this.setting.subject, us), fixOnScreen(state)?.ghost];
-    const whole = (fromUs: number, toUs: number): ChartRowRequest => ({
+    const [step, unfixedRun] = [stepAt(this.config.subject, us), fixOnScreen(state)?.ghost];
+    const requestFor = (fromUs: number, toUs: number): ChartRowRequest => ({
       ...rowRequest,
       range: { fromUs, toUs },
     });
     if (step?.firstRun) {
       const row = comparisonRequestOf(rowRequest, step);
-      this.firstRun ??= await controller.tryRequest('ghost', { ...step.firstRun.ask, row });
-      return this.firstRun
-        ? { name: step.firstRun.names.before, data: this.firstRun, isFirstRun: true }
+      this.cachedComparison ??= await controller.tryRequest('ghost', { ...step.firstRun.ask, row });
+      return this.cachedComparison
+        ? { name: step.firstRun.names.before, data: this.cachedComparison, isFirstRun: true }
         : undefined;
     }
-    if (!unfixed || us > unfixed.toUs) return undefined;
-    this.firstRun ??= await controller.tryRequest('ghost', { ...unfixed, row: whole(0, unfixed.toUs) });
-    return this.firstRun ? { name: 'without the fix', data: this.firstRun, isFirstRun: false } : undefined;
+    if (!unfixedRun || us > unfixedRun.toUs) return undefined;
+    this.cachedComparison ??= await controller.tryRequest('ghost', { ...unfixedRun, row: requestFor(0, unfixedRun.toUs) });
+    return this.cachedComparison ? { name: 'without the fix', data: this.cachedComparison, isFirstRun: false } : undefined;
   }
 }
 
 /** Calls `show` with a new row whenever it may have changed. Returns a function that unsubscribes. */
 export function subscribeToRow(reader: RowReader, show: (row: Row) => void): () => void {
-  let requested: readonly unknown[] = [];
+  let lastDependencies: readonly unknown[] = [];
   let requestedAtMs = -Infinity;
   /** Set from the scheduling of a request until its response. */
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let [isReading, hasEnded] = [false, false];
+  let [isReading, isUnsubscribed] = [false, false];
   const request = async (): Promise<void> => {
-    [requested, requestedAtMs] = [dependencies(), performance.now()];
+    [lastDependencies, requestedAtMs] = [dependencies(), performance.now()];
     const { opened } = useLab.getState();
     isReading = true;
     const row = await reader.read();
     isReading = false;
-    if (row && !hasEnded && opened === useLab.getState().opened) show(row);
+    if (row && !isUnsubscribed && opened === useLab.getState().opened) show(row);
     timer = undefined;
     schedule();
   };
@@ -157,8 +157,8 @@ export function subscribeToRow(reader: RowReader, show: (row: Row) => void): () 
       timer = undefined;
     }
     // While a run is being opened, the page and the worker may be on different labs.
-    if (life === 'loading' || life === 'failed' || document.hidden || timer !== undefined || hasEnded) return;
-    if (!reader.isUnfinished && dependencies().every((one, i) => one === requested[i])) return;
+    if (life === 'loading' || life === 'failed' || document.hidden || timer !== undefined || isUnsubscribed) return;
+    if (!reader.isUnfinished && dependencies().every((one, i) => one === lastDependencies[i])) return;
     const dueMs =
       requestedAtMs +
       (life === 'running' ? MIN_INTERVAL_MS.playing : MIN_INTERVAL_MS.paused) -
@@ -178,7 +178,7 @@ export function subscribeToRow(reader: RowReader, show: (row: Row) => void): () 
   document.addEventListener('visibilitychange', schedule);
   schedule();
   return () => {
-    hasEnded = true;
+    isUnsubscribed = true;
     clearTimeout(timer);
     document.removeEventListener('visibilitychange', schedule);
     for (const unsubscribe of unsubscribers) unsubscribe();

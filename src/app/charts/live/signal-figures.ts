@@ -13,7 +13,7 @@ export interface SignalsView {
   figures: readonly SignalFigure[];
 }
 
-export function shownSignals(): SignalsView {
+export function availableSignals(): SignalsView {
   const state = useLab.getState();
   const { lab, opened } = state;
   if (!lab || !opened) return { scope: {}, figures: NONE };

@@ -9,15 +9,15 @@ import { useRow } from './use-row';
 export function StageCharts() {
   const box = useRef<HTMLDivElement>(null);
   const fontSize = useFontSize(box);
-  const shown = useRow('row');
+  const current = useRow('row');
   return (
     <div ref={box} className={styles.container} role="group" aria-label="Charts">
       <div className={styles.strip}>
         {fontSize !== null &&
-          shown?.row.first
+          current?.row.first
             .slice(0, 2)
             .map((chart, i) => (
-              <ChartCard key={chart.id} {...shown} chart={chart} index={i} fontSize={fontSize} />
+              <ChartCard key={chart.id} {...current} chart={chart} index={i} fontSize={fontSize} />
             ))}
       </div>
     </div>

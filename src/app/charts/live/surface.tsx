@@ -1,7 +1,7 @@
 /** The interactive layer of a chart: pointer and keyboard handling for the cursor, scrubbing and zoom. */
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import type { Lab } from '../../../scenario/types';
-import { useHoveredLink } from '../../state/pointed';
+import { useHoveredLink } from '../../state/hovered-link';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import type { Chart } from '../model/chart';
@@ -57,10 +57,10 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
   const leave = (): void => {
     if (isHovered) useChartView.setState({ cursor: null });
   };
-  const marked =
+  const highlight =
     selected ?? readout?.window ?? (hoveredRange && { fromUs: hoveredRange[0], toUs: hoveredRange[1] });
-  const [left = 0, right = 0] = marked
-    ? [marked.fromUs, marked.toUs].map((us) => plot.x + pixelOf(range, plot.width, clampTo(range, us)))
+  const [left = 0, right = 0] = highlight
+    ? [highlight.fromUs, highlight.toUs].map((us) => plot.x + pixelOf(range, plot.width, clampTo(range, us)))
     : [];
   return (
     <div
@@ -103,13 +103,13 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
       }}
     >
       {children}
-      {marked && (
+      {highlight && (
         <div
           className={styles.highlight}
           style={{ left, width: right - left, top: plot.y, height: plot.height }}
         />
       )}
-      {readout && isHovered && <Tooltip readout={readout} over={surface} left={left} right={right} />}
+      {readout && isHovered && <Tooltip readout={readout} chartRef={surface} left={left} right={right} />}
     </div>
   );
 }
@@ -122,13 +122,13 @@ function readoutText({ title, rows }: Readout): string {
 function handleKey({ key }: KeyboardEvent, { frame, signals }: Row, chart: string): boolean {
   const { cursor, zoom } = useChartView.getState();
   const { windows } = signals;
-  const at = cursor ? windows.findIndex(({ toUs }) => toUs > cursor.us) : windows.length;
-  const wanted = { Home: 0, End: windows.length, ArrowLeft: at - 1, ArrowRight: at + 1 }[key];
+  const cursorIndex = cursor ? windows.findIndex(({ toUs }) => toUs > cursor.us) : windows.length;
+  const targetIndex = { Home: 0, End: windows.length, ArrowLeft: cursorIndex - 1, ArrowRight: cursorIndex + 1 }[key];
   const window =
-    wanted === undefined ? undefined : windows[Math.max(0, Math.min(windows.length - 1, wanted))];
+    targetIndex === undefined ? undefined : windows[Math.max(0, Math.min(windows.length - 1, targetIndex))];
   const zoomAround = (factor: number): void => {
-    const about = clampTo(frame.range, cursor?.us ?? frame.playheadUs);
-    useChartView.setState({ zoom: zoomBy(frame.range, about, factor, useLab.getState().headUs) });
+    const centreUs = clampTo(frame.range, cursor?.us ?? frame.playheadUs);
+    useChartView.setState({ zoom: zoomBy(frame.range, centreUs, factor, useLab.getState().headUs) });
   };
   if (window) useChartView.setState({ cursor: { us: window.fromUs, chart } });
   else if (key === '+' || key === '=') zoomAround(1 / ZOOM_STEP);

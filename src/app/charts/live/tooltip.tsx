@@ -7,7 +7,7 @@ import styles from './charts.module.css';
 interface TooltipProps {
   readout: Readout;
   /** The chart element. `left` and `right` are the edges of the highlighted window in it. */
-  over: RefObject<HTMLElement | null>;
+  chartRef: RefObject<HTMLElement | null>;
   left: number;
   right: number;
 }
@@ -15,15 +15,15 @@ interface TooltipProps {
 const GAP = 10;
 
 /** Shows the exact values of a time window, beside that window. It is a portal, as it may be taller than the chart. */
-export function Tooltip({ readout, over, left, right }: TooltipProps) {
+export function Tooltip({ readout, chartRef, left, right }: TooltipProps) {
   const tip = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    if (!tip.current || !over.current) return;
-    const chart = over.current.getBoundingClientRect();
-    const scale = chart.width / over.current.clientWidth;
+    if (!tip.current || !chartRef.current) return;
+    const chart = chartRef.current.getBoundingClientRect();
+    const scale = chart.width / chartRef.current.clientWidth;
     const { offsetWidth: width, offsetHeight: height, style } = tip.current;
-    const beside = chart.left + right * scale + GAP;
-    style.left = `${beside + width < innerWidth ? beside : Math.max(0, chart.left + left * scale - GAP - width)}px`;
+    const leftIfOnRight = chart.left + right * scale + GAP;
+    style.left = `${leftIfOnRight + width < innerWidth ? leftIfOnRight : Math.max(0, chart.left + left * scale - GAP - width)}px`;
     style.top = `${Math.max(0, chart.bottom - 2 * GAP - height)}px`;
   });
   return createPortal(

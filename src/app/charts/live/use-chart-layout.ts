@@ -19,17 +19,17 @@ const STAGGER_SLOTS = 4;
  * While the time range stays the same, only the incomplete window changes, so all charts but the first redraw at this
  * longer interval.
  */
-const PENDING_MS = 450;
+const SLOW_REDRAW_MS = 450;
 
 export function useChartLayout(
   chart: Chart,
   frame: Frame,
-  look: ChartStyle | null,
+  chartStyle: ChartStyle | null,
   chartIndex: number,
 ): LaidOutChart | null {
   const [deferred, setDeferred] = useState({ chart, frame, atMs: 0 });
   const isSameRange = deferred.frame.range.toUs === frame.range.toUs;
-  const dueMs = chartIndex > 0 && isSameRange ? deferred.atMs + PENDING_MS : 0;
+  const dueMs = chartIndex > 0 && isSameRange ? deferred.atMs + SLOW_REDRAW_MS : 0;
   const isDrawn = deferred.chart === chart;
   const isPlaying = useLab(({ life }) => life === 'running');
   useEffect(() => {
@@ -45,7 +45,7 @@ export function useChartLayout(
     };
   }, [chart, frame, chartIndex, dueMs, isDrawn, isPlaying]);
   return useMemo(
-    () => look && { ...deferred, look, layout: layoutChart(deferred.chart, deferred.frame, look) },
-    [deferred, look],
+    () => chartStyle && { ...deferred, look: chartStyle, layout: layoutChart(deferred.chart, deferred.frame, chartStyle) },
+    [deferred, chartStyle],
   );
 }

@@ -7,11 +7,11 @@ import { useLab } from '../../state/run/store';
 import type { RowConfig } from '../model/request';
 import type { Row } from '../model/row';
 import { subjectOf } from '../model/subject';
-import { subscribeToRow, RowReader, type Script } from './feed';
+import { subscribeToRow, RowReader, type ScriptedRun } from './feed';
 
 /** What the charts of the run on screen depend on; null while there is no run. */
-export function useRowSetting(charts: RowConfig['charts']): RowConfig | null {
-  const [lab, opened, staged] = [
+export function useRowConfig(charts: RowConfig['charts']): RowConfig | null {
+  const [lab, opened, lessonStep] = [
     useLab((state) => state.lab),
     useLab((state) => state.opened),
     useLab(currentLessonStep),
@@ -28,24 +28,24 @@ export function useRowSetting(charts: RowConfig['charts']): RowConfig | null {
       opened && {
         lab,
         opened,
-        subject: subjectOf(lab, lesson, staged, exitedStepIndex),
+        subject: subjectOf(lab, lesson, lessonStep, exitedStepIndex),
         shown,
         charts,
         node,
       },
-    [lab, opened, lesson, staged, exitedStepIndex, shown, charts, node],
+    [lab, opened, lesson, lessonStep, exitedStepIndex, shown, charts, node],
   );
 }
 
 /** The row at the playhead. When a lab restarts, the previous row stays until the new run delivers its first. */
-export function useRow(charts: RowConfig['charts'], script?: Script): { row: Row; lab: Lab } | null {
-  const setting = useRowSetting(charts);
-  const [shown, setShown] = useState<{ row: Row; lab: Lab } | null>(null);
+export function useRow(charts: RowConfig['charts'], script?: ScriptedRun): { row: Row; lab: Lab } | null {
+  const config = useRowConfig(charts);
+  const [current, setCurrent] = useState<{ row: Row; lab: Lab } | null>(null);
   useEffect(() => {
-    if (!setting) return undefined;
-    return subscribeToRow(new RowReader(setting, script), (row) => {
-      setShown({ row, lab: setting.lab });
+    if (!config) return undefined;
+    return subscribeToRow(new RowReader(config, script), (row) => {
+      setCurrent({ row, lab: config.lab });
     });
-  }, [setting, script]);
-  return shown?.lab === setting?.lab ? shown : null;
+  }, [config, script]);
+  return current?.lab === config?.lab ? current : null;
 }

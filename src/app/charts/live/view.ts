@@ -50,6 +50,6 @@ export const useSpreads = create<Spreads>(() => ({ of: null, inputs: null, steps
 export function spreadsOf(chart: string, stepUs: number): readonly SpreadBand[] {
   const { of, inputs, steps } = useSpreads.getState();
   const { opened, log } = useLab.getState();
-  const fits = of !== null && of === opened && log !== null && inputs === currentBranch(log).inputs;
-  return (fits && steps.get(stepUs)?.[chart]) || NONE;
+  const isForThisRun = of !== null && of === opened && log !== null && inputs === currentBranch(log).inputs;
+  return (isForThisRun && steps.get(stepUs)?.[chart]) || NONE;
 }

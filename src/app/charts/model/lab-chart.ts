@@ -6,7 +6,7 @@ import { epochInk } from '../../../ui/epochs';
 import { formatLatency } from '../../../scenario/signal-format';
 import { formatReading } from '../ticks';
 import { formatTime } from '../time-axis';
-import { isShare, shownUnit } from '../units';
+import { isFractionChart, displayUnit } from '../units';
 import type { Chart, Frame, Point, Series } from './chart';
 import { SPREAD_SUFFIX } from './paint';
 import { highest, pointsFromPairs, axisMaxOf, valueAt } from './shapes';
@@ -59,7 +59,7 @@ export function linesOf(spec: ChartSpec, nodes: Nodes): Line[] {
 /** The points of a line, in its display unit. Counts and rates omit the incomplete window, which would mislead. */
 export function pointsOf(spec: ChartSpec, { lines }: ChartData, line: Line, wholeUs: number): Point[] {
   const flat = lines.find(({ label }) => label === line.label)?.points ?? [];
-  const points = pointsFromPairs(flat, 1e6, isShare(spec) ? 100 : 1);
+  const points = pointsFromPairs(flat, 1e6, isFractionChart(spec) ? 100 : 1);
   return isLevel(line.series.stat) ? points : points.filter(({ us }) => us <= wholeUs);
 }
 
@@ -77,11 +77,11 @@ type PlottedLine = Line & { points: Point[] };
 function selectLines(lines: readonly PlottedLine[], maxLines: number): readonly PlottedLine[] {
   if (lines.length <= maxLines) return lines;
   const isGroup = lines.every(({ node }) => node !== null);
-  const size = ({ points }: PlottedLine): number =>
+  const magnitude = ({ points }: PlottedLine): number =>
     isGroup ? points.reduce((sum, { value }) => sum + (value || 0), 0) : highest(points);
-  const sorted = lines.toSorted((a, b) => size(b) - size(a));
-  const kept = isGroup ? [...sorted.slice(0, maxLines - 1), ...sorted.slice(-1)] : sorted.slice(0, maxLines);
-  return lines.filter((line) => kept.includes(line));
+  const sorted = lines.toSorted((a, b) => magnitude(b) - magnitude(a));
+  const selected = isGroup ? [...sorted.slice(0, maxLines - 1), ...sorted.slice(-1)] : sorted.slice(0, maxLines);
+  return lines.filter((line) => selected.includes(line));
 }
 
 function windowLabel({ stat, overSec = 5 }: ChartSeries, { stepUs, data }: LabChartInput): string {
@@ -92,59 +92,59 @@ function windowLabel({ stat, overSec = 5 }: ChartSeries, { stepUs, data }: LabCh
 
 export function labChart(input: LabChartInput): Chart {
   const { spec, data, frame, wholeUs, other } = input;
-  const unit = shownUnit(spec);
+  const unit = displayUnit(spec);
   const all = linesOf(spec, input.nodes)
     .map((line) => ({ ...line, points: pointsOf(spec, data, line, wholeUs) }))
     .filter(({ node, points }) => node === null || !input.absent.has(node) || highest(points) > 0);
-  const drawn = selectLines(all, input.maxLines);
+  const plotted = selectLines(all, input.maxLines);
   const labelled = (text: string, points: readonly Point[]): Series['label'] => ({
     text,
     anchors: points.filter(({ us, value }) => us >= frame.range.fromUs && !Number.isNaN(value)).reverse(),
   });
-  const series = drawn.flatMap((line, i): Series[] => {
+  const series = plotted.flatMap((line, i): Series[] => {
     const { label, ink, points } = line;
-    const own: Series = {
+    const current: Series = {
       id: label,
       ink,
       points: linePoints(points, line),
       stroke: 2,
       ...(all.length === 1 ? { fill: 'tint' } : { label: labelled(label, points) }),
     };
-    if (!other) return [own];
-    const before = pointsOf(spec, other.data, line, wholeUs).filter(({ us }) => us <= frame.playheadUs);
-    const name = i === 0 ? labelled(`dashed: ${other.name}`, before) : undefined;
+    if (!other) return [current];
+    const compared = pointsOf(spec, other.data, line, wholeUs).filter(({ us }) => us <= frame.playheadUs);
+    const name = i === 0 ? labelled(`dashed: ${other.name}`, compared) : undefined;
     return [
-      own,
-      { id: `${label} other`, ink, points: linePoints(before, line), stroke: 1.5, dash: '4 4', label: name },
+      current,
+      { id: `${label} other`, ink, points: linePoints(compared, line), stroke: 1.5, dash: '4 4', label: name },
     ];
   });
-  const now = ({ points }: PlottedLine): number => valueAt(points, Infinity);
-  const [lead] = drawn.every(({ node }) => node !== null)
-    ? all.toSorted((a, b) => (now(b) || 0) - (now(a) || 0))
-    : drawn;
-  const value = lead ? now(lead) : NaN;
+  const latestValue = ({ points }: PlottedLine): number => valueAt(points, Infinity);
+  const [mainLine] = plotted.every(({ node }) => node !== null)
+    ? all.toSorted((a, b) => (latestValue(b) || 0) - (latestValue(a) || 0))
+    : plotted;
+  const value = mainLine ? latestValue(mainLine) : NaN;
   const format = (one: number): string =>
     unit === 'ms' ? formatLatency(one) : formatReading(Number.isNaN(one) ? null : one, unit);
-  const words = [
+  const captionParts = [
     unit === 'ms' || unit === '%' ? '' : unit,
-    lead?.node ? `at ${lead.node}` : all.length > 1 ? `(${lead?.label ?? ''})` : '',
+    mainLine?.node ? `at ${mainLine.node}` : all.length > 1 ? `(${mainLine?.label ?? ''})` : '',
   ];
-  const wanted = (spec.top ?? 0) * (isShare(spec) ? 100 : 1);
-  const fits = wanted > 0 && series.every(({ points }) => highest(points) <= wanted);
+  const specTop = (spec.top ?? 0) * (isFractionChart(spec) ? 100 : 1);
+  const fits = specTop > 0 && series.every(({ points }) => highest(points) <= specTop);
   const top = fits
-    ? wanted
+    ? specTop
     : axisMaxOf(series, frame.range, series.some(({ points }) => highest(points) > 0) ? 0 : 1) || 1;
   return {
     id: spec.id,
     title: spec.title,
     subtitle: [
-      lead && windowLabel(lead.series, input),
-      drawn.length < all.length && `${drawn.length} of ${all.length} drawn`,
+      mainLine && windowLabel(mainLine.series, input),
+      plotted.length < all.length && `${plotted.length} of ${all.length} drawn`,
     ]
       .filter(Boolean)
       .join(', '),
     help: spec.help,
-    readings: [{ number: format(value), words: words.filter(Boolean).join(' '), ink: 'ink' }],
+    readings: [{ number: format(value), words: captionParts.filter(Boolean).join(' '), ink: 'ink' }],
     series,
     top,
     topLabel: format(top),
@@ -155,7 +155,7 @@ export function labChart(input: LabChartInput): Chart {
 /** The chart with the spread over other seeds behind its lines. */
 export function withSpreads(chart: Chart, bands: readonly SpreadBand[]): Chart {
   const factor = chart.table.unit === '%' ? 100 : 1;
-  const behind = bands.flatMap(({ label, points }): Series | [] => {
+  const spreadSeries = bands.flatMap(({ label, points }): Series | [] => {
     const ink = chart.series.find(({ id }) => id === label)?.ink;
     const range = points.map(([sec, low, high]) => ({
       us: sec * 1e6,
@@ -164,5 +164,5 @@ export function withSpreads(chart: Chart, bands: readonly SpreadBand[]): Chart {
     }));
     return ink ? { id: label + SPREAD_SUFFIX, ink, fill: 'tint', points: range } : [];
   });
-  return behind.length === 0 ? chart : { ...chart, series: [...behind, ...chart.series] };
+  return spreadSeries.length === 0 ? chart : { ...chart, series: [...spreadSeries, ...chart.series] };
 }

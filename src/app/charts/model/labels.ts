@@ -34,26 +34,26 @@ function overlap(a: Box, b: Box): boolean {
 
 export class Labels {
   readonly placed: Label[] = [];
-  private readonly size: number;
+  private readonly fontSize: number;
 
   constructor(fontSize: number) {
-    this.size = fontSize;
+    this.fontSize = fontSize;
   }
 
   widthOf(text: string): number {
-    return widthOf(text, { size: this.size, isBold: true });
+    return widthOf(text, { size: this.fontSize, isBold: true });
   }
 
   shortened(text: string, width: number): string {
-    let kept = text;
-    while (kept.length > 1 && this.widthOf(kept) > width) kept = `${kept.slice(0, -2).trimEnd()}…`;
-    return kept;
+    let truncated = text;
+    while (truncated.length > 1 && this.widthOf(truncated) > width) truncated = `${truncated.slice(0, -2).trimEnd()}…`;
+    return truncated;
   }
 
   boxOf({ text, x, y, anchor, isBold }: Label): Box {
-    const width = widthOf(text, { size: this.size, isBold });
+    const width = widthOf(text, { size: this.fontSize, isBold });
     const left = x - { start: 0, middle: width / 2, end: width }[anchor];
-    return { x: left - 1, y: y - 0.8 * this.size, width: width + 2, height: this.size };
+    return { x: left - 1, y: y - 0.8 * this.fontSize, width: width + 2, height: this.fontSize };
   }
 
   put(label: Label): void {
@@ -72,17 +72,17 @@ export class Labels {
   }
 
   /** Places the label of each series above or below one of its anchors, at the position with the lowest cost. */
-  labelSeries(chart: Chart, range: Range, plot: Box, lines: readonly Box[]): void {
-    const at = ({ us }: Point, value: number) => ({
+  labelSeries(chart: Chart, range: Range, plot: Box, faultLines: readonly Box[]): void {
+    const toPixels = ({ us }: Point, value: number) => ({
       x: plot.x + pixelOf(range, plot.width, us),
       y: plot.y + plot.height * (1 - Math.min(1, value / chart.top)),
     });
-    const drawn = chart.series.flatMap(({ points, fill, stroke = 1 }) =>
+    const seriesBoxes = chart.series.flatMap(({ points, fill, stroke = 1 }) =>
       points.flatMap((point, i): Box | [] => {
         const before = points[i - 1];
         if (!before || Number.isNaN(before.value + point.value)) return [];
-        const [a, b] = [at(before, before.value), at(point, point.value)];
-        const bottom = fill === 'solid' ? at(point, point.base ?? 0).y : Math.max(a.y, b.y);
+        const [a, b] = [toPixels(before, before.value), toPixels(point, point.value)];
+        const bottom = fill === 'solid' ? toPixels(point, point.base ?? 0).y : Math.max(a.y, b.y);
         return {
           x: a.x - stroke / 2,
           y: Math.min(a.y, b.y) - stroke / 2,
@@ -95,16 +95,16 @@ export class Labels {
       if (!label) continue;
       const text = this.shortened(label.text, plot.width);
       const half = this.widthOf(text) / 2;
-      const inside = label.anchors.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
-      const anchors = inside.filter((_, i) => i % Math.ceil(inside.length / MAX_ANCHORS) === 0);
-      const places = anchors.flatMap((anchor, i) => {
-        const { x, y } = at(anchor, anchor.value);
+      const visibleAnchors = label.anchors.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
+      const anchors = visibleAnchors.filter((_, i) => i % Math.ceil(visibleAnchors.length / MAX_ANCHORS) === 0);
+      const placements = anchors.flatMap((anchor, i) => {
+        const { x, y } = toPixels(anchor, anchor.value);
         // Shifting a label sideways may keep it off the vertical line of a fault.
         const middles = [x, x + half + GAP, x - half - GAP].map((one) =>
           Math.min(plot.x + plot.width - half, Math.max(plot.x + half, one)),
         );
-        const above = Math.max(0.8 * this.size, y - GAP - 2);
-        const baselines = [above, y + GAP + this.size, above - this.size - 1];
+        const above = Math.max(0.8 * this.fontSize, y - GAP - 2);
+        const baselines = [above, y + GAP + this.fontSize, above - this.fontSize - 1];
         const candidates = baselines.flatMap((baseline, row) =>
           middles.map((middle, shift) => ({ baseline, middle, way: row + (shift > 0 ? 0.9 : 0) })),
         );
@@ -118,14 +118,14 @@ export class Labels {
             isBold: true,
             hasHalo: true,
           };
-          if (baseline < 0.8 * this.size || baseline > plot.y + plot.height - 2 || !this.isFree(one))
+          if (baseline < 0.8 * this.fontSize || baseline > plot.y + plot.height - 2 || !this.isFree(one))
             return [];
           const box = this.boxOf(one);
-          const covers = [...drawn, ...lines].some((other) => overlap(box, other));
+          const covers = [...seriesBoxes, ...faultLines].some((other) => overlap(box, other));
           return { one, cost: i + penalty * (COVERING_COST / 3) + (covers ? COVERING_COST : 0) };
         });
       });
-      const [best] = places.sort((a, b) => a.cost - b.cost);
+      const [best] = placements.sort((a, b) => a.cost - b.cost);
       if (best) this.put(best.one);
     }
   }

@@ -38,11 +38,11 @@ function isStuckNow(input: SignalInput): boolean {
   return isStuck(input, now) && isStuck(input, windows.findLast(({ toUs }) => toUs === now.toUs) ?? now);
 }
 
-function waitingSeries(input: SignalInput): Series[] {
+function pendingSeries(input: SignalInput): Series[] {
   const { data, atUs } = input;
-  const whole = data.windows.filter((one) => one.toUs <= atUs || isStuckNow(input));
-  const points = whole.flatMap((window, i): Point[] => {
-    const [us, before] = [Math.min(window.toUs, atUs), whole[i - 1]];
+  const completeWindows = data.windows.filter((one) => one.toUs <= atUs || isStuckNow(input));
+  const points = completeWindows.flatMap((window, i): Point[] => {
+    const [us, before] = [Math.min(window.toUs, atUs), completeWindows[i - 1]];
     if (!isStuck(input, window)) return [{ us, value: NaN }];
     const end = { us, value: window.waitingMs };
     if (before && isStuck(input, before)) return [end];
@@ -59,14 +59,14 @@ function waitingSeries(input: SignalInput): Series[] {
 
 function p99Series(input: SignalInput): Series[] {
   const { data, atUs, lab } = input;
-  const single = hasFewRequests(data) && data.latencies ? pointsFromPairs(data.latencies) : null;
-  const all = single?.toReversed() ?? anchorsOf(data.windows, ({ p99Ms }) => p99Ms);
+  const perRequest = hasFewRequests(data) && data.latencies ? pointsFromPairs(data.latencies) : null;
+  const all = perRequest?.toReversed() ?? anchorsOf(data.windows, ({ p99Ms }) => p99Ms);
   const peak = highest(all);
   const isPeak = peak > 2 * (data.now.p99Ms || Infinity);
   const label = isPeak
     ? { text: `peak ${latencyFormat(lab)(peak)}`, anchors: all.filter(({ value }) => value === peak) }
-    : { text: single ? 'one request' : 'p99', anchors: all };
-  if (single) return [{ id: 'requests', ink: 'acc', points: dots(single), stroke: 6, label }];
+    : { text: perRequest ? 'one request' : 'p99', anchors: all };
+  if (perRequest) return [{ id: 'requests', ink: 'acc', points: dots(perRequest), stroke: 6, label }];
   const points = steps(data.windows, ({ p99Ms }) => p99Ms, atUs);
   return [{ id: 'p99', ink: 'acc', points, fill: 'tint', stroke: 2, label }];
 }
@@ -90,15 +90,15 @@ export function latencyChart(input: SignalInput): Chart {
   const { now } = data;
   const format = latencyFormat(lab);
   const compared = comparisonSeries(input, ({ fromUs, p99Ms }) => {
-    const own = data.windows.find((window) => window.fromUs === fromUs)?.p99Ms ?? NaN;
-    return !other?.isFirstRun || Number.isNaN(own) || differsByHalf(own, p99Ms) ? p99Ms : NaN;
+    const ownP99Ms = data.windows.find((window) => window.fromUs === fromUs)?.p99Ms ?? NaN;
+    return !other?.isFirstRun || Number.isNaN(ownP99Ms) || differsByHalf(ownP99Ms, p99Ms) ? p99Ms : NaN;
   });
-  const series = [...p99Series(input), ...waitingSeries(input), ...compared, ...p50Series(input)].slice(
+  const series = [...p99Series(input), ...pendingSeries(input), ...compared, ...p50Series(input)].slice(
     0,
     MAX_SERIES,
   );
-  const isWaiting = !present && isStuckNow(input);
-  const reading: Reading = isWaiting
+  const showsPending = !present && isStuckNow(input);
+  const reading: Reading = showsPending
     ? { number: format(now.waitingMs), words: 'oldest pending', ink: 'warn' }
     : {
         number: format(now.p99Ms),
@@ -111,7 +111,7 @@ export function latencyChart(input: SignalInput): Chart {
   return {
     id: 'latency',
     title: 'Latency',
-    subtitle: windowSubtitle(input, isWaiting ? p99 : lab.waits?.title, false),
+    subtitle: windowSubtitle(input, showsPending ? p99 : lab.waits?.title, false),
     help: 'p99 is the time within which 99 % of the requests completed, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. The amber dotted line, “pending”, is the age of the oldest request in flight.',
     readings: [reading],
     series,

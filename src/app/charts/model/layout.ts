@@ -35,24 +35,24 @@ const FADE_OPACITY = 0.6;
 const FAULT_ROWS = 3;
 
 function plotOf(chart: Chart, { width, height, fontSize, namesFaults }: ChartStyle): Box {
-  const names = [
+  const axisLabels = [
     chart.topLabel,
     ...(chart.notes ?? []).flatMap(({ text, us }) => (us === undefined ? text : [])),
   ];
   // A minimum margin keeps the plot from shifting when the axis label changes.
   const x =
     Math.ceil(
-      Math.max(2.6 * fontSize, ...names.map((name) => widthOf(name, { size: fontSize }) + fontSize / 4)),
+      Math.max(2.6 * fontSize, ...axisLabels.map((name) => widthOf(name, { size: fontSize }) + fontSize / 4)),
     ) + 6;
   const y = namesFaults ? fontSize + 5 : Math.ceil(fontSize / 2) + 1;
   return { x, y, width: Math.max(1, width - x - 5), height: Math.max(1, height - y - fontSize - 6) };
 }
 
-function addAxisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, size: number): void {
+function addAxisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, fontSize: number): void {
   const { range, playheadUs, forecast } = frame;
-  const y = plot.y + plot.height + size + 3;
+  const y = plot.y + plot.height + fontSize + 3;
   const xOf = (us: number): number => plot.x + pixelOf(range, plot.width, us);
-  const yOf = (value: number): number => plot.y + plot.height * (1 - value / chart.top) + size * 0.35;
+  const yOf = (value: number): number => plot.y + plot.height * (1 - value / chart.top) + fontSize * 0.35;
   const isNow =
     forecast === undefined && playheadUs <= range.toUs && xOf(playheadUs) > plot.x + plot.width * 0.9;
   labels.put({ text: chart.topLabel, x: plot.x - 6, y: yOf(chart.top), anchor: 'end', ink: 'ink3' });
@@ -68,7 +68,7 @@ function addAxisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, si
     labels.putIfFree({ text: 'now', x: xOf(playheadUs), y, anchor: 'middle', ink: 'ink2' });
   const rowPx = plot.height / chart.top;
   for (const { text, value, ink, us, withinUs = 0 } of chart.notes ?? []) {
-    const fits = widthOf(text, { size, isBold: true }) + 4 < xOf(withinUs) - xOf(0) && rowPx >= size;
+    const fits = widthOf(text, { size: fontSize, isBold: true }) + 4 < xOf(withinUs) - xOf(0) && rowPx >= fontSize;
     if (us === undefined) labels.putIfFree({ text, x: plot.x - 6, y: yOf(value), anchor: 'end', ink });
     else if (fits) labels.put({ text, x: xOf(us), y: yOf(value), anchor: 'middle', ink, isBold: true });
   }
@@ -82,15 +82,15 @@ function addFaultLabels(
   style: ChartStyle,
   rows: number,
 ): void {
-  const named =
+  const labelledFaults =
     forecast === undefined
       ? faults.toReversed()
       : [{ fromUs: playheadUs, toUs: range.toUs, words: forecast }];
-  for (const { fromUs, toUs, words } of named) {
+  for (const { fromUs, toUs, words } of labelledFaults) {
     if (words === '' || toUs < range.fromUs || fromUs > range.toUs) continue;
     const text = labels.shortened(words, style.width - plot.x - 4);
-    const wanted = plot.x + Math.max(0, pixelOf(range, plot.width, fromUs)) + 4;
-    const x = Math.min(wanted, style.width - labels.widthOf(text));
+    const preferredX = plot.x + Math.max(0, pixelOf(range, plot.width, fromUs)) + 4;
+    const x = Math.min(preferredX, style.width - labels.widthOf(text));
     for (let row = 0; row < rows; row++) {
       const y = plot.y - 5 + row * (style.fontSize + 4);
       if (labels.putIfFree({ text, x, y, anchor: 'start', ink: 'you', isBold: true, hasHalo: true })) break;
@@ -107,12 +107,12 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
   const plot = plotOf(chart, style);
   const xOf = (us: number): number =>
     plot.x + Math.min(plot.width, Math.max(0, pixelOf(range, plot.width, us)));
-  const across = (fromUs: number, toUs: number): Box => ({
+  const bandBetween = (fromUs: number, toUs: number): Box => ({
     ...plot,
     x: xOf(fromUs),
     width: xOf(toUs) - xOf(fromUs),
   });
-  const line = (us: number, ink: Ink): Patch => ({
+  const verticalLine = (us: number, ink: Ink): Patch => ({
     ...plot,
     x: xOf(us) - 0.75,
     width: 1.5,
@@ -121,7 +121,7 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
   });
   const under: Patch[] = [
     ...(style.namesFaults && !chart.notes ? faults : []).map(({ fromUs, toUs }): Patch => ({
-      ...across(fromUs, toUs),
+      ...bandBetween(fromUs, toUs),
       ink: 'you',
       opacity: 0.09,
     })),
@@ -134,7 +134,7 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
       ? []
       : [
           {
-            ...across(paleFromUs, range.toUs),
+            ...bandBetween(paleFromUs, range.toUs),
             // A series may reach into the margin.
             width: style.width - xOf(paleFromUs),
             y: plot.y + 1,
@@ -145,8 +145,8 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
         ]),
     ...faults
       .filter(({ fromUs }) => fromUs >= range.fromUs && fromUs <= range.toUs)
-      .map(({ fromUs }) => line(fromUs, 'you')),
-    ...(forecast === undefined ? [] : [line(playheadUs, 'ink')]),
+      .map(({ fromUs }) => verticalLine(fromUs, 'you')),
+    ...(forecast === undefined ? [] : [verticalLine(playheadUs, 'ink')]),
   ];
   const labels = new Labels(style.fontSize);
   addAxisLabels(chart, frame, plot, labels, style.fontSize);

@@ -30,7 +30,7 @@ interface Curve {
   words: string;
 }
 
-const FAILED: Counted = { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' };
+const FAILED_REQUESTS: Counted = { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' };
 const MIN_TOP = 4;
 
 /** During a lesson step the chart plots the same samples from which the narration is written. */
@@ -48,35 +48,35 @@ function trackPoints(
     .filter(({ us }) => us <= untilUs);
 }
 
-function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, figure: Counted): [Curve, Curve?] {
+function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, metric: Counted): [Curve, Curve?] {
   const { staged, firstRun } = step;
   const recovery = atUs >= staged.toldUs ? step.recovery : undefined;
-  const isCount = figure.stat === 'count';
-  const earlier = isCount ? [] : pointsFromPairs(data.points).filter(({ us }) => us < staged.now.atUs);
+  const isCount = metric.stat === 'count';
+  const pointsBeforeStep = isCount ? [] : pointsFromPairs(data.points).filter(({ us }) => us < staged.now.atUs);
   const curveOf = (track: LessonRunSeries, words: string, before: Point[]): Curve => {
     const points = [...before, ...trackPoints(staged, track, atUs, recovery !== undefined)];
     return { points, value: points.at(-1)?.value ?? (isCount ? 0 : NaN), words };
   };
-  if (!firstRun?.figure) return [curveOf(staged.now, recovery ?? figure.says, earlier)];
-  const isSame = firstRun.figure.says === figure.says;
-  const { before, now } = isSame ? firstRun.names : { before: firstRun.figure.says, now: figure.says };
+  if (!firstRun?.figure) return [curveOf(staged.now, recovery ?? metric.says, pointsBeforeStep)];
+  const isSameMetric = firstRun.figure.says === metric.says;
+  const { before, now } = isSameMetric ? firstRun.names : { before: firstRun.figure.says, now: metric.says };
   // "With it" only makes sense after a sentence that names the fix, so derive a label that stands alone.
-  const own = now === 'with it' ? before.replace(/^without/, 'with') : now;
-  const unit = isSame ? (/^m?s /.exec(figure.says)?.[0] ?? '') : '';
-  return [curveOf(staged.now, unit + own, earlier), curveOf(staged.before, unit + before, [])];
+  const current = now === 'with it' ? before.replace(/^without/, 'with') : now;
+  const unit = isSameMetric ? (/^m?s /.exec(metric.says)?.[0] ?? '') : '';
+  return [curveOf(staged.now, unit + current, pointsBeforeStep), curveOf(staged.before, unit + before, [])];
 }
 
-function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, figure: Counted): [Curve, Curve?] {
-  const says = data.member ? figure.says.replace(data.member.named, data.member.fullest) : figure.says;
+function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, metric: Counted): [Curve, Curve?] {
+  const says = data.member ? metric.says.replace(data.member.named, data.member.fullest) : metric.says;
   const words = frame.forecast === undefined ? says : `${says} at ${formatTime(atUs)}`;
-  const own = { points: pointsFromPairs(data.points), value: data.value, words };
-  if (!other) return [own];
+  const current = { points: pointsFromPairs(data.points), value: data.value, words };
+  if (!other) return [current];
   const points = pointsFromPairs(other.data.points).filter(({ us }) => us <= atUs);
   const value = valueAt(points, atUs);
   return Number.isNaN(value)
-    ? [own]
+    ? [current]
     : [
-        { ...own, words: 'in this run' },
+        { ...current, words: 'in this run' },
         { points, value, words: other.name },
       ];
 }
@@ -90,14 +90,14 @@ function subtitleOf({ stat }: Counted, { member, sinceUs }: LessonChartData, { f
 function inksOf(
   step: ChartedStep | null,
   { value, points }: Curve,
-  isCaused: boolean,
+  isAfterFault: boolean,
   atUs: number,
 ): { curve: Ink; number: Ink } {
   if (step?.tone === 'fixed' && value === 0 && atUs < step.staged.toldUs)
     return { curve: 'acc', number: 'ink' };
   if (step?.tone === 'fixed')
     return { curve: highest(points) > 0 ? 'bad' : 'ok', number: value === 0 ? 'ok' : 'ink' };
-  if (!isCaused) return { curve: 'acc', number: 'ink' };
+  if (!isAfterFault) return { curve: 'acc', number: 'ink' };
   const curve = step?.tone === 'cost' ? 'warn' : 'bad';
   return { curve, number: value > 0 ? curve : 'ink' };
 }
@@ -109,17 +109,17 @@ function readingOf({ value, words }: Curve, ink: Ink): Reading {
 
 export function lessonChart(input: LessonInput): Chart {
   const { subject, data, frame, atUs } = input;
-  const figure = subject.figure ?? FAILED;
+  const metric = subject.figure ?? FAILED_REQUESTS;
   const step = subject.figure && frame.forecast === undefined ? stepAt(subject, atUs) : null;
-  const [own, other] = step ? curvesInStep(input, step, figure) : curvesInFreePlay(input, figure);
+  const [current, other] = step ? curvesInStep(input, step, metric) : curvesInFreePlay(input, metric);
   const recovery = step && atUs >= step.staged.toldUs ? step.recovery : undefined;
   const { curve, number } = inksOf(
     step ?? subject.step,
-    own,
+    current,
     data.sinceUs > 0 && data.sinceUs <= atUs + 1,
     atUs,
   );
-  const end = (course: Curve): Point[] => dots(course.points.slice(-1));
+  const endDot = (ofRun: Curve): Point[] => dots(ofRun.points.slice(-1));
   const series: Series[] = [
     ...(other
       ? [
@@ -131,26 +131,26 @@ export function lessonChart(input: LessonInput): Chart {
             stroke: 1.5,
             dash: '4 4',
           } as const,
-          { id: 'other end', ink: 'ink2', points: end(other), stroke: 8 } as const,
+          { id: 'other end', ink: 'ink2', points: endDot(other), stroke: 8 } as const,
         ]
       : []),
     // A solid fill would hide a comparison run that is lower.
     {
       id: 'own',
       ink: curve,
-      points: own.points,
+      points: current.points,
       stroke: 2,
-      fill: curve === 'acc' || (other && other.value < own.value) ? 'tint' : 'solid',
+      fill: curve === 'acc' || (other && other.value < current.value) ? 'tint' : 'solid',
     },
-    { id: 'own end', ink: curve, points: end(own), stroke: 8 },
+    { id: 'own end', ink: curve, points: endDot(current), stroke: 8 },
   ];
-  const readings = [...(other ? [readingOf(other, 'ink2')] : []), readingOf(own, number)];
+  const readings = [...(other ? [readingOf(other, 'ink2')] : []), readingOf(current, number)];
   const top = axisMaxOf(series, frame.range, Math.max(MIN_TOP, recovery ? 0 : input.leastTop));
-  const title = recovery ?? figure.title ?? figure.says;
+  const title = recovery ?? metric.title ?? metric.says;
   return {
     id: 'lesson',
     title: title.charAt(0).toUpperCase() + title.slice(1),
-    subtitle: recovery ? 'now' : subtitleOf(figure, data, frame),
+    subtitle: recovery ? 'now' : subtitleOf(metric, data, frame),
     help: 'The key metric of this lab. A total counts from the first fault or change.',
     isLesson: true,
     readings: readings.sort((a, b) => (b.value ?? 0) - (a.value ?? 0) || 0),
@@ -159,8 +159,8 @@ export function lessonChart(input: LessonInput): Chart {
     topLabel: formatLessonNumber(top),
     table: {
       unit: '',
-      columns: [own, ...(other ? [other] : [])].map(({ words, points }) => ({
-        title: other ? words : figure.says,
+      columns: [current, ...(other ? [other] : [])].map(({ words, points }) => ({
+        title: other ? words : metric.says,
         points,
       })),
     },

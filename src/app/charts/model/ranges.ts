@@ -43,11 +43,11 @@ export function rangeBetween(aUs: number, bUs: number, headUs: number): Range {
 }
 
 /** A range that is longer or shorter by a factor, while one time keeps its position. */
-export function zoomBy(range: Range, aboutUs: number, factor: number, headUs: number): Range {
+export function zoomBy(range: Range, centreUs: number, factor: number, headUs: number): Range {
   const width = range.toUs - range.fromUs;
-  const wanted = Math.max(MIN_RANGE_US, width * factor);
-  const share = (aboutUs - range.fromUs) / width;
-  return fitIntoRun(aboutUs - share * wanted, wanted, headUs);
+  const zoomedWidth = Math.max(MIN_RANGE_US, width * factor);
+  const fraction = (centreUs - range.fromUs) / width;
+  return fitIntoRun(centreUs - fraction * zoomedWidth, zoomedWidth, headUs);
 }
 
 function fitIntoRun(fromUs: number, widthUs: number, headUs: number): Range {

@@ -33,8 +33,8 @@ function tableRows({ table, node }: Chart, us: number): Readout['rows'] {
   });
 }
 
-/** @param pointed the hovered chart, whose own lines are listed along with the signals */
-export function readoutAt(row: Row, lab: LabSignals, pointed: Chart, us: number): Readout | null {
+/** @param hovered the hovered chart, whose own lines are listed along with the signals */
+export function readoutAt(row: Row, lab: LabSignals, hovered: Chart, us: number): Readout | null {
   const { signals, atUs, first, other } = row;
   const one = signals.windows.find(({ fromUs, toUs }) => fromUs <= us && us < toUs);
   if (!one) return null;
@@ -42,7 +42,7 @@ export function readoutAt(row: Row, lab: LabSignals, pointed: Chart, us: number)
     perSec > 0 || isAlways ? [[name, `${formatRate(perSec)} req/s`]] : [];
   const latency = latencyFormat(lab);
   const compared = other?.windows.find(({ fromUs, toUs }) => fromUs === one.fromUs && toUs === one.toUs);
-  const ofOther: Readout['rows'] =
+  const comparisonRows: Readout['rows'] =
     other && compared
       ? [
           ...rate(`throughput, ${other.name}`, compared.throughput, true),
@@ -52,7 +52,7 @@ export function readoutAt(row: Row, lab: LabSignals, pointed: Chart, us: number)
   // Explains the amber dotted line of the latency chart.
   const pending: Readout['rows'] =
     one.waitingMs > (one.p99Ms || 0) ? [['oldest pending request', latency(one.waitingMs)]] : [];
-  const ofSignals: Readout['rows'] = [
+  const signalRows: Readout['rows'] = [
     ...rate('offered', one.offered, true),
     ...rate('ok', one.ok, true),
     ...rate('fallback', one.fallback),
@@ -63,17 +63,17 @@ export function readoutAt(row: Row, lab: LabSignals, pointed: Chart, us: number)
     ...pending,
     ...(signals.hasCache ? [['hit ratio', formatRatio(one.hitRatio)] as [string, string]] : []),
     ['in flight', formatRate(one.inFlight)],
-    ...ofOther,
+    ...comparisonRows,
   ];
   const isSignal = (chart: Chart): boolean => SIGNAL_CHART_IDS.some((id) => id === chart.id);
-  const own = [...new Set([...first.filter(({ isLesson }) => isLesson), pointed])].filter(
+  const otherCharts = [...new Set([...first.filter(({ isLesson }) => isLesson), hovered])].filter(
     (chart) => !isSignal(chart) && !chart.notes,
   );
   const endUs = Math.min(one.toUs, atUs);
   return {
     window: one,
     title: `${one.fromUs / 1e6} to ${formatTime(one.toUs)}${one.toUs > atUs ? ', so far' : ''}`,
-    rows: [...own.flatMap((chart) => tableRows(chart, endUs)), ...(first.some(isSignal) ? ofSignals : [])],
+    rows: [...otherCharts.flatMap((chart) => tableRows(chart, endUs)), ...(first.some(isSignal) ? signalRows : [])],
   };
 }
 
@@ -90,6 +90,6 @@ export function describeFaults({ faults, range }: Frame): string {
   const shown = faults.filter(
     ({ fromUs, toUs, words }) => words !== '' && toUs >= range.fromUs && fromUs <= range.toUs,
   );
-  const named = shown.map(({ fromUs, words }) => `${words} at ${formatTime(fromUs)}`);
-  return named.length === 0 ? '' : `Marked: ${named.join('; ')}.`;
+  const faultTexts = shown.map(({ fromUs, words }) => `${words} at ${formatTime(fromUs)}`);
+  return faultTexts.length === 0 ? '' : `Marked: ${faultTexts.join('; ')}.`;
 }

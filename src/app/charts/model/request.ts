@@ -54,32 +54,32 @@ const NODE_GAUGES = [
 
 export function nodeSpecs({ node, opened, charts }: RowConfig): ChartSpec[] {
   return NODE_GAUGES.flatMap(({ metric, title, unit }) => {
-    const known = charts === 'all' && opened.metrics.find(({ name }) => name === `${node ?? ''}.${metric}`);
-    if (!known) return [];
+    const gauge = charts === 'all' && opened.metrics.find(({ name }) => name === `${node ?? ''}.${metric}`);
+    if (!gauge) return [];
     return {
       id: `node-${metric}`,
       title,
       unit,
-      help: known.help,
-      series: [{ label: title, metric: known.name, stat: 'last' }],
+      help: gauge.help,
+      series: [{ label: title, metric: gauge.name, stat: 'last' }],
     };
   });
 }
 
-export function labSpecs(setting: RowConfig): ChartSpec[] {
-  const { lab, charts, opened } = setting;
-  if (charts === 'all') return [...outcomeSpecs(setting), ...lab.charts];
+export function labSpecs(config: RowConfig): ChartSpec[] {
+  const { lab, charts, opened } = config;
+  if (charts === 'all') return [...outcomeSpecs(config), ...lab.charts];
   if (charts === 'row') return hasRequests(opened) ? [] : lab.charts.slice(0, LAB_CHARTS_IN_ROW);
   return lab.charts.filter(({ id }) => id === currentChartId(charts.id, lab.charts));
 }
 
 export function rowRequestOf(
-  setting: RowConfig,
+  config: RowConfig,
   range: Range,
   playheadUs: number,
   isForecast = false,
 ): ChartRowRequest {
-  const { lab, subject, shown, charts } = setting;
+  const { lab, subject, shown, charts } = config;
   const { figure, step } = subject;
   return {
     range: { fromUs: range.fromUs, toUs: range.toUs },
@@ -90,8 +90,8 @@ export function rowRequestOf(
       pressUs: step?.staged.now.atUs,
       acts: step ? figure?.acts?.metric : undefined,
     },
-    specs: [...labSpecs(setting), ...nodeSpecs(setting)],
-    node: charts === 'all' ? setting.node : undefined,
+    specs: [...labSpecs(config), ...nodeSpecs(config)],
+    node: charts === 'all' ? config.node : undefined,
   };
 }
 

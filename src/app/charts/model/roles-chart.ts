@@ -38,7 +38,7 @@ function serverLanes({ nodes, marks }: RolesInput): Lane[] {
 
 /** The periods of a range in which no running server has the role of the leader. */
 function leaderlessPeriods(lanes: readonly Lane[], { fromUs, toUs }: Range): Range[] {
-  const led = lanes
+  const leaderSpans = lanes
     .flatMap((lane) =>
       spansIn(lane, fromUs, toUs, toUs).filter(
         (span) => !span.paused && roleStyleOf(span, familyOf(lane)) === 'leader',
@@ -47,14 +47,14 @@ function leaderlessPeriods(lanes: readonly Lane[], { fromUs, toUs }: Range): Ran
     .sort((a, b) => a.fromUs - b.fromUs);
   const gaps: Range[] = [];
   let us = fromUs;
-  for (const span of [...led, { fromUs: toUs, toUs }]) {
+  for (const span of [...leaderSpans, { fromUs: toUs, toUs }]) {
     if (span.fromUs > us) gaps.push({ fromUs: us, toUs: span.fromUs });
     us = Math.max(us, span.toUs);
   }
   return gaps;
 }
 
-function box({ fromUs, toUs }: Range, base: number, value: number): Point[] {
+function boxPoints({ fromUs, toUs }: Range, base: number, value: number): Point[] {
   return [
     { us: fromUs, base, value },
     { us: toUs, base, value },
@@ -64,15 +64,15 @@ function box({ fromUs, toUs }: Range, base: number, value: number): Point[] {
 
 function barOf(lane: Lane, span: Span): { ink: Ink; isHatched: boolean; thick: number; text: string } {
   const family = familyOf(lane);
-  const [look, epoch] = [roleStyleOf(span, family), epochOf(span, family)];
+  const [roleStyle, epoch] = [roleStyleOf(span, family), epochOf(span, family)];
   if (span.down || span.paused)
     return { ink: 'ink3', isHatched: true, thick: BAR_HEIGHT.down ?? 0, text: span.down ? 'down' : 'paused' };
-  const leads = `${lane.words?.leader ?? 'leader'}${epoch === null ? '' : `, ${family?.epoch ?? ''} ${epoch}`}`;
+  const leaderLabel = `${lane.words?.leader ?? 'leader'}${epoch === null ? '' : `, ${family?.epoch ?? ''} ${epoch}`}`;
   return {
     ink: epochInk(epoch ?? 0),
     isHatched: false,
-    thick: BAR_HEIGHT[look] ?? DEFAULT_BAR_HEIGHT,
-    text: look === 'leader' ? leads : '',
+    thick: BAR_HEIGHT[roleStyle] ?? DEFAULT_BAR_HEIGHT,
+    text: roleStyle === 'leader' ? leaderLabel : '',
   };
 }
 
@@ -86,22 +86,22 @@ export function rolesChart(input: RolesInput): Chart {
     id: 'no leader',
     ink: 'bad',
     fill: 'tint',
-    points: gaps.flatMap((gap) => box(gap, 0, lanes.length)),
+    points: gaps.flatMap((gap) => boxPoints(gap, 0, lanes.length)),
   });
   const notes = lanes.flatMap((lane, i): NonNullable<Chart['notes']> => {
     const value = lanes.length - i - 0.5;
-    const named = spansIn(lane, range.fromUs, range.toUs, playheadUs).flatMap((span) => {
+    const barLabels = spansIn(lane, range.fromUs, range.toUs, playheadUs).flatMap((span) => {
       const { ink, isHatched, thick, text } = barOf(lane, span);
       const id = `${ink} ${isHatched}`;
       const one = series.get(id) ?? { id, ink, fill: isHatched ? 'hatch' : 'solid', points: [] };
-      one.points.push(...box(span, value - thick / 2, value + thick / 2));
+      one.points.push(...boxPoints(span, value - thick / 2, value + thick / 2));
       series.set(id, one);
-      const place = { us: (span.fromUs + span.toUs) / 2, withinUs: span.toUs - span.fromUs };
+      const position = { us: (span.fromUs + span.toUs) / 2, withinUs: span.toUs - span.fromUs };
       return text === ''
         ? []
-        : { text, value, ink: isHatched ? ('ink' as const) : ('panel' as const), ...place };
+        : { text, value, ink: isHatched ? ('ink' as const) : ('panel' as const), ...position };
     });
-    return [{ text: lane.node, value, ink: 'ink2' }, ...named];
+    return [{ text: lane.node, value, ink: 'ink2' }, ...barLabels];
   });
   const leaderlessUs = leaderlessPeriods(lanes, { fromUs: sinceUs, toUs: playheadUs }).reduce(
     (sum, gap) => sum + gap.toUs - gap.fromUs,

@@ -52,10 +52,10 @@ function faultsOf({ clips, subject, data }: RowInput): Fault[] {
       toUs: us,
       words: `${node} ${figure?.acts?.says ?? ''}`,
     }));
-  const past = bandsFor(clips).filter(({ input }) => input.atUs <= data.atUs + 1);
-  return past.map((clip, i) => {
+  const startedClips = bandsFor(clips).filter(({ input }) => input.atUs <= data.atUs + 1);
+  return startedClips.map((clip, i) => {
     const { atUs, action, target } = clip.input;
-    const isReplaced = action === 'set' && past.slice(i + 1).some(({ input }) => input.target === target);
+    const isReplaced = action === 'set' && startedClips.slice(i + 1).some(({ input }) => input.target === target);
     return {
       fromUs: atUs,
       toUs: isMoment(clip) ? atUs : Math.min(data.atUs, clip.endsAtUs ?? Infinity),
@@ -101,7 +101,7 @@ function lessonOf(input: RowInput, frame: Frame): Chart[] {
   const isUnaffected =
     !subject.step && lesson.sinceUs > 0 && !(highest(pointsFromPairs(lesson.points)) > 0 || lesson.value > 0);
   const showsFailed = isUnaffected && failed !== null && failed.value > 0;
-  const before =
+  const compared =
     other?.isFirstRun === false && !forecast ? other.data[showsFailed ? 'failed' : 'lesson'] : null;
   return [
     lessonChart({
@@ -109,7 +109,7 @@ function lessonOf(input: RowInput, frame: Frame): Chart[] {
       data: showsFailed ? failed : lesson,
       frame,
       atUs,
-      other: other && before ? { name: other.name, data: before } : undefined,
+      other: other && compared ? { name: other.name, data: compared } : undefined,
       leastTop: earlier?.find(({ isLesson }) => isLesson)?.top ?? 0,
     }),
   ];
@@ -118,8 +118,8 @@ function lessonOf(input: RowInput, frame: Frame): Chart[] {
 function declaredCharts(input: RowInput, frame: Frame): { own: Chart[]; ofNode: Chart[] } {
   const { opened, absent, forecast, other, node } = input;
   const { charts, stepUs, atUs } = forecast?.data ?? input.data;
-  const own = labSpecs(input);
-  const all = [...own, ...nodeSpecs(input)].flatMap((spec) => {
+  const labCharts = labSpecs(input);
+  const all = [...labCharts, ...nodeSpecs(input)].flatMap((spec) => {
     const data = charts.find(({ id }) => id === spec.id);
     const compared =
       other?.isFirstRun === false && !forecast
@@ -133,8 +133,8 @@ function declaredCharts(input: RowInput, frame: Frame): { own: Chart[]; ofNode: 
     });
   });
   return {
-    own: all.slice(0, own.length),
-    ofNode: all.slice(own.length).map((chart) => ({ ...chart, node })),
+    own: all.slice(0, labCharts.length),
+    ofNode: all.slice(labCharts.length).map((chart) => ({ ...chart, node })),
   };
 }
 
@@ -153,7 +153,7 @@ export function rowOf(input: RowInput): Row {
   const { range, data, forecast, charts, opened, lab } = input;
   const frame = { range, playheadUs: data.atUs, faults: faultsOf(input), forecast: forecast?.words };
   const { signals, atUs } = forecast?.data ?? data;
-  const { own, ofNode } = declaredCharts(input, frame);
+  const { own: labCharts, ofNode } = declaredCharts(input, frame);
   const signalsInput = hasRequests(opened) ? signalInput(input, frame, (one) => one.signals) : null;
   const standardCharts = signalsInput
     ? [
@@ -169,13 +169,13 @@ export function rowOf(input: RowInput): Row {
       frame,
       signals,
       atUs,
-      first: [...own, ...standardCharts, ...inFlight].filter((chart) => chart.id === id),
+      first: [...labCharts, ...standardCharts, ...inFlight].filter((chart) => chart.id === id),
       more: [],
     };
   }
   const first = signalsInput
     ? [...lessonOf(input, frame), ...standardCharts]
-    : own.splice(0, MAX_LINES.inRow);
+    : labCharts.splice(0, MAX_LINES.inRow);
   // The selected node's charts come before the lab's other charts, so that they are visible without scrolling.
   return {
     frame,
@@ -183,6 +183,6 @@ export function rowOf(input: RowInput): Row {
     other: signalsInput?.other,
     atUs,
     first,
-    more: [...inFlight, ...nodeSignals(input, frame), ...ofNode, ...own],
+    more: [...inFlight, ...nodeSignals(input, frame), ...ofNode, ...labCharts],
   };
 }

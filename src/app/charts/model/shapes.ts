@@ -18,11 +18,11 @@ export function steps<W extends Range>(
   });
 }
 
-/** @param block the height of one request, if each request is drawn as a separate block */
+/** @param blockHeight the height of one request, if each request is drawn as a separate block */
 export function bars<W extends Range>(
   windows: readonly W[],
   read: (window: W) => { base: number; value: number },
-  block?: number,
+  blockHeight?: number,
 ): Point[] {
   return windows.flatMap((window) => {
     const { base, value } = read(window);
@@ -32,9 +32,9 @@ export function bars<W extends Range>(
       { us: window.toUs - margin, base: low, value: high },
       { us: window.toUs, value: GAP },
     ];
-    if (block === undefined) return value > base ? box(base, value) : [];
-    return Array.from({ length: Math.round((value - base) / block) }, (_, i) =>
-      box(base + i * block, base + (i + 1 - SPACING.blocks) * block),
+    if (blockHeight === undefined) return value > base ? box(base, value) : [];
+    return Array.from({ length: Math.round((value - base) / blockHeight) }, (_, i) =>
+      box(base + i * blockHeight, base + (i + 1 - SPACING.blocks) * blockHeight),
     ).flat();
   });
 }
@@ -73,11 +73,11 @@ const ROUND_MULTIPLES = [1, 1.5, 2, 3, 4, 5, 6, 8, 10];
 /** Leaves room for a label above the highest value. */
 const HEADROOM = 1.1;
 
-/** A round maximum for the y axis that covers the series in a time range, and is at least `least`. */
-export function axisMaxOf(series: readonly Series[], { fromUs, toUs }: Range, least: number): number {
-  const shown = series.flatMap(({ points }) => points.filter(({ us }) => us >= fromUs && us <= toUs));
-  const wanted = highest(shown) * HEADROOM;
-  if (wanted <= least) return least;
-  const power = 10 ** Math.floor(Math.log10(wanted));
-  return Number(((ROUND_MULTIPLES.find((one) => one * power >= wanted) ?? 10) * power).toPrecision(2));
+/** A round maximum for the y axis that covers the series in a time range, and is at least `minimum`. */
+export function axisMaxOf(series: readonly Series[], { fromUs, toUs }: Range, minimum: number): number {
+  const visiblePoints = series.flatMap(({ points }) => points.filter(({ us }) => us >= fromUs && us <= toUs));
+  const neededMax = highest(visiblePoints) * HEADROOM;
+  if (neededMax <= minimum) return minimum;
+  const power = 10 ** Math.floor(Math.log10(neededMax));
+  return Number(((ROUND_MULTIPLES.find((one) => one * power >= neededMax) ?? 10) * power).toPrecision(2));
 }

@@ -51,19 +51,19 @@ function clearlyExceeds(count: number, other: number): boolean {
 /** The subtitle: what is counted, and the time window of the headline number. */
 export function windowSubtitle(
   { data, present, atUs }: SignalInput,
-  what: string | undefined,
+  countedLabel: string | undefined,
   isMean: boolean,
 ): string {
   const { now, windows } = data;
   const { fromUs, toUs } = present ?? now;
-  const last = `${fromUs / 1e6}–${formatTime(toUs)}`;
-  const drawnSec = secondsOf(windows[0] ?? now);
-  const merged = drawnSec > secondsOf(now) ? `drawn per ${drawnSec} s` : undefined;
-  const ahead = forecastWindows(data, present, atUs);
-  const later = isMean
-    ? `mean of ${(ahead[0]?.fromUs ?? 0) / 1e6}–${formatTime(now.toUs)}`
+  const windowText = `${fromUs / 1e6}–${formatTime(toUs)}`;
+  const plottedSec = secondsOf(windows[0] ?? now);
+  const resolutionText = plottedSec > secondsOf(now) ? `drawn per ${plottedSec} s` : undefined;
+  const futureWindows = forecastWindows(data, present, atUs);
+  const forecastText = isMean
+    ? `mean of ${(futureWindows[0]?.fromUs ?? 0) / 1e6}–${formatTime(now.toUs)}`
     : `at ${formatTime(now.toUs)}`;
-  return [what, present ? `${last} → ${later}` : last, merged].filter(Boolean).join(', ');
+  return [countedLabel, present ? `${windowText} → ${forecastText}` : windowText, resolutionText].filter(Boolean).join(', ');
 }
 
 function forecastWindows(
@@ -72,8 +72,8 @@ function forecastWindows(
   atUs: number,
 ): Signals[] {
   const sinceUs = Math.max(present?.toUs ?? Infinity, now.toUs - FORECAST_MEAN_US);
-  const whole = windows.filter(({ fromUs, toUs }) => fromUs >= sinceUs && toUs <= atUs);
-  return whole.length > 0 ? whole : [now];
+  const completeWindows = windows.filter(({ fromUs, toUs }) => fromUs >= sinceUs && toUs <= atUs);
+  return completeWindows.length > 0 ? completeWindows : [now];
 }
 
 /** A signal now, or its mean at the end of a forecast. */
@@ -94,14 +94,14 @@ export function signalChart(
   unit: string,
   columns: Readonly<Record<string, (window: Signals) => number>>,
 ): Pick<Chart, 'paleFromUs' | 'table'> {
-  const whole = data.windows.filter(({ toUs }) => toUs <= atUs);
+  const completeWindows = data.windows.filter(({ toUs }) => toUs <= atUs);
   return {
-    paleFromUs: data.windows.at(whole.length)?.fromUs,
+    paleFromUs: data.windows.at(completeWindows.length)?.fromUs,
     table: {
       unit,
       columns: Object.entries(columns).map(([title, read]) => ({
         title,
-        points: whole.map((window) => ({ us: window.toUs, value: read(window) })),
+        points: completeWindows.map((window) => ({ us: window.toUs, value: read(window) })),
       })),
     },
   };
@@ -116,14 +116,14 @@ const STACK = [
 function outcomeBars({ data }: SignalInput): Series[] {
   const block = hasFewRequests(data) ? 1 / secondsOf(data.windows[0] ?? data.now) : undefined;
   return STACK.flatMap(({ id, ink, base }): Series | [] => {
-    const some = data.windows.filter((window) => window[id] > 0);
-    if (some.length === 0) return [];
-    const points = bars(some, (window) => ({ base: base(window), value: base(window) + window[id] }), block);
+    const nonEmpty = data.windows.filter((window) => window[id] > 0);
+    if (nonEmpty.length === 0) return [];
+    const points = bars(nonEmpty, (window) => ({ base: base(window), value: base(window) + window[id] }), block);
     // A label above a stacked bar should name its top segment.
-    const onTop = some.filter(
+    const onTop = nonEmpty.filter(
       (window) => base(window) + window[id] >= window.throughput + window.errors - 1e-9,
     );
-    const anchors = anchorsOf(onTop.length > 0 ? onTop : some, (window) => window.throughput + window.errors);
+    const anchors = anchorsOf(onTop.length > 0 ? onTop : nonEmpty, (window) => window.throughput + window.errors);
     return { id, ink, points, fill: 'solid', label: { text: id, anchors } };
   });
 }

@@ -45,18 +45,18 @@ export interface ChartedStep {
 }
 
 /**
- * @param left the index of the lesson step that the user left by an action. That step's diagram stays on screen, so for
+ * @param exitedStepIndex the index of the lesson step that the user left by an action. That step's diagram stays on screen, so for
  * a protocol lesson or a fix with a `rival` the chart keeps that step's metric.
  */
 export function subjectOf(
   lab: Lab,
   lesson: Lesson | null,
   staged: StagedLessonStep | null,
-  left = 0,
+  exitedStepIndex = 0,
 ): Subject {
   const isProtocol = lesson !== null && !('impact' in lesson);
   const fix = lesson && 'impact' in lesson ? lesson.cure : null;
-  const lessonStep = lesson && lessonStepsOf(lesson)[staged?.index ?? (isProtocol || fix?.rival ? left : 0)];
+  const lessonStep = lesson && lessonStepsOf(lesson)[staged?.index ?? (isProtocol || fix?.rival ? exitedStepIndex : 0)];
   if (!lessonStep) return { figure: null, showsRoles: false, step: null };
   const figure = countedOf(lesson, lessonStep.id, lessonStep.now.figure);
   const showsRoles = isProtocol && figure === null;

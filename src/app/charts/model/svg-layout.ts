@@ -24,9 +24,9 @@ const LONG_NUMBER = 4;
 const LESSON_NUMBERS_SHARE = 0.28;
 const LEADING = 3;
 
-const wordsInk = (ink: Ink): Ink => (ink === 'ink' ? 'ink2' : ink);
-const wordRuns = (text: string, type: Omit<TextRun, 'text'>): TextRun[] =>
-  text === '' ? [] : [{ text, ...type }];
+const captionInk = (ink: Ink): Ink => (ink === 'ink' ? 'ink2' : ink);
+const textRuns = (text: string, textStyle: Omit<TextRun, 'text'>): TextRun[] =>
+  text === '' ? [] : [{ text, ...textStyle }];
 
 function wrap(run: TextRun, width: number): TextRun[] {
   const lines: string[] = [];
@@ -40,15 +40,15 @@ function wrap(run: TextRun, width: number): TextRun[] {
 
 /** Flows groups of text runs into lines, starting at `top`. A group is split only if it is wider than a line. */
 function flow(groups: readonly TextRun[][], top: number, width: number, gap: number) {
-  const spanOf = (runs: readonly TextRun[]): number =>
+  const widthOfRuns = (runs: readonly TextRun[]): number =>
     runs.reduce((sum, run) => sum + widthOf(run.text, run) + gap / 2, -gap / 2);
   const pieces = groups.flatMap((group) =>
-    spanOf(group) <= width ? [group] : group.flatMap((run) => wrap(run, width).map((one) => [one])),
+    widthOfRuns(group) <= width ? [group] : group.flatMap((run) => wrap(run, width).map((one) => [one])),
   );
   const lines: (TextRun & { x: number })[][] = [];
   let x = Infinity;
   for (const piece of pieces.filter(({ length }) => length > 0)) {
-    if (x + spanOf(piece) > width) {
+    if (x + widthOfRuns(piece) > width) {
       lines.push([]);
       x = 0;
     }
@@ -68,10 +68,10 @@ function flow(groups: readonly TextRun[][], top: number, width: number, gap: num
   return { labels, bottom };
 }
 
-function readingRuns({ number, words, ink }: Reading, large: number, size: number): TextRun[] {
+function readingRuns({ number, words, ink }: Reading, numberScale: number, size: number): TextRun[] {
   return [
-    { text: number, size: Math.round(large * size), ink, isBold: true },
-    ...wordRuns(words, { size, ink: wordsInk(ink), isBold: true }),
+    { text: number, size: Math.round(numberScale * size), ink, isBold: true },
+    ...textRuns(words, { size, ink: captionInk(ink), isBold: true }),
   ];
 }
 
@@ -81,12 +81,12 @@ function lessonNumbers({ readings, top }: Chart, fromY: number, { width, height,
   const all = readings.map((one) =>
     readingRuns(one, isSmall ? NUMBER_SCALE.long : NUMBER_SCALE.lesson, fontSize),
   );
-  const unbroken = all.flatMap(([number, ...words]) => [
+  const singleWords = all.flatMap(([number, ...words]) => [
     ...(number ? [number] : []),
     ...words.flatMap((run) => wrap(run, 0)),
   ]);
   const column = Math.ceil(
-    Math.max(width * LESSON_NUMBERS_SHARE, ...unbroken.map((run) => widthOf(run.text, run))),
+    Math.max(width * LESSON_NUMBERS_SHARE, ...singleWords.map((run) => widthOf(run.text, run))),
   );
   let y = fromY;
   const labels = all.flatMap((runs, i) => {
@@ -110,13 +110,13 @@ function signalNumbers({ readings }: Chart, fromY: number, { width, fontSize }: 
   return { ...flow(groups, fromY, width, fontSize * 0.75), plotWidth: width };
 }
 
-export function layoutFigure(chart: Chart, frame: Frame, look: ChartStyle): FigureLayout {
-  const size = look.fontSize;
-  const title = wordRuns(`${chart.node ?? ''} ${chart.title}`.trim(), { size, ink: 'ink', isBold: true });
-  const head = flow([title, wordRuns(chart.subtitle, { size, ink: 'ink3' })], 0, look.width, size / 2);
-  const numbers = (chart.isLesson ? lessonNumbers : signalNumbers)(chart, head.bottom + LEADING, look);
-  const [y, height] = [numbers.bottom, look.height - numbers.bottom];
-  const layout = layoutChart(chart, frame, { ...look, width: numbers.plotWidth, height });
+export function layoutFigure(chart: Chart, frame: Frame, chartStyle: ChartStyle): FigureLayout {
+  const size = chartStyle.fontSize;
+  const title = textRuns(`${chart.node ?? ''} ${chart.title}`.trim(), { size, ink: 'ink', isBold: true });
+  const head = flow([title, textRuns(chart.subtitle, { size, ink: 'ink3' })], 0, chartStyle.width, size / 2);
+  const numbers = (chart.isLesson ? lessonNumbers : signalNumbers)(chart, head.bottom + LEADING, chartStyle);
+  const [y, height] = [numbers.bottom, chartStyle.height - numbers.bottom];
+  const layout = layoutChart(chart, frame, { ...chartStyle, width: numbers.plotWidth, height });
   const inPlot = layout.labels.map((label) => ({ ...label, size, y: y + label.y }));
   return { labels: [...head.labels, ...numbers.labels, ...inPlot], body: { ...layout, y, height } };
 }

@@ -7,15 +7,15 @@ import type { ChartStyle } from './layout';
 import { areaPaint, HATCH, labelPaint, linePaint, patchPaint, type Attributes, type ColourOf } from './paint';
 import { layoutFigure, type SizedLabel } from './svg-layout';
 
-const KEEPS_CASE = ['patternUnits', 'patternTransform', 'textLength', 'lengthAdjust'];
+const CAMEL_CASE_ATTRIBUTES = ['patternUnits', 'patternTransform', 'textLength', 'lengthAdjust'];
 
 function escaped(text: string): string {
-  return text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
 function element(name: string, attributes: Attributes, content = ''): string {
   const written = Object.entries(attributes).flatMap(([key, value]) => {
-    const attribute = KEEPS_CASE.includes(key)
+    const attribute = CAMEL_CASE_ATTRIBUTES.includes(key)
       ? key
       : key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
     if (value === undefined) return [];
@@ -25,69 +25,69 @@ function element(name: string, attributes: Attributes, content = ''): string {
 }
 
 /** The parts of a series between its gaps. */
-function partsOf({ points }: Series): Point[][] {
-  const parts: Point[][] = [[]];
+function segmentsOf({ points }: Series): Point[][] {
+  const segments: Point[][] = [[]];
   for (const point of points) {
-    if (Number.isNaN(point.value)) parts.push([]);
-    else parts.at(-1)?.push(point);
+    if (Number.isNaN(point.value)) segments.push([]);
+    else segments.at(-1)?.push(point);
   }
-  return parts.filter(({ length }) => length > 0);
+  return segments.filter(({ length }) => length > 0);
 }
 
-function seriesSvg(chart: Chart, { range }: Frame, plot: Box, colour: ColourOf, hatch: string): string {
+function seriesSvg(chart: Chart, { range }: Frame, plot: Box, colour: ColourOf, hatchId: string): string {
   const at = (us: number, value: number): string =>
     [plot.x + pixelOf(range, plot.width, us), plot.y + plot.height * (1 - value / chart.top)]
       .map((px) => Number(px.toFixed(1)))
       .join(' ');
-  const upper = (part: Point[]): string => `M${part.map(({ us, value }) => at(us, value)).join('L')}`;
-  const lower = (part: Point[]): string =>
-    part
+  const upper = (segment: Point[]): string => `M${segment.map(({ us, value }) => at(us, value)).join('L')}`;
+  const lower = (segment: Point[]): string =>
+    segment
       .toReversed()
       .map(({ us, base = 0 }) => `L${at(us, base)}`)
       .join('');
   return chart.series
     .flatMap((series) => {
-      const parts = partsOf(series);
+      const segments = segmentsOf(series);
       const area = {
-        d: parts.map((part) => `${upper(part)}${lower(part)}Z`).join(''),
-        ...areaPaint(series, colour, hatch),
+        d: segments.map((segment) => `${upper(segment)}${lower(segment)}Z`).join(''),
+        ...areaPaint(series, colour, hatchId),
       };
-      const line = { d: parts.map(upper).join(''), ...linePaint(series, colour) };
-      return parts.length === 0 ? [] : [...(series.fill ? [area] : []), ...(series.stroke ? [line] : [])];
+      const line = { d: segments.map(upper).join(''), ...linePaint(series, colour) };
+      return segments.length === 0 ? [] : [...(series.fill ? [area] : []), ...(series.stroke ? [line] : [])];
     })
     .map((path) => element('path', path))
     .join('');
 }
 
 /** An exported image cannot load the page's font, so `textLength` fixes the width of the text in any other font. */
-function labelSvg(label: SizedLabel, look: ChartStyle, colour: ColourOf): string {
-  const paint = labelPaint(label, { ...look, fontSize: label.size }, colour);
+function labelSvg(label: SizedLabel, chartStyle: ChartStyle, colour: ColourOf): string {
+  const paint = labelPaint(label, { ...chartStyle, fontSize: label.size }, colour);
   const length = { textLength: widthOf(label.text, label), lengthAdjust: 'spacingAndGlyphs' };
   return element('text', { ...paint, ...length }, escaped(label.text));
 }
 
 /** Renders a whole chart with its top left corner at 0, 0. Charts in the same file must have different ids. */
-export function chartSvg(chart: Chart, frame: Frame, look: ChartStyle, colour: ColourOf): string {
-  const { labels, body } = layoutFigure(chart, frame, look);
+export function chartSvg(chart: Chart, frame: Frame, chartStyle: ChartStyle, colour: ColourOf): string {
+  const { labels, body } = layoutFigure(chart, frame, chartStyle);
   const { plot, under, over, y, height } = body;
-  const [hatch, clip] = [`${chart.id}-hatch`, `${chart.id}-clip`];
+  const [hatchId, clipId] = [`${chart.id}-hatch`, `${chart.id}-clip`];
   // Do not clip a dot at the edge, but do clip the bar of an incomplete window.
   const overhang = chart.paleFromUs === undefined ? 5 : 0;
   const definitions =
-    element('pattern', { id: hatch, ...HATCH.pattern }, element('rect', HATCH.stripe(colour))) +
+    element('pattern', { id: hatchId, ...HATCH.pattern }, element('rect', HATCH.stripe(colour))) +
     element(
       'clipPath',
-      { id: clip },
+      { id: clipId },
       element('rect', { x: plot.x, y: 0, width: plot.width + overhang, height }),
     );
   const shapes = [
     ...under.map((patch) => element('rect', patchPaint(patch, colour))),
-    element('g', { clipPath: `url(#${clip})` }, seriesSvg(chart, frame, plot, colour, hatch)),
+    element('g', { clipPath: `url(#${clipId})` }, seriesSvg(chart, frame, plot, colour, hatchId)),
     ...over.map((patch) => element('rect', patchPaint(patch, colour))),
   ];
   return [
     element('defs', {}, definitions),
     element('g', { transform: `translate(0 ${y})` }, shapes.join('')),
-    ...labels.map((label) => labelSvg(label, look, colour)),
+    ...labels.map((label) => labelSvg(label, chartStyle, colour)),
   ].join('');
 }

@@ -40,8 +40,8 @@ export interface KnownStates {
 
 /** The title of a lane: the node, and the subject of its machine if this is not the node itself. */
 export function laneName({ node, machine }: Lane): string {
-  const about = machine.split('/')[0] ?? '';
-  return about === '' ? node : `${node}: ${about}`;
+  const subject = machine.split('/')[0] ?? '';
+  return subject === '' ? node : `${node}: ${subject}`;
 }
 
 /** A lane for each machine that has a state, in the order of the nodes. */
@@ -50,13 +50,13 @@ export function lanesOf(
   marks: readonly Mark[],
   knownStates: readonly KnownStates[],
 ): Lane[] {
-  const ofNode = new Map(nodes.map((node): [string, Mark[]] => [node, []]));
-  for (const mark of marks) if (mark.node !== '') ofNode.get(mark.node)?.push(mark);
-  return [...ofNode].flatMap(([node, own]) => {
-    const machines = [...new Set(own.flatMap(({ moved }) => (moved ? [moved.machine] : [])))];
+  const marksByNode = new Map(nodes.map((node): [string, Mark[]] => [node, []]));
+  for (const mark of marks) if (mark.node !== '') marksByNode.get(mark.node)?.push(mark);
+  return [...marksByNode].flatMap(([node, nodeMarks]) => {
+    const machines = [...new Set(nodeMarks.flatMap(({ moved }) => (moved ? [moved.machine] : [])))];
     const states = knownStates.find(({ id }) => id === node);
     if (machines.length === 0 && states) machines.push('');
-    return machines.map((machine) => ({ node, machine, spans: spansOf(own, machine, states) }));
+    return machines.map((machine) => ({ node, machine, spans: spansOf(nodeMarks, machine, states) }));
   });
 }
 
@@ -64,39 +64,39 @@ export function lanesOf(
  * The state of a machine at the start of its node. It is found from later data: the first change names the previous
  * state, and without a change it is the current state. It is empty when the node starts again before the first change.
  */
-function stateAtStart(later: readonly Mark[], machine: string, now: string): string {
-  const next = later.find(({ moved, life }) => (moved ? moved.machine === machine : life === 'begins'));
-  return next ? (next.moved?.change.from ?? '') : now;
+function stateAtStart(laterMarks: readonly Mark[], machine: string, currentState: string): string {
+  const next = laterMarks.find(({ moved, life }) => (moved ? moved.machine === machine : life === 'begins'));
+  return next ? (next.moved?.change.from ?? '') : currentState;
 }
 
 function spansOf(marks: readonly Mark[], machine: string, states?: KnownStates): Span[] {
   const spans: Span[] = [];
-  const begin = (fromUs: number, event: number, what: Partial<Span>): void => {
+  const beginSpan = (fromUs: number, event: number, changes: Partial<Span>): void => {
     const last = spans.at(-1);
     if (last) last.toUs = fromUs;
     // A state that lasted no time is not drawn.
     if (last?.fromUs === fromUs) spans.pop();
     const before = last ?? { mode: '', down: false, paused: false, epoch: null };
-    spans.push({ ...before, ...what, fromUs, toUs: Infinity, event });
+    spans.push({ ...before, ...changes, fromUs, toUs: Infinity, event });
   };
-  const known = states?.mode ?? '';
-  begin(0, 0, { mode: stateAtStart(marks, machine, known) || (states?.first ?? '') });
+  const currentState = states?.mode ?? '';
+  beginSpan(0, 0, { mode: stateAtStart(marks, machine, currentState) || (states?.first ?? '') });
   for (const [index, mark] of marks.entries()) {
-    const now = spans.at(-1);
-    if (!now) continue;
-    const epoch = mark.epoch ?? now.epoch;
+    const currentSpan = spans.at(-1);
+    if (!currentSpan) continue;
+    const epoch = mark.epoch ?? currentSpan.epoch;
     if (mark.moved) {
       if (mark.moved.machine !== machine) continue;
-      begin(mark.atUs, mark.event, { mode: mark.moved.change.to, down: false, epoch });
-    } else if (mark.kind === 'epoch') begin(mark.atUs, mark.event, { epoch });
-    else if (mark.life === 'ends') begin(mark.atUs, mark.event, { mode: '', down: true });
-    else if (mark.life === 'begins' && now.down)
-      begin(mark.atUs, mark.event, {
-        mode: stateAtStart(marks.slice(index + 1), machine, known),
+      beginSpan(mark.atUs, mark.event, { mode: mark.moved.change.to, down: false, epoch });
+    } else if (mark.kind === 'epoch') beginSpan(mark.atUs, mark.event, { epoch });
+    else if (mark.life === 'ends') beginSpan(mark.atUs, mark.event, { mode: '', down: true });
+    else if (mark.life === 'begins' && currentSpan.down)
+      beginSpan(mark.atUs, mark.event, {
+        mode: stateAtStart(marks.slice(index + 1), machine, currentState),
         down: false,
       });
     else if (mark.life === 'pauses' || mark.life === 'resumes')
-      begin(mark.atUs, mark.event, { paused: mark.life === 'pauses' });
+      beginSpan(mark.atUs, mark.event, { paused: mark.life === 'pauses' });
   }
   return spans;
 }
@@ -119,12 +119,12 @@ export function adjacentTransition(
   let best: { us: number; event: number } | null = null;
   for (const { spans } of lanes) {
     for (const span of spans) {
-      const later = span.event > event || (span.event === event && span.fromUs > us);
-      const earlier = span.event < event && span.fromUs <= us;
-      if (direction === 'after' ? !later : !earlier) continue;
-      const nearer =
+      const isLater = span.event > event || (span.event === event && span.fromUs > us);
+      const isEarlier = span.event < event && span.fromUs <= us;
+      if (direction === 'after' ? !isLater : !isEarlier) continue;
+      const isNearer =
         best === null || (direction === 'after' ? span.event < best.event : span.event > best.event);
-      if (nearer) best = { us: span.fromUs, event: span.event };
+      if (isNearer) best = { us: span.fromUs, event: span.event };
     }
   }
   return best;

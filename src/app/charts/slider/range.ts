@@ -3,14 +3,14 @@ import type { Clip, Mark } from '../../../protocol/messages';
 
 const MIN_RANGE_US = 20_000_000;
 /** Marks that are closer than this share of the timeline are drawn as one. */
-const MARK_SHARE = 1 / 240;
+const MIN_MARK_SPACING = 1 / 240;
 
 /**
  * The range of the timeline, from 0 to somewhat after the end of the run. It grows in steps, so that the timeline
  * does not move all the time.
  */
-export function rangeOf(headUs: number, leastUs = MIN_RANGE_US): number {
-  let range = leastUs;
+export function rangeOf(headUs: number, minUs = MIN_RANGE_US): number {
+  let range = minUs;
   while (range < headUs * 1.02) range *= 1.5;
   return range;
 }
@@ -32,27 +32,27 @@ export function isMoment({ input, endsAtUs }: Clip): boolean {
  * The clips with their rows. Overlapping clips are in different rows, and the number of rows is as small as possible.
  */
 export function rowsOf(clips: readonly Clip[]): { clip: Clip; row: number }[] {
-  const ends: number[] = [];
+  const rowEndTimes: number[] = [];
   return clips
     .filter((clip) => !isMoment(clip))
     .map((clip) => {
-      const free = ends.findIndex((end) => end <= clip.input.atUs);
-      const row = free < 0 ? ends.length : free;
-      ends[row] = clip.endsAtUs ?? Infinity;
+      const freeRow = rowEndTimes.findIndex((end) => end <= clip.input.atUs);
+      const row = freeRow < 0 ? rowEndTimes.length : freeRow;
+      rowEndTimes[row] = clip.endsAtUs ?? Infinity;
       return { clip, row };
     });
 }
 
 /** Drops routine marks and merges those that would overlap on the timeline, keeping the most severe. */
 export function thinMarks(marks: readonly Mark[], rangeUs: number): Mark[] {
-  const kept: Mark[] = [];
+  const thinned: Mark[] = [];
   for (const mark of marks) {
     if (mark.kind === 'note' || mark.kind === 'epoch' || mark.moved?.change.routine) continue;
-    const last = kept[kept.length - 1];
-    if (!last || mark.atUs - last.atUs > rangeUs * MARK_SHARE) kept.push(mark);
-    else if (severity(mark) > severity(last)) kept[kept.length - 1] = mark;
+    const last = thinned[thinned.length - 1];
+    if (!last || mark.atUs - last.atUs > rangeUs * MIN_MARK_SPACING) thinned.push(mark);
+    else if (severity(mark) > severity(last)) thinned[thinned.length - 1] = mark;
   }
-  return kept;
+  return thinned;
 }
 
 function severity(mark: Mark): number {

@@ -9,10 +9,10 @@ import { TOUCH_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { ActionButtons } from './action-buttons';
 import styles from './action-bar.module.css';
-import { useBarPlace } from './bar-place';
+import { useBarPlacement } from './bar-place';
 import { middlePoint, boxesOverlap } from './geometry';
 import type { Cable } from './scene';
-import { showsMainValues } from './shows-state';
+import { showsMainValues } from './shows-main-values';
 
 /** The minimum diagram width at which a node's main values fit beside its action bar. */
 const MIN_WIDTH = 560;
@@ -21,27 +21,27 @@ const IN_HEADER = { from: 720, width: 288, button: 44 };
 const LINK_BAR = { width: 264, height: 36 };
 
 /** Renders nothing when there is no room, because the bar must never shift the diagram. See `bar-place.ts`. */
-export function ActionBar({ picture, cables }: { picture: Diagram; cables: readonly Cable[] }) {
+export function ActionBar({ diagram, cables }: { diagram: Diagram; cables: readonly Cable[] }) {
   const selection = useLab((state) => state.selection);
   // A server's main values need room beside its bar, and so does the next-message card while the user steps.
-  const isTight = useLab(
-    (state) => showsMainValues(state) && (state.step !== null || picture.width < MIN_WIDTH),
+  const lacksRoom = useLab(
+    (state) => showsMainValues(state) && (state.step !== null || diagram.width < MIN_WIDTH),
   );
-  const isNarrow = picture.width < BAR.widths[0];
-  const place = useMedia(TOUCH_SCREEN) || isTight || isNarrow ? null : findBarBox(selection, picture, cables);
-  const isAtSelection = place !== null;
+  const isNarrow = diagram.width < BAR.widths[0];
+  const barBox = useMedia(TOUCH_SCREEN) || lacksRoom || isNarrow ? null : findBarBox(selection, diagram, cables);
+  const isAtSelection = barBox !== null;
   useEffect(() => {
-    useBarPlace.setState({ isAtSelection });
+    useBarPlacement.setState({ isAtSelection });
     return () => {
-      useBarPlace.setState({ isAtSelection: false });
+      useBarPlacement.setState({ isAtSelection: false });
     };
   }, [isAtSelection]);
-  if (!place || !selection || selection.kind === 'message') return null;
+  if (!barBox || !selection || selection.kind === 'message') return null;
   return (
     <ViewportPortal>
       <div
-        className={classes(styles.anchor, place.x + place.width < BAR.widths[0] && styles.atEdge)}
-        style={{ transform: `translate(${place.x}px, ${place.y}px)`, width: place.width }}
+        className={classes(styles.anchor, barBox.x + barBox.width < BAR.widths[0] && styles.atEdge)}
+        style={{ transform: `translate(${barBox.x}px, ${barBox.y}px)`, width: barBox.width }}
       >
         <ActionButtons about={selection} />
       </div>
@@ -71,6 +71,6 @@ function findBarBox(
   const clamp = (value: number, most: number): number => Math.max(0, Math.min(most, value));
   const x = clamp(middle.x - LINK_BAR.width / 2, width - LINK_BAR.width);
   const y = clamp(middle.y + 14, height - LINK_BAR.height);
-  const covers = cards.some((card) => boxesOverlap(card, { x, y, ...LINK_BAR }));
-  return covers ? null : { x, y, width: LINK_BAR.width };
+  const coversCard = cards.some((card) => boxesOverlap(card, { x, y, ...LINK_BAR }));
+  return coversCard ? null : { x, y, width: LINK_BAR.width };
 }

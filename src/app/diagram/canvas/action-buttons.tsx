@@ -16,13 +16,13 @@ import { useState, type MouseEvent } from 'react';
 import { Tip } from '../../../ui/tip';
 import { classes } from '../../../ui/classes';
 import { inputHandler } from '../../state/actions/action';
-import { CRASH_HELP, KILL_HELP } from '../../state/down-words';
+import { CRASH_HELP, KILL_HELP } from '../../state/down-labels';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab, type Selection } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
 import styles from './action-bar.module.css';
 import { openActionMenu } from './open-menu';
-import { showsMainValues } from './shows-state';
+import { showsMainValues } from './shows-main-values';
 
 type NodeOrLink = Exclude<Selection, { kind: 'message' }>;
 
@@ -46,40 +46,40 @@ interface Choice {
  * The actions of a node or a link, always in the same order. An action that needs a value replaces the bar's buttons
  * with its choices.
  */
-export function ActionButtons({ about }: { about: NodeOrLink }) {
+export function ActionButtons({ about: selection }: { about: NodeOrLink }) {
   const hasValues = useLab(showsMainValues);
-  return about.kind === 'node' ? (
+  return selection.kind === 'node' ? (
     <>
-      {hasValues && <MainValues id={about.id} />}
-      <NodeButtons key={about.id} id={about.id} />
+      {hasValues && <MainValues id={selection.id} />}
+      <NodeButtons key={selection.id} id={selection.id} />
     </>
   ) : (
-    <LinkButtons key={`${about.from} ${about.to}`} from={about.from} to={about.to} />
+    <LinkButtons key={`${selection.from} ${selection.to}`} from={selection.from} to={selection.to} />
   );
 }
 
 function NodeButtons({ id }: { id: string }) {
   const summary = useLab((state) => state.summaries[id]);
-  const [slow, setSlow] = useState(false);
+  const [isChoosingFactor, setIsChoosingFactor] = useState(false);
   if (!summary) return null;
   const isDown = summary.life === 'down';
-  const down = isDown ? `${id} is down.` : null;
-  if (slow && !isDown) {
-    const by = (factor: number): Choice => ({
+  const downReason = isDown ? `${id} is down.` : null;
+  if (isChoosingFactor && !isDown) {
+    const slowdownChoice = (factor: number): Choice => ({
       title: `×${factor}`,
       Icon: Hourglass,
       run: () => {
         inputHandler('slow', id, factor)();
-        setSlow(false);
+        setIsChoosingFactor(false);
       },
     });
     return (
       <ButtonBar
         about={`How slow is ${id}?`}
         question="How slow?"
-        choices={[by(2), by(5), by(20)]}
+        choices={[slowdownChoice(2), slowdownChoice(5), slowdownChoice(20)]}
         onBack={() => {
-          setSlow(false);
+          setIsChoosingFactor(false);
         }}
       />
     );
@@ -98,17 +98,17 @@ function NodeButtons({ id }: { id: string }) {
       of: 'process',
       Icon: OctagonX,
       help: KILL_HELP,
-      refusal: down,
+      refusal: downReason,
       run: inputHandler('kill', id),
     },
     summary.slow > 1
-      ? { title: 'Full speed', Icon: Hourglass, refusal: down, run: inputHandler('heal', id) }
+      ? { title: 'Full speed', Icon: Hourglass, refusal: downReason, run: inputHandler('heal', id) }
       : {
           title: 'Slow',
           Icon: Hourglass,
-          refusal: down,
+          refusal: downReason,
           run: () => {
-            setSlow(true);
+            setIsChoosingFactor(true);
           },
         },
     summary.isolated
@@ -123,33 +123,33 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
   const isBidirectional = useLab(
     (state) => state.opened?.links.some((link) => link.from === to && link.to === from) === true,
   );
-  const [open, setOpen] = useState<'slow' | 'lose' | null>(null);
+  const [submenu, setSubmenu] = useState<'slow' | 'lose' | null>(null);
   const target = isBidirectional ? `${from}<->${to}` : `${from}->${to}`;
-  const back = (): void => {
-    setOpen(null);
+  const closeSubmenu = (): void => {
+    setSubmenu(null);
   };
   const choose = (title: string, action: string, value: number): Choice => ({
     title,
     Icon: action === 'loss' ? MailX : Hourglass,
     run: () => {
       inputHandler(action, target, value)();
-      back();
+      closeSubmenu();
     },
   });
-  if (open === 'slow') {
+  if (submenu === 'slow') {
     const choices = [50, 200, 1000].map((ms) => choose(`+${ms} ms`, 'latency', ms * 1000));
     return (
-      <ButtonBar about="How much latency is added?" question="Add latency" choices={choices} onBack={back} />
+      <ButtonBar about="How much latency is added?" question="Add latency" choices={choices} onBack={closeSubmenu} />
     );
   }
-  if (open === 'lose') {
+  if (submenu === 'lose') {
     const choices = [5, 20, 50].map((percent) => choose(`${percent} %`, 'loss', percent / 100));
     return (
       <ButtonBar
         about="What fraction of messages is lost?"
         question="Loss rate"
         choices={choices}
-        onBack={back}
+        onBack={closeSubmenu}
       />
     );
   }
@@ -162,14 +162,14 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
           title: 'Slow',
           Icon: Hourglass,
           run: () => {
-            setOpen('slow');
+            setSubmenu('slow');
           },
         },
         {
           title: 'Drop some',
           Icon: MailX,
           run: () => {
-            setOpen('lose');
+            setSubmenu('lose');
           },
         },
         { title: 'Restore', Icon: Link2, run: inputHandler('restore', target) },
@@ -179,10 +179,10 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
   );
 }
 
-function menuOpenerFor(about: NodeOrLink) {
+function menuOpenerFor(selection: NodeOrLink) {
   return (event: MouseEvent): void => {
     const { left, bottom } = event.currentTarget.getBoundingClientRect();
-    openActionMenu(about, left, bottom);
+    openActionMenu(selection, left, bottom);
   };
 }
 

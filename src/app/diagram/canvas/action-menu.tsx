@@ -34,24 +34,24 @@ export function ActionMenu() {
 }
 
 /** The actions for an element. Those specific to a node's kind appear once the worker has sent the node's details. */
-function useActionGroups(about: Selection | null): ActionGroup[] {
+function useActionGroups(selection: Selection | null): ActionGroup[] {
   const [details, setDetails] = useState<NodeDetails | null>(null);
-  const node = about?.kind === 'node' ? about.id : null;
+  const node = selection?.kind === 'node' ? selection.id : null;
   const summary = useLab((state) => (node === null ? undefined : state.summaries[node]));
   useEffect(() => {
     if (node === null) return;
-    let ended = false;
-    void controller.tryRequest('inspect', { node }).then((found) => {
-      if (!ended) setDetails(found);
+    let isCancelled = false;
+    void controller.tryRequest('inspect', { node }).then((response) => {
+      if (!isCancelled) setDetails(response);
     });
     return () => {
-      ended = true;
+      isCancelled = true;
     };
   }, [node]);
-  if (about === null) return [];
-  if (about.kind === 'link') return linkActions(about.from, about.to);
-  if (about.kind === 'node')
+  if (selection === null) return [];
+  if (selection.kind === 'link') return linkActions(selection.from, selection.to);
+  if (selection.kind === 'node')
     return summary ? nodeActions(summary, details?.id === node ? details : null) : [];
-  const link = useLab.getState().opened?.links[about.link];
-  return link ? messageActions(link.from, link.to, about.number) : [];
+  const link = useLab.getState().opened?.links[selection.link];
+  return link ? messageActions(link.from, link.to, selection.number) : [];
 }

@@ -2,7 +2,7 @@
 import { useLab } from '../../state/run/store';
 import styles from './canvas.module.css';
 
-const DETAIL_WORDS = {
+const NOTICES = {
   bundle: 'Messages are drawn in bundles.',
   flow: 'Too fast for single messages: the links show their flow.',
 } as const;
@@ -13,7 +13,7 @@ export function AggregationNotice() {
   return (
     detail !== 'single' && (
       <p className={styles.notice}>
-        <span>{DETAIL_WORDS[detail]}</span>
+        <span>{NOTICES[detail]}</span>
       </p>
     )
   );

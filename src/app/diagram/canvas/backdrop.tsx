@@ -7,16 +7,16 @@ import { select } from '../../state/run/store';
 import styles from './canvas.module.css';
 import type { Box } from './geometry';
 
-const placed = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
+const styleOfBox = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
 
 /** The frames around groups of cards, and the headings of systems that are compared side by side. */
-export function Backdrop({ picture: { frames, headings = [] } }: { picture: Diagram }) {
+export function Backdrop({ diagram: { frames, headings = [] } }: { diagram: Diagram }) {
   return (
     <ViewportPortal>
       {frames
         .filter(({ shape }) => shape !== 'ring')
         .map((frame) => (
-          <div key={frame.group} className={styles.frame} style={placed(frame)}>
+          <div key={frame.group} className={styles.frame} style={styleOfBox(frame)}>
             {frame.shape === 'open' && (
               <button
                 type="button"
@@ -34,7 +34,7 @@ export function Backdrop({ picture: { frames, headings = [] } }: { picture: Diag
           </div>
         ))}
       {headings.map((heading) => (
-        <p key={heading.title} className={styles.heading} style={placed(heading)}>
+        <p key={heading.title} className={styles.heading} style={styleOfBox(heading)}>
           <strong>{heading.title}</strong> <span>{heading.says}</span>
         </p>
       ))}

@@ -2,4 +2,4 @@
 import { create } from 'zustand';
 
 /** The action bar is next to the selection, or in the narration row when there is no room there. */
-export const useBarPlace = create<{ isAtSelection: boolean }>(() => ({ isAtSelection: false }));
+export const useBarPlacement = create<{ isAtSelection: boolean }>(() => ({ isAtSelection: false }));

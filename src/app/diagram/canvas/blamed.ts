@@ -4,7 +4,7 @@
  */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { useHoveredLink } from '../../state/pointed';
+import { useHoveredLink } from '../../state/hovered-link';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { highlightsOf, type ChainHighlights } from '../../state/why/highlights';

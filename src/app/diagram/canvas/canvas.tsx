@@ -23,7 +23,7 @@ import {
 import { useShallow } from 'zustand/react/shallow';
 import type { Clip } from '../../../protocol/messages';
 import type { Opening } from '../../../scenario/types';
-import { CanOpen, toggleCard } from '../detail/open-cards';
+import { CanExpand, toggleCard } from '../detail/open-cards';
 import { OpenedWires } from '../detail/opened-wires';
 import { useLayoutOptions } from '../detail/use-layout-options';
 import { activeClips } from '../../state/run/active-faults';
@@ -36,13 +36,13 @@ import type { Diagram } from '../layout/types';
 import { ActionBar } from './action-bar';
 import { isLinkBetween } from './previewed-target';
 import { Backdrop } from './backdrop';
-import { useBarPlace } from './bar-place';
+import { useBarPlacement } from './bar-place';
 import { useBlameOnHover } from './blamed';
 import type { Box, Point } from './geometry';
 import { isFromPointer, nearestMessage, menuPosition, toLocalPoint, selectionAt } from './hit';
 import { NextMessage } from './letter';
 import type { DiagramOverlayProps } from './letter/props';
-import { chooseMessage } from './letter/choose';
+import { selectMessage } from './letter/select-message';
 import { LinkEdgeView, type LinkEdge } from './link-edge';
 import { MessageLayer } from './message-layer';
 import { NodeCard, type CardNode } from './node-card';
@@ -60,7 +60,7 @@ import { boxesOf, useDiagram } from './use-diagram';
 const nodeTypes = { card: NodeCard };
 const edgeTypes = { link: LinkEdgeView };
 /** A click selects a message within this distance, in pixels of the screen. */
-const MESSAGE_REACH = 14;
+const MESSAGE_HIT_RADIUS = 14;
 
 interface CanvasProps {
   /** The run that the canvas shows. The pinned run is read-only. */
@@ -74,16 +74,16 @@ interface CanvasProps {
   /** Set when cards can be expanded. `opening` is the lab's initial view, while that is shown. */
   opens?: { opening: Opening | null };
   /** Called with the diagram's layout, and the space that it was placed in. */
-  onPlaced?: (picture: Diagram, room: Size) => void;
+  onPlaced?: (diagram: Diagram, area: Size) => void;
 }
 
 export function Canvas({ side = 'own', ...props }: CanvasProps) {
   return (
     <SideContext value={side}>
       <ReactFlowProvider>
-        <CanOpen value={props.opens !== undefined}>
+        <CanExpand value={props.opens !== undefined}>
           <Topology {...props} />
-        </CanOpen>
+        </CanExpand>
       </ReactFlowProvider>
     </SideContext>
   );
@@ -93,24 +93,24 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
   const { caption, corner = null, cards = null, opens, onPlaced } = props;
   const isCurrentRun = useSide() === 'own';
   const labId = useLab((state) => state.labId);
-  const room = useRef<HTMLDivElement>(null);
-  const size = useSize(room);
+  const area = useRef<HTMLDivElement>(null);
+  const size = useSize(area);
   const options = useLayoutOptions(cards, opens);
-  const { picture: placed, dragged, drag, drop } = useDiagram(labId, size, corner, options);
-  const picture = useOverlay(({ instead }) => (instead?.of === placed ? instead.picture : placed));
-  const boxes = useMemo(() => boxesOf(picture), [picture]);
+  const { diagram: laidOut, dragged, drag, drop } = useDiagram(labId, size, corner, options);
+  const diagram = useOverlay(({ instead }) => (instead?.of === laidOut ? instead.picture : laidOut));
+  const boxes = useMemo(() => boxesOf(diagram), [diagram]);
   useEffect(() => {
-    if (size) onPlaced?.(picture, size);
-  }, [onPlaced, picture, size]);
+    if (size) onPlaced?.(diagram, size);
+  }, [onPlaced, diagram, size]);
   const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
   const flow = useReactFlow();
   // In a small window, touch and wheel gestures scroll the page instead of panning or zooming.
-  const wide = useMedia(WIDE_SCREEN);
+  const isWide = useMedia(WIDE_SCREEN);
   const isLargeScreen = useMedia(LARGE_SCREEN);
   const whole = useRef<HTMLElement>(null);
-  useViewportReset(room, size, useSize(whole));
+  useViewportReset(area, size, useSize(whole));
   useBlameOnHover(isCurrentRun);
-  const { scene, nodes, edges } = useGraph(picture, dragged);
+  const { scene, nodes, edges } = useGraph(diagram, dragged);
   const onNodesChange = useCallback(
     (changes: NodeChange<CardNode>[]) => {
       for (const change of changes) {
@@ -118,28 +118,28 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           if (change.dragging === false) drop(change.id, change.position);
           else drag({ id: change.id, ...change.position });
         } else if (change.type === 'select' && change.selected)
-          select({ kind: 'node', id: nodeToSelect(picture, change.id) });
+          select({ kind: 'node', id: nodeToSelect(diagram, change.id) });
       }
     },
-    [drag, drop, picture],
+    [drag, drop, diagram],
   );
   const messageAt = (at: Point) => {
     if (!isCurrentRun || !whole.current) return null;
     const [{ x, y }, view] = [toLocalPoint(whole.current, at), flow.getViewport()];
     const found = { x: (x - view.x) / view.zoom, y: (y - view.y) / view.zoom };
-    return nearestMessage(scene, found, MESSAGE_REACH / view.zoom);
+    return nearestMessage(scene, found, MESSAGE_HIT_RADIUS / view.zoom);
   };
   const onClick = (event: MouseEvent): boolean => {
     const at = { x: event.clientX, y: event.clientY };
     const found = messageAt(at);
-    if (found) void chooseMessage(found, at);
+    if (found) void selectMessage(found, at);
     return found !== null;
   };
   const covered = useMemo(
     () => corner && size && { x: 0, y: size.height - corner.height, ...corner },
     [corner, size],
   );
-  const menus = useMenus(picture, messageAt, paused);
+  const menus = useMenus(diagram, messageAt, paused);
   return (
     <section
       ref={whole}
@@ -148,8 +148,8 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
       {...(isCurrentRun && menus)}
     >
       {caption !== undefined && <div className={styles.caption}>{caption}</div>}
-      <div ref={room} className={styles.layoutArea} />
-      <MessageLayer picture={picture} scene={scene} boxes={boxes} />
+      <div ref={area} className={styles.layoutArea} />
+      <MessageLayer diagram={diagram} scene={scene} boxes={boxes} />
       <div className={styles.flow}>
         <ReactFlow
           nodes={nodes}
@@ -167,12 +167,12 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           nodesConnectable={false}
           nodesDraggable={
             isCurrentRun &&
-            wide &&
-            !picture.headings &&
-            !picture.isSparse &&
+            isWide &&
+            !diagram.headings &&
+            !diagram.isSparse &&
             !(options.opening?.columns ?? options.opening?.rows)
           }
-          panOnDrag={wide || picture.width > (size?.width ?? 0) + 1}
+          panOnDrag={isWide || diagram.width > (size?.width ?? 0) + 1}
           preventScrolling={isLargeScreen}
           nodesFocusable={isCurrentRun}
           edgesFocusable={isCurrentRun}
@@ -187,64 +187,64 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
             if (opens) toggleCard(id);
           }}
         >
-          <Backdrop picture={picture} />
-          {isCurrentRun && <ActionBar picture={picture} cables={scene.cables} />}
+          <Backdrop diagram={diagram} />
+          {isCurrentRun && <ActionBar diagram={diagram} cables={scene.cables} />}
         </ReactFlow>
       </div>
       {isCurrentRun && (
         <>
-          {picture === placed && (
-            <TransformedNextMessage scene={scene} boxes={boxes} picture={picture} corner={covered} />
+          {diagram === laidOut && (
+            <TransformedNextMessage scene={scene} boxes={boxes} diagram={diagram} corner={covered} />
           )}
-          <Faults placed={placed} boxes={boxes} corner={covered} />
+          <Faults placed={laidOut} boxes={boxes} corner={covered} />
           <PartitionTool boxes={boxes} />
         </>
       )}
-      <OpenedWires picture={picture} scene={scene} opened={options.opened} />
+      <OpenedWires diagram={diagram} scene={scene} opened={options.opened} />
     </section>
   );
 }
 
 /** `NextMessage` under pan and zoom. It avoids the headings, the covered corner and the action bar. */
 function TransformedNextMessage({
-  picture,
+  diagram,
   corner,
   ...props
-}: DiagramOverlayProps & { picture: Diagram; corner: Box | null }) {
+}: DiagramOverlayProps & { diagram: Diagram; corner: Box | null }) {
   const bar = useLab(
     ({ selection }) =>
-      picture.cards.find(({ nodes }) => selection?.kind === 'node' && nodes.includes(selection.id))?.bar,
+      diagram.cards.find(({ nodes }) => selection?.kind === 'node' && nodes.includes(selection.id))?.bar,
   );
-  const isAtSelection = useBarPlace((place) => place.isAtSelection);
+  const isAtSelection = useBarPlacement((place) => place.isAtSelection);
   const avoid = useMemo(
-    () => [...(picture.headings ?? []), ...(corner ? [corner] : []), ...(bar && isAtSelection ? [bar] : [])],
-    [picture, corner, bar, isAtSelection],
+    () => [...(diagram.headings ?? []), ...(corner ? [corner] : []), ...(bar && isAtSelection ? [bar] : [])],
+    [diagram, corner, bar, isAtSelection],
   );
   return <NextMessage {...props} avoid={avoid} transform={useStore((state) => state.transform)} />;
 }
 
 /** Handlers that open the context menu of a node, a link or a message, on a right-click or a long press. */
 function useMenus(
-  picture: Diagram,
+  diagram: Diagram,
   messageAt: (at: Point) => ReturnType<typeof nearestMessage>,
   paused: boolean,
 ) {
-  const open = (target: Element, at: Point, message: ReturnType<typeof messageAt>): void => {
-    const found = selectionAt(target, paused ? message : null) ?? message;
-    if (found)
+  const openMenu = (target: Element, at: Point, message: ReturnType<typeof messageAt>): void => {
+    const hit = selectionAt(target, paused ? message : null) ?? message;
+    if (hit)
       openActionMenu(
-        found.kind === 'node' ? { ...found, id: nodeToSelect(picture, found.id) } : found,
+        hit.kind === 'node' ? { ...hit, id: nodeToSelect(diagram, hit.id) } : hit,
         at.x,
         at.y,
       );
   };
   const longPress = useLongPress((target, at) => {
-    open(target, at, messageAt(at));
+    openMenu(target, at, messageAt(at));
   });
   const onContextMenu = (event: MouseEvent): void => {
     const at = menuPosition(event);
     event.preventDefault();
-    open(event.target as Element, at, isFromPointer(event) ? messageAt(at) : null);
+    openMenu(event.target as Element, at, isFromPointer(event) ? messageAt(at) : null);
   };
   return { onContextMenu, ...longPress };
 }
@@ -265,20 +265,20 @@ function selectLink(changes: EdgeChange<LinkEdge>[]): void {
 }
 
 /** The path of every link, and the nodes and edges in React Flow's format. */
-function useGraph(picture: Diagram, dragged: ({ id: string } & Point) | null) {
+function useGraph(diagram: Diagram, dragged: ({ id: string } & Point) | null) {
   const opened = useLab((state) => state.opened);
   const selection = useLab((state) => state.selection);
   const faults = useLab(useShallow(activeClips));
-  const scene = useMemo<Scene>(() => sceneOf(opened?.links ?? [], picture), [opened, picture]);
+  const scene = useMemo<Scene>(() => sceneOf(opened?.links ?? [], diagram), [opened, diagram]);
   const nodes = useMemo(() => {
-    const known = new Map(opened?.nodes.map((node) => [node.id, node]));
-    return picture.cards.flatMap(({ id, level, nodes: members, x, y, width, height }): CardNode[] => {
-      const node = known.get(members[0] ?? id);
+    const nodesById = new Map(opened?.nodes.map((node) => [node.id, node]));
+    return diagram.cards.flatMap(({ id, level, nodes: members, x, y, width, height }): CardNode[] => {
+      const node = nodesById.get(members[0] ?? id);
       if (!node) return [];
       const { glyph, title, hasDetail = false } = node;
       const selected = selection?.kind === 'node' && members.includes(selection.id);
       const position = dragged?.id === id ? { x: dragged.x, y: dragged.y } : { x, y };
-      const data = { glyph, title, level, members, hasDetail, picture };
+      const data = { glyph, title, level, members, hasDetail, picture: diagram };
       // Without `measured`, React Flow removes all links until it has measured the cards again: they lose the focus.
       const size = { width, height, measured: { width, height } };
       const card = { id, type: 'card', position, ...size, selected, data } as const;
@@ -286,7 +286,7 @@ function useGraph(picture: Diagram, dragged: ({ id: string } & Point) | null) {
         ? [{ ...card, draggable: false, ariaLabel: `Group ${id} of ${members.length}` }]
         : [{ ...card, ariaLabel: `${title} ${id}` }];
     });
-  }, [opened, picture, dragged, selection]);
+  }, [opened, diagram, dragged, selection]);
   const edges = useMemo(() => {
     const cardOf = new Map(nodes.flatMap(({ id, data }) => data.members.map((member) => [member, id])));
     return scene.cables
@@ -313,11 +313,11 @@ function faultsOn(faults: readonly Clip[], a: string, b: string): string[] {
  * Resets pan and zoom whenever the available space changes, and on `requestFit`.
  * @param outer the size including margins, which can change while the inner size stays the same
  */
-function useViewportReset(room: RefObject<HTMLElement | null>, size: Size | null, outer: Size | null) {
+function useViewportReset(area: RefObject<HTMLElement | null>, size: Size | null, outer: Size | null) {
   const { setViewport } = useReactFlow();
   const fitRequests = useFitRequests((requests) => requests.count);
   useEffect(() => {
-    if (!room.current || !size) return;
-    void setViewport({ x: room.current.offsetLeft, y: room.current.offsetTop, zoom: 1 });
-  }, [room, setViewport, size, outer, fitRequests]);
+    if (!area.current || !size) return;
+    void setViewport({ x: area.current.offsetLeft, y: area.current.offsetTop, zoom: 1 });
+  }, [area, setViewport, size, outer, fitRequests]);
 }

@@ -42,7 +42,7 @@ const TAU = 2 * Math.PI;
 /** A link is one pixel wider each time its traffic doubles from this number of requests per second. */
 const RATE_UNIT = 10;
 const MAX_EXTRA_WIDTH = 5;
-const FAINT = 0.22;
+const FAINT_OPACITY = 0.22;
 
 /** The line width of a link for its message rate. The legend shows the same scale. */
 export function widthOfRate(ratePerSec: number): number {
@@ -61,33 +61,33 @@ function meshOpacity({ isInMesh }: Cable, state: LinkState, { detail }: Traffic)
 
 function opacityBesideArrows(link: number, { replaced, paused, lit }: DrawOptions): number {
   if (!replaced?.has(link) || lit) return 1;
-  return paused ? 0 : FAINT;
+  return paused ? 0 : FAINT_OPACITY;
 }
 
-export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: DrawOptions): void {
-  const flowing = frame.detail === 'flow';
+export function drawLinks(context: Pen, scene: Scene, frame: Traffic, options: DrawOptions): void {
+  const isFlow = frame.detail === 'flow';
   const labels: Label[] = [];
   for (const bundle of scene.bundles) {
     const [cable] = bundle;
-    const state = linkStateOf(bundle, frame, view.rates);
-    const isDead = bundle.every(({ a, b }) => view.down.has(a) || view.down.has(b));
-    const links = view.lit?.links;
+    const state = linkStateOf(bundle, frame, options.rates);
+    const isEndDown = bundle.every(({ a, b }) => options.down.has(a) || options.down.has(b));
+    const links = options.lit?.links;
     const lit = links ? bundle.some(({ there, back }) => links.has(there) || links.has(back)) : null;
     const isFault = labelOf(state, false) !== '';
-    const isCut = (state.cutThere || state.cutBack) && view.replaced?.get(cable.there) !== true;
-    const opacity = isFault || isCut ? 1 : opacityBesideArrows(cable.there, view);
+    const isCut = (state.cutThere || state.cutBack) && options.replaced?.get(cable.there) !== true;
+    const opacity = isFault || isCut ? 1 : opacityBesideArrows(cable.there, options);
     if (opacity === 0) continue;
     context.globalAlpha =
       lit === true ? 1 : Math.min(lit === false ? 0.3 : opacity, meshOpacity(cable, state, frame));
-    drawCable(context, cable, state, view.palette, { flowing, lit: lit === true, isDead });
-    const text = labelOf(state, flowing);
+    drawCable(context, cable, state, options.palette, { flowing: isFlow, lit: lit === true, isDead: isEndDown });
+    const text = labelOf(state, isFlow);
     if (text === '') continue;
     const at = curvePoint(middleCurveOf(cable), 0.5);
     const next = curvePoint(middleCurveOf(cable), 0.51);
     const heading = Math.atan2(next.y - at.y, next.x - at.x);
     labels.push({ text, at, heading, isFault, isControl: isControlOnly(state), alpha: context.globalAlpha });
   }
-  drawLabels(context, labels, scene.covered ?? [], view.palette);
+  drawLabels(context, labels, scene.covered ?? [], options.palette);
   context.globalAlpha = 1;
 }
 
@@ -96,18 +96,18 @@ function drawCable(
   cable: Cable,
   state: LinkState,
   palette: Palette,
-  { flowing, lit, isDead }: Record<'flowing' | 'lit' | 'isDead', boolean>,
+  { flowing, lit, isDead: isEndDown }: Record<'flowing' | 'lit' | 'isDead', boolean>,
 ): void {
   const cut = state.cutThere || state.cutBack;
   const middle = middleCurveOf(cable);
   context.lineWidth = widthOfRate(state.rate) + (lit ? 1.5 : 0);
   context.strokeStyle = lit ? palette.you : flowing && state.rate > 0 ? palette.acc : palette.link;
-  if (isDead && !lit) {
+  if (isEndDown && !lit) {
     context.lineWidth = 1.75;
     context.strokeStyle = palette.line;
   }
   if (cut) context.setLineDash([5, 6]);
-  else if (isDead) context.setLineDash([3, 6]);
+  else if (isEndDown) context.setLineDash([3, 6]);
   context.beginPath();
   for (const { from, controlA, controlB, to } of cable.curves) {
     context.moveTo(from.x, from.y);
@@ -164,8 +164,8 @@ function drawCross(context: Pen, at: Point, size: number, colour: string, width:
 export function messageProgress(frame: Traffic, row: number): number {
   const base = row * MESSAGE_STRIDE;
   const sentUs = frame.messages[base + 2] ?? 0;
-  const span = (frame.messages[base + 3] ?? 0) - sentUs;
-  return span > 0 ? (frame.position.us - sentUs) / span : 1;
+  const durationUs = (frame.messages[base + 3] ?? 0) - sentUs;
+  return durationUs > 0 ? (frame.position.us - sentUs) / durationUs : 1;
 }
 
 const STYLE_COUNT = Object.keys(MESSAGE_STYLE).length;
@@ -177,44 +177,44 @@ const MIN_TRACK_LENGTH = 14;
 /** Any closer to a card, half of a mark would be hidden under it. */
 const CARD_CLEARANCE = 4;
 
-export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: DrawOptions): void {
-  if (view.isAtOutcome && !view.lit && !view.chosen && scene.labelled?.size) return;
+export function drawMessages(context: Pen, scene: Scene, frame: Traffic, options: DrawOptions): void {
+  if (options.isAtOutcome && !options.lit && !options.chosen && scene.labelled?.size) return;
   const at = { x: 0, y: 0 };
   const rows = frame.messages.length / MESSAGE_STRIDE;
-  const taken = new Map<number, number[]>();
+  const offsetsByKey = new Map<number, number[]>();
   for (let row = 0; row < rows; row++) {
     const base = row * MESSAGE_STRIDE;
     const link = frame.messages[base] ?? 0;
     const track = scene.tracks[link];
-    const opacity = opacityBesideArrows(link, view);
+    const opacity = opacityBesideArrows(link, options);
     if (!track || opacity === 0 || track.length < MIN_TRACK_LENGTH) continue;
     context.globalAlpha = opacity;
-    const share = messageProgress(frame, row);
-    pointOnTrack(track, share, at);
+    const progress = messageProgress(frame, row);
+    pointOnTrack(track, progress, at);
     const style = frame.messages[base + 4] ?? 0;
     const count = frame.messages[base + 5] ?? 1;
     const isSmall = scene.labelled?.has(link) === true;
     // Marks of the same style that would overlap are drawn once.
-    const [kind, place] = [link * STYLE_COUNT + style, share * track.length];
-    const places = taken.get(kind) ?? [];
-    const isClear = Math.min(place, track.length - place) >= CARD_CLEARANCE;
-    if (count > 1 || (isClear && places.every((other) => Math.abs(other - place) >= MIN_MARK_DISTANCE))) {
-      taken.set(kind, [...places, place]);
-      drawMark(context, at, style, count, view.palette, isSmall);
+    const [key, offset] = [link * STYLE_COUNT + style, progress * track.length];
+    const offsets = offsetsByKey.get(key) ?? [];
+    const isClear = Math.min(offset, track.length - offset) >= CARD_CLEARANCE;
+    if (count > 1 || (isClear && offsets.every((other) => Math.abs(other - offset) >= MIN_MARK_DISTANCE))) {
+      offsetsByKey.set(key, [...offsets, offset]);
+      drawMark(context, at, style, count, options.palette, isSmall);
       if (
-        view.paused &&
+        options.paused &&
         !isSmall &&
         count === 1 &&
         style !== MESSAGE_STYLE.control &&
         track.length > SHORT_TRACK
       )
-        drawArrowhead(context, at, headingOnTrack(track, share), view.palette);
+        drawArrowhead(context, at, headingOnTrack(track, progress), options.palette);
     }
-    const { chosen } = view;
+    const { chosen } = options;
     const number = frame.messages[base + 1] ?? 0;
-    const marked = chosen?.link === link && chosen.number === number;
-    if (marked || view.lit?.flights.has(flightKey(link, number)) === true)
-      drawHighlightRing(context, at, view.palette);
+    const isSelected = chosen?.link === link && chosen.number === number;
+    if (isSelected || options.lit?.flights.has(flightKey(link, number)) === true)
+      drawHighlightRing(context, at, options.palette);
   }
   context.globalAlpha = 1;
 }

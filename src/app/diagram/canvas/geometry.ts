@@ -55,57 +55,57 @@ const SAMPLES_PER_CURVE = 160;
 
 /** Samples consecutive curves. `offset` shifts the track sideways, to separate the two directions of a link. */
 export function trackOf(curves: Curve | readonly Curve[], offset: number): Track {
-  const fine = [curves]
+  const samples = [curves]
     .flat()
     .flatMap((curve, i) =>
       Array.from({ length: SAMPLES_PER_CURVE + (i === 0 ? 1 : 0) }, (_, k) =>
         curvePoint(curve, (k + (i === 0 ? 0 : 1)) / SAMPLES_PER_CURVE),
       ),
     );
-  const last = fine.length - 1;
+  const last = samples.length - 1;
   const lengths = [0];
   for (let i = 1; i <= last; i++) {
-    const [a, b] = [fine[i - 1], fine[i]];
+    const [a, b] = [samples[i - 1], samples[i]];
     if (a && b) lengths.push((lengths[i - 1] ?? 0) + Math.hypot(b.x - a.x, b.y - a.y));
   }
   const length = lengths[last] ?? 0;
   const points = new Float64Array((SEGMENTS + 1) * 2);
   let at = 0;
-  for (let piece = 0; piece <= SEGMENTS; piece++) {
-    const wanted = (length * piece) / SEGMENTS;
-    while (at < last - 1 && (lengths[at + 1] ?? 0) < wanted) at++;
-    const [a, b] = [fine[at], fine[at + 1]];
+  for (let segment = 0; segment <= SEGMENTS; segment++) {
+    const distance = (length * segment) / SEGMENTS;
+    while (at < last - 1 && (lengths[at + 1] ?? 0) < distance) at++;
+    const [a, b] = [samples[at], samples[at + 1]];
     if (!a || !b) continue;
-    const span = (lengths[at + 1] ?? 0) - (lengths[at] ?? 0);
-    const part = span > 0 ? (wanted - (lengths[at] ?? 0)) / span : 0;
+    const sampleLength = (lengths[at + 1] ?? 0) - (lengths[at] ?? 0);
+    const remainder = sampleLength > 0 ? (distance - (lengths[at] ?? 0)) / sampleLength : 0;
     const [dx, dy] = [b.x - a.x, b.y - a.y];
     const size = Math.hypot(dx, dy) || 1;
-    points[2 * piece] = a.x + dx * part - (dy / size) * offset;
-    points[2 * piece + 1] = a.y + dy * part + (dx / size) * offset;
+    points[2 * segment] = a.x + dx * remainder - (dy / size) * offset;
+    points[2 * segment + 1] = a.y + dy * remainder + (dx / size) * offset;
   }
   return { points, length };
 }
 
 /** The position at a fraction of the track, from 0 to 1. The result is written into `out`. */
-export function pointOnTrack({ points }: Track, share: number, out: Point): Point {
-  const at = Math.min(1, Math.max(0, share)) * SEGMENTS;
-  const piece = Math.min(SEGMENTS - 1, Math.floor(at));
-  const part = at - piece;
-  const x0 = points[2 * piece] ?? 0;
-  const y0 = points[2 * piece + 1] ?? 0;
-  out.x = x0 + ((points[2 * piece + 2] ?? 0) - x0) * part;
-  out.y = y0 + ((points[2 * piece + 3] ?? 0) - y0) * part;
+export function pointOnTrack({ points }: Track, fraction: number, out: Point): Point {
+  const at = Math.min(1, Math.max(0, fraction)) * SEGMENTS;
+  const segment = Math.min(SEGMENTS - 1, Math.floor(at));
+  const remainder = at - segment;
+  const x0 = points[2 * segment] ?? 0;
+  const y0 = points[2 * segment + 1] ?? 0;
+  out.x = x0 + ((points[2 * segment + 2] ?? 0) - x0) * remainder;
+  out.y = y0 + ((points[2 * segment + 3] ?? 0) - y0) * remainder;
   return out;
 }
 
 /** The direction at a fraction of the track, in radians. */
-export function headingOnTrack(track: Track, share: number): number {
+export function headingOnTrack(track: Track, fraction: number): number {
   const [a, b] = [
     { x: 0, y: 0 },
     { x: 0, y: 0 },
   ];
-  pointOnTrack(track, share - 0.01, a);
-  pointOnTrack(track, share + 0.01, b);
+  pointOnTrack(track, fraction - 0.01, a);
+  pointOnTrack(track, fraction + 0.01, b);
   return Math.atan2(b.y - a.y, b.x - a.x);
 }
 

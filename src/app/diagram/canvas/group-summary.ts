@@ -1,6 +1,6 @@
 /** The summary on the card of a collapsed group: its members' metrics aggregated, and their worst status. */
 import type { SummaryView } from '../../../protocol/messages';
-import { combineSignals } from './client-words';
+import { combineSignals } from './client-labels';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -10,10 +10,10 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
  */
 function aggregateHeadline(summaries: readonly SummaryView[], first: SummaryView): SummaryView['headline'] {
   const { unit, help } = first.headline;
-  const parts = summaries
+  const numbers = summaries
     .filter(({ headline }) => headline.unit === unit)
     .flatMap(({ headline: { value } }) => (typeof value === 'number' ? [value] : []));
-  const values = parts.filter((value) => Number.isFinite(value));
+  const values = numbers.filter((value) => Number.isFinite(value));
   if (values.length === 0) return first.headline;
   const lookups = sum(summaries.map(({ headline }) => headline.lookups ?? 0));
   if (lookups > 0) {
@@ -24,7 +24,7 @@ function aggregateHeadline(summaries: readonly SummaryView[], first: SummaryView
     return { value: sum(values) / values.length, unit, help: `${help}, averaged over all members` };
   if (/^m?s\b/.test(unit))
     return { value: Math.max(...values), unit, help: `${help}, of the slowest member` };
-  return { value: sum(parts), unit, help: `${help}, summed over all members` };
+  return { value: sum(numbers), unit, help: `${help}, summed over all members` };
 }
 
 function faultOf({ life, paused, isolated, slow }: SummaryView): string {
@@ -47,8 +47,8 @@ export function leastHealthy(summaries: readonly SummaryView[]): SummaryView | u
 function chipOf(summaries: readonly SummaryView[], worst: SummaryView): SummaryView['chip'] {
   const fault = faultOf(worst);
   if (fault !== '') {
-    const alike = summaries.filter((summary) => faultOf(summary) === fault).length;
-    return { text: `${alike} ${fault}`, tone: 'bad' };
+    const sameFaultCount = summaries.filter((summary) => faultOf(summary) === fault).length;
+    return { text: `${sameFaultCount} ${fault}`, tone: 'bad' };
   }
   const { chip } = worst;
   return chip?.tone === 'bad' || chip?.tone === 'warn'
@@ -58,8 +58,8 @@ function chipOf(summaries: readonly SummaryView[], worst: SummaryView): SummaryV
 
 /** @param summaries those of the nodes that the card represents */
 export function cardSummary(id: string, summaries: readonly SummaryView[]): SummaryView | undefined {
-  const working = summaries.filter(({ life }) => life === 'up');
-  const [first, worst] = [working[0], leastHealthy(summaries)];
+  const upMembers = summaries.filter(({ life }) => life === 'up');
+  const [first, worst] = [upMembers[0], leastHealthy(summaries)];
   if (!first || !worst || summaries.length === 1) return worst;
   // A member that is down counts too, as in the charts: its requests were lost.
   const signals = combineSignals(summaries);
@@ -71,7 +71,7 @@ export function cardSummary(id: string, summaries: readonly SummaryView[]): Summ
     paused: false,
     slow: 1,
     isolated: false,
-    headline: aggregateHeadline(working, first),
+    headline: aggregateHeadline(upMembers, first),
     chip: chipOf(summaries, worst),
     meters: [],
     slots: null,

@@ -48,29 +48,29 @@ export function toLocalPoint(element: HTMLElement, { x, y }: Point): Point {
 const MIN_CLICKABLE_US = 150_000;
 
 /**
- * The message in flight nearest to a canvas position, within `reach`. During playback only messages slow enough to
+ * The message in flight nearest to a canvas position, within `radius`. During playback only messages slow enough to
  * click count, and at half the distance, so that a near miss selects the link.
  */
-export function nearestMessage(scene: Scene, at: Point, reach: number) {
+export function nearestMessage(scene: Scene, at: Point, radius: number) {
   const frame = controller.frames.latest;
   if (frame?.detail !== 'single' || frame.links.length / LINK_FRAME_STRIDE !== scene.tracks.length)
     return null;
-  let found: MessageSelection | null = null;
+  let nearestHit: MessageSelection | null = null;
   const { life, speed } = useLab.getState();
   const isMoving = life === 'running';
-  let nearest = isMoving ? reach / 2 : reach;
-  const place = { x: 0, y: 0 };
+  let nearestDistance = isMoving ? radius / 2 : radius;
+  const position = { x: 0, y: 0 };
   for (let row = 0; row < frame.messages.length / MESSAGE_STRIDE; row++) {
     const link = frame.messages[row * MESSAGE_STRIDE] ?? 0;
     const track = scene.tracks[link];
     const spanUs =
       (frame.messages[row * MESSAGE_STRIDE + 3] ?? 0) - (frame.messages[row * MESSAGE_STRIDE + 2] ?? 0);
     if (!track || (isMoving && spanUs < MIN_CLICKABLE_US * speed)) continue;
-    pointOnTrack(track, messageProgress(frame, row), place);
-    const distance = Math.hypot(place.x - at.x, place.y - at.y);
-    if (distance >= nearest) continue;
-    nearest = distance;
-    found = { kind: 'message', link, number: frame.messages[row * MESSAGE_STRIDE + 1] ?? 0 };
+    pointOnTrack(track, messageProgress(frame, row), position);
+    const distance = Math.hypot(position.x - at.x, position.y - at.y);
+    if (distance >= nearestDistance) continue;
+    nearestDistance = distance;
+    nearestHit = { kind: 'message', link, number: frame.messages[row * MESSAGE_STRIDE + 1] ?? 0 };
   }
-  return found;
+  return nearestHit;
 }

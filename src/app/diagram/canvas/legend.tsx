@@ -18,7 +18,7 @@ const MESSAGES: readonly (readonly [MarkName, string])[] = [
 
 /** Explains the marks of the canvas. It is always available. */
 export function Legend() {
-  const hasHelpers = useLab(({ spec }) => spec?.scenario.nodes.some((node) => node.part && standsFor(node)));
+  const hasStandIns = useLab(({ spec }) => spec?.scenario.nodes.some((node) => node.part && standsFor(node)));
   return (
     <PopoverButton
       title="Legend"
@@ -69,7 +69,7 @@ export function Legend() {
         flow: too many messages to draw. The number is their rate, without responses and control messages such
         as polls
       </Row>
-      {hasHelpers && (
+      {hasStandIns && (
         <Row
           mark={
             <rect

@@ -14,9 +14,9 @@ export type LinkEdge = Edge<{ curves: readonly Curve[]; links: readonly number[]
 export const LinkEdgeView = memo(function LinkEdgeView({ id, data, selected }: EdgeProps<LinkEdge>) {
   // The ends of the edge may be cards of groups; its id names the nodes.
   const [source = '', target = ''] = id.split(' ');
-  const isAimed = usePreviewedTarget((aimed) => isLinkBetween(aimed.target ?? '', source, target));
+  const isPreviewed = usePreviewedTarget((preview) => isLinkBetween(preview.target ?? '', source, target));
   const isBlamed = useBlamed(({ blamed }) => data?.links.some((link) => blamed?.links.has(link)) === true);
-  const isShown = useGuide((state) =>
+  const isGuideFocus = useGuide((state) =>
     isLinkBetween(guideFocusOf(state)?.link?.join('->') ?? '', source, target),
   );
   if (!data) return null;
@@ -27,9 +27,9 @@ export const LinkEdgeView = memo(function LinkEdgeView({ id, data, selected }: E
       interactionWidth={18}
       className={classes(
         styles.edge,
-        isShown && styles.edgeGuideFocus,
+        isGuideFocus && styles.edgeGuideFocus,
         isBlamed && styles.edgeBlamed,
-        isAimed && styles.edgePreviewed,
+        isPreviewed && styles.edgePreviewed,
         selected && styles.edgeSelected,
       )}
     />

@@ -19,16 +19,16 @@ export interface Label {
 const HEIGHT = 17;
 const PADDING = 3;
 /** The distance from the line. */
-const CLEAR = 9;
+const CLEARANCE = 9;
 /** Every label reserves at least this text's width, so that it does not flicker as its digits change. */
-const USUAL_RATE = '00 msg/s';
+const MIN_WIDTH_TEXT = '00 msg/s';
 
 /** The candidate positions on both sides of a link, the lower one first. */
-function placesBeside({ at, heading }: Label, width: number): Box[] {
+function boxesBeside({ at, heading }: Label, width: number): Box[] {
   const down = Math.cos(heading) < 0 ? -1 : 1;
   const [x, y] = [-Math.sin(heading) * down, Math.cos(heading) * down];
-  const far = CLEAR + (Math.abs(x) * width + y * HEIGHT) / 2;
-  return [far, -far].map((by) => ({
+  const distance = CLEARANCE + (Math.abs(x) * width + y * HEIGHT) / 2;
+  return [distance, -distance].map((by) => ({
     x: at.x + x * by - width / 2,
     y: at.y + y * by - HEIGHT / 2,
     width,
@@ -42,27 +42,27 @@ export function drawLabels(
   covered: readonly Box[],
   palette: Palette,
 ): void {
-  const taken = [...covered];
+  const occupied = [...covered];
   pen.font = `600 12px ${palette.sans}`;
   pen.textAlign = 'center';
   pen.textBaseline = 'middle';
-  const minWidth = pen.measureText(USUAL_RATE).width;
+  const minWidth = pen.measureText(MIN_WIDTH_TEXT).width;
   for (const label of labels.toSorted(
     (a, b) => Number(b.isFault) - Number(a.isFault) || Number(a.isControl) - Number(b.isControl),
   )) {
     const { text, isFault, alpha } = label;
     const width = pen.measureText(text).width;
     const reservedWidth = Math.max(width, minWidth);
-    const places = placesBeside(label, reservedWidth);
-    const place =
-      places.find((one) => !taken.some((other) => boxesOverlap(one, other))) ?? (isFault && places[0]);
-    if (!place) continue;
-    taken.push(place);
-    const middle = place.x + reservedWidth / 2;
+    const candidates = boxesBeside(label, reservedWidth);
+    const labelBox =
+      candidates.find((one) => !occupied.some((other) => boxesOverlap(one, other))) ?? (isFault && candidates[0]);
+    if (!labelBox) continue;
+    occupied.push(labelBox);
+    const middle = labelBox.x + reservedWidth / 2;
     pen.globalAlpha = alpha;
     pen.fillStyle = palette.ground;
-    pen.fillRect(middle - width / 2 - PADDING, place.y, width + 2 * PADDING, HEIGHT);
+    pen.fillRect(middle - width / 2 - PADDING, labelBox.y, width + 2 * PADDING, HEIGHT);
     pen.fillStyle = palette.ink2;
-    pen.fillText(text, middle, place.y + 9);
+    pen.fillText(text, middle, labelBox.y + 9);
   }
 }

@@ -2,7 +2,7 @@
 import { LINK_FRAME_STRIDE, type Traffic } from '../../../protocol/messages';
 
 /** Rates are smoothed over about 1.5 seconds of simulated time. Only the display uses them. */
-const RATE_SEC = 1.5;
+const SMOOTHING_SEC = 1.5;
 /** A shorter step back than this keeps the measured traffic. */
 const STEP_BACK_SEC = 0.2;
 
@@ -25,10 +25,10 @@ export function measureLinks(previous: LinkRates | null, us: number, sent: Float
     : previous;
   const seconds = (us - before.us) / 1e6;
   if (seconds <= 0) return { us, sent, rates: before.rates };
-  const weight = isReset ? 1 : 1 - Math.exp(-seconds / RATE_SEC);
+  const weight = isReset ? 1 : 1 - Math.exp(-seconds / SMOOTHING_SEC);
   const rates = before.rates.map((rate, i) => {
-    const now = Math.max(0, (sent[i] ?? 0) - (before.sent[i] ?? 0)) / seconds;
-    return rate + (now - rate) * weight;
+    const currentRate = Math.max(0, (sent[i] ?? 0) - (before.sent[i] ?? 0)) / seconds;
+    return rate + (currentRate - rate) * weight;
   });
   return { us, sent, rates };
 }

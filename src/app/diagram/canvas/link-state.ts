@@ -32,20 +32,20 @@ export function linkStateOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates
     link < 0 ? 0 : (frame.links[link * LINK_FRAME_STRIDE + field] ?? 0);
   const worst = (field: number): number =>
     bundle.reduce((most, { there, back }) => Math.max(most, read(there, field), read(back, field)), 0);
-  const total = (nth: number): number =>
+  const total = (counter: number): number =>
     bundle.reduce(
-      (sum, { there, back }) => sum + Math.max(rates[2 * there + nth] ?? 0, rates[2 * back + nth] ?? 0),
+      (sum, { there, back }) => sum + Math.max(rates[2 * there + counter] ?? 0, rates[2 * back + counter] ?? 0),
       0,
     );
   const isCut = (link: number): boolean => read(link, FIELD.cut) > 0;
   const cutThere = bundle.every(({ there }) => isCut(there));
   const cutBack = bundle.every(({ back }) => isCut(back));
-  const cut =
+  const cutCount =
     cutThere || cutBack ? 0 : bundle.filter(({ there, back }) => isCut(there) || isCut(back)).length;
   return {
     cutThere,
     cutBack,
-    partlyCut: cut > 0 ? `${cut}/${bundle.length} cut` : '',
+    partlyCut: cutCount > 0 ? `${cutCount}/${bundle.length} cut` : '',
     delayUs: worst(FIELD.delayUs),
     loss: worst(FIELD.loss),
     twice: worst(FIELD.twice),
@@ -58,24 +58,24 @@ export function linkStateOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates
 /** Below this rate, a line has carried only responses and control messages for some seconds. */
 const MIN_PAYLOAD_RATE = 0.02;
 
-export const isControlOnly = ({ payloadRate: carried }: LinkState): boolean => carried < MIN_PAYLOAD_RATE;
+export const isControlOnly = ({ payloadRate }: LinkState): boolean => payloadRate < MIN_PAYLOAD_RATE;
 
 function rateLabel(state: LinkState): string | false {
   const [rate, unit] = isControlOnly(state) ? [state.rate, 'control msg/s'] : [state.payloadRate, 'msg/s'];
   return Math.round(rate) >= 1 && `${formatGlance(Math.round(rate))} ${unit}`;
 }
 
-/** @param flowing individual messages are not drawn, so the label includes their rate */
-export function labelOf(state: LinkState, flowing: boolean): string {
-  const share = (value: number, word: string): string | false =>
+/** @param isFlow individual messages are not drawn, so the label includes their rate */
+export function labelOf(state: LinkState, isFlow: boolean): string {
+  const percentLabel = (value: number, word: string): string | false =>
     value > 0 && `${formatNumber(value * 100)} % ${word}`;
   return [
-    flowing && rateLabel(state),
+    isFlow && rateLabel(state),
     state.partlyCut,
     state.delayUs > 0 && `+${formatSpan(state.delayUs)}`,
-    share(state.loss, 'lost'),
-    share(state.twice, 'duplicated'),
-    share(state.overtaken, 'reordered'),
+    percentLabel(state.loss, 'lost'),
+    percentLabel(state.twice, 'duplicated'),
+    percentLabel(state.overtaken, 'reordered'),
   ]
     .filter(Boolean)
     .join(', ');

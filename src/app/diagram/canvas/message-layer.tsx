@@ -84,9 +84,9 @@ class Painter {
     const { context, ratio } = fitted;
     const scale = viewport.zoom * ratio;
     context.setTransform(scale, 0, 0, scale, viewport.x * ratio, viewport.y * ratio);
-    const view = this.view();
-    drawLinks(context, this.scene, frame, view);
-    drawMessages(context, this.scene, frame, view);
+    const options = this.drawOptions();
+    drawLinks(context, this.scene, frame, options);
+    drawMessages(context, this.scene, frame, options);
     this.paintFlashes(context);
   }
 
@@ -97,11 +97,11 @@ class Painter {
   /** Draws links and messages with another pen, for image export. */
   drawInto(pen: Pen): void {
     if (!this.frame) return;
-    drawLinks(pen, this.scene, this.frame, this.view());
-    drawMessages(pen, this.scene, this.frame, this.view());
+    drawLinks(pen, this.scene, this.frame, this.drawOptions());
+    drawMessages(pen, this.scene, this.frame, this.drawOptions());
   }
 
-  private view(): DrawOptions {
+  private drawOptions(): DrawOptions {
     const state = useLab.getState();
     const { selection, life } = state;
     return {
@@ -122,14 +122,14 @@ class Painter {
     this.flashes = this.flashes.filter((flash) => nowMs - flash.sinceMs < FLASH_MS);
     const labelledNodes = new Set<string>();
     for (const flash of this.flashes) {
-      const at = this.placeOf(flash);
+      const at = this.positionOf(flash);
       if (!at) continue;
-      const shown: FlashView = {
+      const flashView: FlashView = {
         kind: flash.kind,
         at,
         age: displayedFlashAge((nowMs - flash.sinceMs) / FLASH_MS),
       };
-      drawFlash(context, shown, this.palette);
+      drawFlash(context, flashView, this.palette);
       if (flash.kind !== 'timeout' || labelledNodes.has(flash.node)) continue;
       labelledNodes.add(flash.node);
       drawTimeoutLabel(context, at, this.palette);
@@ -137,7 +137,7 @@ class Painter {
     if (this.flashes.length > 0) this.repaint();
   }
 
-  private placeOf(flash: Flash): { x: number; y: number } | null {
+  private positionOf(flash: Flash): { x: number; y: number } | null {
     const track = this.scene.tracks[flash.link];
     if (track) return pointOnTrack(track, flash.along, { x: 0, y: 0 });
     const box = this.boxes.get(flash.node);
@@ -147,11 +147,11 @@ class Painter {
 
 /** Repaints on every frame of the run, and follows React Flow's pan and zoom. */
 export function MessageLayer({
-  picture,
+  diagram,
   scene,
   boxes,
 }: {
-  picture: Diagram;
+  diagram: Diagram;
   scene: Scene;
   boxes: ReadonlyMap<string, Box>;
 }) {
@@ -162,41 +162,41 @@ export function MessageLayer({
 
   useEffect(() => {
     if (!canvas.current) return;
-    const own = new Painter(canvas.current);
-    painter.current = own;
-    if (side === 'own') showTopology(own);
-    const follow = (): void => {
+    const instance = new Painter(canvas.current);
+    painter.current = instance;
+    if (side === 'own') showTopology(instance);
+    const syncViewport = (): void => {
       const [x, y, zoom] = flow.getState().transform;
-      own.viewport = { x, y, zoom };
-      own.repaint();
+      instance.viewport = { x, y, zoom };
+      instance.repaint();
     };
-    follow();
+    syncViewport();
     const observer = new ResizeObserver(() => {
-      own.repaint();
+      instance.repaint();
     });
     observer.observe(canvas.current);
     const themeObserver = new MutationObserver(() => {
-      own.palette = readPalette();
-      own.repaint();
+      instance.palette = readPalette();
+      instance.repaint();
     });
     themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });
     const unsubscribers = [
-      flow.subscribe(follow),
+      flow.subscribe(syncViewport),
       framesOf(side).subscribe((frame) => {
-        own.setFrame(frame);
+        instance.setFrame(frame);
       }),
       useLab.subscribe((state, before) => {
-        if (state.selection !== before.selection || state.life !== before.life) own.repaint();
+        if (state.selection !== before.selection || state.life !== before.life) instance.repaint();
       }),
       ...[useWhy, useReplacedLinks].map((store) =>
         store.subscribe(() => {
-          own.repaint();
+          instance.repaint();
         }),
       ),
     ];
     return () => {
-      hideTopology(own);
-      own.stop();
+      hideTopology(instance);
+      instance.stop();
       observer.disconnect();
       themeObserver.disconnect();
       for (const unsubscribe of unsubscribers) unsubscribe();
@@ -209,9 +209,9 @@ export function MessageLayer({
     painter.current.down = new Set(down.split(' '));
     painter.current.scene = scene;
     painter.current.boxes = boxes;
-    painter.current.placed = { picture, scene };
+    painter.current.placed = { picture: diagram, scene };
     painter.current.repaint();
-  }, [picture, scene, boxes, down]);
+  }, [diagram, scene, boxes, down]);
 
   return <canvas ref={canvas} className={styles.layer} aria-hidden="true" />;
 }

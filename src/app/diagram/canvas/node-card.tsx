@@ -8,11 +8,11 @@ import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
 import { Slots } from '../../../ui/meter';
 import { Tip } from '../../../ui/tip';
-import { useLessonStepNodes, useLessonStepFault } from '../../state/lesson/about';
+import { useLessonStepNodes, useLessonStepFault } from '../../state/lesson/step-nodes';
 import { afterNumber } from '../../../ui/format';
-import { CanOpen, toggleCard } from '../detail/open-cards';
+import { CanExpand, toggleCard } from '../detail/open-cards';
 import { OpenedDetail } from '../detail/parts';
-import { useIsPointed } from '../../state/pointed';
+import { useIsHighlighted } from '../../state/hovered-link';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import type { Level, Diagram } from '../layout/types';
 import { faultLabelOf } from '../../state/run/active-faults';
@@ -21,7 +21,7 @@ import { useWhy } from '../../state/why/store';
 import { usePreviewedTarget } from './previewed-target';
 import { useBlamed } from './blamed';
 import {
-  placeOfSlots,
+  slotsPlacement,
   fitsStatus,
   needsSmallerFont,
   stuckRequestCount,
@@ -29,9 +29,9 @@ import {
   statusOf,
   tooltipOf,
   type CardSpace,
-} from './card-words';
+} from './card-text';
 import { ClientSignals } from './client-signals';
-import { signalLabels } from './client-words';
+import { signalLabels } from './client-labels';
 import styles from './node-card.module.css';
 import { useCardSummary, useSide } from './side';
 import { placeTag } from './tag-place';
@@ -62,7 +62,7 @@ const DETAIL_ZOOM = 1.7;
 /** A client card taller than this has its metrics below its name, even when the layout uses one-line cards. */
 const MAX_LINE_HEIGHT = 80;
 
-const ROLES = {
+const STAND_INS = {
   driver: {
     tag: 'driver, not a server',
     tip: 'Not one of your servers: it stands for the database driver inside each caller.',
@@ -85,7 +85,7 @@ export const NodeCard = memo(function NodeCard({
   const summary = useCardSummary(id, data.members);
   const isGroup = data.members.length > 1;
   const fault = useLab((state) => (isCurrentRun ? faultLabelOf(state, id) : ''));
-  const marks = useHighlightClasses(id, data.members, isCurrentRun);
+  const highlights = useHighlightClasses(id, data.members, isCurrentRun);
   const isBlamed = useBlamed(
     ({ blamed }) => isCurrentRun && data.members.some((one) => blamed?.nodes.has(one)),
   );
@@ -94,34 +94,34 @@ export const NodeCard = memo(function NodeCard({
     membersShownSeparately(data),
   );
   // In a lab, a router or witness is a real machine. Only nodes from the builder's palette stand for something else.
-  const role = useLab(({ spec }) => {
+  const standIn = useLab(({ spec }) => {
     const node = spec?.scenario.nodes.find((one) => one.id === id);
     return node?.part ? standsFor(node) : undefined;
   });
   // While a fault is active the card's status shows it, so the tag is not needed.
   const tag =
     lessonFault !== '' && summary?.life === 'up' && statusOf(summary, fault)[1] !== 'chosen' ? (
-      <FaultTag id={id} words={lessonFault} picture={data.picture} />
+      <FaultTag id={id} label={lessonFault} diagram={data.picture} />
     ) : (
-      role && <span className={styles.standInTag}>{ROLES[role].tag}</span>
+      standIn && <span className={styles.standInTag}>{STAND_INS[standIn].tag}</span>
     );
   const tip =
     summary && data.level !== 'team'
       ? tooltipOf(data.title, summary, statusOf(summary, fault)[0])
       : data.title;
-  const isNear = useStore((store) => store.transform[2] > DETAIL_ZOOM);
+  const isZoomedIn = useStore((store) => store.transform[2] > DETAIL_ZOOM);
   const level = data.level === 'line' && height > MAX_LINE_HEIGHT ? 'plain' : data.level;
-  const room = { id, level, width };
-  const mark = use(CanOpen) && data.hasDetail && !isGroup && (
+  const space = { id, level, width };
+  const expandButton = use(CanExpand) && data.hasDetail && !isGroup && (
     <ExpandButton id={id} isOpened={level === 'opened'} />
   );
   const classNames = classes(
     styles.card,
-    role && styles.standIn,
+    standIn && styles.standIn,
     summary && conditionClasses(summary),
     selected && styles.selected,
     isBlamed && styles.blamed,
-    marks,
+    highlights,
   );
   if (level === 'opened') {
     return (
@@ -135,7 +135,7 @@ export const NodeCard = memo(function NodeCard({
             {...{ fault, width, height }}
             condition={summary ? conditionClasses(summary) : 'unknown'}
           />
-          {mark}
+          {expandButton}
         </div>
         {tag}
       </>
@@ -144,7 +144,7 @@ export const NodeCard = memo(function NodeCard({
   return (
     <>
       {isGroup && <span className={styles.groupStack} />}
-      <Tip text={role ? `${ROLES[role].tip} ${tip}` : tip} isPassive>
+      <Tip text={standIn ? `${STAND_INS[standIn].tip} ${tip}` : tip} isPassive>
         <div className={classNames}>
           <Handles />
           <div className={styles.content} data-level={level}>
@@ -153,18 +153,18 @@ export const NodeCard = memo(function NodeCard({
                 <GlyphMark glyph={data.glyph} />
                 {id}
               </span>
-              {summary && level !== 'team' && <Status summary={summary} room={room} fault={fault} />}
+              {summary && level !== 'team' && <Status summary={summary} space={space} fault={fault} />}
             </header>
             {level === 'team' ? (
               <GroupHealth members={data.members} />
             ) : (
-              summary && <Body summary={summary} room={room} />
+              summary && <Body summary={summary} space={space} />
             )}
-            {isNear && isCurrentRun && !isGroup && summary?.life !== 'down' && <NodeDetail id={id} />}
+            {isZoomedIn && isCurrentRun && !isGroup && summary?.life !== 'down' && <NodeDetail id={id} />}
           </div>
         </div>
       </Tip>
-      {mark}
+      {expandButton}
       {tag}
     </>
   );
@@ -175,12 +175,12 @@ function membersShownSeparately({ level, members }: CardNode['data']): readonly 
 }
 
 /** Names the fault of a lesson step. Omitted when there is no room, since the chart names the fault too. */
-function FaultTag({ id, words, picture }: { id: string; words: string; picture: Diagram }) {
-  const box = useMemo(() => placeTag(picture, id, words), [picture, id, words]);
+function FaultTag({ id, label, diagram }: { id: string; label: string; diagram: Diagram }) {
+  const box = useMemo(() => placeTag(diagram, id, label), [diagram, id, label]);
   return (
     box && (
       <span className={styles.faultTag} style={{ left: box.x, top: box.y, width: box.width }}>
-        {words}
+        {label}
       </span>
     )
   );
@@ -235,64 +235,64 @@ function conditionClasses(summary: SummaryView): string {
 
 /** The CSS classes with which other parts of the page highlight a card. */
 function useHighlightClasses(id: string, members: readonly string[], isCurrentRun: boolean): string {
-  const next = useLab((state) => isCurrentRun && members.includes(state.step?.next?.node ?? ''));
+  const isNextNode = useLab((state) => isCurrentRun && members.includes(state.step?.next?.node ?? ''));
   const isStepNode = useLab(({ step }) => isCurrentRun && members.includes(step?.nodes?.at(0) ?? ''));
   const lit = useWhy((state) => state.lit && members.some((one) => state.lit?.nodes.has(one)));
   const group = useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.group);
   const isInLessonStep = useLessonStepNodes().some((one) => one === id || one === group);
-  const isPointed = useIsPointed(id);
-  const isAimed = usePreviewedTarget(({ target }) => isCurrentRun && members.includes(target ?? ''));
+  const isHovered = useIsHighlighted(id);
+  const isPreviewed = usePreviewedTarget(({ target }) => isCurrentRun && members.includes(target ?? ''));
   return classes(
-    lit === null ? isAimed && styles.aimed : lit ? styles.lit : styles.unlit,
-    next ? styles.next : isStepNode && styles.currentStep,
-    (isPointed || isInLessonStep) && styles.mentioned,
+    lit === null ? isPreviewed && styles.aimed : lit ? styles.lit : styles.unlit,
+    isNextNode ? styles.next : isStepNode && styles.currentStep,
+    (isHovered || isInLessonStep) && styles.mentioned,
   );
 }
 
-interface PartProps {
+interface CardContentProps {
   summary: SummaryView;
-  room: CardSpace;
+  space: CardSpace;
 }
 
-function Status({ summary, room, fault }: PartProps & { fault: string }) {
+function Status({ summary, space, fault }: CardContentProps & { fault: string }) {
   const [text, tone] = statusOf(summary, fault);
   // The smallest cards show only roles and abnormal states.
-  const isSmall = room.level === 'tile' || room.level === 'name';
+  const isSmall = space.level === 'tile' || space.level === 'name';
   const isUsual = tone === 'muted' && summary.life === 'up' && summary.leads === undefined;
   // If `primary · term 2` does not fit, its first part is better than nothing.
-  const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsStatus(room, summary, words));
-  if (isSmall && isUsual) return room.level === 'name' && <SignalsLine summary={summary} room={room} />;
-  if (!shown) return summary.life === 'down' && <span className="visually-hidden">{text}</span>;
-  return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
+  const fittingText = [text, text.replace(/ · .*/, '')].find((label) => fitsStatus(space, summary, label));
+  if (isSmall && isUsual) return space.level === 'name' && <SignalsLine summary={summary} space={space} />;
+  if (!fittingText) return summary.life === 'down' && <span className="visually-hidden">{text}</span>;
+  return <span className={classes(styles.state, styles[tone])}>{fittingText}</span>;
 }
 
 /** Client metrics on a card that has no room for a large number. */
-function SignalsLine({ summary, room }: PartProps) {
+function SignalsLine({ summary, space }: CardContentProps) {
   const { signals } = summary;
-  const words = signals && signalLabels(signals).find((one) => fitsStatus(room, summary, one));
+  const label = signals && signalLabels(signals).find((one) => fitsStatus(space, summary, one));
   return (
-    words && (
-      <span className={classes(styles.state, signals.errors > 0 ? styles.bad : styles.muted)}>{words}</span>
+    label && (
+      <span className={classes(styles.state, signals.errors > 0 ? styles.bad : styles.muted)}>{label}</span>
     )
   );
 }
 
-function Body({ summary, room }: PartProps) {
+function Body({ summary, space }: CardContentProps) {
   const { headline, slots, signals } = summary;
-  if (room.level === 'name') return null;
+  if (space.level === 'name') return null;
   if (summary.life === 'down') return <Downtime sinceUs={summary.sinceUs} />;
   if (signals) return <ClientSignals signals={signals} />;
   const value = formatReading(headline.value, headline.unit);
-  const place = placeOfSlots(room, summary);
+  const placement = slotsPlacement(space, summary);
   return (
-    <div className={classes(styles.row, place === 'below' && styles.stacked)}>
+    <div className={classes(styles.row, placement === 'below' && styles.stacked)}>
       <p
-        className={classes(styles.headline, needsSmallerFont(room, value, headline.unit) && styles.longValue)}
+        className={classes(styles.headline, needsSmallerFont(space, value, headline.unit) && styles.longValue)}
       >
         {value}
         {headline.unit !== '' && <small> {afterNumber(value, headline.unit)}</small>}
       </p>
-      {slots && place && <Slots {...slots} />}
+      {slots && placement && <Slots {...slots} />}
     </div>
   );
 }
@@ -300,8 +300,8 @@ function Body({ summary, room }: PartProps) {
 /** A collapsed group: how many members are up, and which are down. */
 function GroupHealth({ members }: { members: readonly string[] }) {
   const up = useLab((state) => members.filter((id) => state.summaries[id]?.life === 'up').join(' '));
-  const working = new Set(up.split(' '));
-  const down = members.filter((id) => !working.has(id));
+  const upIds = new Set(up.split(' '));
+  const down = members.filter((id) => !upIds.has(id));
   return (
     <div className={styles.row}>
       <p className={styles.headline}>

@@ -6,7 +6,7 @@ export function middleOf(box: Box): Point {
 }
 
 const MARGIN = 6;
-const LINE_REACH = 420;
+const HALF_LINE_LENGTH = 420;
 const MIN_GAP = 40;
 
 /**
@@ -23,24 +23,24 @@ export function partitionLineOf(target: string, boxes: ReadonlyMap<string, Box>)
   );
   const [a, b] = sides;
   if (!a || !b || a.length === 0 || b.length === 0) return null;
-  const all = boundsOf([...a, ...b]);
+  const bounds = boundsOf([...a, ...b]);
   const [one, other] = [boundsOf(a), boundsOf(b)];
   const [upper, lower] = one.y < other.y ? [one, other] : [other, one];
-  const fewer = a.length < b.length ? a : b;
+  const smallerSide = a.length < b.length ? a : b;
   const [left, right] = one.x < other.x ? [one, other] : [other, one];
   if (upper.y + upper.height > lower.y && left.x + left.width < right.x) {
     const x = (left.x + left.width + right.x) / 2;
-    return { line: { x1: x, y1: all.y, x2: x, y2: all.y + all.height }, tinted: [], isHorizontal: false };
+    return { line: { x1: x, y1: bounds.y, x2: x, y2: bounds.y + bounds.height }, tinted: [], isHorizontal: false };
   }
   if (upper.y + upper.height > lower.y)
     return {
       line: separatingLine(a.map(middleOf), b.map(middleOf)),
-      tinted: fewer.map((box) => boundsOf([box])),
+      tinted: smallerSide.map((box) => boundsOf([box])),
       isHorizontal: false,
     };
   const y = (upper.y + upper.height + lower.y) / 2;
-  const line = { x1: all.x, y1: y, x2: all.x + all.width, y2: y };
-  return { line, tinted: [{ ...all, height: y - all.y }], isHorizontal: true };
+  const line = { x1: bounds.x, y1: y, x2: bounds.x + bounds.width, y2: y };
+  return { line, tinted: [{ ...bounds, height: y - bounds.y }], isHorizontal: true };
 }
 
 function boundsOf(side: readonly Box[]): { x: number; y: number; width: number; height: number } {
@@ -68,13 +68,13 @@ function separatingLine(
     return Math.min(...b.map(reach)) - Math.max(...a.map(reach));
   };
   const angles = Array.from({ length: 180 }, (_, i) => (i * Math.PI) / 90);
-  const best = angles.reduce((one, other) => (gapAt(other) > gapAt(one) ? other : one));
-  const [ux, uy] = [Math.cos(best), Math.sin(best)];
+  const bestAngle = angles.reduce((one, other) => (gapAt(other) > gapAt(one) ? other : one));
+  const [ux, uy] = [Math.cos(bestAngle), Math.sin(bestAngle)];
   const along = ({ x, y }: Point): number => (x - from.x) * ux + (y - from.y) * uy;
-  const half = (Math.max(...a.map(along)) + Math.min(...b.map(along))) / 2;
-  const middle = { x: from.x + half * ux, y: from.y + half * uy };
+  const midOffset = (Math.max(...a.map(along)) + Math.min(...b.map(along))) / 2;
+  const middle = { x: from.x + midOffset * ux, y: from.y + midOffset * uy };
   // If no straight line separates the sides, draw none: it would mislead. The tint and the cut links remain.
-  const reach = gapAt(best) > MIN_GAP ? LINE_REACH : 0;
+  const reach = gapAt(bestAngle) > MIN_GAP ? HALF_LINE_LENGTH : 0;
   const [dx, dy] = [-uy * reach, ux * reach];
   return { x1: middle.x - dx, y1: middle.y - dy, x2: middle.x + dx, y2: middle.y + dy };
 }

@@ -27,16 +27,16 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
   useEffect(() => (hasSides ? registerDiagram() : undefined), [hasSides]);
   if (!armed) return null;
 
-  const local = (event: PointerEvent): Point => {
+  const toLocalPoint = (event: PointerEvent): Point => {
     const bounds = event.currentTarget.getBoundingClientRect();
     return { x: event.clientX - bounds.left, y: event.clientY - bounds.top };
   };
-  const end = (event: PointerEvent): void => {
+  const finishLine = (event: PointerEvent): void => {
     setLine(null);
     disarmPartition();
     if (!line) return;
     const toDiagramPoint = ({ x, y }: Point): Point => ({ x: (x - panX) / zoom, y: (y - panY) / zoom });
-    const [a, b] = [toDiagramPoint(line.from), toDiagramPoint(local(event))];
+    const [a, b] = [toDiagramPoint(line.from), toDiagramPoint(toLocalPoint(event))];
     const [left, right] = split(boxes, a, b);
     if (Math.hypot(b.x - a.x, b.y - a.y) < 20 || left.length === 0 || right.length === 0) {
       notify('A partition needs nodes on both sides of its line.', 'warn');
@@ -50,13 +50,13 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
       className={styles.partitionTool}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
-        const at = local(event);
+        const at = toLocalPoint(event);
         setLine({ from: at, to: at });
       }}
       onPointerMove={(event) => {
-        if (line) setLine({ ...line, to: local(event) });
+        if (line) setLine({ ...line, to: toLocalPoint(event) });
       }}
-      onPointerUp={end}
+      onPointerUp={finishLine}
       onPointerCancel={() => {
         setLine(null);
       }}
@@ -100,9 +100,9 @@ export function PartitionLines({ boxes, isNamed }: Omit<PartitionLineProps, 'tar
   const transform = useStore((store) => store.transform);
   const clips = useLab((state) => state.clips);
   const position = useLab((state) => state.position);
-  const open = activeClips({ clips, position }).filter(({ input }) => input.action === 'partition');
-  const aimed = usePreviewedTarget(({ target }) => target ?? '');
-  const planned = partitionLineOf(aimed, boxes);
+  const activePartitions = activeClips({ clips, position }).filter(({ input }) => input.action === 'partition');
+  const previewedTarget = usePreviewedTarget(({ target }) => target ?? '');
+  const preview = partitionLineOf(previewedTarget, boxes);
   const [x, y, zoom] = transform;
   return (
     <svg
@@ -111,8 +111,8 @@ export function PartitionLines({ boxes, isNamed }: Omit<PartitionLineProps, 'tar
       style={{ position: 'absolute', inset: 0, zIndex: 2, pointerEvents: 'none' }}
     >
       <g transform={`translate(${x} ${y}) scale(${zoom})`}>
-        {planned && <line className={styles.partitionPreview} {...planned.line} />}
-        {open.map(({ input }) => (
+        {preview && <line className={styles.partitionPreview} {...preview.line} />}
+        {activePartitions.map(({ input }) => (
           <PartitionLine key={input.id} target={input.target} boxes={boxes} isNamed={isNamed} />
         ))}
       </g>
@@ -128,14 +128,14 @@ interface PartitionLineProps {
 }
 
 function PartitionLine({ target, boxes, isNamed }: PartitionLineProps) {
-  const cut = partitionLineOf(target, boxes);
-  if (!cut) return null;
-  const { line, tinted, isHorizontal: isLevel } = cut;
-  const holes = [...boxes.values()].map(
+  const geometry = partitionLineOf(target, boxes);
+  if (!geometry) return null;
+  const { line, tinted, isHorizontal } = geometry;
+  const cardCutouts = [...boxes.values()].map(
     ({ x, y, width, height }) => `M${[x, y].join()}h${[width, 'v', height, 'h', -width].join('')}z`,
   );
   const betweenCards = {
-    clipPath: `path(evenodd, 'M-9999,-9999H9999V9999H-9999z${holes.join('')}') view-box`,
+    clipPath: `path(evenodd, 'M-9999,-9999H9999V9999H-9999z${cardCutouts.join('')}') view-box`,
   };
   const heal = (): void => void controller.act({ action: 'heal', target, args: [] });
   return (
@@ -150,7 +150,7 @@ function PartitionLine({ target, boxes, isNamed }: PartitionLineProps) {
         />
       ))}
       <line className={styles.partitionLine} {...line} style={betweenCards} />
-      {(isLevel || isNamed) && (
+      {(isHorizontal || isNamed) && (
         <g
           className={styles.partitionName}
           transform={`translate(${(line.x1 + line.x2) / 2} ${(line.y1 + line.y2) / 2})`}

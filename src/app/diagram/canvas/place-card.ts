@@ -20,11 +20,11 @@ export interface PlacedCard extends Box {
 }
 
 /** The spacing of candidate positions, and the margin around the card. */
-const GRID = 6;
-const CLEAR = 4;
+const GRID_STEP = 6;
+const CLEARANCE = 4;
 /** The length of link to keep visible at the sender, and at the receiver, where the arrowhead is. */
-const TAIL = 10;
-const HEAD = 26;
+const VISIBLE_TAIL = 10;
+const VISIBLE_HEAD = 26;
 /**
  * Cost weights, relative to one pixel of distance from the link's middle: `end` and `other` per covered square pixel,
  * `tip` for a hidden arrowhead, and `tie` per pixel of leader line.
@@ -50,9 +50,9 @@ export function nearestPointIn({ x, y, width, height }: Box, to: Point): Point {
 function coveredArea(card: Box, boxes: readonly Box[]): number {
   let area = 0;
   for (const { x, y, width, height } of boxes) {
-    const across = Math.min(card.x + card.width + CLEAR, x + width) - Math.max(card.x - CLEAR, x);
-    const down = Math.min(card.y + card.height + CLEAR, y + height) - Math.max(card.y - CLEAR, y);
-    if (across > 0 && down > 0) area += across * down;
+    const overlapX = Math.min(card.x + card.width + CLEARANCE, x + width) - Math.max(card.x - CLEARANCE, x);
+    const overlapY = Math.min(card.y + card.height + CLEARANCE, y + height) - Math.max(card.y - CLEARANCE, y);
+    if (overlapX > 0 && overlapY > 0) area += overlapX * overlapY;
   }
   return area;
 }
@@ -66,10 +66,10 @@ function crosses([from, to]: readonly [Point, Point], boxes: readonly Box[]): bo
 
 /** The candidate coordinates along one axis. */
 function candidateOffsets(room: number, card: number): number[] {
-  const free = Math.max(0, room - card);
-  const edge = Math.min(CLEAR, free / 2);
-  const count = Math.max(1, Math.ceil((free - 2 * edge) / GRID));
-  return Array.from({ length: count + 1 }, (_, i) => Math.round(edge + ((free - 2 * edge) * i) / count));
+  const slack = Math.max(0, room - card);
+  const edge = Math.min(CLEARANCE, slack / 2);
+  const count = Math.max(1, Math.ceil((slack - 2 * edge) / GRID_STEP));
+  return Array.from({ length: count + 1 }, (_, i) => Math.round(edge + ((slack - 2 * edge) * i) / count));
 }
 
 /** The position within `room` that is nearest to the middle of the link and covers least. */
@@ -80,20 +80,20 @@ export function placeCard(
   const middle = wire[wire.length >> 1] ?? centreOf({ x: 0, y: 0, ...room });
   const [tail = middle, head = middle] = [wire.at(0), wire.at(-1)];
   const ys = candidateOffsets(room.height, height);
-  let [best, least] = [{ x: 0, y: 0, width, height }, Infinity];
+  let [best, lowestCost] = [{ x: 0, y: 0, width, height }, Infinity];
   for (const x of candidateOffsets(room.width, width)) {
     for (const y of ys) {
       const card = { x, y, width, height };
       const gap = (point: Point): number => distance(nearestPointIn(card, point), point);
       let cost = distance(centreOf(card), middle) + COST.tie * gap(middle);
-      if (cost >= least) continue;
+      if (cost >= lowestCost) continue;
       if (keepsTips)
-        cost += COST.tip * (Math.max(0, 1 - gap(tail) / TAIL) / 2 + Math.max(0, 1 - gap(head) / HEAD));
+        cost += COST.tip * (Math.max(0, 1 - gap(tail) / VISIBLE_TAIL) / 2 + Math.max(0, 1 - gap(head) / VISIBLE_HEAD));
       cost += COST.end * coveredArea(card, ends) + COST.other * coveredArea(card, others);
-      if (cost < least) [best, least] = [card, cost];
+      if (cost < lowestCost) [best, lowestCost] = [card, cost];
     }
   }
   const isOnWire = wire.some((point) => distance(nearestPointIn(best, point), point) === 0);
-  const tie = [middle, nearestPointIn(best, middle)] as const;
-  return { ...best, tie: isOnWire || crosses(tie, [...ends, ...others]) ? null : tie };
+  const leaderLine = [middle, nearestPointIn(best, middle)] as const;
+  return { ...best, tie: isOnWire || crosses(leaderLine, [...ends, ...others]) ? null : leaderLine };
 }

@@ -3,12 +3,12 @@
 /** At this age of its animation, every flash has a distinct shape and nearly its full colour. */
 const STILL_AGE = 0.2;
 
-let reduced: MediaQueryList | undefined;
+let mediaQuery: MediaQueryList | undefined;
 
 /** Whether the user prefers reduced motion. */
 export function prefersReducedMotion(): boolean {
-  reduced ??= matchMedia('(prefers-reduced-motion: reduce)');
-  return reduced.matches;
+  mediaQuery ??= matchMedia('(prefers-reduced-motion: reduce)');
+  return mediaQuery.matches;
 }
 
 /** The age at which to draw a flash. With reduced motion it lasts as long, but does not move. */

@@ -37,30 +37,30 @@ export const TRACK_OFFSET = 4;
 const MESH_LINKS = 3;
 
 /**
- * @param ways the curves of each link, starting at its sender; null for a link that is not drawn
- * @param groups the group of each node whose links end at its group
+ * @param paths the curves of each link, starting at its sender; null for a link that is not drawn
+ * @param groupOf the group of each node whose links end at its group
  */
 export function makeScene(
   links: RunDescription['links'],
-  ways: Diagram['ways'],
-  groups: ReadonlyMap<string, string> = new Map(),
+  paths: Diagram['ways'],
+  groupOf: ReadonlyMap<string, string> = new Map(),
 ): Scene {
   const cables = new Map<string, Cable>();
   const tracks = links.map(({ from, to }, index) => {
-    const curves = ways[index];
+    const curves = paths[index];
     if (!curves || curves.length === 0) return null;
-    const known = cables.get(`${to} ${from}`);
-    if (known) known.back = index;
+    const existing = cables.get(`${to} ${from}`);
+    if (existing) existing.back = index;
     else cables.set(`${from} ${to}`, { a: from, b: to, curves, there: index, back: -1 });
     return trackOf(curves, TRACK_OFFSET);
   });
-  const all = [...cables.values()];
-  const endsOf = ({ a, b }: Cable): string[] => [a, b].map((id) => groups.get(id) ?? id);
+  const allCables = [...cables.values()];
+  const endsOf = ({ a, b }: Cable): string[] => [a, b].map((id) => groupOf.get(id) ?? id);
   const byEnds = new Map<string, Bundle>();
-  for (const cable of all) {
+  for (const cable of allCables) {
     const key = endsOf(cable).sort().join(' ');
-    const known = byEnds.get(key);
-    byEnds.set(key, known ? [...known, cable] : [cable]);
+    const existing = byEnds.get(key);
+    byEnds.set(key, existing ? [...existing, cable] : [cable]);
   }
   const bundles = [...byEnds.values()];
   const ends = bundles.flatMap(([cable]) => endsOf(cable));
@@ -68,22 +68,22 @@ export function makeScene(
     const counts = endsOf(cable).map((end) => ends.filter((other) => other === end).length);
     if (Math.min(...counts) >= MESH_LINKS && Math.max(...counts) > MESH_LINKS) cable.isInMesh = true;
   }
-  return { cables: all, bundles, tracks };
+  return { cables: allCables, bundles, tracks };
 }
 
 /** The scene of a computed layout. */
 export function sceneOf(
   links: RunDescription['links'],
-  { ways, cards, frames, lines, isSparse }: Diagram,
+  { ways: paths, cards, frames, lines, isSparse }: Diagram,
 ): Scene {
   const grids = frames.filter(({ shape }) => shape !== 'ring');
   const covered = [...cards, ...grids.map((frame) => ({ ...frame, id: frame.group }))];
   const groups = covered.flatMap(({ id, nodes }) => nodes.map((node) => [node, id] as const));
-  const opened = cards.filter(({ level }) => level === 'opened').map(({ id }) => id);
+  const expandedIds = cards.filter(({ level }) => level === 'opened').map(({ id }) => id);
   const labelled = links.flatMap(({ from, to }, i) =>
-    opened.includes(from) || opened.includes(to) ? [i] : [],
+    expandedIds.includes(from) || expandedIds.includes(to) ? [i] : [],
   );
-  const scene = { ...makeScene(links, ways, new Map(groups)), covered, labelled: new Set(labelled) };
+  const scene = { ...makeScene(links, paths, new Map(groups)), covered, labelled: new Set(labelled) };
   if (!isSparse) return scene;
   const cables = scene.cables.filter(({ a, b }) =>
     lines.some(({ ends }) => ends.includes(a) && ends.includes(b)),

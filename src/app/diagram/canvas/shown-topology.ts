@@ -15,17 +15,17 @@ export interface TopologyView {
   drawInto: (pen: Pen) => void;
 }
 
-let shown: TopologyView | null = null;
+let registered: TopologyView | null = null;
 
 /** The visible topology; null when the topology is not shown. */
 export function shownTopology(): TopologyView | null {
-  return shown;
+  return registered;
 }
 
 export function showTopology(topology: TopologyView): void {
-  shown = topology;
+  registered = topology;
 }
 
 export function hideTopology(topology: TopologyView): void {
-  if (shown === topology) shown = null;
+  if (registered === topology) registered = null;
 }

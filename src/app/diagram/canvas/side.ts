@@ -8,7 +8,7 @@ import type { FrameBus } from '../../state/run/frame-bus';
 import { useLab } from '../../state/run/store';
 import { cardSummary } from './group-summary';
 
-/** `own` is the current run. */
+/** `current` is the current run. */
 export type Side = 'own' | 'pinned';
 
 export const SideContext = createContext<Side>('own');
@@ -26,18 +26,18 @@ export function framesOf(side: Side): FrameBus {
 export function useCardSummary(id: string, members: readonly string[]): SummaryView | undefined {
   const pick = ({ summaries }: { summaries: Readonly<Record<string, SummaryView>> }) =>
     members.flatMap((member) => summaries[member] ?? []);
-  const own = useLab(useShallow(pick));
+  const current = useLab(useShallow(pick));
   const pinned = usePinnedRun(useShallow(pick));
-  const summaries = useSide() === 'own' ? own : pinned;
+  const summaries = useSide() === 'own' ? current : pinned;
   return useMemo(() => cardSummary(id, summaries), [id, summaries]);
 }
 
 /** Ids of the nodes in this lifecycle state, joined by spaces so that the result compares by value. */
 function useIds(life: SummaryView['life']): string {
   const opened = useLab((state) => state.opened);
-  const own = useLab((state) => state.summaries);
+  const current = useLab((state) => state.summaries);
   const pinned = usePinnedRun((state) => state.summaries);
-  const summaries = useSide() === 'own' ? own : pinned;
+  const summaries = useSide() === 'own' ? current : pinned;
   return (opened?.nodes ?? [])
     .filter(({ id, present }) => (summaries[id]?.life ?? (present ? 'up' : 'absent')) === life)
     .map(({ id }) => id)

@@ -12,13 +12,13 @@ import styles from './quiet-buttons.module.css';
 /** Without a diagram to draw on, *Partition* opens a dialog instead. */
 export function SystemButtons() {
   const { armed, diagrams } = usePartitionTool();
-  const first = useLab((state) => sourceIds(state)[0]);
-  const refusal = useLab(whyNothingToHeal);
+  const firstSourceId = useLab((state) => sourceIds(state)[0]);
+  const disabledReason = useLab(whyNothingToHeal);
   const heal = healEverything();
   return (
     <div className={styles.buttons} role="group" aria-label="The whole system">
-      {first !== undefined && (
-        <Button look="ghost" title="Key: S" onClick={trafficActions(first)[0]?.run}>
+      {firstSourceId !== undefined && (
+        <Button look="ghost" title="Key: S" onClick={trafficActions(firstSourceId)[0]?.run}>
           <TrendingUp size={16} aria-hidden="true" /> Spike ×10
         </Button>
       )}
@@ -36,8 +36,8 @@ export function SystemButtons() {
       </Button>
       <Button
         look="ghost"
-        className={refusal === null ? styles.enabled : undefined}
-        refusal={refusal}
+        className={disabledReason === null ? styles.enabled : undefined}
+        refusal={disabledReason}
         title="Key: H"
         onClick={heal.run}
       >

@@ -6,8 +6,8 @@ import { curvePoint, boxesOverlap, type Box, type Curve } from './geometry';
 const HEIGHT = 17;
 const PADDING = 9;
 /** How far the tag overlaps its card's margin. */
-const INSIDE = 5;
-const CORNER = 14;
+const CARD_OVERLAP = 5;
+const CORNER_CLEARANCE = 14;
 /** The clearance around a link, since message dots travel beside it. */
 const LINK_CLEARANCE = 8;
 const SEGMENTS = 16;
@@ -27,25 +27,25 @@ function boxesAlong(curve: Curve): Box[] {
 
 /** @returns the tag's box relative to the card; null when every position would cover something or be clipped */
 export function placeTag(
-  { cards, lines, headings = [], width: room, height }: Omit<Diagram, 'frames' | 'ways' | 'pans'>,
+  { cards, lines, headings = [], width: diagramWidth, height }: Omit<Diagram, 'frames' | 'ways' | 'pans'>,
   id: string,
-  words: string,
+  label: string,
 ): Box | null {
   const card = cards.find((one) => one.id === id);
   if (!card) return null;
-  const width = Math.ceil(widthOf(words, { isBold: true })) + 2 * PADDING;
-  const wires = lines.flatMap(({ curves }) => curves.flatMap(boxesAlong));
-  const taken = [...cards.filter((one) => one !== card), ...headings, ...wires];
-  const spare = card.width - width;
-  const lefts = spare > 2 * CORNER ? [spare / 2, spare - CORNER, CORNER] : [spare / 2];
-  const place = [INSIDE - HEIGHT, card.height - INSIDE]
+  const width = Math.ceil(widthOf(label, { isBold: true })) + 2 * PADDING;
+  const linkBoxes = lines.flatMap(({ curves }) => curves.flatMap(boxesAlong));
+  const obstacles = [...cards.filter((one) => one !== card), ...headings, ...linkBoxes];
+  const spareWidth = card.width - width;
+  const lefts = spareWidth > 2 * CORNER_CLEARANCE ? [spareWidth / 2, spareWidth - CORNER_CLEARANCE, CORNER_CLEARANCE] : [spareWidth / 2];
+  const tagBox = [CARD_OVERLAP - HEIGHT, card.height - CARD_OVERLAP]
     .flatMap((top) =>
       lefts.map((left) => {
-        const x = Math.max(0, Math.min(room - width, card.x + left));
+        const x = Math.max(0, Math.min(diagramWidth - width, card.x + left));
         return { x, y: card.y + top, width, height: HEIGHT };
       }),
     )
     .filter(({ y }) => y >= 0 && y + HEIGHT <= height)
-    .find((one) => !taken.some((other) => boxesOverlap(one, other)));
-  return place ? { ...place, x: place.x - card.x, y: place.y - card.y } : null;
+    .find((one) => !obstacles.some((other) => boxesOverlap(one, other)));
+  return tagBox ? { ...tagBox, x: tagBox.x - card.x, y: tagBox.y - card.y } : null;
 }

@@ -12,10 +12,10 @@ import { loadPositions, savePositions } from './stored-positions';
 import { useAbsentIds } from './side';
 
 /** Below this width the layout runs top to bottom, as on a phone. */
-const NARROW = 560;
+const NARROW_WIDTH = 560;
 const NARROW_HEIGHT = 320;
 /** Kept free between the cards and what covers the corner. */
-const CLEAR = 14;
+const CORNER_CLEARANCE = 14;
 const EMPTY_DIAGRAM: Diagram = {
   cards: [],
   frames: [],
@@ -26,15 +26,15 @@ const EMPTY_DIAGRAM: Diagram = {
   pans: false,
 };
 
-function roomFor(size: Size, corner: Size | null, lane?: readonly string[]): LayoutSpace {
-  if (lane && size.width < NARROW)
+function layoutSpaceFor(size: Size, corner: Size | null, lane?: readonly string[]): LayoutSpace {
+  if (lane && size.width < NARROW_WIDTH)
     return matchMedia(WIDE_SCREEN).matches
       ? { ...size, isPhone: false, lane }
-      : { ...roomFor(size, corner), lane };
+      : { ...layoutSpaceFor(size, corner), lane };
   // A narrow canvas takes its height from the layout, so the layout must not depend on that height.
-  if (size.width < NARROW) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
+  if (size.width < NARROW_WIDTH) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
   if (!corner) return { ...size, isPhone: false };
-  return { ...size, isPhone: false, corner: { width: corner.width + CLEAR, height: corner.height + CLEAR } };
+  return { ...size, isPhone: false, corner: { width: corner.width + CORNER_CLEARANCE, height: corner.height + CORNER_CLEARANCE } };
 }
 
 function selectedNodes(selection: Selection | null): string[] {
@@ -52,16 +52,16 @@ export function useDiagram(
   const lab = useLab((state) => state.lab);
   const opened = useLab((state) => state.opened);
   const absent = useAbsentIds();
-  const [places, setPlaces] = useState({ labId: '', places: loadPositions('') });
+  const [positions, setPositions] = useState({ labId: '', byNode: loadPositions('') });
   const [dragged, setDragged] = useState<({ id: string } & Point) | null>(null);
-  if (places.labId !== labId) setPlaces({ labId, places: loadPositions(labId) });
+  if (positions.labId !== labId) setPositions({ labId, byNode: loadPositions(labId) });
   const nodes = useMemo(() => {
-    const options = { cards, opening, opened: openedCards, absent: absent.split(' '), moved: places.places };
+    const options = { cards, opening, opened: openedCards, absent: absent.split(' '), moved: positions.byNode };
     return diagramNodes(lab, opened?.nodes ?? [], options);
-  }, [lab, opened, absent, places, cards, opening, openedCards]);
+  }, [lab, opened, absent, positions, cards, opening, openedCards]);
   const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;
   // A collapsed group expands while one of its nodes or links is selected.
-  const open = useLab(
+  const expandedGroups = useLab(
     useShallow(({ selection }) => {
       const ids = selectedNodes(selection);
       return foldedGroups(lab, opening).filter((one) =>
@@ -69,24 +69,24 @@ export function useDiagram(
       );
     }),
   );
-  const picture = useMemo(
+  const diagram = useMemo(
     () =>
       opened && size && size.width > 0
-        ? layOutDiagram(lab, nodes, opened.links, roomFor(size, corner, lane), opening, open)
+        ? layOutDiagram(lab, nodes, opened.links, layoutSpaceFor(size, corner, lane), opening, expandedGroups)
         : EMPTY_DIAGRAM,
-    [lab, nodes, opened, size, corner, lane, opening, open],
+    [lab, nodes, opened, size, corner, lane, opening, expandedGroups],
   );
   /** A drop only changes the card's order among its neighbours. The layout is then computed again. */
   const drop = useCallback(
     (id: string, point: Point) => {
       setDragged(null);
-      const order = dropPosition(id, point, picture.cards, nodes);
-      savePositions(labId, { [id]: order });
-      setPlaces(({ places: known }) => ({ labId, places: { ...known, [id]: order } }));
+      const position = dropPosition(id, point, diagram.cards, nodes);
+      savePositions(labId, { [id]: position });
+      setPositions(({ byNode: previous }) => ({ labId, byNode: { ...previous, [id]: position } }));
     },
-    [labId, nodes, picture],
+    [labId, nodes, diagram],
   );
-  return { picture, dragged, drag: setDragged, drop };
+  return { diagram, dragged, drag: setDragged, drop };
 }
 
 /** The card of each visible node. The members of a collapsed group share one. */

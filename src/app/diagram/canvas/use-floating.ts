@@ -5,7 +5,7 @@ import { centreOf, placeCard, type PlacedCard } from './place-card';
 
 /** The position is polled, because pan, zoom, scrolling and layout changes give no common notification. */
 const POLL_MS = 120;
-const NODES = '.react-flow__node, [data-node]';
+const NODE_SELECTOR = '.react-flow__node, [data-node]';
 
 export interface FloatingAnchor {
   /** Ids of the nodes that must stay uncovered. */
@@ -27,8 +27,8 @@ export function boxOf(element: Element): Box {
 
 /** The DOM element of a node, preferring the one in the ring view. */
 function elementOf(id: string): Element | null {
-  const own = `:is(${NODES})[data-id="${CSS.escape(id)}"]`;
-  return document.querySelector(`[aria-label="Ring"] ${own}`) ?? document.querySelector(own);
+  const selector = `:is(${NODE_SELECTOR})[data-id="${CSS.escape(id)}"]`;
+  return document.querySelector(`[aria-label="Ring"] ${selector}`) ?? document.querySelector(selector);
 }
 
 function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: FloatingAnchor) {
@@ -38,18 +38,18 @@ function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: Floa
   const elements = nodes.flatMap((id) => elementOf(id) ?? []);
   const view = isInView ? elements[0]?.closest('section') : null;
   const room = view ? boxOf(view) : { x: 0, y: 0, width: innerWidth, height: innerHeight };
-  const inRoom = <P extends Point>(one: P): P => ({ ...one, x: one.x - room.x, y: one.y - room.y });
-  const all = (selector: string): Box[] => [...document.querySelectorAll(selector)].map(boxOf).map(inRoom);
-  const ends = elements.map(boxOf).map(inRoom);
+  const toLocal = <P extends Point>(one: P): P => ({ ...one, x: one.x - room.x, y: one.y - room.y });
+  const boxesMatching = (selector: string): Box[] => [...document.querySelectorAll(selector)].map(boxOf).map(toLocal);
+  const ends = elements.map(boxOf).map(toLocal);
   const mean = (axis: 'x' | 'y'): number =>
     ends.reduce((sum, end) => sum + centreOf(end)[axis], 0) / ends.length;
-  const wire = at ? [inRoom(at)] : ends.length > 0 ? [{ x: mean('x'), y: mean('y') }] : [];
+  const wire = at ? [toLocal(at)] : ends.length > 0 ? [{ x: mean('x'), y: mean('y') }] : [];
   return {
     size: { ...boxOf(card), x: 0, y: 0 },
     room,
     wire,
-    ends: [...ends, ...all(keeps)],
-    others: isInView ? all(`${NODES}, [aria-label="Ring"] p`) : [],
+    ends: [...ends, ...boxesMatching(keeps)],
+    others: isInView ? boxesMatching(`${NODE_SELECTOR}, [aria-label="Ring"] p`) : [],
     keepsTips: !liesOn,
   };
 }
@@ -64,21 +64,21 @@ export function useFloating(
 ): PlacedCard | null {
   const [placed, setPlaced] = useState<PlacedCard | null>(null);
   useLayoutEffect(() => {
-    let known = '';
-    const place = (): void => {
-      const found = card.current && measure(card.current, getAnchor());
-      if (!found || JSON.stringify(found) === known) return;
-      known = JSON.stringify(found);
+    let lastMeasured = '';
+    const reposition = (): void => {
+      const measured = card.current && measure(card.current, getAnchor());
+      if (!measured || JSON.stringify(measured) === lastMeasured) return;
+      lastMeasured = JSON.stringify(measured);
       const inWindow = <P extends Point>(one: P): P => ({
         ...one,
-        x: one.x + found.room.x,
-        y: one.y + found.room.y,
+        x: one.x + measured.room.x,
+        y: one.y + measured.room.y,
       });
-      const { tie, ...box } = placeCard(found.size, found);
-      setPlaced({ ...inWindow(box), tie: tie && [inWindow(tie[0]), inWindow(tie[1])] });
+      const { tie: leaderLine, ...box } = placeCard(measured.size, measured);
+      setPlaced({ ...inWindow(box), tie: leaderLine && [inWindow(leaderLine[0]), inWindow(leaderLine[1])] });
     };
-    place();
-    const timer = setInterval(place, POLL_MS);
+    reposition();
+    const timer = setInterval(reposition, POLL_MS);
     return () => {
       clearInterval(timer);
     };

@@ -7,11 +7,11 @@ const MAX_MOVE_PX = 8;
 
 /** Event handlers that detect a long press, as opposed to a tap or a drag. */
 export function useLongPress(onPress: (target: Element, at: Point) => void) {
-  const held = useRef<{ timer: ReturnType<typeof setTimeout>; at: Point } | null>(null);
+  const press = useRef<{ timer: ReturnType<typeof setTimeout>; at: Point } | null>(null);
   return useMemo(() => {
     const cancel = (): void => {
-      if (held.current) clearTimeout(held.current.timer);
-      held.current = null;
+      if (press.current) clearTimeout(press.current.timer);
+      press.current = null;
     };
     return {
       onPointerDown: (event: PointerEvent) => {
@@ -20,13 +20,13 @@ export function useLongPress(onPress: (target: Element, at: Point) => void) {
         const at = { x: event.clientX, y: event.clientY };
         const target = event.target as Element;
         const timer = setTimeout(() => {
-          held.current = null;
+          press.current = null;
           onPress(target, at);
         }, HOLD_MS);
-        held.current = { timer, at };
+        press.current = { timer, at };
       },
       onPointerMove: (event: PointerEvent) => {
-        const from = held.current?.at;
+        const from = press.current?.at;
         if (from && Math.hypot(event.clientX - from.x, event.clientY - from.y) > MAX_MOVE_PX) cancel();
       },
       onPointerUp: cancel,

@@ -6,7 +6,7 @@ import { toggleCard } from './open-cards';
 
 export function openCardCommand({ selection, opened }: LabState): Command {
   const node = opened?.nodes.find(({ id }) => selection?.kind === 'node' && id === selection.id);
-  const lacks = node?.hasDetail ? null : 'This node has no internals to show.';
+  const disabledReason = node?.hasDetail ? null : 'This node has no internals to show.';
   return {
     id: 'open card',
     group: 'System',
@@ -14,7 +14,7 @@ export function openCardCommand({ selection, opened }: LabState): Command {
     shortcut: shortcutOf('open card'),
     context: node?.id,
     keywords: ['inside', 'expand'],
-    refusal: node ? lacks : 'Select a node first.',
+    refusal: node ? disabledReason : 'Select a node first.',
     run: () => {
       if (node) toggleCard(node.id);
     },

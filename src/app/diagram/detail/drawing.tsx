@@ -3,21 +3,21 @@ import type { PathSegment, Mark, Shape } from '../widgets/marks';
 import { USUAL_SIZE } from '../../../ui/text-width';
 import styles from './detail.module.css';
 
-const n = (value: number): string => String(Math.round(value * 10) / 10);
+const fixed = (value: number): string => String(Math.round(value * 10) / 10);
 const colour = (ink?: string): string => (ink === undefined ? 'none' : `var(--${ink})`);
 
 function pathOf({ legs, isClosed }: Shape): string {
-  const step = (leg: PathSegment, i: number): string =>
-    (i === 0 ? 'M' : leg.length > 2 ? 'C' : 'L') + leg.map(n).join(' ');
-  return legs.map(step).join('') + (isClosed ? 'Z' : '');
+  const commandOf = (segment: PathSegment, i: number): string =>
+    (i === 0 ? 'M' : segment.length > 2 ? 'C' : 'L') + segment.map(fixed).join(' ');
+  return legs.map(commandOf).join('') + (isClosed ? 'Z' : '');
 }
 
 /** Groups keep their keys, so that CSS can animate them to new positions. */
 export function Drawing({ marks }: { marks: readonly Mark[] }) {
-  let place = 0;
+  let nextKey = 0;
   return marks.map((mark) => {
     if (mark.is === 'group') {
-      const transform = `translate(${n(mark.x)}px, ${n(mark.y)}px) rotate(${n(mark.turn ?? 0)}deg)`;
+      const transform = `translate(${fixed(mark.x)}px, ${fixed(mark.y)}px) rotate(${fixed(mark.turn ?? 0)}deg)`;
       return (
         <g
           key={`g ${mark.key}`}
@@ -33,9 +33,9 @@ export function Drawing({ marks }: { marks: readonly Mark[] }) {
       const { x, y, size = USUAL_SIZE, ink = 'ink2', isBold, align } = mark;
       return (
         <text
-          key={place++}
-          x={n(x)}
-          y={n(y + size * 0.36)}
+          key={nextKey++}
+          x={fixed(x)}
+          y={fixed(y + size * 0.36)}
           fontSize={size}
           fontWeight={isBold ? 650 : 450}
           fill={colour(ink)}
@@ -46,13 +46,13 @@ export function Drawing({ marks }: { marks: readonly Mark[] }) {
       );
     }
     if (mark.is === 'dots') {
-      const d = mark.places.map((value, i) => (i % 2 === 0 ? `M${n(value)}` : ` ${n(value)}h0`)).join('');
-      return <path key={place++} d={d} stroke={colour(mark.fill)} strokeWidth={2 * mark.radius} />;
+      const d = mark.places.map((value, i) => (i % 2 === 0 ? `M${fixed(value)}` : ` ${fixed(value)}h0`)).join('');
+      return <path key={nextKey++} d={d} stroke={colour(mark.fill)} strokeWidth={2 * mark.radius} />;
     }
     const { fill, tint, stroke, thick = 1.5, dash } = mark;
     return (
       <path
-        key={place++}
+        key={nextKey++}
         d={pathOf(mark)}
         fill={colour(fill)}
         fillOpacity={tint}

@@ -17,8 +17,8 @@ export const useDetails = create<{ details: DetailsView | null }>(() => ({ detai
 export function useDetailsPolling(cards: DetailsRequest['cards']): void {
   const names = useLab(({ lab }) => lab?.names);
   const labId = useLab((state) => state.labId);
-  const asked = useWhy(({ request }) => request ?? undefined);
-  const details = useWorkerQuery('details', { cards, names: names ?? {}, asked }, POLL_MS);
+  const replayedRequest = useWhy(({ request }) => request ?? undefined);
+  const details = useWorkerQuery('details', { cards, names: names ?? {}, asked: replayedRequest }, POLL_MS);
   useEffect(() => {
     if (!details) return;
     let isNewest = true;

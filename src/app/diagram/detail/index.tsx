@@ -105,11 +105,11 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
 export interface WiresProps {
   cards: DetailsRequest['cards'];
   scene: Scene;
-  room: Diagram;
+  diagram: Diagram;
 }
 
 /** Polls for the details of the expanded cards, and draws the items and arrows on their links. */
-export function Wires({ cards, scene, room }: WiresProps) {
+export function Wires({ cards, scene, diagram }: WiresProps) {
   useDetailsPolling(cards);
   const { wires, arrows } = useDetails(({ details }) => details) ?? NO_DETAILS;
   const links = useLab(({ opened }) => opened?.links);
@@ -117,8 +117,8 @@ export function Wires({ cards, scene, room }: WiresProps) {
   // At high speed the links show their rates here instead.
   const isFlow = useLab(({ detail }) => detail === 'flow');
   const hasNextMessage = useLab(({ step }) => Boolean(step?.next?.letter));
-  const followed = isFlow || hasNextMessage ? [] : arrows;
-  const replaced = JSON.stringify(replacedLinks(followed, room.cards, nodes ?? [], links ?? []));
+  const tracedArrows = isFlow || hasNextMessage ? [] : arrows;
+  const replaced = JSON.stringify(replacedLinks(tracedArrows, diagram.cards, nodes ?? [], links ?? []));
   useEffect(() => {
     useReplacedLinks.setState({ links: new Map(JSON.parse(replaced) as [number, boolean][]) });
     return () => {
@@ -127,15 +127,15 @@ export function Wires({ cards, scene, room }: WiresProps) {
   }, [replaced]);
   if (!links || isFlow) return null;
   // The next-message card is on the links too, and needs the space.
-  const shown = wires.filter(({ isOnIt }) => !(isOnIt && hasNextMessage));
+  const visibleWires = wires.filter(({ isOnIt }) => !(isOnIt && hasNextMessage));
   return (
     <ViewportPortal>
       <svg className={classes(styles.drawing, styles.wires)} width={1} height={1} aria-hidden="true">
-        <Drawing marks={drawWires({ wires: shown, arrows: followed }, links, scene, room)} />
+        <Drawing marks={drawWires({ wires: visibleWires, arrows: tracedArrows }, links, scene, diagram)} />
       </svg>
-      {followed.length > 0 && (
+      {tracedArrows.length > 0 && (
         <ol className="visually-hidden" aria-label="Messages of the traced example">
-          {followed.map((arrow, i) => (
+          {tracedArrows.map((arrow, i) => (
             <li key={i}>{describeArrow(arrow)}</li>
           ))}
         </ol>

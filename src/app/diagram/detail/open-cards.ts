@@ -6,37 +6,37 @@ import type { OpenedCard, Opening } from '../../../scenario/types';
 import { NONE, useLab } from '../../state/run/store';
 
 /** Expanding one more card collapses the oldest. A group counts as one. */
-const MAX_OPENED = 2;
+const MAX_EXPANDED = 2;
 
 /** The user's choices in this page session, by lab and view. */
-const useChosen = create<Partial<Record<string, readonly OpenedCard[]>>>(() => ({}));
+const useExpandedByUser = create<Partial<Record<string, readonly OpenedCard[]>>>(() => ({}));
 
 /** The view that the canvas shows, for the expand shortcut and for video export. Null without a canvas. */
 export const useShownView = create<{ shown: { opening: Opening | null } | null }>(() => ({ shown: null }));
 
 /** Whether the cards of this canvas can be expanded. */
-export const CanOpen = createContext(false);
+export const CanExpand = createContext(false);
 
 const keyOf = (labId: string, opening: Opening | null): string => `${labId} ${JSON.stringify(opening)}`;
 
 export function useOpenedCards(opening: Opening | null): readonly OpenedCard[] {
   const labId = useLab((state) => state.labId);
-  return useChosen((chosen) => chosen[keyOf(labId, opening)]) ?? opening?.opened ?? NONE;
+  return useExpandedByUser((chosen) => chosen[keyOf(labId, opening)]) ?? opening?.opened ?? NONE;
 }
 
 export function openedCards(opening: Opening | null): readonly OpenedCard[] {
-  return useChosen.getState()[keyOf(useLab.getState().labId, opening)] ?? opening?.opened ?? NONE;
+  return useExpandedByUser.getState()[keyOf(useLab.getState().labId, opening)] ?? opening?.opened ?? NONE;
 }
 
 /** The expanded cards after the user toggles that of a node. A card that the lab lists keeps the lab's options. */
 export function withCardToggled(
-  now: readonly OpenedCard[],
+  expanded: readonly OpenedCard[],
   { id, group }: NodeDescription,
-  named: readonly OpenedCard[],
+  labDefaults: readonly OpenedCard[],
 ): OpenedCard[] {
   const matches = (card: OpenedCard): boolean => card.id === id || card.id === group;
-  if (now.some(matches)) return now.filter((card) => !matches(card));
-  return [...now, named.find(matches) ?? { id }].slice(-Math.max(MAX_OPENED, named.length));
+  if (expanded.some(matches)) return expanded.filter((card) => !matches(card));
+  return [...expanded, labDefaults.find(matches) ?? { id }].slice(-Math.max(MAX_EXPANDED, labDefaults.length));
 }
 
 /** Expands or collapses the card of a node, if its kind has a detail view. */
@@ -46,7 +46,7 @@ export function toggleCard(id: string): void {
   const node = opened?.nodes.find((one) => one.id === id && one.hasDetail);
   if (!node || !shown) return;
   const { opening } = shown;
-  useChosen.setState({
+  useExpandedByUser.setState({
     [keyOf(labId, opening)]: withCardToggled(openedCards(opening), node, opening?.opened ?? NONE),
   });
 }

@@ -7,14 +7,14 @@ import { NONE, useLab } from '../../state/run/store';
 import { Wires } from './parts';
 
 interface OpenedWiresProps {
-  picture: Diagram;
+  diagram: Diagram;
   scene: Scene;
   opened: readonly OpenedCard[];
 }
 
 /** Loads the code for details, and polls for them, only while a card is expanded. */
-export function OpenedWires({ picture, scene, opened }: OpenedWiresProps) {
+export function OpenedWires({ diagram, scene, opened }: OpenedWiresProps) {
   const nodes = useLab((state) => state.opened?.nodes ?? NONE);
-  const cards = openedNodes(nodes, opened).filter(({ id }) => picture.cards.some((card) => card.id === id));
-  return cards.length > 0 && <Wires cards={cards} scene={scene} room={picture} />;
+  const cards = openedNodes(nodes, opened).filter(({ id }) => diagram.cards.some((card) => card.id === id));
+  return cards.length > 0 && <Wires cards={cards} scene={scene} diagram={diagram} />;
 }

@@ -7,11 +7,11 @@ import type { Size } from '../../../ui/use-size';
 import { prefersReducedMotion } from '../canvas/reduced-motion';
 import type { Mark } from '../widgets/marks';
 import { drawMarks, type Tokens } from '../widgets/paint';
-import { interpolateMarks } from './glide';
+import { interpolateMarks } from './interpolate';
 import styles from './detail.module.css';
 
 /** Slightly longer than the interval between drawings, so that marks never stop between two. */
-const GLIDE_MS = 160;
+const TRANSITION_MS = 160;
 
 let tokenCache = { theme: '', values: new Map<string, string>() };
 
@@ -27,23 +27,23 @@ const tokens: Tokens = (name) => {
 /** Used instead of SVG during playback, because animating SVG elements would cost a browser layout in every frame. */
 export function PaintedMarks({ marks, width, height }: Size & { marks: readonly Mark[] }) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const shown = useRef(marks);
+  const paintedMarks = useRef(marks);
   const zoom = useStore(({ transform }) => transform[2]);
   useEffect(() => {
-    const [own, pen] = [canvas.current, canvas.current?.getContext('2d')];
-    if (!own || !pen) return;
-    const ratio = pixelRatioOf(own) * zoom;
+    const [element, pen] = [canvas.current, canvas.current?.getContext('2d')];
+    if (!element || !pen) return;
+    const ratio = pixelRatioOf(element) * zoom;
     const size = { width: Math.round(width * ratio), height: Math.round(height * ratio) };
-    if (own.width !== size.width || own.height !== size.height) Object.assign(own, size);
+    if (element.width !== size.width || element.height !== size.height) Object.assign(element, size);
     pen.setTransform(size.width / width, 0, 0, size.height / height, 0, 0);
     pen.lineJoin = 'round';
-    const [before, sinceMs] = [prefersReducedMotion() ? marks : shown.current, performance.now()];
+    const [before, sinceMs] = [prefersReducedMotion() ? marks : paintedMarks.current, performance.now()];
     let animationFrameId = 0;
     const paint = (): void => {
-      shown.current = interpolateMarks(before, marks, (performance.now() - sinceMs) / GLIDE_MS);
+      paintedMarks.current = interpolateMarks(before, marks, (performance.now() - sinceMs) / TRANSITION_MS);
       pen.clearRect(0, 0, width, height);
-      drawMarks(pen, shown.current, tokens);
-      if (shown.current !== marks) animationFrameId = requestAnimationFrame(paint);
+      drawMarks(pen, paintedMarks.current, tokens);
+      if (paintedMarks.current !== marks) animationFrameId = requestAnimationFrame(paint);
     };
     paint();
     return () => {

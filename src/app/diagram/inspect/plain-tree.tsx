@@ -1,7 +1,7 @@
 /** Renders plain data, such as the state of a node, as a tree or as verbatim text. */
 import type { Plain } from '../../../protocol/messages';
 import styles from './plain-tree.module.css';
-import { entriesOf, formatLeaf, formatFieldName } from './plain-words';
+import { entriesOf, formatLeaf, formatFieldName } from './plain-format';
 
 const ITEMS_SHOWN = 24;
 

@@ -15,7 +15,7 @@ export interface Lane {
   isRow: boolean;
 }
 
-const ROUNDS = 6;
+const ITERATIONS = 6;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -30,17 +30,17 @@ function offsetIn({ slots, bodies, isRow }: Lane, slot: Slot, ids: readonly stri
   const body = bodies[slots.indexOf(slot)];
   const parts = body?.parts.filter(({ id }) => ids.includes(id)) ?? [];
   if (!body || parts.length === 0) return 0;
-  const middles = parts.map(({ x, y, width, height }) => (isRow ? x + width / 2 : y + height / 2));
-  return sum(middles) / middles.length - (isRow ? body.width : body.height) / 2;
+  const centres = parts.map(({ x, y, width, height }) => (isRow ? x + width / 2 : y + height / 2));
+  return sum(centres) / centres.length - (isRow ? body.width : body.height) / 2;
 }
 
 /** Moves the slots of a lane as close to their preferred centres as they can get without overlapping. */
-function settle(lane: Lane, preferred: readonly number[], middles: Map<Slot, number>): void {
+function packLane(lane: Lane, preferred: readonly number[], centres: Map<Slot, number>): void {
   const lengths = lengthsOf(lane);
   const half = (i: number): number => (lengths[i] ?? 0) / 2;
-  const apart = lane.gaps.map((gap, i) => half(i) + gap + half(i + 1));
-  const found = spread(preferred, apart, lane.low + half(0), lane.high - half(lane.slots.length - 1));
-  for (const [i, slot] of lane.slots.entries()) middles.set(slot, found[i] ?? 0);
+  const minDistances = lane.gaps.map((gap, i) => half(i) + gap + half(i + 1));
+  const positions = spread(preferred, minDistances, lane.low + half(0), lane.high - half(lane.slots.length - 1));
+  for (const [i, slot] of lane.slots.entries()) centres.set(slot, positions[i] ?? 0);
 }
 
 /** A linked slot in another lane, and the offset between the two centres at which the link is straight. */
@@ -50,9 +50,9 @@ interface Neighbour {
 }
 
 function neighboursOf(lanes: readonly Lane[], routes: readonly Route[]): Map<Slot, Neighbour[]> {
-  const near = new Map<Slot, Neighbour[]>();
+  const neighbours = new Map<Slot, Neighbour[]>();
   const join = (a: Slot, b: Slot, offset: number): void => {
-    if (a.lane !== b.lane) near.set(a, [...(near.get(a) ?? []), { slot: b, offset }]);
+    if (a.lane !== b.lane) neighbours.set(a, [...(neighbours.get(a) ?? []), { slot: b, offset }]);
   };
   for (const route of routes) {
     const { slots } = route;
@@ -74,7 +74,7 @@ function neighboursOf(lanes: readonly Lane[], routes: readonly Route[]): Map<Slo
       join(next, slot, -offset);
     }
   }
-  return near;
+  return neighbours;
 }
 
 /** A card that is alone in its lane moves by less than this to make a link straight. */
@@ -89,11 +89,11 @@ export function alignLanes(
   routes: readonly Route[],
   centre: number,
 ): Map<Slot, number> {
-  const near = neighboursOf(lanes, routes);
-  const middles = new Map<Slot, number>();
+  const neighbours = neighboursOf(lanes, routes);
+  const centres = new Map<Slot, number>();
   for (const lane of lanes) {
     const preferred = lane.slots.map(() => centre);
-    settle(lane, preferred, middles);
+    packLane(lane, preferred, centres);
   }
   const fullest = lanes.reduce(
     (best, lane, i) => (fullness(lane) > fullness(lanes[best] ?? lane) ? i : best),
@@ -101,25 +101,25 @@ export function alignLanes(
   );
   const others = lanes
     .map((lane, i) => ({ lane, far: Math.abs(i - fullest) }))
-    .filter(({ far }) => far > 0)
+    .filter(({ far: distance }) => distance > 0)
     .sort((a, b) => a.far - b.far);
   const preferredCentresOf = (slot: Slot): number[] =>
-    (near.get(slot) ?? []).map((other) => (middles.get(other.slot) ?? 0) + other.offset);
-  for (let round = 0; round < ROUNDS; round++) {
+    (neighbours.get(slot) ?? []).map((other) => (centres.get(other.slot) ?? 0) + other.offset);
+  for (let iteration = 0; iteration < ITERATIONS; iteration++) {
     for (const { lane } of others) {
       const preferred = lane.slots.map((slot) => {
         const at = preferredCentresOf(slot);
-        return at.length > 0 ? sum(at) / at.length : (middles.get(slot) ?? 0);
+        return at.length > 0 ? sum(at) / at.length : (centres.get(slot) ?? 0);
       });
-      settle(lane, preferred, middles);
+      packLane(lane, preferred, centres);
     }
   }
   for (const { lane } of others) {
     const [slot] = lane.slots;
     if (!slot || lane.slots.length > 1) continue;
-    const now = middles.get(slot) ?? 0;
-    const straight = preferredCentresOf(slot).find((at) => Math.abs(at - now) < NEARLY_STRAIGHT);
-    if (straight !== undefined) settle(lane, [straight], middles);
+    const currentCentre = centres.get(slot) ?? 0;
+    const straight = preferredCentresOf(slot).find((at) => Math.abs(at - currentCentre) < NEARLY_STRAIGHT);
+    if (straight !== undefined) packLane(lane, [straight], centres);
   }
-  return middles;
+  return centres;
 }

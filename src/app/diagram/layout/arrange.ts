@@ -41,11 +41,11 @@ export interface Fit {
   place: () => Arrangement;
 }
 
-export function cardBody({ id }: DiagramNode, detail: SizeClass, width: number, height: number): Body {
-  return { parts: [{ id, level: LEVELS[detail], nodes: [id], x: 0, y: 0, width, height }], width, height };
+export function cardBody({ id }: DiagramNode, sizeClass: SizeClass, width: number, height: number): Body {
+  return { parts: [{ id, level: LEVELS[sizeClass], nodes: [id], x: 0, y: 0, width, height }], width, height };
 }
 
-const TURN = 2 * Math.PI;
+const FULL_TURN = 2 * Math.PI;
 
 /**
  * The angle of each ring member in the scenario, clockwise from the top. Angles are measured from the centre of all
@@ -53,13 +53,13 @@ const TURN = 2 * Math.PI;
  * rotates with the lanes.
  */
 export function ringAngles({ nodes, room, lanes, groups }: LayoutAttempt, { key, members }: Slot): number[] {
-  const places = nodes.filter(({ group }) => group === key).map(({ at }) => at);
+  const positions = nodes.filter(({ group }) => group === key).map(({ at }) => at);
   const mean = (values: readonly number[]): number =>
-    values.reduce((all, value) => all + value, 0) / places.length;
-  const [middleX, middleY] = [mean(places.map(([x]) => x)), mean(places.map(([, y]) => y))];
-  const turns = groups.sidedRings.has(key) && lanes.isTurned !== room.isPhone;
+    values.reduce((all, value) => all + value, 0) / positions.length;
+  const [middleX, middleY] = [mean(positions.map(([x]) => x)), mean(positions.map(([, y]) => y))];
+  const isRotated = groups.sidedRings.has(key) && lanes.isTransposed !== room.isPhone;
   return members.map(({ at: [x, y] }) => {
-    const [right, down] = turns ? [y - middleY, x - middleX] : [x - middleX, y - middleY];
-    return (Math.atan2(right, -down) + TURN) % TURN;
+    const [right, down] = isRotated ? [y - middleY, x - middleX] : [x - middleX, y - middleY];
+    return (Math.atan2(right, -down) + FULL_TURN) % FULL_TURN;
   });
 }

@@ -12,7 +12,7 @@ import { BAR } from './bars';
 import { SOURCE_HEIGHTS, cardSize, type SizeClass } from './sizes';
 import { areLinked, type Route, type Slot } from './slots';
 import type { LayoutStep } from './steps';
-import { gridBody, openBody, ringBody, teamBody, type Body } from './bodies';
+import { gridBody, expandedGroupBody, ringBody, groupCardBody, type Body } from './bodies';
 import type { DiagramNode } from './types';
 
 interface Column {
@@ -43,12 +43,12 @@ const BESIDE_RING = 364;
 /** The width reserved for a link that curves out to the left of the only lane. */
 const BESIDE_ARC = 34;
 /** More tall source cards than this look out of place among one-line cards. */
-const MOST_HIGH_BESIDE_LINES = 2;
-const LEAST_LINK = { full: 80, other: 44 };
+const MAX_TALL_SOURCES = 2;
+const MIN_LINK_LENGTH = { full: 80, other: 44 };
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-const detailOf = ({ detail, sourceDetail }: LayoutStep, { isSource }: DiagramNode): SizeClass =>
+const sizeClassOf = ({ detail, sourceDetail }: LayoutStep, { isSource }: DiagramNode): SizeClass =>
   isSource ? sourceDetail : detail;
 
 const isEmptySlot = ({ members }: Slot): boolean => members.length === 0;
@@ -58,19 +58,19 @@ function bodyOf(attempt: LayoutAttempt, slot: Slot, sourceHeight: number, height
   const [first] = slot.members;
   if (!first) return { parts: [], width: 0, height: EMPTY_SLOT_HEIGHT };
   if (slot.fold === 'grid') return gridBody(slot.members, room);
-  if (slot.fold === 'open') return openBody(slot.members, room, step.detail);
-  if (slot.fold === 'team') return teamBody(slot.key, slot.members, false);
+  if (slot.fold === 'open') return expandedGroupBody(slot.members, room, step.detail);
+  if (slot.fold === 'team') return groupCardBody(slot.key, slot.members, false);
   if (slot.fold === 'ring') {
-    const detail = step.detail === 'full' && slot.members.length > 3 ? 'plain' : step.detail;
+    const sizeClass = step.detail === 'full' && slot.members.length > 3 ? 'plain' : step.detail;
     const width = room.width - (slots.lanes.length - 1) * BESIDE_RING;
     const space = { width, height, isPhone: false };
-    return ringBody(slot.members, ringAngles(attempt, slot), detail, space);
+    return ringBody(slot.members, ringAngles(attempt, slot), sizeClass, space);
   }
-  const size = cardSize(first, detailOf(step, first), sourceHeight, false);
-  return cardBody(first, detailOf(step, first), size.width, size.height);
+  const size = cardSize(first, sizeClassOf(step, first), sourceHeight, false);
+  return cardBody(first, sizeClassOf(step, first), size.width, size.height);
 }
 
-function leastGaps({ slots: { routes }, step }: LayoutAttempt, column: readonly Slot[]): number[] {
+function minGaps({ slots: { routes }, step }: LayoutAttempt, column: readonly Slot[]): number[] {
   return column.slice(1).map((slot, i) => {
     const before = column[i] ?? slot;
     if (isEmptySlot(slot) || isEmptySlot(before))
@@ -89,25 +89,25 @@ function columnOf(
   high: number,
 ): Column {
   const { lanes } = attempt.slots;
-  const gaps = leastGaps(attempt, slots);
+  const gaps = minGaps(attempt, slots);
   const rings = slots.filter(({ fold }) => fold === 'ring').length;
   const measure = (sourceHeight: number): { bodies: Body[]; minHeight: number } => {
-    const known = slots.map((slot) => (slot.fold === 'ring' ? null : bodyOf(attempt, slot, sourceHeight, 0)));
-    const free = high - low - sum(gaps) - sum(known.map((body) => body?.height ?? 0));
-    const bodies = slots.map((slot, i) => known[i] ?? bodyOf(attempt, slot, sourceHeight, free / rings));
+    const fixedBodies = slots.map((slot) => (slot.fold === 'ring' ? null : bodyOf(attempt, slot, sourceHeight, 0)));
+    const free = high - low - sum(gaps) - sum(fixedBodies.map((body) => body?.height ?? 0));
+    const bodies = slots.map((slot, i) => fixedBodies[i] ?? bodyOf(attempt, slot, sourceHeight, free / rings));
     return { bodies, minHeight: sum(bodies.map(({ height }) => height)) + sum(gaps) };
   };
   const sources = slots.filter(({ fold, members: [node] }) => !fold && node?.isSource).length;
-  const mayBeHigh = sources > 0 && (attempt.step.detail !== 'line' || sources <= MOST_HIGH_BESIDE_LINES);
+  const mayBeTall = sources > 0 && (attempt.step.detail !== 'line' || sources <= MAX_TALL_SOURCES);
   // Sources shrink before the gaps do.
-  const taken = sum(gaps.map((gap) => Math.max(0, GAPS.withBar - gap)));
-  let best = measure(mayBeHigh ? SOURCE_HEIGHTS[0] : 0);
-  for (const height of mayBeHigh ? [...SOURCE_HEIGHTS.slice(1), 0] : [])
-    if (best.minHeight + taken > high - low) best = measure(height);
+  const barGapShortfall = sum(gaps.map((gap) => Math.max(0, GAPS.withBar - gap)));
+  let best = measure(mayBeTall ? SOURCE_HEIGHTS[0] : 0);
+  for (const height of mayBeTall ? [...SOURCE_HEIGHTS.slice(1), 0] : [])
+    if (best.minHeight + barGapShortfall > high - low) best = measure(height);
   const isOuter = lane === 0 || lane === lanes.length - 1;
   const width = Math.max(0, ...best.bodies.map((body) => body.width));
   const preferredWidths = slots.flatMap(({ fold, members: [node] }) =>
-    fold || !node ? [] : [cardSize(node, detailOf(attempt.step, node), 0, isOuter).preferredWidth],
+    fold || !node ? [] : [cardSize(node, sizeClassOf(attempt.step, node), 0, isOuter).preferredWidth],
   );
   return {
     slots,
@@ -125,8 +125,8 @@ function columnOf(
 function hasArc({ slots: { lanes, routes } }: LayoutAttempt): boolean {
   const [lane = [], ...others] = lanes;
   const spanOf = ({ slots }: Route): number => {
-    const places = slots.map((slot) => lane.indexOf(slot));
-    return Math.max(...places) - Math.min(...places);
+    const indices = slots.map((slot) => lane.indexOf(slot));
+    return Math.max(...indices) - Math.min(...indices);
   };
   return others.length === 0 && routes.some((route) => spanOf(route) > 1);
 }
@@ -138,52 +138,52 @@ function columnEdges(
 ): { edges: [number, number][]; width: number } {
   const { room, step } = attempt;
   const left = hasArc(attempt) ? BESIDE_ARC : 0;
-  const links = columns.length - 1;
-  const least = sum(columns.map(({ width }) => width));
-  const more = sum(columns.map(({ preferredWidth }) => preferredWidth)) - least;
-  const spare = room.width - left - least - links * LONG_LINK;
-  const share = more > 0 ? Math.max(0, Math.min(1, spare / more)) : 0;
-  const widths = columns.map(({ width, preferredWidth }) => width + share * (preferredWidth - width));
+  const linkCount = columns.length - 1;
+  const minWidth = sum(columns.map(({ width }) => width));
+  const extra = sum(columns.map(({ preferredWidth }) => preferredWidth)) - minWidth;
+  const spare = room.width - left - minWidth - linkCount * LONG_LINK;
+  const growth = extra > 0 ? Math.max(0, Math.min(1, spare / extra)) : 0;
+  const widths = columns.map(({ width, preferredWidth }) => width + growth * (preferredWidth - width));
   const free = room.width - sum(widths);
-  const link = Math.max(
-    step.detail === 'full' ? LEAST_LINK.full : LEAST_LINK.other,
-    free / Math.max(1, links),
+  const linkLength = Math.max(
+    step.detail === 'full' ? MIN_LINK_LENGTH.full : MIN_LINK_LENGTH.other,
+    free / Math.max(1, linkCount),
   );
-  let begin = links > 0 ? 0 : Math.max(left, free / 2);
+  let begin = linkCount > 0 ? 0 : Math.max(left, free / 2);
   const edges = widths.map((width): [number, number] => {
     const edge: [number, number] = [begin, begin + width];
-    begin += width + link;
+    begin += width + linkLength;
     return edge;
   });
-  return { edges, width: left + sum(widths) + links * link };
+  return { edges, width: left + sum(widths) + linkCount * linkLength };
 }
 
 /** Distributes spare height among the gaps. */
 function widenedGaps({ gaps, slots, minHeight, low, high }: Column): number[] {
-  const more = Math.max(0, high - low - minHeight) / Math.max(1, gaps.length);
+  const extra = Math.max(0, high - low - minHeight) / Math.max(1, gaps.length);
   return gaps.map((gap, i) => {
-    const passes = [slots[i], slots[i + 1]].some((slot) => slot && isEmptySlot(slot));
-    return Math.max(gap, Math.min(passes ? (GAPS.most - EMPTY_SLOT_HEIGHT) / 2 : GAPS.most, gap + more));
+    const isAtEmptySlot = [slots[i], slots[i + 1]].some((slot) => slot && isEmptySlot(slot));
+    return Math.max(gap, Math.min(isAtEmptySlot ? (GAPS.most - EMPTY_SLOT_HEIGHT) / 2 : GAPS.most, gap + extra));
   });
 }
 
 function placeColumns(
   { room, slots, step }: LayoutAttempt,
   columns: readonly Column[],
-  found: { edges: readonly [number, number][]; width: number },
+  extent: { edges: readonly [number, number][]; width: number },
 ): Arrangement {
-  const { edges } = found;
+  const { edges } = extent;
   const lanes = columns.map((column) => ({ ...column, isRow: false, gaps: widenedGaps(column) }));
   const middles = alignLanes(lanes, slots.routes, room.height / 2);
   const placed = new Map<Slot, PlacedBody>();
   for (const [lane, column] of columns.entries()) {
     const [begin, end] = edges[lane] ?? [0, 0];
     for (const [i, slot] of column.slots.entries()) {
-      const known = column.bodies[i];
-      if (!known) continue;
+      const measured = column.bodies[i];
+      if (!measured) continue;
       const [node] = slot.members;
       const width = Math.min(end - begin, column.widestCard);
-      const body = slot.fold || !node ? known : cardBody(node, detailOf(step, node), width, known.height);
+      const body = slot.fold || !node ? measured : cardBody(node, sizeClassOf(step, node), width, measured.height);
       const spare = end - begin - body.width;
       const x = begin + (lane === 0 ? 0 : lane === columns.length - 1 ? spare : spare / 2);
       placed.set(slot, { ...body, body, x, y: (middles.get(slot) ?? 0) - body.height / 2 });
@@ -192,7 +192,7 @@ function placeColumns(
   return {
     placed,
     edges,
-    width: Math.max(found.width, room.width),
+    width: Math.max(extent.width, room.width),
     height: room.height + heightOverflow(columns),
   };
 }
@@ -203,16 +203,16 @@ const heightOverflow = (columns: readonly Column[]): number =>
 export function fitColumns(attempt: LayoutAttempt): Fit {
   const { room, slots } = attempt;
   const corner = room.corner ?? { width: 0, height: 0 };
-  const above = room.height - Math.max(INSET, corner.height);
+  const aboveCorner = room.height - Math.max(INSET, corner.height);
   const measured = slots.lanes.map((lane, i) =>
-    columnOf(attempt, lane, i, INSET, i === 0 ? above : room.height - INSET),
+    columnOf(attempt, lane, i, INSET, i === 0 ? aboveCorner : room.height - INSET),
   );
   const first = columnEdges(attempt, measured);
   const columns = measured.map((column, i) => {
     const begin = first.edges[i]?.[0] ?? 0;
-    return i > 0 && begin < corner.width ? columnOf(attempt, column.slots, i, INSET, above) : column;
+    return i > 0 && begin < corner.width ? columnOf(attempt, column.slots, i, INSET, aboveCorner) : column;
   });
-  const found = columnEdges(attempt, columns);
-  const excess = heightOverflow(columns) + Math.max(0, found.width - room.width);
-  return { excess, place: () => placeColumns(attempt, columns, found) };
+  const extent = columnEdges(attempt, columns);
+  const excess = heightOverflow(columns) + Math.max(0, extent.width - room.width);
+  return { excess, place: () => placeColumns(attempt, columns, extent) };
 }

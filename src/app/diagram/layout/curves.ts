@@ -2,16 +2,16 @@
 import { curvePoint, type Box, type Curve, type Point } from '../canvas/geometry';
 
 /** Collision tests sample a curve about this often, in pixels, so that they do not miss the corner of a card. */
-const STEP = 5;
+const SAMPLE_STEP = 5;
 /** A margin around cards that makes up for the sampling. */
 const MARGIN = 3;
 
 export const middleOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
 
 export function straight(from: Point, to: Point): Curve {
-  const at = (share: number): Point => ({
-    x: from.x + (to.x - from.x) * share,
-    y: from.y + (to.y - from.y) * share,
+  const at = (fraction: number): Point => ({
+    x: from.x + (to.x - from.x) * fraction,
+    y: from.y + (to.y - from.y) * fraction,
   });
   return { from, controlA: at(1 / 3), controlB: at(2 / 3), to };
 }
@@ -30,11 +30,11 @@ export function sideArc(from: Point, to: Point, reach: number): Curve {
 
 /** A quadratic curve with the control point `towards`. */
 export function quadraticCurve(from: Point, to: Point, towards: Point): Curve {
-  const pulled = (end: Point): Point => ({
+  const controlPointFor = (end: Point): Point => ({
     x: end.x + ((towards.x - end.x) * 2) / 3,
     y: end.y + ((towards.y - end.y) * 2) / 3,
   });
-  return { from, controlA: pulled(from), controlB: pulled(to), to };
+  return { from, controlA: controlPointFor(from), controlB: controlPointFor(to), to };
 }
 
 export const reverseCurves = (curves: readonly Curve[]): Curve[] =>
@@ -49,8 +49,8 @@ export const reverseCurves = (curves: readonly Curve[]): Curve[] =>
 
 /** Swaps x and y, to convert between the column and row layouts. */
 export const transposeCurve = ({ from, controlA, controlB, to }: Curve): Curve => {
-  const turn = ({ x, y }: Point): Point => ({ x: y, y: x });
-  return { from: turn(from), controlA: turn(controlA), controlB: turn(controlB), to: turn(to) };
+  const transpose = ({ x, y }: Point): Point => ({ x: y, y: x });
+  return { from: transpose(from), controlA: transpose(controlA), controlB: transpose(controlB), to: transpose(to) };
 };
 
 export const transposeBox = ({ x, y, width, height }: Box): Box => ({
@@ -64,18 +64,18 @@ export const transposeBox = ({ x, y, width, height }: Box): Box => ({
 export function borderTowards(box: Box, point: Point): Point {
   const middle = middleOf(box);
   const [dx, dy] = [point.x - middle.x, point.y - middle.y];
-  const share = Math.min(
+  const fraction = Math.min(
     1,
     box.width / 2 / Math.max(1e-9, Math.abs(dx)),
     box.height / 2 / Math.max(1e-9, Math.abs(dy)),
   );
-  return { x: middle.x + dx * share, y: middle.y + dy * share };
+  return { x: middle.x + dx * fraction, y: middle.y + dy * fraction };
 }
 
 /** Tells whether a curve passes over none of these boxes. */
 export function isClear(curve: Curve, boxes: readonly Box[]): boolean {
   const { from, to } = curve;
-  const samples = 1 + Math.ceil((Math.abs(to.x - from.x) + Math.abs(to.y - from.y)) / STEP);
+  const samples = 1 + Math.ceil((Math.abs(to.x - from.x) + Math.abs(to.y - from.y)) / SAMPLE_STEP);
   for (let i = 0; i <= samples; i++) {
     const { x, y } = curvePoint(curve, i / samples);
     const isOver = (box: Box): boolean =>

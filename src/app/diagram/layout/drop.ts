@@ -3,7 +3,7 @@ import type { Point } from '../canvas/geometry';
 import type { Card, DiagramNode } from './types';
 
 /** A card dropped nearer than this to the middle of a lane joins it. */
-const REACH = 0.75;
+const LANE_SNAP = 0.75;
 
 type Axis = 0 | 1;
 
@@ -17,19 +17,19 @@ export function dropPosition(
   cards: readonly Card[],
   nodes: readonly DiagramNode[],
 ): Point {
-  const own = cards.find((card) => card.nodes.includes(id));
-  const at = new Map(nodes.map((node) => [node.id, node.at]));
+  const droppedCard = cards.find((card) => card.nodes.includes(id));
+  const positions = new Map(nodes.map((node) => [node.id, node.at]));
   const others = cards.flatMap((card) => {
-    const place = at.get(card.nodes[0] ?? '');
-    return card !== own && place ? [{ card, place }] : [];
+    const position = positions.get(card.nodes[0] ?? '');
+    return card !== droppedCard && position ? [{ card, place: position }] : [];
   });
-  const [width, height] = [own?.width ?? 0, own?.height ?? 0];
+  const [width, height] = [droppedCard?.width ?? 0, droppedCard?.height ?? 0];
   const middle: readonly [number, number] = [point.x + width / 2, point.y + height / 2];
-  const along = (axis: Axis, among: typeof others): number => {
+  const coordinateOn = (axis: Axis, among: typeof others): number => {
     const sorted = among
-      .map(({ card, place }) => ({
+      .map(({ card, place: position }) => ({
         shown: axis === 0 ? card.x + card.width / 2 : card.y + card.height / 2,
-        at: place[axis],
+        at: position[axis],
       }))
       .toSorted((a, b) => a.shown - b.shown);
     const before = sorted.findLast(({ shown }) => shown <= middle[axis]);
@@ -39,8 +39,8 @@ export function dropPosition(
     return before ? before.at + step : after ? after.at - step : 0;
   };
   const lane = others.filter(
-    ({ card }) => Math.abs(card.x + card.width / 2 - middle[0]) < Math.max(card.width, width) * REACH,
+    ({ card }) => Math.abs(card.x + card.width / 2 - middle[0]) < Math.max(card.width, width) * LANE_SNAP,
   );
-  if (lane.length === 0) return { x: along(0, others), y: along(1, others) };
-  return { x: lane[0]?.place[0] ?? 0, y: along(1, lane) };
+  if (lane.length === 0) return { x: coordinateOn(0, others), y: coordinateOn(1, others) };
+  return { x: lane[0]?.place[0] ?? 0, y: coordinateOn(1, lane) };
 }

@@ -7,8 +7,8 @@ import type { CardBox } from './bodies';
 import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 const INSET = 10;
-const CLOSED = { width: 124, height: 76 };
-const OPENED = { width: 290, least: 88, most: 112, phone: 86 };
+const COLLAPSED = { width: 124, height: 76 };
+const EXPANDED = { width: 290, least: 88, most: 112, phone: 86 };
 const GAP = 36;
 
 /**
@@ -46,56 +46,56 @@ function linkPath(ring: RingPlan, from: string, to: string, isPhone: boolean): C
 
 /** @returns null unless the rows hold exactly the nodes that are present */
 export function placeFacing(
-  given: readonly (readonly string[])[],
+  requestedRows: readonly (readonly string[])[],
   nodes: readonly DiagramNode[],
   links: readonly DiagramLink[],
   room: LayoutSpace,
 ): Diagram | null {
-  const ids = given.flat();
+  const ids = requestedRows.flat();
   if (ids.length === 0 || nodes.some(({ id, present }) => present !== ids.includes(id))) return null;
-  const rows = room.isPhone ? ids.flatMap((_, i) => (i % 2 === 0 ? [ids.slice(i, i + 2)] : [])) : given;
+  const rows = room.isPhone ? ids.flatMap((_, i) => (i % 2 === 0 ? [ids.slice(i, i + 2)] : [])) : requestedRows;
   const free = room.height - INSET - (room.corner?.height ?? INSET);
-  const high = room.isPhone
-    ? OPENED.phone
-    : Math.max(OPENED.least, Math.min(OPENED.most, (0.56 * free) / rows.length));
-  const between = room.isPhone
+  const rowHeight = room.isPhone
+    ? EXPANDED.phone
+    : Math.max(EXPANDED.least, Math.min(EXPANDED.most, (0.56 * free) / rows.length));
+  const rowGap = room.isPhone
     ? (rows.length > 2 ? 1.5 : 2) * GAP
-    : Math.max(GAP, Math.min(220, free - rows.length * high));
-  const whole = rows.length * (high + between) - between;
-  const top = INSET + (room.isPhone ? 0 : Math.max(0, free - whole) / 2);
-  const most = Math.max(...rows.map((row) => row.length));
-  const wide = Math.min(OPENED.width, (room.width + GAP) / most - GAP);
-  const parts = rows.flatMap((row, r) =>
+    : Math.max(GAP, Math.min(220, free - rows.length * rowHeight));
+  const totalHeight = rows.length * (rowHeight + rowGap) - rowGap;
+  const top = INSET + (room.isPhone ? 0 : Math.max(0, free - totalHeight) / 2);
+  const maxPerRow = Math.max(...rows.map((row) => row.length));
+  const cardWidth = Math.min(EXPANDED.width, (room.width + GAP) / maxPerRow - GAP);
+  const cards = rows.flatMap((row, r) =>
     row.map((id, i): CardBox => {
       const isOpened = nodes.some((node) => node.id === id && node.opened);
-      const { width, height } = isOpened ? { width: wide, height: high } : CLOSED;
-      const share = row.length === most && most > 1 ? i / (most - 1) : (i + 0.5) / row.length;
-      const x = share * (room.width - wide) + (wide - width) / 2;
+      const { width, height } = isOpened ? { width: cardWidth, height: rowHeight } : COLLAPSED;
+      const share = row.length === maxPerRow && maxPerRow > 1 ? i / (maxPerRow - 1) : (i + 0.5) / row.length;
+      const x = share * (room.width - cardWidth) + (cardWidth - width) / 2;
       // A small card is aligned with the outer edge of its row, so that links can pass it.
       const y =
-        top + r * (high + between) + (high - height) * (rows.length > 1 ? r / (rows.length - 1) : 0.5);
+        top + r * (rowHeight + rowGap) + (rowHeight - height) * (rows.length > 1 ? r / (rows.length - 1) : 0.5);
       return { id, level: isOpened ? 'opened' : 'tile', nodes: [id], x, y, width, height };
     }),
   );
   const ring = {
-    ellipse: { x: 0, y: top, width: room.width, height: whole },
-    cards: new Map(parts.map((part) => [part.id, part])),
+    ellipse: { x: 0, y: top, width: room.width, height: totalHeight },
+    cards: new Map(cards.map((card) => [card.id, card])),
   };
-  const ways = links.map(({ from, to }) =>
+  const paths = links.map(({ from, to }) =>
     from < to
       ? linkPath(ring, from, to, room.isPhone)
       : reverseCurves(linkPath(ring, to, from, room.isPhone)),
   );
-  const others = (part: CardBox): CardBox[] => parts.filter((other) => other !== part);
+  const others = (card: CardBox): CardBox[] => cards.filter((other) => other !== card);
   return {
-    cards: parts.map((part) => ({ ...part, bar: placeActionBar(part, others(part), room) })),
+    cards: cards.map((card) => ({ ...card, bar: placeActionBar(card, others(card), room) })),
     frames: [],
     lines: links.flatMap(({ from, to }, i) =>
-      from < to ? { ends: [from, to] as const, curves: ways[i] ?? [] } : [],
+      from < to ? { ends: [from, to] as const, curves: paths[i] ?? [] } : [],
     ),
-    ways,
+    ways: paths,
     width: room.width,
-    height: room.isPhone ? whole + 2 * INSET : room.height + Math.max(0, whole - free),
-    pans: !room.isPhone && whole > free + 1,
+    height: room.isPhone ? totalHeight + 2 * INSET : room.height + Math.max(0, totalHeight - free),
+    pans: !room.isPhone && totalHeight > free + 1,
   };
 }

@@ -1,12 +1,12 @@
 /** Collapses groups to one card each. A collapsed group is laid out as one node, so it has every level of detail. */
 import type { Diagram, DiagramLink, DiagramNode } from './types';
 
-/** @param place lays out the remaining nodes, and keeps the order of the links */
+/** @param layOut lays out the remaining nodes, and keeps the order of the links */
 export function placeFolded(
   nodes: readonly DiagramNode[],
   links: readonly DiagramLink[],
   folded: readonly string[],
-  place: (nodes: readonly DiagramNode[], links: readonly DiagramLink[]) => Diagram,
+  layOut: (nodes: readonly DiagramNode[], links: readonly DiagramLink[]) => Diagram,
 ): Diagram {
   const members = new Map(
     folded
@@ -20,17 +20,17 @@ export function placeFolded(
     if (!present) return [node];
     return node === present[0] ? [{ ...node, id: group, at: middleOf(present) }] : [];
   });
-  const ends = links.map(({ from, to }) => ({ from: cardOf.get(from) ?? from, to: cardOf.get(to) ?? to }));
-  const isBetween = ({ from, to }: DiagramLink): boolean => from !== to;
-  const diagram = place(remaining, ends.filter(isBetween));
-  let next = 0;
+  const cardLinks = links.map(({ from, to }) => ({ from: cardOf.get(from) ?? from, to: cardOf.get(to) ?? to }));
+  const joinsTwoCards = ({ from, to }: DiagramLink): boolean => from !== to;
+  const diagram = layOut(remaining, cardLinks.filter(joinsTwoCards));
+  let nextPathIndex = 0;
   return {
     ...diagram,
     cards: diagram.cards.map((card) => ({
       ...card,
       nodes: members.get(card.id)?.map(({ id }) => id) ?? card.nodes,
     })),
-    ways: ends.map((link) => (isBetween(link) ? (diagram.ways[next++] ?? null) : null)),
+    ways: cardLinks.map((link) => (joinsTwoCards(link) ? (diagram.ways[nextPathIndex++] ?? null) : null)),
   };
 }
 

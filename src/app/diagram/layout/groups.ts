@@ -16,33 +16,33 @@ export interface Groups {
 export type Neighbours = ReadonlyMap<string, ReadonlySet<string>>;
 
 export function neighboursOf(nodes: readonly DiagramNode[], links: readonly DiagramLink[]): Neighbours {
-  const near = new Map(nodes.map(({ id }) => [id, new Set<string>()]));
+  const neighbours = new Map(nodes.map(({ id }) => [id, new Set<string>()]));
   for (const { from, to } of links) {
-    near.get(from)?.add(to);
-    near.get(to)?.add(from);
+    neighbours.get(from)?.add(to);
+    neighbours.get(to)?.add(from);
   }
-  return near;
+  return neighbours;
 }
 
-export function findGroups(nodes: readonly DiagramNode[], near: Neighbours, open: readonly string[]): Groups {
+export function findGroups(nodes: readonly DiagramNode[], neighbours: Neighbours, expanded: readonly string[]): Groups {
   const members = new Map<string, string[]>();
   for (const { id, group } of nodes) if (group) members.set(group, [...(members.get(group) ?? []), id]);
   const rings = new Set<string>();
   const sidedRings = new Set<string>();
   const teams = new Set<string>();
   for (const [group, ids] of members) {
-    const inside = new Set(ids);
-    const outside = (id: string): string =>
-      [...(near.get(id) ?? [])]
-        .filter((other) => !inside.has(other))
+    const memberIds = new Set(ids);
+    const outsideNeighboursKey = (id: string): string =>
+      [...(neighbours.get(id) ?? [])]
+        .filter((other) => !memberIds.has(other))
         .sort()
         .join(' ');
-    const isRing = ids.every((a) => ids.every((b) => a === b || near.get(a)?.has(b)));
-    const isEven = new Set(ids.map(outside)).size === 1;
+    const isRing = ids.every((a) => ids.every((b) => a === b || neighbours.get(a)?.has(b)));
+    const hasSameNeighbours = new Set(ids.map(outsideNeighboursKey)).size === 1;
     if (isRing && ids.length > 2) {
       rings.add(group);
-      if (!isEven) sidedRings.add(group);
-    } else if (ids.length > 1 && isEven) teams.add(group);
+      if (!hasSameNeighbours) sidedRings.add(group);
+    } else if (ids.length > 1 && hasSameNeighbours) teams.add(group);
   }
-  return { rings, sidedRings, teams, open: new Set(open) };
+  return { rings, sidedRings, teams, open: new Set(expanded) };
 }

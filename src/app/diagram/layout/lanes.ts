@@ -13,9 +13,9 @@ export interface LanePosition {
 
 export interface Lanes {
   /** The position of each node, by id. */
-  spots: ReadonlyMap<string, LanePosition>;
+  positions: ReadonlyMap<string, LanePosition>;
   /** The lanes were derived from the scenario's y coordinates instead of x. */
-  isTurned: boolean;
+  isTransposed: boolean;
 }
 
 /** What is assigned to a lane: a node, or a whole ring, which is never split. */
@@ -40,7 +40,7 @@ const MAX_UNCROWDED = 5;
 /** More lanes than this make the links short. */
 const FEW_LANES = 4;
 /** The weight of the other coordinate, which breaks ties from left to right or from top to bottom. */
-const TIE = 1e-6;
+const TIE_BREAK_WEIGHT = 1e-6;
 /** At most this many members of a group count towards crowding, since a group can be collapsed. */
 const MAX_COUNTED_MEMBERS = 4;
 
@@ -54,15 +54,15 @@ function unitsOf(nodes: readonly DiagramNode[], rings: ReadonlySet<string>): Map
     members.set(key, [...(members.get(key) ?? []), node]);
   }
   const units = new Map<string, Unit>();
-  for (const [key, of] of members) {
+  for (const [key, unitNodes] of members) {
     const unit: Unit = {
       key,
-      group: of[0]?.group ?? key,
-      isSource: of.every(({ isSource }) => isSource),
-      x: mean(of.map(({ at }) => at[0])),
-      y: mean(of.map(({ at }) => at[1])),
+      group: unitNodes[0]?.group ?? key,
+      isSource: unitNodes.every(({ isSource }) => isSource),
+      x: mean(unitNodes.map(({ at }) => at[0])),
+      y: mean(unitNodes.map(({ at }) => at[1])),
     };
-    for (const { id } of of) units.set(id, unit);
+    for (const { id } of unitNodes) units.set(id, unit);
   }
   return units;
 }
@@ -93,7 +93,7 @@ function lanesByCallDepth(
   const lanes = new Map(units.map((unit) => [unit, 0]));
   const laneOf = (unit: Unit): number => lanes.get(unit) ?? 0;
   let isSettled = false;
-  for (let round = 0; round <= units.length && !isSettled; round++) {
+  for (let iteration = 0; iteration <= units.length && !isSettled; iteration++) {
     isSettled = true;
     for (const [a, b] of edges) {
       if (laneOf(b) > laneOf(a)) continue;
@@ -118,36 +118,36 @@ function costOf(
 ): number {
   const units = [...lanes.keys()];
   const laneOf = (unit: Unit): number => lanes.get(unit) ?? 0;
-  const links = new Map<string, number>();
+  const linkCosts = new Map<string, number>();
   for (const [a, b] of edges) {
-    const far = Math.abs(laneOf(a) - laneOf(b));
+    const laneDistance = Math.abs(laneOf(a) - laneOf(b));
     const isBetween = (unit: Unit): boolean =>
       laneOf(unit) === laneOf(a) && (unit[order] - a[order]) * (unit[order] - b[order]) < 0;
     // Linked peers in different lanes would look like tiers, one behind the other.
-    if (a.group === b.group && teams.has(a.group) && far > 0) links.set(a.group, 2);
-    links.set(
-      `${a.group} ${b.group} ${far}`,
-      far > 0 ? far - 1 : units.some(isBetween) ? 2 : a.isSource || b.isSource ? 1 : 0.5,
+    if (a.group === b.group && teams.has(a.group) && laneDistance > 0) linkCosts.set(a.group, 2);
+    linkCosts.set(
+      `${a.group} ${b.group} ${laneDistance}`,
+      laneDistance > 0 ? laneDistance - 1 : units.some(isBetween) ? 2 : a.isSource || b.isSource ? 1 : 0.5,
     );
   }
   const sizes = [...new Set(lanes.values())].map((lane) => {
-    const here = units.filter((unit) => laneOf(unit) === lane);
+    const laneUnits = units.filter((unit) => laneOf(unit) === lane);
     const groups = new Map<string, number>();
-    for (const { group } of here) groups.set(group, (groups.get(group) ?? 0) + 1);
+    for (const { group } of laneUnits) groups.set(group, (groups.get(group) ?? 0) + 1);
     return [...groups.values()].reduce((sum, size) => sum + Math.min(MAX_COUNTED_MEMBERS, size), 0);
   });
   const splits = [...teams].map(
     (team) => new Set(units.filter(({ group }) => group === team).map(laneOf)).size - 1,
   );
   const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
-  const crowd = Math.max(0, Math.max(...sizes) - MAX_UNCROWDED) + Math.max(0, sizes.length - FEW_LANES);
-  return sum([...links.values()]) + sum(splits) + crowd;
+  const crowdingCost = Math.max(0, Math.max(...sizes) - MAX_UNCROWDED) + Math.max(0, sizes.length - FEW_LANES);
+  return sum([...linkCosts.values()]) + sum(splits) + crowdingCost;
 }
 
 /** The lane with the fewest cards, the last one on a tie. Nodes without links go there. */
-function emptiestOf(taken: readonly number[]): number {
-  const countOf = (lane: number): number => taken.filter((other) => other === lane).length;
-  return [...new Set(taken)].sort((a, b) => countOf(a) - countOf(b) || b - a)[0] ?? 0;
+function emptiestLane(usedLanes: readonly number[]): number {
+  const countOf = (lane: number): number => usedLanes.filter((other) => other === lane).length;
+  return [...new Set(usedLanes)].sort((a, b) => countOf(a) - countOf(b) || b - a)[0] ?? 0;
 }
 
 export function findLanes(
@@ -166,37 +166,37 @@ export function findLanes(
     edges.push([a, b]);
   }
   const linked = units.filter((unit) => edges.some((edge) => edge.includes(unit)));
-  const known = linked.length > 0 ? linked : units;
+  const unitsToPlace = linked.length > 0 ? linked : units;
   const proposals = [
-    lanesByPosition(known, 'x'),
-    lanesByPosition(known, 'y'),
-    lanesByCallDepth(known, edges),
+    lanesByPosition(unitsToPlace, 'x'),
+    lanesByPosition(unitsToPlace, 'y'),
+    lanesByCallDepth(unitsToPlace, edges),
   ].filter((proposal) => proposal !== null);
   const costs = proposals.map((proposal) => costOf(proposal, edges, groups.teams));
   const best = proposals[costs.indexOf(Math.min(...costs))];
   const lanes = new Map(best?.lanes);
-  for (const unit of units) if (!lanes.has(unit)) lanes.set(unit, emptiestOf([...lanes.values()]));
-  const spots = new Map<string, LanePosition>();
+  for (const unit of units) if (!lanes.has(unit)) lanes.set(unit, emptiestLane([...lanes.values()]));
+  const positions = new Map<string, LanePosition>();
   for (const { id, at } of nodes) {
     const unit = unitOf.get(id);
     if (!best || !unit) continue;
-    spots.set(id, {
+    positions.set(id, {
       lane: lanes.get(unit) ?? 0,
-      order: best.order === 'x' ? at[0] + at[1] * TIE : at[1] + at[0] * TIE,
+      order: best.order === 'x' ? at[0] + at[1] * TIE_BREAK_WEIGHT : at[1] + at[0] * TIE_BREAK_WEIGHT,
     });
   }
-  return { spots, isTurned: best?.order === 'x' };
+  return { positions, isTransposed: best?.order === 'x' };
 }
 
-/** @param given ids of nodes or groups, lane by lane */
-export function givenLanes(nodes: readonly DiagramNode[], given: readonly (readonly string[])[]): Lanes {
-  const spots = nodes.map(({ id, group = id, at }): [string, LanePosition] => {
+/** @param idsByLane ids of nodes or groups, lane by lane */
+export function givenLanes(nodes: readonly DiagramNode[], idsByLane: readonly (readonly string[])[]): Lanes {
+  const positions = nodes.map(({ id, group = id, at }): [string, LanePosition] => {
     const lane = Math.max(
       0,
-      given.findIndex((ids) => ids.includes(id) || ids.includes(group)),
+      idsByLane.findIndex((ids) => ids.includes(id) || ids.includes(group)),
     );
-    const order = given[lane] ?? [];
-    return [id, { lane, order: Math.max(order.indexOf(id), order.indexOf(group)) + at[1] * TIE }];
+    const order = idsByLane[lane] ?? [];
+    return [id, { lane, order: Math.max(order.indexOf(id), order.indexOf(group)) + at[1] * TIE_BREAK_WEIGHT }];
   });
-  return { spots: new Map(spots), isTurned: false };
+  return { positions: new Map(positions), isTransposed: false };
 }

@@ -44,9 +44,9 @@ export function diagramNodes(
   const { cards, absent, moved = {} } = options;
   const opened = openedNodes(nodes, options.opened);
   return nodes.map(({ id, group, isSource }) => {
-    const [own, card] = [moved[id], opened.find((one) => one.id === id)];
-    const at = own
-      ? ([own.x, own.y] as const)
+    const [dragged, card] = [moved[id], opened.find((one) => one.id === id)];
+    const at = dragged
+      ? ([dragged.x, dragged.y] as const)
       : (lab?.scenario.nodes.find((one) => one.id === id)?.at ?? ([0, 0] as const));
     const present = (!cards || cards.includes(id) || cards.includes(group)) && !absent.includes(id);
     return {
@@ -81,21 +81,21 @@ function openedAsOne(opening: Opening | null): string[] {
 /** When a group with more members than this expands, their cards are not expanded. */
 const MAX_OPENED_MEMBERS = 6;
 
-/** @param open the collapsible groups that currently show their members */
+/** @param expandedGroups the collapsible groups that currently show their members */
 export function layOutDiagram(
   lab: Lab | null,
   nodes: readonly DiagramNode[],
   links: RunDescription['links'],
   room: LayoutSpace,
   opening: Opening | null,
-  open: readonly string[] = [],
+  expandedGroups: readonly string[] = [],
 ): Diagram {
   const facing = opening?.rows && forPrograms.placeFacing?.(opening.rows, nodes, links, room);
-  const given = facing ?? (opening?.crowd && forPrograms.placeCrowd?.(opening.crowd, nodes, links, room));
-  if (given) return given;
+  const specialLayout = facing ?? (opening?.crowd && forPrograms.placeCrowd?.(opening.crowd, nodes, links, room));
+  if (specialLayout) return specialLayout;
   const { cards = [], columns: counts } = opening ?? {};
-  const rest = [...cards];
-  const columns = counts?.map((count) => rest.splice(0, count));
+  const unassigned = [...cards];
+  const columns = counts?.map((count) => unassigned.splice(0, count));
   const folded = foldedGroups(lab, opening).filter(
     (group) =>
       openedAsOne(opening).includes(group) || !nodes.some((one) => one.group === group && one.opened),
@@ -103,11 +103,11 @@ export function layOutDiagram(
   const isUnused = (from: string, to: string): boolean =>
     opening?.unused?.some((ends) => ends.includes(from) && ends.includes(to)) ?? false;
   // An unused link keeps its index, but gets ends that match no card and so has no path.
-  const drawn = links.map((link) => (isUnused(link.from, link.to) ? { ...link, from: '', to: '' } : link));
-  const isCrowd = (group = ''): boolean =>
-    open.includes(group) &&
+  const drawnLinks = links.map((link) => (isUnused(link.from, link.to) ? { ...link, from: '', to: '' } : link));
+  const isLargeGroup = (group = ''): boolean =>
+    expandedGroups.includes(group) &&
     nodes.filter((one) => one.group === group && one.present).length > MAX_OPENED_MEMBERS;
-  const shown = nodes.map((one) => (one.opened && isCrowd(one.group) ? { ...one, opened: undefined } : one));
-  const lanes = shown.some((one, i) => one !== nodes[i]) ? undefined : columns;
-  return placeDiagram(shown, drawn, { ...room, columns: lanes }, { stacks: lab?.stacks, folded }, open);
+  const shownNodes = nodes.map((one) => (one.opened && isLargeGroup(one.group) ? { ...one, opened: undefined } : one));
+  const lanes = shownNodes.some((one, i) => one !== nodes[i]) ? undefined : columns;
+  return placeDiagram(shownNodes, drawnLinks, { ...room, columns: lanes }, { stacks: lab?.stacks, folded }, expandedGroups);
 }

@@ -49,19 +49,19 @@ type Members = readonly [first: string | null, last: string | null];
 const SWING = { column: 40, row: 20 };
 
 /** The minimum distance from a line's end to the corner of a card. */
-const CORNER = 22;
+const CORNER_CLEARANCE = 22;
 
-const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };
+const EMPTY_BOX: Box = { x: 0, y: 0, width: 0, height: 0 };
 
-const boxOf = ({ boxes }: RoutingContext, slot: Slot): Box => boxes.get(slot) ?? NOWHERE;
+const boxOf = ({ boxes }: RoutingContext, slot: Slot): Box => boxes.get(slot) ?? EMPTY_BOX;
 
 /** The y at which a line meets a slot. An expanded card takes that of a smaller neighbour, so the line is straight. */
-function heightAt(context: RoutingContext, slot: Slot, next?: Slot): number {
+function attachmentY(context: RoutingContext, slot: Slot, next?: Slot): number {
   const box = boxOf(context, slot);
   const other = next && boxOf(context, next);
   if (!slot.members[0]?.opened || !other || other.height >= box.height) return middleOf(box).y;
   const { y } = middleOf(other);
-  const nearest = Math.max(box.y + CORNER, Math.min(box.y + box.height - CORNER, y));
+  const nearest = Math.max(box.y + CORNER_CLEARANCE, Math.min(box.y + box.height - CORNER_CLEARANCE, y));
   // The lines of a collapsed card fan out, so that the items drawn on them have room.
   return nearest === y || next.members[0]?.opened ? nearest : middleOf(box).y;
 }
@@ -73,26 +73,26 @@ function portOf(context: RoutingContext, slot: Slot, side: Side, member: string 
     x: side === 'left' ? box.x : box.x + box.width,
     y: middleOf(box).y,
   });
-  const leave = (from: Point): Port => {
+  const portFrom = (from: Point): Port => {
     const at = { x: edge, y: from.y };
     return { at, curves: Math.abs(from.x - edge) > 0.5 ? [straight(from, at)] : [] };
   };
   const card = member ? ring?.cards.get(member) : undefined;
-  if (!ring || !card) return leave({ ...sideOf(boxOf(context, slot)), y: heightAt(context, slot, next) });
-  const direct = leave(sideOf(card));
+  if (!ring || !card) return portFrom({ ...sideOf(boxOf(context, slot)), y: attachmentY(context, slot, next) });
+  const direct = portFrom(sideOf(card));
   const others = [...ring.cards.values()].filter((box) => box !== card);
   if (direct.curves.every((curve) => isClear(curve, others))) return direct;
-  const way = pathToMember(ring, side, card);
-  if (!way?.[0]) return direct;
-  const port = leave(way[0].from);
-  return { at: port.at, curves: [...reverseCurves(way), ...port.curves] };
+  const path = pathToMember(ring, side, card);
+  if (!path?.[0]) return direct;
+  const port = portFrom(path[0].from);
+  return { at: port.at, curves: [...reverseCurves(path), ...port.curves] };
 }
 
 /** The curves from lane to lane. They are horizontal where they cross an intermediate lane. */
-function acrossLanes(context: RoutingContext, from: Point, passed: readonly Slot[], to: Point): Curve[] {
+function acrossLanes(context: RoutingContext, from: Point, crossedSlots: readonly Slot[], to: Point): Curve[] {
   const curves: Curve[] = [];
   let at = from;
-  for (const slot of passed) {
+  for (const slot of crossedSlots) {
     const [begin, end] = context.edges[slot.lane] ?? [0, 0];
     const { y } = middleOf(boxOf(context, slot));
     curves.push(horizontalCurve(at, { x: begin, y }), straight({ x: begin, y }, { x: end, y }));
@@ -137,16 +137,16 @@ function curvesOf(context: RoutingContext, slots: readonly Slot[], members: Memb
 function alongRoute(context: RoutingContext, { slots, pairs }: Route): RoutedLine[] {
   const [first, last] = [slots[0], slots.at(-1)];
   if (!first || !last) return [];
-  const drawn = new Map<string, RoutedLine>();
+  const routed = new Map<string, RoutedLine>();
   for (const [a, b] of pairs) {
     const members: Members = [context.rings.has(first) ? a : null, context.rings.has(last) ? b : null];
     const ends = [members[0] ?? first.key, members[1] ?? last.key] as const;
     const key = ends.join('|');
-    const known = drawn.get(key) ?? { line: { ends, curves: curvesOf(context, slots, members) }, ways: [] };
-    drawn.set(key, known);
-    known.ways.push({ from: a, to: b, curves: known.line.curves });
+    const existing = routed.get(key) ?? { line: { ends, curves: curvesOf(context, slots, members) }, ways: [] };
+    routed.set(key, existing);
+    existing.ways.push({ from: a, to: b, curves: existing.line.curves });
   }
-  return [...drawn.values()];
+  return [...routed.values()];
 }
 
 function withinRings({ rings }: RoutingContext, links: readonly DiagramLink[]): RoutedLine[] {
@@ -183,19 +183,19 @@ export function routeLines(
   }
   const swing = isPhone ? SWING.row : SWING.column;
   const context: RoutingContext = { slots, edges, boxes, rings, swing, width: isPhone ? 0 : width };
-  const drawn = [
+  const routed = [
     ...slots.routes.flatMap((route) => alongRoute(context, route)),
     ...withinRings(context, links),
   ];
   const fromColumnSpace = (curves: readonly Curve[]): readonly Curve[] =>
     isPhone ? curves.map(transposeCurve) : curves;
-  const ways = new Map<string, readonly Curve[]>();
-  for (const way of drawn.flatMap((one) => one.ways)) {
-    ways.set(`${way.from}|${way.to}`, fromColumnSpace(way.curves));
-    ways.set(`${way.to}|${way.from}`, fromColumnSpace(reverseCurves(way.curves)));
+  const paths = new Map<string, readonly Curve[]>();
+  for (const path of routed.flatMap((one) => one.ways)) {
+    paths.set(`${path.from}|${path.to}`, fromColumnSpace(path.curves));
+    paths.set(`${path.to}|${path.from}`, fromColumnSpace(reverseCurves(path.curves)));
   }
   return {
-    lines: drawn.map(({ line }) => ({ ...line, curves: fromColumnSpace(line.curves) })),
-    ways: links.map(({ from, to }) => ways.get(`${from}|${to}`) ?? null),
+    lines: routed.map(({ line }) => ({ ...line, curves: fromColumnSpace(line.curves) })),
+    ways: links.map(({ from, to }) => paths.get(`${from}|${to}`) ?? null),
   };
 }

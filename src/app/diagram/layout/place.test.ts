@@ -10,7 +10,7 @@ import { labEntries, loadLab } from '../../../labs/index';
 import { loadKinds, nodeKinds } from '../../../nodes/index';
 import type { Lab, Scenario } from '../../../scenario/types';
 import { placeDiagram } from './place';
-import { drawSheet, type Drawn } from './testing/draw';
+import { drawSheet, type SheetEntry } from './testing/draw';
 import { flawsOf } from './testing/flaws';
 import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
@@ -85,7 +85,7 @@ describe('every lab', () => {
   it.each(rooms)('fits at %s, and no line runs over a card', (name, room) => {
     const pans: string[] = [];
     const flaws: string[] = [];
-    const drawn: Drawn[] = [];
+    const drawn: SheetEntry[] = [];
     for (const [id, scenario] of scenarios) {
       for (const [members, isPresent] of casesOf(scenario)) {
         const nodes = nodesOf(scenario, isPresent);

@@ -35,19 +35,19 @@ const EMPTY_DIAGRAM: Omit<Diagram, 'ways'> = {
   pans: false,
 };
 
-/** @param open the collapsible groups that currently show their members */
+/** @param expandedGroups the collapsible groups that currently show their members */
 export function placeDiagram(
   nodes: readonly DiagramNode[],
   links: readonly DiagramLink[],
   room: LayoutSpace,
   { stacks = [], folded = [] }: Pick<Lab, 'stacks' | 'folded'> = {},
-  open: readonly string[] = [],
+  expandedGroups: readonly string[] = [],
 ): Diagram {
-  const closed = folded.filter((group) => !open.includes(group));
-  if (nodes.some(({ opened, present }) => opened && present)) return placeOpened(nodes, links, room, closed);
-  return placeFolded(nodes, links, closed, (remaining, ends) => {
+  const collapsedGroups = folded.filter((group) => !expandedGroups.includes(group));
+  if (nodes.some(({ opened, present }) => opened && present)) return placeOpened(nodes, links, room, collapsedGroups);
+  return placeFolded(nodes, links, collapsedGroups, (remaining, ends) => {
     const present = remaining.filter((node) => node.present);
-    return placeStacks(stacks, present, ends, room) ?? placeLanes(remaining, ends, room, open);
+    return placeStacks(stacks, present, ends, room) ?? placeLanes(remaining, ends, room, expandedGroups);
   });
 }
 
@@ -57,8 +57,8 @@ function lanesOf(
   room: LayoutSpace,
   groups: Groups,
 ): Lanes {
-  const given = room.lane ? [room.lane] : room.columns;
-  return given ? givenLanes(nodes, given) : findLanes(nodes, links, groups);
+  const fixedLanes = room.lane ? [room.lane] : room.columns;
+  return fixedLanes ? givenLanes(nodes, fixedLanes) : findLanes(nodes, links, groups);
 }
 
 /** Beside expanded cards the others are tiles. If they do not fit, groups collapse, and then cards show only names. */
@@ -68,27 +68,27 @@ function placeOpened(
   room: LayoutSpace,
   folded: readonly string[],
 ): Diagram {
-  if (nodes.some(({ opened }) => opened?.isSpare)) return placeSpare(nodes, links, room, folded);
+  if (nodes.some(({ opened }) => opened?.isSpare)) return placeWithOptional(nodes, links, room, folded);
   const isClosed = (group: string): boolean => !nodes.some((node) => node.group === group && node.opened);
   const groups = [...new Set(nodes.flatMap(({ group }) => group ?? []))].filter(isClosed);
-  const place = (one: readonly string[], small: SmallLevel): Diagram =>
-    placeFolded(nodes, links, [...new Set([...folded, ...one])], (remaining, ends) =>
-      fitOpened(remaining, ends, room, small),
+  const layOutWith = (moreFolded: readonly string[], smallLevel: SmallLevel): Diagram =>
+    placeFolded(nodes, links, [...new Set([...folded, ...moreFolded])], (remaining, ends) =>
+      fitOpened(remaining, ends, room, smallLevel),
     );
-  const first = place(folded, 'tile');
+  const first = layOutWith(folded, 'tile');
   if (!first.pans && !room.isPhone) return first;
-  const second = place(groups, 'tile');
-  return second.pans ? place(groups, 'name') : second;
+  const second = layOutWith(groups, 'tile');
+  return second.pans ? layOutWith(groups, 'name') : second;
 }
 
 /** A shorter expanded card shows less than a collapsed one. */
-const SPARE_HEIGHT = 60;
+const MIN_EXPANDED_HEIGHT = 60;
 
 /**
  * Collapses the optional (`isSpare`) expanded cards if the diagram would otherwise overflow or make cards too short.
  * Where possible they remain separate cards instead of merging into their group.
  */
-function placeSpare(
+function placeWithOptional(
   nodes: readonly DiagramNode[],
   links: readonly DiagramLink[],
   room: LayoutSpace,
@@ -96,16 +96,16 @@ function placeSpare(
 ): Diagram {
   if (!room.isPhone) {
     const all = nodes.map((node) => ({ ...node, opened: node.opened && { ...node.opened, isSpare: false } }));
-    const whole = placeOpened(all, links, room, folded);
-    const isLow = whole.cards.some(({ level, height }) => level === 'opened' && height < SPARE_HEIGHT);
-    if (!whole.pans && !isLow) return whole;
+    const allExpanded = placeOpened(all, links, room, folded);
+    const hasShortCard = allExpanded.cards.some(({ level, height }) => level === 'opened' && height < MIN_EXPANDED_HEIGHT);
+    if (!allExpanded.pans && !hasShortCard) return allExpanded;
   }
-  const fewer = nodes.map((node) => (node.opened?.isSpare ? { ...node, opened: undefined } : node));
-  const isAnyOpen = fewer.some(({ opened, present }) => opened && present);
-  const single =
+  const withoutSpare = nodes.map((node) => (node.opened?.isSpare ? { ...node, opened: undefined } : node));
+  const isAnyOpen = withoutSpare.some(({ opened, present }) => opened && present);
+  const ungrouped =
     isAnyOpen &&
-    placeFolded(fewer, links, folded, (remaining, ends) => fitOpened(remaining, ends, room, 'tile'));
-  return single && !single.pans ? single : placeDiagram(fewer, links, room, { folded });
+    placeFolded(withoutSpare, links, folded, (remaining, ends) => fitOpened(remaining, ends, room, 'tile'));
+  return ungrouped && !ungrouped.pans ? ungrouped : placeDiagram(withoutSpare, links, room, { folded });
 }
 
 const NO_GROUPS: Groups = { rings: new Set(), sidedRings: new Set(), teams: new Set(), open: new Set() };
@@ -114,13 +114,13 @@ function fitOpened(
   nodes: readonly DiagramNode[],
   links: readonly DiagramLink[],
   room: LayoutSpace,
-  small: SmallLevel,
+  smallLevel: SmallLevel,
 ): Diagram {
   const present = nodes.filter((node) => node.present);
   const lanes = lanesOf(nodes, links, room, findGroups(nodes, neighboursOf(nodes, links), []));
   const step = { folds: new Map(), breaksRows: room.isPhone };
   const slots = findSlots(present, links, lanes, NO_GROUPS, step, room.width);
-  const { arrangement, excess } = room.isPhone ? openedRows(slots, room) : openedColumns(slots, room, small);
+  const { arrangement, excess } = room.isPhone ? openedRows(slots, room) : openedColumns(slots, room, smallLevel);
   return diagramOf(arrangement, slots, links, room, excess);
 }
 
@@ -144,17 +144,17 @@ function placeLanes(
   nodes: readonly DiagramNode[],
   links: readonly DiagramLink[],
   room: LayoutSpace,
-  open: readonly string[],
+  expandedGroups: readonly string[],
 ): Diagram {
   const present = nodes.filter((node) => node.present);
-  const groups = findGroups(nodes, neighboursOf(nodes, links), open);
+  const groups = findGroups(nodes, neighboursOf(nodes, links), expandedGroups);
   const lanes = lanesOf(nodes, links, room, groups);
   let best: { slots: Slots; fit: Fit } | null = null;
   let last: { slots: Slots; step: LayoutStep } | null = null;
   for (const step of stepsFor(present, groups, room.isPhone)) {
-    const isSame = last?.step.folds === step.folds && last.step.breaksRows === step.breaksRows;
+    const hasSameSlots = last?.step.folds === step.folds && last.step.breaksRows === step.breaksRows;
     const slots: Slots =
-      last && isSame ? last.slots : findSlots(present, links, lanes, groups, step, room.width);
+      last && hasSameSlots ? last.slots : findSlots(present, links, lanes, groups, step, room.width);
     last = { slots, step };
     const attempt = { nodes, room, groups, lanes, slots, step };
     const fit = room.isPhone ? fitRows(attempt) : fitColumns(attempt);
@@ -166,7 +166,7 @@ function placeLanes(
 }
 
 function cardsOf({ placed }: Arrangement, room: LayoutSpace): Pick<Diagram, 'cards' | 'frames'> {
-  const parts = [...placed.values()].flatMap(({ body, x, y }) =>
+  const cardBoxes = [...placed.values()].flatMap(({ body, x, y }) =>
     body.parts.map((part) => ({ ...part, x: part.x + x, y: part.y + y })),
   );
   const frames = [...placed].flatMap(([{ key, fold, members }, { body, x, y }]): Frame[] => {
@@ -174,11 +174,11 @@ function cardsOf({ placed }: Arrangement, room: LayoutSpace): Pick<Diagram, 'car
     const nodes = members.map(({ id }) => id);
     return [{ group: key, nodes, shape: fold, ...body.frame, x: body.frame.x + x, y: body.frame.y + y }];
   });
-  const open = frames.filter(({ shape }) => shape === 'open');
-  const cards = parts.map((part): Card => {
+  const expandedFrames = frames.filter(({ shape }) => shape === 'open');
+  const cards = cardBoxes.map((part): Card => {
     // A member's action bar goes beside its expanded group, so that it hides neither the name nor other members.
-    const frame = open.find(({ nodes }) => nodes.includes(part.id));
-    const others = [...parts.filter((one) => one !== part), ...open.filter((one) => one !== frame)];
+    const frame = expandedFrames.find(({ nodes }) => nodes.includes(part.id));
+    const others = [...cardBoxes.filter((one) => one !== part), ...expandedFrames.filter((one) => one !== frame)];
     return { ...part, bar: placeActionBar(frame ?? part, others, room) };
   });
   return { cards, frames };

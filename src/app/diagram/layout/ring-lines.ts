@@ -21,10 +21,10 @@ export interface RingPlan {
 /** Distance between a line from outside and the cards it passes, the best first. */
 const CLEARANCES = [12, 4];
 /** Lines end no nearer than this to the corner of a card. */
-const CORNER = 8;
+const CORNER_CLEARANCE = 8;
 const SEARCH_STEP = 4;
 /** Part of the height of an ellipse at which its sides are steep enough for a line to arrive. */
-const SIDES = 0.85;
+const ENTRY_HEIGHT_FRACTION = 0.85;
 /** How strongly candidate lines bend towards the ring's centre, in the order in which they are tried. */
 const PULLS = [0, 0.5, 1, 1.5, 2, 3];
 
@@ -32,7 +32,7 @@ const PULLS = [0, 0.5, 1, 1.5, 2, 3];
  * The points on the left or right of the ellipse that a horizontal line reaches without crossing a card, nearest to the
  * preferred y first.
  */
-function* entriesOf(
+function* entryPoints(
   { ellipse, cards }: RingPlan,
   side: 'left' | 'right',
   preferredY: number,
@@ -42,17 +42,17 @@ function* entriesOf(
   const [radiusX, radiusY] = [ellipse.width / 2, ellipse.height / 2];
   const sign = side === 'left' ? -1 : 1;
   const boxes = [...cards.values()];
-  const reach = radiusY * SIDES;
+  const reach = radiusY * ENTRY_HEIGHT_FRACTION;
   const start = Math.max(middle.y - reach, Math.min(middle.y + reach, preferredY));
-  for (let off = 0; off < 2 * reach; off += SEARCH_STEP) {
-    for (const y of [start - off, start + off]) {
+  for (let offset = 0; offset < 2 * reach; offset += SEARCH_STEP) {
+    for (const y of [start - offset, start + offset]) {
       if (Math.abs(y - middle.y) > reach) continue;
       const x = middle.x + sign * radiusX * Math.sqrt(1 - ((y - middle.y) / radiusY) ** 2);
-      const isPassed = (box: Box): boolean =>
+      const isInTheWay = (box: Box): boolean =>
         y > box.y - clearance &&
         y < box.y + box.height + clearance &&
         (side === 'left' ? box.x < x : box.x + box.width > x);
-      if (!boxes.some(isPassed)) yield { x, y };
+      if (!boxes.some(isInTheWay)) yield { x, y };
     }
   }
 }
@@ -92,8 +92,8 @@ function candidatePaths(entry: Point, box: Box, centre: Point): Curve[][] {
       const turn = { x, y: entry.y };
       const ends = [
         borderTowards(box, turn),
-        { x: side.x, y: box.y + CORNER },
-        { x: side.x, y: box.y + box.height - CORNER },
+        { x: side.x, y: box.y + CORNER_CLEARANCE },
+        { x: side.x, y: box.y + box.height - CORNER_CLEARANCE },
       ];
       return ends.map((end) => [straight(entry, turn), straight(turn, end)]);
     }),
@@ -102,13 +102,13 @@ function candidatePaths(entry: Point, box: Box, centre: Point): Curve[][] {
 
 /** The path from a side of the ring to a card behind others; null when there is no gap between them. */
 export function pathToMember(ring: RingPlan, side: 'left' | 'right', box: Box): Curve[] | null {
-  const passed = [...ring.cards.values()].filter((other) => other !== box);
+  const obstacles = [...ring.cards.values()].filter((other) => other !== box);
   for (const clearance of CLEARANCES) {
-    for (const entry of entriesOf(ring, side, middleOf(box).y, clearance)) {
-      const way = candidatePaths(entry, box, middleOf(ring.ellipse)).find((curves) =>
-        curves.every((curve) => isClear(curve, passed)),
+    for (const entry of entryPoints(ring, side, middleOf(box).y, clearance)) {
+      const path = candidatePaths(entry, box, middleOf(ring.ellipse)).find((curves) =>
+        curves.every((curve) => isClear(curve, obstacles)),
       );
-      if (way) return way;
+      if (path) return path;
     }
   }
   return null;

@@ -10,7 +10,7 @@ import {
 } from './arrange';
 import { cardSize } from './sizes';
 import { TILE_GAP, areLinked, type Slot } from './slots';
-import { gridBody, openBody, ringBody, teamBody, type Body } from './bodies';
+import { gridBody, expandedGroupBody, ringBody, groupCardBody, type Body } from './bodies';
 
 const SOURCE_HEIGHT = 92;
 const WIDEST_TILE = { source: 170, other: 150 };
@@ -24,31 +24,31 @@ const GAPS = { one: 26, many: 42, least: 24 };
 /** Room for the outline of a selected card, and for the marks on its corner. */
 const INSET = 12;
 /** Spare height makes links up to this many times as long. */
-const MOST_STRETCH = 4;
+const MAX_STRETCH = 4;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /** A card alone in its row is a one-line card, except a traffic source, which takes the full width for its metrics. */
-function bodyOf(attempt: LayoutAttempt, slot: Slot, beside: readonly Slot[]): Body {
+function bodyOf(attempt: LayoutAttempt, slot: Slot, rowSlots: readonly Slot[]): Body {
   const { room } = attempt;
-  const isAlone = beside.length === 1;
+  const isAlone = rowSlots.length === 1;
   const [first] = slot.members;
   if (!first) return { parts: [], width: EMPTY_SLOT_WIDTH, height: 0 };
   if (slot.fold === 'grid') return gridBody(slot.members, room);
-  if (slot.fold === 'open') return openBody(slot.members, room, 'tile');
-  if (slot.fold === 'team') return teamBody(slot.key, slot.members, true);
+  if (slot.fold === 'open') return expandedGroupBody(slot.members, room, 'tile');
+  if (slot.fold === 'team') return groupCardBody(slot.key, slot.members, true);
   if (slot.fold === 'ring') {
-    const rings = beside.filter(({ fold }) => fold === 'ring').length;
-    const tiles = beside.filter(({ fold, members }) => !fold && members.length > 0).length;
+    const rings = rowSlots.filter(({ fold }) => fold === 'ring').length;
+    const tiles = rowSlots.filter(({ fold, members }) => !fold && members.length > 0).length;
     const free =
-      room.width - TILE_GAP * (beside.length - 1) - tiles * cardSize(first, 'tile', 0, false).width;
+      room.width - TILE_GAP * (rowSlots.length - 1) - tiles * cardSize(first, 'tile', 0, false).width;
     const space = { width: free / rings, height: room.height, isPhone: true };
     return ringBody(slot.members, ringAngles(attempt, slot), 'tile', space);
   }
   if (isAlone && first.isSource) return cardBody(first, 'plain', room.width, SOURCE_HEIGHT);
-  const detail = isAlone ? 'line' : 'tile';
-  const { width, preferredWidth: preferred, height } = cardSize(first, detail, 0, false);
-  return cardBody(first, detail, isAlone ? Math.max(width, Math.min(preferred, room.width)) : width, height);
+  const sizeClass = isAlone ? 'line' : 'tile';
+  const { width, preferredWidth: preferred, height } = cardSize(first, sizeClass, 0, false);
+  return cardBody(first, sizeClass, isAlone ? Math.max(width, Math.min(preferred, room.width)) : width, height);
 }
 
 interface Row {
@@ -69,18 +69,18 @@ function rowOf(attempt: LayoutAttempt, slots: readonly Slot[]): Row {
   const minWidth = sum(bodies.map(({ width }) => width)) + sum(gaps);
   const free = Math.max(0, attempt.room.width - minWidth);
   const isLinked = slots.slice(1).map((slot, i) => areLinked(attempt.slots.routes, slots[i], slot));
-  const links = isLinked.filter(Boolean).length;
-  const more = links > 0 ? Math.min(LINKED_GAP - TILE_GAP, free / 2 / links) : 0;
+  const linkCount = isLinked.filter(Boolean).length;
+  const extraGap = linkCount > 0 ? Math.min(LINKED_GAP - TILE_GAP, free / 2 / linkCount) : 0;
   const tiles = slots.filter(({ fold, members }) => !fold && members.length > 0).length;
-  const share = (free - links * more) / Math.max(1, tiles);
+  const extraWidth = (free - linkCount * extraGap) / Math.max(1, tiles);
   const grown = bodies.map((body, i) => {
     const slot = slots[i];
     const [node] = slot?.members ?? [];
     if (slots.length === 1 || !node || slot?.fold) return body;
-    const most = node.isSource ? WIDEST_TILE.source : WIDEST_TILE.other;
-    return cardBody(node, 'tile', Math.max(body.width, Math.min(most, body.width + share)), body.height);
+    const maxWidth = node.isSource ? WIDEST_TILE.source : WIDEST_TILE.other;
+    return cardBody(node, 'tile', Math.max(body.width, Math.min(maxWidth, body.width + extraWidth)), body.height);
   });
-  return { slots, bodies: grown, gaps: gaps.map((gap, i) => gap + (isLinked[i] ? more : 0)), minWidth };
+  return { slots, bodies: grown, gaps: gaps.map((gap, i) => gap + (isLinked[i] ? extraGap : 0)), minWidth };
 }
 
 function placeRows({ room, slots }: LayoutAttempt, rows: readonly Row[], width: number): Arrangement {
@@ -88,12 +88,12 @@ function placeRows({ room, slots }: LayoutAttempt, rows: readonly Row[], width: 
   const preferredGaps = rows
     .slice(1)
     .map(({ bodies }, i) => (bodies.length + (rows[i]?.bodies.length ?? 0) > 2 ? GAPS.many : GAPS.one));
-  const spare = (room.height - 2 * INSET - sum(heights)) / Math.max(1, sum(preferredGaps));
+  const stretch = (room.height - 2 * INSET - sum(heights)) / Math.max(1, sum(preferredGaps));
   const gaps = preferredGaps.map((preferred) =>
-    Math.max(GAPS.least, preferred * Math.min(MOST_STRETCH, spare)),
+    Math.max(GAPS.least, preferred * Math.min(MAX_STRETCH, stretch)),
   );
   const lanes = rows.map((row) => ({ ...row, isRow: true, low: 0, high: room.width }));
-  const middles = alignLanes(lanes, slots.routes, room.width / 2);
+  const centres = alignLanes(lanes, slots.routes, room.width / 2);
   const placed = new Map<Slot, PlacedBody>();
   const edges: [number, number][] = [];
   let begin = INSET;
@@ -103,7 +103,7 @@ function placeRows({ room, slots }: LayoutAttempt, rows: readonly Row[], width: 
     for (const [i, slot] of row.slots.entries()) {
       const body = row.bodies[i];
       if (!body) continue;
-      const x = (middles.get(slot) ?? 0) - body.width / 2;
+      const x = (centres.get(slot) ?? 0) - body.width / 2;
       placed.set(slot, { ...body, body, x, y: begin + (height - body.height) / 2 });
     }
     begin += height + (gaps[lane] ?? 0);

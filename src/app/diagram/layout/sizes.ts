@@ -51,16 +51,16 @@ export function nameWidth(name: string): number {
 /** @param sourceHeight the height of a traffic source; 0 to make it as tall as other cards */
 export function cardSize(
   { id, isSource }: DiagramNode,
-  detail: SizeClass,
+  sizeClass: SizeClass,
   sourceHeight: number,
   isOuter: boolean,
 ): CardSize {
-  const [beside, least, outer, inner] = (isSource ? SOURCE_WIDTHS : WIDTHS)[detail];
+  const [beside, least, outer, inner] = (isSource ? SOURCE_WIDTHS : WIDTHS)[sizeClass];
   const width = Math.max(least, nameWidth(id) + beside);
-  const isTall = isSource && sourceHeight > 0 && detail !== 'tile';
+  const isTall = isSource && sourceHeight > 0 && sizeClass !== 'tile';
   return {
     width,
     preferredWidth: Math.max(width, isOuter ? outer : inner),
-    height: isTall ? sourceHeight : HEIGHTS[detail],
+    height: isTall ? sourceHeight : HEIGHTS[sizeClass],
   };
 }

@@ -3,7 +3,7 @@ import type { Groups } from './groups';
 import type { Lanes } from './lanes';
 import { cardSize } from './sizes';
 import type { LayoutStep } from './steps';
-import type { Fold } from './bodies';
+import type { GroupStyle } from './bodies';
 import type { DiagramLink, DiagramNode } from './types';
 
 /** A position in a lane: for a card, for a group drawn as one unit, or for links that pass through. */
@@ -11,7 +11,7 @@ export interface Slot {
   /** Id of the node or the group. */
   key: string;
   /** How the group is drawn; null for a single card or an empty slot. */
-  fold: Fold | null;
+  fold: GroupStyle | null;
   /** Empty for a slot through which links pass. */
   members: readonly DiagramNode[];
   lane: number;
@@ -61,36 +61,36 @@ function groupIntoSlots(
   groups: Groups,
   step: Pick<LayoutStep, 'folds'>,
 ): Slot[] {
-  const members = new Map<string, { fold: Fold | null; nodes: DiagramNode[] }>();
-  const ringOrTeam = (group: string): Fold =>
+  const members = new Map<string, { fold: GroupStyle | null; nodes: DiagramNode[] }>();
+  const ringOrSingleCard = (group: string): GroupStyle =>
     present.filter((node) => node.group === group).length > LARGEST_RING ? 'team' : 'ring';
   for (const node of present) {
     const { group = '' } = node;
     const fold = groups.open.has(group)
       ? 'open'
-      : (step.folds.get(group) ?? (groups.rings.has(group) ? ringOrTeam(group) : null));
+      : (step.folds.get(group) ?? (groups.rings.has(group) ? ringOrSingleCard(group) : null));
     const key = fold ? group : node.id;
-    const known = members.get(key);
-    if (known) known.nodes.push(node);
+    const existing = members.get(key);
+    if (existing) existing.nodes.push(node);
     else members.set(key, { fold, nodes: [node] });
   }
   return [...members].map(([key, { fold, nodes }]) => {
-    const spots = nodes.flatMap(({ id }) => lanes.spots.get(id) ?? []);
+    const positions = nodes.flatMap(({ id }) => lanes.positions.get(id) ?? []);
     const counts = new Map<number, number>();
-    for (const { lane } of spots) counts.set(lane, (counts.get(lane) ?? 0) + 1);
+    for (const { lane } of positions) counts.set(lane, (counts.get(lane) ?? 0) + 1);
     const lane = [...counts].sort((a, b) => b[1] - a[1] || a[0] - b[0])[0]?.[0] ?? 0;
-    return { key, fold, members: nodes, lane, order: mean(spots.map(({ order }) => order)) };
+    return { key, fold, members: nodes, lane, order: mean(positions.map(({ order }) => order)) };
   });
 }
 
 /** Wraps rows that are too long into rows of similar length. An expanded group or card gets its own row. */
 function breakRows(rows: readonly Slot[][], width: number): Slot[][] {
-  const isOpen = ({ fold, members }: Slot): boolean => fold === 'open' || members[0]?.opened !== undefined;
-  const apart = rows.flatMap((row) => [
-    row.filter((slot) => !isOpen(slot)),
-    ...row.filter(isOpen).map((slot) => [slot]),
+  const isExpanded = ({ fold, members }: Slot): boolean => fold === 'open' || members[0]?.opened !== undefined;
+  const separated = rows.flatMap((row) => [
+    row.filter((slot) => !isExpanded(slot)),
+    ...row.filter(isExpanded).map((slot) => [slot]),
   ]);
-  return apart.flatMap((row) => {
+  return separated.flatMap((row) => {
     if (row.length === 0) return [];
     const lengthOf = ({ members }: Slot): number =>
       members[0] ? cardSize(members[0], 'tile', 0, false).width + TILE_GAP : 0;
@@ -105,27 +105,27 @@ function breakRows(rows: readonly Slot[][], width: number): Slot[][] {
 
 /** The empty slots that a link uses in the lanes between its ends. Links through the same gap share one slot. */
 function emptySlotsBetween(first: Slot, last: Slot, lanes: Slot[][]): Slot[] {
-  const passed: Slot[] = [];
+  const emptySlots: Slot[] = [];
   for (let lane = first.lane + 1; lane < last.lane; lane++) {
-    const share = (lane - first.lane) / (last.lane - first.lane);
-    const order = first.order + (last.order - first.order) * share;
-    const here = lanes[lane] ?? [];
-    const before = here.filter((slot) => slot.members.length > 0 && slot.order <= order).length;
-    const key = `passing ${lane} ${before}`;
-    let passing = here.find((slot) => slot.key === key);
-    if (!passing) {
-      passing = { key, fold: null, members: [], lane, order };
-      here.push(passing);
+    const fraction = (lane - first.lane) / (last.lane - first.lane);
+    const order = first.order + (last.order - first.order) * fraction;
+    const laneSlots = lanes[lane] ?? [];
+    const cardsBefore = laneSlots.filter((slot) => slot.members.length > 0 && slot.order <= order).length;
+    const key = `passing ${lane} ${cardsBefore}`;
+    let emptySlot = laneSlots.find((slot) => slot.key === key);
+    if (!emptySlot) {
+      emptySlot = { key, fold: null, members: [], lane, order };
+      laneSlots.push(emptySlot);
     }
-    passed.push(passing);
+    emptySlots.push(emptySlot);
   }
-  return passed;
+  return emptySlots;
 }
 
-function routesOf(links: readonly DiagramLink[], of: ReadonlyMap<string, Slot>, lanes: Slot[][]): Route[] {
+function routesOf(links: readonly DiagramLink[], slotOf: ReadonlyMap<string, Slot>, lanes: Slot[][]): Route[] {
   const routes = new Map<string, { slots: Slot[]; pairs: [string, string][] }>();
   for (const { from, to } of links) {
-    const [a, b] = [of.get(from), of.get(to)];
+    const [a, b] = [slotOf.get(from), slotOf.get(to)];
     if (!a || !b || a === b) continue;
     const isForward = a.lane < b.lane || (a.lane === b.lane && a.order <= b.order);
     const [first, last] = isForward ? [a, b] : [b, a];
@@ -149,19 +149,19 @@ export function findSlots(
   step: Pick<LayoutStep, 'folds' | 'breaksRows'>,
   width: number,
 ): Slots {
-  const found = groupIntoSlots(present, lanes, groups, step);
+  const slots = groupIntoSlots(present, lanes, groups, step);
   const byOrder = (a: Slot, b: Slot): number => a.order - b.order;
-  const numbers = [...new Set(found.map(({ lane }) => lane))].sort((a, b) => a - b);
-  const rows = numbers.map((number) => found.filter(({ lane }) => lane === number).sort(byOrder));
-  const filled = step.breaksRows ? breakRows(rows, width) : rows;
-  for (const [lane, row] of filled.entries()) {
+  const laneNumbers = [...new Set(slots.map(({ lane }) => lane))].sort((a, b) => a - b);
+  const rows = laneNumbers.map((number) => slots.filter(({ lane }) => lane === number).sort(byOrder));
+  const slotsByLane = step.breaksRows ? breakRows(rows, width) : rows;
+  for (const [lane, row] of slotsByLane.entries()) {
     for (const [i, slot] of row.entries()) {
       slot.lane = lane;
       slot.order = (i + 0.5) / row.length;
     }
   }
-  const of = new Map(found.flatMap((slot) => slot.members.map(({ id }) => [id, slot] as const)));
-  const routes = routesOf(links, of, filled);
-  for (const lane of filled) lane.sort(byOrder);
-  return { lanes: filled, routes };
+  const slotOf = new Map(slots.flatMap((slot) => slot.members.map(({ id }) => [id, slot] as const)));
+  const routes = routesOf(links, slotOf, slotsByLane);
+  for (const lane of slotsByLane) lane.sort(byOrder);
+  return { lanes: slotsByLane, routes };
 }

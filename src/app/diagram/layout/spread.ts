@@ -3,16 +3,16 @@
 /**
  * The centres nearest to the preferred ones that keep their order and the minimum distances. Neighbours that would
  * overlap are pooled and moved to their mean (isotonic regression).
- * @param apart the minimum distance between the centres of each pair of neighbours
+ * @param minDistances the minimum distance between the centres of each pair of neighbours
  */
 export function spread(
   preferred: readonly number[],
-  apart: readonly number[],
+  minDistances: readonly number[],
   low: number,
   high: number,
 ): number[] {
   const offsets = [0];
-  for (const distance of apart) offsets.push((offsets.at(-1) ?? 0) + distance);
+  for (const distance of minDistances) offsets.push((offsets.at(-1) ?? 0) + distance);
   const pools: { sum: number; count: number }[] = [];
   for (const [i, centre] of preferred.entries()) {
     let pool = { sum: centre - (offsets[i] ?? 0), count: 1 };

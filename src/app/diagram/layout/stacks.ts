@@ -19,8 +19,8 @@ const INSET = 8;
 const GAPS = { least: 16, most: 52, phone: 18 };
 
 /** A straight line between the sides of two cards that face each other. */
-function join(a: Box, b: Box): Curve {
-  if (a.y === b.y) return transposeCurve(join(transposeBox(a), transposeBox(b)));
+function lineBetween(a: Box, b: Box): Curve {
+  if (a.y === b.y) return transposeCurve(lineBetween(transposeBox(a), transposeBox(b)));
   const x = (Math.max(a.x, b.x) + Math.min(a.x + a.width, b.x + b.width)) / 2;
   const isDown = a.y < b.y;
   return straight({ x, y: isDown ? a.y + a.height : a.y }, { x, y: isDown ? b.y : b.y + b.height });
@@ -41,12 +41,12 @@ export function placeStacks(
   const pitch = (room.width + size.between) / stacks.length;
   const width = pitch - size.between;
   const heights = stacks[0].rows.map((row) => (row.some(isSource) ? size.source : size.node));
-  const above = (row: number): number =>
+  const heightAbove = (row: number): number =>
     heights.slice(0, row).reduce((sum, one) => sum + one, INSET + size.heading);
-  const taken = above(heights.length) + (room.corner?.height ?? INSET);
-  const spare = (room.height - taken) / heights.length;
+  const usedHeight = heightAbove(heights.length) + (room.corner?.height ?? INSET);
+  const spare = (room.height - usedHeight) / heights.length;
   const gap = room.isPhone ? GAPS.phone : Math.max(GAPS.least, Math.min(GAPS.most, spare));
-  const parts = stacks.flatMap(({ rows }, column) =>
+  const cards = stacks.flatMap(({ rows }, column) =>
     rows.flatMap((members, row) => {
       const step = (width + size.beside) / members.length;
       return members.map((id, i): CardBox => ({
@@ -54,22 +54,22 @@ export function placeStacks(
         level: isSource(id) ? 'tile' : 'name',
         nodes: [id],
         x: column * pitch + i * step,
-        y: above(row) + gap * (row < heights.length / 2 ? row : row + 1),
+        y: heightAbove(row) + gap * (row < heights.length / 2 ? row : row + 1),
         width: step - size.beside,
         height: heights[row] ?? size.node,
       }));
     }),
   );
-  const ways = links.map(({ from, to }) => {
-    const [a, b] = [from, to].map((end) => parts.find(({ id }) => id === end));
-    return a && b && a !== b ? [join(a, b)] : null;
+  const paths = links.map(({ from, to }) => {
+    const [a, b] = [from, to].map((end) => cards.find(({ id }) => id === end));
+    return a && b && a !== b ? [lineBetween(a, b)] : null;
   });
   return {
-    cards: parts.map((part) => ({
-      ...part,
+    cards: cards.map((card) => ({
+      ...card,
       bar: placeActionBar(
-        part,
-        parts.filter((other) => other !== part),
+        card,
+        cards.filter((other) => other !== card),
         room,
       ),
     })),
@@ -83,11 +83,11 @@ export function placeStacks(
       height: size.heading,
     })),
     lines: links.flatMap(({ from, to }, i) =>
-      ways[i] && from < to ? [{ ends: [from, to] as const, curves: ways[i] }] : [],
+      paths[i] && from < to ? [{ ends: [from, to] as const, curves: paths[i] }] : [],
     ),
-    ways,
+    ways: paths,
     width: room.width,
-    height: taken + gap * heights.length,
+    height: usedHeight + gap * heights.length,
     pans: !room.isPhone && spare < GAPS.least,
   };
 }

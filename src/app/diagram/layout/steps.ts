@@ -18,17 +18,17 @@ export interface LayoutStep {
 
 type CardStyle = Pick<LayoutStep, 'detail' | 'sourceDetail'>;
 
-const alike = (detail: SizeClass): CardStyle => ({ detail, sourceDetail: detail });
+const uniformStyle = (detail: SizeClass): CardStyle => ({ detail, sourceDetail: detail });
 const [FULL, PLAIN, SLIM, LINE, TILE] = [
-  alike('full'),
-  alike('plain'),
-  alike('slim'),
-  alike('line'),
-  alike('tile'),
+  uniformStyle('full'),
+  uniformStyle('plain'),
+  uniformStyle('slim'),
+  uniformStyle('line'),
+  uniformStyle('tile'),
 ];
 const TILE_BESIDE_SOURCES: CardStyle = { detail: 'tile', sourceDetail: 'slim' };
 
-const NONE: LayoutStep['folds'] = new Map();
+const NO_FOLDS: LayoutStep['folds'] = new Map();
 /** A grid with fewer members saves no space. */
 const MIN_GRID_MEMBERS = 4;
 
@@ -46,9 +46,9 @@ export function stepsFor(present: readonly DiagramNode[], groups: Groups, isPhon
   const grids = foldable.filter(
     (group) => groups.teams.has(group) && (sizes.get(group) ?? 0) >= MIN_GRID_MEMBERS,
   );
-  const folded = (fold: 'grid' | 'team', names: readonly string[]): LayoutStep['folds'][] =>
+  const growingFolds = (fold: 'grid' | 'team', names: readonly string[]): LayoutStep['folds'][] =>
     names.map((_, i) => new Map(names.slice(0, i + 1).map((name) => [name, fold])));
-  const step = (style: CardStyle, hasBars: boolean, folds = NONE, breaksRows = false): LayoutStep => ({
+  const step = (style: CardStyle, hasBars: boolean, folds = NO_FOLDS, breaksRows = false): LayoutStep => ({
     ...style,
     hasBars,
     folds,
@@ -56,15 +56,15 @@ export function stepsFor(present: readonly DiagramNode[], groups: Groups, isPhon
   });
   if (isPhone)
     return [
-      ...[NONE, ...folded('grid', grids)].map((folds) => step(TILE, false, folds)),
-      ...[NONE, ...folded('grid', grids), ...folded('team', foldable)].map((folds) =>
+      ...[NO_FOLDS, ...growingFolds('grid', grids)].map((folds) => step(TILE, false, folds)),
+      ...[NO_FOLDS, ...growingFolds('grid', grids), ...growingFolds('team', foldable)].map((folds) =>
         step(TILE, false, folds, true),
       ),
     ];
   return [
     ...[FULL, PLAIN, SLIM, LINE, TILE_BESIDE_SOURCES, TILE].map((style) => step(style, true)),
     ...[LINE, TILE_BESIDE_SOURCES, TILE].map((style) => step(style, false)),
-    ...[...folded('grid', grids), ...folded('team', foldable)].flatMap((folds) =>
+    ...[...growingFolds('grid', grids), ...growingFolds('team', foldable)].flatMap((folds) =>
       [LINE, SLIM, TILE_BESIDE_SOURCES, TILE].flatMap((style) => [
         step(style, true, folds),
         step(style, false, folds),

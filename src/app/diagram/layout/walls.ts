@@ -9,7 +9,7 @@ import { inflateBox, unionOfBoxes } from './boxes';
 export type Fault = Pick<Clip, 'input' | 'endsAtUs'>;
 
 /** Candidate margins of a wall. The first that leaves an equal margin to other cards is used. */
-const DISTANCES = [14, 10, 6, 3];
+const MARGINS = [14, 10, 6, 3];
 /** Walls are clamped vertically: the drawing area ends just above the diagram, and buttons are just below it. */
 const EDGE = 2;
 /** The ids of the nodes that run user code: n1, n2 and so on. */
@@ -24,10 +24,10 @@ export function nodesCutOffBy({ action, target }: Fault['input']): string[] {
 
 /** A label suffix such as ` from n2 and n5`. It is needed when some node is on neither side, and so is not cut off. */
 export function otherSideLabel(input: Fault['input'], { cards }: Diagram): string {
-  const sided = input.action === 'partition' ? parseSides(input.target)?.flat() : undefined;
-  const own = cards.flatMap(({ nodes }) => nodes).filter((id) => PROGRAM_NODE_ID.test(id));
-  if (!sided || own.every((id) => sided.includes(id))) return '';
-  const others = sided.filter((id) => !nodesCutOffBy(input).includes(id)).sort();
+  const partitioned = input.action === 'partition' ? parseSides(input.target)?.flat() : undefined;
+  const serverIds = cards.flatMap(({ nodes }) => nodes).filter((id) => PROGRAM_NODE_ID.test(id));
+  if (!partitioned || serverIds.every((id) => partitioned.includes(id))) return '';
+  const others = partitioned.filter((id) => !nodesCutOffBy(input).includes(id)).sort();
   return ` from ${others.length > 2 ? `${others.length} nodes` : others.join(' and ')}`;
 }
 
@@ -35,16 +35,16 @@ export function otherSideLabel(input: Fault['input'], { cards }: Diagram): strin
 export function wallsAround(ids: readonly string[], { cards, height }: Diagram): Box[] {
   const others = cards.filter(({ nodes }) => !nodes.every((id) => ids.includes(id)));
   let boxes: Box[] = cards.filter((card) => !others.includes(card));
-  const isFree = (box: Box, ...own: Box[]): boolean =>
-    [...others, ...boxes].every((one) => own.includes(one) || !boxesOverlap(box, one));
+  const isFree = (box: Box, ...ignored: Box[]): boolean =>
+    [...others, ...boxes].every((one) => ignored.includes(one) || !boxesOverlap(box, one));
   for (const card of [...boxes]) {
-    const near =
+    const mergeable =
       boxes.includes(card) &&
       boxes.find((one) => one !== card && isFree(inflateBox(unionOfBoxes(one, card), 2), one, card));
-    if (near) boxes = [unionOfBoxes(near, card), ...boxes.filter((one) => one !== near && one !== card)];
+    if (mergeable) boxes = [unionOfBoxes(mergeable, card), ...boxes.filter((one) => one !== mergeable && one !== card)];
   }
   return boxes.map((box) => {
-    const wall = inflateBox(box, DISTANCES.find((by) => isFree(inflateBox(box, 2 * by), box)) ?? 1.5);
+    const wall = inflateBox(box, MARGINS.find((by) => isFree(inflateBox(box, 2 * by), box)) ?? 1.5);
     const y = Math.max(wall.y, Math.min(EDGE, box.y - EDGE));
     const bottom = Math.min(wall.y + wall.height, Math.max(height - 3 * EDGE, box.y + box.height + EDGE));
     return { ...wall, y, height: bottom - y };
@@ -52,15 +52,15 @@ export function wallsAround(ids: readonly string[], { cards, height }: Diagram):
 }
 
 /** `partition, 3.00 to 3.40 s`, with as many digits as a short fault needs. */
-export function faultLabel({ input: { action, atUs }, endsAtUs }: Fault, against = ''): string {
+export function faultLabel({ input: { action, atUs }, endsAtUs }: Fault, otherSide = ''): string {
   const name =
     action === 'pause'
       ? 'paused'
       : action === 'crash' || action === 'kill'
         ? 'crashed'
-        : `partition${against}`;
-  const lastsUs = (endsAtUs ?? Infinity) - atUs;
-  const time = (us: number): string => (us / US_PER_S).toFixed(lastsUs < 10_000 ? 3 : 2);
+        : `partition${otherSide}`;
+  const durationUs = (endsAtUs ?? Infinity) - atUs;
+  const time = (us: number): string => (us / US_PER_S).toFixed(durationUs < 10_000 ? 3 : 2);
   return endsAtUs === null
     ? `${name}, since ${time(atUs)} s`
     : `${name}, ${time(atUs)} to ${time(endsAtUs)} s`;

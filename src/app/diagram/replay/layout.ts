@@ -15,7 +15,7 @@ interface CaptionSpace {
   room: Size;
   boxes: ReadonlyMap<string, Box>;
   /** Boxes that must stay uncovered besides the named cards, and the request's path, which preferably does. */
-  kept: readonly Box[];
+  keepClear: readonly Box[];
   trail: readonly Point[];
 }
 
@@ -23,25 +23,25 @@ interface CaptionSpace {
 export function placeCaptions(
   captions: readonly Caption[],
   heights: readonly number[],
-  { room, boxes, kept, trail }: CaptionSpace,
+  { room, boxes, keepClear, trail }: CaptionSpace,
 ): Box[] | null {
-  const lit = [...new Set(captions.flatMap(nodesNamedBy).flatMap((id) => boxes.get(id) ?? []))];
+  const namedCards = [...new Set(captions.flatMap(nodesNamedBy).flatMap((id) => boxes.get(id) ?? []))];
   // Leave room for the request's label on the top edge of a card.
-  const ends = [...lit.map((box) => ({ ...box, y: box.y - 14, height: box.height + 14 })), ...kept];
-  const dots = trail.map(({ x, y }) => ({ x: x - 24, y: y - 24, width: 48, height: 48 }));
+  const keepVisible = [...namedCards.map((box) => ({ ...box, y: box.y - 14, height: box.height + 14 })), ...keepClear];
+  const trailBoxes = trail.map(({ x, y }) => ({ x: x - 24, y: y - 24, width: 48, height: 48 }));
   const placed: Box[] = [];
   for (const [i, { node }] of captions.entries()) {
     const anchor = boxes.get(node) ?? (node === '' ? { x: 0, y: 0, ...room } : undefined);
     if (!anchor) return null;
-    const around = {
+    const surroundings = {
       room,
       wire: [centreOf(anchor)],
-      ends: [...ends, ...placed],
-      others: dots,
+      ends: [...keepVisible, ...placed],
+      others: trailBoxes,
       keepsTips: false,
     };
-    const box = placeCard({ width: CAPTION_PX, height: heights[i] ?? 0 }, around);
-    if (room.width < CAPTION_PX || [...lit, ...kept, ...placed].some((other) => boxesOverlap(box, other)))
+    const box = placeCard({ width: CAPTION_PX, height: heights[i] ?? 0 }, surroundings);
+    if (room.width < CAPTION_PX || [...namedCards, ...keepClear, ...placed].some((other) => boxesOverlap(box, other)))
       return null;
     placed.push({ x: box.x, y: box.y, width: box.width, height: box.height });
   }

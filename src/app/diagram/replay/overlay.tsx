@@ -24,7 +24,7 @@ interface LegPath extends Leg {
 export function Overlay({
   replay,
   scene,
-  boxes: own,
+  boxes: unscaledBoxes,
   avoid,
   transform = IDENTITY_TRANSFORM,
 }: DiagramOverlayProps & { replay: Replay }) {
@@ -34,7 +34,7 @@ export function Overlay({
   const isWide = useMedia(WIDE_SCREEN);
   const index = usePlayer((state) => state.index);
   const mask = useId();
-  const { boxes, kept, ways } = useMemo(() => {
+  const { boxes, keepClear, legPaths } = useMemo(() => {
     const [dx, dy, zoom] = transform;
     const point = ({ x, y }: Point): Point => ({ x: dx + x * zoom, y: dy + y * zoom });
     const box = (one: Box): Box => ({ ...point(one), width: one.width * zoom, height: one.height * zoom });
@@ -47,21 +47,21 @@ export function Overlay({
       return { ...leg, points: points.flat() };
     };
     return {
-      boxes: new Map([...own].map(([id, one]) => [id, box(one)])),
-      kept: (avoid ?? []).map(box),
-      ways: legs.map(legPathOf),
+      boxes: new Map([...unscaledBoxes].map(([id, one]) => [id, box(one)])),
+      keepClear: (avoid ?? []).map(box),
+      legPaths: legs.map(legPathOf),
     };
-  }, [own, avoid, scene, legs, transform]);
+  }, [unscaledBoxes, avoid, scene, legs, transform]);
   const [heights, setHeights] = useState<number[]>([]);
   useLayoutEffect(() => {
     setHeights([...(layer.current?.querySelectorAll('p') ?? [])].map(({ offsetHeight }) => offsetHeight));
   }, [captions]);
-  const places = useMemo(() => {
+  const captionBoxes = useMemo(() => {
     if (!room || !isWide) return null;
-    const wires = new Map(ways.map(({ link, points }) => [link, points.filter((_, i) => i % 5 === 0)]));
-    return placeCaptions(captions, heights, { room, boxes, kept, trail: [...wires.values()].flat() });
-  }, [captions, heights, room, isWide, boxes, kept, ways]);
-  const isOnDiagram = places !== null;
+    const wires = new Map(legPaths.map(({ link, points }) => [link, points.filter((_, i) => i % 5 === 0)]));
+    return placeCaptions(captions, heights, { room, boxes, keepClear, trail: [...wires.values()].flat() });
+  }, [captions, heights, room, isWide, boxes, keepClear, legPaths]);
+  const isOnDiagram = captionBoxes !== null;
   useEffect(() => {
     usePlayer.setState({ isOnDiagram });
     return () => {
@@ -81,16 +81,16 @@ export function Overlay({
         </mask>
         <rect className={styles.dimmer} width="100%" height="100%" mask={`url(#${mask})`} />
         {shownCaptions.map(({ node }, i) => {
-          const [place, anchor] = [places?.[i], boxes.get(node)];
-          const from = place && anchor && nearestPointIn(anchor, centreOf(place));
+          const [captionBox, anchor] = [captionBoxes?.[i], boxes.get(node)];
+          const from = captionBox && anchor && nearestPointIn(anchor, centreOf(captionBox));
           return (
             from && (
-              <path key={i} className={styles.leaderLine} d={pathOf([from, nearestPointIn(place, from)])} />
+              <path key={i} className={styles.leaderLine} d={pathOf([from, nearestPointIn(captionBox, from)])} />
             )
           );
         })}
       </svg>
-      {replay.request && <Request replay={replay} ways={ways} boxes={boxes} />}
+      {replay.request && <Request replay={replay} legPaths={legPaths} boxes={boxes} />}
       {captions.map(({ says }, i) => (
         <p
           key={i}
@@ -98,9 +98,9 @@ export function Overlay({
           aria-current={i === index ? 'step' : undefined}
           style={{
             width: CAPTION_PX,
-            left: places?.[i]?.x,
-            top: places?.[i]?.y,
-            visibility: places && i <= index ? undefined : 'hidden',
+            left: captionBoxes?.[i]?.x,
+            top: captionBoxes?.[i]?.y,
+            visibility: captionBoxes && i <= index ? undefined : 'hidden',
           }}
         >
           <CaptionText says={says} index={i} />
@@ -113,33 +113,33 @@ export function Overlay({
 /** The request at the replay's current time: on a link, or on the top edge of the node that holds it. */
 function Request({
   replay,
-  ways,
+  legPaths,
   boxes,
 }: {
   replay: Replay;
-  ways: LegPath[];
+  legPaths: LegPath[];
   boxes: ReadonlyMap<string, Box>;
 }) {
   const { atUs, index } = usePlayer();
   const { captions, request } = replay;
-  const begun = ways.filter(({ fromUs, toUs }) => fromUs < atUs || (toUs <= atUs && index > 0));
+  const startedLegs = legPaths.filter(({ fromUs, toUs }) => fromUs < atUs || (toUs <= atUs && index > 0));
   const travelled = ({ points, fromUs, toUs }: LegPath): Point[] =>
     atUs >= toUs ? points : points.slice(0, Math.ceil((points.length * (atUs - fromUs)) / (toUs - fromUs)));
-  const way = begun.at(-1);
-  const isOver = index === captions.length - 1 && request?.fate !== 'open';
-  const isOnWire = way !== undefined && !isOver && (atUs < way.toUs || way.isLost);
-  const card = boxes.get((isOver ? captions[index]?.node : way?.to) ?? captions[0]?.node ?? '');
-  const at = isOnWire ? travelled(way).at(-1) : card && { x: card.x + card.width / 2, y: card.y - 3 };
-  const lost = begun.flatMap(({ isLost, toUs, points }) => (isLost && toUs <= atUs ? points.slice(-1) : []));
+  const currentLeg = startedLegs.at(-1);
+  const isFinished = index === captions.length - 1 && request?.fate !== 'open';
+  const isOnWire = currentLeg !== undefined && !isFinished && (atUs < currentLeg.toUs || currentLeg.isLost);
+  const card = boxes.get((isFinished ? captions[index]?.node : currentLeg?.to) ?? captions[0]?.node ?? '');
+  const at = isOnWire ? travelled(currentLeg).at(-1) : card && { x: card.x + card.width / 2, y: card.y - 3 };
+  const lossPoints = startedLegs.flatMap(({ isLost, toUs, points }) => (isLost && toUs <= atUs ? points.slice(-1) : []));
   // A link that is travelled again keeps the trail of the first time.
-  const trail = new Map(begun.toReversed().map((one) => [one.link, travelled(one)]));
+  const trail = new Map(startedLegs.toReversed().map((one) => [one.link, travelled(one)]));
   return (
     <>
       <svg>
         <path className={styles.trail} d={[...trail.values()].map(pathOf).join('')} />
         <path
           className={styles.lost}
-          d={lost.map((point) => `${pathOf([point])}m-7,-7l14,14m0,-14l-14,14`).join('')}
+          d={lossPoints.map((point) => `${pathOf([point])}m-7,-7l14,14m0,-14l-14,14`).join('')}
         />
       </svg>
       {at && (

@@ -16,7 +16,7 @@ import {
   type Mark,
   type TextStyle,
 } from '../widgets/marks';
-import { cross } from '../widgets/signs';
+import { cross } from '../widgets/icons';
 import { widthOf } from '../../../ui/text-width';
 import { middleOf } from '../layout/curves';
 import type { Diagram } from '../layout/types';
@@ -24,10 +24,10 @@ import { SketchRouter, directPath, PILL_HEIGHT, type Path } from './router';
 import { cheapest, containsPoint } from '../layout/boxes';
 import { otherSideLabel, nodesCutOffBy, faultLabel, wallsAround, type Fault } from '../layout/walls';
 
-const WORDS: TextStyle = { isBold: true, align: 'middle' };
+const LABEL_STYLE: TextStyle = { isBold: true, align: 'middle' };
 /** A narrower diagram has no room for the messages that were correct. */
-const NARROW = 500;
-const NOTE = 18;
+const NARROW_WIDTH = 500;
+const NOTE_HEIGHT = 18;
 /** With more arrows than this only the first is labelled, and in a grid layout they ignore obstacles. */
 const MAX_LABELLED_ARROWS = 12;
 
@@ -38,7 +38,7 @@ export function sketchUpTo(sketch: Sketch, event: number): Sketch {
 }
 
 const inkOf = ({ isWrong }: { isWrong?: boolean }): Ink => (isWrong ? 'bad' : 'acc');
-const legsOf = (path: Path): PathSegment[] => path.map(({ x, y }) => [x, y]);
+const segmentsOf = (path: Path): PathSegment[] => path.map(({ x, y }) => [x, y]);
 
 /** Where an undelivered message stops: at the partition wall that dropped it, or else three quarters of the way. */
 function endOf({ fate }: Arrow, path: Path, walls: readonly Box[]): Point | undefined {
@@ -65,8 +65,8 @@ function pathMarks(arrow: Arrow, path: Path, end: Point | undefined, thick: numb
   const travelled = end ? path.slice(0, path.indexOf(end) + 1) : path;
   const [stroke, size, rest] = [inkOf(arrow), 5 + 2.5 * thick, path.slice(travelled.length - 1)];
   return [
-    ...(end ? [line(legsOf(rest), { stroke: 'ink3', dash: [3, 5] })] : []),
-    line(legsOf(travelled.slice(arrow.isMutual ? 1 : 0, Math.max(1, travelled.length - 1))), {
+    ...(end ? [line(segmentsOf(rest), { stroke: 'ink3', dash: [3, 5] })] : []),
+    line(segmentsOf(travelled.slice(arrow.isMutual ? 1 : 0, Math.max(1, travelled.length - 1))), {
       stroke,
       thick,
     }),
@@ -78,24 +78,24 @@ function pathMarks(arrow: Arrow, path: Path, end: Point | undefined, thick: numb
 }
 
 function pill(words: string, at: Point, fill: Ink, size = 13): Mark[] {
-  const type: TextStyle = { ...WORDS, size, ink: 'on-acc' };
+  const textStyle: TextStyle = { ...LABEL_STYLE, size, ink: 'on-acc' };
   return [
-    box(around(at, widthOf(words, type) + 18, size + 11), PILL_HEIGHT, { fill }),
-    text(words, at, type),
+    box(around(at, widthOf(words, textStyle) + 18, size + 11), PILL_HEIGHT, { fill }),
+    text(words, at, textStyle),
   ];
 }
 
 /** Text on an opaque background, so that no line runs through it. */
 function textOnBackground(words: string, at: Point, ink: Ink): Mark[] {
   return [
-    box(around(at, widthOf(words, WORDS) + 4, NOTE), 4, { fill: 'ground' }),
-    text(words, at, { ...WORDS, ink }),
+    box(around(at, widthOf(words, LABEL_STYLE) + 4, NOTE_HEIGHT), 4, { fill: 'ground' }),
+    text(words, at, { ...LABEL_STYLE, ink }),
   ];
 }
 
 const sizeOf = ({ label, note = '' }: Arrow) => ({
-  width: Math.max(widthOf(label, WORDS) + 18, widthOf(note, WORDS) + 4),
-  height: PILL_HEIGHT + (note ? NOTE : 0),
+  width: Math.max(widthOf(label, LABEL_STYLE) + 18, widthOf(note, LABEL_STYLE) + 4),
+  height: PILL_HEIGHT + (note ? NOTE_HEIGHT : 0),
 });
 
 function labelMarks(arrow: Arrow, at: Box): Mark[] {
@@ -103,7 +103,7 @@ function labelMarks(arrow: Arrow, at: Box): Mark[] {
   return [
     ...pill(arrow.label, { x, y: at.y + PILL_HEIGHT / 2 }, inkOf(arrow)),
     ...(arrow.note && at.height > PILL_HEIGHT
-      ? textOnBackground(arrow.note, { x, y: at.y + PILL_HEIGHT + NOTE / 2 }, inkOf(arrow))
+      ? textOnBackground(arrow.note, { x, y: at.y + PILL_HEIGHT + NOTE_HEIGHT / 2 }, inkOf(arrow))
       : []),
   ];
 }
@@ -118,20 +118,20 @@ function drawArrows(
   for (const [i, arrow] of arrows.entries()) {
     const [a, b] = [arrow.from, arrow.to].map((id) => cards.find(({ nodes }) => nodes.includes(id)));
     if (!a || !b || a === b) continue;
-    const isOfMany = arrows.length > MAX_LABELLED_ARROWS && i > 0;
+    const isUnlabelled = arrows.length > MAX_LABELLED_ARROWS && i > 0;
     const route = (one: Arrow) =>
-      router.route(a, b, one.label && !isOfMany ? sizeOf(one) : null, (path) => endOf(arrow, path, walls));
-    const whole = isSparse && arrows.length > MAX_LABELLED_ARROWS ? undefined : route(arrow);
-    const found = whole && !whole.box && arrow.note ? route({ ...arrow, note: '' }) : whole;
-    const path = found?.path ?? directPath(a, b);
+      router.route(a, b, one.label && !isUnlabelled ? sizeOf(one) : null, (path) => endOf(arrow, path, walls));
+    const withNote = isSparse && arrows.length > MAX_LABELLED_ARROWS ? undefined : route(arrow);
+    const routed = withNote && !withNote.box && arrow.note ? route({ ...arrow, note: '' }) : withNote;
+    const path = routed?.path ?? directPath(a, b);
     const end = endOf(arrow, path, walls);
     const label =
-      found?.box ?? (found || isOfMany ? undefined : router.placeOnPath(path, sizeOf(arrow), end)?.box);
-    if (found) router.reserve(label, path);
+      routed?.box ?? (routed || isUnlabelled ? undefined : router.placeOnPath(path, sizeOf(arrow), end)?.box);
+    if (routed) router.reserve(label, path);
     if (end) router.reserve(around(end, 20));
-    drawn.cost += (whole?.cost ?? 0) * (arrow.isWrong ? 2 : 1);
+    drawn.cost += (withNote?.cost ?? 0) * (arrow.isWrong ? 2 : 1);
     drawn.lines.push(
-      ...pathMarks(arrow, path, end, (arrow.isWrong ? 3 : 2) / (isOfMany || !arrow.label ? 2 : 1)),
+      ...pathMarks(arrow, path, end, (arrow.isWrong ? 3 : 2) / (isUnlabelled || !arrow.label ? 2 : 1)),
     );
     if (label) drawn.words.push(...labelMarks(arrow, label));
   }
@@ -140,10 +140,10 @@ function drawArrows(
 
 export function drawSketch(diagram: Diagram, sketch: Sketch | null, faults: readonly Fault[]) {
   const { cards } = diagram;
-  const { arrows: given = [], tags = [] } = sketch ?? {};
-  const isNarrow = diagram.width < NARROW;
-  const isCramped = isNarrow && !diagram.isSparse && given.length > 3;
-  const arrows = given.filter(({ isWrong, note }) => !isCramped || isWrong === true || note);
+  const { arrows: allArrows = [], tags = [] } = sketch ?? {};
+  const isNarrow = diagram.width < NARROW_WIDTH;
+  const isCramped = isNarrow && !diagram.isSparse && allArrows.length > 3;
+  const arrows = allArrows.filter(({ isWrong, note }) => !isCramped || isWrong === true || note);
   const cardsOf = (id: string) => cards.filter(({ nodes }) => nodes.includes(id));
   const walls = faults
     .filter(
@@ -152,42 +152,42 @@ export function drawSketch(diagram: Diagram, sketch: Sketch | null, faults: read
         faults.findLastIndex((one) => one.input.target === input.target && one.input.action === input.action),
     )
     .map((fault) => ({ fault, boxes: wallsAround(nodesCutOffBy(fault.input), diagram) }));
-  const all = walls.flatMap(({ boxes }) => boxes);
-  const attempt = (order: readonly Arrow[], areFirst = false) => {
-    const router = new SketchRouter(diagram, cards, all);
-    const early = areFirst ? drawArrows(order, diagram, router, all) : null;
-    const names = walls.map(({ fault, boxes }) => {
+  const wallBoxes = walls.flatMap(({ boxes }) => boxes);
+  const attempt = (order: readonly Arrow[], arrowsFirst = false) => {
+    const router = new SketchRouter(diagram, cards, wallBoxes);
+    const earlyArrows = arrowsFirst ? drawArrows(order, diagram, router, wallBoxes) : null;
+    const faultLabels = walls.map(({ fault, boxes }) => {
       const words = faultLabel(fault, otherSideLabel(fault.input, diagram));
       const at = router.placeBeside(boxes.length > 0 ? boxes : cardsOf(fault.input.target), {
-        width: widthOf(words, WORDS) + 4,
-        height: NOTE,
+        width: widthOf(words, LABEL_STYLE) + 4,
+        height: NOTE_HEIGHT,
       });
       return at ? textOnBackground(words, middleOf(at), 'you') : [];
     });
-    const tagged = tags.map((tag) => {
+    const tagMarks = tags.map((tag) => {
       const size = isNarrow ? 13 : 16;
       const at = router.placeBeside(cardsOf(tag.node), {
-        width: widthOf(tag.says, { ...WORDS, size }) + 18,
+        width: widthOf(tag.says, { ...LABEL_STYLE, size }) + 18,
         height: size + 11,
       });
       return at ? pill(tag.says, middleOf(at), inkOf(tag), size) : [];
     });
-    const { lines, words, cost } = early ?? drawArrows(order, diagram, router, all);
+    const { lines, words, cost } = earlyArrows ?? drawArrows(order, diagram, router, wallBoxes);
     return {
-      marks: [...lines, ...names.flat(), ...tagged.flat(), ...words],
-      cost: cost + (early ? 50 : 0) + 5_000 * [...names, ...tagged].filter((one) => one.length === 0).length,
+      marks: [...lines, ...faultLabels.flat(), ...tagMarks.flat(), ...words],
+      cost: cost + (earlyArrows ? 50 : 0) + 5_000 * [...faultLabels, ...tagMarks].filter((one) => one.length === 0).length,
     };
   };
   // The first arrow gets the best route, so with few arrows each is tried first.
-  const turns =
+  const rotations =
     arrows.length > MAX_LABELLED_ARROWS / 3
       ? []
       : arrows.map((_, i) => [...arrows.slice(i), ...arrows.slice(0, i)]);
   const best = cheapest([
-    ...[arrows, ...turns.slice(1)].map((order) => attempt(order)),
-    ...turns.map((order) => attempt(order, true)),
+    ...[arrows, ...rotations.slice(1)].map((order) => attempt(order)),
+    ...rotations.map((order) => attempt(order, true)),
   ]);
-  const lines = all.map((wall) => box(wall, 22, { stroke: 'you', thick: 2.5, dash: [9, 7] }));
+  const lines = wallBoxes.map((wall) => box(wall, 22, { stroke: 'you', thick: 2.5, dash: [9, 7] }));
   return { walls, marks: [...lines, ...(best?.marks ?? [])] };
 }
 

@@ -20,11 +20,11 @@ import { nodesCutOffBy } from '../layout/walls';
 /** The failure sketch, while the run is paused at one of its events. */
 function useSketch(): Sketch | null {
   const hasActed = useHistory(({ past }) => past.length > 0);
-  const checked = useExercise(({ watched }) => (hasActed ? null : watched?.failure?.sketch));
-  const found = useLab(
+  const exerciseSketch = useExercise(({ watched }) => (hasActed ? null : watched?.failure?.sketch));
+  const verdictView = useLab(
     ({ invariants }) => invariants.find(({ shows }) => shows?.name === 'own-verdict')?.shows,
   );
-  const sketch = checked ?? (found?.picture as CodeVerdict['picture'] | undefined)?.sketch;
+  const sketch = exerciseSketch ?? (verdictView?.picture as CodeVerdict['picture'] | undefined)?.sketch;
   const event = useLab(({ life, position: { events }, step }) => {
     // The next-message card needs its link, which the sketch would hide.
     const hasNextMessage = step?.size === 'protocol' && step.next?.letter && events !== sketch?.events[0];
@@ -37,20 +37,20 @@ function useSketch(): Sketch | null {
 export function SketchLayer({ placed, corner }: { placed: Diagram; corner: Box | null }) {
   const [x, y, zoom] = useStore(({ transform }) => transform);
   const sketch = useSketch();
-  const open = useLab(
+  const activePartitions = useLab(
     useShallow((state) => activeClips(state).filter(({ input }) => nodesCutOffBy(input).length > 0)),
   );
-  const blamed = useLab(
+  const causingFaults = useLab(
     useShallow(({ clips, position }) =>
       clips.filter(({ input }) => sketch?.faults.includes(input.id) && input.atUs <= position.us),
     ),
   );
   const height = Math.min(placed.height, corner && !placed.pans ? corner.y : Infinity);
   const { picture, marks, walls } = useMemo(() => {
-    const faults = [...new Set([...blamed, ...open])];
-    const shown = sketch ? simplifyDiagram(placed, sketch, faults, height) : placed;
-    return { picture: shown, ...drawSketch({ ...shown, height }, sketch, faults) };
-  }, [placed, sketch, blamed, open, height]);
+    const faults = [...new Set([...causingFaults, ...activePartitions])];
+    const displayed = sketch ? simplifyDiagram(placed, sketch, faults, height) : placed;
+    return { picture: displayed, ...drawSketch({ ...displayed, height }, sketch, faults) };
+  }, [placed, sketch, causingFaults, activePartitions, height]);
   useLayoutEffect(() => {
     useOverlay.setState({ instead: { of: placed, picture }, marks });
     return () => {
@@ -62,13 +62,13 @@ export function SketchLayer({ placed, corner }: { placed: Diagram; corner: Box |
       <g transform={`translate(${x} ${y}) scale(${zoom})`} strokeLinecap="round" strokeLinejoin="round">
         <g
           {...(sketch
-            ? { role: 'img', 'aria-label': describeSketch(sketch, blamed) }
+            ? { role: 'img', 'aria-label': describeSketch(sketch, causingFaults) }
             : { 'aria-hidden': true })}
         >
           <Drawing marks={marks} />
         </g>
         {walls
-          .filter(({ fault }) => open.some(({ input }) => input === fault.input))
+          .filter(({ fault }) => activePartitions.some(({ input }) => input === fault.input))
           .map(({ fault, boxes }) => (
             <HealButton key={fault.input.id} target={fault.input.target} boxes={boxes} />
           ))}

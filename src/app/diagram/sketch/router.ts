@@ -11,12 +11,12 @@ import { cheapest, containsBox, inflateBox, containsPoint } from '../layout/boxe
 /** A path, as points a few pixels apart. */
 export type Path = readonly Point[];
 
-const STEP = 4;
+const SAMPLE_STEP = 4;
 const BENDS = [0, 50, -50, 100, -100, 150, -150, 210, -210, 280, -280, 360, -360];
 /** Candidate label positions as fractions of a path, from its middle outwards. */
-const SHARES = Array.from({ length: 17 }, (_, i) => 0.5 + 0.04 * Math.ceil(i / 2) * (i % 2 === 0 ? 1 : -1));
+const LABEL_FRACTIONS = Array.from({ length: 17 }, (_, i) => 0.5 + 0.04 * Math.ceil(i / 2) * (i % 2 === 0 ? 1 : -1));
 /** Two paths closer than this look like one. */
-const NEAR = 14;
+const MIN_PATH_DISTANCE = 14;
 /** The number of a path's points that should stay visible beside its label. */
 const MIN_VISIBLE_POINTS = 30;
 /** The height of a label. */
@@ -28,7 +28,7 @@ function samplePath(curve: Curve, a: Box, b: Box): Path {
     Math.hypot(to.x - from.x, to.y - from.y),
     3 * Math.hypot(controlA.x - from.x, controlA.y - from.y),
   );
-  const count = Math.ceil(reach / STEP);
+  const count = Math.ceil(reach / SAMPLE_STEP);
   const [start, end] = [inflateBox(a, 1), inflateBox(b, 2)];
   return Array.from({ length: count }, (_, i) => curvePoint(curve, i / count)).filter(
     (point) => !containsPoint(start, point) && !containsPoint(end, point),
@@ -51,12 +51,12 @@ export const directPath = (a: Box, b: Box): Path => samplePath(arcBetween(a, b, 
 export class SketchRouter {
   private readonly labels: Box[] = [];
   private readonly points: Point[] = [];
-  private readonly room: Box;
+  private readonly bounds: Box;
   private readonly cards: readonly Box[];
   private readonly walls: readonly Box[];
 
   constructor({ width, height }: Size, cards: readonly Box[], walls: readonly Box[]) {
-    this.room = { x: 0, y: 0, width, height };
+    this.bounds = { x: 0, y: 0, width, height };
     this.cards = cards;
     this.walls = walls;
   }
@@ -69,20 +69,20 @@ export class SketchRouter {
   /** The best path between two cards, with its label's box. `endOf` gives the point at which a message stops short. */
   route(a: Box, b: Box, label: Size | null, endOf: (path: Path) => Point | undefined) {
     const others = this.cards.filter((card) => card !== a && card !== b).map((card) => inflateBox(card, 5));
-    const foreign = this.walls.filter((wall) => !boxesOverlap(wall, a) && !boxesOverlap(wall, b));
+    const unrelatedWalls = this.walls.filter((wall) => !boxesOverlap(wall, a) && !boxesOverlap(wall, b));
     const costAt = (point: Point): number =>
-      (!containsPoint(this.room, point) || others.some((card) => containsPoint(card, point)) ? 300 : 0) +
+      (!containsPoint(this.bounds, point) || others.some((card) => containsPoint(card, point)) ? 300 : 0) +
       (this.labels.some((one) => containsPoint(one, point)) ? 40 : 0) +
-      (foreign.some((one) => containsPoint(one, point)) ? 6 : 0) +
-      (this.points.some(({ x, y }) => Math.abs(x - point.x) + Math.abs(y - point.y) < NEAR) ? 5 : 0);
+      (unrelatedWalls.some((one) => containsPoint(one, point)) ? 6 : 0) +
+      (this.points.some(({ x, y }) => Math.abs(x - point.x) + Math.abs(y - point.y) < MIN_PATH_DISTANCE) ? 5 : 0);
     return cheapest(
       this.candidatePaths(a, b).map((path, i) => {
-        const place = label && this.placeOnPath(path, label, endOf(path));
+        const labelSpot = label && this.placeOnPath(path, label, endOf(path));
         const cost = path.reduce(
           (sum, point) => sum + costAt(point),
-          2 * i + (label ? (place?.cost ?? 600) : 0),
+          2 * i + (label ? (labelSpot?.cost ?? 600) : 0),
         );
-        return { path, box: place?.box, cost: path.length < 3 ? Infinity : cost };
+        return { path, box: labelSpot?.box, cost: path.length < 3 ? Infinity : cost };
       }),
     );
   }
@@ -97,7 +97,7 @@ export class SketchRouter {
       ];
       return [arcBetween(from, to, 0), arcBetween(from, b, 120), arcBetween(from, b, -120)];
     });
-    const [x, turn] = [this.room.width / 2, Math.sign(q.y - p.y) * 50];
+    const [x, turn] = [this.bounds.width / 2, Math.sign(q.y - p.y) * 50];
     const [enters, leaves] = [
       { x, y: p.y + turn },
       { x, y: q.y - turn },
@@ -115,41 +115,41 @@ export class SketchRouter {
 
   /** The best box for a label. It leaves the path's ends free, and preferably comes before the point `end`. */
   placeOnPath(path: Path, { width, height }: Size, end?: Point) {
-    const reach = end ? path.indexOf(end) : path.length;
+    const endIndex = end ? path.indexOf(end) : path.length;
     // On a short horizontal path the label would hide the whole arrow.
-    const shortOf = (box: Box): number =>
+    const hiddenPathCost = (box: Box): number =>
       4 * Math.max(0, MIN_VISIBLE_POINTS - path.filter((point) => !containsPoint(box, point)).length);
     const tips = [end, path.at(-1)].flatMap((point) => (point ? around(point, 22) : []));
-    const places = SHARES.flatMap((share, i) => {
+    const candidates = LABEL_FRACTIONS.flatMap((share, i) => {
       const at = Math.floor(share * path.length);
       const { x, y } = path[at] ?? { x: NaN, y: NaN };
-      return [0, -0.3, 0.3].flatMap((aside) =>
+      return [0, -0.3, 0.3].flatMap((sideShift) =>
         [PILL_HEIGHT / 2, height / 2].map((above, k) => {
-          const box = { x: x + (aside - 0.5) * width, y: y - above, width, height };
-          const hides = tips.some((tip) => boxesOverlap(tip, box)) ? 150 : 0;
+          const box = { x: x + (sideShift - 0.5) * width, y: y - above, width, height };
+          const hiddenTipCost = tips.some((tip) => boxesOverlap(tip, box)) ? 150 : 0;
           return {
             box,
             cost:
               this.costOf(box) +
-              shortOf(box) +
-              hides +
+              hiddenPathCost(box) +
+              hiddenTipCost +
               i +
               20 * k +
-              60 * Math.abs(aside) +
-              (at > reach ? 30 : 0),
+              60 * Math.abs(sideShift) +
+              (at > endIndex ? 30 : 0),
           };
         }),
       );
     });
-    return cheapest(places);
+    return cheapest(candidates);
   }
 
   /** Finds and reserves the best free position next to one of these boxes. */
   placeBeside(boxes: readonly Box[], { width, height }: Size): Box | undefined {
-    const places = boxes.flatMap((box) => {
+    const candidates = boxes.flatMap((box) => {
       const [right, bottom, middle] = [box.x + box.width, box.y + box.height, middleOf(box)];
-      const ends = [Math.max(0, box.x), Math.min(this.room.width, right) - width];
-      const outward = middle.x < this.room.width / 2 ? ends : ends.toReversed();
+      const ends = [Math.max(0, box.x), Math.min(this.bounds.width, right) - width];
+      const outward = middle.x < this.bounds.width / 2 ? ends : ends.toReversed();
       const xs = width > box.width ? [middle.x - width / 2, ...outward] : [...outward, middle.x - width / 2];
       return [
         ...[bottom + 5, box.y - height - 5, middle.y - height / 2].flatMap((y) => xs.map((x) => ({ x, y }))),
@@ -158,17 +158,17 @@ export class SketchRouter {
       ];
     });
     const best = cheapest(
-      places.map((at, i) => ({ ...at, width, height, cost: i + this.costOf({ ...at, width, height }) })),
+      candidates.map((at, i) => ({ ...at, width, height, cost: i + this.costOf({ ...at, width, height }) })),
     );
     this.reserve(best);
     return best;
   }
 
   private costOf(box: Box): number {
-    const wide = inflateBox(box, 3);
-    if (!containsBox(this.room, box) || this.cards.some((card) => boxesOverlap(wide, card))) return Infinity;
+    const padded = inflateBox(box, 3);
+    if (!containsBox(this.bounds, box) || this.cards.some((card) => boxesOverlap(padded, card))) return Infinity;
     if (this.labels.some((one) => boxesOverlap(box, one))) return Infinity;
-    const isOnWall = this.walls.some((wall) => boxesOverlap(wide, wall) && !containsBox(wall, wide));
-    return (this.points.some((point) => containsPoint(wide, point)) ? 200 : 0) + (isOnWall ? 60 : 0);
+    const isOnWall = this.walls.some((wall) => boxesOverlap(padded, wall) && !containsBox(wall, padded));
+    return (this.points.some((point) => containsPoint(padded, point)) ? 200 : 0) + (isOnWall ? 60 : 0);
   }
 }

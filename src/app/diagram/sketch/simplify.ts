@@ -8,12 +8,12 @@ import { middleOf } from '../layout/curves';
 import type { Card, Diagram } from '../layout/types';
 import { nodesCutOffBy, type Fault } from '../layout/walls';
 
-const SMALL = { width: 44, height: 26 };
-const NAMED = { width: 92, height: 44 };
+const SMALL_CARD = { width: 44, height: 26 };
+const LARGE_CARD = { width: 92, height: 44 };
 const INSET = 10;
-const STEPS = 720;
+const SAMPLES = 720;
 
-const asNameCard = (card: Card, at: Point, { width, height }: typeof SMALL): Card => ({
+const asNameCard = (card: Card, at: Point, { width, height }: typeof SMALL_CARD): Card => ({
   ...card,
   ...around(at, width, height),
   level: 'name',
@@ -22,16 +22,16 @@ const asNameCard = (card: Card, at: Point, { width, height }: typeof SMALL): Car
 
 /** Points on an ellipse, starting at its left, evenly spaced for small cards. The first gets three times the space. */
 function ringPoints(count: number, middle: Point): Point[] {
-  const [across, down] = [middle.x - SMALL.width / 2, middle.y - SMALL.height / 2 - INSET];
+  const [radiusX, radiusY] = [middle.x - SMALL_CARD.width / 2, middle.y - SMALL_CARD.height / 2 - INSET];
   let length = 0;
-  const points = Array.from({ length: STEPS }, (_, i) => {
-    const [cos, sin] = [Math.cos((2 * Math.PI * i) / STEPS), Math.sin((2 * Math.PI * i) / STEPS)];
-    length += Math.max(Math.abs(across * sin) / SMALL.width, Math.abs(down * cos) / SMALL.height);
-    return { x: middle.x - across * cos, y: middle.y - down * sin, length };
+  const points = Array.from({ length: SAMPLES }, (_, i) => {
+    const [cos, sin] = [Math.cos((2 * Math.PI * i) / SAMPLES), Math.sin((2 * Math.PI * i) / SAMPLES)];
+    length += Math.max(Math.abs(radiusX * sin) / SMALL_CARD.width, Math.abs(radiusY * cos) / SMALL_CARD.height);
+    return { x: middle.x - radiusX * cos, y: middle.y - radiusY * sin, length };
   });
   return Array.from({ length: count }, (_, i) =>
     i === 0
-      ? { x: NAMED.width / 2, y: middle.y }
+      ? { x: LARGE_CARD.width / 2, y: middle.y }
       : (points.find((point) => point.length >= (length * (i + 1)) / (count + 2)) ?? middle),
   );
 }
@@ -49,7 +49,7 @@ export function simplifyDiagram(
     return {
       ...withoutLinks,
       cards: cards.map((card) =>
-        card.level === 'tile' ? { ...asNameCard(card, middleOf(card), NAMED), bar: card.bar } : card,
+        card.level === 'tile' ? { ...asNameCard(card, middleOf(card), LARGE_CARD), bar: card.bar } : card,
       ),
     };
   if (cards.some(({ level }) => level === 'opened')) return withoutLinks;
@@ -57,11 +57,11 @@ export function simplifyDiagram(
   const rank = ({ id, level }: Card): number => (level === 'tile' ? 0 : cutOff.includes(id) ? 2 : 1);
   const outer = cards.filter(({ id }) => id !== hub).sort((a, b) => rank(a) - rank(b));
   const middle = { x: width / 2, y: Math.min(height, 1.22 * width) / 2 };
-  const places = ringPoints(outer.length, middle);
+  const centres = ringPoints(outer.length, middle);
   return {
     ...withoutLinks,
     cards: cards.map((card) =>
-      asNameCard(card, places[outer.indexOf(card)] ?? middle, outer.indexOf(card) > 0 ? SMALL : NAMED),
+      asNameCard(card, centres[outer.indexOf(card)] ?? middle, outer.indexOf(card) > 0 ? SMALL_CARD : LARGE_CARD),
     ),
   };
 }

@@ -13,14 +13,14 @@ import { layOutVerticalArrows, type ColumnArrow } from './vertical-arrows';
 
 const HEIGHTS = [68, 84, 104, 128, 156, 184, 216, 256, 300, 340, 380];
 /** A list would fill any height, so its height is capped. */
-const MOST_OF_LIST = 300;
+const MAX_LIST_HEIGHT = 300;
 /**
  * The minimum total height of the expanded cards. No card needs more than `ofWide` of its height in the wide layout.
  */
-const LEAST = { together: 420, ofWide: 0.55 };
-const FIXED = { screen: 104, line: 50, tile: 94 };
+const MIN_HEIGHT = { together: 420, ofWide: 0.55 };
+const FIXED_HEIGHTS = { screen: 104, line: 50, tile: 94 };
 const GAP = { linked: 38, unlinked: 12, beside: 6 };
-const MOST_IN_ROW = 4;
+const MAX_PER_ROW = 4;
 /** The distance of the first lane from the cards, and that between lanes. */
 const LANE = { first: 12, pitch: 7 };
 
@@ -40,7 +40,7 @@ function rowsOf(cards: readonly Card[], arrows: readonly Ends[], links: readonly
     const row = rows.at(-1) ?? [];
     const canShareRow = (one: Card): boolean =>
       areStacked(one, card) && ![one.level, card.level].includes('opened');
-    if (row.length > 0 && row.length < MOST_IN_ROW && row.every(canShareRow)) row.push(card);
+    if (row.length > 0 && row.length < MAX_PER_ROW && row.every(canShareRow)) row.push(card);
     else rows.push([card]);
   }
   const isInTheWay = (row: readonly Card[], i: number): boolean =>
@@ -71,20 +71,20 @@ function swappedRow({ details }: DiagramSnapshot, rows: Rows): number {
 /**
  * The cards that get a lane beside the column, chosen greedily. All row-skipping links of such a card share its lane.
  */
-function hubsOf(far: readonly Ends[]): string[] {
-  const ids = far.flatMap(({ from, to }) => [from, to]);
+function hubsOf(skippingLinks: readonly Ends[]): string[] {
+  const ids = skippingLinks.flatMap(({ from, to }) => [from, to]);
   const hub = cheapest(ids.map((id) => ({ id, cost: -ids.filter((one) => one === id).length })))?.id;
-  return hub === undefined ? [] : [hub, ...hubsOf(far.filter((ends) => !joins(ends, hub)))];
+  return hub === undefined ? [] : [hub, ...hubsOf(skippingLinks.filter((ends) => !joins(ends, hub)))];
 }
 
 const isScreen = ({ details }: DiagramSnapshot, { id }: Card): boolean =>
   details.cards[id]?.widgets[0]?.is === 'screen';
 
-function heightOf(snapshot: DiagramSnapshot, card: Card, least: number): number {
-  if (isScreen(snapshot, card)) return FIXED.screen;
-  const most = snapshot.details.cards[card.id]?.widgets[0]?.is === 'log' ? MOST_OF_LIST : Infinity;
+function heightOf(snapshot: DiagramSnapshot, card: Card, minHeight: number): number {
+  if (isScreen(snapshot, card)) return FIXED_HEIGHTS.screen;
+  const maxHeight = snapshot.details.cards[card.id]?.widgets[0]?.is === 'log' ? MAX_LIST_HEIGHT : Infinity;
   const candidates = HEIGHTS.filter(
-    (height) => height <= most && height >= Math.min(least, LEAST.ofWide * card.height),
+    (height) => height <= maxHeight && height >= Math.min(minHeight, MIN_HEIGHT.ofWide * card.height),
   ).map((height) => ({
     height,
     cost: drawingCost(drawCard(snapshot, { ...card, height }), height),
@@ -93,16 +93,16 @@ function heightOf(snapshot: DiagramSnapshot, card: Card, least: number): number 
 }
 
 /** The cards with their sizes and x positions. */
-function sizeCards(snapshot: DiagramSnapshot, rows: Rows, left: number, whole: number): Rows {
+function sizeCards(snapshot: DiagramSnapshot, rows: Rows, left: number, rowWidth: number): Rows {
   const opened = rows.flat().filter(({ level }) => level === 'opened');
   return rows.map((row) =>
-    row.map((wide, i): Card => {
-      const width = (whole + GAP.beside) / row.length - GAP.beside;
-      const card = { ...wide, x: left + i * (width + GAP.beside), width };
+    row.map((wideCard, i): Card => {
+      const width = (rowWidth + GAP.beside) / row.length - GAP.beside;
+      const card = { ...wideCard, x: left + i * (width + GAP.beside), width };
       if (card.level === 'opened')
-        return { ...card, height: heightOf(snapshot, card, LEAST.together / opened.length) };
+        return { ...card, height: heightOf(snapshot, card, MIN_HEIGHT.together / opened.length) };
       const level = row.length > 1 ? 'tile' : 'line';
-      return { ...card, level, height: FIXED[level] };
+      return { ...card, level, height: FIXED_HEIGHTS[level] };
     }),
   );
 }
@@ -157,12 +157,12 @@ function endsIn({ details, opened }: DiagramSnapshot, { cards, ways }: Diagram) 
   return { arrows, links };
 }
 
-export function drawColumn(snapshot: DiagramSnapshot, wide: Diagram, width: number): StillPart {
-  const { arrows, links } = endsIn(snapshot, wide);
+export function drawColumn(snapshot: DiagramSnapshot, wideLayout: Diagram, width: number): StillPart {
+  const { arrows, links } = endsIn(snapshot, wideLayout);
   const drawn = links.filter((ends) => ends !== null);
-  const usual = rowsOf(wide.cards, arrows, drawn);
-  const swapped = swappedRow(snapshot, usual);
-  const order = usual.map((row, i) => (i === swapped ? row.toReversed() : row));
+  const baseRows = rowsOf(wideLayout.cards, arrows, drawn);
+  const swapped = swappedRow(snapshot, baseRows);
+  const order = baseRows.map((row, i) => (i === swapped ? row.toReversed() : row));
   const hubs = hubsOf(drawn.filter((ends) => skipsRows(order, ends)));
   const senders = [...new Set(arrows.flatMap((ends) => (skipsRows(order, ends) ? ends.from : [])))];
   const [left = 0, right = 0] = [senders, hubs].map(
@@ -178,16 +178,16 @@ export function drawColumn(snapshot: DiagramSnapshot, wide: Diagram, width: numb
     y += row[0]?.height ?? 0;
     const below = rows[i + 1];
     if (!below) break;
-    const own = arrows.flatMap((arrow): ColumnArrow[] => {
+    const gapArrows = arrows.flatMap((arrow): ColumnArrow[] => {
       const lane = skipsRows(rows, arrow) ? { laneX: senders.indexOf(arrow.from) * LANE.pitch } : {};
       return gapOf(arrow) === i ? [{ ...arrow, ...lane, isDown: rowOf(rows, arrow.to) > i }] : [];
     });
     // Requests that have passed the token buckets stay on their sender's side.
-    if (swapped >= 0 && i === swapped + 1) own.sort((a, b) => Math.round(b.at ?? 0) - Math.round(a.at ?? 0));
+    if (swapped >= 0 && i === swapped + 1) gapArrows.sort((a, b) => Math.round(b.at ?? 0) - Math.round(a.at ?? 0));
     const isLinked = drawn.some((ends) => !skipsRows(rows, ends) && gapOf(ends) === i);
     const spans = row.length > 1 ? row : below;
     const parts = spans.map((span) => {
-      const some = own.filter((arrow) => spans.length === 1 || joins(arrow, span.id));
+      const some = gapArrows.filter((arrow) => spans.length === 1 || joins(arrow, span.id));
       return layOutVerticalArrows(some, span.x, span.width - (isLinked && spans.length === 1 ? 24 : 0));
     });
     const [top, height] = [
@@ -197,17 +197,17 @@ export function drawColumn(snapshot: DiagramSnapshot, wide: Diagram, width: numb
     draws.push((all) => parts.flatMap((part) => part.draw(top, top + height, all)));
     y += height;
   }
-  const ways = links.map((ends) => {
+  const paths = links.map((ends) => {
     const [a, b] = [ends?.from, ends?.to].map((id) => cards.find((card) => card.id === id));
     if (!ends || !a || !b) return null;
     const isAside = a.width === b.width && arrows.some((arrow) => gapOf(arrow) === gapOf(ends));
     const lane = hubs.findIndex((hub) => joins(ends, hub));
     return skipsRows(rows, ends) ? pathAround(a, b, lane) : pathBetween(a, b, isAside);
   });
-  const diagram = { cards, ways, frames: [], lines: [], width, height: y, pans: false };
-  const bare = { ...snapshot, details: { ...snapshot.details, arrows: [] } };
+  const diagram = { cards, ways: paths, frames: [], lines: [], width, height: y, pans: false };
+  const withoutArrows = { ...snapshot, details: { ...snapshot.details, arrows: [] } };
   return drawTopology(
-    bare,
+    withoutArrows,
     diagram,
     draws.flatMap((draw) => draw(cards)),
   );

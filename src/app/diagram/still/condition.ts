@@ -1,15 +1,15 @@
 /** Draws a node's health for a static image: the background and border of its card, and its status text. */
 import type { SummaryView, Tone } from '../../../protocol/messages';
-import { stuckRequestCount, statusOf } from '../canvas/card-words';
+import { stuckRequestCount, statusOf } from '../canvas/card-text';
 import type { Box, Point } from '../canvas/geometry';
 import { box, type Ink, type Mark, type Paint, type TextStyle } from '../widgets/marks';
 import { fitText } from '../widgets/text';
 import { polyline } from './part';
 
 const HATCH = { pitch: 12, paint: { stroke: 'line', thick: 2 } } as const;
-export const WALL: Paint = { stroke: 'you', thick: 3 };
+export const PARTITION_PAINT: Paint = { stroke: 'you', thick: 3 };
 export const PARTITION_LABEL = 'network partition';
-const DOWN: Paint = { stroke: 'you', dash: [6, 5] };
+const DOWN_BORDER: Paint = { stroke: 'you', dash: [6, 5] };
 
 /** Diagonal hatching in a rounded box. */
 function hatch({ x, y, width, height }: Box, radius: number): Mark[] {
@@ -27,40 +27,40 @@ function hatch({ x, y, width, height }: Box, radius: number): Mark[] {
 }
 
 function borderOf(summary: SummaryView): Paint {
-  if (summary.isolated) return DOWN;
+  if (summary.isolated) return DOWN_BORDER;
   if (summary.paused || summary.slow > 1) return { stroke: 'you', thick: 2 };
   if (summary.isBlamed) return { stroke: 'bad', thick: 2 };
   if (stuckRequestCount(summary) > 0) return { stroke: 'warn' };
   return summary.leads ? { stroke: 'acc', thick: 2 } : {};
 }
 
-/** The background and border of a card. @param usual the paint of a healthy node */
-export function bodyMarks(place: Box, radius: number, summary: SummaryView, usual: Paint): Mark[] {
+/** The background and border of a card. @param healthyPaint the paint of a healthy node */
+export function bodyMarks(bounds: Box, radius: number, summary: SummaryView, healthyPaint: Paint): Mark[] {
   if (summary.life === 'down')
-    return [box(place, radius, { fill: 'panel', ...DOWN }), ...hatch(place, radius)];
+    return [box(bounds, radius, { fill: 'panel', ...DOWN_BORDER }), ...hatch(bounds, radius)];
   const border = borderOf(summary);
-  return [box(place, radius, border.stroke ? { fill: usual.fill, ...border } : usual)];
+  return [box(bounds, radius, border.stroke ? { fill: healthyPaint.fill, ...border } : healthyPaint)];
 }
 
 const TONES: Readonly<Partial<Record<Tone, Ink>>> = { warn: 'warn', bad: 'bad', chosen: 'you' };
 
 /** Candidate status labels from the longest to the shortest, and their text style. */
 export function statusLabels(summary: SummaryView, fault = ''): [wordings: string[], type: TextStyle] {
-  const [words, tone] = statusOf(summary, fault);
+  const [status, tone] = statusOf(summary, fault);
   const ink = summary.life === 'down' ? 'you' : (TONES[tone] ?? (summary.leads ? 'ink' : undefined));
   const shortest = summary.life === 'down' ? ['down'] : [];
-  return [[words, words.replace(/ · .*/, ''), ...shortest], { size: 12, ink, isBold: ink !== undefined }];
+  return [[status, status.replace(/ · .*/, ''), ...shortest], { size: 12, ink, isBold: ink !== undefined }];
 }
 
 /** The name of a node above its column, with its status below. */
-export function headMarks(summary: SummaryView, { x, y }: Point, room: number): Mark[] {
-  const [wordings, type] = statusLabels(summary);
+export function headMarks(summary: SummaryView, { x, y }: Point, maxWidth: number): Mark[] {
+  const [wordings, textStyle] = statusLabels(summary);
   return [
     ...[15, 12]
       .flatMap((size) =>
-        fitText([summary.id], { x, y }, room, { size, ink: 'ink', isBold: true, align: 'middle' }),
+        fitText([summary.id], { x, y }, maxWidth, { size, ink: 'ink', isBold: true, align: 'middle' }),
       )
       .slice(0, 1),
-    ...fitText(wordings, { x, y: y + 16 }, room, { ...type, align: 'middle' }),
+    ...fitText(wordings, { x, y: y + 16 }, maxWidth, { ...textStyle, align: 'middle' }),
   ];
 }

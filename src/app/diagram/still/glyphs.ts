@@ -51,7 +51,7 @@ const GLYPHS: Readonly<Record<Glyph, (paint: Paint) => Mark[]>> = {
       [2, -2, 6, -6],
       [-6, -2.7, -6, -6, -2.7, -6],
       [6, -2.7, 6, -6, 2.7, -6],
-    ].map((places) => polyline(places, paint)),
+    ].map((coordinates) => polyline(coordinates, paint)),
   gateway: (paint) => [
     outline(
       [

@@ -12,10 +12,10 @@ import {
 } from '../widgets/marks';
 
 /** Marks have no stroke opacity, so a line below this opacity is drawn in the border colour. */
-const FAINT = 0.6;
+const FAINT_OPACITY = 0.6;
 
 /** An arc as Bézier segments of at most a quarter circle. The first leg is its start point. */
-export function arcLegs(x: number, y: number, radius: number, from: number, to: number): PathSegment[] {
+export function arcSegments(x: number, y: number, radius: number, from: number, to: number): PathSegment[] {
   const count = Math.max(1, Math.ceil(Math.abs(to - from) / (Math.PI / 2) - 1e-9));
   const step = (to - from) / count;
   const handle = (4 / 3) * Math.tan(step / 4) * radius;
@@ -70,7 +70,7 @@ export class MarksPen implements Pen {
   }
 
   arc(x: number, y: number, radius: number, from: number, to: number): void {
-    this.extendPath(arcLegs(x, y, radius, from, to));
+    this.extendPath(arcSegments(x, y, radius, from, to));
   }
 
   roundRect(x: number, y: number, width: number, height: number, radius: number): void {
@@ -86,7 +86,7 @@ export class MarksPen implements Pen {
   }
 
   stroke(): void {
-    const stroke = this.globalAlpha < FAINT ? 'line2' : (this.strokeStyle as Ink);
+    const stroke = this.globalAlpha < FAINT_OPACITY ? 'line2' : (this.strokeStyle as Ink);
     this.paint({ stroke, thick: this.lineWidth, dash: this.dash });
   }
 
@@ -98,21 +98,21 @@ export class MarksPen implements Pen {
     this.marks.push(box({ x, y, width, height }, 0, { fill: 'ground' }));
   }
 
-  setLineDash([drawn, free]: number[]): void {
-    this.dash = drawn && free ? [drawn, free] : undefined;
+  setLineDash([dashLength, gapLength]: number[]): void {
+    this.dash = dashLength && gapLength ? [dashLength, gapLength] : undefined;
   }
 
   /** `y` is the middle of the line, whatever the baseline is. */
-  fillText(words: string, x: number, y: number): void {
+  fillText(content: string, x: number, y: number): void {
     const align = this.textAlign === 'center' ? 'middle' : this.textAlign === 'right' ? 'end' : 'start';
-    this.marks.push(text(words, { x, y }, { ...this.type(), ink: this.fillStyle as Ink, align }));
+    this.marks.push(text(content, { x, y }, { ...this.textStyle(), ink: this.fillStyle as Ink, align }));
   }
 
-  measureText(words: string): { width: number } {
-    return { width: widthOf(words, this.type()) };
+  measureText(content: string): { width: number } {
+    return { width: widthOf(content, this.textStyle()) };
   }
 
-  private type(): TextStyle {
+  private textStyle(): TextStyle {
     const [weight = 0, size] = this.font.split(' ').map(parseFloat);
     return { size, isBold: weight > 500 };
   }

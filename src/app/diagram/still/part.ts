@@ -47,7 +47,7 @@ export interface StillPart {
 }
 
 /** Draws a visualisation that is part of a lab's initial view; null when it has nothing to show. */
-export type ViewStill = (sight: RunSnapshot, width: number) => StillPart | null;
+export type ViewStill = (snapshot: RunSnapshot, width: number) => StillPart | null;
 
 /** The sides of the active partition; empty when there is none. */
 export function partitionSides({ clips, position }: RunSnapshot): string[][] {
@@ -55,26 +55,26 @@ export function partitionSides({ clips, position }: RunSnapshot): string[][] {
   return clip?.input.target.split('|').map((side) => side.split(',').map((id) => id.trim())) ?? [];
 }
 
-type Flat = Exclude<Mark, Group>;
+type FlatMark = Exclude<Mark, Group>;
 
 /** Flattens groups into absolute marks, offset by `at`. Text in a rotated group moves with it but stays upright. */
-export function flattenMarks(marks: readonly Mark[], at: Point = ORIGIN, turn = 0): Flat[] {
+export function flattenMarks(marks: readonly Mark[], at: Point = ORIGIN, turn = 0): FlatMark[] {
   const [cos, sin] = [Math.cos((turn * Math.PI) / 180), Math.sin((turn * Math.PI) / 180)];
-  const place = (x: number, y: number): [number, number] => [
+  const transform = (x: number, y: number): [number, number] => [
     at.x + x * cos - y * sin,
     at.y + x * sin + y * cos,
   ];
-  const placeLeg = (leg: PathSegment): PathSegment =>
-    leg.length === 2
-      ? place(...leg)
-      : [...place(leg[0], leg[1]), ...place(leg[2], leg[3]), ...place(leg[4], leg[5])];
-  return marks.flatMap((mark): Flat | Flat[] => {
-    if (mark.is === 'shape') return { ...mark, legs: mark.legs.map(placeLeg) };
+  const transformSegment = (segment: PathSegment): PathSegment =>
+    segment.length === 2
+      ? transform(...segment)
+      : [...transform(segment[0], segment[1]), ...transform(segment[2], segment[3]), ...transform(segment[4], segment[5])];
+  return marks.flatMap((mark): FlatMark | FlatMark[] => {
+    if (mark.is === 'shape') return { ...mark, legs: mark.legs.map(transformSegment) };
     if (mark.is === 'dots') {
       const { places } = mark;
-      return { ...mark, places: places.flatMap((x, i) => (i % 2 === 0 ? place(x, places[i + 1] ?? 0) : [])) };
+      return { ...mark, places: places.flatMap((x, i) => (i % 2 === 0 ? transform(x, places[i + 1] ?? 0) : [])) };
     }
-    const [x, y] = place(mark.x, mark.y);
+    const [x, y] = transform(mark.x, mark.y);
     return mark.is === 'text'
       ? { ...mark, x, y }
       : flattenMarks(mark.marks, { x, y }, turn + (mark.turn ?? 0));
@@ -82,12 +82,12 @@ export function flattenMarks(marks: readonly Mark[], at: Point = ORIGIN, turn = 
 }
 
 /** Shrinks a mark for a smaller file: rounds to tenths of a pixel, and drops segments of zero length. */
-export function compactMark(mark: Flat): Flat {
+export function compactMark(mark: FlatMark): FlatMark {
   const round = (value: number): number => Math.round(value * 10) / 10;
   if (mark.is === 'text') return { ...mark, x: round(mark.x), y: round(mark.y) };
   if (mark.is === 'dots') return { ...mark, places: mark.places.map(round) };
-  const all = mark.legs.map((leg) => leg.map(round) as [number, number]);
-  const legs = all.filter((leg, i) => leg.some((value, k) => value !== all[i - 1]?.at((k % 2) - 2)));
+  const all = mark.legs.map((segment) => segment.map(round) as [number, number]);
+  const legs = all.filter((segment, i) => segment.some((value, k) => value !== all[i - 1]?.at((k % 2) - 2)));
   // A line without a length is a dot.
   return { ...mark, legs: legs.length > 1 ? legs : all };
 }
@@ -95,7 +95,7 @@ export function compactMark(mark: Flat): Flat {
 /** The box that holds all marks, without the width of their lines. */
 export function boundsOf(marks: readonly Mark[]): Box {
   let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
-  const take = (x: number, y: number): void => {
+  const include = (x: number, y: number): void => {
     [left, top, right, bottom] = [
       Math.min(left, x),
       Math.min(top, y),
@@ -106,13 +106,13 @@ export function boundsOf(marks: readonly Mark[]): Box {
   for (const mark of flattenMarks(marks)) {
     if (mark.is === 'text') {
       const { x, y, width, height } = boxOf(mark);
-      take(x, y);
-      take(x + width, y + height);
+      include(x, y);
+      include(x + width, y + height);
       continue;
     }
     const [numbers, reach] = mark.is === 'dots' ? [mark.places, mark.radius] : [mark.legs.flat(), 0];
     for (let i = 0; i < numbers.length; i += 2)
-      for (const by of [-reach, reach]) take((numbers[i] ?? 0) + by, (numbers[i + 1] ?? 0) + by);
+      for (const by of [-reach, reach]) include((numbers[i] ?? 0) + by, (numbers[i + 1] ?? 0) + by);
   }
   return left > right
     ? { ...ORIGIN, width: 0, height: 0 }
@@ -125,7 +125,7 @@ const PX_PER_LETTER = 7;
 const OMITTED_WIDGET_COST = 100;
 
 /** A mark's information value, in bold letters. A "+ 3" label for omitted items counts against it. */
-function worthOf(mark: Flat): number {
+function informationOf(mark: FlatMark): number {
   if (mark.is === 'shape') return 0.3;
   if (mark.is === 'dots') return 1.5 * Math.sqrt(mark.places.length);
   return /^\+ \d/.test(mark.text) ? -4 : mark.text.length * (mark.isBold ? 1 : 0.6);
@@ -134,7 +134,7 @@ function worthOf(mark: Flat): number {
 /** Scores a drawing by its height against how much it shows. Lower is better. */
 export function drawingCost({ marks, lacks = 0 }: Omit<StillPart, 'says'>, height: number): number {
   return flattenMarks(marks).reduce(
-    (cost, mark) => cost - worthOf(mark),
+    (cost, mark) => cost - informationOf(mark),
     height / PX_PER_LETTER + lacks * OMITTED_WIDGET_COST,
   );
 }
@@ -146,44 +146,44 @@ export interface LegendEntry {
   says: string;
 }
 
-/** Draws a legend, wrapped to the width `room`. @returns its marks, and their bottom edge */
+/** Draws a legend, wrapped to the width `maxWidth`. @returns its marks, and their bottom edge */
 export function legendMarks(
-  keys: readonly LegendEntry[],
+  entries: readonly LegendEntry[],
   corner: Point,
-  room: number,
+  maxWidth: number,
 ): [Mark[], bottom: number] {
-  const [type, pitch, indent] = [{ size: 12 }, 18, 20];
+  const [textStyle, pitch, indent] = [{ size: 12 }, 18, 20];
   let [x, y] = [0, corner.y - pitch / 2];
-  const marks = keys.flatMap(({ sign, says }, i) => {
-    const needs = indent + widthOf(says, type);
-    if (i === 0 || x + needs > room) [x, y] = [0, y + pitch];
-    const [left, top, lines] = [corner.x + x, y, wrapText(says, room - indent, type)];
-    [x, y] = [x + needs + 14, y + (lines.length - 1) * 15];
+  const marks = entries.flatMap(({ sign, says }, i) => {
+    const entryWidth = indent + widthOf(says, textStyle);
+    if (i === 0 || x + entryWidth > maxWidth) [x, y] = [0, y + pitch];
+    const [left, top, lines] = [corner.x + x, y, wrapText(says, maxWidth - indent, textStyle)];
+    [x, y] = [x + entryWidth + 14, y + (lines.length - 1) * 15];
     return [
       ...flattenMarks(sign, { x: left + 7, y: top }),
-      ...lines.map((one, k) => text(one, { x: left + indent, y: top + k * 15 }, type)),
+      ...lines.map((one, k) => text(one, { x: left + indent, y: top + k * 15 }, textStyle)),
     ];
   });
   return [marks, y + pitch / 2];
 }
 
 /** A line through points, which are given as pairs of x and y. */
-export function polyline(places: readonly number[], paint: Paint): Mark {
+export function polyline(coordinates: readonly number[], paint: Paint): Mark {
   return line(
-    places.flatMap((x, i): PathSegment[] => (i % 2 === 0 ? [[x, places[i + 1] ?? 0]] : [])),
+    coordinates.flatMap((x, i): PathSegment[] => (i % 2 === 0 ? [[x, coordinates[i + 1] ?? 0]] : [])),
     paint,
   );
 }
 
-/** Draws a bold sentence, wrapped to the width `room`. @returns its marks, and their bottom edge */
+/** Draws a bold sentence, wrapped to the width `maxWidth`. @returns its marks, and their bottom edge */
 export function sentenceMarks(
   words: string,
   { x, y }: Point,
-  room: number,
-  more: TextStyle = {},
+  maxWidth: number,
+  overrides: TextStyle = {},
 ): [Mark[], bottom: number] {
-  const type = { size: 15, ink: 'ink', isBold: true, ...more } as const;
-  const pitch = type.size + 4;
-  const lines = words === '' ? [] : wrapText(words, room, type);
-  return [lines.map((one, i) => text(one, { x, y: y + (i + 0.5) * pitch }, type)), y + lines.length * pitch];
+  const textStyle = { size: 15, ink: 'ink', isBold: true, ...overrides } as const;
+  const pitch = textStyle.size + 4;
+  const lines = words === '' ? [] : wrapText(words, maxWidth, textStyle);
+  return [lines.map((one, i) => text(one, { x, y: y + (i + 0.5) * pitch }, textStyle)), y + lines.length * pitch];
 }

@@ -6,7 +6,7 @@ import type { SummaryView, DetailsView, Traffic } from '../../../protocol/messag
 import { paletteOf } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import { faultLabelOf, activeClips } from '../../state/run/active-faults';
-import { statusOf } from '../canvas/card-words';
+import { statusOf } from '../canvas/card-text';
 import { drawLinks, drawMessages } from '../canvas/draw';
 import { boxesOverlap, type Box } from '../canvas/geometry';
 import { cardSummary } from '../canvas/group-summary';
@@ -16,17 +16,17 @@ import { drawArrows, replacedLinks } from '../widgets/arrows';
 import { drawPhone, headY, describeDetail } from '../widgets/card';
 import { widgetsOf } from '../widgets/renderers';
 import { box, ORIGIN, text, type Mark } from '../widgets/marks';
-import { diamond } from '../widgets/signs';
+import { diamond } from '../widgets/icons';
 import { boxOf, fitText } from '../widgets/text';
 import { drawWires } from '../widgets/wires';
 import type { Card, Diagram } from '../layout/types';
 import { inflateBox } from '../layout/boxes';
 import { nodesCutOffBy, wallsAround } from '../layout/walls';
-import { drawClosed, figuresOf } from './closed';
-import { bodyMarks, PARTITION_LABEL, WALL } from './condition';
+import { drawCollapsed, cardMetricsOf } from './collapsed-card';
+import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from './condition';
 import { glyphMarks } from './glyphs';
 import { MarksPen } from './marks-pen';
-import { drawOpened } from './opened';
+import { drawExpanded } from './expanded-card';
 import { boundsOf, flattenMarks, legendMarks, polyline, type StillPart, type RunSnapshot } from './part';
 
 export interface DiagramSnapshot extends RunSnapshot {
@@ -43,7 +43,7 @@ function linkMarks(
   scene: Scene,
 ): Mark[] {
   const pen = new MarksPen();
-  const view = {
+  const options = {
     palette: paletteOf((name) => name),
     rates: new Float64Array(0),
     paused: true,
@@ -54,8 +54,8 @@ function linkMarks(
     lit: null,
     replaced: new Map(replacedLinks(details.arrows, diagram.cards, opened.nodes, opened.links)),
   };
-  drawLinks(pen, scene, traffic, view);
-  drawMessages(pen, scene, traffic, view);
+  drawLinks(pen, scene, traffic, options);
+  drawMessages(pen, scene, traffic, options);
   return pen.marks;
 }
 
@@ -85,24 +85,24 @@ export function drawCard(snapshot: DiagramSnapshot, card: Card): StillPart {
     nowUs: snapshot.position.us,
   };
   if (level !== 'opened') {
-    const usual = { fill: 'raised', stroke: 'line2', thick: 1 } as const;
-    const behind = (nodes.length > 1 ? [6, 3] : []).map((by) =>
-      box({ x: card.x + by, y: card.y + by, width: width - 2 * by, height }, 12, usual),
+    const healthyPaint = { fill: 'raised', stroke: 'line2', thick: 1 } as const;
+    const stackedCards = (nodes.length > 1 ? [6, 3] : []).map((by) =>
+      box({ x: card.x + by, y: card.y + by, width: width - 2 * by, height }, 12, healthyPaint),
     );
     const [state, tone] = statusOf(summary, fault);
-    const figures = figuresOf(cardInput).map(({ value, unit }) => `${value} ${unit}`.trim());
-    const words = summary.life === 'down' ? [state] : [...(tone === 'muted' ? [] : [state]), ...figures];
+    const metrics = cardMetricsOf(cardInput).map(({ value, unit }) => `${value} ${unit}`.trim());
+    const words = summary.life === 'down' ? [state] : [...(tone === 'muted' ? [] : [state]), ...metrics];
     return {
       marks: [
-        ...behind,
-        ...bodyMarks(card, 12, summary, usual),
-        ...flattenMarks(drawClosed(cardInput), card),
+        ...stackedCards,
+        ...bodyMarks(card, 12, summary, healthyPaint),
+        ...flattenMarks(drawCollapsed(cardInput), card),
       ],
       says: [`${id}: ${words.join(', ')}`],
     };
   }
   const phone = drawPhone(cardInput);
-  const { marks, lacks } = phone ? { marks: [], lacks: 0 } : drawOpened(cardInput);
+  const { marks, lacks } = phone ? { marks: [], lacks: 0 } : drawExpanded(cardInput);
   const glyph = glyphMarks(node.glyph, { x: 21.5, y: headY(card) }, summary.life === 'down' ? 'ink3' : 'acc');
   const body = phone
     ? bodyMarks(card, 28, summary, { fill: 'ground', stroke: 'link', thick: 3 })
@@ -125,10 +125,10 @@ function frameMarks({ frames, headings = [] }: Diagram): Mark[] {
       frame.shape === 'ring' ? [] : box(frame, 18, { stroke: 'line2', thick: 1 }),
     ),
     ...headings.flatMap(({ x, y, width, title, says }) => {
-      const type = { size: 17, ink: 'ink', isBold: true } as const;
-      const taken = widthOf(title, type) + 8;
+      const textStyle = { size: 17, ink: 'ink', isBold: true } as const;
+      const taken = widthOf(title, textStyle) + 8;
       return [
-        text(title, { x, y: y + 12 }, type),
+        text(title, { x, y: y + 12 }, textStyle),
         ...fitText([says], { x: x + taken, y: y + 14 }, width - taken, { size: 12 }),
       ];
     }),
@@ -141,21 +141,21 @@ function frameMarks({ frames, headings = [] }: Diagram): Mark[] {
 function wallMarks(snapshot: DiagramSnapshot, diagram: Diagram): Mark[] {
   const boxes = new Map(diagram.cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
   return activeClips(snapshot).flatMap(({ input }) => {
-    const cut = input.action === 'partition' && partitionLineOf(input.target, boxes);
-    if (!cut) return [];
-    if (!cut.isHorizontal && cut.tinted.length > 0)
+    const partition = input.action === 'partition' && partitionLineOf(input.target, boxes);
+    if (!partition) return [];
+    if (!partition.isHorizontal && partition.tinted.length > 0)
       return wallsAround(nodesCutOffBy(input), diagram).map((wall) =>
-        box(wall, 18, { ...WALL, dash: [9, 7] }),
+        box(wall, 18, { ...PARTITION_PAINT, dash: [9, 7] }),
       );
-    const { x1, y1, x2, y2 } = cut.line;
-    const wall = polyline([Math.max(0, x1), y1, Math.min(diagram.width, x2), y2], WALL);
-    const type = { ink: 'you', isBold: true, align: 'middle' } as const;
+    const { x1, y1, x2, y2 } = partition.line;
+    const wall = polyline([Math.max(0, x1), y1, Math.min(diagram.width, x2), y2], PARTITION_PAINT);
+    const textStyle = { ink: 'you', isBold: true, align: 'middle' } as const;
     const above = { x: x2 - 30, y: y2 - 10 };
     return [
       wall,
-      cut.isHorizontal
-        ? text(PARTITION_LABEL, above, { ...type, size: 12, align: 'end' })
-        : text(PARTITION_LABEL, { x: x2, y: y2 + 12 }, type),
+      partition.isHorizontal
+        ? text(PARTITION_LABEL, above, { ...textStyle, size: 12, align: 'end' })
+        : text(PARTITION_LABEL, { x: x2, y: y2 + 12 }, textStyle),
     ];
   });
 }
@@ -174,43 +174,43 @@ function diamondLegend({ details }: DiagramSnapshot, marks: readonly Mark[]): Ma
   const rows = widgetsOf(details).flatMap((one) =>
     one.is === 'attempts' && 'rows' in one ? [...one.rows] : [],
   );
-  const [why] = rows.flatMap((row) => ('why' in row ? (row.why ?? []) : []));
-  const keys = [
+  const [stopReason] = rows.flatMap((row) => ('why' in row ? (row.why ?? []) : []));
+  const legendEntries = [
     { sign: diamond(ORIGIN, false, 6), says: 'failed' },
     {
       sign: diamond(ORIGIN, true, 6),
-      says: why === undefined ? 'rejected' : `not retried: ${why} was left`,
+      says: stopReason === undefined ? 'rejected' : `not retried: ${stopReason} was left`,
     },
   ];
   const styleKeyOf = (mark?: Mark): string =>
     mark?.is === 'shape' ? [mark.legs.length, mark.fill, mark.stroke].join() : '';
   const styleKeys = new Set(flattenMarks(marks).map(styleKeyOf));
   const { x, y, width, height } = boundsOf(marks);
-  const used = keys.filter(({ sign }) => styleKeys.has(styleKeyOf(sign[0])));
+  const used = legendEntries.filter(({ sign }) => styleKeys.has(styleKeyOf(sign[0])));
   return legendMarks(used, { x: x + 8, y: y + height + 6 }, width - 8)[0];
 }
 
-/** @param own arrows that the caller has placed */
+/** @param placedArrows arrows that the caller has placed */
 export function drawTopology(
   snapshot: DiagramSnapshot,
   diagram: Diagram,
-  own: readonly Mark[] = [],
+  placedArrows: readonly Mark[] = [],
 ): StillPart {
   const { links } = snapshot.opened;
   const scene = sceneOf(links, diagram);
   const cards = diagram.cards.map((card) => drawCard(snapshot, card));
   const walls = wallMarks(snapshot, diagram);
-  const arrows = textBoxesIn([...own, ...drawArrows(snapshot.details.arrows, diagram.cards)]);
+  const arrows = textBoxesIn([...placedArrows, ...drawArrows(snapshot.details.arrows, diagram.cards)]);
   const covered = [...(scene.covered ?? []), ...arrows];
-  const wires = [...own, ...drawWires(snapshot.details, links, { ...scene, covered }, diagram)];
+  const wires = [...placedArrows, ...drawWires(snapshot.details, links, { ...scene, covered }, diagram)];
   // No link, wall or label may run through the labels of the traced request.
-  const words = textBoxesIn(wires);
+  const textBoxes = textBoxesIn(wires);
   const isClear = (mark: Mark): boolean =>
-    mark.is !== 'text' || !words.some((one) => boxesOverlap(inflateBox(one, 5), boxOf(mark)));
+    mark.is !== 'text' || !textBoxes.some((one) => boxesOverlap(inflateBox(one, 5), boxOf(mark)));
   const marks = [
     ...frameMarks(diagram),
     ...[...walls, ...linkMarks(snapshot, diagram, scene)].filter(isClear),
-    ...words.map((place) => box(inflateBox(place, 1), 0, { fill: 'ground' })),
+    ...textBoxes.map((place) => box(inflateBox(place, 1), 0, { fill: 'ground' })),
     ...cards.flatMap((card) => card.marks),
     ...wires,
   ];

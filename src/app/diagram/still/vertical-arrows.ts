@@ -3,7 +3,7 @@ import type { Arrow } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import { arrowMarks } from '../widgets/arrows';
 import { disc, text, type Ink, type Mark, type TextStyle } from '../widgets/marks';
-import { inkOf } from '../widgets/signs';
+import { inkOf } from '../widgets/icons';
 import { wrapText } from '../widgets/text';
 import type { Card } from '../layout/types';
 import { polyline } from './part';
@@ -17,55 +17,55 @@ export interface ColumnArrow extends Arrow {
 
 const INSET = 16;
 /** The distance of words from their arrow, and from the next one. */
-const BESIDE = { own: 13, next: 12 };
-const LINE = 14;
+const LABEL_GAP = { own: 13, next: 12 };
+const LINE_HEIGHT = 14;
 /** The spacing between the horizontal segments of arrows that come from a lane. */
-const TURN = 7;
+const TURN_SPACING = 7;
 
 const strokeOf = (arrow: Arrow): Ink => (arrow.look === 'dim' ? 'ink3' : inkOf(arrow));
 
 /** The label, the note and a distant sender's name, each with its candidate texts, longest first. */
 function wordingsOf(arrow: ColumnArrow): [string[], TextStyle][] {
   const { note = '', fate, from, laneX } = arrow;
-  const alarm = fate === 'lost' ? 'you' : inkOf(arrow) === 'bad' ? 'bad' : undefined;
+  const noteInk = fate === 'lost' ? 'you' : inkOf(arrow) === 'bad' ? 'bad' : undefined;
   return [
     [arrow.text.split('|'), { size: 12, ink: strokeOf(arrow), isBold: true }],
-    [note.split('|'), { size: 12, ink: alarm, isBold: alarm !== undefined }],
+    [note.split('|'), { size: 12, ink: noteInk, isBold: noteInk !== undefined }],
     [[laneX === undefined ? '' : `from ${from}`], { size: 12 }],
   ];
 }
 
 function linesOf(arrow: ColumnArrow, room: number): [string, TextStyle][] {
-  return wordingsOf(arrow).flatMap(([wordings, type]) => {
-    const candidates = wordings.filter(Boolean).map((words) => wrapText(words, room, type));
+  return wordingsOf(arrow).flatMap(([wordings, textStyle]) => {
+    const candidates = wordings.filter(Boolean).map((words) => wrapText(words, room, textStyle));
     const lines = candidates.find(
-      (some) => some.length <= 2 && some.every((one) => widthOf(one, type) <= room),
+      (some) => some.length <= 2 && some.every((one) => widthOf(one, textStyle) <= room),
     );
-    return (lines ?? []).map((one): [string, TextStyle] => [one, type]);
+    return (lines ?? []).map((one): [string, TextStyle] => [one, textStyle]);
   });
 }
 
 /** Each arrow gets the width that its text needs, plus an equal part of the rest. On overflow the widest shrink. */
-function widthsOf(arrows: readonly ColumnArrow[], whole: number): number[] {
-  const needs = arrows.map(
+function widthsOf(arrows: readonly ColumnArrow[], totalWidth: number): number[] {
+  const neededWidths = arrows.map(
     (arrow) =>
-      BESIDE.own +
-      BESIDE.next +
-      Math.max(...wordingsOf(arrow).map(([[one = ''], type]) => widthOf(one, type))),
+      LABEL_GAP.own +
+      LABEL_GAP.next +
+      Math.max(...wordingsOf(arrow).map(([[one = ''], textStyle]) => widthOf(one, textStyle))),
   );
-  const sumUpTo = (most: number): number => needs.reduce((sum, one) => sum + Math.min(one, most), 0);
-  let most = whole;
-  while (sumUpTo(most) > whole) most--;
-  return needs.map((one) => Math.min(one, most) + (whole - sumUpTo(most)) / needs.length);
+  const sumUpTo = (maxWidth: number): number => neededWidths.reduce((sum, one) => sum + Math.min(one, maxWidth), 0);
+  let maxWidth = totalWidth;
+  while (sumUpTo(maxWidth) > totalWidth) maxWidth--;
+  return neededWidths.map((one) => Math.min(one, maxWidth) + (totalWidth - sumUpTo(maxWidth)) / neededWidths.length);
 }
 
 /** The x of each arrow, and the width up to the next. Arrows that point at items in a card keep their positions. */
-function placesOf(
+function positionsOf(
   arrows: readonly ColumnArrow[],
   left: number,
   width: number,
 ): { x: number; room: number }[] {
-  const end = left + width + BESIDE.next;
+  const end = left + width + LABEL_GAP.next;
   const isPlaced = arrows.every(({ across, laneX }) => across !== undefined && laneX === undefined);
   const widths = widthsOf(arrows, end - left - INSET);
   const xs = arrows.map(({ across = 0 }, i) =>
@@ -87,26 +87,26 @@ function tailMarks(arrow: ColumnArrow, x: number, y: number, cards: readonly Car
 /** @returns the height that the gap needs, and a function that draws into it */
 export function layOutVerticalArrows(all: readonly ColumnArrow[], left: number, width: number) {
   // Arrows from a lane come first, so that they cross no others.
-  const far = all.filter(({ laneX }) => laneX !== undefined);
-  const arrows = [...far, ...all.filter((arrow) => !far.includes(arrow))];
-  const places = placesOf(arrows, left, width);
+  const fromLanes = all.filter(({ laneX }) => laneX !== undefined);
+  const arrows = [...fromLanes, ...all.filter((arrow) => !fromLanes.includes(arrow))];
+  const positions = positionsOf(arrows, left, width);
   const lines = arrows.map((arrow, i) =>
-    linesOf(arrow, (places[i]?.room ?? 0) - BESIDE.own - BESIDE.next + 1),
+    linesOf(arrow, (positions[i]?.room ?? 0) - LABEL_GAP.own - LABEL_GAP.next + 1),
   );
   const [above = 0, below = 0] = [true, false].map(
-    (is) => TURN * far.filter(({ isDown }) => isDown === is).length,
+    (is) => TURN_SPACING * fromLanes.filter(({ isDown }) => isDown === is).length,
   );
-  const least = Math.max(...arrows.map(({ order, fate }) => (order === undefined ? 38 : fate ? 58 : 46)));
+  const minHeight = Math.max(...arrows.map(({ order, fate }) => (order === undefined ? 38 : fate ? 58 : 46)));
   const height = Math.max(
     0,
-    ...lines.map(({ length }) => Math.max(least, length * LINE + 14) + above + below),
+    ...lines.map(({ length }) => Math.max(minHeight, length * LINE_HEIGHT + 14) + above + below),
   );
   const draw = (top: number, bottom: number, cards: readonly Card[]): Mark[] =>
     arrows.flatMap((arrow, i) => {
-      const [{ x = 0 } = {}, own = [], way] = [places[i], lines[i], arrow.isDown ? 1 : -1];
-      const turns = far.slice(i).filter(({ isDown }) => isDown === arrow.isDown).length;
-      const [from, to] = arrow.isDown ? [top + turns * TURN, bottom] : [bottom - turns * TURN, top];
-      const [middle, badge] = [(top + above + bottom - below) / 2, { x, y: from + 13 * way }];
+      const [{ x = 0 } = {}, ownLines = [], direction] = [positions[i], lines[i], arrow.isDown ? 1 : -1];
+      const turns = fromLanes.slice(i).filter(({ isDown }) => isDown === arrow.isDown).length;
+      const [from, to] = arrow.isDown ? [top + turns * TURN_SPACING, bottom] : [bottom - turns * TURN_SPACING, top];
+      const [middle, badge] = [(top + above + bottom - below) / 2, { x, y: from + 13 * direction }];
       const number = { size: 12, isBold: true, ink: 'ground', align: 'middle' } as const;
       return [
         ...tailMarks(arrow, x, from, cards),
@@ -114,8 +114,8 @@ export function layOutVerticalArrows(all: readonly ColumnArrow[], left: number, 
         ...(arrow.order === undefined
           ? []
           : [disc(badge, 9, { fill: 'ink' }), text(String(arrow.order), badge, number)]),
-        ...own.map(([words, type], k) =>
-          text(words, { x: x + BESIDE.own, y: middle + LINE * (k - (own.length - 1) / 2) }, type),
+        ...ownLines.map(([words, textStyle], k) =>
+          text(words, { x: x + LABEL_GAP.own, y: middle + LINE_HEIGHT * (k - (ownLines.length - 1) / 2) }, textStyle),
         ),
       ];
     });

@@ -7,7 +7,7 @@ import { widthOf } from '../../../ui/text-width';
 import type { Box, Point } from '../canvas/geometry';
 import type { Card } from '../layout/types';
 import { disc, group, line, outline, text, type Ink, type PathSegment, type Mark } from './marks';
-import { cross, inkOf, itemMarks, itemWidth } from './signs';
+import { cross, inkOf, itemMarks, itemWidth } from './icons';
 import { fitText } from './text';
 
 type ArrowView = DetailsView['arrows'][number];
@@ -19,7 +19,7 @@ const BADGE_RADIUS = 9;
 /** Row heights: the minimum for a label, the minimum for a label and a note, and the maximum. */
 const ROW = { least: 24, noted: 44, most: 84 };
 /** The fraction of the distance that an arrow covers, by the message's fate. */
-const REACH = { 'on-its-way': 0.82, lost: 0.8, 'turned-back': 1 };
+const TRAVELLED_FRACTION = { 'on-its-way': 0.82, lost: 0.8, 'turned-back': 1 };
 /** The space that a fault marker needs on each side of its link. */
 const FAULT_CLEARANCE = 30;
 /** The maximum width of a vertical arrow, including its label. */
@@ -27,18 +27,18 @@ const MAX_VERTICAL_WIDTH = 420;
 /** A vertical arrow shorter than this has no label. */
 const MIN_LABELLED_LENGTH = 12;
 
-const along = (from: Point, to: Point, share: number): Point => ({
-  x: from.x + (to.x - from.x) * share,
-  y: from.y + (to.y - from.y) * share,
+const along = (from: Point, to: Point, fraction: number): Point => ({
+  x: from.x + (to.x - from.x) * fraction,
+  y: from.y + (to.y - from.y) * fraction,
 });
-const leg = ({ x, y }: Point): PathSegment => [x, y];
+const segmentTo = ({ x, y }: Point): PathSegment => [x, y];
 
-function head(tip: Point, heading: number, stroke: Ink): Mark {
+function arrowhead(tip: Point, heading: number, stroke: Ink): Mark {
   const wing = (turn: number): PathSegment => [
     tip.x - HEAD_LENGTH * Math.cos(heading + turn),
     tip.y - HEAD_LENGTH * Math.sin(heading + turn),
   ];
-  return line([wing(-0.55), leg(tip), wing(0.55)], { stroke, thick: 2 });
+  return line([wing(-0.55), segmentTo(tip), wing(0.55)], { stroke, thick: 2 });
 }
 
 /** Draws a rejected message: a wall at the receiver, and the arrow bouncing off it on the unlabelled side. */
@@ -51,9 +51,9 @@ function bounce(to: Point, heading: number, stroke: Ink): Mark[] {
   });
   const back = at(20, 11 * side);
   return [
-    line([leg(at(3, -12)), leg(at(3, 12))], { stroke: 'ink', thick: 4 }),
-    line([leg(at(6, 0)), leg(back)], { stroke, thick: 2 }),
-    head(back, heading + Math.PI - 0.67 * side, stroke),
+    line([segmentTo(at(3, -12)), segmentTo(at(3, 12))], { stroke: 'ink', thick: 4 }),
+    line([segmentTo(at(6, 0)), segmentTo(back)], { stroke, thick: 2 }),
+    arrowhead(back, heading + Math.PI - 0.67 * side, stroke),
   ];
 }
 
@@ -65,29 +65,29 @@ function thickArrow(from: Point, to: Point, ink: Ink): Mark[] {
     neck.y - side * (to.x - neck.x),
   ];
   return [
-    line([leg(along(from, to, 3 / length)), leg(neck)], { stroke: ink, thick: 9 }),
-    outline([wing(-0.85), leg(to), wing(0.85)], { fill: ink }),
+    line([segmentTo(along(from, to, 3 / length)), segmentTo(neck)], { stroke: ink, thick: 9 }),
+    outline([wing(-0.85), segmentTo(to), wing(0.85)], { fill: ink }),
   ];
 }
 
 const strokeOf = (arrow: Label): Ink => (arrow.look === 'dim' ? 'ink3' : inkOf(arrow));
-const reachOf = ({ fate, isCut }: Label): number => (isCut ? 0.5 : fate ? REACH[fate] : 1);
+const travelledFraction = ({ fate, isCut }: Label): number => (isCut ? 0.5 : fate ? TRAVELLED_FRACTION[fate] : 1);
 
 function shaft(from: Point, to: Point, arrow: Label): Mark[] {
   const { fate, isHeavy } = arrow;
   const stroke = strokeOf(arrow);
-  const [end, heading] = [along(from, to, reachOf(arrow)), Math.atan2(to.y - from.y, to.x - from.x)];
+  const [end, heading] = [along(from, to, travelledFraction(arrow)), Math.atan2(to.y - from.y, to.x - from.x)];
   if (isHeavy && !fate) return thickArrow(from, to, stroke);
-  const drawn = line([leg(from), leg(end)], { stroke, thick: 2 });
-  if (!fate) return [drawn, head(end, heading, stroke)];
+  const drawn = line([segmentTo(from), segmentTo(end)], { stroke, thick: 2 });
+  if (!fate) return [drawn, arrowhead(end, heading, stroke)];
   if (fate === 'turned-back') return [drawn, ...bounce(to, heading, stroke)];
-  const rest = line([leg(end), leg(to)], { stroke: 'ink3', dash: [2, 5] });
-  if (fate === 'on-its-way') return [rest, drawn, head(end, heading, stroke)];
+  const rest = line([segmentTo(end), segmentTo(to)], { stroke: 'ink3', dash: [2, 5] });
+  if (fate === 'on-its-way') return [rest, drawn, arrowhead(end, heading, stroke)];
   return [rest, drawn, disc(end, 9, { fill: 'ground' }), ...cross(end, 6, 'you')];
 }
 
 /** These styles are icons without text, so their arrows use a pill style of the same colour. */
-const PILLS: Partial<Record<Arrow['look'], Arrow['look']>> = {
+const PILL_LOOKS: Partial<Record<Arrow['look'], Arrow['look']>> = {
   refused: 'repeat',
   failed: 'wrong',
   gone: 'wrong',
@@ -96,7 +96,7 @@ const PILLS: Partial<Record<Arrow['look'], Arrow['look']>> = {
 function pill({ text: wordings, look, who }: Label, at: Point, room: number): Mark[] {
   const item = wordings
     .split('|')
-    .map((words) => ({ text: words, look: PILLS[look] ?? look, who }))
+    .map((words) => ({ text: words, look: PILL_LOOKS[look] ?? look, who }))
     .find((one) => one.text !== '' && itemWidth(one, PILL_HEIGHT) <= room);
   return item ? [group('label', at, itemMarks(item, PILL_HEIGHT))] : [];
 }
@@ -130,9 +130,9 @@ export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.note
     const x = middle.x + 22 + widthOf(words[0]?.text ?? '', textStyle);
     return [...marks, ...words, ...noteOf(arrow, { x, y: middle.y }, middle.x + room - x - 8, 'start')];
   }
-  const last = arrow.fate === 'turned-back' ? 28 : length * (1 - reachOf(arrow)) + HEAD_LENGTH + 3;
+  const endClearance = arrow.fate === 'turned-back' ? 28 : length * (1 - travelledFraction(arrow)) + HEAD_LENGTH + 3;
   const label = (first: number): Mark[] =>
-    pill(arrow, along(from, to, (first + length - last) / 2 / length), length - first - last);
+    pill(arrow, along(from, to, (first + length - endClearance) / 2 / length), length - first - endClearance);
   const numbered = arrow.order === undefined ? [] : label(2 * BADGE_RADIUS + 8);
   const words =
     numbered.length > 0
@@ -160,25 +160,25 @@ function arrowsBetween(a: Box, b: Box, arrows: readonly (ArrowView & { isBack: b
   const isHorizontal = a.x + a.width <= b.x;
   const edge = ({ x, y, width, height }: Box): Span => (isHorizontal ? [y, y + height] : [x, x + width]);
   const spans = spansOf(edge(a), edge(b), arrows.length);
-  const whole = Math.min(...spans.map(([first, last]) => last - first));
+  const edgeLength = Math.min(...spans.map(([first, last]) => last - first));
   const clearance = isHorizontal && arrows.some(({ isFaulty }) => isFaulty) ? FAULT_CLEARANCE : 0;
-  const shown = arrows.slice(-Math.max(1, Math.floor((whole - 2 * clearance) / ROW.least)));
+  const shown = arrows.slice(-Math.max(1, Math.floor((edgeLength - 2 * clearance) / ROW.least)));
   const pitch = Math.min(
     isHorizontal ? ROW.most : MAX_VERTICAL_WIDTH,
-    (whole - 2 * clearance) / shown.length,
+    (edgeLength - 2 * clearance) / shown.length,
   );
-  const isPlaced = isHorizontal && clearance === 0 && whole > ROW.most * shown.length;
+  const usesGivenY = isHorizontal && clearance === 0 && edgeLength > ROW.most * shown.length;
   return shown.map((arrow, i) => {
-    const even = (i - (shown.length - 1) / 2) * pitch;
+    const evenOffset = (i - (shown.length - 1) / 2) * pitch;
     const { across } = arrow;
-    const upright = across === undefined ? even - pitch / 2 + 14 : (across - 0.5) * whole;
+    const offsetX = across === undefined ? evenOffset - pitch / 2 + 14 : (across - 0.5) * edgeLength;
     const next = Math.min(1, ...shown.flatMap(({ across: at = 0 }) => (at > (across ?? 1) ? at : [])));
-    const room = isHorizontal ? pitch : (across === undefined ? pitch : (next - across) * whole) - 14;
-    const level =
-      isPlaced && arrow.at !== undefined
-        ? (arrow.at - 0.5) * whole
-        : even + (even > 0 ? clearance : -clearance);
-    const [atA, atB] = spans.map(([first, last]) => (first + last) / 2 + (isHorizontal ? level : upright));
+    const room = isHorizontal ? pitch : (across === undefined ? pitch : (next - across) * edgeLength) - 14;
+    const offsetY =
+      usesGivenY && arrow.at !== undefined
+        ? (arrow.at - 0.5) * edgeLength
+        : evenOffset + (evenOffset > 0 ? clearance : -clearance);
+    const [atA, atB] = spans.map(([first, last]) => (first + last) / 2 + (isHorizontal ? offsetY : offsetX));
     const [start, end] = isHorizontal
       ? [
           { x: a.x + a.width, y: atA ?? 0 },
@@ -221,10 +221,10 @@ export function replacedLinks(
   // A member that is absent has no card, but its links are drawn with those of its group.
   const shownAs = (id: string): string =>
     cardOf(cards, id) ? id : (nodes.find((one) => one.id === id)?.group ?? id);
-  const lost = arrows.filter(({ fate, isCut }) => fate === 'lost' && !isCut);
+  const lostArrows = arrows.filter(({ fate, isCut }) => fate === 'lost' && !isCut);
   return links.flatMap(({ from, to }, link): [number, boolean][] => {
     const isAmong = (some: readonly Arrow[]): boolean => hasArrows(some, cards, shownAs(from), shownAs(to));
-    return isAmong(arrows) ? [[link, isAmong(lost)]] : [];
+    return isAmong(arrows) ? [[link, isAmong(lostArrows)]] : [];
   });
 }
 
@@ -251,13 +251,13 @@ export function drawArrows(arrows: readonly ArrowView[], cards: readonly Card[])
     const [from, to] = [cardOf(cards, arrow.from), cardOf(cards, arrow.to)];
     if (!from || !to || from === to || !areNeighbours(from, to, cards)) continue;
     const [a, b] = inOrder(from, to);
-    const own = [...(pairs.get(`${a.id} ${b.id}`)?.own ?? []), { ...arrow, isBack: from === b }];
-    pairs.set(`${a.id} ${b.id}`, { a, b, own });
+    const pairArrows = [...(pairs.get(`${a.id} ${b.id}`)?.own ?? []), { ...arrow, isBack: from === b }];
+    pairs.set(`${a.id} ${b.id}`, { a, b, own: pairArrows });
   }
-  return [...pairs.values()].flatMap(({ a, b, own }) => arrowsBetween(a, b, own));
+  return [...pairs.values()].flatMap(({ a, b, own: pairArrows }) => arrowsBetween(a, b, pairArrows));
 }
 
-const FATES = {
+const FATE_SENTENCES = {
   'on-its-way': ' It is in flight.',
   lost: ' It is lost.',
   'turned-back': ' It is rejected.',
@@ -266,5 +266,5 @@ const FATES = {
 /** Describes an arrow for screen readers. */
 export function describeArrow({ from, to, text: wordings, fate, note }: Arrow): string {
   const why = note ? ` (${note.split('|')[0]})` : '';
-  return `${from} to ${to}: ${wordings.split('|')[0]}${why}.${fate ? FATES[fate] : ''}`;
+  return `${from} to ${to}: ${wordings.split('|')[0]}${why}.${fate ? FATE_SENTENCES[fate] : ''}`;
 }

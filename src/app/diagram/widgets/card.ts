@@ -1,7 +1,7 @@
 /** Draws the detail of an expanded card: its header, and its widgets side by side. Pure. */
 import { formatRate } from '../../../scenario/signal-format';
 import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from '../../../protocol/messages';
-import { formatReading, statusOf } from '../canvas/card-words';
+import { formatReading, statusOf } from '../canvas/card-text';
 import type { Box } from '../canvas/geometry';
 import type { Size } from '../../../ui/use-size';
 import { rendererOf, widgetsOf } from './renderers';
@@ -22,21 +22,21 @@ const GAP = 16;
 /** The space reserved for the icon left of the name, and for the close button at the right. */
 const RESERVED = { glyph: 24, button: 26 };
 /** A card below this height and of at least this width has its header left of the widgets. */
-const LOW = { height: 132, width: 480, head: 156 };
+const SHORT_CARD = { height: 132, width: 480, head: 156 };
 /** A card below this height has no space under its header, so it uses that layout from a smaller width. */
-const FLAT = { height: 50, width: 420 };
+const FLAT_CARD = { height: 50, width: 420 };
 const NAME_STYLE: TextStyle = { size: 17, ink: 'ink', isBold: true };
 
 /** The vertical centre of the title line, which also holds the icon and the close button. */
 export function headY({ height }: Size): number {
-  return height < LOW.height ? Math.min(20, height / 2) : 24;
+  return height < SHORT_CARD.height ? Math.min(20, height / 2) : 24;
 }
 
 interface Header {
   id: string;
   /** The fault, role or setting shown beside the name. */
   state: string;
-  stateType: TextStyle;
+  stateStyle: TextStyle;
   /** The headline metric. */
   said: LabelledValue | null;
   /** If set, the state is a role and is drawn on a chip of this colour. */
@@ -57,7 +57,7 @@ function headerOf({ summary, fault, details, width }: CardInput): Header {
   return {
     id: noun !== '' && width >= 260 ? `${noun} ${summary.id}` : summary.id,
     state: isFaulty ? state : chip || setting,
-    stateType: isFaulty
+    stateStyle: isFaulty
       ? { ink: 'you', isBold: true, size: 15 }
       : chip
         ? { size: 12, ink: summary.leads ? 'on-acc' : 'ink' }
@@ -67,53 +67,53 @@ function headerOf({ summary, fault, details, width }: CardInput): Header {
   };
 }
 
-function headerOnTop({ id, state, stateType, said, chip }: Header, size: Size): [Mark[], Box] {
+function headerOnTop({ id, state, stateStyle, said, chip }: Header, size: Size): [Mark[], Box] {
   const [y, left, right] = [headY(size), PAD + RESERVED.glyph, size.width - PAD - RESERVED.button];
   const nameEnd = left + widthOf(id, NAME_STYLE) + 12;
-  const large = size.height < LOW.height ? 18 : 24;
+  const valueSize = size.height < SHORT_CARD.height ? 18 : 24;
   const headlineWidth =
-    said && !(chip && labelledValueText(said) === '') ? labelledValueWidth(said, large) + 12 : 0;
+    said && !(chip && labelledValueText(said) === '') ? labelledValueWidth(said, valueSize) + 12 : 0;
   const marks: Mark[] = [text(id, { x: left, y }, NAME_STYLE)];
-  let below = y + large / 2 + 6;
-  const isBeside = nameEnd + headlineWidth <= right + 12;
-  if (said && isBeside) marks.push(...labelledValueMarks(said, { x: right, y }, large, 'end'));
-  const beside = fitText(
+  let contentTop = y + valueSize / 2 + 6;
+  const isValueBeside = nameEnd + headlineWidth <= right + 12;
+  if (said && isValueBeside) marks.push(...labelledValueMarks(said, { x: right, y }, valueSize, 'end'));
+  const stateMarks = fitText(
     [state],
     { x: nameEnd, y: y + 1 },
-    right - nameEnd - (isBeside ? headlineWidth : 0),
-    stateType,
+    right - nameEnd - (isValueBeside ? headlineWidth : 0),
+    stateStyle,
   );
-  if (chip && beside.length > 0)
+  if (chip && stateMarks.length > 0)
     marks.push(
-      box({ x: nameEnd - 6, y: y - 9, width: widthOf(state, stateType) + 12, height: 20 }, 10, {
+      box({ x: nameEnd - 6, y: y - 9, width: widthOf(state, stateStyle) + 12, height: 20 }, 10, {
         fill: chip,
       }),
     );
-  marks.push(...beside);
+  marks.push(...stateMarks);
   // A fault is always shown. Settings get a line of their own only in a tall card.
-  if (beside.length === 0 && state !== '' && (stateType.isBold || size.height >= 2.5 * LOW.height)) {
-    marks.push(...fitText([state], { x: PAD, y: below + 5 }, size.width - 2 * PAD, stateType));
-    below += 20;
+  if (stateMarks.length === 0 && state !== '' && (stateStyle.isBold || size.height >= 2.5 * SHORT_CARD.height)) {
+    marks.push(...fitText([state], { x: PAD, y: contentTop + 5 }, size.width - 2 * PAD, stateStyle));
+    contentTop += 20;
   }
-  if (said && !isBeside && size.height >= LOW.height && headlineWidth <= size.width - PAD) {
-    marks.push(...labelledValueMarks(said, { x: PAD, y: below + 10 }, large));
-    below += 30;
+  if (said && !isValueBeside && size.height >= SHORT_CARD.height && headlineWidth <= size.width - PAD) {
+    marks.push(...labelledValueMarks(said, { x: PAD, y: contentTop + 10 }, valueSize));
+    contentTop += 30;
   }
-  const bottom = size.height < LOW.height ? 8 : 12;
-  return [marks, { x: PAD, y: below, width: size.width - 2 * PAD, height: size.height - below - bottom }];
+  const bottom = size.height < SHORT_CARD.height ? 8 : 12;
+  return [marks, { x: PAD, y: contentTop, width: size.width - 2 * PAD, height: size.height - contentTop - bottom }];
 }
 
-function headerAtLeft({ id, state, stateType, said }: Header, size: Size): [Mark[], Box] {
+function headerAtLeft({ id, state, stateStyle, said }: Header, size: Size): [Mark[], Box] {
   const [y, left] = [headY(size), PAD + RESERVED.glyph];
-  const width = Math.max(LOW.head, left + widthOf(id, NAME_STYLE) + 8);
+  const width = Math.max(SHORT_CARD.head, left + widthOf(id, NAME_STYLE) + 8);
   const marks: Mark[] = [text(id, { x: left, y }, NAME_STYLE)];
   const showsHeadline =
     said !== null &&
     labelledValueText(said) !== '' &&
     labelledValueWidth(said, 18) <= width - PAD &&
-    size.height >= (stateType.isBold ? 84 : 58);
+    size.height >= (stateStyle.isBold ? 84 : 58);
   const lines = Math.floor((size.height - y - 16 - (showsHeadline ? 24 : 0)) / 16);
-  marks.push(...paragraph(state, { x: PAD, y: y + 20 }, width - PAD - 4, lines, stateType));
+  marks.push(...paragraph(state, { x: PAD, y: y + 20 }, width - PAD - 4, lines, stateStyle));
   if (showsHeadline) marks.push(...labelledValueMarks(said, { x: PAD, y: size.height - 17 }, 18));
   const right = size.width - PAD - RESERVED.button;
   return [marks, { x: width + 6, y: 8, width: right - width - 6, height: size.height - 16 }];
@@ -121,17 +121,17 @@ function headerAtLeft({ id, state, stateType, said }: Header, size: Size): [Mark
 
 /** Lays out the widgets side by side. If they do not fit, stacks them, or else drops the last one. */
 function boxesFor(widgets: readonly Widget[], room: Box): Box[] {
-  const wants = widgets.map((one) => rendererOf(one)?.widthNeeds(one, room.height) ?? { least: 0, grows: 1 });
-  const spare = room.width - GAP * (wants.length - 1) - wants.reduce((sum, { least }) => sum + least, 0);
-  if (spare < 0 && wants.length > 1) {
-    const height = (room.height - GAP * (wants.length - 1)) / wants.length;
+  const needs = widgets.map((one) => rendererOf(one)?.widthNeeds(one, room.height) ?? { least: 0, grows: 1 });
+  const spare = room.width - GAP * (needs.length - 1) - needs.reduce((sum, { least }) => sum + least, 0);
+  if (spare < 0 && needs.length > 1) {
+    const height = (room.height - GAP * (needs.length - 1)) / needs.length;
     if (height < 96) return boxesFor(widgets.slice(0, -1), room);
-    return wants.map((_, i) => ({ ...room, y: room.y + i * (height + GAP), height }));
+    return needs.map((_, i) => ({ ...room, y: room.y + i * (height + GAP), height }));
   }
-  const growth = wants.reduce((sum, { grows }) => sum + grows, 0);
+  const growth = needs.reduce((sum, { grows }) => sum + grows, 0);
   let { x } = room;
-  return wants.map(({ least, grows }) => {
-    const width = least + spare * (growth > 0 ? grows / growth : 1 / wants.length);
+  return needs.map(({ least, grows }) => {
+    const width = least + spare * (growth > 0 ? grows / growth : 1 / needs.length);
     x += width + GAP;
     return { ...room, x: x - width - GAP, width };
   });
@@ -140,7 +140,7 @@ function boxesFor(widgets: readonly Widget[], room: Box): Box[] {
 /** Draws a card as a phone. Returns null if its widget has no such form, or while the header must show a fault. */
 export function drawPhone(input: CardInput): Mark[] | null {
   const [only, other] = input.details.cards[input.summary.id]?.widgets ?? [];
-  if (!only || other || input.height < input.width || headerOf(input).stateType.isBold) return null;
+  if (!only || other || input.height < input.width || headerOf(input).stateStyle.isBold) return null;
   return rendererOf(only)?.asPhone?.(only, input, input.summary) ?? null;
 }
 
@@ -150,24 +150,24 @@ export function drawDetail(input: CardInput): Mark[] {
   const { summary, details, width, height } = input;
   const { widgets = [], strip } = details.cards[summary.id] ?? {};
   const side = widgets.map((one) => rendererOf(one)?.headSide?.(one)).find(Boolean);
-  const isLow =
-    (side ? side === 'left' : height < LOW.height) &&
-    width >= (height < FLAT.height ? FLAT.width : LOW.width);
-  const [head, free] = (isLow ? headerAtLeft : headerOnTop)(headerOf(input), input);
-  const [foot, room] = withStrip(strip, free);
-  const all = widgetsOf(details);
+  const hasHeaderAtLeft =
+    (side ? side === 'left' : height < SHORT_CARD.height) &&
+    width >= (height < FLAT_CARD.height ? FLAT_CARD.width : SHORT_CARD.width);
+  const [head, belowHeader] = (hasHeaderAtLeft ? headerAtLeft : headerOnTop)(headerOf(input), input);
+  const [stripMarks, room] = withStrip(strip, belowHeader);
+  const allWidgets = widgetsOf(details);
   const drawn = boxesFor(widgets, room).flatMap(({ x, y, ...size }, i) => {
     const data = widgets[i];
     if (!data) return [];
-    const place = {
+    const context = {
       ...size,
       nowUs: details.nowUs,
-      alike: all.filter(({ is }) => is === data.is),
+      alike: allWidgets.filter(({ is }) => is === data.is),
       signals: summary.signals,
     };
-    return group(`${data.is} ${i}`, { x, y }, rendererOf(data)?.draw(data, place) ?? []);
+    return group(`${data.is} ${i}`, { x, y }, rendererOf(data)?.draw(data, context) ?? []);
   });
-  return [...head, ...drawn, ...foot];
+  return [...head, ...drawn, ...stripMarks];
 }
 
 /** Describes the detail for screen readers: the header, then a sentence and list entries for each widget. */

@@ -65,12 +65,12 @@ export interface Group extends Point {
 
 export type Mark = Shape | Text | Dots | Group;
 
-export function line(legs: readonly PathSegment[], paint: Paint): Shape {
-  return { is: 'shape', legs, isClosed: false, ...paint };
+export function line(segments: readonly PathSegment[], paint: Paint): Shape {
+  return { is: 'shape', legs: segments, isClosed: false, ...paint };
 }
 
-export function outline(legs: readonly PathSegment[], paint: Paint): Shape {
-  return { is: 'shape', legs, isClosed: true, ...paint };
+export function outline(segments: readonly PathSegment[], paint: Paint): Shape {
+  return { is: 'shape', legs: segments, isClosed: true, ...paint };
 }
 
 /** The distance from a rounded corner to its Bézier control points, as a fraction of the radius. */
@@ -79,7 +79,7 @@ const CORNER_HANDLE = 0.448;
 export function box({ x, y, width, height }: Box, radius: number, paint: Paint): Shape {
   const r = Math.max(0, Math.min(radius, width / 2, height / 2));
   const [right, bottom, k] = [x + width, y + height, r * CORNER_HANDLE];
-  const legs: PathSegment[] = [
+  const segments: PathSegment[] = [
     [x + r, y],
     [right - r, y],
     [right - k, y, right, y + k, right, y + r],
@@ -90,7 +90,7 @@ export function box({ x, y, width, height }: Box, radius: number, paint: Paint):
     [x, y + r],
     [x, y + k, x + k, y, x + r, y],
   ];
-  return outline(legs, paint);
+  return outline(segments, paint);
 }
 
 /** The box of this size around a point. */
@@ -102,8 +102,8 @@ export function disc(middle: Point, radius: number, paint: Paint): Shape {
   return box(around(middle, 2 * radius), radius, paint);
 }
 
-export function text(words: string, { x, y }: Point, textStyle: TextStyle = {}): Text {
-  return { is: 'text', text: words, x, y, ...textStyle };
+export function text(content: string, { x, y }: Point, textStyle: TextStyle = {}): Text {
+  return { is: 'text', text: content, x, y, ...textStyle };
 }
 
 export function group(key: Group['key'], { x, y }: Point, marks: readonly Mark[]): Group {

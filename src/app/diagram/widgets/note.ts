@@ -13,17 +13,17 @@ interface Note {
 
 const BOLD = { size: 15, isBold: true } as const;
 
-/** Draws the first wording of the note that fits into `lines` lines, from `at` downwards. */
+/** Draws the first wording of the note that fits into `maxLines` lines, from `at` downwards. */
 export function noteMarks(
   note: Note | undefined,
   at: Point,
-  room: number,
-  lines = 1,
+  maxWidth: number,
+  maxLines = 1,
   textStyle: TextStyle = {},
 ): Text[] {
-  const all = { ...BOLD, ink: STRESS_INK[note?.stress ?? 'calm'], ...textStyle };
+  const mergedStyle = { ...BOLD, ink: STRESS_INK[note?.stress ?? 'calm'], ...textStyle };
   return (
-    note?.words.map((words) => paragraph(words, at, room, lines, all)).find(({ length }) => length > 0) ?? []
+    note?.words.map((words) => paragraph(words, at, maxWidth, maxLines, mergedStyle)).find(({ length }) => length > 0) ?? []
   );
 }
 
@@ -34,10 +34,10 @@ export function defenceMarks(
   { says, isOff }: { says: readonly string[]; isOff: boolean },
   width: number,
 ): Mark[] {
-  const place = { x: 1, y: 1, width: width - 2, height: 28 };
+  const bounds = { x: 1, y: 1, width: width - 2, height: 28 };
   return [
     box(
-      place,
+      bounds,
       8,
       isOff ? { stroke: 'you', thick: 2, dash: [6, 6] } : { stroke: 'ink', thick: 2, fill: 'hover' },
     ),

@@ -10,10 +10,10 @@ export type Tokens = (name: Ink | 'sans') => string;
 function drawShape(pen: Pen, shape: Shape, { x, y }: Point, tokens: Tokens): void {
   const { legs, isClosed, fill, tint = 1, stroke, thick = 1.5, dash = [] } = shape;
   pen.beginPath();
-  for (const [i, leg] of legs.entries()) {
-    if (leg.length === 6)
-      pen.bezierCurveTo(x + leg[0], y + leg[1], x + leg[2], y + leg[3], x + leg[4], y + leg[5]);
-    else pen[i === 0 ? 'moveTo' : 'lineTo'](x + leg[0], y + leg[1]);
+  for (const [i, segment] of legs.entries()) {
+    if (segment.length === 6)
+      pen.bezierCurveTo(x + segment[0], y + segment[1], x + segment[2], y + segment[3], x + segment[4], y + segment[5]);
+    else pen[i === 0 ? 'moveTo' : 'lineTo'](x + segment[0], y + segment[1]);
   }
   if (isClosed) pen.closePath();
   if (fill) {

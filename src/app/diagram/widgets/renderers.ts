@@ -18,7 +18,7 @@ export interface WidgetRenderer<I extends Widget> {
   /** The minimum useful width, and the widget's weight in sharing out the remaining width, like `flex-grow`. */
   widthNeeds: (data: I, height: number) => { least: number; grows: number };
   /** In a small space a widget shows fewer elements. It does not shrink its text. */
-  draw: (data: I, place: DrawContext<I>) => Mark[];
+  draw: (data: I, context: DrawContext<I>) => Mark[];
   /** Describes the widget for screen readers: a sentence, followed by list entries. */
   describe: (data: I, nowUs: number) => readonly string[];
   /** Fixes the side of the header in a wide card of any height, so that the widget aligns across cards. */
@@ -48,10 +48,10 @@ export function areRenderersLoaded(details: DetailsView): boolean {
 
 /** @param details `all` preloads every renderer, for a presentation that may expand any card while offline */
 export function loadRenderers(details?: DetailsView | 'all'): Promise<unknown[]> {
-  const wanted = details === 'all' ? null : new Set<string>(widgetsOf(details).map(({ is }) => is));
+  const neededNames = details === 'all' ? null : new Set<string>(widgetsOf(details).map(({ is }) => is));
   const loads = Object.entries(loaders).flatMap(([path, load]) => {
     const name = path.split('/')[1] ?? '';
-    return (wanted?.has(name) ?? true) ? load().then((drawer) => loaded.set(name, drawer)) : [];
+    return (neededNames?.has(name) ?? true) ? load().then((drawer) => loaded.set(name, drawer)) : [];
   });
   return Promise.all(loads);
 }

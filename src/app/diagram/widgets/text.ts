@@ -11,23 +11,23 @@ export function boxOf(mark: Text): Box {
   return { x: mark.x - left, y: mark.y - height / 2, width, height };
 }
 
-/** Draws the first of the alternative wordings that fits into `room` pixels, or nothing if none does. */
+/** Draws the first of the alternative wordings that fits into `maxWidth` pixels, or nothing if none does. */
 export function fitText(
   wordings: readonly string[],
   at: Point,
-  room: number,
+  maxWidth: number,
   textStyle: TextStyle = {},
 ): Text[] {
-  const words = wordings.find((one) => widthOf(one, textStyle) <= room);
+  const words = wordings.find((one) => widthOf(one, textStyle) <= maxWidth);
   return words ? [text(words, at, textStyle)] : [];
 }
 
-/** Wraps text into lines of at most `room` pixels. */
-export function wrapText(words: string, room: number, textStyle: TextStyle = {}): string[] {
+/** Wraps text into lines of at most `maxWidth` pixels. */
+export function wrapText(words: string, maxWidth: number, textStyle: TextStyle = {}): string[] {
   const lines: string[] = [];
   for (const word of words.split(' ')) {
     const longer = `${lines.at(-1) ?? ''} ${word}`;
-    if (lines.length > 0 && widthOf(longer, textStyle) <= room) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && widthOf(longer, textStyle) <= maxWidth) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;
@@ -37,12 +37,12 @@ export function wrapText(words: string, room: number, textStyle: TextStyle = {})
 export function paragraph(
   words: string,
   at: Point,
-  room: number,
+  maxWidth: number,
   maxLines: number,
   textStyle: TextStyle = {},
 ): Text[] {
-  const [lines, pitch] = [wrapText(words, room, textStyle), (textStyle.size ?? USUAL_SIZE) + 3];
-  if (lines.length > maxLines || lines.some((one) => widthOf(one, textStyle) > room)) return [];
+  const [lines, pitch] = [wrapText(words, maxWidth, textStyle), (textStyle.size ?? USUAL_SIZE) + 3];
+  if (lines.length > maxLines || lines.some((one) => widthOf(one, textStyle) > maxWidth)) return [];
   return lines.map((one, i) => text(one, { x: at.x, y: at.y + i * pitch }, textStyle));
 }
 
@@ -50,14 +50,14 @@ export const STRESS_INK: Readonly<Record<Stress, Ink>> = { calm: 'ink', warns: '
 
 function partsOf({ value, says, stress = 'calm' }: LabelledValue, size: number) {
   const number = formatNumber(value);
-  const big: TextStyle = { size, isBold: true, ink: STRESS_INK[stress] };
-  const small: TextStyle =
+  const numberStyle: TextStyle = { size, isBold: true, ink: STRESS_INK[stress] };
+  const labelStyle: TextStyle =
     stress === 'calm'
       ? {}
       : { ink: STRESS_INK[stress], isBold: number === '', size: number === '' ? 15 : 13 };
-  const first = number === '' ? 0 : widthOf(number, big) + 5;
+  const labelOffset = number === '' ? 0 : widthOf(number, numberStyle) + 5;
   const words = afterNumber(number, says);
-  return { number, words, big, small, first, width: first + widthOf(words, small) };
+  return { number, words, numberStyle, labelStyle, labelOffset, width: labelOffset + widthOf(words, labelStyle) };
 }
 
 export function labelledValueWidth(labelled: LabelledValue, size: number): number {
@@ -71,10 +71,10 @@ export function labelledValueMarks(
   size: number,
   align: TextStyle['align'] = 'start',
 ): Text[] {
-  const { number, words, big, small, first, width } = partsOf(labelled, size);
+  const { number, words, numberStyle, labelStyle, labelOffset, width } = partsOf(labelled, size);
   const x = at.x - { start: 0, middle: width / 2, end: width }[align];
   const y = at.y + (number === '' ? 0 : (size - USUAL_SIZE) * 0.35);
-  return [text(number, { x, y: at.y }, big), text(words, { x: x + first, y }, small)].filter(
+  return [text(number, { x, y: at.y }, numberStyle), text(words, { x: x + labelOffset, y }, labelStyle)].filter(
     (mark) => mark.text !== '',
   );
 }

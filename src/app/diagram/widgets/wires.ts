@@ -16,32 +16,32 @@ import type { Size } from '../../../ui/use-size';
 import type { Diagram } from '../layout/types';
 import { drawArrows, hasArrows } from './arrows';
 import { around, group, outline, type PathSegment, type Mark } from './marks';
-import { itemMarks, itemWidth } from './signs';
+import { itemMarks, itemWidth } from './icons';
 import { labelledValueMarks, labelledValueWidth } from './text';
 
 type Wire = DetailsView['wires'][number];
 
 const HEIGHT = 24;
 const CLEARANCE = 3;
-const STEP = 3;
+const SEARCH_STEP = 3;
 /** The box of a fault marker and its label, relative to the middle of the link. */
 const FAULT_BOX = { x: -36, y: -14, width: 72, height: 42 };
 /** The approximate maximum number of items on all links together. */
 const MAX_ITEMS = 14;
 const VALUE_FONT_SIZE = 20;
 
-/** The centre of a box placed `apart` pixels to the side of the point at `length` along a track. */
-function beside(track: Track, length: number, { width, height }: Size, apart: number): Point {
-  const share = length / track.length;
-  const [{ x, y }, heading] = [pointOnTrack(track, share, { x: 0, y: 0 }), headingOnTrack(track, share)];
+/** The centre of a box placed `gap` pixels to the side of the point at `length` along a track. */
+function pointBeside(track: Track, length: number, { width, height }: Size, gap: number): Point {
+  const fraction = length / track.length;
+  const [{ x, y }, heading] = [pointOnTrack(track, fraction, { x: 0, y: 0 }), headingOnTrack(track, fraction)];
   const [right, down] = [-Math.sin(heading), Math.cos(heading)];
-  const far = apart + (Math.abs(right) * width + Math.abs(down) * height) / 2;
-  return { x: x + right * far, y: y + down * far };
+  const distance = gap + (Math.abs(right) * width + Math.abs(down) * height) / 2;
+  return { x: x + right * distance, y: y + down * distance };
 }
 
 /** The point on the link itself. The track, along which dots travel, is offset from it. */
-function onWire(track: Track, share: number): Point {
-  return beside(track, share * track.length, { width: 0, height: 0 }, -TRACK_OFFSET);
+function onWire(track: Track, fraction: number): Point {
+  return pointBeside(track, fraction * track.length, { width: 0, height: 0 }, -TRACK_OFFSET);
 }
 
 function arrowhead(track: Track): Mark {
@@ -62,7 +62,7 @@ function drawOnWire(wire: Wire, track: Track, tryReserve: (box: Box) => boolean)
   const item = items.at(-1);
   if (!item) return [];
   const width = itemWidth(item);
-  const middle = CANDIDATE_POSITIONS.map((share) => onWire(track, share)).find((point) =>
+  const middle = CANDIDATE_POSITIONS.map((fraction) => onWire(track, fraction)).find((point) =>
     tryReserve(around(point, width + CLEARANCE, HEIGHT + CLEARANCE)),
   );
   if (!middle) return [];
@@ -86,8 +86,8 @@ function drawWire(
     if (!item) continue;
     const size = { width: itemWidth(item), height: HEIGHT };
     // Search for free space from the preferred position towards the receiver, then wrap around to the sender.
-    for (let more = 0; more < track.length; more += STEP) {
-      const middle = beside(track, (at + length / 2 + more) % track.length, size, 8);
+    for (let shift = 0; shift < track.length; shift += SEARCH_STEP) {
+      const middle = pointBeside(track, (at + length / 2 + shift) % track.length, size, 8);
       if (!tryReserve(around(middle, size.width + CLEARANCE, HEIGHT + CLEARANCE))) continue;
       marks.push(group(`${from} ${to} ${item.id}`, middle, itemMarks(item)));
       break;
@@ -97,7 +97,7 @@ function drawWire(
   if (marks.length > 0) marks.push(arrowhead(track));
   if (!said) return marks;
   const size = { width: labelledValueWidth(said, VALUE_FONT_SIZE), height: VALUE_FONT_SIZE };
-  const middle = beside(track, track.length / 2, size, HEIGHT + 15);
+  const middle = pointBeside(track, track.length / 2, size, HEIGHT + 15);
   return tryReserve(around(middle, size.width + CLEARANCE, size.height))
     ? [...marks, ...labelledValueMarks(said, middle, VALUE_FONT_SIZE, 'middle')]
     : marks;
@@ -110,23 +110,23 @@ export function drawWires(
   scene: Scene,
   diagram: Diagram,
 ): Mark[] {
-  const drawn = wires.flatMap((wire) => {
+  const visibleWires = wires.flatMap((wire) => {
     if (hasArrows(arrows, diagram.cards, wire.from, wire.to)) return [];
     const track = scene.tracks[links.findIndex(({ from, to }) => from === wire.from && to === wire.to)];
     return track && track.length > 0 ? [{ wire, track }] : [];
   });
-  const faults = drawn.flatMap(({ wire, track }) => {
+  const faults = visibleWires.flatMap(({ wire, track }) => {
     const { x, y } = pointOnTrack(track, 0.5, { x: 0, y: 0 });
     return wire.isFaulty ? [{ ...FAULT_BOX, x: x + FAULT_BOX.x, y: y + FAULT_BOX.y }] : [];
   });
-  const taken = [...(scene.covered ?? []), ...faults];
+  const occupied = [...(scene.covered ?? []), ...faults];
   const tryReserve = (box: Box): boolean => {
-    const isIn =
+    const isInBounds =
       box.x >= 0 && box.y >= 0 && box.x + box.width <= diagram.width && box.y + box.height <= diagram.height;
-    return isIn && !taken.some((other) => boxesOverlap(box, other)) && taken.push(box) > 0;
+    return isInBounds && !occupied.some((other) => boxesOverlap(box, other)) && occupied.push(box) > 0;
   };
-  const maxItems = Math.max(1, Math.round(MAX_ITEMS / drawn.length));
-  const items = drawn.flatMap(({ wire, track }) =>
+  const maxItems = Math.max(1, Math.round(MAX_ITEMS / visibleWires.length));
+  const items = visibleWires.flatMap(({ wire, track }) =>
     wire.isOnIt ? drawOnWire(wire, track, tryReserve) : drawWire(wire, track, maxItems, tryReserve),
   );
   return [...drawArrows(arrows, diagram.cards), ...items];

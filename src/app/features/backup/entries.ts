@@ -34,10 +34,10 @@ interface EntryKind {
 }
 
 const schemaFrom = (test: (value: unknown) => boolean) => v.pipe(v.unknown(), v.check(test));
-const amount = v.nullish(between(0, 1e15));
-const coordinate = between(-1e15, 1e15);
+const optionalCountSchema = v.nullish(between(0, 1e15));
+const coordinateSchema = between(-1e15, 1e15);
 
-const KINDS: readonly EntryKind[] = [
+const ENTRY_KINDS: readonly EntryKind[] = [
   {
     name: /^faultline\.system\.[\w-]+$/,
     category: 'system',
@@ -55,9 +55,9 @@ const KINDS: readonly EntryKind[] = [
     schema: v.strictObject({
       design: v.nullish(schemaFrom((design) => checkScenario(design).ok)),
       /** How many hints the user has revealed. */
-      hints: amount,
+      hints: optionalCountSchema,
       /** The lowest cost of a design that passed. */
-      best: amount,
+      best: optionalCountSchema,
     }),
     merge: mergeChallenge,
   },
@@ -103,7 +103,7 @@ const KINDS: readonly EntryKind[] = [
   {
     name: /^faultline\.layout\.[\w/-]+$/,
     category: 'layout',
-    schema: v.record(v.string(), v.object({ x: coordinate, y: coordinate })),
+    schema: v.record(v.string(), v.object({ x: coordinateSchema, y: coordinateSchema })),
     merge: mergeLayout,
   },
 ];
@@ -120,7 +120,7 @@ const EXCLUDED_KEYS: readonly [name: RegExp, why: string][] = [
 ];
 
 export const entryKindOf = (name: string): EntryKind | undefined =>
-  KINDS.find((kind) => kind.name.test(name));
+  ENTRY_KINDS.find((kind) => kind.name.test(name));
 
 export const exclusionReason = (name: string): string | undefined =>
   EXCLUDED_KEYS.find(([one]) => one.test(name))?.[1];

@@ -13,14 +13,14 @@ export const VERSION = 1;
 export const MAX_BACKUP_MB = 50;
 export const MAX_BACKUP_BYTES = MAX_BACKUP_MB * 1e6;
 
-const anObject = v.custom<Fields>((fields) => fields === fieldsOf(fields), 'must be an object');
-const runSchema = v.strictObject({ savedAtMs: timeSchema, changed: v.boolean(), moment: anObject });
+const objectSchema = v.custom<Fields>((fields) => fields === fieldsOf(fields), 'must be an object');
+const runSchema = v.strictObject({ savedAtMs: timeSchema, changed: v.boolean(), moment: objectSchema });
 const fileSchema = v.strictObject({
   faultline: v.literal('backup'),
   version: v.literal(VERSION),
   savedAtMs: timeSchema,
   /** The `localStorage` entries, by key. */
-  stored: anObject,
+  stored: objectSchema,
   progress: progressSchema,
   runs: v.array(runSchema, 'must be a list'),
 });
@@ -30,28 +30,28 @@ export type BackupRun = v.InferOutput<typeof runSchema>;
 
 /** On failure, `problem` completes the sentence "<file> was not opened: …". */
 export function readBackup(bytes: Uint8Array): Checked<Backup> {
-  const rejected = (problem: string): Checked<never> => ({ ok: false, problem });
+  const reject = (problem: string): Checked<never> => ({ ok: false, problem });
   const json = jsonOf(bytes);
   if (!json.ok) return json;
-  const { content, whereabouts } = json.value;
+  const { content, whereabouts: describeLocation } = json.value;
   const { version, progress } = fieldsOf(content);
   if (typeof version === 'number' && version > VERSION)
-    return rejected('a newer version of Faultline has saved it, so open it there.');
+    return reject('a newer version of Faultline has saved it, so open it there.');
   const parsed = v.safeParse(fileSchema, content, { abortEarly: true });
-  if (!parsed.success) return rejected(describeIssue(parsed.issues[0], 'backup', whereabouts));
+  if (!parsed.success) return reject(describeIssue(parsed.issues[0], 'backup', describeLocation));
   const problem =
-    outlawProblem({ progress }, 'backup', whereabouts) ?? findInvalidEntry(parsed.output, whereabouts);
-  return problem === null ? { ok: true, value: parsed.output } : rejected(problem);
+    outlawProblem({ progress }, 'backup', describeLocation) ?? findInvalidEntry(parsed.output, describeLocation);
+  return problem === null ? { ok: true, value: parsed.output } : reject(problem);
 }
 
-function findInvalidEntry({ stored, runs }: Backup, whereabouts: Whereabouts): string | null {
+function findInvalidEntry({ stored, runs }: Backup, describeLocation: Whereabouts): string | null {
   for (const [name, fields] of Object.entries(stored)) {
     if (isValidEntry(name, fields)) continue;
     const says = `its entry “${shorten(name)}” is ${entryKindOf(name) ? 'damaged' : 'unknown'}`;
-    return `${says}${whereabouts(['stored', name])}, so take another copy, or delete that entry.`;
+    return `${says}${describeLocation(['stored', name])}, so take another copy, or delete that entry.`;
   }
-  const at = runs.findIndex(({ moment }) => !checkMoment(moment).ok);
-  return at < 0
+  const index = runs.findIndex(({ moment }) => !checkMoment(moment).ok);
+  return index < 0
     ? null
-    : `its run ${at + 1} is damaged${whereabouts(['runs', at])}, so take another copy, or delete that run.`;
+    : `its run ${index + 1} is damaged${describeLocation(['runs', index])}, so take another copy, or delete that run.`;
 }

@@ -15,8 +15,8 @@ import type { RestorePlan } from './plan';
 export type Merge = (plan: RestorePlan, name: string, theirs: Fields) => boolean;
 
 const SYSTEM_PREFIX = 'faultline.system.';
-const FROM_BACKUP = ' (from a backup)';
-const FAILURES_KEPT = 5;
+const TITLE_SUFFIX = ' (from a backup)';
+const MAX_FAILING_RUNS = 5;
 
 const canonicalScenario = (scenario: unknown): string => canonical(parseStoredScenario(scenario));
 
@@ -32,9 +32,9 @@ function hasSystem(plan: RestorePlan, scenario: unknown): boolean {
 /**
  * Stores a scenario as a new user-built system, with a title suffix that distinguishes it from the browser's version.
  */
-function addCopy(plan: RestorePlan, drawing: unknown, savedAtMs: unknown): boolean {
-  const title = String(fieldsOf(drawing).title).slice(0, LIMITS.titleLength - FROM_BACKUP.length);
-  const scenario = { ...fieldsOf(drawing), title: title + FROM_BACKUP };
+function addCopy(plan: RestorePlan, source: unknown, savedAtMs: unknown): boolean {
+  const title = String(fieldsOf(source).title).slice(0, LIMITS.titleLength - TITLE_SUFFIX.length);
+  const scenario = { ...fieldsOf(source), title: title + TITLE_SUFFIX };
   if (hasSystem(plan, scenario)) return false;
   const id = randomId();
   plan.write(SYSTEM_PREFIX + id, { id, scenario, stamp: randomId(), savedAtMs });
@@ -65,9 +65,9 @@ export const mergeChallenge: Merge = (plan, name, theirs) => {
 };
 
 /** Drafts may have no timestamp, so the browser's draft is kept, and the backup's is stored under another key. */
-function mergeDraft(draftOf: (name: string) => string, contentOf: (fields: Fields) => string): Merge {
+function mergeDraft(draftKeyOf: (name: string) => string, contentOf: (fields: Fields) => string): Merge {
   return (plan, name, theirs) => {
-    const draft = draftOf(name);
+    const draft = draftKeyOf(name);
     const versions = [
       draft,
       draft.replace(/\.draft$/, '.replaced'),
@@ -104,7 +104,7 @@ function unionBy(ours: unknown, theirs: unknown, key: string): Fields[] {
 }
 
 export const mergeFailures: Merge = (plan, name, theirs) => {
-  plan.write(name, { runs: unionBy(plan.read(name).runs, theirs.runs, 'seed').slice(0, FAILURES_KEPT) });
+  plan.write(name, { runs: unionBy(plan.read(name).runs, theirs.runs, 'seed').slice(0, MAX_FAILING_RUNS) });
   return false;
 };
 
@@ -119,14 +119,14 @@ function mergeResults(ours: Result, theirs: Result): Result {
 /** Merges the progress in each guide (`walks`, identified by `mark`). The backup only fills in unanswered slides. */
 export const mergeGuideProgress: Merge = (plan, name, theirs) => {
   const ours = plan.read(name);
-  const walks = unionBy(ours.walks, theirs.walks, 'mark').map((walk) => {
-    const own = checkResult(walk.result);
-    const other = checkResult(toFieldsList(theirs.walks).find(({ mark }) => mark === walk.mark)?.result);
-    return own.ok && other.ok ? { ...walk, result: writeResult(mergeResults(own.value, other.value)) } : walk;
+  const progressByGuide = unionBy(ours.walks, theirs.walks, 'mark').map((guideProgress) => {
+    const own = checkResult(guideProgress.result);
+    const other = checkResult(toFieldsList(theirs.walks).find(({ mark }) => mark === guideProgress.mark)?.result);
+    return own.ok && other.ok ? { ...guideProgress, result: writeResult(mergeResults(own.value, other.value)) } : guideProgress;
   });
   plan.write(name, {
     name: typeof ours.name === 'string' && ours.name !== '' ? ours.name : theirs.name,
-    walks,
+    walks: progressByGuide,
   });
   return false;
 };

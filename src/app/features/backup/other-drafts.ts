@@ -2,8 +2,8 @@
 import { randomId } from '../../state/storage/drafts';
 import { keysWithPrefix } from '../../state/storage/storage';
 
-const OTHER = '.other.';
+const OTHER_VERSION_INFIX = '.other.';
 
-export const otherDraftKeys = (draft: string): string[] => keysWithPrefix(draft + OTHER).sort();
+export const otherDraftKeys = (draftKey: string): string[] => keysWithPrefix(draftKey + OTHER_VERSION_INFIX).sort();
 
-export const newOtherDraftKey = (draft: string): string => draft + OTHER + randomId();
+export const newOtherDraftKey = (draftKey: string): string => draftKey + OTHER_VERSION_INFIX + randomId();

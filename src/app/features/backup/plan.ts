@@ -17,35 +17,35 @@ export class RestorePlan {
   /** The time of the backup. */
   readonly savedAtMs: number;
   /** Counts the writes that change something. */
-  changes = 0;
-  private readonly planned = new Map<string, Fields>();
+  changeCount = 0;
+  private readonly pendingWrites = new Map<string, Fields>();
 
   constructor(savedAtMs: number) {
     this.savedAtMs = savedAtMs;
   }
 
   has(name: string): boolean {
-    return this.planned.has(name) || readText(name) !== null;
+    return this.pendingWrites.has(name) || readText(name) !== null;
   }
 
   read(name: string): Fields {
-    return this.planned.get(name) ?? loadFields(name, ENTRY_FORMAT);
+    return this.pendingWrites.get(name) ?? loadFields(name, ENTRY_FORMAT);
   }
 
-  keysStartingWith(start: string): string[] {
-    return [...keysWithPrefix(start), ...[...this.planned.keys()].filter((name) => name.startsWith(start))];
+  keysStartingWith(prefix: string): string[] {
+    return [...keysWithPrefix(prefix), ...[...this.pendingWrites.keys()].filter((name) => name.startsWith(prefix))];
   }
 
   /** Skips the write if it changes nothing, or if a newer version of the page has written the entry. */
   write(name: string, fields: Fields): void {
     if (isNewer(readText(name), ENTRY_FORMAT) || canonical(fields) === canonical(this.read(name))) return;
-    this.planned.set(name, fields);
-    this.changes++;
+    this.pendingWrites.set(name, fields);
+    this.changeCount++;
   }
 
   serialize(): Map<string, string> {
     return new Map(
-      [...this.planned].map(([name, fields]) => [name, serializeVersioned(fields, ENTRY_FORMAT)]),
+      [...this.pendingWrites].map(([name, fields]) => [name, serializeVersioned(fields, ENTRY_FORMAT)]),
     );
   }
 }

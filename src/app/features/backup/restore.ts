@@ -12,15 +12,15 @@ import { MAX_BACKUP_BYTES, MAX_BACKUP_MB, readBackup, type Backup } from './file
 import { requestPersistence } from '../../state/storage/persistence';
 import { RestorePlan } from './plan';
 import { newRuns } from './runs';
-import { NOTICE_TOPIC, describeItems, type BackupItem } from './words';
+import { NOTICE_TOPIC, describeItems, type BackupItem } from './describe-items';
 
-interface Restored {
+interface RestoreResult {
   items: BackupItem[];
   /** The number of entries of which the browser has a different version. */
   conflicts: number;
 }
 
-function planFor({ stored, progress, savedAtMs }: Backup): Restored & { texts: Map<string, string> } {
+function planFor({ stored, progress, savedAtMs }: Backup): RestoreResult & { texts: Map<string, string> } {
   const plan = new RestorePlan(savedAtMs);
   const items: BackupItem[] = [];
   let conflicts = 0;
@@ -29,13 +29,13 @@ function planFor({ stored, progress, savedAtMs }: Backup): Restored & { texts: M
   for (const name of Object.keys(stored)
     .sort()
     .sort((a, b) => isSystem(b) - isSystem(a))) {
-    const [kind, before] = [entryKindOf(name), plan.changes];
+    const [kind, changesBefore] = [entryKindOf(name), plan.changeCount];
     if (kind?.merge(plan, name, fieldsOf(stored[name]))) conflicts++;
-    if (kind && plan.changes > before) items.push([kind.category, name]);
+    if (kind && plan.changeCount > changesBefore) items.push([kind.category, name]);
   }
-  const before = plan.changes;
+  const changesBefore = plan.changeCount;
   for (const [name, fields] of mergedProgress(progress)) plan.write(name, fields);
-  if (plan.changes > before) items.push(['progress', '']);
+  if (plan.changeCount > changesBefore) items.push(['progress', '']);
   return { items, conflicts, texts: plan.serialize() };
 }
 
@@ -48,7 +48,7 @@ function storageError(why: StorageFailure): Checked<never> {
 }
 
 /** Writes to the database first, so that no `await` lies between planning the `localStorage` writes and making them. */
-async function restore(backup: Backup): Promise<Checked<Restored>> {
+async function restore(backup: Backup): Promise<Checked<RestoreResult>> {
   const databaseRuns = await allStoredDrafts().catch(() => null);
   const runs = newRuns(backup.runs, databaseRuns ?? []);
   try {
@@ -95,7 +95,7 @@ async function restoreAndNotify(file: File): Promise<void> {
     items.length > 0
       ? `Restored ${describeItems(items)}${conflictNote}.`
       : `This browser already has all that is in ${file.name}.`;
-  if (items.some(([thing]) => thing === 'system')) openRestoredSystem();
+  if (items.some(([category]) => category === 'system')) openRestoredSystem();
   if (items.length > 0) requestPersistence();
   notify(says, 'calm', undefined, NOTICE_TOPIC);
 }

@@ -17,13 +17,13 @@ export function storedRuns(databaseRuns: readonly StoredDraft[]): {
   const localRuns = allLocalDrafts().map(({ lab, text }) => parseStoredDraft(text, lab, 0).kept);
   const runs = new Map<string, BackupRun>();
   let unreadable = 0;
-  for (const kept of [...databaseRuns, ...localRuns].sort((a, b) => b.savedAtMs - a.savedAtMs)) {
-    const draft = readDraft(kept);
-    const key = draft.ok ? kept.lab + workFingerprint(draft.value.moment) : '';
+  for (const stored of [...databaseRuns, ...localRuns].sort((a, b) => b.savedAtMs - a.savedAtMs)) {
+    const draft = readDraft(stored);
+    const key = draft.ok ? stored.lab + workFingerprint(draft.value.moment) : '';
     if (!draft.ok) unreadable++;
     else if (!runs.has(key)) {
       const moment = { ...writeMoment(draft.value.moment) };
-      runs.set(key, { savedAtMs: kept.savedAtMs, changed: kept.changed !== 0, moment });
+      runs.set(key, { savedAtMs: stored.savedAtMs, changed: stored.changed !== 0, moment });
     }
   }
   return { runs, unreadable };
@@ -31,12 +31,12 @@ export function storedRuns(databaseRuns: readonly StoredDraft[]): {
 
 /** The runs of a backup that the browser lacks. Each gets a new id, so it replaces none. */
 export function newRuns(theirs: readonly BackupRun[], databaseRuns: readonly StoredDraft[]): StoredDraft[] {
-  const known = new Set(storedRuns(databaseRuns).runs.keys());
+  const knownKeys = new Set(storedRuns(databaseRuns).runs.keys());
   return theirs.flatMap(({ moment, changed, savedAtMs }) => {
-    const read = checkMoment(moment);
-    const key = read.ok ? read.value.lab + workFingerprint(read.value) : '';
-    if (!read.ok || known.has(key)) return [];
-    known.add(key);
-    return toStoredDraft(writeMoment(read.value), { id: randomId(), changed }, savedAtMs, []);
+    const parsed = checkMoment(moment);
+    const key = parsed.ok ? parsed.value.lab + workFingerprint(parsed.value) : '';
+    if (!parsed.ok || knownKeys.has(key)) return [];
+    knownKeys.add(key);
+    return toStoredDraft(writeMoment(parsed.value), { id: randomId(), changed }, savedAtMs, []);
   });
 }

@@ -11,9 +11,9 @@ import { isValidEntry, entryKindOf, exclusionReason } from './entries';
 import { MAX_BACKUP_BYTES, VERSION, type Backup } from './file';
 import { ENTRY_FORMAT } from './plan';
 import { storedRuns } from './runs';
-import { NOTICE_TOPIC, describeItems, type BackupItem } from './words';
+import { NOTICE_TOPIC, describeItems, type BackupItem } from './describe-items';
 
-const NO_DATABASE =
+const NO_DATABASE_WARNING =
   'The browser’s database could not be read, so recent runs may be missing: reload the page, and save again.';
 
 const blobOf = (backup: Backup): Blob =>
@@ -23,21 +23,21 @@ const blobOf = (backup: Backup): Blob =>
 async function currentBackup(): Promise<{ backup: Backup; leftOut: number; hasDatabase: boolean }> {
   if (useShare.getState().hasArrived) await autosaveNow();
   const databaseRuns = await allStoredDrafts().catch(() => null);
-  const { runs, unreadable: unread } = storedRuns(databaseRuns ?? []);
+  const { runs, unreadable } = storedRuns(databaseRuns ?? []);
   const names = keysWithPrefix('faultline.').filter((name) => exclusionReason(name) === undefined);
   const stored: Record<string, Fields> = {};
   for (const name of names.sort()) {
     const read = parseVersioned(readText(name) ?? '', ENTRY_FORMAT);
     if (read.ok && isValidEntry(name, read.value)) stored[name] = read.value;
   }
-  const head = { faultline: 'backup', version: VERSION, savedAtMs: Date.now() } as const;
-  const backup = { ...head, stored, progress: currentProgress(), runs: [...runs.values()] };
+  const header = { faultline: 'backup', version: VERSION, savedAtMs: Date.now() } as const;
+  const backup = { ...header, stored, progress: currentProgress(), runs: [...runs.values()] };
   // A larger file could not be restored. Only the runs from the database can take that much space.
   while (backup.runs.length > 0 && blobOf(backup).size > MAX_BACKUP_BYTES)
     backup.runs.length = Math.floor(backup.runs.length * 0.8);
   return {
     backup,
-    leftOut: unread + runs.size - backup.runs.length + names.length - Object.keys(stored).length,
+    leftOut: unreadable + runs.size - backup.runs.length + names.length - Object.keys(stored).length,
     hasDatabase: databaseRuns !== null,
   };
 }
@@ -58,12 +58,12 @@ export async function saveBackup(): Promise<void> {
   const name = `faultline-${day}.backup.json`;
   // An empty backup could overwrite a good one from the same day, which has the same file name.
   if (contents !== '') saveBlob(blobOf(backup), name);
-  const nothing = hasDatabase ? 'This browser has no work to save yet.' : 'Nothing was saved.';
+  const emptyMessage = hasDatabase ? 'This browser has no work to save yet.' : 'Nothing was saved.';
   const says =
-    contents === '' ? nothing : `Saved ${contents} in ${name}. Drop that file on the page to restore it.`;
+    contents === '' ? emptyMessage : `Saved ${contents} in ${name}. Drop that file on the page to restore it.`;
   const warnings = [
     ...(leftOut > 0 ? [`Left out as unreadable or too large: ${counted(leftOut, 'item')}.`] : []),
-    ...(hasDatabase ? [] : [NO_DATABASE]),
+    ...(hasDatabase ? [] : [NO_DATABASE_WARNING]),
   ];
   notify([says, ...warnings].join(' '), warnings.length > 0 ? 'warn' : 'calm', undefined, NOTICE_TOPIC);
 }

@@ -21,7 +21,7 @@ import { editCopy } from '../open-system/edit-copy';
 import { enterStage } from '../../state/stage';
 import { shareCommands } from '../share/actions';
 import { showCanvas, showPanel, type SheetId } from '../../state/sheet';
-import { nextSpeed, SPEED_STOPS } from '../timeline/speed';
+import { nextSpeed, SPEEDS } from '../timeline/speed';
 import type { ActionGroup, Command } from '../../state/actions/action';
 import {
   healEverything,
@@ -155,7 +155,7 @@ function timeCommands({ life, speed }: LabState): Command[] {
 
 function speedCommands(): Command[] {
   const make = commandFactory('Speed');
-  return SPEED_STOPS.map((stop) =>
+  return SPEEDS.map((stop) =>
     make(`speed ${stop}`, `Speed ${formatSpeed(stop)}`, () => {
       controller.setSpeed(stop);
     }),

@@ -28,13 +28,13 @@ const ShareDialog = lazyDialog(
   'Share this moment',
   async () => (await import('../share/share-dialog')).ShareDialog,
 );
-const KeptRuns = lazyDialog('Recent runs', async () => (await import('../share/kept-runs')).SavedRunsDialog);
+const RecentRuns = lazyDialog('Recent runs', async () => (await import('../share/kept-runs')).SavedRunsDialog);
 const Film = lazyDialog('Save a video', async () => (await import('../film/film-dialog')).FilmDialog);
 const Report = lazyDialog(
   'Break it for me',
   async () => (await import('../resilience/report-dialog')).ReportDialog,
 );
-const Rescue = lazyDialog(
+const NoReturnDialog = lazyDialog(
   'The point of no return',
   async () => (await import('../resilience/rescue-dialog')).RescueDialog,
 );
@@ -73,9 +73,9 @@ export function Dialogs({ drop = <FileDrop /> }) {
       {open === 'sides' && <PartitionDialog />}
       {open === 'trouble' && <FailureSearchDialog />}
       <ReportHost />
-      {open === 'rescue' && <Rescue />}
+      {open === 'rescue' && <NoReturnDialog />}
       {open === 'share' && <ShareDialog />}
-      {open === 'kept' && <KeptRuns />}
+      {open === 'kept' && <RecentRuns />}
       {open === 'film' && <Film />}
     </>
   );

@@ -13,13 +13,13 @@ const RESILIENCE_DIALOGS = [
 export function failureSearchCommands({ lab, opened }: LabState): Command[] {
   const outcomes = outcomesOf(lab?.outcomes ?? NONE, opened?.invariants ?? NONE);
   const group = 'Find a failure';
-  const refusal = outcomes.length > 0 ? null : 'This lab has no outcomes to search for.';
+  const disabledReason = outcomes.length > 0 ? null : 'This lab has no outcomes to search for.';
   const openSearch: Command = {
     id: 'trouble',
     group,
     title: 'Find a failure…',
     keywords: ['search', 'outcome', 'fuzz', 'seeds', 'invariant'],
-    refusal,
+    refusal: disabledReason,
     run: () => {
       openFailureSearch();
     },

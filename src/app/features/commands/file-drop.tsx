@@ -4,7 +4,7 @@ import { loadAndRun } from '../../state/loading/on-demand';
 import styles from './file-drop.module.css';
 import { FILE_INPUT_ID } from './pick-file';
 
-function open(files: readonly File[]): void {
+function loadAndOpenFiles(files: readonly File[]): void {
   void loadAndRun(
     'The code that opens files',
     () => import('./scenario-file'),
@@ -20,27 +20,27 @@ function isOverOtherDropTarget({ target }: DragEvent): boolean {
 
 /** Opens the files that the user selects or drops anywhere on the page. */
 export function FileDrop({
-  take = open,
+  take = loadAndOpenFiles,
   says = 'Drop a scenario, a recording, a guide or results to open them',
 }) {
-  const [isDraggingOver, setOver] = useState(false);
+  const [isDraggingOver, setDraggingOver] = useState(false);
   useEffect(() => {
     const onDragOver = (event: DragEvent): void => {
       if (event.dataTransfer?.types.includes('Files') !== true) return;
       if (isOverOtherDropTarget(event)) {
-        setOver(false);
+        setDraggingOver(false);
         return;
       }
       event.preventDefault();
       event.dataTransfer.dropEffect = 'copy';
-      setOver(true);
+      setDraggingOver(true);
     };
     const onDragLeave = (event: DragEvent): void => {
-      if (event.relatedTarget === null) setOver(false);
+      if (event.relatedTarget === null) setDraggingOver(false);
     };
     const onDrop = (event: DragEvent): void => {
       const files = [...(event.dataTransfer?.files ?? [])];
-      setOver(false);
+      setDraggingOver(false);
       if (files.length === 0 || isOverOtherDropTarget(event)) return;
       event.preventDefault();
       take(files);

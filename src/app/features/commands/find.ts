@@ -33,16 +33,16 @@ export interface CommandGroup {
 export function findCommands(commands: readonly Command[], text: string): CommandGroup[] {
   const query = text.trim();
   if (query === '') return groupCommands(commands.filter(({ group }) => !SEARCH_ONLY_GROUPS.has(group)));
-  const own = commands.map((command) => ({ command, score: scoreOf(command, query) }));
+  const textScores = commands.map((command) => ({ command, score: scoreOf(command, query) }));
   // A query that starts with a command's first word means that command, even with a typo later, so labs rank below it.
   const verb = `${query.toLowerCase().split(' ')[0] ?? ''} `;
-  const verbMatches = own.filter(
+  const verbMatches = textScores.filter(
     ({ command, score }) =>
       score >= MIN_SCORE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb),
   );
-  const labs = labScores(query, Math.min(MAX_LAB_SCORE, ...verbMatches.map(({ score }) => score * 0.9)));
-  const scored = own
-    .map(({ command, score }) => ({ command, score: Math.max(score, labs.get(command.id) ?? 0) }))
+  const labScoreById = labScores(query, Math.min(MAX_LAB_SCORE, ...verbMatches.map(({ score }) => score * 0.9)));
+  const scored = textScores
+    .map(({ command, score }) => ({ command, score: Math.max(score, labScoreById.get(command.id) ?? 0) }))
     .sort((a, b) => b.score - a.score);
   const threshold = Math.max(MIN_SCORE, (scored[0]?.score ?? 0) * MIN_RELATIVE_SCORE);
   const found = scored.filter(({ score }) => score >= threshold).slice(0, MAX_RESULTS);
@@ -50,11 +50,11 @@ export function findCommands(commands: readonly Command[], text: string): Comman
 }
 
 /** Scores by the id of the command that opens a lab. A lab must match most of the words, so `crash s9` finds none. */
-function labScores(query: string, best: number): Map<string, number> {
+function labScores(query: string, maxScore: number): Map<string, number> {
   const hits = searchLabs(query)
     .filter(({ share }) => share > 0.5)
     .slice(0, MAX_LAB_RESULTS);
-  return new Map(hits.map(({ lab, score }) => [`lab ${lab.id}`, (best * score) / (hits[0]?.score ?? 1)]));
+  return new Map(hits.map(({ lab, score }) => [`lab ${lab.id}`, (maxScore * score) / (hits[0]?.score ?? 1)]));
 }
 
 /** The score of a command for a query. Disabled commands, and those that replace the run, score lower. */

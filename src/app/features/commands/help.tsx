@@ -59,8 +59,8 @@ export function Help() {
 
 function Keys({ row: { commands, range } }: { row: KeyRow }) {
   const names = Object.keys(commands);
-  const shown = range ? [names[0] ?? '', names[names.length - 1] ?? ''] : names;
-  return shown.map((name, index) => (
+  const visibleKeys = range ? [names[0] ?? '', names[names.length - 1] ?? ''] : names;
+  return visibleKeys.map((name, index) => (
     <span key={name}>
       {index > 0 && (range ? ' … ' : ' ')}
       <Kbd>{formatKey(name)}</Kbd>

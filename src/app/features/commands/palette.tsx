@@ -22,7 +22,7 @@ export function Palette() {
   const [text, setText] = useState(useDialogs.getState().typed);
   // The state at the time of opening, so that the rows do not change while the user types.
   const [state] = useState(useLab.getState);
-  const example = state.opened?.nodes.findLast(({ id }) => isNodePresent(state, id))?.id ?? 's2';
+  const exampleNodeId = state.opened?.nodes.findLast(({ id }) => isNodePresent(state, id))?.id ?? 's2';
   const details = useDetails();
   const commands = useMemo(() => allCommands(state, details), [state, details]);
   const groups = useMemo(() => findCommands(commands, text), [commands, text]);
@@ -55,7 +55,7 @@ export function Palette() {
             <Menu.Input
               ref={input}
               className={styles.input}
-              placeholder={`Type a command, such as “crash ${example}”.`}
+              placeholder={`Type a command, such as “crash ${exampleNodeId}”.`}
               value={text}
               onValueChange={setText}
             />
@@ -108,18 +108,18 @@ function Item({ command }: { command: Command }) {
 function useDetails(): ReadonlyMap<string, NodeDetails> {
   const [details, setDetails] = useState<ReadonlyMap<string, NodeDetails>>(new Map());
   useEffect(() => {
-    let ended = false;
+    let isCancelled = false;
     const state = useLab.getState();
     const ids = (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isNodePresent(state, id));
     const requests = ids
       .slice(0, MAX_INSPECTED_NODES)
       .map((node) => controller.tryRequest('inspect', { node }));
     void Promise.all(requests).then((responses) => {
-      if (ended) return;
+      if (isCancelled) return;
       setDetails(new Map(responses.flatMap((one) => (one ? [[one.id, one] as const] : []))));
     });
     return () => {
-      ended = true;
+      isCancelled = true;
     };
   }, []);
   return details;

@@ -24,7 +24,7 @@ import { withGuides } from '../guide/with-guides';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { openOwnFile, readInWorker } from '../open-system/file';
 import { isProgressFile, loadProgress } from '../progress/file';
-import type { ErrorLocator } from '../../state/run/place';
+import type { ErrorLocator } from '../../state/run/run-position';
 import { notify } from '../../state/run/store';
 import { isKnownLab } from '../share/title';
 import { goToLab } from '../share/go-to-lab';
@@ -42,11 +42,11 @@ const RESULT_LINK = /(\/|%2F)r(\/|%2F)\d/i;
 async function restoreBackupsAmong(files: readonly File[]): Promise<File[]> {
   const others: File[] = [];
   for (const file of files) {
-    const start = await file
+    const firstBytes = await file
       .slice(0, MARK_BYTES)
       .arrayBuffer()
       .catch(() => null);
-    if (start && isBackup(new Uint8Array(start))) await loadBackup(file);
+    if (firstBytes && isBackup(new Uint8Array(firstBytes))) await loadBackup(file);
     else others.push(file);
   }
   return others;
@@ -60,10 +60,10 @@ export async function openFiles(dropped: readonly File[]): Promise<void> {
   const [file] = files;
   const bytes = file && (await bytesOf(file));
   if (!file || !bytes) return;
-  const read = bytes.ok ? readFile(file.name, bytes.value) : bytes;
+  const parsed = bytes.ok ? readFile(file.name, bytes.value) : bytes;
   const isInLab = useShare.getState().hasArrived;
   if (
-    (files.length > 1 || !(read.ok || (bytes.ok && hasNodes(bytes.value)))) &&
+    (files.length > 1 || !(parsed.ok || (bytes.ok && hasNodes(bytes.value)))) &&
     (await containResults(files))
   ) {
     addFiles(files);
@@ -74,7 +74,7 @@ export async function openFiles(dropped: readonly File[]): Promise<void> {
     await openFile(file);
     if (files.length > 1) notify(`One file opens at a time, so only ${file.name} was taken.`, 'warn');
   };
-  const lab = read.ok ? labOf(read.value) : OWN_LAB;
+  const lab = parsed.ok ? labOf(parsed.value) : OWN_LAB;
   if (isInLab || lab === OWN_LAB) await open();
   else if (isKnownLab(lab)) goToLab(lab, () => void open());
   else notify(`${file.name} was not opened: there is no lab called ${lab}.`, 'bad');
@@ -114,16 +114,16 @@ export async function openOnClassPage(files: readonly File[]): Promise<void> {
  */
 export async function openOnChallengePage(
   files: readonly File[],
-  take: (design: Scenario) => void,
+  onDesign: (design: Scenario) => void,
 ): Promise<void> {
   const file = files.length === 1 ? files[0] : undefined;
   const bytes = file && (await bytesOf(file));
   if (!file || !bytes?.ok || !hasNodes(bytes.value)) return openFiles(files);
-  const read = await readInWorker(file.name, bytes.value);
-  if (!read.ok) notify(read.problem, 'bad', undefined, file.name);
-  else if (!read.value.scenario) await openFiles(files);
+  const parsed = await readInWorker(file.name, bytes.value);
+  if (!parsed.ok) notify(parsed.problem, 'bad', undefined, file.name);
+  else if (!parsed.value.scenario) await openFiles(files);
   else {
-    take(read.value.scenario);
+    onDesign(parsed.value.scenario);
     notify(`${file.name} is now your design. Undo brings the old one back.`);
   }
 }

@@ -19,13 +19,13 @@ const SIDES: readonly (readonly [Side, string])[] = [
 
 /** The user picks a side for each node from a list, as an alternative to drawing the partition on the diagram. */
 export function PartitionDialog() {
-  const opened = useLab((state) => state.opened?.nodes) ?? NONE;
+  const allNodes = useLab((state) => state.opened?.nodes) ?? NONE;
   const [state] = useState(useLab.getState);
-  const nodes = opened.filter(({ id }) => isNodePresent(state, id));
+  const nodes = allNodes.filter(({ id }) => isNodePresent(state, id));
   const [sides, setSides] = useState<Readonly<Record<string, Side>>>({});
   const nodesOn = (side: Side): string[] => nodes.map(({ id }) => id).filter((id) => sides[id] === side);
   const [left, right] = [nodesOn('left'), nodesOn('right')];
-  const refusal = left.length > 0 && right.length > 0 ? null : 'Each side needs a node.';
+  const disabledReason = left.length > 0 && right.length > 0 ? null : 'Each side needs a node.';
   const splitInHalf = (): void => {
     const servers = nodes.filter(({ isSource }) => !isSource);
     const sideOf = (index: number): Side => (index < Math.floor(servers.length / 2) ? 'left' : 'right');
@@ -36,7 +36,7 @@ export function PartitionDialog() {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (refusal !== null) return;
+          if (disabledReason !== null) return;
           partition(left, right);
           closeDialogs();
         }}
@@ -74,7 +74,7 @@ export function PartitionDialog() {
             {left.join(', ') || 'nobody'} | {right.join(', ') || 'nobody'}
           </p>
           <Button onClick={closeDialogs}>Cancel</Button>
-          <Button type="submit" look={refusal === null ? 'primary' : 'plain'} refusal={refusal}>
+          <Button type="submit" look={disabledReason === null ? 'primary' : 'plain'} refusal={disabledReason}>
             Partition
           </Button>
         </div>

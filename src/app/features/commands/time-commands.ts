@@ -1,5 +1,5 @@
 /** Commands for undo, bookmarks, branches and *Run until*. */
-import { chooseNextMessage } from '../../diagram/canvas/letter/choose';
+import { selectNextMessage } from '../../diagram/canvas/letter/select-message';
 import { controller } from '../../state/run/controller';
 import { useHistory } from '../../state/run/history';
 import { redo, undo } from '../../state/run/log-changes';
@@ -19,19 +19,19 @@ function make(id: string, title: string, run: () => void, rest: CommandOptions =
 
 export function timeToolCommands(state: LabState): Command[] {
   const { past, future } = useHistory.getState();
-  const [last, next] = [past.at(-1)?.words, future.at(-1)?.words];
+  const [undoLabel, redoLabel] = [past.at(-1)?.words, future.at(-1)?.words];
   return [
     make('undo', 'Undo', () => void undo(), {
-      context: last,
-      refusal: last === undefined ? 'There is nothing to undo.' : null,
+      context: undoLabel,
+      refusal: undoLabel === undefined ? 'There is nothing to undo.' : null,
       keywords: ['take back'],
     }),
     make('redo', 'Redo', () => void redo(), {
-      context: next,
-      refusal: next === undefined ? 'There is nothing to redo.' : null,
+      context: redoLabel,
+      refusal: redoLabel === undefined ? 'There is nothing to redo.' : null,
     }),
     make('bookmark', 'Bookmark this moment', () => void addBookmark(), { keywords: ['mark', 'note'] }),
-    make('next message', 'Open the next message in flight', chooseNextMessage, {
+    make('next message', 'Open the next message in flight', selectNextMessage, {
       keywords: ['drop', 'delay', 'duplicate', 'deliver'],
     }),
     toolCommand('bookmarks', 'Bookmarks…', ['marks', 'notes']),
@@ -72,8 +72,8 @@ function toolCommand(id: 'bookmarks' | 'branches', title: string, keywords: read
 function untilCommands({ selection, opened }: LabState): Command[] {
   const node = selection?.kind === 'node' ? selection.id : null;
   const hasInvariants = (opened?.invariants.length ?? 0) > 0;
-  const until = (id: string, words: string, ...[condition]: [Parameters<typeof runUntil>[0]]): Command =>
-    make(`until ${id}`, `Run until ${words}`, () => void runUntil(condition, words));
+  const until = (id: string, description: string, ...[condition]: [Parameters<typeof runUntil>[0]]): Command =>
+    make(`until ${id}`, `Run until ${description}`, () => void runUntil(condition, description));
   return [
     until('mode', 'the next state transition', { kind: 'event', what: 'mode' }),
     until('loss', 'a message is lost', { kind: 'event', what: 'loss' }),

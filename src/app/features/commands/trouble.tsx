@@ -19,22 +19,22 @@ const MAX_FAULTS = 10;
 /** The dialog *Find a failure*: the user chooses an outcome, and workers search for a run with this outcome. */
 export function FailureSearchDialog() {
   const labId = useLab((state) => state.labId);
-  const declared = useLab((state) => state.lab?.outcomes) ?? NONE;
+  const labOutcomes = useLab((state) => state.lab?.outcomes) ?? NONE;
   const invariants = useLab((state) => state.opened?.invariants) ?? NONE;
-  const outcomes = outcomesOf(declared, invariants);
-  const [chosen, setChosen] = useState(useDialogs.getState().outcome);
+  const outcomes = outcomesOf(labOutcomes, invariants);
+  const [outcomeId, setOutcomeId] = useState(useDialogs.getState().outcome);
   const [runs, setRuns] = useState(DEFAULT_RUNS);
   const [maxFaults, setMaxFaults] = useState(DEFAULT_FAULTS);
   const [healed, setHealed] = useState(false);
   const busy = useFailureSearch((state) => state.stage !== 'idle');
   const says = useFailureSearch((state) => state.says);
-  const outcome = outcomes.find(({ id }) => id === chosen) ?? outcomes[0];
+  const outcome = outcomes.find(({ id }) => id === outcomeId) ?? outcomes[0];
   const healedId = useId();
   // Closing the dialog ends the search, so that its result does not replace the run later.
   useEffect(() => stopSearch, []);
-  const finding = !busy && says?.labId === labId ? says : null;
-  const start = async (from: number): Promise<void> => {
-    if (!outcome || !(await findFailure({ outcome, from, runs, maxFaults, healed }))) return;
+  const noMatchResult = !busy && says?.labId === labId ? says : null;
+  const start = async (firstSeed: number): Promise<void> => {
+    if (!outcome || !(await findFailure({ outcome, from: firstSeed, runs, maxFaults, healed }))) return;
     // The run stays paused, so that the user can look at the result.
     useDialogs.setState({ open: null, resume: false });
     showCanvas();
@@ -61,7 +61,7 @@ export function FailureSearchDialog() {
                 name="outcome"
                 checked={id === outcome?.id}
                 onChange={() => {
-                  setChosen(id);
+                  setOutcomeId(id);
                 }}
               />
               <span>
@@ -82,11 +82,11 @@ export function FailureSearchDialog() {
         </fieldset>
         <div className={styles.foot}>
           <Progress />
-          {finding && <p role="status">{finding.text}</p>}
+          {noMatchResult && <p role="status">{noMatchResult.text}</p>}
           <div className={styles.buttons}>
             <Button onClick={closeDialogs}>Close</Button>
-            {finding && finding.outcome === outcome?.id && (
-              <Button onClick={() => void start(finding.next)}>Continue from seed {finding.next}</Button>
+            {noMatchResult && noMatchResult.outcome === outcome?.id && (
+              <Button onClick={() => void start(noMatchResult.next)}>Continue from seed {noMatchResult.next}</Button>
             )}
             <Button
               type="submit"
@@ -133,13 +133,13 @@ function CountField({
 
 /** Shows the progress of the search. */
 function Progress() {
-  const { stage, runs, most } = useFailureSearch();
+  const { stage, runs, maxRuns } = useFailureSearch();
   if (stage === 'idle') return null;
   const text =
     stage === 'shrinking' ? 'Found. Removing faults that are not needed…' : `${counted(runs, 'run')}…`;
   return (
     <div className={styles.progress}>
-      <progress max={most} value={runs} aria-label="Runs tried" />
+      <progress max={maxRuns} value={runs} aria-label="Runs tried" />
       <p>{text}</p>
     </div>
   );

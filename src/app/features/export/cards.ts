@@ -8,7 +8,7 @@ import type { Diagram } from '../../diagram/layout/types';
 import { drawMarks, type Tokens } from '../../diagram/widgets/paint';
 import type { Pen } from '../../../ui/pen';
 
-export interface DiagramLayout {
+export interface PlacedDiagram {
   /** The positioned cards of the diagram. */
   picture: Diagram;
   scene: Scene;
@@ -24,11 +24,11 @@ interface CardContent {
 
 export function drawDetails(
   pen: Pen,
-  { picture, scene, links }: DiagramLayout,
+  { picture: diagram, scene, links }: PlacedDiagram,
   { summaries, details, faultOn }: CardContent,
   tokens: Tokens,
 ): void {
-  for (const card of picture.cards.filter(({ level }) => level === 'opened')) {
+  for (const card of diagram.cards.filter(({ level }) => level === 'opened')) {
     const summary = cardSummary(
       card.id,
       summaries.filter(({ id }) => card.nodes.includes(id)),
@@ -36,5 +36,5 @@ export function drawDetails(
     if (summary)
       drawMarks(pen, drawDetail({ ...card, summary, fault: faultOn(card.id), details }), tokens, card);
   }
-  drawMarks(pen, drawWires(details, links, scene, picture), tokens);
+  drawMarks(pen, drawWires(details, links, scene, diagram), tokens);
 }

@@ -22,12 +22,12 @@ function choice(id: string, title: string, save: (exports: Exports) => Promise<v
 }
 
 export const EXPORTS: readonly ExportChoice[] = [
-  choice('export topology svg', 'Topology as SVG', (to) => to.exportTopology('svg')),
-  choice('export topology png', 'Topology as PNG', (to) => to.exportTopology('png')),
-  choice('export space-time svg', 'Sequence diagram as SVG', (to) => to.exportSpaceTime('svg')),
-  choice('export space-time png', 'Sequence diagram as PNG', (to) => to.exportSpaceTime('png')),
-  choice('export shiviz', 'Trace as a ShiViz log', (to) => to.exportShiviz()),
-  choice('export metrics', 'Metrics as CSV', (to) => to.exportMetrics()),
+  choice('export topology svg', 'Topology as SVG', (module) => module.exportTopology('svg')),
+  choice('export topology png', 'Topology as PNG', (module) => module.exportTopology('png')),
+  choice('export space-time svg', 'Sequence diagram as SVG', (module) => module.exportSpaceTime('svg')),
+  choice('export space-time png', 'Sequence diagram as PNG', (module) => module.exportSpaceTime('png')),
+  choice('export shiviz', 'Trace as a ShiViz log', (module) => module.exportShiviz()),
+  choice('export metrics', 'Metrics as CSV', (module) => module.exportMetrics()),
   { id: 'export film', title: 'Video or GIF…', run: openVideoExport },
 ];
 

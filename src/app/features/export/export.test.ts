@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fileName } from './names';
 import { escapeXml, splitOpacity, SvgPen } from './svg-pen';
-import { frameOf } from './topology';
+import { paddedBoundsOf } from './topology';
 
 describe('names of files', () => {
   it('have the lab, the seed and the time', () => {
@@ -86,6 +86,6 @@ describe('the frame of a topology', () => {
       { x: 0, y: 10, width: 200, height: 100 },
       { x: 300, y: -50, width: 200, height: 100 },
     ];
-    expect(frameOf(boxes)).toEqual({ x: -40, y: -90, width: 580, height: 240 });
+    expect(paddedBoundsOf(boxes)).toEqual({ x: -40, y: -90, width: 580, height: 240 });
   });
 });

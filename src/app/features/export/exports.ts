@@ -1,7 +1,7 @@
 /** Exports the current run as files: images of the views, the trace as a log, the metrics as a table. */
 import type { ChartData, ShivizLog } from '../../../protocol/messages';
 import { fileStem } from '../../../scenario/file-names';
-import { shownSignals } from '../../charts/live/signal-figures';
+import { availableSignals } from '../../charts/live/signal-figures';
 import { csvOf } from '../../charts/csv';
 import { pointsFromPairs } from '../../charts/model/shapes';
 import { COUNTED_US } from '../../../scenario/signals';
@@ -21,7 +21,7 @@ import { drawMarks } from '../../diagram/widgets/paint';
 import { fileName, type NameParts } from './names';
 import { pngOf, saveBlob } from '../../../ui/save-file';
 import { SvgPen } from './svg-pen';
-import { frameOf } from './topology';
+import { paddedBoundsOf } from './topology';
 import { traceCard } from './trace-card';
 
 /** The source text of an SVG image, and its size. */
@@ -31,9 +31,9 @@ interface SvgImage {
   height: number;
 }
 
-function exportFileName(what: string, extension: string, span: Pick<NameParts, 'atUs' | 'toUs'>): string {
+function exportFileName(contentName: string, extension: string, span: Pick<NameParts, 'atUs' | 'toUs'>): string {
   const { labId, lab, spec } = useLab.getState();
-  return fileName({ labId: fileStem(labId, lab?.scenario), seed: spec?.seed ?? 0, what, extension, ...span });
+  return fileName({ labId: fileStem(labId, lab?.scenario), seed: spec?.seed ?? 0, what: contentName, extension, ...span });
 }
 
 function nowUs(): number {
@@ -43,11 +43,11 @@ function nowUs(): number {
 async function saveImage(
   drawing: SvgImage,
   format: 'svg' | 'png',
-  what: string,
+  contentName: string,
   span: { atUs: number; toUs?: number },
 ): Promise<void> {
   const blob = format === 'svg' ? new Blob([drawing.text], { type: 'image/svg+xml' }) : await pngOf(drawing);
-  saveBlob(blob, exportFileName(what, format, span));
+  saveBlob(blob, exportFileName(contentName, format, span));
 }
 
 /** Measures texts in the fonts of the browser. */
@@ -60,26 +60,26 @@ function createTextMeasurer(): ((font: string, text: string) => number) | null {
   };
 }
 
-function titleOf(what: string): string {
-  return `${useLab.getState().lab?.scenario.title ?? ''}: ${what} at ${formatMoment(nowUs())}`;
+function titleOf(contentName: string): string {
+  return `${useLab.getState().lab?.scenario.title ?? ''}: ${contentName} at ${formatMoment(nowUs())}`;
 }
 
 /** The topology as it is now. */
 export async function exportTopology(format: 'svg' | 'png'): Promise<void> {
-  const shown = shownTopology();
-  if (!shown?.placed || shown.boxes.size === 0) {
+  const topology = shownTopology();
+  if (!topology?.placed || topology.boxes.size === 0) {
     notify('Open the topology first: only a visible view can be saved.');
     return;
   }
   const state = useLab.getState();
-  const frame = frameOf(shown.boxes.values());
+  const frame = paddedBoundsOf(topology.boxes.values());
   const pen = new SvgPen(createTextMeasurer());
-  pen.fillStyle = shown.palette.ground;
+  pen.fillStyle = topology.palette.ground;
   pen.fillRect(frame.x, frame.y, frame.width, frame.height);
-  shown.drawInto(pen);
-  for (const card of shown.cardElements()) {
-    const place = shown.placed.picture.cards.find(({ id }) => id === card.getAttribute('data-id'));
-    if (place) traceCard(pen, card, place);
+  topology.drawInto(pen);
+  for (const card of topology.cardElements()) {
+    const cardBox = topology.placed.picture.cards.find(({ id }) => id === card.getAttribute('data-id'));
+    if (cardBox) traceCard(pen, card, cardBox);
   }
   const { details } = useDetails.getState();
   if (details) {
@@ -88,7 +88,7 @@ export async function exportTopology(format: 'svg' | 'png'): Promise<void> {
       details,
       faultOn: (id: string) => faultLabelOf(state, id),
     };
-    drawDetails(pen, { ...shown.placed, links: state.opened?.links ?? [] }, content, readTokens());
+    drawDetails(pen, { ...topology.placed, links: state.opened?.links ?? [] }, content, readTokens());
   }
   drawMarks(pen, useOverlay.getState().marks, readTokens());
   await saveImage({ ...frame, text: pen.file(frame, titleOf('topology')) }, format, 'topology', {
@@ -99,14 +99,14 @@ export async function exportTopology(format: 'svg' | 'png'): Promise<void> {
 /** Saves the visible part of the space-time diagram. */
 export async function exportSpaceTime(format: 'svg' | 'png'): Promise<void> {
   const { width, height } = useSpaceTime.getState();
-  const lens = currentViewport();
+  const viewport = currentViewport();
   if (width === 0 || !useSpaceTime.getState().data) {
     notify('Open the sequence diagram first: only a visible view can be saved.');
     return;
   }
   const pen = new SvgPen(createTextMeasurer());
-  drawSpaceTime(pen, lens, currentScene());
-  const { fromUs, toUs } = visibleRange(lens);
+  drawSpaceTime(pen, viewport, currentScene());
+  const { fromUs, toUs } = visibleRange(viewport);
   const text = pen.file({ x: 0, y: 0, width, height }, titleOf('space-time'));
   const span = { atUs: Math.max(0, fromUs), toUs: Math.min(toUs, nowUs()) };
   await saveImage({ width, height, text }, format, 'space-time', span);
@@ -115,8 +115,8 @@ export async function exportSpaceTime(format: 'svg' | 'png'): Promise<void> {
 /** Exports the trace for ShiViz: the range of the space-time view, or otherwise the whole run so far. */
 export async function exportShiviz(): Promise<void> {
   const { width, data } = useSpaceTime.getState();
-  const seen = width > 0 && data ? visibleRange(currentViewport()) : { fromUs: 0, toUs: Infinity };
-  const span = { fromUs: Math.max(0, seen.fromUs), toUs: Math.min(seen.toUs, nowUs()) };
+  const range = width > 0 && data ? visibleRange(currentViewport()) : { fromUs: 0, toUs: Infinity };
+  const span = { fromUs: Math.max(0, range.fromUs), toUs: Math.min(range.toUs, nowUs()) };
   const log = await controller.request('shiviz', span);
   if (!log) return;
   if (log.events === 0) {
@@ -141,13 +141,13 @@ function describeSavedLog({ events, isCut, fromUs, toUs }: ShivizLog): string {
 export async function exportMetrics(): Promise<void> {
   const specs = useLab.getState().lab?.charts ?? [];
   const range = { fromUs: 0, toUs: nowUs() };
-  const { scope, figures } = shownSignals();
+  const { scope, figures: metrics } = availableSignals();
   const [windows, data] = await Promise.all([
     controller.request('signals', { scope, per: 'window' }),
     controller.request('charts', { specs, ...range, stepUs: COUNTED_US }),
   ]);
   if (!windows || !data) return;
-  const signals = figures.map(({ chart, label, unit, signal }) => ({
+  const signals = metrics.map(({ chart, label, unit, signal }) => ({
     title: columnTitle(chart, label, unit),
     points: windows.map((window) => ({ us: window.toUs, value: window[signal] })),
   }));

@@ -1,7 +1,7 @@
 /** Builds the names of exported files from the lab, the seed and the time. Pure. */
 
 /** A time in a file name: `12.345s`. */
-function timeName(us: number): string {
+function formatSeconds(us: number): string {
   return `${Number((us / 1e6).toFixed(3))}s`;
 }
 
@@ -18,7 +18,7 @@ export interface NameParts {
 
 /** The name of an exported file, such as `load-balancing-seed7-12.345s-topology.svg`. */
 export function fileName({ labId, seed, what, atUs, toUs, extension }: NameParts): string {
-  const time = toUs === undefined ? timeName(atUs) : `${timeName(atUs)}-${timeName(toUs)}`;
+  const time = toUs === undefined ? formatSeconds(atUs) : `${formatSeconds(atUs)}-${formatSeconds(toUs)}`;
   const stem = [labId, `seed${seed}`, time, what].join('-');
   return `${stem.replace(/[^\p{L}\p{M}\p{N}_.-]+/gu, '_')}.${extension}`;
 }

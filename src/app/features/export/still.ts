@@ -59,77 +59,77 @@ const VIEWS: Readonly<Partial<Record<string, ViewStill>>> = {
   transactions: transactionsStill,
 };
 
-async function drawCards(moment: RunSnapshot, space: LayoutSpace): Promise<StillPart> {
-  const { lab, summaries } = moment;
-  const [{ opening = {} }, { nodes, links }] = [lab, moment.opened];
+async function drawCards(snapshot: RunSnapshot, space: LayoutSpace): Promise<StillPart> {
+  const { lab, summaries } = snapshot;
+  const [{ opening = {} }, { nodes, links }] = [lab, snapshot.opened];
   const { opened = [], cards = null } = opening;
-  const absent = summaries.flatMap(({ id, life }) => (life === 'absent' ? [id] : []));
-  const requestedNodes = diagramNodes(lab, nodes, { cards, opening, opened, absent });
+  const absentIds = summaries.flatMap(({ id, life }) => (life === 'absent' ? [id] : []));
+  const requestedNodes = diagramNodes(lab, nodes, { cards, opening, opened, absent: absentIds });
   const spaces = space.isPhone
     ? [{ ...DESKTOP_SIZE, lane: space.lane }]
-    : EXTRA_HEIGHTS.map((more) => ({ ...space, height: space.height + more }));
+    : EXTRA_HEIGHTS.map((extraHeight) => ({ ...space, height: space.height + extraHeight }));
   const layouts = spaces.map((one) => layOutDiagram(lab, requestedNodes, links, one, opening));
   const isShown = ({ id }: OpenedCard): boolean =>
     layouts.some((one) => one.cards.some((card) => card.id === id));
-  const seen = { ...moment, details: await moment.detailsOf(openedNodes(nodes, opened).filter(isShown)) };
-  await loadRenderers(seen.details);
-  const fitting = layouts.filter(({ pans }, i) => !pans || i === layouts.length - 1);
-  const draw = (picture: Diagram) => {
-    const part = space.isPhone ? drawColumn(seen, picture, space.width) : drawTopology(seen, picture);
-    return { ...part, cost: drawingCost(part, picture.height) };
+  const withDetails = { ...snapshot, details: await snapshot.detailsOf(openedNodes(nodes, opened).filter(isShown)) };
+  await loadRenderers(withDetails.details);
+  const fittingLayouts = layouts.filter(({ pans }, i) => !pans || i === layouts.length - 1);
+  const draw = (diagram: Diagram) => {
+    const part = space.isPhone ? drawColumn(withDetails, diagram, space.width) : drawTopology(withDetails, diagram);
+    return { ...part, cost: drawingCost(part, diagram.height) };
   };
-  const candidates = fitting.slice(0, 2).map(draw);
+  const candidates = fittingLayouts.slice(0, 2).map(draw);
   // The next height is tried only if the first layout had to omit a widget.
-  if (candidates[0]?.lacks) candidates.push(...fitting.slice(2, 3).map(draw));
+  if (candidates[0]?.lacks) candidates.push(...fittingLayouts.slice(2, 3).map(draw));
   return cheapest(candidates) ?? { marks: [], says: [] };
 }
 
 /** Places parts in a row or a column, centred on a common axis. */
 function joinParts(parts: readonly StillPart[], isColumn: boolean): StillPart {
-  let at = 0;
+  let offset = 0;
   const marks = parts.flatMap((part) => {
     const { x, y, width, height } = boundsOf(part.marks);
-    const corner = isColumn ? { x: -x - width / 2, y: at - y } : { x: at - x, y: -y - height / 2 };
-    at += (isColumn ? height : width) + GAP;
+    const corner = isColumn ? { x: -x - width / 2, y: offset - y } : { x: offset - x, y: -y - height / 2 };
+    offset += (isColumn ? height : width) + GAP;
     return flattenMarks(part.marks, corner);
   });
   return { marks, says: parts.flatMap(({ says }) => says) };
 }
 
 /** The lab's main view, and beside it the cards or a second view. On a phone they are stacked. */
-async function drawOverview(moment: RunSnapshot, space: LayoutSpace): Promise<StillPart> {
-  const { view, beside = '', cards, isColumn } = moment.lab.opening ?? {};
+async function drawOverview(snapshot: RunSnapshot, space: LayoutSpace): Promise<StillPart> {
+  const { view, beside = '', cards, isColumn } = snapshot.lab.opening ?? {};
   const { width, isPhone } = space;
   const viewWidth = isPhone || view?.share === 1 ? width : (width - GAP) * (view?.share ?? 0);
-  const shown = view && VIEWS[view.id]?.(moment, viewWidth);
-  if (!shown) return drawCards(moment, space);
-  if (view.share === 1) return shown;
-  const rest = {
+  const mainView = view && VIEWS[view.id]?.(snapshot, viewWidth);
+  if (!mainView) return drawCards(snapshot, space);
+  if (view.share === 1) return mainView;
+  const remainingSpace = {
     ...space,
     width: isPhone ? width : width - GAP - viewWidth,
     lane: isColumn ? cards : undefined,
   };
-  const other = VIEWS[beside]?.(moment, rest.width) ?? (await drawCards(moment, rest));
-  const whole = joinParts(view.isLeft ? [shown, other] : [other, shown], isPhone);
-  return { ...whole, says: beside === '' ? [...shown.says, ...other.says] : [...other.says, ...shown.says] };
+  const sidePart = VIEWS[beside]?.(snapshot, remainingSpace.width) ?? (await drawCards(snapshot, remainingSpace));
+  const overview = joinParts(view.isLeft ? [mainView, sidePart] : [sidePart, mainView], isPhone);
+  return { ...overview, says: beside === '' ? [...mainView.says, ...sidePart.says] : [...sidePart.says, ...mainView.says] };
 }
 
 /** Joins whole sentences, as many as fit in `MAX_ALT_LENGTH`. */
 function altTextOf(says: readonly string[]): string {
-  const sentences = [...new Set(says.filter(Boolean))].map((words) => words.replace(/[.;,\s]*$/, '.'));
+  const sentences = [...new Set(says.filter(Boolean))].map((sentence) => sentence.replace(/[.;,\s]*$/, '.'));
   return sentences.reduce(
     (all, one) => (all === '' || all.length + one.length < MAX_ALT_LENGTH ? `${all} ${one}`.trim() : all),
     '',
   );
 }
 
-export async function drawStill(moment: RunSnapshot, space: LayoutSpace): Promise<Still> {
-  const inner = space.width - 2 * MARGIN;
-  const whole = await drawOverview(moment, { ...space, width: inner });
+export async function drawStill(snapshot: RunSnapshot, space: LayoutSpace): Promise<Still> {
+  const innerWidth = space.width - 2 * MARGIN;
+  const overview = await drawOverview(snapshot, { ...space, width: innerWidth });
   // Outlines around the cards can exceed the width. If so, draw again in a narrower space.
-  const excess = Math.round(boundsOf(whole.marks).width) - inner;
+  const excess = Math.round(boundsOf(overview.marks).width) - innerWidth;
   const { marks, says } =
-    excess > 0 ? await drawOverview(moment, { ...space, width: inner - excess }) : whole;
+    excess > 0 ? await drawOverview(snapshot, { ...space, width: innerWidth - excess }) : overview;
   const { x, y, width, height } = boundsOf(marks);
   return {
     marks: flattenMarks(marks, { x: MARGIN - x, y: MARGIN - y }).map(compactMark),

@@ -3,7 +3,7 @@ import type { Pen } from '../../../ui/pen';
 import { widthOf } from '../../../ui/text-width';
 
 /** A number in the file, with at most two decimal places. */
-function n(value: number): string {
+function num(value: number): string {
   return String(Math.round(value * 100) / 100);
 }
 
@@ -33,7 +33,7 @@ export class SvgPen implements Pen {
   font = '12px sans-serif';
   textAlign: CanvasTextAlign = 'start';
   textBaseline: CanvasTextBaseline = 'alphabetic';
-  protected readonly parts: string[] = [];
+  protected readonly elements: string[] = [];
   private path: string[] = [];
   private dash: number[] = [];
   private readonly measure: ((font: string, text: string) => number) | null;
@@ -52,51 +52,51 @@ export class SvgPen implements Pen {
   }
 
   moveTo(x: number, y: number): void {
-    this.path.push(`M${n(x)} ${n(y)}`);
+    this.path.push(`M${num(x)} ${num(y)}`);
   }
 
   lineTo(x: number, y: number): void {
-    this.path.push(`${this.path.length === 0 ? 'M' : 'L'}${n(x)} ${n(y)}`);
+    this.path.push(`${this.path.length === 0 ? 'M' : 'L'}${num(x)} ${num(y)}`);
   }
 
   bezierCurveTo(ax: number, ay: number, bx: number, by: number, x: number, y: number): void {
-    this.path.push(`C${n(ax)} ${n(ay)} ${n(bx)} ${n(by)} ${n(x)} ${n(y)}`);
+    this.path.push(`C${num(ax)} ${num(ay)} ${num(bx)} ${num(by)} ${num(x)} ${num(y)}`);
   }
 
   arc(x: number, y: number, radius: number, from: number, to: number): void {
     const start = [x + radius * Math.cos(from), y + radius * Math.sin(from)] as const;
     this.lineTo(...start);
     const arcTo = (angle: number): void => {
-      const large = Math.abs(angle - from) > Math.PI && Math.abs(angle - from) < 2 * Math.PI ? 1 : 0;
+      const largeArcFlag = Math.abs(angle - from) > Math.PI && Math.abs(angle - from) < 2 * Math.PI ? 1 : 0;
       const sweep = to >= from ? 1 : 0;
-      const end = `${n(x + radius * Math.cos(angle))} ${n(y + radius * Math.sin(angle))}`;
-      this.path.push(`A${n(radius)} ${n(radius)} 0 ${large} ${sweep} ${end}`);
+      const end = `${num(x + radius * Math.cos(angle))} ${num(y + radius * Math.sin(angle))}`;
+      this.path.push(`A${num(radius)} ${num(radius)} 0 ${largeArcFlag} ${sweep} ${end}`);
     };
     // A full circle needs two arcs.
     if (Math.abs(to - from) >= 2 * Math.PI - 1e-9) {
       arcTo(from + (to - from) / 2);
-      this.path.push(`A${n(radius)} ${n(radius)} 0 1 1 ${n(start[0])} ${n(start[1])}`);
+      this.path.push(`A${num(radius)} ${num(radius)} 0 1 1 ${num(start[0])} ${num(start[1])}`);
     } else arcTo(to);
   }
 
   rect(x: number, y: number, width: number, height: number): void {
-    this.path.push(`M${n(x)} ${n(y)}h${n(width)}v${n(height)}h${n(-width)}Z`);
+    this.path.push(`M${num(x)} ${num(y)}h${num(width)}v${num(height)}h${num(-width)}Z`);
   }
 
   fill(): void {
-    this.parts.push(`<path d="${this.path.join('')}" ${this.paint('fill', this.fillStyle)}/>`);
+    this.elements.push(`<path d="${this.path.join('')}" ${this.paint('fill', this.fillStyle)}/>`);
   }
 
   stroke(): void {
-    const dash = this.dash.length > 0 ? ` stroke-dasharray="${this.dash.map(n).join(' ')}"` : '';
+    const dash = this.dash.length > 0 ? ` stroke-dasharray="${this.dash.map(num).join(' ')}"` : '';
     const cap = this.lineCap === 'butt' ? '' : ` stroke-linecap="${this.lineCap}"`;
-    const line = `${this.paint('stroke', this.strokeStyle)} stroke-width="${n(this.lineWidth)}"${dash}${cap}`;
-    this.parts.push(`<path d="${this.path.join('')}" fill="none" ${line}/>`);
+    const line = `${this.paint('stroke', this.strokeStyle)} stroke-width="${num(this.lineWidth)}"${dash}${cap}`;
+    this.elements.push(`<path d="${this.path.join('')}" fill="none" ${line}/>`);
   }
 
   fillRect(x: number, y: number, width: number, height: number): void {
-    const place = `x="${n(x)}" y="${n(y)}" width="${n(Math.max(0, width))}" height="${n(Math.max(0, height))}"`;
-    this.parts.push(`<rect ${place} ${this.paint('fill', this.fillStyle)}/>`);
+    const position = `x="${num(x)}" y="${num(y)}" width="${num(Math.max(0, width))}" height="${num(Math.max(0, height))}"`;
+    this.elements.push(`<rect ${position} ${this.paint('fill', this.fillStyle)}/>`);
   }
 
   setLineDash(dash: number[]): void {
@@ -113,11 +113,11 @@ export class SvgPen implements Pen {
           ? 'end'
           : 'start';
     // Some readers know only the alphabetic baseline.
-    const down = this.textBaseline === 'middle' ? size * 0.35 : this.textBaseline === 'top' ? size * 0.8 : 0;
-    const font = `font-family="${escapeXml(family)}" font-size="${n(size)}" font-weight="${weight}"`;
-    const length = width === undefined ? '' : ` textLength="${n(width)}" lengthAdjust="spacingAndGlyphs"`;
-    const place = `x="${n(x)}" y="${n(y + down)}" text-anchor="${anchor}"${length}`;
-    this.parts.push(`<text ${place} ${font} ${this.paint('fill', this.fillStyle)}>${escapeXml(text)}</text>`);
+    const baselineShift = this.textBaseline === 'middle' ? size * 0.35 : this.textBaseline === 'top' ? size * 0.8 : 0;
+    const font = `font-family="${escapeXml(family)}" font-size="${num(size)}" font-weight="${weight}"`;
+    const length = width === undefined ? '' : ` textLength="${num(width)}" lengthAdjust="spacingAndGlyphs"`;
+    const position = `x="${num(x)}" y="${num(y + baselineShift)}" text-anchor="${anchor}"${length}`;
+    this.elements.push(`<text ${position} ${font} ${this.paint('fill', this.fillStyle)}>${escapeXml(text)}</text>`);
   }
 
   measureText(text: string): { width: number } {
@@ -130,17 +130,17 @@ export class SvgPen implements Pen {
   private paint(name: 'fill' | 'stroke', style: string | CanvasGradient | CanvasPattern): string {
     const { colour, opacity } = splitOpacity(typeof style === 'string' ? style : '#000000');
     const alpha = opacity * this.globalAlpha;
-    return `${name}="${escapeXml(colour)}"${alpha < 1 ? ` ${name}-opacity="${n(alpha)}"` : ''}`;
+    return `${name}="${escapeXml(colour)}"${alpha < 1 ? ` ${name}-opacity="${num(alpha)}"` : ''}`;
   }
 
   /** The SVG file of everything that was drawn inside a frame. */
   file(frame: { x: number; y: number; width: number; height: number }, title: string): string {
-    const [x, y, width, height] = [n(frame.x), n(frame.y), n(frame.width), n(frame.height)];
+    const [x, y, width, height] = [num(frame.x), num(frame.y), num(frame.width), num(frame.height)];
     const size = `width="${width}" height="${height}" viewBox="${x} ${y} ${width} ${height}"`;
     return [
       `<svg xmlns="http://www.w3.org/2000/svg" ${size}>`,
       `<title>${escapeXml(title)}</title>`,
-      ...this.parts,
+      ...this.elements,
       '</svg>',
       '',
     ].join('\n');

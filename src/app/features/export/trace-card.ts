@@ -10,14 +10,14 @@ type ToImageBox = (rect: DOMRect) => Box;
 /** Icons and widgets cannot be traced as boxes and text, and an image needs no buttons. */
 const SKIPPED_ELEMENTS = 'svg, button, .visually-hidden';
 
-/** @param place the card's box in image coordinates */
-export function traceCard(pen: Pen, card: Element, place: Box): void {
+/** @param imageBox the card's box in image coordinates */
+export function traceCard(pen: Pen, card: Element, imageBox: Box): void {
   const screenRect = card.getBoundingClientRect();
   if (screenRect.width === 0) return;
-  const scale = place.width / screenRect.width;
+  const scale = imageBox.width / screenRect.width;
   const toImageBox: ToImageBox = ({ x, y, width, height }) => ({
-    x: place.x + (x - screenRect.x) * scale,
-    y: place.y + (y - screenRect.y) * scale,
+    x: imageBox.x + (x - screenRect.x) * scale,
+    y: imageBox.y + (y - screenRect.y) * scale,
     width: width * scale,
     height: height * scale,
   });
@@ -48,10 +48,10 @@ function traceElement(pen: Pen, element: Element, context: TraceContext): void {
   }
 }
 
-function drawBox(pen: Pen, place: Box, style: CSSStyleDeclaration): void {
+function drawBox(pen: Pen, imageBox: Box, style: CSSStyleDeclaration): void {
   const thick = parseFloat(style.borderLeftWidth);
   const [fill, stroke] = [hexOf(style.backgroundColor), hexOf(style.borderLeftColor)];
-  const shape = box(place, parseFloat(style.borderTopLeftRadius), {
+  const shape = box(imageBox, parseFloat(style.borderTopLeftRadius), {
     ...(!fill.endsWith('00') && { fill: 'panel' }),
     ...(thick > 0 && { stroke: 'link', thick }),
     ...(style.borderLeftStyle === 'dashed' && { dash: [5, 4] }),
@@ -96,8 +96,8 @@ function hexOf(colour: string): string {
   const scale = colour.startsWith('color(') ? 1 : 255;
   const channels = [red / scale, green / scale, blue / scale, alpha];
   return `#${channels
-    .map((share) =>
-      Math.round(share * 255)
+    .map((fraction) =>
+      Math.round(fraction * 255)
         .toString(16)
         .padStart(2, '0'),
     )

@@ -11,7 +11,7 @@ export interface Encoder {
 }
 
 /** The transparent palette index, after all colours. Such a pixel shows the previous frame. */
-const UNCHANGED = 255;
+const TRANSPARENT_INDEX = 255;
 const DO_NOT_DISPOSE = 1;
 
 const BACKGROUNDS = ['ground', 'panel', 'raised', 'hover', 'line', 'line2', 'acc2', 'on-acc'];
@@ -26,12 +26,12 @@ function buildPalette(pen: CanvasRenderingContext2D): number[][] {
     pen.fillRect(0, 0, 1, 1);
     return [...pen.getImageData(0, 0, 1, 1).data.slice(0, 3)];
   };
-  const shades = (ground: string, inks: string[], count: number): number[][] =>
-    inks
+  const shades = (background: string, foregrounds: string[], count: number): number[][] =>
+    foregrounds
       .map(rgb)
       .flatMap((to) =>
         Array.from({ length: count }, (_, step) =>
-          rgb(ground).map((part, i) => Math.round(part + (((to[i] ?? 0) - part) * (step + 1)) / count)),
+          rgb(background).map((channel, i) => Math.round(channel + (((to[i] ?? 0) - channel) * (step + 1)) / count)),
         ),
       );
   return [
@@ -46,21 +46,21 @@ export function gifEncoder(pen: CanvasRenderingContext2D): Encoder {
   const { width, height } = FILM_SIZE;
   const gif = GIFEncoder();
   const colours = buildPalette(pen);
-  let before: Uint32Array | null = null;
+  let previousFrame: Uint32Array | null = null;
   return {
     extension: 'gif',
     addFrame: () => {
       const { data } = pen.getImageData(0, 0, width, height);
-      const [now, pixels] = [new Uint32Array(data.buffer), applyPalette(data, colours)];
-      if (before) for (let i = 0; i < now.length; i++) if (now[i] === before[i]) pixels[i] = UNCHANGED;
+      const [frame, pixels] = [new Uint32Array(data.buffer), applyPalette(data, colours)];
+      if (previousFrame) for (let i = 0; i < frame.length; i++) if (frame[i] === previousFrame[i]) pixels[i] = TRANSPARENT_INDEX;
       gif.writeFrame(pixels, width, height, {
-        palette: before ? undefined : colours,
+        palette: previousFrame ? undefined : colours,
         delay: FRAME_MS,
-        transparent: before !== null,
-        transparentIndex: UNCHANGED,
+        transparent: previousFrame !== null,
+        transparentIndex: TRANSPARENT_INDEX,
         dispose: DO_NOT_DISPOSE,
       });
-      before = now;
+      previousFrame = frame;
       return undefined;
     },
     finish: () => {

@@ -4,9 +4,9 @@ import { US_PER_S } from '../../../kernel/time';
 import { typedAmount } from '../../../scenario/typed';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
-import { useRowSetting } from '../../charts/live/use-row';
+import { useRowConfig } from '../../charts/live/use-row';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
-import type { DiagramContent } from '../../views/picture';
+import type { DiagramContent } from '../../views/view-layout';
 import { useOpenedCards, useShownView } from '../../diagram/detail/open-cards';
 import { useLab } from '../../state/run/store';
 import { COMPARISON_VIEWS, TOPOLOGY } from '../../state/view-choice';
@@ -27,8 +27,8 @@ const DEFAULT_LENGTH_SEC = 10;
 
 /** Rounds up to 0.1 s: a run is often paused at a failure, and the film must not end just before it. */
 const secondsRoundedUp = (us: number): number => Math.ceil((10 * us) / US_PER_S) / 10;
-const parseAmount = (status: string, unit: string): number =>
-  typedAmount(status.replace(',', '.'), { unit, max: Infinity });
+const parseAmount = (text: string, unit: string): number =>
+  typedAmount(text.replace(',', '.'), { unit, max: Infinity });
 
 function defaultForm(): Record<(typeof FIELDS)[number][0], string> {
   const { position, speed } = useLab.getState();
@@ -43,16 +43,16 @@ function defaultForm(): Record<(typeof FIELDS)[number][0], string> {
 /** The open views and expanded cards. A film shows one run, so views that compare runs are left out. */
 function useFilmContent(): { shown: DiagramContent; leavesOut: boolean } {
   const views = useShownViews();
-  const canvas = useShownView(({ shown }) => shown);
-  const opening = canvas ? canvas.opening : views.opening;
+  const shownView = useShownView(({ shown: content }) => content);
+  const opening = shownView ? shownView.opening : views.opening;
   const opened = useOpenedCards(opening);
-  const open = views.open.filter((id) => !COMPARISON_VIEWS.includes(id));
-  const shown = {
-    open: open.length > 0 ? open : [TOPOLOGY],
+  const viewIds = views.open.filter((id) => !COMPARISON_VIEWS.includes(id));
+  const content = {
+    open: viewIds.length > 0 ? viewIds : [TOPOLOGY],
     opening: opening || opened.length > 0 ? { ...opening, opened } : null,
     cards: opening?.cards ?? null,
   };
-  return { shown, leavesOut: open.length < views.open.length };
+  return { shown: content, leavesOut: viewIds.length < views.open.length };
 }
 
 /** Asks for a time range and a speed, and shows the progress of the export. */
@@ -61,27 +61,27 @@ export function FilmDialog() {
   const [done, setProgress] = useState<number | null>(null);
   const [status, setStatus] = useState('');
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { shown, leavesOut } = useFilmContent();
-  const subject = useRowSetting('row')?.subject;
+  const { shown: content, leavesOut } = useFilmContent();
+  const subject = useRowConfig('row')?.subject;
   const endSec = useLab(({ headUs }) => secondsRoundedUp(headUs));
   const speed = parseAmount(form.speed, '×');
   const times = frameTimesOf(
     { fromSec: parseAmount(form.from, 's'), toSec: parseAmount(form.to, 's'), speed },
     endSec,
   );
-  const refusal = !times.ok ? times.problem : done === null ? null : 'The video is being rendered.';
-  const save = async (encode: typeof gifEncoder): Promise<void> => {
+  const disabledReason = !times.ok ? times.problem : done === null ? null : 'The video is being rendered.';
+  const save = async (createEncoder: typeof gifEncoder): Promise<void> => {
     if (!times.ok || !canvas.current || !subject) return;
     const dialog = useDialogs.getState();
-    const shouldContinue = (share: number): boolean => {
-      setProgress(share);
+    const shouldContinue = (fraction: number): boolean => {
+      setProgress(fraction);
       return useDialogs.getState() === dialog;
     };
     setProgress(0);
     const isSaved = await saveFilm(
-      { times: times.value, speed, shown, subject },
+      { times: times.value, speed, shown: content, subject },
       canvas.current,
-      encode,
+      createEncoder,
       shouldContinue,
     ).catch(() => false);
     setStatus(isSaved ? 'The video is saved.' : 'The video could not be made. Try a shorter time range.');
@@ -108,11 +108,11 @@ export function FilmDialog() {
         ))}
       </div>
       <div className={styles.row}>
-        <Button look="primary" refusal={refusal} onClick={() => void save(gifEncoder)}>
+        <Button look="primary" refusal={disabledReason} onClick={() => void save(gifEncoder)}>
           Save GIF
         </Button>
         {videoType() !== undefined && (
-          <Button refusal={refusal} onClick={() => void save(videoEncoder)}>
+          <Button refusal={disabledReason} onClick={() => void save(videoEncoder)}>
             Save video
           </Button>
         )}
@@ -124,7 +124,7 @@ export function FilmDialog() {
         className={styles.preview}
         hidden={done === null && status === ''}
       />
-      <p role="status">{refusal ?? status}</p>
+      <p role="status">{disabledReason ?? status}</p>
     </Dialog>
   );
 }

@@ -5,14 +5,14 @@
 import { fileStem } from '../../../scenario/file-names';
 import { lessonStepNarration, invitationOf } from '../../state/lesson/store';
 import type { Subject } from '../../charts/model/subject';
-import type { DiagramContent } from '../../views/picture';
+import type { DiagramContent } from '../../views/view-layout';
 import { fileName } from '../export/names';
 import { saveBlob } from '../../../ui/save-file';
 import { currentTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { useLab, type ResumePoint } from '../../state/run/store';
 import type { Encoder } from './encoders';
-import type { RenderIframe, FilmSpec, DrawFrame } from './shot';
+import type { RenderIframe, FilmSpec, DrawFrame } from './film-spec';
 import { FILM_SIZE } from './frame-times';
 
 /** How long to wait for the iframe's page to start. */
@@ -30,7 +30,7 @@ export interface Film {
 
 function filmSpecOf({ lab, spec }: ResumePoint, { times, speed, shown, subject }: Film): FilmSpec {
   const state = useLab.getState();
-  const invitation = [{ text: invitationOf(state)?.is ?? lab.scenario.title }];
+  const introCaption = [{ text: invitationOf(state)?.is ?? lab.scenario.title }];
   return {
     lab,
     spec,
@@ -43,20 +43,20 @@ function filmSpecOf({ lab, spec }: ResumePoint, { times, speed, shown, subject }
     captionAt: (us, narration) =>
       narration
         ? (lessonStepNarration({ ...state, position: { ...state.position, us } }) ?? narration).parts
-        : invitation,
+        : introCaption,
   };
 }
 
-function openRenderFrame(frame: HTMLIFrameElement, labId: string, shot: FilmSpec): Promise<DrawFrame> {
+function openRenderFrame(frame: HTMLIFrameElement, labId: string, filmSpec: FilmSpec): Promise<DrawFrame> {
   return new Promise((done, fail) => {
     const timer = setTimeout(fail, LOAD_TIMEOUT_MS);
-    const onReady: RenderIframe['onReady'] = (take) => {
+    const onReady: RenderIframe['onReady'] = (drawFrame) => {
       clearTimeout(timer);
-      done(take);
+      done(drawFrame);
     };
     // An iframe may not have exactly the URL of its parent page, hence the query string.
     const src = `${location.pathname}?film#/${labId}/embed`;
-    Object.assign(frame, FILM_SIZE, { shot, onReady, src, inert: true });
+    Object.assign(frame, FILM_SIZE, { shot: filmSpec, onReady, src, inert: true });
     frame.dataset.film = '';
     frame.style.cssText = 'position:fixed;top:0;left:0;border:0;opacity:0';
     document.body.append(frame);
@@ -71,20 +71,20 @@ function openRenderFrame(frame: HTMLIFrameElement, labId: string, shot: FilmSpec
 export async function saveFilm(
   film: Film,
   canvas: HTMLCanvasElement,
-  encode: (pen: CanvasRenderingContext2D) => Encoder,
-  shouldContinue: (share: number) => boolean,
+  createEncoder: (pen: CanvasRenderingContext2D) => Encoder,
+  shouldContinue: (progress: number) => boolean,
 ): Promise<boolean> {
   const [resumePoint, { times }] = [controller.resumePoint(), film];
   const pen = canvas.getContext('2d', { willReadFrequently: true });
   if (!resumePoint || !pen) return false;
-  const { addFrame: take, finish, extension: ending } = encode(pen);
+  const { addFrame, finish, extension } = createEncoder(pen);
   const frame = document.createElement('iframe');
   try {
     const draw = await openRenderFrame(frame, resumePoint.labId, filmSpecOf(resumePoint, film));
     for (const [i, us] of times.entries()) {
       if (!shouldContinue(i / times.length)) return false;
       await draw(us, pen);
-      await take();
+      await addFrame();
     }
   } finally {
     frame.remove();
@@ -98,7 +98,7 @@ export async function saveFilm(
       labId: fileStem(resumePoint.labId, resumePoint.lab.scenario),
       seed: resumePoint.spec.seed,
       what: 'film',
-      extension: ending,
+      extension,
       ...span,
     }),
   );

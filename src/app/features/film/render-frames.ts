@@ -16,8 +16,8 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { setOpenViews } from '../../state/open-views';
 import { VIEWS } from '../../views/views';
-import { captureElement } from './camera';
-import type { FilmSpec, DrawFrame } from './shot';
+import { captureElement } from './capture-element';
+import type { FilmSpec, DrawFrame } from './film-spec';
 
 /** What the film's page renders: the spec (`shot`), the caption (`line`) and the data of the charts (`row`). */
 export const useFilmFrame = create<{ shot: FilmSpec | null; line: Narration['parts']; row: Row | null }>(
@@ -31,29 +31,29 @@ export const useFilmFrame = create<{ shot: FilmSpec | null; line: Narration['par
 /** The space-time view delays its data request, by less than this. */
 const SLOW_VIEW_MS = 160;
 /** Recharts draws new data up to two animation frames after it receives them. */
-const QUIET_ROUNDS = 3;
+const SETTLE_FRAMES = 3;
 /** Give up waiting after this many animation frames. */
-const MAX_ROUNDS = 3_000;
+const MAX_WAIT_FRAMES = 3_000;
 
 const sleep = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 
 /**
  * Waits until the page has loaded and drawn everything that it needs.
- * @param quietRounds the number of consecutive animation frames without a DOM change or a request
+ * @param idleFramesNeeded the number of consecutive animation frames without a DOM change or a request
  */
-async function waitUntilSettled(root: HTMLElement, quietRounds: number): Promise<void> {
-  let quiet = 0;
-  const observer = new MutationObserver(() => (quiet = 0));
+async function waitUntilSettled(root: HTMLElement, idleFramesNeeded: number): Promise<void> {
+  let idleFrames = 0;
+  const observer = new MutationObserver(() => (idleFrames = 0));
   observer.observe(root, { subtree: true, childList: true, attributes: true, characterData: true });
   try {
-    for (let round = 0; quiet < quietRounds; round++) {
-      if (round > MAX_ROUNDS) throw new Error('The diagram does not settle.');
+    for (let frame = 0; idleFrames < idleFramesNeeded; frame++) {
+      if (frame > MAX_WAIT_FRAMES) throw new Error('The diagram does not settle.');
       const requestsBefore = controller.settledRequests;
-      quiet++;
+      idleFrames++;
       await new Promise(requestAnimationFrame);
       await sleep(0);
       const isLoading = document.fonts.status === 'loading' || root.querySelector('[data-loading]') !== null;
-      if (requestsBefore === null || requestsBefore !== controller.settledRequests || isLoading) quiet = 0;
+      if (requestsBefore === null || requestsBefore !== controller.settledRequests || isLoading) idleFrames = 0;
     }
   } finally {
     observer.disconnect();
@@ -64,9 +64,9 @@ async function waitUntilSettled(root: HTMLElement, quietRounds: number): Promise
  * Opens the film's run at its start time.
  * @throws Error when the run cannot be opened
  */
-export async function prepareFilm(shot: FilmSpec, root: HTMLElement): Promise<DrawFrame> {
-  const { lab, spec, shown, subject, selection, speed, fromUs } = shot;
-  overrideTheme(shot.theme);
+export async function prepareFilm(filmSpec: FilmSpec, root: HTMLElement): Promise<DrawFrame> {
+  const { lab, spec, shown, subject, selection, speed, fromUs } = filmSpec;
+  overrideTheme(filmSpec.theme);
   const at = { branch: spec.log.current, us: fromUs, events: Number.MAX_SAFE_INTEGER };
   if (!(await controller.open({ spec, at, playing: false }))) throw new Error('The run was not opened.');
   const scope = scopeOf(lab, shown.cards, subject.figure?.metric);
@@ -80,19 +80,19 @@ export async function prepareFilm(shot: FilmSpec, root: HTMLElement): Promise<Dr
   const charts = opened && new RowReader({ lab, opened, subject, shown: shown.cards, charts: 'row' });
   return async (us, pen) => {
     const isFirst = useFilmFrame.getState().shot === null;
-    const still = await controller.request('still', { us, speed, ...detailsRequest });
-    if (!still) throw new Error('The run has ended.');
-    await loadRenderers(still.details);
+    const snapshot = await controller.request('still', { us, speed, ...detailsRequest });
+    if (!snapshot) throw new Error('The run has ended.');
+    await loadRenderers(snapshot.details);
     const row = (await charts?.read()) ?? null;
     const failure = codeFailure(useLab.getState());
     useFilmFrame.setState({
-      shot,
+      shot: filmSpec,
       row,
-      line: failure ? [{ text: failure }] : shot.captionAt(us, still.narration),
+      line: failure ? [{ text: failure }] : filmSpec.captionAt(us, snapshot.narration),
     });
     if (isFirst) await waitUntilSettled(root, 12);
     if (shown.open.includes('space-time')) await sleep(SLOW_VIEW_MS);
-    await waitUntilSettled(root, QUIET_ROUNDS);
+    await waitUntilSettled(root, SETTLE_FRAMES);
     await captureElement(root, pen);
   };
 }

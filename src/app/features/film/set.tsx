@@ -2,12 +2,12 @@
 import { useEffect, useRef } from 'react';
 import { useSize } from '../../../ui/use-size';
 import { AllCharts } from '../../charts/live/chart-row';
-import { ViewLayout } from '../../views/picture';
+import { ViewLayout } from '../../views/view-layout';
 import { formatSince } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import styles from './set.module.css';
-import type { RenderIframe } from './shot';
+import type { RenderIframe } from './film-spec';
 import { FILM_SIZE } from './frame-times';
 import { prepareFilm, useFilmFrame } from './render-frames';
 
@@ -19,7 +19,7 @@ export function FilmPage() {
   const diagram = useRef<HTMLDivElement>(null);
   const height = useSize(diagram)?.height ?? DIAGRAM_SIZE.height;
   const hasArrived = useShare((share) => share.hasArrived);
-  const { shot, line, row } = useFilmFrame();
+  const { shot: filmSpec, line: caption, row: chartRow } = useFilmFrame();
   const clock = useLab(({ position }) => formatSince(position.us));
   useEffect(() => {
     const frame = window.frameElement as RenderIframe;
@@ -36,11 +36,11 @@ export function FilmPage() {
           scale: Math.min(1, DIAGRAM_SIZE.height / height),
         }}
       >
-        {shot && <ViewLayout width={DIAGRAM_SIZE.width} {...shot.shown} />}
+        {filmSpec && <ViewLayout width={DIAGRAM_SIZE.width} {...filmSpec.shown} />}
       </div>
       <div className={styles.caption}>
         <p>
-          {line.map(({ text, link }, i) =>
+          {caption.map(({ text, link }, i) =>
             link ? (
               <b key={i} className={'asked' in link ? styles.bad : undefined}>
                 {text}
@@ -53,7 +53,7 @@ export function FilmPage() {
         <span>{clock}</span>
       </div>
       <div className={styles.charts}>
-        {shot && row && <AllCharts row={row} lab={shot.lab} isLow={false} />}
+        {filmSpec && chartRow && <AllCharts row={chartRow} lab={filmSpec.lab} isLow={false} />}
       </div>
     </div>
   );

@@ -5,7 +5,7 @@ import { useCopy } from '../share/use-copy';
 
 /** If the browser denies access to the clipboard, it shows the text for copying by hand. */
 export function CopyButton({ text, children, ...rest }: { text: string } & ButtonProps) {
-  const { copy, copied, manualCopy: byHand } = useCopy(text);
+  const { copy, copied, manualCopy } = useCopy(text);
   const Icon = copied === null ? Copy : Check;
   return (
     <>
@@ -18,7 +18,7 @@ export function CopyButton({ text, children, ...rest }: { text: string } & Butto
       >
         <Icon size={14} aria-hidden="true" /> {copied === null ? children : 'Copied'}
       </Button>
-      {byHand}
+      {manualCopy}
     </>
   );
 }

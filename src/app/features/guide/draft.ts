@@ -7,39 +7,39 @@ import { writeMoment } from '../../../scenario/write-moment';
 import { otherDraftKeys } from '../backup/other-drafts';
 import { requestPersistence } from '../../state/storage/persistence';
 import { watchStorage, loadFields, saveFields, type StorageFormat } from '../../state/storage/storage';
-import { stopCandidatesOf, type StopChoices } from './make';
+import { slideCandidatesOf, type SlideChoices } from './make';
 
 export interface Draft {
   title: string;
-  choices: StopChoices;
+  choices: SlideChoices;
 }
 
 const DRAFT_FORMAT: StorageFormat = { subject: 'draft of a guide', version: 1, migrations: {} };
 
 // Only the shape is checked here: a draft may be unfinished. The guide that is made of it is checked in full.
-const [text, number] = [v.optional(v.string()), v.optional(v.number())];
-const fact = v.custom<Fact>((content) => typeof content === 'object' && content !== null);
-const answer = v.object({ text: v.string(), node: text, when: v.array(fact) });
-const aim = v.object({
+const [optionalText, optionalNumber] = [v.optional(v.string()), v.optional(v.number())];
+const factSchema = v.custom<Fact>((content) => typeof content === 'object' && content !== null);
+const answerSchema = v.object({ text: v.string(), node: optionalText, when: v.array(factSchema) });
+const aimSchema = v.object({
   says: v.string(),
   metric: v.string(),
   stat: v.picklist(['failed', 'count', 'last', 'mean', 'p95', 'broken']),
-  atLeast: number,
-  atMost: number,
+  atLeast: optionalNumber,
+  atMost: optionalNumber,
 });
-const choice = v.object({
-  caption: text,
-  task: text,
-  notes: text,
-  right: number,
-  question: v.optional(v.object({ asks: v.string(), answers: v.array(answer) })),
+const choiceSchema = v.object({
+  caption: optionalText,
+  task: optionalText,
+  notes: optionalText,
+  right: optionalNumber,
+  question: v.optional(v.object({ asks: v.string(), answers: v.array(answerSchema) })),
   goal: v.optional(
-    v.object({ says: v.string(), aims: v.array(aim), knobs: v.optional(v.array(v.string())), most: number }),
+    v.object({ says: v.string(), aims: v.array(aimSchema), knobs: v.optional(v.array(v.string())), most: optionalNumber }),
   ),
 });
 const storedDraftSchema = v.object({
   title: v.string(),
-  choices: v.record(v.string(), choice),
+  choices: v.record(v.string(), choiceSchema),
   moment: v.unknown(),
 });
 
@@ -50,9 +50,9 @@ function storageKeyOf(lab: string): string {
 export type StoredGuideDraft = Draft & { moment: Moment };
 
 export function parseGuideDraft(fields: unknown): StoredGuideDraft | null {
-  const read = v.safeParse(storedDraftSchema, fields);
-  const moment = read.success ? checkMoment(read.output.moment) : null;
-  return read.success && moment?.ok ? { ...read.output, moment: moment.value } : null;
+  const parsed = v.safeParse(storedDraftSchema, fields);
+  const moment = parsed.success ? checkMoment(parsed.output.moment) : null;
+  return parsed.success && moment?.ok ? { ...parsed.output, moment: moment.value } : null;
 }
 
 export function loadGuideDraft(lab: string): StoredGuideDraft | null {
@@ -69,26 +69,26 @@ export function otherDrafts(lab: string): { name: string; draft: StoredGuideDraf
 
 /** Swaps the lab's draft with another version, so that neither is lost. */
 export function swapDraft(lab: string, other: string): void {
-  const [own, taken] = [loadFields(storageKeyOf(lab), DRAFT_FORMAT), loadFields(other, DRAFT_FORMAT)];
-  saveFields(other, DRAFT_FORMAT, own);
-  saveFields(storageKeyOf(lab), DRAFT_FORMAT, taken);
+  const [current, swappedIn] = [loadFields(storageKeyOf(lab), DRAFT_FORMAT), loadFields(other, DRAFT_FORMAT)];
+  saveFields(other, DRAFT_FORMAT, current);
+  saveFields(storageKeyOf(lab), DRAFT_FORMAT, swappedIn);
 }
 
 /** @returns a function that stops watching */
-export const watchDrafts = (lab: string, changed: () => void): (() => void) =>
-  watchStorage(storageKeyOf(lab), changed);
+export const watchDrafts = (lab: string, onChange: () => void): (() => void) =>
+  watchStorage(storageKeyOf(lab), onChange);
 
 /** Omits captions that equal their bookmark's note, so that a later edit of the note takes effect. */
 export function saveGuideDraft({ title, choices }: Draft, moment: Moment): void {
-  const rest = { ...choices };
+  const storedChoices = { ...choices };
   for (const { us, note } of moment.log.bookmarks ?? [])
-    if (rest[us]?.caption === note) rest[us] = { ...rest[us], caption: undefined };
-  saveFields(storageKeyOf(moment.lab), DRAFT_FORMAT, { title, choices: rest, moment: writeMoment(moment) });
+    if (storedChoices[us]?.caption === note) storedChoices[us] = { ...storedChoices[us], caption: undefined };
+  saveFields(storageKeyOf(moment.lab), DRAFT_FORMAT, { title, choices: storedChoices, moment: writeMoment(moment) });
   requestPersistence();
 }
 
 /** Tells whether a draft was made for a run with this log: they have a slide in common. */
 export function isDraftOfRun(moment: Moment, log: InputLog): boolean {
-  const times = new Set(stopCandidatesOf(moment.log).map(({ us }) => us));
-  return stopCandidatesOf(log).some(({ us }) => times.has(us));
+  const times = new Set(slideCandidatesOf(moment.log).map(({ us }) => us));
+  return slideCandidatesOf(log).some(({ us }) => times.has(us));
 }

@@ -18,7 +18,7 @@ import { withSpecs, labStateWithKnobs, faultContextOf } from './knob-specs';
 import { tryGoal } from './player';
 import { useGuide, type Knobs } from '../../state/guide';
 
-const NONE: Knobs = {};
+const NO_KNOBS: Knobs = {};
 /** A longer list gets a search field. */
 const MAX_WITHOUT_SEARCH = 8;
 
@@ -43,28 +43,28 @@ function KnobList({
   lab: Lab;
   onTry?: () => void;
 }) {
-  const turned = useGuide((state) => state.turned[index] ?? NONE);
+  const changes = useGuide((state) => state.turned[index] ?? NO_KNOBS);
   const [search, setSearch] = useState('');
-  const [rejected, setRejected] = useState<{ target: string; why: string | null } | null>(null);
-  const { own, trouble, knobs } = useMemo(() => {
-    const { knobs: own, inputs } = stopSetup(lab, guide, index);
-    const trouble = faultContextOf(lab, inputs, guide.stops[index]?.atSec ?? 0);
-    return { own, trouble, knobs: withSpecs(allowedKnobs(trouble, goal)) };
+  const [rejection, setRejection] = useState<{ target: string; why: string | null } | null>(null);
+  const { own: base, trouble: faultContext, knobs } = useMemo(() => {
+    const { knobs: base, inputs } = stopSetup(lab, guide, index);
+    const faultContext = faultContextOf(lab, inputs, guide.stops[index]?.atSec ?? 0);
+    return { own: base, trouble: faultContext, knobs: withSpecs(allowedKnobs(faultContext, goal)) };
   }, [lab, guide, index, goal]);
-  const [before, now] = [labStateWithKnobs(own), labStateWithKnobs({ ...own, ...turned })];
-  const set = (to: Knobs): void => {
+  const [initial, current] = [labStateWithKnobs(base), labStateWithKnobs({ ...base, ...changes })];
+  const setChanges = (to: Knobs): void => {
     useGuide.setState((state) => ({ turned: { ...state.turned, [index]: to } }));
   };
-  const words = search.toLowerCase().split(/\s+/);
-  const shown = knobs.filter(({ target, section = '', spec }) => {
+  const searchTerms = search.toLowerCase().split(/\s+/);
+  const visibleKnobs = knobs.filter(({ target, section = '', spec }) => {
     const text = [target, section, spec.title, spec.help].join(' ').toLowerCase();
     // A short list shows inactive knobs too, because the goal may not include the knob that activates them.
     const isVisible =
-      target in turned || isKnobRelevant(now, target, spec) || knobs.length <= MAX_WITHOUT_SEARCH;
-    return isVisible && words.every((word) => text.includes(word));
+      target in changes || isKnobRelevant(current, target, spec) || knobs.length <= MAX_WITHOUT_SEARCH;
+    return isVisible && searchTerms.every((word) => text.includes(word));
   });
-  const count = Object.keys(turned).length;
-  const problem = knobsProblem(trouble, goal, turned);
+  const changeCount = Object.keys(changes).length;
+  const problem = knobsProblem(faultContext, goal, changes);
   return (
     <div className={styles.stack}>
       <p>
@@ -81,40 +81,40 @@ function KnobList({
           }}
         />
       )}
-      {shown.map(({ target, section, spec }, i) => {
-        const problemOf = (to: ParamValue): string | null => knobProblem(now, target, spec, to);
-        const turn = (to: ParamValue): void => {
-          const why = problemOf(to);
+      {visibleKnobs.map(({ target, section, spec }, i) => {
+        const validate = (to: ParamValue): string | null => knobProblem(current, target, spec, to);
+        const setValue = (to: ParamValue): void => {
+          const why = validate(to);
           // Read from the store: clicking one knob blurs another's field, so both can change before the next render.
-          const rest = Object.entries(useGuide.getState().turned[index] ?? NONE).filter(
+          const rest = Object.entries(useGuide.getState().turned[index] ?? NO_KNOBS).filter(
             ([one]) => one !== target,
           );
-          setRejected({ target, why });
+          setRejection({ target, why });
           if (why === null)
-            set({ ...Object.fromEntries(rest), ...(to !== knobValue(before, target) && { [target]: to }) });
+            setChanges({ ...Object.fromEntries(rest), ...(to !== knobValue(initial, target) && { [target]: to }) });
         };
         return (
           <div key={target} data-knob={target}>
-            {section !== undefined && section !== shown[i - 1]?.section && (
+            {section !== undefined && section !== visibleKnobs[i - 1]?.section && (
               <h3 className={styles.section}>{section}</h3>
             )}
-            <div className={classes(styles.knob, target in turned && styles.changed)}>
+            <div className={classes(styles.knob, target in changes && styles.changed)}>
               <KnobControl
                 spec={spec}
-                value={knobValue(now, target) ?? spec.default}
-                turn={turn}
-                problem={problemOf}
+                value={knobValue(current, target) ?? spec.default}
+                turn={setValue}
+                problem={validate}
               />
-              {rejected?.target === target && rejected.why !== null && (
+              {rejection?.target === target && rejection.why !== null && (
                 <p className={styles.error} role="alert">
-                  {rejected.why}
+                  {rejection.why}
                 </p>
               )}
             </div>
           </div>
         );
       })}
-      {shown.length === 0 && <p className={styles.hint}>No setting matches “{search}”.</p>}
+      {visibleKnobs.length === 0 && <p className={styles.hint}>No setting matches “{search}”.</p>}
       <div className={classes(styles.actions, styles.sticky)}>
         <div className={styles.buttons}>
           <Button
@@ -122,22 +122,22 @@ function KnobList({
             refusal={problem}
             onClick={() => {
               onTry?.();
-              void tryGoal(useGuide.getState().turned[index] ?? NONE);
+              void tryGoal(useGuide.getState().turned[index] ?? NO_KNOBS);
             }}
           >
             <Play size={14} aria-hidden="true" /> Try it
           </Button>
-          {count > 0 && (
+          {changeCount > 0 && (
             <Button
               onClick={() => {
-                set(NONE);
+                setChanges(NO_KNOBS);
               }}
             >
               <Undo2 size={14} aria-hidden="true" /> Reset all
             </Button>
           )}
           <span className={problem === null ? styles.hint : styles.error} role="status">
-            {problem ?? `${counted(count, 'setting')} changed`}
+            {problem ?? `${counted(changeCount, 'setting')} changed`}
           </span>
         </div>
       </div>

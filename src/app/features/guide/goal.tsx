@@ -7,14 +7,14 @@ import { allowedWords, judgedWords, verdictWords, type Judged } from '../../../s
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { useLab } from '../../state/run/store';
-import { runJob } from './do-job';
+import { runJob } from './run-job';
 import { GoalKnobs } from './goal-knobs';
 import styles from './guide-card.module.css';
 import { guideLab } from './player';
 import { useGuide, type AtStop } from '../../state/guide';
 import { VerdictLine } from './verdict-line';
 
-export function GoalPrompt({ guide, index, stop, goal }: AtStop & { goal: Goal }) {
+export function GoalPrompt({ guide, index, stop: slide, goal }: AtStop & { goal: Goal }) {
   const attempt = useGuide((state) => state.attempt);
   const submitted = useGuide((state) => state.judged[index]);
   const lab = useLab((state) => state.lab);
@@ -26,9 +26,9 @@ export function GoalPrompt({ guide, index, stop, goal }: AtStop & { goal: Goal }
         setBaseline({ goal, judged });
       });
   }, [lab, guide, index, goal]);
-  const isTrying = attempt?.isOver === false;
-  const shown = attempt?.judged ?? submitted;
-  const before = baseline?.goal === goal && baseline.judged && judgedWords(goal, baseline.judged);
+  const isAttemptRunning = attempt?.isOver === false;
+  const result = attempt?.judged ?? submitted;
+  const baselineText = baseline?.goal === goal && baseline.judged && judgedWords(goal, baseline.judged);
   const close = (): void => {
     setDialogOpen(false);
   };
@@ -38,33 +38,33 @@ export function GoalPrompt({ guide, index, stop, goal }: AtStop & { goal: Goal }
         Goal: {goal.says} {allowedWords(goal)}
       </h3>
       <div aria-live="polite">
-        {isTrying && <Progress fromSec={goal.fromSec} toSec={stop.atSec} />}
-        {!isTrying && shown && (
+        {isAttemptRunning && <Progress fromSec={goal.fromSec} toSec={slide.atSec} />}
+        {!isAttemptRunning && result && (
           <VerdictLine
             verdict={{
               about: goal.says,
-              outcome: shown.isMet ? 'good' : 'bad',
-              says: verdictWords(goal, shown),
+              outcome: result.isMet ? 'good' : 'bad',
+              says: verdictWords(goal, result),
             }}
           />
         )}
         <p className={styles.text}>
-          {before && `With no setting changed: ${before}.`}
-          {before && !shown && ' At least half of the successful requests must remain.'}
-          {!isTrying &&
+          {baselineText && `With no setting changed: ${baselineText}.`}
+          {baselineText && !result && ' At least half of the successful requests must remain.'}
+          {!isAttemptRunning &&
             submitted?.isMet &&
-            !shown?.isMet &&
+            !result?.isMet &&
             ' Your earlier attempt has met the goal, and it counts.'}
         </p>
       </div>
       <Button
-        className={submitted?.isMet && !isTrying ? styles.retry : styles.task}
+        className={submitted?.isMet && !isAttemptRunning ? styles.retry : styles.task}
         onClick={() => {
           setDialogOpen(true);
         }}
       >
         <SlidersHorizontal size={18} aria-hidden="true" />{' '}
-        {shown ? 'Try other settings…' : 'Change settings…'}
+        {result ? 'Try other settings…' : 'Change settings…'}
       </Button>
       {isDialogOpen && (
         <Dialog title="Change settings" onClose={close}>

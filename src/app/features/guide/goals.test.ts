@@ -25,11 +25,11 @@ describe('the goals of the maker', () => {
     const spec = onOff({ title: '', help: '', default: false });
     const best = await solveGoal({
       aims: [{ says: '', metric: '*', stat: 'failed', atMost: 0 }],
-      cure: {},
-      most,
+      fixKnobs: {},
+      maxChanges: most,
       knobsWith: (turned) =>
         ['n.a', 'n.b', 'n.c'].map((target) => ({ target, spec, value: turned[target] ?? false })),
-      judge: (turned) => {
+      evaluate: (turned) => {
         const failed = (turned['n.a'] ? 0 : 5) + (turned['n.c'] ? 0 : 2);
         return Promise.resolve({ isMet: failed === 0, figures: [failed], hung: 0, refusal: null });
       },

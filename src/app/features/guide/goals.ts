@@ -50,42 +50,42 @@ export interface SuggestedGoal {
 
 /**
  * Suggests goals with initial bounds. Those that the run misses come first.
- * @param figures the measured value of each aim of `candidateAims`
+ * @param measured the measured value of each aim of `candidateAims`
  */
-export function suggestGoals(aims: readonly Aim[], figures: Judged['figures']): SuggestedGoal[] {
-  const [failed = 0, answers = 0, time = 0] = figures.map((figure) => figure ?? 0);
+export function suggestGoals(aims: readonly Aim[], measured: Judged['figures']): SuggestedGoal[] {
+  const [failedCount = 0, successCount = 0, p95Ms = 0] = measured.map((value) => value ?? 0);
   const round = (value: number): number => Number(value.toPrecision(2));
-  const own = aims.slice(REQUEST_AIM_COUNT).map((aim, i): SuggestedGoal => {
-    const figure = figures[i + REQUEST_AIM_COUNT] ?? 0;
-    const atMost = aim.stat === 'last' ? Math.floor(round(figure / 4)) : 0;
+  const labGoals = aims.slice(REQUEST_AIM_COUNT).map((aim, i): SuggestedGoal => {
+    const value = measured[i + REQUEST_AIM_COUNT] ?? 0;
+    const atMost = aim.stat === 'last' ? Math.floor(round(value / 4)) : 0;
     const title = aim.stat === 'broken' ? `“${aim.says}” must hold` : `At most … ${aim.says}`;
-    return { title, aims: [{ ...aim, atMost }], isMissed: figure > atMost };
+    return { title, aims: [{ ...aim, atMost }], isMissed: value > atMost };
   });
-  const ofRequests: SuggestedGoal[] = [
+  const requestGoals: SuggestedGoal[] = [
     {
       title: 'No request may fail or hang, or only few',
       aims: [{ ...FAILED_REQUESTS, atMost: 0 }],
-      isMissed: failed > 0,
+      isMissed: failedCount > 0,
     },
-    ...own.filter(({ aims: [aim] }) => aim?.stat !== 'broken'),
-    ...own.filter(({ aims: [aim] }) => aim?.stat === 'broken'),
+    ...labGoals.filter(({ aims: [aim] }) => aim?.stat !== 'broken'),
+    ...labGoals.filter(({ aims: [aim] }) => aim?.stat === 'broken'),
     // Failed requests have no latency, so failures are bounded too: otherwise failing fast would meet the goal.
     {
       title: 'Low latency',
       aims: [
-        { ...P95_LATENCY, atMost: round(0.75 * time) },
-        { ...FAILED_REQUESTS, atMost: failed },
+        { ...P95_LATENCY, atMost: round(0.75 * p95Ms) },
+        { ...FAILED_REQUESTS, atMost: failedCount },
       ],
-      isMissed: time > 0,
+      isMissed: p95Ms > 0,
     },
     {
       title: 'Higher throughput',
-      aims: [{ ...SUCCESSFUL_REQUESTS, atLeast: Math.ceil(1.1 * answers) + 1 }],
+      aims: [{ ...SUCCESSFUL_REQUESTS, atLeast: Math.ceil(1.1 * successCount) + 1 }],
       isMissed: true,
     },
   ];
-  const offers = failed + answers > 0 ? ofRequests : own;
-  return offers.toSorted((a, b) => Number(b.isMissed) - Number(a.isMissed));
+  const suggestions = failedCount + successCount > 0 ? requestGoals : labGoals;
+  return suggestions.toSorted((a, b) => Number(b.isMissed) - Number(a.isMissed));
 }
 
 /** `No request may fail or hang.` */
@@ -96,9 +96,9 @@ export function describeGoal(aims: readonly Aim[]): string {
     if (atLeast !== undefined) return `At least ${figureWords(aim, atLeast)}.`;
     if (stat === 'failed' && atMost > 0 && says.endsWith(' failed'))
       return `At most ${figureWords(aim, atMost).replace(/failed$/, 'may fail or hang')}.`;
-    const hung = stat === 'failed' ? ' or hung' : '';
-    if (atMost > 0) return `At most ${figureWords(aim, atMost)}${hung}.`;
-    return stat === 'failed' && metric === '*' ? 'No request may fail or hang.' : `Zero ${says}${hung}.`;
+    const hungSuffix = stat === 'failed' ? ' or hung' : '';
+    if (atMost > 0) return `At most ${figureWords(aim, atMost)}${hungSuffix}.`;
+    return stat === 'failed' && metric === '*' ? 'No request may fail or hang.' : `Zero ${says}${hungSuffix}.`;
   });
   return sentences.join(' ');
 }
@@ -109,23 +109,23 @@ function candidateValues(spec: ParamSpec, value: ParamValue): ParamValue[] {
   if (spec.type === 'choice')
     return spec.options.map((option) => option.value).filter((one) => one !== value);
   if (spec.type === 'ref' || spec.type === 'name') return [];
-  const wanted = value === 0 ? [spec.default, spec.max / 100] : [Number(value) / 4, Number(value) * 4];
-  const fitting = wanted.map((one) =>
+  const unclamped = value === 0 ? [spec.default, spec.max / 100] : [Number(value) / 4, Number(value) * 4];
+  const clamped = unclamped.map((one) =>
     Math.min(spec.max, Math.max(spec.min, spec.integer ? Math.round(one) : one)),
   );
-  return [...new Set(fitting)].filter((one) => one !== value);
+  return [...new Set(clamped)].filter((one) => one !== value);
 }
 
 export interface GoalSearch {
   aims: readonly Aim[];
-  /** The knobs that have an effect once `turned` is applied, with their values then. */
-  knobsWith: (turned: Knobs) => { target: string; spec: ParamSpec; value: ParamValue }[];
+  /** The knobs that have an effect once `changedKnobs` is applied, with their values then. */
+  knobsWith: (changedKnobs: Knobs) => { target: string; spec: ParamSpec; value: ParamValue }[];
   /** The lab's own fix. */
-  cure: Knobs;
+  fixKnobs: Knobs;
   /** The maximum number of knobs that may be changed. */
-  most: number;
+  maxChanges: number;
   /** Evaluates the goal with these knobs. A null result cancels the search. */
-  judge: (knobs: Knobs) => Promise<Judged | null>;
+  evaluate: (knobs: Knobs) => Promise<Judged | null>;
 }
 
 export interface Solution {
@@ -145,16 +145,16 @@ const KNOB_TYPE_ORDER = ['switch', 'choice', 'number'];
 export async function solveGoal({
   aims,
   knobsWith,
-  cure,
-  most,
-  judge,
+  fixKnobs,
+  maxChanges,
+  evaluate,
 }: GoalSearch): Promise<Solution | null> {
-  const distance = ({ figures, refusal, shortfall }: Judged): number =>
+  const distance = ({ figures: measured, refusal, shortfall }: Judged): number =>
     aims.reduce((sum, { atLeast = -Infinity, atMost = Infinity }, i) => {
-      const figure = figures[i] ?? null;
-      return figure === null || refusal !== null || shortfall
+      const value = measured[i] ?? null;
+      return value === null || refusal !== null || shortfall
         ? Infinity
-        : sum + Math.max(0, figure - atMost, atLeast - figure);
+        : sum + Math.max(0, value - atMost, atLeast - value);
     }, 0);
   let best = null as Solution | null;
   let attempts = 0;
@@ -165,14 +165,14 @@ export async function solveGoal({
   ) {
     const from: Knobs = best?.knobs ?? {};
     base = from;
-    const singles = knobsWith(from)
+    const neighbours = knobsWith(from)
       .toSorted((a, b) => KNOB_TYPE_ORDER.indexOf(a.spec.type) - KNOB_TYPE_ORDER.indexOf(b.spec.type))
       .flatMap(({ target, spec, value }) =>
         candidateValues(spec, value).map((one) => ({ ...from, [target]: one })),
       );
-    for (const knobs of [...(round === 0 ? [from, cure] : []), ...singles]) {
-      if (Object.keys(knobs).length > most) continue;
-      const judged = attempts++ < MAX_ATTEMPTS ? await judge(knobs) : null;
+    for (const knobs of [...(round === 0 ? [from, fixKnobs] : []), ...neighbours]) {
+      if (Object.keys(knobs).length > maxChanges) continue;
+      const judged = attempts++ < MAX_ATTEMPTS ? await evaluate(knobs) : null;
       if (!judged) return best;
       if (judged.isMet) return { knobs, judged };
       if (!best || distance(judged) < distance(best.judged)) best = { knobs, judged };

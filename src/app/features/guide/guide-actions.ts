@@ -44,10 +44,10 @@ export function classifyUserAction(
   task: Input | null,
   knobAliases: ReadonlySet<string>,
 ): GuideAction {
-  const active = inputs.filter(({ muted }) => !muted);
-  const known = new Set(expected.map(formatInput));
-  const userInputs = active.filter((input) => !known.has(formatInput(input)));
-  if (active.length - userInputs.length !== expected.length) return 'other';
+  const activeInputs = inputs.filter(({ muted }) => !muted);
+  const expectedTexts = new Set(expected.map(formatInput));
+  const userInputs = activeInputs.filter((input) => !expectedTexts.has(formatInput(input)));
+  if (activeInputs.length - userInputs.length !== expected.length) return 'other';
   if (userInputs.length === 0) return 'nothing';
   if (!task) return 'other';
   if (task.action !== 'set') return userInputs.every((input) => fulfils(input, task)) ? 'task' : 'other';

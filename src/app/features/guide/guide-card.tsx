@@ -7,19 +7,19 @@ import { isOutage, stopUs } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
-import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { formatSince } from '../../../ui/format';
 import { followNarration, useHeldNarration } from '../narration/held-narration';
-import line from '../narration/narration-bar.module.css';
+import narrationStyles from '../narration/narration-bar.module.css';
 import { StepButton, StepText } from '../narration/step-narration';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { describeSpeed } from '../timeline/speed';
-import { StopPrompt } from './asking';
+import { SlidePrompt } from './slide-prompt';
 import styles from './guide-card.module.css';
-import { goToStop, leaveGuide, nextStop, previousStop, restartGuide } from './player';
+import { goToSlide, leaveGuide, nextSlide, previousSlide, restartGuide } from './player';
 import { offersStep } from './steps';
 import { scoreOf, verdictOf } from './result';
 import { ResultDialog } from './result-dialog';
@@ -31,13 +31,13 @@ const OutageCard = lazyComponent('The outage', async () => (await import('../out
 /** Replaces the narration and the chart. If the user has departed from the guide, it only offers to return to it. */
 export function GuideCard() {
   const { guide, index, phase } = useGuide();
-  const stop = guide?.stops[index];
-  if (!guide || !stop) return null;
-  if (phase !== 'astray') return <Card guide={guide} index={index} stop={stop} />;
+  const slide = guide?.stops[index];
+  if (!guide || !slide) return null;
+  if (phase !== 'astray') return <Card guide={guide} index={index} stop={slide} />;
   return (
     <section className={styles.offGuide} aria-label="Guide">
       <p>You are trying your own idea. The guide waits at slide {index + 1}.</p>
-      <Button look="primary" onClick={() => void goToStop(index)}>
+      <Button look="primary" onClick={() => void goToSlide(index)}>
         Back to the guide
       </Button>
       <LeaveButton />
@@ -46,32 +46,32 @@ export function GuideCard() {
 }
 
 function Card(at: AtStop) {
-  const { guide, index, stop } = at;
+  const { guide, index, stop: slide } = at;
   const state = useGuide();
   const card = useRef<HTMLElement>(null);
   const isPlaying = state.phase === 'playing';
   const verdict = verdictOf(guide, index - 1, state);
-  const hasPrompt = !isPlaying && (stop.question ?? stop.task ?? stop.goal) !== undefined;
-  const chart = stop.look?.chart;
+  const hasPrompt = !isPlaying && (slide.question ?? slide.task ?? slide.goal) !== undefined;
+  const chart = slide.look?.chart;
   const step = useLab((lab) => lab.step);
-  const isOfOutage = isOutage(guide);
+  const isOutageGuide = isOutage(guide);
   // The narration could give the cause of an outage away.
-  useEffect(() => (isOfOutage ? undefined : followNarration()), [isOfOutage]);
+  useEffect(() => (isOutageGuide ? undefined : followNarration()), [isOutageGuide]);
   useEffect(() => {
     // The button that was pressed may be gone.
     if (document.activeElement === document.body) card.current?.focus({ preventScroll: true });
   }, [state]);
   useEffect(() => {
     // On a phone, a tall diagram is partly hidden behind the card.
-    const id = stop.look?.nodes?.[0];
+    const id = slide.look?.nodes?.[0];
     if (id !== undefined && !matchMedia(WIDE_SCREEN).matches)
       document.querySelector(`[data-id="${CSS.escape(id)}"]`)?.scrollIntoView({ block: 'nearest' });
-  }, [stop]);
-  if (isOfOutage) {
+  }, [slide]);
+  if (isOutageGuide) {
     return (
       <section ref={card} className="outage-card" aria-label="Guide" tabIndex={-1}>
         <OutageCard {...at}>
-          <StopPosition {...at} />
+          <SlidePosition {...at} />
           <Actions />
         </OutageCard>
         {state.showsResult && <ResultDialog guide={guide} />}
@@ -88,12 +88,12 @@ function Card(at: AtStop) {
             <>
               {index === 0 && <p className={styles.hint}>{guide.title}</p>}
               {verdict && <VerdictLine verdict={verdict} />}
-              <h2 className={styles.caption}>{stop.caption}</h2>
-              {stop.text !== undefined && <p className={styles.text}>{stop.text}</p>}
+              <h2 className={styles.caption}>{slide.caption}</h2>
+              {slide.text !== undefined && <p className={styles.text}>{slide.text}</p>}
             </>
           )}
         </div>
-        {hasPrompt && <StopPrompt {...at} />}
+        {hasPrompt && <SlidePrompt {...at} />}
         {step && !hasPrompt && <StepText step={step} />}
         {(isPlaying || (!hasPrompt && !step && verdict && chart === undefined)) && <GuideNarration />}
         {chart !== undefined && (
@@ -109,13 +109,13 @@ function Card(at: AtStop) {
 }
 
 /** Shown while the run plays to the next slide: the pending question or task, and a progress bar. */
-function PlayingText({ guide, index, stop }: AtStop) {
+function PlayingText({ guide, index, stop: slide }: AtStop) {
   const { guesses, done } = useGuide();
   const us = useLab(({ position }) => position.us);
   const speed = useLab((state) => state.speed);
-  const { question, task } = stop;
-  const [fromUs, toUs] = [stopUs(stop), stopUs(guide.stops[index + 1] ?? stop)];
-  const guessed = question?.answers[guesses[index] ?? -1];
+  const { question, task } = slide;
+  const [fromUs, toUs] = [stopUs(slide), stopUs(guide.stops[index + 1] ?? slide)];
+  const guessedAnswer = question?.answers[guesses[index] ?? -1];
   return (
     <>
       {task && (
@@ -124,8 +124,8 @@ function PlayingText({ guide, index, stop }: AtStop) {
           {task.says}
         </p>
       )}
-      <h2 className={styles.caption}>{question?.asks ?? (task ? 'Watch what follows.' : stop.caption)}</h2>
-      {guessed && <p className={styles.text}>Your guess: {guessed.text}</p>}
+      <h2 className={styles.caption}>{question?.asks ?? (task ? 'Watch what follows.' : slide.caption)}</h2>
+      {guessedAnswer && <p className={styles.text}>Your guess: {guessedAnswer.text}</p>}
       <p className={styles.progress} aria-live="off">
         <progress
           aria-label="The way to the next slide"
@@ -149,13 +149,13 @@ function GuideNarration() {
     ),
   );
   if (!narration || revealsAnswer || isTrafficStop) return null;
-  const shown = narration.parts.flatMap((part, i) => {
+  const visibleParts = narration.parts.flatMap((part, i) => {
     if (isClickHint(part)) return [];
     return isClickHint(narration.parts[i + 1]) ? { ...part, text: part.text.trimEnd() } : part;
   });
   return (
     <p className={styles.narration}>
-      {shown.map(({ text, link }, i) => (link ? <b key={i}>{text}</b> : text))}
+      {visibleParts.map(({ text, link }, i) => (link ? <b key={i}>{text}</b> : text))}
     </p>
   );
 }
@@ -164,33 +164,33 @@ function isClickHint(part: NarrationPart | undefined): boolean {
   return part?.link !== undefined && part.text.startsWith('(');
 }
 
-function Footer({ guide, index, stop }: AtStop) {
+function Footer({ guide, index, stop: slide }: AtStop) {
   const state = useGuide();
   const isRunning = useLab(({ life }) => life === 'running');
   const isPlaying = state.phase === 'playing';
   const isLast = index === guide.stops.length - 1;
   const hasResult = scoreOf(guide, state) !== '';
   const isTrying = state.attempt?.isOver === false;
-  const isGoalUnmet = stop.goal !== undefined && (isTrying || !state.judged[index]?.isMet);
+  const isGoalUnmet = slide.goal !== undefined && (isTrying || !state.judged[index]?.isMet);
   const skipPromptLabel =
-    stop.question && !(index in state.guesses)
+    slide.question && !(index in state.guesses)
       ? 'Go on without a guess'
       : isGoalUnmet
         ? 'Go on without the goal'
-        : stop.task && 'Let the guide do it';
+        : slide.task && 'Let the guide do it';
   const step = useLab((lab) => (lab.step && offersStep(guide, index, lab.step) ? lab.step : null));
   const skipLabel = isPlaying || isTrying ? 'Skip ahead' : step ? 'Skip the steps' : skipPromptLabel;
   return (
     <div className={styles.footer}>
-      <StopPosition guide={guide} index={index}>
+      <SlidePosition guide={guide} index={index}>
         {!isPlaying && !isTrying && (
           <span className={styles.status}>{isLast && !isGoalUnmet ? 'finished' : 'the run waits'}</span>
         )}
-      </StopPosition>
+      </SlidePosition>
       <Actions />
       <div className={styles.navigation}>
         {(index > 0 || isPlaying) && (
-          <Button look="ghost" title="PageUp" onClick={() => void previousStop()}>
+          <Button look="ghost" title="PageUp" onClick={() => void previousSlide()}>
             <ArrowLeft size={16} aria-hidden="true" /> Back
           </Button>
         )}
@@ -224,7 +224,7 @@ function Footer({ guide, index, stop }: AtStop) {
             )}
           </>
         ) : (
-          <Button look={skipLabel ? 'ghost' : 'primary'} title="PageDown" onClick={() => void nextStop()}>
+          <Button look={skipLabel ? 'ghost' : 'primary'} title="PageDown" onClick={() => void nextSlide()}>
             {skipLabel ?? 'Next'} <ArrowRight size={16} aria-hidden="true" />
           </Button>
         )}
@@ -234,7 +234,7 @@ function Footer({ guide, index, stop }: AtStop) {
   );
 }
 
-function StopPosition({ guide, index, children }: Omit<AtStop, 'stop'> & { children?: ReactNode }) {
+function SlidePosition({ guide, index, children }: Omit<AtStop, 'stop'> & { children?: ReactNode }) {
   return (
     <div className={styles.position}>
       <span className={styles.dots} aria-hidden="true">
@@ -251,11 +251,11 @@ function StopPosition({ guide, index, children }: Omit<AtStop, 'stop'> & { child
 
 /** The action bar of the selection, when the diagram has no space for it. */
 function Actions() {
-  const isAtThing = useBarPlace((bar) => bar.isAtSelection);
+  const isAtSelection = useBarPlacement((bar) => bar.isAtSelection);
   const selection = useLab((state) => state.selection);
-  if (isAtThing || !selection || selection.kind === 'message') return null;
+  if (isAtSelection || !selection || selection.kind === 'message') return null;
   return (
-    <div className={line.actions}>
+    <div className={narrationStyles.actions}>
       <ActionButtons about={selection} />
     </div>
   );

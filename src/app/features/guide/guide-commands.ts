@@ -18,9 +18,9 @@ export function guideCommands({ labId }: LabState): Command[] {
     keywords,
     shortcut: shortcutOf(id),
   });
-  const moves = [
-    make('next stop', 'Next slide', () => void withGuides((code) => code.nextStop())),
-    make('previous stop', 'Previous slide', () => void withGuides((code) => code.previousStop())),
+  const navigation = [
+    make('next stop', 'Next slide', () => void withGuides((code) => code.nextSlide())),
+    make('previous stop', 'Previous slide', () => void withGuides((code) => code.previousSlide())),
     make(
       'leave guide',
       'Leave the guide',
@@ -31,7 +31,7 @@ export function guideCommands({ labId }: LabState): Command[] {
     ),
   ];
   return [
-    ...(useGuide.getState().guide ? moves : []),
+    ...(useGuide.getState().guide ? navigation : []),
     ...guideIds(labId).map((id) =>
       make(
         `guide ${id}`,

@@ -48,9 +48,9 @@ export function formatKnobValue({ spec }: KnobWithSpec, value: Knobs[string]): s
 
 /** Lists changed knobs by the labels of their controls: `Strategy (lb): “least connections”`. */
 export function describeKnobs(knobs: Knobs): string {
-  const words = Object.entries(knobs).map(([target, value]) => {
+  const phrases = Object.entries(knobs).map(([target, value]) => {
     const knob = withSpecs([{ target }]).at(0);
     return knob ? `${knobLabel(knob)}: ${formatKnobValue(knob, value)}` : knobWords({ [target]: value });
   });
-  return words.join(', ');
+  return phrases.join(', ');
 }

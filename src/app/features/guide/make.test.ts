@@ -7,7 +7,7 @@ import { stopSetup } from '../../../scenario/guide';
 import { writeGuide, type OwnGuide } from '../../../scenario/guide-file';
 import { formatInput } from '../../../scenario/words';
 import { ownGuidePath, readGuideLink } from './link';
-import { stopCandidatesOf, stopProblem, stopsOf, withTask } from './make';
+import { slideCandidatesOf, slideProblem, slidesOf, withTask } from './make';
 
 const words = ['2000001us crash s2', '3s spike clients 10x 2s', '4s..5s slow s1 5', '20s heal'];
 const { inputs } = experimentSetup(lab, { inputs: words }, false);
@@ -19,7 +19,7 @@ const bookmarks = [9, 2].map((sec) => ({
   note: `<b>Größe</b> ${sec}`,
 }));
 const log = { ...createLog(inputs), bookmarks };
-const stops = stopsOf(
+const stops = slidesOf(
   { log, knobs: {}, seed: 4, views: [], speed: 1 },
   { 2_000_000: { task: '' }, 2_999_999: { task: 'More!' } },
 );
@@ -36,7 +36,7 @@ const read = (content: object) => readFile('g.json', new TextEncoder().encode(JS
 
 describe('an own guide', () => {
   it('can stop at bookmarks, and before the inputs that a task can tell', () => {
-    expect(stopCandidatesOf(log).map(({ us }) => us)).toEqual([2_000_000, 2_999_999, 9_000_000]);
+    expect(slideCandidatesOf(log).map(({ us }) => us)).toEqual([2_000_000, 2_999_999, 9_000_000]);
     expect(stops.map(({ task }) => task?.says)).toEqual(['Crash s2', 'More!', undefined]);
   });
 
@@ -44,14 +44,14 @@ describe('an own guide', () => {
     const when = [{ metric: 'errorsPerSec', stat: 'count', fromSec: 2, atLeast: 1 }] as const;
     const question = { asks: 'Fails?', answers: ['Yes', 'No'].map((text) => ({ text, when })) };
     const ticked = withTask(log, { 2_000_000: { question } }, 2_999_999, 'More!');
-    const [first, second] = stopsOf({ log, knobs: {}, seed: 4, views: [], speed: 1 }, ticked);
+    const [first, second] = slidesOf({ log, knobs: {}, seed: 4, views: [], speed: 1 }, ticked);
     expect([first.question, second.question?.answers[0].when]).toEqual([
       undefined,
       [{ ...when[0], fromSec: 2.999999 }],
     ]);
     expect(withTask(log, ticked, 2_999_999, undefined)[2_000_000].question).toEqual(question);
-    expect(stopProblem(second, [], 2)).toContain('no clear answer');
-    expect(stopProblem(second, [{ ...question, right: 0 }], 2)).toBeUndefined();
+    expect(slideProblem(second, [], 2)).toContain('no clear answer');
+    expect(slideProblem(second, [{ ...question, right: 0 }], 2)).toBeUndefined();
   });
 
   it('has the run of its author', () => {

@@ -12,14 +12,14 @@ type Input = Clip['input'];
 export type Question = NonNullable<Stop['question']>;
 
 /** A time at which a guide can pause: at a bookmark, right before an input, or both. */
-export interface StopCandidate {
+export interface SlideCandidate {
   us: number;
   bookmark?: Bookmark;
   input?: Input;
 }
 
 /** What the author has entered for a candidate slide. */
-export interface StopChoice {
+export interface SlideChoice {
   caption?: string;
   /** The text of the task, if the user is to perform the input. */
   task?: string;
@@ -32,7 +32,7 @@ export interface StopChoice {
 }
 
 /** Choices by the time of their candidate slide, in microseconds. */
-export type StopChoices = Readonly<Record<number, StopChoice>>;
+export type SlideChoices = Readonly<Record<number, SlideChoice>>;
 
 /** The user waits at most this many real seconds for the next slide. */
 const MAX_WAIT_SEC = 12;
@@ -42,30 +42,30 @@ export function activeInputsOf(log: InputLog): Input[] {
 }
 
 /** The candidate slides of the current branch, up to its last bookmark. */
-export function stopCandidatesOf(log: InputLog): StopCandidate[] {
-  const marks = (log.bookmarks ?? []).filter(
+export function slideCandidatesOf(log: InputLog): SlideCandidate[] {
+  const bookmarks = (log.bookmarks ?? []).filter(
     ({ branch, us }) => us <= sharedUntilUs(log, branch, log.current),
   );
-  const places = new Map<number, StopCandidate>(
-    marks.map((bookmark) => [bookmark.us, { us: bookmark.us, bookmark }]),
+  const candidates = new Map<number, SlideCandidate>(
+    bookmarks.map((bookmark) => [bookmark.us, { us: bookmark.us, bookmark }]),
   );
-  const lastUs = Math.max(...places.keys());
+  const lastUs = Math.max(...candidates.keys());
   const inputs = activeInputsOf(log);
   for (const input of inputs) {
     const us = input.atUs - 1;
     // A task cannot express an end time, except for a spike. Simultaneous inputs are excluded: a task would reorder
     // them.
-    const fits =
+    const canBeTask =
       (input.untilUs === null || input.action === 'spike') &&
       inputs.every((one) => one === input || one.atUs !== input.atUs);
-    if (fits && us >= 0 && us < lastUs) places.set(us, { ...places.get(us), us, input });
+    if (canBeTask && us >= 0 && us < lastUs) candidates.set(us, { ...candidates.get(us), us, input });
   }
-  return [...places.values()].sort((a, b) => a.us - b.us);
+  return [...candidates.values()].sort((a, b) => a.us - b.us);
 }
 
 /** The candidates that become slides: those with a bookmark or a task. */
-export function chosenStops(log: InputLog, choices: StopChoices): StopCandidate[] {
-  return stopCandidatesOf(log).filter(
+export function chosenSlides(log: InputLog, choices: SlideChoices): SlideCandidate[] {
+  return slideCandidatesOf(log).filter(
     ({ us, bookmark }) => bookmark !== undefined || choices[us]?.task !== undefined,
   );
 }
@@ -88,20 +88,20 @@ function taskOf(input: Input, says: string): Stop['task'] {
   };
 }
 
-export function stopsOf(
+export function slidesOf(
   { log, knobs, seed, views, speed }: Pick<Moment, 'log' | 'knobs' | 'seed' | 'views' | 'speed'>,
-  choices: StopChoices,
+  choices: SlideChoices,
 ): Stop[] {
-  const places = chosenStops(log, choices);
-  const tasks = new Set(places.map(({ us, input }) => choices[us]?.task !== undefined && input));
-  const lastUs = places.at(-1)?.us ?? 0;
+  const candidates = chosenSlides(log, choices);
+  const tasks = new Set(candidates.map(({ us, input }) => choices[us]?.task !== undefined && input));
+  const lastUs = candidates.at(-1)?.us ?? 0;
   const inputs = activeInputsOf(log)
     .filter((input) => !tasks.has(input) && input.atUs <= lastUs)
     .map(formatInput);
-  return places.map(({ us, bookmark, input }, i) => {
-    const next = places[i + 1];
+  return candidates.map(({ us, bookmark, input }, i) => {
+    const next = candidates[i + 1];
     const { caption = bookmark?.note ?? '', task, question, goal, notes = '' } = choices[us] ?? {};
-    const isAsking = (input && task !== undefined) === true || (next && question) !== undefined;
+    const hasPrompt = (input && task !== undefined) === true || (next && question) !== undefined;
     const minPace = ((next?.us ?? us) - us) / US_PER_S / MAX_WAIT_SEC;
     return {
       ...(i === 0 && { run: { knobs, seed, inputs } }),
@@ -112,11 +112,11 @@ export function stopsOf(
       ...(input && task !== undefined && { task: taskOf(input, task) }),
       ...(next && question && { question: measuredFrom(us, question) }),
       ...(goal &&
-        !isAsking && {
+        !hasPrompt && {
           goal: {
             ...goal,
             says: goal.says.trim() || describeGoal(goal.aims),
-            fromSec: goalStartUs(log, places, us) / US_PER_S,
+            fromSec: goalStartUs(log, candidates, us) / US_PER_S,
           },
         }),
       ...(notes.trim() !== '' && { notes }),
@@ -133,7 +133,7 @@ export function questionKey({ answers }: Question): string {
 }
 
 /** Tells whether the author has marked the right answer, instead of the run deciding it. */
-export function isOwnQuestion({ answers }: Question): boolean {
+export function isAuthorGraded({ answers }: Question): boolean {
   return answers.some(({ when }) => when.some((fact) => 'isRight' in fact));
 }
 
@@ -150,24 +150,24 @@ function measuredFrom(us: number, { asks, answers }: Question): Question {
  */
 export function withTask(
   log: InputLog,
-  choices: StopChoices,
+  choices: SlideChoices,
   us: number,
   task: string | undefined,
-): StopChoices {
+): SlideChoices {
   const changed = { ...choices, [us]: { ...choices[us], task } };
-  const [was, is] = [chosenStops(log, choices), chosenStops(log, changed)];
-  const before = is.findLast((place) => place.us < us)?.us;
-  if (was.length === is.length || before === undefined) return changed;
-  const [from, to] = task === undefined ? [us, before] : [before, us];
+  const [oldSlides, newSlides] = [chosenSlides(log, choices), chosenSlides(log, changed)];
+  const previousUs = newSlides.findLast((candidate) => candidate.us < us)?.us;
+  if (oldSlides.length === newSlides.length || previousUs === undefined) return changed;
+  const [from, to] = task === undefined ? [us, previousUs] : [previousUs, us];
   const { question, right, ...rest } = changed[from] ?? {};
   if (!question || changed[to]?.question || changed[to]?.goal) return changed;
   return { ...changed, [from]: rest, [to]: { ...changed[to], question, right } };
 }
 
 /** A goal is measured from the first slide, or from just before the first input if that is earlier. */
-export function goalStartUs(log: InputLog, places: readonly StopCandidate[], us: number): number {
+export function goalStartUs(log: InputLog, candidates: readonly SlideCandidate[], us: number): number {
   const times = [
-    ...places.map((place) => place.us),
+    ...candidates.map((candidate) => candidate.us),
     ...activeInputsOf(log).map(({ atUs }) => Math.max(0, atUs - 1)),
   ];
   const first = Math.min(...times);
@@ -176,20 +176,20 @@ export function goalStartUs(log: InputLog, places: readonly StopCandidate[], us:
 
 /**
  * Why a slide is not ready to be shared, if it is not.
- * @param offered the questions that have exactly one right answer at this slide
+ * @param suggestions the questions that have exactly one right answer at this slide
  */
-export function stopProblem(
+export function slideProblem(
   { question, goal }: Partial<Stop> = {},
-  offered: readonly SuggestedQuestion[] | undefined,
+  suggestions: readonly SuggestedQuestion[] | undefined,
   number: number,
 ): string | undefined {
-  const stop = `slide ${number}`;
-  if (goal?.aims.length === 0) return `Choose the goal of ${stop}.`;
-  if (goal?.knobs?.length === 0) return `Tick at least one setting for the goal of ${stop}.`;
+  const slideName = `slide ${number}`;
+  if (goal?.aims.length === 0) return `Choose the goal of ${slideName}.`;
+  if (goal?.knobs?.length === 0) return `Tick at least one setting for the goal of ${slideName}.`;
   if (!question) return undefined;
   if ([question.asks, ...question.answers.map(({ text }) => text)].some((text) => text.trim() === ''))
-    return `Write the question of ${stop}, and each of its answers.`;
-  const isClear =
-    isOwnQuestion(question) || !offered || offered.some((one) => questionKey(one) === questionKey(question));
-  return isClear ? undefined : `The question of ${stop} has no clear answer any more. Choose another.`;
+    return `Write the question of ${slideName}, and each of its answers.`;
+  const hasClearAnswer =
+    isAuthorGraded(question) || !suggestions || suggestions.some((one) => questionKey(one) === questionKey(question));
+  return hasClearAnswer ? undefined : `The question of ${slideName} has no clear answer any more. Choose another.`;
 }

@@ -16,30 +16,30 @@ import { lessonFor } from '../../state/lesson/store';
 import { formatSince } from '../../../ui/format';
 import { isKnobRelevant } from '../../state/run/knob-spec';
 import { knobValue, useLab } from '../../state/run/store';
-import { runJob } from './do-job';
+import { runJob } from './run-job';
 import styles from './dialogs.module.css';
 import { knobLabel, formatKnobValue, withSpecs, labStateWithKnobs, faultContextOf } from './knob-specs';
 import { candidateAims, describeGoal, suggestGoals, solveGoal, type Solution } from './goals';
-import type { StopChoice } from './make';
-import type { StopRowProps } from './maker-row';
+import type { SlideChoice } from './make';
+import type { SlideRowProps } from './maker-row';
 import { guideLab } from './player';
 import type { Knobs } from '../../state/guide';
 
-type ChosenGoal = NonNullable<StopChoice['goal']>;
-type GoalContext = Pick<StopRowProps, 'lab' | 'bare' | 'index' | 'fromUs'>;
+type ChosenGoal = NonNullable<SlideChoice['goal']>;
+type GoalContext = Pick<SlideRowProps, 'lab' | 'bare' | 'index' | 'fromUs'>;
 
 /** The search for a solution begins when nothing has been changed for so long. */
 const SEARCH_AFTER_MS = 400;
 
 function evaluateGoal(
-  { lab, bare, index, fromUs }: GoalContext,
+  { lab, bare: skeleton, index, fromUs }: GoalContext,
   chosen: ChosenGoal,
   knobs: Knobs,
 ): Promise<Judged | null> {
   const goal: Goal = { ...chosen, fromSec: fromUs / US_PER_S };
   const guide: Guide = {
-    ...bare,
-    stops: bare.stops.map((stop, i) => (i === index ? { ...stop, goal } : stop)),
+    ...skeleton,
+    stops: skeleton.stops.map((slide, i) => (i === index ? { ...slide, goal } : slide)),
   };
   return runJob('tryGoal', { lab: guideLab(lab), guide, index }, knobs);
 }
@@ -49,14 +49,14 @@ const isSameMetric = (a: Aim | undefined, b: Aim | undefined): boolean =>
 
 export function GoalForm({
   lab,
-  bare,
+  bare: skeleton,
   index,
   fromUs,
   place: { us },
   choice: { goal },
   choose,
-}: StopRowProps) {
-  const at = useMemo(() => ({ lab, bare, index, fromUs }), [lab, bare, index, fromUs]);
+}: SlideRowProps) {
+  const context = useMemo(() => ({ lab, bare: skeleton, index, fromUs }), [lab, skeleton, index, fromUs]);
   const [baseline, setBaseline] = useState<{
     at: GoalContext;
     aims: Aim[];
@@ -67,23 +67,23 @@ export function GoalForm({
     let isNewest = true;
     const state = useLab.getState();
     const aims = candidateAims(lessonFor(state), state.opened?.invariants ?? []);
-    void evaluateGoal(at, { says: '', aims }, {}).then((judged) => {
-      if (isNewest && judged) setBaseline({ at, aims, figures: judged.figures, hung: judged.hung });
+    void evaluateGoal(context, { says: '', aims }, {}).then((judged) => {
+      if (isNewest && judged) setBaseline({ at: context, aims, figures: judged.figures, hung: judged.hung });
     });
     return () => {
       isNewest = false;
     };
-  }, [at]);
-  const offers = baseline ? suggestGoals(baseline.aims, baseline.figures) : [];
-  const first = baseline?.at === at && goal?.aims.length === 0 ? offers[0] : undefined;
+  }, [context]);
+  const suggestions = baseline ? suggestGoals(baseline.aims, baseline.figures) : [];
+  const defaultGoal = baseline?.at === context && goal?.aims.length === 0 ? suggestions[0] : undefined;
   useEffect(() => {
-    if (first) choose({ goal: { says: '', aims: first.aims } });
+    if (defaultGoal) choose({ goal: { says: '', aims: defaultGoal.aims } });
   });
-  const figures =
+  const measured =
     goal?.aims.map(
       (aim) => baseline?.figures[baseline.aims.findIndex((one) => isSameMetric(one, aim))] ?? null,
     ) ?? [];
-  const isMet = goal?.aims.every((aim, i) => isWithin(aim, figures[i] ?? null)) === true;
+  const isMet = goal?.aims.every((aim, i) => isWithin(aim, measured[i] ?? null)) === true;
   const set = (change: Partial<ChosenGoal>): void => {
     if (goal) choose({ goal: { ...goal, ...change } });
   };
@@ -91,14 +91,14 @@ export function GoalForm({
     <>
       <select
         aria-label={`Goal at slide ${index + 1}`}
-        value={offers.findIndex(({ aims }) => isSameMetric(aims[0], goal?.aims[0]))}
+        value={suggestions.findIndex(({ aims }) => isSameMetric(aims[0], goal?.aims[0]))}
         onChange={({ target }) => {
-          const aims = offers[Number(target.value)]?.aims;
+          const aims = suggestions[Number(target.value)]?.aims;
           choose({ goal: aims && { ...goal, says: '', aims } });
         }}
       >
         <option value={-1}>No goal</option>
-        {offers.map(({ title }, i) => (
+        {suggestions.map(({ title }, i) => (
           <option key={i} value={i}>
             Goal: {title}
           </option>
@@ -115,14 +115,14 @@ export function GoalForm({
               }}
             />
           ))}
-          {baseline?.at === at && (
+          {baseline?.at === context && (
             <div className={styles.callout} role="status">
               <p>
                 With no setting changed, from {formatSince(fromUs)} to {formatSince(us)}:{' '}
                 <b>
                   {judgedWords(
                     { ...goal, fromSec: 0 },
-                    { isMet, figures, hung: baseline.hung, refusal: null },
+                    { isMet, figures: measured, hung: baseline.hung, refusal: null },
                   )}
                 </b>
                 .{' '}
@@ -135,7 +135,7 @@ export function GoalForm({
                   'That misses the goal, so students have to act.'
                 )}
               </p>
-              {!isMet && <SolvabilityCheck at={at} goal={goal} set={set} />}
+              {!isMet && <SolvabilityCheck at={context} goal={goal} set={set} />}
             </div>
           )}
           <label>
@@ -149,7 +149,7 @@ export function GoalForm({
               }}
             />
           </label>
-          <AllowedKnobs at={at} goal={goal} set={set} />
+          <AllowedKnobs at={context} goal={goal} set={set} />
         </>
       )}
     </>
@@ -159,18 +159,18 @@ export function GoalForm({
 function BoundField({ aim, set }: { aim: Aim; set: (aim: Aim) => void }) {
   const [typed, setTyped] = useState<string | null>(null);
   if (aim.stat === 'broken') return null;
-  const side = aim.atLeast === undefined ? 'atMost' : 'atLeast';
+  const boundName = aim.atLeast === undefined ? 'atMost' : 'atLeast';
   return (
     <label className={styles.check}>
-      {side === 'atMost' ? 'At most' : 'At least'}
+      {boundName === 'atMost' ? 'At most' : 'At least'}
       <input
         type="number"
         min={0}
         step="any"
-        value={typed ?? aim[side]}
+        value={typed ?? aim[boundName]}
         onChange={({ target: { value, valueAsNumber } }) => {
           setTyped(value);
-          if (valueAsNumber >= 0 && valueAsNumber <= 1e15) set({ ...aim, [side]: valueAsNumber });
+          if (valueAsNumber >= 0 && valueAsNumber <= 1e15) set({ ...aim, [boundName]: valueAsNumber });
         }}
         onBlur={() => {
           setTyped(null);
@@ -182,24 +182,24 @@ function BoundField({ aim, set }: { aim: Aim; set: (aim: Aim) => void }) {
   );
 }
 
-interface PartProps {
+interface GoalSectionProps {
   at: GoalContext;
   goal: ChosenGoal;
   set: (change: Partial<ChosenGoal>) => void;
 }
 
-function setupOf({ lab, bare, index }: GoalContext) {
-  const { knobs, inputs } = stopSetup(lab, bare, index);
-  return { own: knobs, trouble: faultContextOf(lab, inputs, bare.stops[index]?.atSec ?? 0) };
+function setupOf({ lab, bare: skeleton, index }: GoalContext) {
+  const { knobs, inputs } = stopSetup(lab, skeleton, index);
+  return { own: knobs, trouble: faultContextOf(lab, inputs, skeleton.stops[index]?.atSec ?? 0) };
 }
 
-function AllowedKnobs({ at, goal: { knobs, most }, set }: PartProps) {
-  const { trouble } = setupOf(at);
-  const all = withSpecs(goalKnobs(at.lab)).map((knob) => ({
+function AllowedKnobs({ at: context, goal: { knobs, most: maxChanges }, set }: GoalSectionProps) {
+  const { trouble: faultContext } = setupOf(context);
+  const all = withSpecs(goalKnobs(context.lab)).map((knob) => ({
     ...knob,
-    why: fixedBecause(trouble, knob.target),
+    why: fixedBecause(faultContext, knob.target),
   }));
-  const fixed = all.filter(({ why }) => why !== null);
+  const locked = all.filter(({ why }) => why !== null);
   return (
     <>
       <div className={styles.twoColumns}>
@@ -215,14 +215,14 @@ function AllowedKnobs({ at, goal: { knobs, most }, set }: PartProps) {
         </select>
         <select
           aria-label="Number of settings that students may change"
-          value={most ?? 0}
+          value={maxChanges ?? 0}
           onChange={({ target }) => {
             set({ most: Number(target.value) || undefined });
           }}
         >
-          {['As many as they like', 'Only one', 'At most two', 'At most three'].map((words, i) => (
+          {['As many as they like', 'Only one', 'At most two', 'At most three'].map((label, i) => (
             <option key={i} value={i}>
-              {words}
+              {label}
             </option>
           ))}
         </select>
@@ -249,7 +249,7 @@ function AllowedKnobs({ at, goal: { knobs, most }, set }: PartProps) {
         <summary>Students cannot remove the fault or the traffic</summary>
         <p className={styles.hint}>
           Each attempt has your faults, and must keep at least half of the successful requests.{' '}
-          {fixed.length > 0 && `These settings are locked: ${fixed.map(knobLabel).join(', ')}.`}
+          {locked.length > 0 && `These settings are locked: ${locked.map(knobLabel).join(', ')}.`}
         </p>
       </details>
     </>
@@ -257,65 +257,65 @@ function AllowedKnobs({ at, goal: { knobs, most }, set }: PartProps) {
 }
 
 /** Looks for knobs that meet the goal, so that no class gets a task without a solution. */
-function SolvabilityCheck({ at, goal, set }: PartProps) {
+function SolvabilityCheck({ at: context, goal, set }: GoalSectionProps) {
   const key = JSON.stringify({ ...goal, says: '' });
   const [found, setFound] = useState<{ key: string; at: GoalContext; best: Solution | null } | null>(null);
   useEffect(() => {
     let isNewest = true;
     const chosen = JSON.parse(key) as ChosenGoal;
-    const { own, trouble } = setupOf(at);
-    const knobs = withSpecs(allowedKnobs(trouble, chosen));
+    const { own: slideKnobs, trouble: faultContext } = setupOf(context);
+    const knobs = withSpecs(allowedKnobs(faultContext, chosen));
     const lesson = lessonFor(useLab.getState());
     const search = async (): Promise<void> => {
       const best = await solveGoal({
         aims: chosen.aims,
-        most: chosen.most ?? Infinity,
-        cure: (lesson && 'cure' in lesson ? lesson.cure.knobs : undefined) ?? {},
-        knobsWith: (turned) => {
-          const state = labStateWithKnobs({ ...own, ...turned });
+        maxChanges: chosen.most ?? Infinity,
+        fixKnobs: (lesson && 'cure' in lesson ? lesson.cure.knobs : undefined) ?? {},
+        knobsWith: (changes) => {
+          const state = labStateWithKnobs({ ...slideKnobs, ...changes });
           return knobs
             .filter(({ target, spec }) => isKnobRelevant(state, target, spec))
             .map(({ target, spec }) => ({ target, spec, value: knobValue(state, target) ?? spec.default }));
         },
-        judge: async (turned) => (isNewest ? evaluateGoal(at, chosen, turned) : null),
+        evaluate: async (changes) => (isNewest ? evaluateGoal(context, chosen, changes) : null),
       });
-      if (isNewest) setFound({ key, at, best });
+      if (isNewest) setFound({ key, at: context, best });
     };
     const timer = setTimeout(() => void search(), SEARCH_AFTER_MS);
     return () => {
       isNewest = false;
       clearTimeout(timer);
     };
-  }, [at, key]);
-  if (found?.key !== key || found.at !== at) return <p>Looking for a solution…</p>;
+  }, [context, key]);
+  if (found?.key !== key || found.at !== context) return <p>Looking for a solution…</p>;
   const { best } = found;
-  const turned = withSpecs(goalKnobs(at.lab)).flatMap((knob) => {
+  const changes = withSpecs(goalKnobs(context.lab)).flatMap((knob) => {
     const value = best?.knobs[knob.target];
     return value === undefined ? [] : [`${knobLabel(knob)} ${formatKnobValue(knob, value)}`];
   });
-  if (!best || turned.length === 0)
+  if (!best || changes.length === 0)
     return (
       <p className={styles.error}>
         No setting was found that helps. Choose another goal, or allow more settings.
       </p>
     );
-  const words = `${turned.join(', ')}: ${judgedWords({ ...goal, fromSec: 0 }, best.judged)}.`;
+  const solutionText = `${changes.join(', ')}: ${judgedWords({ ...goal, fromSec: 0 }, best.judged)}.`;
   if (best.judged.isMet)
     return (
       <p>
-        <b>It can be met.</b> One solution is {words}
+        <b>It can be met.</b> One solution is {solutionText}
       </p>
     );
   const aims = goal.aims.map((aim, i) => {
-    const figure = best.judged.figures[i] ?? 0;
-    return isWithin(aim, figure)
+    const value = best.judged.figures[i] ?? 0;
+    return isWithin(aim, value)
       ? aim
-      : { ...aim, [aim.atLeast === undefined ? 'atMost' : 'atLeast']: figure };
+      : { ...aim, [aim.atLeast === undefined ? 'atMost' : 'atLeast']: value };
   });
   return (
     <>
       <p>
-        <b className={styles.error}>No solution was found.</b> The best attempt was {words}
+        <b className={styles.error}>No solution was found.</b> The best attempt was {solutionText}
       </p>
       <Button
         onClick={() => {

@@ -2,11 +2,11 @@
 import type { SuggestedQuestion } from '../../../protocol/messages';
 import type { Guide } from '../../../scenario/guide';
 import type { Lab } from '../../../scenario/types';
-import type { StopChoice, StopCandidate } from './make';
+import type { SlideChoice, SlideCandidate } from './make';
 
-export interface StopRowProps {
+export interface SlideRowProps {
   /** The time of this row, with its bookmark or input. */
-  place: StopCandidate;
+  place: SlideCandidate;
   /** The index of the slide; −1 for an input that the guide performs itself. */
   index: number;
   lab: Lab;
@@ -17,8 +17,8 @@ export interface StopRowProps {
   /** The questions that the run can answer at the next slide; undefined until they are known. */
   offered: readonly SuggestedQuestion[] | undefined;
   /** What the author has entered in this row. */
-  choice: StopChoice;
+  choice: SlideChoice;
   /** Merges a change into the row's `choice`. */
-  choose: (change: StopChoice) => void;
+  choose: (change: SlideChoice) => void;
   setTask: (task: string | undefined) => void;
 }

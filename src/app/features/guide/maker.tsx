@@ -15,7 +15,7 @@ import { useLab } from '../../state/run/store';
 import { openMoment } from '../share/open';
 import { momentAt } from '../share/take';
 import { addBookmark } from '../timeline/bookmark-actions';
-import { runJob } from './do-job';
+import { runJob } from './run-job';
 import styles from './dialogs.module.css';
 import {
   isDraftOfRun,
@@ -27,21 +27,21 @@ import {
   type Draft,
 } from './draft';
 import {
-  chosenStops,
+  chosenSlides,
   goalStartUs,
-  stopCandidatesOf,
-  stopProblem,
-  stopsOf,
+  slideCandidatesOf,
+  slideProblem,
+  slidesOf,
   withTask,
-  type StopChoice,
+  type SlideChoice,
 } from './make';
 
-import { StopRow } from './maker-stop';
+import { SlideRow } from './maker-slide';
 import { guideLab } from './player';
-import { GuideSharing } from './sending';
-import { defaultFaultTitle, addStopsForGoal } from './set-task';
+import { GuideSharing } from './guide-sharing';
+import { defaultFaultTitle, addSlidesForGoal } from './goal-shortcut';
 
-const EMPTY: Draft = { title: '', choices: {} };
+const EMPTY_DRAFT: Draft = { title: '', choices: {} };
 
 /** Shows the form once a run is open. */
 export function GuideMaker() {
@@ -59,35 +59,35 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   const nowUs = useLab(({ position }) => position.us);
   const labId = useLab((state) => state.labId);
   const [stored, setStored] = useState(() => loadGuideDraft(labId));
-  const [draft, setDraft] = useState<Draft>(stored && isDraftOfRun(stored.moment, log) ? stored : EMPTY);
+  const [draft, setDraft] = useState<Draft>(stored && isDraftOfRun(stored.moment, log) ? stored : EMPTY_DRAFT);
   useEffect(
     () =>
       watchDrafts(labId, () => {
         const now = loadGuideDraft(labId);
         setStored(now);
-        if (now && isDraftOfRun(now.moment, log)) setDraft((own) => (own === EMPTY ? now : own));
+        if (now && isDraftOfRun(now.moment, log)) setDraft((own) => (own === EMPTY_DRAFT ? now : own));
       }),
     [labId, log],
   );
   const { title, choices } = draft;
   const moment = useMemo(() => {
-    const place = controller.resumePoint();
-    return place && momentAt({ ...place, spec: { ...spec, log } }, null);
+    const candidate = controller.resumePoint();
+    return candidate && momentAt({ ...candidate, spec: { ...spec, log } }, null);
   }, [spec, log]);
   useEffect(() => {
-    if (moment && draft !== EMPTY) saveGuideDraft(draft, moment);
+    if (moment && draft !== EMPTY_DRAFT) saveGuideDraft(draft, moment);
   }, [draft, moment]);
   const name = title.trim() || spec.scenario.title.slice(0, GUIDE_LIMITS.title);
-  const stops = useMemo(() => (moment ? stopsOf(moment, choices) : []), [moment, choices]);
+  const slides = useMemo(() => (moment ? slidesOf(moment, choices) : []), [moment, choices]);
   const checked = useMemo(
-    () => moment && checkGuide(writeGuide({ ...moment, title: name, stops })),
-    [moment, name, stops],
+    () => moment && checkGuide(writeGuide({ ...moment, title: name, stops: slides })),
+    [moment, name, slides],
   );
-  const bare = useGuideSkeleton(stops);
-  const offered = useSuggestedQuestions(lab, bare);
-  const places = chosenStops(log, choices);
-  const problem = places.map((_, i) => stopProblem(stops[i], offered?.[i], i + 1)).find(Boolean);
-  const choose = (us: number, change: StopChoice): void => {
+  const skeleton = useGuideSkeleton(slides);
+  const suggestions = useSuggestedQuestions(lab, skeleton);
+  const chosen = chosenSlides(log, choices);
+  const problem = chosen.map((_, i) => slideProblem(slides[i], suggestions?.[i], i + 1)).find(Boolean);
+  const choose = (us: number, change: SlideChoice): void => {
     setDraft((now) => ({ ...now, choices: { ...now.choices, [us]: { ...now.choices[us], ...change } } }));
   };
   const resumeDraft = async (): Promise<void> => {
@@ -95,13 +95,13 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   };
   return (
     <div className={styles.stack}>
-      {stored && draft === EMPTY && (
+      {stored && draft === EMPTY_DRAFT && (
         <Button className={styles.multiline} onClick={() => void resumeDraft()}>
           Go on with your draft{stored.title && ` “${stored.title}”`}
         </Button>
       )}
       <OtherDrafts labId={labId} take={setDraft} />
-      {stops.every(({ goal }) => !goal) && <GoalShortcut choose={choose} />}
+      {slides.every(({ goal }) => !goal) && <GoalShortcut choose={choose} />}
       <p className={styles.hint}>
         A guide leads through this run, and each bookmark is a slide. A slide can ask a question, give a task,
         or set a goal. For more slides, close this, go to a moment and bookmark it (B).
@@ -118,29 +118,29 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
         />
       </label>
       <ol className={styles.stack}>
-        {stopCandidatesOf(log).map((place) => {
-          const index = places.findIndex(({ us }) => us === place.us);
+        {slideCandidatesOf(log).map((candidate) => {
+          const index = chosen.findIndex(({ us }) => us === candidate.us);
           return (
-            <StopRow
-              key={place.us}
-              {...{ place, index, lab, bare }}
-              fromUs={goalStartUs(log, places, place.us)}
-              offered={offered?.[index]}
-              choice={choices[place.us] ?? {}}
+            <SlideRow
+              key={candidate.us}
+              {...{ place: candidate, index, lab, bare: skeleton }}
+              fromUs={goalStartUs(log, chosen, candidate.us)}
+              offered={suggestions?.[index]}
+              choice={choices[candidate.us] ?? {}}
               choose={(change) => {
-                choose(place.us, change);
+                choose(candidate.us, change);
               }}
               setTask={(task) => {
-                setDraft({ title, choices: withTask(log, choices, place.us, task) });
+                setDraft({ title, choices: withTask(log, choices, candidate.us, task) });
               }}
             />
           );
         })}
       </ol>
-      {places.every(({ us }) => us !== nowUs) && (
+      {chosen.every(({ us }) => us !== nowUs) && (
         <Button onClick={() => void addBookmark()}>Add a slide here, at {formatMoment(nowUs)}</Button>
       )}
-      {stops.length === 0 || !checked ? (
+      {slides.length === 0 || !checked ? (
         <p className={styles.hint}>
           Have your students sent results? Paste them into <Link href="/class">Results of a class</Link>.
         </p>
@@ -168,18 +168,18 @@ function OtherDrafts({ labId, take }: { labId: string; take: (draft: Draft) => v
   ));
 }
 
-function GoalShortcut({ choose }: { choose: (us: number, change: StopChoice) => void }) {
+function GoalShortcut({ choose }: { choose: (us: number, change: SlideChoice) => void }) {
   const faultTitle = useLab(defaultFaultTitle);
   const [isBusy, setBusy] = useState(false);
-  const set = async (): Promise<void> => {
+  const addGoal = async (): Promise<void> => {
     setBusy(true);
-    const us = await addStopsForGoal();
+    const us = await addSlidesForGoal();
     if (us !== undefined) choose(us, { goal: { says: '', aims: [] }, task: undefined, question: undefined });
     setBusy(false);
   };
   return (
     <div className={styles.callout}>
-      <Button look="primary" refusal={isBusy ? 'One moment.' : null} onClick={() => void set()}>
+      <Button look="primary" refusal={isBusy ? 'One moment.' : null} onClick={() => void addGoal()}>
         <Target size={14} aria-hidden="true" /> Set a task with a goal
       </Button>
       <p className={styles.hint}>
@@ -202,15 +202,15 @@ function useGuideSkeleton(stops: Guide['stops']): Guide {
 
 /** The questions that each slide can ask; undefined until the run has reported them. */
 function useSuggestedQuestions(lab: Lab, guide: Guide): SuggestedQuestion[][] | undefined {
-  const [known, setKnown] = useState<{ guide: Guide; questions: SuggestedQuestion[][] } | null>(null);
+  const [result, setResult] = useState<{ guide: Guide; questions: SuggestedQuestion[][] } | null>(null);
   useEffect(() => {
     let isNewest = true;
     void runJob('questions', { lab: guideLab(lab), guide }, null).then((questions) => {
-      if (isNewest && questions) setKnown({ guide, questions });
+      if (isNewest && questions) setResult({ guide, questions });
     });
     return () => {
       isNewest = false;
     };
   }, [lab, guide]);
-  return known?.guide === guide ? known.questions : undefined;
+  return result?.guide === guide ? result.questions : undefined;
 }

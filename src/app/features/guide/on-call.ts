@@ -3,7 +3,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { stopUs, type Stop } from '../../../scenario/guide';
 import type { ActOutcome, GuideState } from '../../state/guide';
 import { controller } from '../../state/run/controller';
-import { valuesBeforeAndAfter } from '../outage/figures';
+import { valuesBeforeAndAfter } from '../outage/chart-values';
 
 /** Tells whether the user is being asked for the cause, before the responses are offered. */
 export function awaitsCause({
@@ -19,14 +19,14 @@ export function awaitsCause({
 }
 
 /** Runs a response to its end, and checks whether the outage is over. */
-export async function evaluateResponse(stop: Stop): Promise<ActOutcome | null> {
-  if (!stop.onCall) return null;
-  const untilUs = Math.round(stop.onCall.untilSec * US_PER_S);
+export async function evaluateResponse(slide: Stop): Promise<ActOutcome | null> {
+  if (!slide.onCall) return null;
+  const untilUs = Math.round(slide.onCall.untilSec * US_PER_S);
   await controller.runUntil(untilUs);
   controller.refresh();
   const conditionsMet = await controller.request('holds', {
-    claims: stop.onCall.over.map((condition) => [condition]),
+    claims: slide.onCall.over.map((condition) => [condition]),
   });
-  const figures = await valuesBeforeAndAfter(stop.look?.chart, stopUs(stop), untilUs);
-  return conditionsMet && { hasEnded: conditionsMet.every(Boolean), met: conditionsMet, figures };
+  const chartValues = await valuesBeforeAndAfter(slide.look?.chart, stopUs(slide), untilUs);
+  return conditionsMet && { hasEnded: conditionsMet.every(Boolean), met: conditionsMet, figures: chartValues };
 }

@@ -14,13 +14,13 @@ import { notify, useLab } from '../../state/run/store';
 import { goToLab } from '../share/go-to-lab';
 import { isKnownLab } from '../share/title';
 import { useShare } from '../../state/share';
-import { runJob } from './do-job';
+import { runJob } from './run-job';
 import { ownGuidePath, readGuideLink } from './link';
-import { goToStop, guideLab, restartGuide, startGuide } from './player';
+import { goToSlide, guideLab, restartGuide, startGuide } from './player';
 import { useGuide } from '../../state/guide';
 import { autosaveProgress, progressToResume } from './walks';
 
-export { leaveGuide, nextStop, previousStop, restartGuide } from './player';
+export { leaveGuide, nextSlide, previousSlide, restartGuide } from './player';
 
 /** In the path of a guide, this segment precedes a submitted result. */
 const RESULT_SEGMENT = 'r';
@@ -40,21 +40,21 @@ export function guidePath(guide: Guide): string | null {
 }
 
 /** Starts a guide of the open lab. */
-export async function showGuide(id: string, purpose: Purpose = 'begin'): Promise<void> {
+export async function showGuide(id: string, mode: OpenMode = 'begin'): Promise<void> {
   const { home } = useShare.getState();
   const load = async () => ({ guide: home && (await loadGuide(home.id, id)) });
-  const { guide } = (await loadOrNotify('The guide', load, () => void showGuide(id, purpose))) ?? {};
+  const { guide } = (await loadOrNotify('The guide', load, () => void showGuide(id, mode))) ?? {};
   if (guide === null) notify(`This lab has no guide called “${id.slice(0, 40)}”.`, 'bad');
   // A copy, so that the guesses from an earlier pass through the guide are not reused.
-  if (guide && useShare.getState().home === home) await beginGuide({ ...guide }, purpose);
+  if (guide && useShare.getState().home === home) await beginGuide({ ...guide }, mode);
 }
 
 /** Starts a user-made guide with the scenario that it was made for. A guide of another lab opens that lab first. */
-export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose = 'goOn'): Promise<void> {
+export async function openOwnGuide(own: OwnGuide, name: string, mode: OpenMode = 'goOn'): Promise<void> {
   const { home } = useShare.getState();
   if (own.lab === OWN_LAB && own.scenario && !isRunning(own.scenario)) {
     const { openSystem } = await import('../../state/own-system');
-    openSystem(own.scenario, { from: { onOpen: () => void openOwnGuide(own, name, purpose) } });
+    openSystem(own.scenario, { from: { onOpen: () => void openOwnGuide(own, name, mode) } });
     return;
   }
   if (home?.id !== own.lab) {
@@ -62,17 +62,17 @@ export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose
     return;
   }
   const load = async () => ({ lab: await labAtRevision(own, home.lab), path: await ownGuidePath(own) });
-  const made = await loadOrNotify(
+  const loaded = await loadOrNotify(
     'The scenario of this guide',
     load,
-    () => void openOwnGuide(own, name, purpose),
+    () => void openOwnGuide(own, name, mode),
   );
-  if (!made || useShare.getState().home !== home) return;
+  if (!loaded || useShare.getState().home !== home) return;
   const guide = { id: 'own', title: own.title, stops: own.stops };
-  ownPaths.set(guide, made.path);
+  ownPaths.set(guide, loaded.path);
   ownFingerprints.set(guide, markOf(own));
-  await beginGuide(guide, purpose, made.lab ?? home.lab);
-  if (!made.lab || own.engine !== ENGINE_REVISION) notify(OTHER_VERSION, 'warn');
+  await beginGuide(guide, mode, loaded.lab ?? home.lab);
+  if (!loaded.lab || own.engine !== ENGINE_REVISION) notify(OTHER_VERSION, 'warn');
 }
 
 /** Tells whether the page runs a user-built system with exactly these nodes. */
@@ -93,9 +93,9 @@ function openInOtherLab(own: OwnGuide, name: string): void {
 /** Opens `/raft/guide/tour` or `/raft/g/1.…`. With the suffix `/r/…`, it shows the result that somebody has sent. */
 export async function openGuidePath(path: string): Promise<void> {
   const lab = useShare.getState().home?.id ?? '';
-  const [, kind, code = '', mark, work = ''] = path.slice(lab.length + 1).split('/');
+  const [, kind, code = '', segment, encodedResult = ''] = path.slice(lab.length + 1).split('/');
   const before = useGuide.getState().guide;
-  const savesProgress = mark !== RESULT_SEGMENT;
+  const savesProgress = segment !== RESULT_SEGMENT;
   if (kind === 'guide') await showGuide(/^[a-z]*/i.exec(code)?.[0] ?? '', savesProgress ? 'goOn' : 'look');
   else {
     const read = await readGuideLink(lab, code);
@@ -105,39 +105,39 @@ export async function openGuidePath(path: string): Promise<void> {
   const { guide } = useGuide.getState();
   if (!guide || guide === before || savesProgress) return;
   const read = await readResultCode(
-    work,
+    encodedResult,
     guide.id === 'own' ? guideFingerprint(guide) : null,
     `${lab}/${guide.id}`,
   );
-  const sent = read.ok ? readWork(guide, read.value.answers, read.value.tries, read.value.acts) : null;
+  const submittedWork = read.ok ? readWork(guide, read.value.answers, read.value.tries, read.value.acts) : null;
   if (!read.ok) notify(`The result in the link was not opened: ${read.problem}`, 'bad');
   else if (read.value.mark !== guideFingerprint(guide) && kind === 'guide')
     notify(
       `The answers in the link are for an older ${guide.id}, so they were not judged. This is the present one.`,
       'warn',
     );
-  else if (!sent || read.value.mark !== guideFingerprint(guide))
+  else if (!submittedWork || read.value.mark !== guideFingerprint(guide))
     notify('The answers in the link do not fit this guide, so it opens at its first slide.', 'bad');
   else {
-    await goToStop(guide.stops.length - 1);
-    if (await applyWork(guide, sent)) useGuide.setState({ sender: read.value, showsResult: true });
+    await goToSlide(guide.stops.length - 1);
+    if (await applyWork(guide, submittedWork)) useGuide.setState({ sender: read.value, showsResult: true });
   }
 }
 
 /**
  * Reads what follows `/r/`. Version 1 has the answers, and for a lab's guide its revision.
- * @param mark the fingerprint of a user-made guide, which is itself in the link
+ * @param fingerprint the fingerprint of a user-made guide, which is itself in the link
  */
 async function readResultCode(
   code: string,
-  mark: string | null,
+  fingerprint: string | null,
   guide: string,
 ): Promise<Checked<Omit<Result, 'atSec'> & { atSec: number | null }>> {
   const [, version, packed = ''] = /^(\d{1,3})\.([\w-]*)/.exec(code) ?? [];
   if (version !== undefined) return readResult(Number(version), packed);
   const [, answers = '', revision = FIRST_REVISIONS[guide] ?? ''] =
     /^([\dyn]*)(?:\.([\da-f]{8}))?/.exec(code) ?? [];
-  return { ok: true, value: { mark: mark ?? revision, name: '', atSec: null, answers, tries: {} } };
+  return { ok: true, value: { mark: fingerprint ?? revision, name: '', atSec: null, answers, tries: {} } };
 }
 
 /**
@@ -149,15 +149,15 @@ async function applyWork(guide: Guide, work: Work): Promise<boolean> {
   if (!lab || useGuide.getState().guide !== guide) return false;
   useGuide.setState({ ...work, turned: work.tries });
   const plan = { lab: guideLab(lab), guide };
-  const right = await runJob('rights', plan, null);
+  const correctAnswers = await runJob('rights', plan, null);
   const judged: Record<number, Judged> = {};
-  for (const [stop, knobs] of Object.entries(work.tries)) {
-    const verdict = await runJob('tryGoal', { ...plan, index: Number(stop) }, knobs);
-    if (verdict) judged[Number(stop)] = verdict;
+  for (const [slideIndex, knobs] of Object.entries(work.tries)) {
+    const verdict = await runJob('tryGoal', { ...plan, index: Number(slideIndex) }, knobs);
+    if (verdict) judged[Number(slideIndex)] = verdict;
   }
   if (useGuide.getState().guide !== guide) return false;
   useGuide.setState((state) => ({
-    right: { ...right, ...state.right },
+    right: { ...correctAnswers, ...state.right },
     judged: { ...judged, ...state.judged },
   }));
   return true;
@@ -167,18 +167,18 @@ async function applyWork(guide: Guide, work: Work): Promise<boolean> {
  * `begin`: start at the first slide. `goOn`: resume where this browser left the guide. `look`: view somebody else's
  * result, without saving progress.
  */
-type Purpose = 'begin' | 'goOn' | 'look';
+type OpenMode = 'begin' | 'goOn' | 'look';
 
-async function beginGuide(guide: Guide, purpose: Purpose, lab?: Lab): Promise<void> {
-  const mark = guideFingerprint(guide);
-  const saved = purpose === 'goOn' ? progressToResume(guide, mark) : null;
+async function beginGuide(guide: Guide, mode: OpenMode, lab?: Lab): Promise<void> {
+  const fingerprint = guideFingerprint(guide);
+  const saved = mode === 'goOn' ? progressToResume(guide, fingerprint) : null;
   await startGuide(guide, saved?.index ?? 0, lab);
   if (saved && (await applyWork(guide, saved.work)) && !saved.isReload)
     notify('You go on where you were, with your answers.', 'calm', {
       title: 'Start over',
       run: () => void restartGuide(),
     });
-  if (purpose !== 'look') autosaveProgress(guide, mark);
+  if (mode !== 'look') autosaveProgress(guide, fingerprint);
 }
 
 // Keep the open guide in the URL, so that it can be copied and survives a reload. Unrelated URLs are left unchanged.
@@ -190,7 +190,7 @@ useGuide.subscribe(({ guide }, before) => {
   // The plain URL of an outage already implies its guide.
   if (changed && isOutage(changed) && hash === `#/${lab}`) return;
   const path = guide && guidePath(guide);
-  const isOld = before.guide !== null && hash.startsWith(`#${guidePath(before.guide) ?? '#'}`);
+  const urlHasOldGuide = before.guide !== null && hash.startsWith(`#${guidePath(before.guide) ?? '#'}`);
   if (path !== null && hash.startsWith(`#${path}`)) return;
-  if (isOld || hash === `#/${lab}`) history.replaceState(null, '', `#${path ?? `/${lab}`}`);
+  if (urlHasOldGuide || hash === `#/${lab}`) history.replaceState(null, '', `#${path ?? `/${lab}`}`);
 });

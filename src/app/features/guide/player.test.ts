@@ -78,7 +78,7 @@ async function openGuide(index = 0, opened = guide) {
 
 describe('a guide', () => {
   it('stands at each stop exactly, at the highest speed and on the way back', async () => {
-    const { done, nextStop, previousStop, standsAt, state } = await openGuide();
+    const { done, nextSlide: nextStop, previousSlide: previousStop, standsAt, state } = await openGuide();
     for (const index of [1, 2, 3, 4]) {
       await done(nextStop());
       await animate(40);
@@ -92,7 +92,7 @@ describe('a guide', () => {
   });
 
   it('takes quick presses one after the other', async () => {
-    const { done, nextStop, standsAt } = await openGuide();
+    const { done, nextSlide: nextStop, standsAt } = await openGuide();
     await done(Promise.all([nextStop(), nextStop(), nextStop(), nextStop()]));
     await standsAt(2);
   });
@@ -135,7 +135,7 @@ describe('a guide', () => {
   });
 
   it('lets a visitor go astray, beyond the next stop, and leads back', async () => {
-    const { act, now, done, goToStop, standsAt, state } = await openGuide();
+    const { act, now, done, goToSlide: goToStop, standsAt, state } = await openGuide();
     await act('crash', 'front');
     await animate(40);
     expect([now().phase, state().position.us > 1_100_000]).toEqual(['astray', true]);
@@ -144,7 +144,7 @@ describe('a guide', () => {
   });
 
   it('plays each try at a goal, keeps the one that met it, and goes on with its own run', async () => {
-    const { done, startGuide, tryGoal, nextStop, now, state } = await openGuide();
+    const { done, startGuide, tryGoal, nextSlide: nextStop, now, state } = await openGuide();
     const aims = [{ says: 'answers', metric: 'throughputPerSec', stat: 'count', atLeast: 1 }] as const;
     const goal = { says: 'Answer.', fromSec: 0.5, aims };
     const stops = [
@@ -166,7 +166,7 @@ describe('a guide', () => {
   });
 
   it('stays when the run starts over, and ends with its lab', async () => {
-    const { done, restartGuide, standsAt, controller, nextStop, now } = await openGuide(2);
+    const { done, restartGuide, standsAt, controller, nextSlide: nextStop, now } = await openGuide(2);
     await done(restartGuide());
     await standsAt(0);
     void nextStop();
@@ -178,7 +178,7 @@ describe('a guide', () => {
 
 describe('on call', () => {
   it('stays at the stop when the cause is named or skipped', async () => {
-    const { done, guess, nextStop, restartGuide, goToStop, standsAt, now } = await openGuide(1, outage);
+    const { done, guess, nextSlide: nextStop, restartGuide, goToSlide: goToStop, standsAt, now } = await openGuide(1, outage);
     await done(guess(0));
     await standsAt(1);
     await done(restartGuide());
@@ -195,8 +195,8 @@ describe('on call', () => {
     const {
       done,
       tryResponse: tryAct,
-      nextStop,
-      previousStop,
+      nextSlide: nextStop,
+      previousSlide: previousStop,
       standsAt,
       now,
       hash,

@@ -13,14 +13,14 @@ import { showStep } from '../../state/run/steps';
 import { notify, knobAliases, select, useLab, type LabState } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { setOpenViews } from '../../state/open-views';
-import { runJob } from './do-job';
+import { runJob } from './run-job';
 import { awaitsCause, evaluateResponse } from './on-call';
 import { classifyUserAction } from './guide-actions';
 import { allowsStepping } from './steps';
 import { NO_GUIDE, NO_PROGRESS, useGuide, type Knobs } from '../../state/guide';
 
 /** The lab of each guide that was made for a scenario other than the current one. */
-const labs = new WeakMap<Guide, Lab>();
+const labsByGuide = new WeakMap<Guide, Lab>();
 
 /** The inputs that the guide itself has added to its run. */
 let guideInputs: Branch['inputs'] = [];
@@ -52,17 +52,17 @@ function enqueueForGuide(move: (guide: Guide, index: number) => Promise<void>): 
  * @param lab the lab with the scenario for which the guide was made, if that is not the present one
  */
 export function startGuide(guide: Guide, index = 0, lab?: Lab): Promise<void> {
-  if (lab) labs.set(guide, lab);
-  return enqueue(() => pauseAtStop(guide, index));
+  if (lab) labsByGuide.set(guide, lab);
+  return enqueue(() => pauseAtSlide(guide, index));
 }
 
 /** Pauses the run exactly at a slide, wherever it is now. */
-export function goToStop(index: number): Promise<void> {
-  return enqueueForGuide((guide) => pauseAtStop(guide, index));
+export function goToSlide(index: number): Promise<void> {
+  return enqueueForGuide((guide) => pauseAtSlide(guide, index));
 }
 
 /** Plays to the next slide, or jumps there if already playing. An on-call slide first reveals cause and responses. */
-export function nextStop(): Promise<void> {
+export function nextSlide(): Promise<void> {
   return enqueueForGuide(async (guide, index) => {
     const next = guide.stops[index + 1];
     const { attempt, act } = useGuide.getState();
@@ -73,24 +73,24 @@ export function nextStop(): Promise<void> {
       return;
     }
     if (!next) return;
-    if (next.run || useGuide.getState().phase === 'playing') return pauseAtStop(guide, index + 1);
-    if (useGuide.getState().phase === 'astray' || attempt || act) await pauseAtStop(guide, index);
-    await playToNextStop(guide, index);
+    if (next.run || useGuide.getState().phase === 'playing') return pauseAtSlide(guide, index + 1);
+    if (useGuide.getState().phase === 'astray' || attempt || act) await pauseAtSlide(guide, index);
+    await playToNextSlide(guide, index);
   });
 }
 
 /** Goes back to the last slide that the run has left. */
-export function previousStop(): Promise<void> {
+export function previousSlide(): Promise<void> {
   return enqueueForGuide((guide, index) => {
     const { phase, act } = useGuide.getState();
-    return pauseAtStop(guide, phase === 'standing' && !act ? index - 1 : index);
+    return pauseAtSlide(guide, phase === 'standing' && !act ? index - 1 : index);
   });
 }
 
 /** Returns to the first slide, and forgets guesses and tasks. */
 export function restartGuide(): Promise<void> {
   return enqueueForGuide(async (guide) => {
-    await pauseAtStop(guide, 0);
+    await pauseAtSlide(guide, 0);
     useGuide.setState(NO_PROGRESS);
   });
 }
@@ -112,8 +112,8 @@ export async function guess(answer: number): Promise<void> {
   const { guide, index, phase, guesses } = useGuide.getState();
   if (phase !== 'standing' || pendingMoves > 0) return;
   useGuide.setState({ guesses: { ...guesses, [index]: answer } });
-  const stop = guide?.stops[index];
-  if (!stop?.task && !stop?.onCall) await nextStop();
+  const slide = guide?.stops[index];
+  if (!slide?.task && !slide?.onCall) await nextSlide();
 }
 
 /** Marks the slide's task as done, and continues with its input applied. */
@@ -121,7 +121,7 @@ export async function doTask(): Promise<void> {
   const { index, phase, done } = useGuide.getState();
   if (phase !== 'standing' || pendingMoves > 0) return;
   useGuide.setState({ done: [...new Set([...done, index])] });
-  await nextStop();
+  await nextSlide();
 }
 
 /** An attempt is played within this many real seconds. */
@@ -130,8 +130,8 @@ const ATTEMPT_SEC = 5;
 /** Evaluates the slide's goal with these knobs, and plays that run. A failed attempt never replaces a success. */
 export function tryGoal(knobs: Knobs): Promise<void> {
   return enqueueForGuide(async (guide, index) => {
-    const [lab, stop, startGeneration] = [labOf(guide), guide.stops[index], generation];
-    if (!lab || !stop?.goal) return;
+    const [lab, slide, startGeneration] = [labOf(guide), guide.stops[index], generation];
+    if (!lab || !slide?.goal) return;
     const judged = await runJob('tryGoal', { lab: guideLab(lab), guide, index }, knobs);
     if (!judged || startGeneration !== generation) return;
     const hasRun = judged.figures.length > 0;
@@ -140,7 +140,7 @@ export function tryGoal(knobs: Knobs): Promise<void> {
       const log = createLog(inputs);
       const at = {
         branch: log.current,
-        us: Math.round(stop.goal.fromSec * US_PER_S),
+        us: Math.round(slide.goal.fromSec * US_PER_S),
         events: Number.MAX_SAFE_INTEGER,
       };
       const spec = { ...setup, knobs: { ...setup.knobs, ...knobs }, log };
@@ -151,7 +151,7 @@ export function tryGoal(knobs: Knobs): Promise<void> {
         return;
       guideInputs = inputs;
       useGuide.setState({ phase: 'standing', run: runIdentity(spec) });
-    } else await pauseAtStop(guide, index);
+    } else await pauseAtSlide(guide, index);
     useGuide.setState((state) => ({
       attempt: { knobs, judged, isOver: !hasRun },
       ...((judged.isMet || !state.judged[index]?.isMet) && {
@@ -161,9 +161,9 @@ export function tryGoal(knobs: Knobs): Promise<void> {
     }));
     if (!hasRun) return;
     controller.setSpeed(
-      Number(Math.max(lab.scenario.pace, (stop.atSec - stop.goal.fromSec) / ATTEMPT_SEC).toPrecision(2)),
+      Number(Math.max(lab.scenario.pace, (slide.atSec - slide.goal.fromSec) / ATTEMPT_SEC).toPrecision(2)),
     );
-    controller.callAt(stopUs(stop), endAttempt);
+    controller.callAt(stopUs(slide), endAttempt);
     controller.play();
   });
 }
@@ -176,26 +176,26 @@ function endAttempt(): void {
 }
 
 async function skipAttempt(guide: Guide, index: number): Promise<void> {
-  const stop = guide.stops[index];
+  const slide = guide.stops[index];
   controller.pause();
-  if (stop) await controller.runUntil(stopUs(stop));
+  if (slide) await controller.runUntil(stopUs(slide));
   endAttempt();
 }
 
 /** Plays a response to an outage from its slide, replacing any earlier response. */
 export function tryResponse(chosen: number): Promise<void> {
   return enqueueForGuide(async (guide, index) => {
-    const [lab, stop, startGeneration] = [labOf(guide), guide.stops[index], generation];
-    const act = stop?.onCall?.acts[chosen];
-    if (!lab || !stop?.onCall || !act) return;
-    if (useGuide.getState().act || useGuide.getState().phase !== 'standing') await pauseAtStop(guide, index);
+    const [lab, slide, startGeneration] = [labOf(guide), guide.stops[index], generation];
+    const act = slide?.onCall?.acts[chosen];
+    if (!lab || !slide?.onCall || !act) return;
+    if (useGuide.getState().act || useGuide.getState().phase !== 'standing') await pauseAtSlide(guide, index);
     if (!(await setInputs(stopSetup(lab, guide, index, act).inputs)) || startGeneration !== generation)
       return;
     useGuide.setState({ act: { index: chosen, outcome: null }, hasSkippedCause: true });
     select(null);
-    const { untilSec } = stop.onCall;
-    const minPace = stop.pace ?? lab.scenario.pace;
-    controller.setSpeed(Number(Math.max(minPace, (untilSec - stop.atSec) / ATTEMPT_SEC).toPrecision(2)));
+    const { untilSec } = slide.onCall;
+    const minPace = slide.pace ?? lab.scenario.pace;
+    controller.setSpeed(Number(Math.max(minPace, (untilSec - slide.atSec) / ATTEMPT_SEC).toPrecision(2)));
     const playing = useGuide.getState().act;
     controller.callAt(Math.round(untilSec * US_PER_S), () => {
       const isCurrent = (): boolean =>
@@ -208,9 +208,9 @@ export function tryResponse(chosen: number): Promise<void> {
 
 /** Runs the current response to its end, and records whether it has ended the outage. */
 async function endResponse(guide: Guide, index: number): Promise<void> {
-  const [stop, { act }] = [guide.stops[index], useGuide.getState()];
+  const [slide, { act }] = [guide.stops[index], useGuide.getState()];
   controller.pause();
-  const outcome = stop && (await evaluateResponse(stop));
+  const outcome = slide && (await evaluateResponse(slide));
   if (!outcome || !act || useGuide.getState().act !== act) return;
   useGuide.setState(({ acts = [], right }) => ({
     act: { ...act, outcome },
@@ -225,39 +225,39 @@ export function guideLab({ scenario, invariants, knobs }: Lab): GuideLab {
 }
 
 function labOf(guide: Guide): Lab | undefined {
-  return labs.get(guide) ?? useShare.getState().home?.lab;
+  return labsByGuide.get(guide) ?? useShare.getState().home?.lab;
 }
 
 function playheadUs(): number {
   return (controller.frames.latest ?? useLab.getState()).position.us;
 }
 
-async function pauseAtStop(guide: Guide, wanted: number): Promise<void> {
+async function pauseAtSlide(guide: Guide, wanted: number): Promise<void> {
   const index = Math.max(0, Math.min(wanted, guide.stops.length - 1));
-  const [lab, stop, startGeneration] = [labOf(guide), guide.stops[index], generation];
-  if (!lab || !stop || !(await moveRunTo(lab, guide, index, stopUs(stop)))) return;
-  const answers = (stop.run ? undefined : guide.stops[index - 1]?.question?.answers) ?? [];
+  const [lab, slide, startGeneration] = [labOf(guide), guide.stops[index], generation];
+  if (!lab || !slide || !(await moveRunTo(lab, guide, index, stopUs(slide)))) return;
+  const answers = (slide.run ? undefined : guide.stops[index - 1]?.question?.answers) ?? [];
   // Sent even without a question, so that the worker loads all the code that the guide will need.
-  const held = await controller.request('holds', { claims: answers.map(({ when }) => when) });
+  const truths = await controller.request('holds', { claims: answers.map(({ when }) => when) });
   const { spec, labId } = useLab.getState();
   if (startGeneration !== generation || !spec) return;
-  if (stop.step) await showStep('protocol', stop.step === true ? null : stop.step);
+  if (slide.step) await showStep('protocol', slide.step === true ? null : slide.step);
   if (startGeneration !== generation) return;
-  useLab.setState({ lab, selection: null, ...(!stop.step && { step: null }) });
+  useLab.setState({ lab, selection: null, ...(!slide.step && { step: null }) });
   useShare.setState({ arrival: null, offer: null });
-  setOpenViews(labId, stop.look?.views ?? []);
+  setOpenViews(labId, slide.look?.views ?? []);
   useGuide.setState((state) => {
-    const kept = state.guide === guide ? state : NO_GUIDE;
-    const verdict = held?.length ? { [index - 1]: held.flatMap((is, i) => (is ? [i] : [])) } : {};
+    const progress = state.guide === guide ? state : NO_GUIDE;
+    const verdict = truths?.length ? { [index - 1]: truths.flatMap((is, i) => (is ? [i] : [])) } : {};
     return {
-      ...kept,
+      ...progress,
       guide,
       index,
       phase: 'standing',
       attempt: null,
       act: null,
       run: runIdentity(spec),
-      right: { ...kept.right, ...verdict },
+      right: { ...progress.right, ...verdict },
     };
   });
 }
@@ -295,15 +295,15 @@ async function setInputs(inputs: Branch['inputs']): Promise<boolean> {
   const log = controller.resumePoint()?.spec.log;
   if (!log) return false;
   if (JSON.stringify(currentBranch(log).inputs) !== JSON.stringify(inputs)) {
-    const answer = await controller.request('setLog', { log: changeBranch(log, { inputs }) });
-    if (!answer) return false;
-    useLab.setState({ log: answer.log });
+    const response = await controller.request('setLog', { log: changeBranch(log, { inputs }) });
+    if (!response) return false;
+    useLab.setState({ log: response.log });
   }
   guideInputs = inputs;
   return true;
 }
 
-async function playToNextStop(guide: Guide, index: number): Promise<void> {
+async function playToNextSlide(guide: Guide, index: number): Promise<void> {
   const lab = labOf(guide);
   if (!lab || !(await setInputs(stopSetup(lab, guide, index + 1).inputs))) return;
   if (useGuide.getState().guide !== guide) return;
@@ -325,7 +325,7 @@ function schedulePause(guide: Guide, from: number): void {
     if (!isOnTheWay()) return;
     controller.pause();
     void enqueue(async () => {
-      if (isOnTheWay()) await pauseAtStop(guide, from + 1);
+      if (isOnTheWay()) await pauseAtSlide(guide, from + 1);
     });
   });
 }
@@ -338,23 +338,23 @@ function watchRun(state: LabState, before: LabState): void {
   else if (runIdentity(state.spec) !== run) useGuide.setState({ phase: 'astray' });
   // The worker has been replaced.
   else if (state.opened !== before.opened) {
-    if (attempt ?? act) void goToStop(index);
+    if (attempt ?? act) void goToSlide(index);
     else schedulePause(guide, index);
   } else if (state.log !== before.log)
     watchInputs(state, phase === 'standing' ? taskInput(guide, index) : null);
   else if (phase === 'standing' && attempt?.isOver !== false && act?.outcome !== null)
-    watchStop(state, before, guide, index);
+    watchSlide(state, before, guide, index);
 }
 
 function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void {
   const inputs = state.log ? currentBranch(state.log).inputs : [];
   const action = classifyUserAction(inputs, guideInputs, task, knobAliases(state, task?.target ?? ''));
   if (action === 'other') {
-    const wasPausedAtStop = useGuide.getState().phase === 'standing' && !state.step;
+    const wasAtSlide = useGuide.getState().phase === 'standing' && !state.step;
     useGuide.setState({ phase: 'astray' });
     resetPace();
     // Resume, so that the user sees the effect. A run that the user has paused, or is stepping through, stays paused.
-    if (wasPausedAtStop) controller.play();
+    if (wasAtSlide) controller.play();
   } else if (action === 'task' && task) {
     if (inputs.at(-1)?.args[0] !== task.args[0]) notify(`The guide goes on with ${inputWords(task)}.`);
     void doTask();
@@ -362,25 +362,25 @@ function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void 
 }
 
 /** Each input to a paused run advances it by a microsecond, which does not count as leaving the slide. */
-const STOP_TOLERANCE_US = 500;
+const SLIDE_TOLERANCE_US = 500;
 
-function watchStop(state: LabState, before: LabState, guide: Guide, index: number): void {
-  const stop = guide.stops[index];
+function watchSlide(state: LabState, before: LabState, guide: Guide, index: number): void {
+  const slide = guide.stops[index];
   const { selection, life, position, step } = state;
-  if (!stop) return;
-  const us = useGuide.getState().act && stop.onCall ? stop.onCall.untilSec * US_PER_S : stopUs(stop);
+  if (!slide) return;
+  const us = useGuide.getState().act && slide.onCall ? slide.onCall.untilSec * US_PER_S : stopUs(slide);
   if (life === 'running' && index + 1 < guide.stops.length) {
-    void nextStop();
+    void nextSlide();
     controller.pause();
-  } else if (step && allowsStepping(stop) && position.us >= stopUs(stop)) {
+  } else if (step && allowsStepping(slide) && position.us >= stopUs(slide)) {
     const next = guide.stops[index + 1];
-    if (next && !next.run && position.us >= stopUs(next)) void goToStop(index + 1);
-  } else if ((step && !stop.step) || Math.abs(position.us - us) > STOP_TOLERANCE_US)
+    if (next && !next.run && position.us >= stopUs(next)) void goToSlide(index + 1);
+  } else if ((step && !slide.step) || Math.abs(position.us - us) > SLIDE_TOLERANCE_US)
     useGuide.setState({ phase: 'astray' });
   else if (selection !== before.selection && selection?.kind === 'node') {
-    const answer = stop.question?.answers.findIndex(({ node }) => node === selection.id) ?? -1;
+    const answer = slide.question?.answers.findIndex(({ node }) => node === selection.id) ?? -1;
     // After the guess, a click belongs to the task.
-    if (answer < 0 || (stop.task && index in useGuide.getState().guesses)) return;
+    if (answer < 0 || (slide.task && index in useGuide.getState().guesses)) return;
     select(null);
     void guess(answer);
   }

@@ -31,9 +31,9 @@ export function ResultDialog({ guide }: { guide: Guide }) {
         <p className={styles.lead}>
           {guide.title}
           <br />
-          {senderDetails.map((words, i) => (
+          {senderDetails.map((detail, i) => (
             <span key={i}>
-              <bdi>{words}</bdi> ·{' '}
+              <bdi>{detail}</bdi> ·{' '}
             </span>
           ))}
           <b>{scoreOf(guide, state)}</b>
@@ -79,16 +79,16 @@ function SubmitResult({ guide }: { guide: Guide }) {
   }, [guide, labId, name, atSec, answers, tries, acts]);
   const link = encoded?.link ?? '';
   const lacksName = name === '' && guide.id === 'own';
-  const refusal = lacksName ? 'Type your name first.' : encoded?.name === name ? null : 'One moment.';
+  const disabledReason = lacksName ? 'Type your name first.' : encoded?.name === name ? null : 'One moment.';
   const senderDetails = name === '' ? [] : [`Name: ${name}, ${dateWords(atSec)}`];
   return (
     <div className={styles.actions}>
       {field}
       <div className={styles.buttons}>
-        <CopyButton look="primary" refusal={refusal} text={link}>
+        <CopyButton look="primary" refusal={disabledReason} text={link}>
           Copy as link
         </CopyButton>
-        <CopyButton refusal={refusal} text={resultText(guide, state, senderDetails, [link])}>
+        <CopyButton refusal={disabledReason} text={resultText(guide, state, senderDetails, [link])}>
           Copy as text
         </CopyButton>
       </div>

@@ -20,32 +20,32 @@ export interface GuideVerdict {
 export function verdictOf(
   { stops }: Guide,
   index: number,
-  { guesses, right }: GradedWork,
+  { guesses, right: correctAnswers }: GradedWork,
 ): GuideVerdict | null {
-  const [question, correct, guess] = [stops[index]?.question, right[index], guesses[index]];
+  const [question, correct, guess] = [stops[index]?.question, correctAnswers[index], guesses[index]];
   if (!question || !correct) return null;
   const about = question.asks;
   const quoted = (i: number): string => `“${question.answers[i]?.text ?? ''}”`;
   const isSetByAuthor = question.answers.some(({ when }) => when.some((fact) => 'isRight' in fact));
-  const truth =
+  const answerText =
     correct.length > 0
       ? `${isSetByAuthor ? 'The right answer is' : 'The run shows'} ${correct.map(quoted).join(' and ')}.`
       : 'No answer came true.';
-  if (guess === undefined) return { about, outcome: 'skipped', says: `No guess. ${truth}` };
+  if (guess === undefined) return { about, outcome: 'skipped', says: `No guess. ${answerText}` };
   if (correct.includes(guess)) return { about, outcome: 'good', says: `You were right: ${quoted(guess)}.` };
-  return { about, outcome: 'bad', says: `You guessed ${quoted(guess)}. ${truth}` };
+  return { about, outcome: 'bad', says: `You guessed ${quoted(guess)}. ${answerText}` };
 }
 
 function responsesVerdict({ acts }: OnCall, { acts: tried = [], right }: GradedWork): GuideVerdict {
-  const [about, ending] = ['End the outage.', right[ENDING] ?? []];
+  const [about, effectiveActs] = ['End the outage.', right[ENDING] ?? []];
   if (tried.length === 0) return { about, outcome: 'skipped', says: 'Not tried.' };
-  const outcome = tried.some((i) => ending.includes(i)) ? 'good' : 'bad';
+  const outcome = tried.some((i) => effectiveActs.includes(i)) ? 'good' : 'bad';
   const lines = tried.map((i): GuideVerdict => ({
     about,
-    outcome: ending.includes(i) ? 'good' : 'bad',
-    says: triedWords(acts, [i], ending),
+    outcome: effectiveActs.includes(i) ? 'good' : 'bad',
+    says: triedWords(acts, [i], effectiveActs),
   }));
-  return { about, outcome, says: `${triedWords(acts, tried, ending)}.`, lines };
+  return { about, outcome, says: `${triedWords(acts, tried, effectiveActs)}.`, lines };
 }
 
 /** A verdict for each question, task and goal, and for the responses to an outage. */
@@ -69,20 +69,20 @@ export function verdictsOf(guide: Guide, work: GradedWork): GuideVerdict[] {
 
 /** `1 of 2 predictions right, 1 of 1 task done`; empty for a guide that asks for nothing. */
 export function scoreOf(guide: Guide, work: GradedWork): string {
-  const part = (good: number, all: number, thing: string, how: string): string[] =>
-    all === 0 ? [] : [`${good} of ${all} ${thing}${all === 1 ? '' : 's'} ${how}`];
+  const scorePhrase = (successCount: number, all: number, noun: string, outcomeWord: string): string[] =>
+    all === 0 ? [] : [`${successCount} of ${all} ${noun}${all === 1 ? '' : 's'} ${outcomeWord}`];
   const { stops } = guide;
-  const right = stops.filter((_, i) => verdictOf(guide, i, work)?.outcome === 'good');
-  const calls = stops.flatMap(({ onCall }) => onCall ?? []);
-  const causes = right.filter(({ onCall }) => onCall).length;
-  const ended = calls.filter((onCall) => responsesVerdict(onCall, work).outcome === 'good').length;
+  const correctSlides = stops.filter((_, i) => verdictOf(guide, i, work)?.outcome === 'good');
+  const onCallSlides = stops.flatMap(({ onCall }) => onCall ?? []);
+  const causesFound = correctSlides.filter(({ onCall }) => onCall).length;
+  const outagesEnded = onCallSlides.filter((onCall) => responsesVerdict(onCall, work).outcome === 'good').length;
   const predictions = stops.filter(({ question, onCall }) => question && !onCall).length;
   return [
-    ...part(right.length - causes, predictions, 'prediction', 'right'),
-    ...part(causes, calls.length, 'cause', 'found'),
-    ...part(ended, calls.length, 'outage', 'ended'),
-    ...part(work.done.length, stops.filter(({ task }) => task).length, 'task', 'done'),
-    ...part(
+    ...scorePhrase(correctSlides.length - causesFound, predictions, 'prediction', 'right'),
+    ...scorePhrase(causesFound, onCallSlides.length, 'cause', 'found'),
+    ...scorePhrase(outagesEnded, onCallSlides.length, 'outage', 'ended'),
+    ...scorePhrase(work.done.length, stops.filter(({ task }) => task).length, 'task', 'done'),
+    ...scorePhrase(
       Object.values(work.judged).filter(({ isMet }) => isMet).length,
       stops.filter(({ goal }) => goal).length,
       'goal',
@@ -95,9 +95,9 @@ export function scoreOf(guide: Guide, work: GradedWork): string {
 export function resultText(
   guide: Guide,
   work: GradedWork,
-  from: readonly string[] = [],
+  senderLines: readonly string[] = [],
   link: readonly string[] = [],
 ): string {
   const lines = verdictsOf(guide, work).map(({ about, says }) => `- ${about}\n  ${says}`);
-  return [guide.title, ...from, scoreOf(guide, work), ...link, ...lines].join('\n');
+  return [guide.title, ...senderLines, scoreOf(guide, work), ...link, ...lines].join('\n');
 }

@@ -13,7 +13,7 @@ export function offersStep(
   index: number,
   { next, follows }: Pick<NarratedStep, 'next' | 'follows'>,
 ): boolean {
-  const [stop, after] = [stops[index], stops[index + 1]];
-  if (!stop || !next || !allowsStepping(stop) || (stop.step !== true && stop.step !== follows)) return false;
-  return !after || after.run !== undefined || next.atUs <= stopUs(after);
+  const [slide, nextSlide] = [stops[index], stops[index + 1]];
+  if (!slide || !next || !allowsStepping(slide) || (slide.step !== true && slide.step !== follows)) return false;
+  return !nextSlide || nextSlide.run !== undefined || next.atUs <= stopUs(nextSlide);
 }

@@ -33,38 +33,38 @@ export function saveUserName(name: string): void {
 }
 
 /** Presentation mode and embeds always begin at the first slide. */
-function isWholePage(): boolean {
+function isNormalDisplayMode(): boolean {
   return displayModeOf(location.hash).length === 0;
 }
 
-function loadGuideProgress(guide: Guide, mark: string): { index: number; work: Work } | null {
-  const { stop, result } = fieldsOf(loadStored().walks.find((walk) => fieldsOf(walk).mark === mark));
+function loadGuideProgress(guide: Guide, fingerprint: string): { index: number; work: Work } | null {
+  const { stop: slideIndex, result } = fieldsOf(loadStored().walks.find((entry) => fieldsOf(entry).mark === fingerprint));
   const read = checkResult(result);
   const work = read.ok ? readWork(guide, read.value.answers, read.value.tries, read.value.acts) : null;
-  return work && Number.isInteger(stop) ? { index: Number(stop), work } : null;
+  return work && Number.isInteger(slideIndex) ? { index: Number(slideIndex), work } : null;
 }
 
 /** Where the user has left a guide. Any guide resumes after a reload, and a user-made one also on a later visit. */
 export function progressToResume(
   guide: Guide,
-  mark: string,
+  fingerprint: string,
 ): { index: number; work: Work; isReload: boolean } | null {
-  const walk = loadGuideProgress(guide, mark);
-  if (!walk || !isWholePage()) return null;
-  const { work } = walk;
-  const isReload = fieldsOf(history.state).guide === mark;
+  const entry = loadGuideProgress(guide, fingerprint);
+  if (!entry || !isNormalDisplayMode()) return null;
+  const { work } = entry;
+  const isReload = fieldsOf(history.state).guide === fingerprint;
   const hasWork = [work.guesses, work.done, work.tries].some((part) => Object.keys(part).length > 0);
-  return isReload || (hasWork && guide.id === 'own') ? { ...walk, isReload } : null;
+  return isReload || (hasWork && guide.id === 'own') ? { ...entry, isReload } : null;
 }
 
 /** Saves every change of progress, until the guide is closed. */
-export function autosaveProgress(guide: Guide, mark: string): void {
+export function autosaveProgress(guide: Guide, fingerprint: string): void {
   if (useGuide.getState().guide !== guide) return;
   // Merge the answers that a backup restores, or the next save would overwrite them. A restore's storage events are
   // dispatched by this page, so they are not `isTrusted`.
   const stopWatching = watchStorage(STORAGE_KEY, ({ isTrusted }) => {
-    const work = isTrusted ? null : loadGuideProgress(guide, mark)?.work;
-    if (!work || !isWholePage()) return;
+    const work = isTrusted ? null : loadGuideProgress(guide, fingerprint)?.work;
+    if (!work || !isNormalDisplayMode()) return;
     useGuide.setState(({ guesses, done, tries, acts = [] }) => ({
       guesses: { ...work.guesses, ...guesses },
       done: [...new Set([...done, ...work.done])],
@@ -74,13 +74,13 @@ export function autosaveProgress(guide: Guide, mark: string): void {
   });
   const unsubscribe = useGuide.subscribe((state, before) => {
     if (state.guide !== guide) for (const one of [unsubscribe, stopWatching]) one();
-    if (state.guide !== guide || !isWholePage()) return;
+    if (state.guide !== guide || !isNormalDisplayMode()) return;
     if (
       (['index', 'guesses', 'done', 'tries', 'acts'] as const).every((part) => state[part] === before[part])
     )
       return;
     const result = writeResult({
-      mark,
+      mark: fingerprint,
       name: '',
       atSec: 0,
       answers: workCode(guide, state),
@@ -88,12 +88,12 @@ export function autosaveProgress(guide: Guide, mark: string): void {
       acts: state.acts,
     });
     const { name, walks } = loadStored();
-    const others = walks.filter((walk) => fieldsOf(walk).mark !== mark);
+    const others = walks.filter((entry) => fieldsOf(entry).mark !== fingerprint);
     saveFields(STORAGE_KEY, PROGRESS_FORMAT, {
       name,
-      walks: [{ mark, stop: state.index, result }, ...others].slice(0, MAX_SAVED_GUIDES),
+      walks: [{ mark: fingerprint, stop: state.index, result }, ...others].slice(0, MAX_SAVED_GUIDES),
     });
     // `history.state` survives a reload but not a new visit, which tells the two apart.
-    history.replaceState({ ...fieldsOf(history.state), guide: mark }, '');
+    history.replaceState({ ...fieldsOf(history.state), guide: fingerprint }, '');
   });
 }

@@ -3,9 +3,9 @@ import { loadAndRun } from '../../state/loading/on-demand';
 
 const load = () => import('./open');
 
-/** Loads the module `./open`, and calls `act` with it. */
+/** Loads the module `./open`, and calls `action` with it. */
 export function withGuides(
-  act: (code: Awaited<ReturnType<typeof load>>) => void | Promise<void>,
+  action: (code: Awaited<ReturnType<typeof load>>) => void | Promise<void>,
 ): Promise<void> {
-  return loadAndRun('The guide', load, act, 'The guide could not be opened.');
+  return loadAndRun('The guide', load, action, 'The guide could not be opened.');
 }

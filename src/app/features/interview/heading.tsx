@@ -1,7 +1,7 @@
 /** The heading of an interview screen, which takes the focus when the screen changes. */
 import type { ReactNode } from 'react';
 import styles from './interview.module.css';
-import { takeFocus } from './turn';
+import { takeFocus } from './show-round';
 
 /** In a lab it is an `h3`, because it is below the title of the panel. */
 export function Heading({ isInLab = false, children }: { isInLab?: boolean; children: ReactNode }) {

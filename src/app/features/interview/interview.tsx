@@ -7,17 +7,17 @@ import { Link } from 'wouter';
 import { navigate } from 'wouter/use-hash-location';
 import { nextLab } from '../../../labs/routes';
 import { Button } from '../../../ui/button';
-import { LoadError } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/load-error';
 import story from '../panels/story.module.css';
 import { useLoaded } from '../panels/use-loaded';
-import { roundOf, ROUTE_ROUND, type Round } from '../progress/answers';
+import { roundOf, MULTI_LAB_ROUND_ID, type Round } from '../progress/answers';
 import { useProgress } from '../progress/store';
 import { startExperiment } from '../../state/run/experiments';
 import { notify, useLab } from '../../state/run/store';
 import { pathOf } from '../../state/address';
 import { useShare } from '../../state/share';
-import { QuestionScreen } from './asking';
-import { showRound } from './turn';
+import { QuestionScreen } from './question-screen';
+import { showRound } from './show-round';
 import { loadQuestions, titleOf } from './questions';
 import { createRound } from './round';
 import { RoundSummary } from './summary';
@@ -54,10 +54,10 @@ function leave(): void {
 function Rounds({ labId }: { labId: string }) {
   useProgress();
   useEffect(runExperimentInUrl, []);
-  const route = roundOf(ROUTE_ROUND);
-  const isQuestionOfThisLab = route?.steps[route.at]?.lab === labId;
-  const [isVisit] = useState(() => isQuestionOfThisLab && experimentIdInUrl() !== undefined);
-  return isVisit ? <MultiLabRound round={isQuestionOfThisLab ? route : null} /> : <LabRound labId={labId} />;
+  const multiLabRound = roundOf(MULTI_LAB_ROUND_ID);
+  const isQuestionOfThisLab = multiLabRound?.steps[multiLabRound.at]?.lab === labId;
+  const [isMultiLabRound] = useState(() => isQuestionOfThisLab && experimentIdInUrl() !== undefined);
+  return isMultiLabRound ? <MultiLabRound round={isQuestionOfThisLab ? multiLabRound : null} /> : <LabRound labId={labId} />;
 }
 
 /**
@@ -73,7 +73,7 @@ function MultiLabRound({ round }: { round: Round | null }) {
     round && (
       <>
         <Button onClick={leave}>Back to the interview</Button>
-        <QuestionScreen key={round.at} id={ROUTE_ROUND} round={round} isInLab />
+        <QuestionScreen key={round.at} id={MULTI_LAB_ROUND_ID} round={round} isInLab />
       </>
     )
   );

@@ -38,8 +38,8 @@ function flattenNodes(nodes: readonly StoryNode[]): StoryNode[] {
 export async function loadQuestions(lab: string): Promise<Question[]> {
   const storyQuestions = (await loadStory(lab))?.sections.flatMap(({ questions }) => questions) ?? [];
   return storyQuestions.map(({ question, answer }, rank) => {
-    const words = flattenNodes(question).filter((node) => typeof node === 'string');
-    return { lab, words: words.join(''), rank, answer };
+    const textNodes = flattenNodes(question).filter((node) => typeof node === 'string');
+    return { lab, words: textNodes.join(''), rank, answer };
   });
 }
 

@@ -17,7 +17,7 @@ export function createRound(topic: string, questions: readonly QuestionKey[]): R
  */
 export function chooseQuestions(
   questions: readonly Question[],
-  length: number,
+  questionCount: number,
   markOf: (question: Question) => Mark | undefined,
 ): Question[] {
   const priorityOf = (question: Question): number => {
@@ -28,36 +28,36 @@ export function chooseQuestions(
   const priorities = new Map(easyFirst.map((question) => [question, priorityOf(question)]));
   const chosen = easyFirst
     .toSorted((a, b) => (priorities.get(a) ?? 0) - (priorities.get(b) ?? 0))
-    .slice(0, length);
+    .slice(0, questionCount);
   return easyFirst.filter((question) => chosen.includes(question));
 }
 
 /** Tells whether a step asks a question for the second time. */
-export function isRepeat({ steps }: Round, at: number): boolean {
-  const step = steps[at];
-  return step !== undefined && steps.findIndex((one) => isSameQuestion(one, step)) < at;
+export function isRepeat({ steps }: Round, index: number): boolean {
+  const step = steps[index];
+  return step !== undefined && steps.findIndex((one) => isSameQuestion(one, step)) < index;
 }
 
 export function withAnswerShown(round: Round, isShown: boolean): Round {
-  return { ...round, steps: round.steps.map((step, at) => (at === round.at ? { ...step, isShown } : step)) };
+  return { ...round, steps: round.steps.map((step, index) => (index === round.at ? { ...step, isShown } : step)) };
 }
 
 /** Marks the question on screen, and goes on. With *Ask again* it comes back once, at the end of the round. */
 export function withMark(round: Round, mark: Mark['is']): Round {
-  const { at } = round;
-  const step = round.steps[at];
+  const { at: index } = round;
+  const step = round.steps[index];
   if (!step) return round;
   const steps = round.steps
-    .with(at, { ...step, mark })
-    .filter((one, i) => i <= at || !isSameQuestion(one, step));
-  if (mark === 'again' && !isRepeat(round, at)) steps.push({ lab: step.lab, words: step.words });
-  return { ...round, steps, at: at + 1 };
+    .with(index, { ...step, mark })
+    .filter((one, i) => i <= index || !isSameQuestion(one, step));
+  if (mark === 'again' && !isRepeat(round, index)) steps.push({ lab: step.lab, words: step.words });
+  return { ...round, steps, at: index + 1 };
 }
 
 /** Each question of a round once, with its latest mark in this round. */
 export function outcomesOf(round: Round): ReviewStep[] {
   return round.steps
-    .filter((_, at) => !isRepeat(round, at))
+    .filter((_, index) => !isRepeat(round, index))
     .map(
       (step) => round.steps.findLast((one) => isSameQuestion(one, step) && one.mark !== undefined) ?? step,
     );

@@ -3,9 +3,9 @@ import { Check, Minus, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { Button } from '../../../ui/button';
-import type { RoundProps } from './asking';
+import type { RoundProps } from './question-screen';
 import { Heading } from './heading';
-import { showRound } from './turn';
+import { showRound } from './show-round';
 import styles from './interview.module.css';
 import { titleOf } from './questions';
 import { outcomesOf, createRound } from './round';
@@ -19,11 +19,11 @@ const GROUPS = [
 /** @param children the buttons that start another round */
 export function RoundSummary({ id, round, isInLab, children }: RoundProps & { children: ReactNode }) {
   const outcomes = outcomesOf(round);
-  const open = outcomes.filter(({ mark }) => mark !== 'knew');
+  const notKnown = outcomes.filter(({ mark }) => mark !== 'knew');
   return (
     <>
       <Heading isInLab={isInLab}>
-        {titleOf(round.topic)}: you knew {outcomes.length - open.length} of {outcomes.length}
+        {titleOf(round.topic)}: you knew {outcomes.length - notKnown.length} of {outcomes.length}
       </Heading>
       <div className={styles.track} aria-hidden="true">
         {outcomes.map(({ mark }, index) => (
@@ -31,14 +31,14 @@ export function RoundSummary({ id, round, isInLab, children }: RoundProps & { ch
         ))}
       </div>
       <div className={styles.marks}>
-        {open.length > 0 && (
+        {notKnown.length > 0 && (
           <Button
             look="primary"
             onClick={() => {
-              showRound(id, createRound(round.topic, open));
+              showRound(id, createRound(round.topic, notKnown));
             }}
           >
-            {open.length === 1 ? 'Ask the open question' : `Ask the ${open.length} open questions`}
+            {notKnown.length === 1 ? 'Ask the open question' : `Ask the ${notKnown.length} open questions`}
           </Button>
         )}
         {children}

@@ -1,6 +1,6 @@
 /** Keeps the worker informed of what the charts measure. */
 import { stepGridOf } from '../../../scenario/lesson';
-import { shownSignals } from '../../charts/live/signal-figures';
+import { availableSignals } from '../../charts/live/signal-figures';
 import { currentLessonStep, lessonFor, useLesson } from '../../state/lesson/store';
 import { useShownCards } from '../../state/open-views';
 import { controller } from '../../state/run/controller';
@@ -11,16 +11,16 @@ import { useLab } from '../../state/run/store';
  * that the cards and the narration show the same numbers as the charts.
  */
 export function followChartContext(): void {
-  let sent: readonly unknown[] = [];
+  let lastDependencies: readonly unknown[] = [];
   const send = (): void => {
     const state = useLab.getState();
     const { lab, opened, baseline } = state;
     const [lesson, lessonStep] = [lessonFor(state), currentLessonStep(state)];
     const dependencies = [opened, lesson, lessonStep, baseline?.run, useShownCards.getState().cards];
-    if (!lab || !opened || dependencies.every((one, i) => one === sent[i])) return;
-    sent = dependencies;
+    if (!lab || !opened || dependencies.every((one, i) => one === lastDependencies[i])) return;
+    lastDependencies = dependencies;
     const step = lesson && lessonStep && stepGridOf(lab, lesson, lessonStep.now.atUs, lessonStep.endUs);
-    const context = { scope: shownSignals().scope, step };
+    const context = { scope: availableSignals().scope, step };
     void controller.tryRequest('chartContext', { context });
     if (baseline) void controller.tryRequest('chartContext', { context }, baseline.run);
   };

@@ -8,20 +8,20 @@ import { useLab, type LabState } from '../../state/run/store';
 import { currentLessonStep } from '../../state/lesson/store';
 
 /** @returns a function that unsubscribes */
-export function followLesson(): () => void {
+export function pauseAtLessonOutcomes(): () => void {
   return useLab.subscribe((state, before) => {
-    const staged = currentLessonStep(state);
-    if (staged && state.life === 'running' && state.position.us < staged.toldUs) {
-      controller.callAt(staged.toldUs, () => {
-        if (currentLessonStep(useLab.getState()) === staged) controller.pause();
+    const lessonStep = currentLessonStep(state);
+    if (lessonStep && state.life === 'running' && state.position.us < lessonStep.toldUs) {
+      controller.callAt(lessonStep.toldUs, () => {
+        if (currentLessonStep(useLab.getState()) === lessonStep) controller.pause();
       });
-    } else if (!staged && hasActedAtOutcome(state, before)) controller.play();
+    } else if (!lessonStep && hasActedAtOutcome(state, before)) controller.play();
   });
 }
 /** Tells whether the user has added an input while the run was paused at the outcome of a lesson step (`toldUs`). */
 
 function hasActedAtOutcome({ log, spec }: LabState, before: LabState): boolean {
-  const staged = currentLessonStep(before);
-  if (!log || spec !== before.spec || staged?.toldUs !== before.position.us) return false;
-  return currentBranch(log).inputs.length > staged.now.inputs.length;
+  const lessonStep = currentLessonStep(before);
+  if (!log || spec !== before.spec || lessonStep?.toldUs !== before.position.us) return false;
+  return currentBranch(log).inputs.length > lessonStep.now.inputs.length;
 }

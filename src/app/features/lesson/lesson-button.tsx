@@ -7,7 +7,7 @@ import { nextLab } from '../../../labs/routes';
 import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
 import { Button } from '../../../ui/button';
 import { usePreviewTarget } from '../../diagram/canvas/previewed-target';
-import line from '../narration/narration-bar.module.css';
+import narrationStyles from '../narration/narration-bar.module.css';
 import { useLab } from '../../state/run/store';
 import { fixTitle, stepTitles } from '../../state/lesson/narration';
 import { playLessonStep } from './player';
@@ -19,7 +19,7 @@ import { useLessonProgress } from '../../state/lesson/store';
  */
 export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   const [isHovered, setHovered] = useState(false);
-  const { lesson, staged, isHealthy, next, isBusy, isOffered } = useLessonProgress();
+  const { lesson, staged: currentStep, isHealthy, next, isBusy, isOffered } = useLessonProgress();
   const nextLabEntry = useLab(({ labId }) => labEntries.find(({ id }) => id === nextLab(labId)));
   const isRestart = staysInLab && lesson !== null && next >= lessonStepsOf(lesson).length;
   const index = isRestart ? 0 : next;
@@ -31,14 +31,14 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   );
   if (!lesson) return null;
   // The second click of a double click would skip a lesson step.
-  const ignoreDoubleClick = (act: () => void) => (event: { detail: number }) => {
-    if (event.detail < 2) act();
+  const ignoreDoubleClick = (action: () => void) => (event: { detail: number }) => {
+    if (event.detail < 2) action();
   };
   if (!lessonStep) {
     return (
       <Button
         look="primary"
-        className={line.alwaysVisible}
+        className={narrationStyles.alwaysVisible}
         data-main-button
         onClick={ignoreDoubleClick(() => {
           navigate(`/${nextLabEntry?.id ?? ''}`);
@@ -49,7 +49,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
       </Button>
     );
   }
-  const hasLeftLesson = isOffered && !staged && !isHealthy;
+  const hasLeftLesson = isOffered && !currentStep && !isHealthy;
   const isFix = 'impact' in lesson && lessonStep.id === 'cure';
   const Icon =
     hasLeftLesson || isFix || isRestart
@@ -60,7 +60,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   const title = isRestart ? 'From the start' : isFix ? fixTitle(lesson.cure) : lessonStep.button;
   return (
     <Button
-      className={line.mainButton}
+      className={narrationStyles.mainButton}
       data-main-button
       aria-busy={isBusy}
       title={hasLeftLesson ? 'Resets the run to this step of the lesson, without your changes' : undefined}
@@ -83,8 +83,8 @@ function targetOf(
   { now }: LessonStep,
   summaries: readonly { id: string; life: string; chip?: { text: string } | null }[],
 ): string | null {
-  const [, action, ...words] = (now.inputs[0] ?? '').split(' ');
-  const target = action === 'partition' ? words.join(' ') : (words[0] ?? '');
+  const [, action, ...args] = (now.inputs[0] ?? '').split(' ');
+  const target = action === 'partition' ? args.join(' ') : (args[0] ?? '');
   if (target !== '$leader') return action === 'set' ? target.slice(0, target.lastIndexOf('.')) : target;
   const role = useLab.getState().lab?.firstBreakRole;
   return (

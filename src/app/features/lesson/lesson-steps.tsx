@@ -7,14 +7,14 @@ import { useLessonProgress } from '../../state/lesson/store';
 
 /** The three steps of a lesson as a stepper: done, current, next or later. A click plays one. */
 export function LessonSteps() {
-  const { lesson, staged, next, seen, isOffered } = useLessonProgress();
+  const { lesson, staged: currentStep, next, seen: seenSteps, isOffered } = useLessonProgress();
   if (!lesson) return null;
   return (
     <nav className={styles.steps} aria-label="Steps of this lab">
       {stepTitles(lesson).map((title, index) => {
         const isNext = isOffered && index === next;
         const state =
-          index === staged?.index ? 'now' : isNext ? 'next' : seen.includes(index) ? 'done' : 'later';
+          index === currentStep?.index ? 'now' : isNext ? 'next' : seenSteps.includes(index) ? 'done' : 'later';
         return (
           <button
             key={title}

@@ -25,7 +25,7 @@ async function openLesson() {
   await Promise.all(
     [PARTS.lesson, PARTS.longTasks, PARTS.narrator, PARTS.view].flatMap((one) => one.load() ?? []),
   );
-  (await import('./follow')).followLesson();
+  (await import('./follow')).pauseAtLessonOutcomes();
   const enter = async (id: string) => {
     const [{ lab }, lesson] = [await openLab(id), await loadLesson(id)];
     if (!lesson) throw new Error(`${id} has no beats.`);

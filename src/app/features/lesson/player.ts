@@ -9,7 +9,7 @@ import type { Lab } from '../../../scenario/types';
 import { prefersReducedMotion } from '../../diagram/canvas/reduced-motion';
 import { controller } from '../../state/run/controller';
 import { recordUndoStep } from '../../state/run/history';
-import type { RunStart } from '../../state/run/place';
+import type { RunStart } from '../../state/run/run-position';
 import { select, useLab, type ResumePoint } from '../../state/run/store';
 import {
   currentLessonStep,
@@ -43,19 +43,19 @@ export async function playLessonStep(index: number): Promise<void> {
     const { opened, log } = useLab.getState();
     const inputs = log && currentBranch(log).inputs;
     // The user may do something else while the worker prepares the step.
-    const isWanted = (now = useLab.getState()): boolean =>
+    const isStillCurrent = (now = useLab.getState()): boolean =>
       now.opened === opened && now.log !== null && currentBranch(now.log).inputs.length === inputs?.length;
     const press = chooseStart(resumePoint);
     const staged = await controller.request('lessonStep', { lesson, index, press });
-    if (!staged || !isWanted()) return;
+    if (!staged || !isStillCurrent()) return;
     select(null);
     const undoLabel = `“${lessonStepsOf(lesson)[index]?.button ?? ''}”`;
     const startsAtPlayhead =
       index === 0 && isHealthy(useLab.getState()) && startUsOf(staged) === resumePoint.position.us;
     if (startsAtPlayhead) await injectStepInputs(undoLabel, staged, resumePoint);
     else {
-      await animateRewind(resumePoint.position.us, startUsOf(staged), isWanted);
-      if (isWanted())
+      await animateRewind(resumePoint.position.us, startUsOf(staged), isStillCurrent);
+      if (isStillCurrent())
         await controller.openUndoable(
           undoLabel,
           runStartFor(resumePoint.lab, staged, startUsOf(staged)),
@@ -69,18 +69,18 @@ export async function playLessonStep(index: number): Promise<void> {
 
 /**
  * Opens a lesson step at the lab's default seed and start time, so that it is the same each time.
- * @param plays play from the step's start; otherwise the run is paused at the step's outcome
+ * @param isPlaying play from the step's start; otherwise the run is paused at the step's outcome
  */
-export async function openLessonStep(index: number, plays: boolean): Promise<boolean> {
+export async function openLessonStep(index: number, isPlaying: boolean): Promise<boolean> {
   const { lab, lesson } = useLesson.getState();
   controller.pause();
   const staged =
     lab && lesson && (await controller.request('lessonStep', { lesson, index, press: ownPress(lab) }));
   if (!staged) return false;
-  const start = runStartFor(lab, staged, plays ? startUsOf(staged) : staged.toldUs);
+  const start = runStartFor(lab, staged, isPlaying ? startUsOf(staged) : staged.toldUs);
   return controller.openUndoable(`“${lessonStepsOf(lesson)[index]?.button ?? ''}”`, {
     ...start,
-    playing: plays,
+    playing: isPlaying,
   });
 }
 
@@ -89,8 +89,8 @@ function chooseStart({ spec, position, lab }: ResumePoint): StagedLessonStep['pr
   const state = useLab.getState();
   const atSec = position.us / US_PER_S;
   if (isHealthy(state) && atSec <= LATEST_START_SEC) return { seed: spec.seed, atSec };
-  const known = currentLessonStep(state) ?? useLesson.getState().last;
-  return known?.press ?? ownPress(lab);
+  const lastStep = currentLessonStep(state) ?? useLesson.getState().last;
+  return lastStep?.press ?? ownPress(lab);
 }
 
 function startUsOf({ press }: StagedLessonStep): number {
@@ -121,36 +121,36 @@ function runStartFor({ scenario, invariants }: Lab, staged: StagedLessonStep, us
   return { spec, at };
 }
 
-async function animateRewind(fromUs: number, toUs: number, isWanted: () => boolean): Promise<void> {
+async function animateRewind(fromUs: number, toUs: number, isStillCurrent: () => boolean): Promise<void> {
   if (fromUs <= toUs || prefersReducedMotion()) return;
   const startMs = performance.now();
-  for (let share = 0; share < 1 && isWanted();) {
+  for (let progress = 0; progress < 1 && isStillCurrent();) {
     await new Promise((resolve) => setTimeout(resolve, 16));
-    share = Math.min(1, (performance.now() - startMs) / REWIND_MS);
-    await controller.seek(fromUs + (toUs - fromUs) * share);
+    progress = Math.min(1, (performance.now() - startMs) / REWIND_MS);
+    await controller.seek(fromUs + (toUs - fromUs) * progress);
   }
 }
 
 /**
  * Restores the lesson step of a saved moment that has just been opened, with its narration and its comparison run.
- * @param number the result of `lessonStepNumber`
+ * @param stepNumber the result of `lessonStepNumber`
  * @param pressUs the result of `lessonStartUs`. It defaults to just before the first input, which is right for most steps
  */
-export async function restoreLessonStep(number: number, pressUs?: number): Promise<void> {
+export async function restoreLessonStep(stepNumber: number, pressUs?: number): Promise<void> {
   const state = useLab.getState();
   const [lesson, { spec }] = [lessonFor(state), state];
   if (!lesson || !spec) return;
   useLesson.setState({ isOffered: true });
   const first = currentBranch(spec.log).inputs.at(0);
   const atUs = pressUs ?? (first && Math.max(0, first.atUs - 1));
-  if (number === 0 || atUs === undefined) return;
+  if (stepNumber === 0 || atUs === undefined) return;
   const press = { seed: spec.seed, atSec: atUs / US_PER_S };
   if (press.atSec > LATEST_START_SEC) return;
-  const [index, former] = [number - 1, formerLesson(lesson)];
-  const older = former && (await controller.tryRequest('lessonStep', { lesson: former, index, press }));
+  const [index, formerVersion] = [stepNumber - 1, formerLesson(lesson)];
+  const formerStep = formerVersion && (await controller.tryRequest('lessonStep', { lesson: formerVersion, index, press }));
   const staged =
-    older && isRunOf(older, useLab.getState())
-      ? older
+    formerStep && isRunOf(formerStep, useLab.getState())
+      ? formerStep
       : await controller.tryRequest('lessonStep', { lesson, index, press });
   // Also recorded if the run has diverged from the step, so that the button can lead back to it.
   if (useLab.getState().spec === spec && staged) noteLessonStep(spec, staged);

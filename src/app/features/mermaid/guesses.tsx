@@ -20,17 +20,17 @@ interface Props {
 
 /** Shows what each box of a flowchart becomes, and draws it once the user agrees. */
 export function Guesses({ text, guessed, onBack, onDrawn }: Props) {
-  const [{ choices, read }, setReading] = useState({ choices: new Map() as Choices, read: guessed });
-  const [problem, setProblem] = useState<string | null>(null);
+  const [{ choices, read: imported }, setImport] = useState({ choices: new Map() as Choices, read: guessed });
+  const [errorMessage, setErrorMessage] = useState<string | null>(null);
   const choose = (key: string, choice: Choice): void => {
     const next = new Map(choices).set(key, { ...choices.get(key), ...choice });
-    const again = fromMermaid(kinds, text, next);
-    setProblem(again.ok ? null : again.problem);
-    if (again.ok) setReading({ choices: next, read: again.value });
+    const reimported = fromMermaid(kinds, text, next);
+    setErrorMessage(reimported.ok ? null : reimported.problem);
+    if (reimported.ok) setImport({ choices: next, read: reimported.value });
   };
   // A row stays in its place while it is changed. New rows come last.
-  const places = new Map(guessed.rows.map(({ key }, place) => [key, place]));
-  const placeOf = ({ key }: Row): number => places.get(key) ?? places.size;
+  const rowOrder = new Map(guessed.rows.map(({ key }, index) => [key, index]));
+  const orderOf = ({ key }: Row): number => rowOrder.get(key) ?? rowOrder.size;
   return (
     <Dialog title="Check the guesses" onClose={onBack} isWide>
       <form
@@ -38,9 +38,9 @@ export function Guesses({ text, guessed, onBack, onDrawn }: Props) {
         noValidate
         onSubmit={(event) => {
           event.preventDefault();
-          if (problem !== null) return;
+          if (errorMessage !== null) return;
           onDrawn();
-          openSystem(read.scenario, { isEditing: true });
+          openSystem(imported.scenario, { isEditing: true });
         }}
       >
         <p>You can change each row. Doubtful rows come first, and have a question mark.</p>
@@ -55,13 +55,13 @@ export function Guesses({ text, guessed, onBack, onDrawn }: Props) {
             </tr>
           </thead>
           <tbody>
-            {read.rows
-              .toSorted((a, b) => placeOf(a) - placeOf(b))
+            {imported.rows
+              .toSorted((a, b) => orderOf(a) - orderOf(b))
               .map((row) => (
                 <GuessRow
                   key={row.key}
                   row={row}
-                  first={guessed.rows.at(placeOf(row))}
+                  first={guessed.rows.at(orderOf(row))}
                   onChoose={(choice) => {
                     choose(row.key, choice);
                   }}
@@ -70,8 +70,8 @@ export function Guesses({ text, guessed, onBack, onDrawn }: Props) {
           </tbody>
         </table>
         <footer>
-          {problem === null ? <p role="status">{read.notes.join(' ')}</p> : <p role="alert">{problem}</p>}
-          <Button look="primary" type="submit" disabled={problem !== null} autoFocus>
+          {errorMessage === null ? <p role="status">{imported.notes.join(' ')}</p> : <p role="alert">{errorMessage}</p>}
+          <Button look="primary" type="submit" disabled={errorMessage !== null} autoFocus>
             Draw it
           </Button>
         </footer>
@@ -81,7 +81,7 @@ export function Guesses({ text, guessed, onBack, onDrawn }: Props) {
 }
 
 function GuessRow({ row, first, onChoose }: { row: Row; first?: Row; onChoose: (choice: Choice) => void }) {
-  const { yours, is, count, because, isArrow, isDoubtful } = row;
+  const { yours: sourceLabel, is: componentId, count, because: reason, isArrow, isDoubtful } = row;
   const [typed, setTyped] = useState<string | null>(null);
   const member = [row, first].find((one) => one?.is === '');
   return (
@@ -92,12 +92,12 @@ function GuessRow({ row, first, onChoose }: { row: Row; first?: Row; onChoose: (
             ?
           </span>
         )}
-        {yours}
+        {sourceLabel}
       </th>
       <td>
         <select
-          aria-label={`What ${yours} becomes`}
-          value={is}
+          aria-label={`What ${sourceLabel} becomes`}
+          value={componentId}
           onChange={({ target }) => {
             onChoose({ is: target.value || undefined });
           }}
@@ -113,7 +113,7 @@ function GuessRow({ row, first, onChoose }: { row: Row; first?: Row; onChoose: (
       <td>
         {count !== undefined && (
           <input
-            aria-label={`How many of ${yours}`}
+            aria-label={`How many of ${sourceLabel}`}
             type="number"
             min={1}
             value={typed ?? count}
@@ -127,7 +127,7 @@ function GuessRow({ row, first, onChoose }: { row: Row; first?: Row; onChoose: (
           />
         )}
       </td>
-      <td>{because}</td>
+      <td>{reason}</td>
     </tr>
   );
 }

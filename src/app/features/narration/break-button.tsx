@@ -1,4 +1,4 @@
-/** The button that injects the next of a lab's suggested faults (its `breaks`). */
+/** The button that injects the next of a lab's suggested faults (its `faults`). */
 import { Zap } from 'lucide-react';
 import { useMemo } from 'react';
 import { breaksOf, nameOf, type Break } from '../../../scenario/first-break';
@@ -18,29 +18,29 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
   // Until the run is open, a click would have no effect.
   const lab = useLab((state) => state.opened && state.lab);
   const clips = useLab((state) => state.clips);
-  const breaks = useMemo(() => (lab ? breaksOf(lab) : []), [lab]);
+  const faults = useMemo(() => (lab ? breaksOf(lab) : []), [lab]);
   const injected = new Set(clips.map(({ input }) => nameOf(input)));
   // A role such as leader moves between nodes, so a fault on the first fault's target goes to the role's current
   // holder.
-  const roleOf = (one?: Break) => (one?.target === breaks[0]?.target ? lab?.firstBreakRole : undefined);
-  const isDone = (one: Break): boolean =>
-    one === breaks[0] || roleOf(one) === undefined
-      ? injected.has(nameOf(one))
-      : clips.some(({ input }) => input.action === one.action);
-  const next = isFirst ? breaks[0] : breaks.find((one) => !isDone(one));
-  const role = roleOf(next);
+  const roleOf = (fault?: Break) => (fault?.target === faults[0]?.target ? lab?.firstBreakRole : undefined);
+  const wasInjected = (fault: Break): boolean =>
+    fault === faults[0] || roleOf(fault) === undefined
+      ? injected.has(nameOf(fault))
+      : clips.some(({ input }) => input.action === fault.action);
+  const nextFault = isFirst ? faults[0] : faults.find((fault) => !wasInjected(fault));
+  const role = roleOf(nextFault);
   const target = useLab(({ summaries }) =>
     role === undefined
-      ? next?.target
+      ? nextFault?.target
       : Object.values(summaries).find(({ life, chip }) => life === 'up' && chip?.text === role)?.id,
   );
   const customTitle = useLab(({ opened }) => {
-    const actions = opened?.nodes.find(({ id }) => next?.action === 'do' && id === next.target)?.actions;
-    return actions?.find(({ name }) => name === next?.args[0])?.title;
+    const actions = opened?.nodes.find(({ id }) => nextFault?.action === 'do' && id === nextFault.target)?.actions;
+    return actions?.find(({ name }) => name === nextFault?.args[0])?.title;
   });
   // Only the first target is outlined: after a heal, an outline would look like another fault.
   usePreviewTarget(isFirst ? (target ?? null) : null);
-  if (!next) return null;
+  if (!nextFault) return null;
   return (
     <Button
       className={styles.mainButton}
@@ -48,16 +48,16 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
       refusal={target === undefined ? `There is no ${role ?? 'target'} yet.` : null}
       onClick={() => {
         if (target !== undefined)
-          void injectFault({ ...next, target }, next === breaks[0] ? lab?.firstBreakWhen : undefined);
+          void injectFault({ ...nextFault, target }, nextFault === faults[0] ? lab?.firstBreakWhen : undefined);
       }}
     >
       <Zap size={18} aria-hidden="true" />{' '}
-      {customTitle ?? faultTitleOf(role === undefined ? next : { ...next, target: `the ${role}` })}
+      {customTitle ?? faultTitleOf(role === undefined ? nextFault : { ...nextFault, target: `the ${role}` })}
     </Button>
   );
 }
 
-async function injectFault(next: Break, when: Lab['firstBreakWhen']): Promise<void> {
+async function injectFault(nextFault: Break, when: Lab['firstBreakWhen']): Promise<void> {
   await runUntilFaultCondition(when);
-  await controller.act(next);
+  await controller.act(nextFault);
 }

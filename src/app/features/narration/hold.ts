@@ -37,8 +37,8 @@ export function holdNarration(
   nowMs: number,
   immediately: boolean,
 ): HeldNarration {
-  const fresh: HeldNarration = { narration, sinceMs: nowMs };
-  if (!held?.narration || !narration) return held && held.narration === narration ? held : fresh;
+  const replacement: HeldNarration = { narration, sinceMs: nowMs };
+  if (!held?.narration || !narration) return held && held.narration === narration ? held : replacement;
   if (textOf(held.narration) === textOf(narration) && held.narration.aboutInput === narration.aboutInput)
     return held;
   // Numbers change in place, together with those on the cards.
@@ -48,8 +48,8 @@ export function holdNarration(
     URGENT_RULES.includes(narration.rule) ||
     held.narration.rule === 'lessonStep';
   return immediately || isUrgent || nowMs - held.sinceMs >= minDisplayMs(held.narration, narration)
-    ? fresh
-    : (withUpdatedCount(held, held.narration, narration) ?? fresh);
+    ? replacement
+    : (withUpdatedCount(held, held.narration, narration) ?? replacement);
 }
 
 /** The old narration with the new count of failed requests; null when its text does not fit that count. */

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import type { NarrationPart } from '../../../protocol/messages';
 import { codeFailure } from './code-failure';
 import styles from './narration-bar.module.css';
-import { NarrationText } from './words';
+import { NarrationText } from './narration-text';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 
@@ -18,13 +18,13 @@ export function OwnSystemIntro() {
   const spec = useLab((state) => state.spec);
   const pausedAtUs = useLab(({ life, position }) => (life === 'running' ? null : position.us));
   const codeError = useLab(codeFailure);
-  const [failing, setFailing] = useState<readonly NarrationPart[] | null>(null);
+  const [failureText, setFailureText] = useState<readonly NarrationPart[] | null>(null);
   useEffect(() => {
     let isActive = true;
     const poll = (): void =>
       void controller.tryRequest('failing', {}).then((parts) => {
         if (!isActive) return;
-        setFailing(parts);
+        setFailureText(parts);
         if (pausedAtUs === null) timer = setTimeout(poll, POLL_MS);
       });
     let timer = setTimeout(poll, pausedAtUs === null ? 0 : DEBOUNCE_MS);
@@ -39,7 +39,7 @@ export function OwnSystemIntro() {
         <b>It fails without a fault:</b> {codeError}
       </>
     );
-  if (failing) return <NarrationText parts={failing} isBad />;
+  if (failureText) return <NarrationText parts={failureText} isBad />;
   return (
     <>
       {title}. <span className={styles.try}>Click a component to break it.</span>

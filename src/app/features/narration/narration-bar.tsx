@@ -13,9 +13,9 @@ import { LessonButton } from '../lesson/lesson-button';
 import { LessonSteps } from '../lesson/lesson-steps';
 import { useLessonProgress, useInvitation } from '../../state/lesson/store';
 import { isReportRunOnScreen } from '../../state/resilience/on-screen';
-import { useReportRun } from '../../state/resilience/opened';
+import { useReportRun } from '../../state/resilience/report-run';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
-import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { ShowMe } from '../guide/show-me';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useHistory } from '../../state/run/history';
@@ -28,12 +28,12 @@ import { BreakButton } from './break-button';
 import { GlossaryTerms } from './glossary-terms';
 import { HealButton } from './heal-button';
 import { followNarration, useHeldNarration } from './held-narration';
-import { lostRequestsQuery } from '../../state/pointed';
-import { RescueButton } from './rescue-button';
+import { lostRequestsQuery } from '../../state/hovered-link';
+import { NoReturnButton } from './no-return-button';
 import styles from './narration-bar.module.css';
 import { StepByStepButton, StepThroughButton } from './step-buttons';
 import { StepNarration } from './step-narration';
-import { NarrationText } from './words';
+import { NarrationText } from './narration-text';
 
 const OwnSystemIntro = lazyComponent(
   'The narration',
@@ -46,7 +46,7 @@ const OwnSystemIntro = lazyComponent(
 export function NarrationBar() {
   useEffect(followNarration, []);
   const narration = useHeldNarration(({ held }) => held?.narration ?? null);
-  const isAtThing = useBarPlace((bar) => bar.isAtSelection);
+  const isAtSelection = useBarPlacement((bar) => bar.isAtSelection);
   const selection = useLab((state) => state.selection);
   const step = useLab((state) => state.step);
   // The replay of a shared link shows its own text.
@@ -60,7 +60,7 @@ export function NarrationBar() {
       ) : (
         !isReplaying && <Intro />
       )}
-      {!isAtThing && selection && selection.kind !== 'message' && (
+      {!isAtSelection && selection && selection.kind !== 'message' && (
         <div className={styles.actions}>
           <b className={styles.selectionName}>
             {selection.kind === 'node' ? selection.id : `${selection.from} ↔ ${selection.to}`}
@@ -76,13 +76,13 @@ function Intro() {
   const lab = useLab((state) => state.lab);
   const summary = useLab((state) => labEntries.find(({ id }) => id === state.labId)?.summary ?? '');
   const hasArrived = useShare((share) => share.hasArrived);
-  const isOwn = useShare(({ home }) => home?.id === OWN_LAB || home?.lab !== lab);
+  const isOwnSystem = useShare(({ home }) => home?.id === OWN_LAB || home?.lab !== lab);
   const isLoading = useLab(({ missing }) => !hasArrived && !missing);
   const invitation = useInvitation();
   const hasProtocol = useLab((state) => state.opened?.hasProtocol);
   const { isOffered } = useLessonProgress();
-  const opened = useReportRun((state) => state.opened);
-  const isReportRun = useLab((state) => opened !== null && isReportRunOnScreen(state));
+  const reportRun = useReportRun((state) => state.opened);
+  const isReportRun = useLab((state) => reportRun !== null && isReportRunOnScreen(state));
   // No fault button here: another fault would change the run that the user has opened from the report.
   if (isReportRun) return <p className={styles.text}>This is just before it goes wrong.</p>;
   if (isLoading) return <p className={classes(styles.text, styles.try)}>Loading…</p>;
@@ -96,7 +96,7 @@ function Intro() {
               <GlossaryTerms text={invitation.try} />
             </span>
           </>
-        ) : lab && isOwn ? (
+        ) : lab && isOwnSystem ? (
           <OwnSystemIntro />
         ) : (
           summary
@@ -118,7 +118,7 @@ function ActionNarration({ narration }: { narration: Narration }) {
   const isSelecting = useLab(({ selection }) => selection !== null);
   const { isOffered, staged } = useLessonProgress();
   // In a lesson step, *Why?* asks about the step's impact. A step without a fault has nothing to ask about.
-  const why = staged
+  const onWhy = staged
     ? staged.now.inputs.length > 0 && (() => void askWhy(null))
     : runNarration && whyHandlerOf(runNarration);
   return (
@@ -138,12 +138,12 @@ function ActionNarration({ narration }: { narration: Narration }) {
             <Undo2 size={16} aria-hidden="true" /> {!isOffered && 'Undo'}
           </Button>
         )}
-        {why && (
-          <Button className={styles.why} onClick={why}>
+        {onWhy && (
+          <Button className={styles.why} onClick={onWhy}>
             Why?
           </Button>
         )}
-        {runNarration && <RescueButton narration={runNarration} isSmall={isOffered || isSelecting} />}
+        {runNarration && <NoReturnButton narration={runNarration} isSmall={isOffered || isSelecting} />}
         {runNarration && <StepThroughButton input={runNarration.aboutInput} />}
         {isOffered ? <LessonButton /> : isHealed ? <BreakButton /> : <HealButton />}
       </Buttons>

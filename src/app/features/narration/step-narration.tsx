@@ -6,18 +6,18 @@ import { controller } from '../../state/run/controller';
 import { takeStep } from '../../state/run/steps';
 import type { CurrentStep } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
-import line from './narration-bar.module.css';
+import barStyles from './narration-bar.module.css';
 import styles from './step-narration.module.css';
-import { NarrationText } from './words';
+import { NarrationText } from './narration-text';
 
 /** In place of the narration: what a step did, what comes next, and the button that takes the next step. */
 export function StepNarration({ step }: { step: CurrentStep }) {
   return (
     <>
       <StepText step={step} />
-      <div className={line.buttons}>
+      <div className={barStyles.buttons}>
         {step.event > 0 && (
-          <Button className={line.why} onClick={() => void askWhy({ about: 'event', event: step.event })}>
+          <Button className={barStyles.why} onClick={() => void askWhy({ about: 'event', event: step.event })}>
             Why?
           </Button>
         )}
@@ -28,7 +28,7 @@ export function StepNarration({ step }: { step: CurrentStep }) {
         >
           <Play size={16} aria-hidden="true" /> Play on
         </Button>
-        <StepButton step={step} className={line.mainButton} />
+        <StepButton step={step} className={barStyles.mainButton} />
       </div>
     </>
   );

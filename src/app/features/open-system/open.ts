@@ -33,7 +33,7 @@ export async function withCopyOf(scenario: Scenario, labId: string): Promise<Sce
 export async function openOwnMoment(moment: Moment, name: string, isLinked = false): Promise<void> {
   if (!moment.scenario) return;
   const scenario = await withCopyOf(moment.scenario, moment.lab);
-  const imported = { moment: { ...moment, lab: OWN_LAB, scenario }, name };
+  const incoming = { moment: { ...moment, lab: OWN_LAB, scenario }, name };
   const withJoinedNodes = afterJoins(scenario, currentBranch(moment.log).inputs);
-  openSystem(withJoinedNodes, { from: { scenario, brought: imported }, isLinked });
+  openSystem(withJoinedNodes, { from: { scenario, brought: incoming }, isLinked });
 }

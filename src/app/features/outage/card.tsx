@@ -9,7 +9,7 @@ import { useGuide, type AtStop, type GuideState } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { awaitsCause } from '../guide/on-call';
-import { nextStop, previousStop } from '../guide/player';
+import { nextSlide, previousSlide } from '../guide/player';
 import { editCopy } from '../open-system/edit-copy';
 import { OutageStory } from './story';
 
@@ -31,12 +31,12 @@ export function OutageCard({ children, ...at }: AtStop & { children: ReactNode }
 const isPlaying = ({ phase, act }: GuideState): boolean => phase === 'playing' || act?.outcome === null;
 
 /** The label of the button that continues, and whether it is the primary action. */
-function nextButtonOf(state: GuideState, { index, stop }: AtStop): [words: string, isMain: boolean] {
+function nextButtonOf(state: GuideState, { index, stop: slide }: AtStop): [words: string, isMain: boolean] {
   if (isPlaying(state)) return ['Skip ahead', false];
   if (awaitsCause(state)) return ['Tell me the cause', false];
-  if (stop.onCall) return ['What they really did', state.act?.outcome?.hasEnded === true];
-  if (stop.question && !(index in state.guesses)) return ['Go on without a guess', false];
-  return stop.task ? ['Let the guide do it', false] : ['Next', true];
+  if (slide.onCall) return ['What they really did', state.act?.outcome?.hasEnded === true];
+  if (slide.question && !(index in state.guesses)) return ['Go on without a guess', false];
+  return slide.task ? ['Let the guide do it', false] : ['Next', true];
 }
 
 function Navigation(at: AtStop) {
@@ -52,7 +52,7 @@ function Navigation(at: AtStop) {
         </Button>
       )}
       {(at.index > 0 || isPlaying(state)) && (
-        <Button look="ghost" title="PageUp" onClick={() => void previousStop()}>
+        <Button look="ghost" title="PageUp" onClick={() => void previousSlide()}>
           <ArrowLeft size={16} aria-hidden="true" /> Back
         </Button>
       )}
@@ -69,7 +69,7 @@ function Navigation(at: AtStop) {
       {isLast ? (
         <FinalButtons />
       ) : (
-        <Button look={isMain ? 'primary' : 'ghost'} title="PageDown" onClick={() => void nextStop()}>
+        <Button look={isMain ? 'primary' : 'ghost'} title="PageDown" onClick={() => void nextSlide()}>
           {label} <ArrowRight size={16} aria-hidden="true" />
         </Button>
       )}

@@ -14,14 +14,14 @@ export function OutageChart({ guide, id }: { guide: Guide; id: string }) {
   const onCallIndex = guide.stops.findIndex(({ onCall }) => onCall);
   const isPastOnCall =
     useGuide(({ index, phase }) => index + Number(phase === 'playing') > onCallIndex) || isUserResponse;
-  const script = useMemo(() => {
+  const annotations = useMemo(() => {
     const inputs = clips.map(({ input }) => input);
     const range = { fromUs: 0, toUs: axisEndSec(guide, isPastOnCall) * US_PER_S };
     return { range, names: markerLabelsOf(guide, inputs, isUserResponse) };
   }, [guide, clips, isUserResponse, isPastOnCall]);
   return (
     <div className="outage-chart">
-      <SingleChart id={id} script={script} />
+      <SingleChart id={id} script={annotations} />
     </div>
   );
 }

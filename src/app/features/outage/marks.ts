@@ -8,15 +8,15 @@ import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
  * only once.
  */
 export function axisEndSec({ stops }: Guide, isPastOnCall: boolean): number {
-  const call = stops.find(({ onCall }) => onCall);
-  if (call && !isPastOnCall) return Math.ceil(1.05 * call.atSec);
+  const onCallSlide = stops.find(({ onCall }) => onCall);
+  if (onCallSlide && !isPastOnCall) return Math.ceil(1.05 * onCallSlide.atSec);
   return Math.max(...stops.map(({ atSec, onCall }) => onCall?.untilSec ?? atSec));
 }
 
 /** The named steps of a fix, with their times. */
-function fixStepsOf({ cure = {}, inputs = [] }: Stop): { atUs: number; name: string }[] {
-  return Object.entries(cure).flatMap(([fragment, name]) => {
-    const input = inputs.find((words) => words.includes(fragment));
+function fixStepsOf({ cure: fixSteps = {}, inputs = [] }: Stop): { atUs: number; name: string }[] {
+  return Object.entries(fixSteps).flatMap(([fragment, name]) => {
+    const input = inputs.find((text) => text.includes(fragment));
     return input === undefined ? [] : { atUs: Math.round(parseFloat(input) * US_PER_S), name };
   });
 }
@@ -30,16 +30,16 @@ export function markerLabelsOf(
   inputs: readonly Pick<Clip['input'], 'id' | 'atUs'>[],
   isUserResponse: boolean,
 ): Map<string, string> {
-  const [baseline = 0, trigger = 0, triggerEnd = 0, call = 0] = stops.map(stopUs);
-  const between = (fromUs: number, toUs: number) =>
+  const [baselineUs = 0, triggerUs = 0, triggerEndUs = 0, onCallUs = 0] = stops.map(stopUs);
+  const inputsBetween = (fromUs: number, toUs: number) =>
     inputs.filter(({ atUs }) => atUs >= fromUs && atUs < toUs).toSorted((a, b) => a.atUs - b.atUs);
   const steps = isUserResponse ? [] : stops.flatMap(fixStepsOf);
-  const first = between(baseline, trigger).at(0);
-  const named = [
+  const first = inputsBetween(baselineUs, triggerUs).at(0);
+  const labelled = [
     [first, 'Trigger'],
-    [between(first ? first.atUs + 1 : trigger, triggerEnd).at(-1), stops.at(1)?.mark ?? 'Trigger ends'],
-    [between(call, Infinity).at(0), isUserResponse ? 'Your action' : 'What they did'],
-    ...steps.map(({ atUs, name }) => [between(atUs, atUs + 1).at(0), name] as const),
+    [inputsBetween(first ? first.atUs + 1 : triggerUs, triggerEndUs).at(-1), stops.at(1)?.mark ?? 'Trigger ends'],
+    [inputsBetween(onCallUs, Infinity).at(0), isUserResponse ? 'Your action' : 'What they did'],
+    ...steps.map(({ atUs, name }) => [inputsBetween(atUs, atUs + 1).at(0), name] as const),
   ] as const;
-  return new Map(named.flatMap(([input, name]) => (input ? [[input.id, name]] : [])));
+  return new Map(labelled.flatMap(([input, name]) => (input ? [[input.id, name]] : [])));
 }

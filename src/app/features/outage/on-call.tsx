@@ -11,16 +11,16 @@ import { classes } from '../../../ui/classes';
 import { useGuide, type ActOutcome, type AtStop } from '../../state/guide';
 import { useLab } from '../../state/run/store';
 import { awaitsCause } from '../guide/on-call';
-import { goToStop, guess, tryResponse } from '../guide/player';
+import { goToSlide, guess, tryResponse } from '../guide/player';
 import { verdictOf, type GuideVerdict } from '../guide/result';
 import { VerdictLine } from '../guide/verdict-line';
-import { RATE_WINDOW_SEC } from './figures';
+import { RATE_WINDOW_SEC } from './chart-values';
 import { PlaybackProgress } from './playback-progress';
 
 type Props = AtStop & { onCall: OnCall };
 
 /** The left column. */
-export function OnCallText({ guide, index, stop, onCall }: Props) {
+export function OnCallText({ guide, index, stop: slide, onCall }: Props) {
   const state = useGuide();
   const act = state.act && onCall.acts[state.act.index];
   if (act && state.act?.outcome) return <Outcome act={act} over={onCall.over} outcome={state.act.outcome} />;
@@ -28,18 +28,18 @@ export function OnCallText({ guide, index, stop, onCall }: Props) {
     return (
       <>
         <h2 className="outage-caption">{act.title}</h2>
-        <PlaybackProgress fromUs={stopUs(stop)} toUs={stopUs({ ...stop, atSec: onCall.untilSec })} />
+        <PlaybackProgress fromUs={stopUs(slide)} toUs={stopUs({ ...slide, atSec: onCall.untilSec })} />
       </>
     );
   }
   const asksForCause = awaitsCause(state);
   const verdict = asksForCause
     ? withoutNoGuess(verdictOf(guide, index - 1, state))
-    : causeVerdict(stop, state.guesses[index]);
+    : causeVerdict(slide, state.guesses[index]);
   return (
     <>
       {verdict && <VerdictLine verdict={verdict} />}
-      <h2 className="outage-caption">{stop.caption}</h2>
+      <h2 className="outage-caption">{slide.caption}</h2>
       <ul className="outage-symptoms" aria-label="Symptoms">
         {onCall.symptoms.map((symptom) => (
           <li key={symptom}>{symptom}</li>
@@ -54,19 +54,19 @@ function withoutNoGuess(verdict: GuideVerdict | null): GuideVerdict | null {
   return verdict && { ...verdict, says: verdict.says.replace(/^No guess\. /, '') };
 }
 
-function causeVerdict({ question }: Stop, guessed: number | undefined): GuideVerdict | null {
-  const right = question?.answers.findIndex(({ when }) =>
+function causeVerdict({ question }: Stop, guessIndex: number | undefined): GuideVerdict | null {
+  const correctIndex = question?.answers.findIndex(({ when }) =>
     when.some((fact) => 'isRight' in fact && fact.isRight),
   );
-  if (!question || right === undefined) return null;
-  const cause = `“${question.answers[right]?.text.replace(/\.$/, '') ?? ''}”.`;
+  if (!question || correctIndex === undefined) return null;
+  const cause = `“${question.answers[correctIndex]?.text.replace(/\.$/, '') ?? ''}”.`;
   const about = question.asks;
-  if (guessed === undefined) return { about, outcome: 'skipped', says: `The cause: ${cause}` };
-  if (guessed === right) return { about, outcome: 'good', says: `You found the cause: ${cause}` };
+  if (guessIndex === undefined) return { about, outcome: 'skipped', says: `The cause: ${cause}` };
+  if (guessIndex === correctIndex) return { about, outcome: 'good', says: `You found the cause: ${cause}` };
   return { about, outcome: 'bad', says: `That is not it. The cause: ${cause}` };
 }
 
-function Outcome({ act, over, outcome }: Pick<OnCall, 'over'> & { act: Act; outcome: ActOutcome }) {
+function Outcome({ act, over: conditions, outcome }: Pick<OnCall, 'over'> & { act: Act; outcome: ActOutcome }) {
   const { hasEnded, met } = outcome;
   return (
     <>
@@ -82,7 +82,7 @@ function Outcome({ act, over, outcome }: Pick<OnCall, 'over'> & { act: Act; outc
         </span>
       </h2>
       <ul className="outage-conditions" aria-label="The goal">
-        {over.map(({ says }, i) => {
+        {conditions.map(({ says }, i) => {
           const Icon = met[i] ? Check : X;
           return (
             <li key={says} className={met[i] ? 'outage-good' : 'outage-bad'}>
@@ -97,7 +97,7 @@ function Outcome({ act, over, outcome }: Pick<OnCall, 'over'> & { act: Act; outc
   );
 }
 
-function BeforeAndAfter({ chart, figures }: Pick<ActOutcome, 'figures'> & { chart?: string }) {
+function BeforeAndAfter({ chart, figures: chartValues }: Pick<ActOutcome, 'figures'> & { chart?: string }) {
   const spec = useLab(({ lab }) => lab?.charts.find(({ id }) => id === chart));
   const isMean = spec?.series.some(({ stat }) => stat === 'rate');
   return (
@@ -108,7 +108,7 @@ function BeforeAndAfter({ chart, figures }: Pick<ActOutcome, 'figures'> & { char
           {isMean && `, mean of ${RATE_WINDOW_SEC} s`}:
         </li>
       )}
-      {figures.map(({ label, before, after }) => (
+      {chartValues.map(({ label, before, after }) => (
         <li key={label}>
           {label}{' '}
           <b>
@@ -150,7 +150,7 @@ export function OnCallChoices({ index, stop: { question, look }, onCall }: Props
       <Button
         className="outage-rewind"
         look={outcome.hasEnded ? 'plain' : 'primary'}
-        onClick={() => void goToStop(index)}
+        onClick={() => void goToSlide(index)}
       >
         <Rewind size="1.1em" aria-hidden="true" /> Rewind and try another
       </Button>
@@ -158,23 +158,23 @@ export function OnCallChoices({ index, stop: { question, look }, onCall }: Props
   );
 }
 
-function ResponseButtons({ acts, over }: OnCall) {
-  const { acts: tried = [], right, act: playing } = useGuide();
-  const ending = right[ENDING];
+function ResponseButtons({ acts, over: conditions }: OnCall) {
+  const { acts: tried = [], right: correctAnswers, act: currentAct } = useGuide();
+  const effectiveActs = correctAnswers[ENDING];
   return (
-    <div className={classes('outage-column', playing && 'outage-playing')} role="group" aria-label="Actions">
+    <div className={classes('outage-column', currentAct && 'outage-playing')} role="group" aria-label="Actions">
       <h3 className="outage-question">
-        Your goal: <span>{over.map(({ says }) => says).join(', ')}.</span>
+        Your goal: <span>{conditions.map(({ says }) => says).join(', ')}.</span>
       </h3>
       <div className="outage-choices">
         {acts.map(({ title }, i) => {
-          const hasEnded = tried.includes(i) ? ending?.includes(i) : undefined;
+          const hasEnded = tried.includes(i) ? effectiveActs?.includes(i) : undefined;
           const Icon = hasEnded === undefined ? Play : hasEnded ? Check : X;
           const tone = hasEnded !== undefined && (hasEnded ? 'outage-good' : 'outage-bad');
           return (
             <Button
               key={title}
-              look={playing?.index === i ? 'chosen' : 'plain'}
+              look={currentAct?.index === i ? 'chosen' : 'plain'}
               onClick={() => void tryResponse(i)}
             >
               <Icon size="1em" className={classes(tone)} aria-hidden="true" /> {title}

@@ -7,7 +7,7 @@ import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../ui/format';
 import { useGuide, type AtStop } from '../../state/guide';
 import { useLab } from '../../state/run/store';
-import { StopPrompt } from '../guide/asking';
+import { SlidePrompt } from '../guide/slide-prompt';
 import { awaitsCause } from '../guide/on-call';
 import { verdictOf } from '../guide/result';
 import { VerdictLine } from '../guide/verdict-line';
@@ -26,16 +26,16 @@ interface StoryProps extends AtStop {
 }
 
 export function OutageStory({ form, isLocked = false, children, ...at }: StoryProps) {
-  const { guide, index, stop } = at;
+  const { guide, index, stop: slide } = at;
   const outage = useLab(({ labId }) => outageOf(labId));
   const isPlaying = useGuide(({ phase }) => phase === 'playing');
   const story = useScrollToTop();
   if (!outage) return null;
-  const onCall = isPlaying ? undefined : stop.onCall;
+  const onCall = isPlaying ? undefined : slide.onCall;
   const isLast = index === guide.stops.length - 1;
   // In presentation mode, advancing performs the task.
-  const task = isLocked || form === 'stage' ? undefined : stop.task;
-  const chart = stop.look?.chart;
+  const task = isLocked || form === 'stage' ? undefined : slide.task;
+  const chart = slide.look?.chart;
   return (
     <div className="outage-container">
       <div ref={story} className={classes('outage-story', `outage-${form}`, onCall && 'outage-on-call')}>
@@ -47,15 +47,15 @@ export function OutageStory({ form, isLocked = false, children, ...at }: StoryPr
             ) : isPlaying ? (
               <PlayingText {...at} />
             ) : (
-              <StopText {...at} />
+              <SlideText {...at} />
             )}
             {isLast && form !== 'stage' && (
               <FixLabLinks outage={outage} target={form === 'embed' ? '_blank' : undefined} />
             )}
           </div>
           {onCall && <OnCallChoices {...at} onCall={onCall} />}
-          {!onCall && !isPlaying && (stop.question ?? task) && (
-            <StopPrompt {...at} stop={{ ...stop, task }} />
+          {!onCall && !isPlaying && (slide.question ?? task) && (
+            <SlidePrompt {...at} stop={{ ...slide, task }} />
           )}
           {isLast && form !== 'stage' && <FirstOmission outage={outage} />}
         </div>
@@ -69,16 +69,16 @@ export function OutageStory({ form, isLocked = false, children, ...at }: StoryPr
 /** On a phone the text scrolls. Scrolls back to the top whenever it changes. */
 function useScrollToTop() {
   const story = useRef<HTMLDivElement>(null);
-  const shown = useGuide((state) =>
+  const contentKey = useGuide((state) =>
     [state.index, state.phase, awaitsCause(state), state.act?.outcome === null, !state.act].join(),
   );
   useEffect(() => {
     story.current?.scrollTo({ top: 0 });
-  }, [shown]);
+  }, [contentKey]);
   return story;
 }
 
-function Header({ index, stop, outage, Title }: AtStop & { outage: Outage; Title: 'span' | 'h1' }) {
+function Header({ index, stop: slide, outage, Title }: AtStop & { outage: Outage; Title: 'span' | 'h1' }) {
   const modelTime = useLab(({ position }) => formatSince(position.us));
   // The incident report gives times for the slides, but not for the run between them or for the user's responses.
   const isOffTimeline = useGuide(({ phase, act }) => phase === 'playing' || act !== null);
@@ -91,7 +91,7 @@ function Header({ index, stop, outage, Title }: AtStop & { outage: Outage; Title
           Model time: <em>{modelTime}</em>
         </span>
         <span className={classes(isOffTimeline && 'outage-unknown')}>
-          Real time: <em>{stop.clock}</em>
+          Real time: <em>{slide.clock}</em>
         </span>
       </div>
       <p>
@@ -101,30 +101,30 @@ function Header({ index, stop, outage, Title }: AtStop & { outage: Outage; Title
   );
 }
 
-function StopText({ guide, index, stop }: AtStop) {
+function SlideText({ guide, index, stop: slide }: AtStop) {
   const state = useGuide();
   // The verdict on the cause has already been shown at the on-call slide.
   const verdict = guide.stops[index - 1]?.onCall ? null : verdictOf(guide, index - 1, state);
   return (
     <>
       {verdict && <VerdictLine verdict={verdict} />}
-      <h2 className="outage-caption">{stop.caption}</h2>
-      {stop.text !== undefined && <p className="outage-text">{stop.text}</p>}
+      <h2 className="outage-caption">{slide.caption}</h2>
+      {slide.text !== undefined && <p className="outage-text">{slide.text}</p>}
     </>
   );
 }
 
-function PlayingText({ guide, index, stop }: AtStop) {
-  const guessed = useGuide(({ guesses }) => stop.question?.answers[guesses[index] ?? -1]);
-  const { onCall, question, task } = stop;
+function PlayingText({ guide, index, stop: slide }: AtStop) {
+  const guessedAnswer = useGuide(({ guesses }) => slide.question?.answers[guesses[index] ?? -1]);
+  const { onCall, question, task } = slide;
   const says = onCall
     ? 'Now watch what they really did.'
     : (question?.asks ?? task?.says ?? 'Watch what follows.');
   return (
     <>
       <h2 className="outage-caption">{says}</h2>
-      {guessed && !onCall && <p className="outage-explanation">Your guess: {guessed.text}</p>}
-      <PlaybackProgress fromUs={stopUs(stop)} toUs={stopUs(guide.stops[index + 1] ?? stop)} />
+      {guessedAnswer && !onCall && <p className="outage-explanation">Your guess: {guessedAnswer.text}</p>}
+      <PlaybackProgress fromUs={stopUs(slide)} toUs={stopUs(guide.stops[index + 1] ?? slide)} />
     </>
   );
 }
@@ -133,9 +133,9 @@ function PlayingText({ guide, index, stop }: AtStop) {
 export function OutageSlide({ isEnd = false }: { isEnd?: boolean }) {
   const { guide, index } = useGuide();
   const outage = useLab(({ labId }) => outageOf(labId));
-  const stop = guide?.stops[index];
-  if (!guide || !stop || !outage) return null;
-  if (!isEnd) return <OutageStory guide={guide} index={index} stop={stop} form="stage" />;
+  const slide = guide?.stops[index];
+  if (!guide || !slide || !outage) return null;
+  if (!isEnd) return <OutageStory guide={guide} index={index} stop={slide} form="stage" />;
   return (
     <div className="outage-end" data-outage-words>
       <h1>{outage.title}</h1>

@@ -46,26 +46,26 @@ async function captureCurrentRun(): Promise<Made | null> {
 }
 
 export function ChallengeMaker() {
-  const [made, setMade] = useState<Made | null>(null);
+  const [captured, setCaptured] = useState<Made | null>(null);
   useEffect(() => {
-    void captureCurrentRun().then(setMade);
+    void captureCurrentRun().then(setCaptured);
   }, []);
-  const draft = useMemo(() => made && draftOf(kinds, made), [made]);
-  const hasClients = made && cardsOf(made.scenario).some(({ part }) => part?.rank === CLIENTS_RANK);
+  const draft = useMemo(() => captured && draftOf(kinds, captured), [captured]);
+  const hasClients = captured && cardsOf(captured.scenario).some(({ part }) => part?.rank === CLIENTS_RANK);
   const { verdict, isDone, failure } = useVerdict(
     hasClients ? draft : null,
-    made?.scenario ?? null,
+    captured?.scenario ?? null,
     QUICK_CHECK_SEEDS,
   );
-  const first = useMemo(() => draft && verdict && isDone && fitted(draft, verdict), [draft, verdict, isDone]);
+  const initial = useMemo(() => draft && verdict && isDone && fitted(draft, verdict), [draft, verdict, isDone]);
   const problem =
     hasClients === false
       ? 'A challenge needs the Clients of the builder, and this system has none. Start from a system that you have drawn.'
       : (failure ?? verdict?.problems[0]);
   return (
     <Dialog title="Make a challenge of this" onClose={closeDialogs}>
-      {made && first && !problem ? (
-        <Form made={made} first={first} />
+      {captured && initial && !problem ? (
+        <Form made={captured} first={initial} />
       ) : (
         <p role="status">{problem ?? 'Measuring your system…'}</p>
       )}
@@ -78,7 +78,7 @@ const toggled = (all: readonly string[], one: string): string[] =>
 
 function Checkbox({
   children,
-  ...box
+  ...inputProps
 }: {
   children: string;
   checked: boolean;
@@ -87,32 +87,32 @@ function Checkbox({
 }) {
   return (
     <label className={styles.check}>
-      <input type="checkbox" {...box} /> {children}
+      <input type="checkbox" {...inputProps} /> {children}
     </label>
   );
 }
 
-function Form({ made, first }: { made: Made; first: Challenge }) {
-  const [texts, setTexts] = useState({ title: first.title, brief: first.brief, hints: '', next: '' });
+function Form({ made: captured, first: initial }: { made: Made; first: Challenge }) {
+  const [texts, setTexts] = useState({ title: initial.title, brief: initial.brief, hints: '', next: '' });
   const [limits, setLimits] = useState({
-    answered: String(first.targets[0]?.atLeast),
-    ms: String(first.targets[1]?.atMost),
-    budget: String(first.budget),
+    answered: String(initial.targets[0]?.atLeast),
+    ms: String(initial.targets[1]?.atMost),
+    budget: String(initial.budget),
   });
   const [givenParts, setGivenParts] = useState<string[]>([]);
-  const [offers, setOffers] = useState(first.offers);
+  const [offeredIds, setOfferedIds] = useState(initial.offers);
   const [showsReference, setShowsReference] = useState(true);
   const task = useMemo(
     (): Challenge => ({
-      ...draftOf(kinds, made, givenParts),
-      rules: first.rules,
-      offers,
+      ...draftOf(kinds, captured, givenParts),
+      rules: initial.rules,
+      offers: offeredIds,
       budget: Number(limits.budget),
       targets: targetsOf(Number(limits.answered), Number(limits.ms)),
     }),
-    [made, first, givenParts, offers, limits],
+    [captured, initial, givenParts, offeredIds, limits],
   );
-  const whole = useMemo(
+  const challenge = useMemo(
     () => ({
       ...task,
       ...texts,
@@ -121,7 +121,7 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
     }),
     [task, texts, showsReference],
   );
-  const text = (name: keyof typeof texts, label: string, Field: 'input' | 'textarea') => (
+  const textField = (name: keyof typeof texts, label: string, Field: 'input' | 'textarea') => (
     <label>
       {label}
       <Field
@@ -132,7 +132,7 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
       />
     </label>
   );
-  const number = (name: keyof typeof limits, label: string) => (
+  const numberField = (name: keyof typeof limits, label: string) => (
     <label className={styles.check}>
       <input
         type="number"
@@ -148,19 +148,19 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
   );
   return (
     <div className={styles.stack}>
-      {text('title', 'Title', 'input')}
-      {text('brief', 'Task', 'textarea')}
+      {textField('title', 'Title', 'input')}
+      {textField('brief', 'Task', 'textarea')}
       <p>
         <b>Trial of {task.untilSec} s:</b> {task.trials[0]?.title}. Links take 20 ms from clients, and 1 ms
         inside.
-        {!made.inputs.every(isRepeatable) && ' What you did to single messages is left out.'}
+        {!captured.inputs.every(isRepeatable) && ' What you did to single messages is left out.'}
       </p>
-      {number('answered', '% succeeded, at least')}
-      {number('ms', 'ms p95 latency, at most')}
-      {number('budget', '€ a month, at most')}
+      {numberField('answered', '% succeeded, at least')}
+      {numberField('ms', 'ms p95 latency, at most')}
+      {numberField('budget', '€ a month, at most')}
       <div className={styles.buttons} role="group" aria-label="Given components">
         <b>Given:</b>
-        {cardsOf(made.scenario).map(({ name }) => (
+        {cardsOf(captured.scenario).map(({ name }) => (
           <Checkbox
             key={name}
             checked={name in task.given}
@@ -181,9 +181,9 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
               ({ id, title }) => (
                 <Checkbox
                   key={id}
-                  checked={offers.includes(id)}
+                  checked={offeredIds.includes(id)}
                   onChange={() => {
-                    setOffers(toggled(offers, id));
+                    setOfferedIds(toggled(offeredIds, id));
                   }}
                 >
                   {title}
@@ -191,8 +191,8 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
               ),
             )}
           </div>
-          {text('hints', 'Hints, one on each line', 'textarea')}
-          {text('next', 'A question for afterwards', 'input')}
+          {textField('hints', 'Hints, one on each line', 'textarea')}
+          {textField('next', 'A question for afterwards', 'input')}
           <Checkbox
             checked={showsReference}
             onChange={() => {
@@ -203,7 +203,7 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
           </Checkbox>
         </div>
       </details>
-      <ChallengeSharing task={task} whole={whole} design={made.scenario} />
+      <ChallengeSharing task={task} whole={challenge} design={captured.scenario} />
     </div>
   );
 }
@@ -211,16 +211,16 @@ function Form({ made, first }: { made: Made; first: Challenge }) {
 /**
  * Validates the challenge, and offers it as a link or a file.
  * @param task the challenge without its edited texts, so that typing does not rerun the checks
- * @param whole the complete challenge
+ * @param challenge the complete challenge
  */
-function ChallengeSharing({ task, whole, design }: { task: Challenge; whole: Challenge; design: Scenario }) {
-  const checked = useMemo(() => checkChallenge(writeChallenge(whole)), [whole]);
+function ChallengeSharing({ task, whole: challenge, design }: { task: Challenge; whole: Challenge; design: Scenario }) {
+  const checked = useMemo(() => checkChallenge(writeChallenge(challenge)), [challenge]);
   const link = useLink(useMemo(() => (checked.ok ? challengePath(checked.value) : null), [checked]));
   const { verdict, isDone, failure } = useVerdict(task, design, SEEDS);
   const start = useMemo(() => designOf(kinds, task), [task]);
   const isTrivial =
     useVerdict(task, start.ok ? start.value : null, QUICK_CHECK_SEEDS).verdict?.held === QUICK_CHECK_SEEDS;
-  const refusal = checked.ok ? (link ? null : 'One moment.') : checked.problem;
+  const disabledReason = checked.ok ? (link ? null : 'One moment.') : checked.problem;
   const says =
     verdict && isDone
       ? [
@@ -230,10 +230,10 @@ function ChallengeSharing({ task, whole, design }: { task: Challenge; whole: Cha
         ].join(' ')
       : 'Checking your own system…';
   const save = (): void => {
-    const text = `${JSON.stringify(writeChallenge(whole), null, 2)}\n`;
+    const text = `${JSON.stringify(writeChallenge(challenge), null, 2)}\n`;
     saveBlob(
       new Blob([text], { type: 'application/json' }),
-      `${nameFor(whole.title) || 'own'}.challenge.json`,
+      `${nameFor(challenge.title) || 'own'}.challenge.json`,
     );
   };
   return (
@@ -248,13 +248,13 @@ function ChallengeSharing({ task, whole, design }: { task: Challenge; whole: Cha
         </p>
       )}
       <div className={styles.buttons}>
-        <CopyButton look="primary" refusal={refusal} text={link ?? ''}>
+        <CopyButton look="primary" refusal={disabledReason} text={link ?? ''}>
           Copy link
         </CopyButton>
-        <Button refusal={refusal} onClick={save}>
+        <Button refusal={disabledReason} onClick={save}>
           Save as a file
         </Button>
-        <Button refusal={refusal} onClick={() => window.open(link ?? '', '_blank', 'noopener')}>
+        <Button refusal={disabledReason} onClick={() => window.open(link ?? '', '_blank', 'noopener')}>
           Try it in a new tab
         </Button>
       </div>

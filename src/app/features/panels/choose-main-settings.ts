@@ -22,7 +22,7 @@ export type MainSetting = Setting & {
   clients?: string;
 };
 
-const RATE = 'ratePerSec';
+const RATE_PARAM = 'ratePerSec';
 /** Closed-loop clients have a think time instead of a rate. The traffic factor divides it, as a spike does. */
 const THINK_TIME_PARAMS = ['thinkTimeMs', 'thinkMs'];
 /** The largest traffic multiplier, for labs that define no range. */
@@ -55,40 +55,40 @@ function isNumber(spec: ParamSpec | undefined): spec is NumberSpec {
   return spec?.type === 'number';
 }
 
-function rateSetting(state: LabState, name: string, members: number): MainSetting | null {
-  const target = `${name}.${RATE}`;
+function rateSetting(state: LabState, group: string, memberCount: number): MainSetting | null {
+  const target = `${group}.${RATE_PARAM}`;
   const maxRate = MAX_TRAFFIC_FACTOR * Math.max(MAX_TRAFFIC_FACTOR, initialValue(state, target));
   const range = state.lab?.knobs.find((knob) => knob.target === target)?.range ?? [0, maxRate];
   const rate = liveSetting(state, { target, range, title: 'Traffic' });
   if (!rate || !isNumber(rate.spec)) return null;
-  const [unit, help] = members > 1 ? ['req/s each', `each of ${name}`] : ['req/s', name];
+  const [unit, help] = memberCount > 1 ? ['req/s each', `each of ${group}`] : ['req/s', group];
   return { ...rate, spec: { ...rate.spec, unit, help: `Requests per second from ${help}.` } };
 }
 
-function trafficFactorSetting(state: LabState, name: string): MainSetting | null {
-  const pause = THINK_TIME_PARAMS.flatMap(
-    (param) => liveSetting(state, { target: `${name}.${param}` }) ?? [],
+function trafficFactorSetting(state: LabState, group: string): MainSetting | null {
+  const thinkTime = THINK_TIME_PARAMS.flatMap(
+    (param) => liveSetting(state, { target: `${group}.${param}` }) ?? [],
   ).at(0);
-  if (!pause || !isNumber(pause.spec)) return null;
-  const [baseMs, { integer }] = [initialValue(state, pause.target), pause.spec];
-  if (baseMs === 0 || pause.value === 0) return null;
-  const value = Number((baseMs / Number(pause.value)).toPrecision(2));
-  const pauseAt = (factor: ParamValue): ParamValue => {
+  if (!thinkTime || !isNumber(thinkTime.spec)) return null;
+  const [baseMs, { integer }] = [initialValue(state, thinkTime.target), thinkTime.spec];
+  if (baseMs === 0 || thinkTime.value === 0) return null;
+  const value = Number((baseMs / Number(thinkTime.value)).toPrecision(2));
+  const thinkTimeAt = (factor: ParamValue): ParamValue => {
     const ms = baseMs / Number(factor);
     return factor === 1 ? baseMs : integer ? Math.round(ms) : Number(ms.toPrecision(4));
   };
   return {
-    target: pause.target,
+    target: thinkTime.target,
     value,
     spec: {
       ...{ type: 'number', title: 'Traffic', unit: '×', integer: false, logScale: true },
       ...{ min: 1 / MAX_TRAFFIC_FACTOR, max: MAX_TRAFFIC_FACTOR, default: 1 },
-      help: `Divides the think time of ${name} between two requests.`,
+      help: `Divides the think time of ${group} between two requests.`,
     },
     // The factor is rounded, so the same one need not give the same pause again.
-    turn: (to) => pause.turn(to === value ? pause.value : pauseAt(to)),
-    problem: (to) => pause.problem(pauseAt(to)),
-    inputFor: (to) => pause.inputFor?.(pauseAt(to)) ?? null,
+    turn: (to) => thinkTime.turn(to === value ? thinkTime.value : thinkTimeAt(to)),
+    problem: (to) => thinkTime.problem(thinkTimeAt(to)),
+    inputFor: (to) => thinkTime.inputFor?.(thinkTimeAt(to)) ?? null,
   };
 }
 
@@ -96,13 +96,13 @@ function trafficFactorSetting(state: LabState, name: string): MainSetting | null
 export function trafficSetting(state: LabState): MainSetting | null {
   const { lab, opened } = state;
   const sources = (opened?.nodes ?? []).filter(({ isSource, present }) => isSource && present);
-  const counted = sources.filter(({ id, group }) => lab?.victims?.some((name) => [id, group].includes(name)));
-  for (const { group } of [...counted, ...sources]) {
-    const members = sources.filter((source) => source.group === group).length;
-    const setting = rateSetting(state, group, members) ?? trafficFactorSetting(state, group);
+  const measuredSources = sources.filter(({ id, group }) => lab?.victims?.some((name) => [id, group].includes(name)));
+  for (const { group } of [...measuredSources, ...sources]) {
+    const memberCount = sources.filter((source) => source.group === group).length;
+    const setting = rateSetting(state, group, memberCount) ?? trafficFactorSetting(state, group);
     if (!setting) continue;
     // The charts then include traffic that this slider does not control, so its title names the group.
-    const hasOthers = (counted.length > 0 ? counted : sources).some((source) => source.group !== group);
+    const hasOthers = (measuredSources.length > 0 ? measuredSources : sources).some((source) => source.group !== group);
     const title = hasOthers ? `Traffic of ${group}` : setting.spec.title;
     return { ...setting, clients: group, spec: { ...setting.spec, title } };
   }
@@ -114,10 +114,10 @@ export function lessonSetting(state: LabState): MainSetting | null {
   const { lab } = state;
   if (!lab) return null;
   const lesson = lessonFor(state);
-  const fixed = Object.keys((lesson && 'cure' in lesson && lesson.cure.knobs) || {});
-  const ofFix = fixed.flatMap((target) => lab.knobs.filter((knob) => knob.target === target));
-  const settings = [...ofFix, ...mainKnobs(lab), ...lab.knobs]
-    .filter(({ target }) => ![RATE, ...THINK_TIME_PARAMS].includes(splitTarget(target)[1]))
+  const fixTargets = Object.keys((lesson && 'cure' in lesson && lesson.cure.knobs) || {});
+  const fixKnobs = fixTargets.flatMap((target) => lab.knobs.filter((knob) => knob.target === target));
+  const settings = [...fixKnobs, ...mainKnobs(lab), ...lab.knobs]
+    .filter(({ target }) => ![RATE_PARAM, ...THINK_TIME_PARAMS].includes(splitTarget(target)[1]))
     .flatMap((knob) => liveSetting(state, withNodeInTitle(state, knob)) ?? []);
   return settings.find(({ spec }) => spec.title.length <= MAX_TITLE_CHARS) ?? settings.at(0) ?? null;
 }

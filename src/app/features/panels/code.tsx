@@ -4,7 +4,7 @@ import { useId, useState } from 'react';
 import type { CodeFile, CodeLine } from '../../../scenario/story';
 import { IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { LoadError } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/load-error';
 import { NONE, useLab } from '../../state/run/store';
 import { useCopy } from '../share/use-copy';
 import styles from './code.module.css';
@@ -23,15 +23,15 @@ async function loadCode(labId: string): Promise<readonly CodeFile[]> {
 export function Code() {
   const labId = useLab((state) => state.labId);
   const code = useLoaded(labId, loadCode);
-  const [chosen, setChosen] = useState('');
+  const [selectedFile, setSelectedFile] = useState('');
   const id = useId();
   if (code.state === 'loading') return <p className={panels.loading}>Loading…</p>;
   if (code.state === 'failed') {
     return <LoadError what="The source" error={code.error} again={code.again} />;
   }
   const files = code.value;
-  const shown = files.find(({ file }) => file === chosen) ?? files[0];
-  if (!shown) return <p className={panels.loading}>This lab names no source files.</p>;
+  const current = files.find(({ file }) => file === selectedFile) ?? files[0];
+  if (!current) return <p className={panels.loading}>This lab names no source files.</p>;
   return (
     <div className={styles.code}>
       <div className={styles.head}>
@@ -41,9 +41,9 @@ export function Code() {
         <select
           id={id}
           className={styles.select}
-          value={shown.file}
+          value={current.file}
           onChange={(event) => {
-            setChosen(event.target.value);
+            setSelectedFile(event.target.value);
           }}
         >
           {files.map(({ title, file }) => (
@@ -53,14 +53,14 @@ export function Code() {
           ))}
         </select>
       </div>
-      <Source key={shown.file} {...shown} />
+      <Source key={current.file} {...current} />
     </div>
   );
 }
 
 function Source({ file, lines }: CodeFile) {
   const [wrapped, setWrapped] = useState(false);
-  const { copy, copied, manualCopy: byHand } = useCopy();
+  const { copy, copied, manualCopy } = useCopy();
   return (
     <>
       <div className={styles.bar}>
@@ -85,17 +85,17 @@ function Source({ file, lines }: CodeFile) {
           }}
         />
       </div>
-      {byHand && <div className={styles.bar}>{byHand}</div>}
+      {manualCopy && <div className={styles.bar}>{manualCopy}</div>}
       <div className={styles.scroll} role="region" aria-label={`Source of ${file}`} tabIndex={0}>
         <pre className={classes(styles.source, wrapped && styles.wrapped)}>
-          {lines.map((pieces, index) => (
+          {lines.map((tokens, index) => (
             <code key={index}>
-              {pieces.map((piece, at) =>
-                typeof piece === 'string' ? (
-                  piece
+              {tokens.map((token, at) =>
+                typeof token === 'string' ? (
+                  token
                 ) : (
-                  <span key={at} style={{ color: `var(--code-${piece[1]})` }}>
-                    {piece[0]}
+                  <span key={at} style={{ color: `var(--code-${token[1]})` }}>
+                    {token[0]}
                   </span>
                 ),
               )}
@@ -109,5 +109,5 @@ function Source({ file, lines }: CodeFile) {
 }
 
 function lineText(line: CodeLine): string {
-  return line.map((piece) => (typeof piece === 'string' ? piece : piece[0])).join('');
+  return line.map((token) => (typeof token === 'string' ? token : token[0])).join('');
 }

@@ -33,14 +33,14 @@ export function Controls() {
 function LabKnobs() {
   const lab = useLab((state) => state.lab);
   const opened = useLab((state) => state.opened);
-  const changed = useLab((state) => Object.keys(currentKnobs(state)).length > 0);
-  const isWhole = useKnobList((list) => list.showsAll);
+  const hasChanges = useLab((state) => Object.keys(currentKnobs(state)).length > 0);
+  const showsAll = useKnobList((list) => list.showsAll);
   const main = useMemo(() => (lab ? mainKnobs(lab) : []), [lab]);
   if (!lab || !opened) return <p className={styles.loading}>Loading…</p>;
   const hiddenCount = lab.knobs.length + 1 - main.length;
   return (
     <div className={styles.body}>
-      {isWhole ? (
+      {showsAll ? (
         <AllKnobs knobs={lab.knobs} />
       ) : (
         <section className={classes(styles.section, styles.knobs)}>
@@ -51,15 +51,15 @@ function LabKnobs() {
       )}
       {hiddenCount > 0 && (
         <Button
-          aria-expanded={isWhole}
+          aria-expanded={showsAll}
           onClick={() => {
-            useKnobList.setState({ showsAll: !isWhole, search: '' });
+            useKnobList.setState({ showsAll: !showsAll, search: '' });
           }}
         >
-          {isWhole ? 'Only the main settings' : `All ${lab.knobs.length + 1} settings`}
+          {showsAll ? 'Only the main settings' : `All ${lab.knobs.length + 1} settings`}
         </Button>
       )}
-      {changed && <Button onClick={() => void restartWithKnobs({})}>Back to the lab’s own settings</Button>}
+      {hasChanges && <Button onClick={() => void restartWithKnobs({})}>Back to the lab’s own settings</Button>}
     </div>
   );
 }

@@ -33,20 +33,20 @@ function messageMarkOf({ kind, tone, message }: EntryRow): MarkName | null {
   return message.status === 'rejected' ? 'refusal' : tone === 'bad' ? 'failure' : 'reply';
 }
 
-const dot = <circle cx="8" cy="8" r="2.2" fill="currentColor" />;
-const lines = <path d="M3 4.6h10M3 8h10M3 11.4h6" stroke="currentColor" strokeWidth="1.6" />;
-const arrows = <path d="M3 8h9M9 5l3 3-3 3" fill="none" stroke="currentColor" strokeWidth="1.6" />;
+const dotIcon = <circle cx="8" cy="8" r="2.2" fill="currentColor" />;
+const textIcon = <path d="M3 4.6h10M3 8h10M3 11.4h6" stroke="currentColor" strokeWidth="1.6" />;
+const arrowIcon = <path d="M3 8h9M9 5l3 3-3 3" fill="none" stroke="currentColor" strokeWidth="1.6" />;
 
 const SHAPES: Partial<Record<EntryRow['kind'], ReactNode>> = {
-  timer: dot,
-  work: dot,
-  call: dot,
-  send: arrows,
+  timer: dotIcon,
+  work: dotIcon,
+  call: dotIcon,
+  send: arrowIcon,
   mode: <path d="M8 2.4 13.6 8 8 13.6 2.4 8z" fill="currentColor" />,
   node: <rect x="3" y="3" width="10" height="10" rx="2" fill="currentColor" />,
   input: <path d="M3 2.6 13.4 7 9 8.8 7.2 13.4z" fill="currentColor" />,
-  log: lines,
-  detail: lines,
+  log: textIcon,
+  detail: textIcon,
   invariant: (
     <path d="M8 2 14.4 13.4H1.6zM8 6.4v3.2M8 11.2v.4" fill="none" stroke="currentColor" strokeWidth="1.6" />
   ),

@@ -63,11 +63,11 @@ export function ExperimentItem({ experiment }: { experiment: Experiment }) {
   );
 }
 
-function Progress({ untilSec, beside }: { untilSec: number; beside: string | null }) {
+function Progress({ untilSec, beside: comparedRunTitle }: { untilSec: number; beside: string | null }) {
   const us = useLab((state) => state.position.us);
   return (
     <p className={styles.progress}>
-      {formatSince(us)} of {untilSec} s{beside === null ? '' : `; dashed: ${beside}`}
+      {formatSince(us)} of {untilSec} s{comparedRunTitle === null ? '' : `; dashed: ${comparedRunTitle}`}
     </p>
   );
 }

@@ -4,7 +4,7 @@ import type { MessageDetails, NodeDetails } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { Chip } from '../../../ui/chip';
 import { GlyphMark } from '../../../ui/glyph';
-import { formatHeadline } from '../../diagram/canvas/card-words';
+import { formatHeadline } from '../../diagram/canvas/card-text';
 import { useMessage } from '../../diagram/canvas/letter/use-message';
 import type { ActionGroup } from '../../state/actions/action';
 import { linkActions, messageActions, nodeActions } from '../../state/actions/actions';
@@ -16,7 +16,7 @@ import { ExperimentItem } from './experiment-item';
 import { Knob } from './knob';
 import styles from './panels.module.css';
 import { PlainText, PlainTree } from '../../diagram/inspect/plain-tree';
-import { mainRows } from '../../diagram/inspect/plain-words';
+import { mainRows } from '../../diagram/inspect/plain-format';
 import { RunFacts } from './run-facts';
 import { useInspection } from '../../state/run/use-inspection';
 

@@ -29,16 +29,16 @@ export function Knob({ knob }: { knob: LabKnob }) {
   const advice = useLab((state) => (spec === undefined ? '' : knobAdvice(state, knob.target, spec)));
   const [rejection, setRejection] = useState('');
   if (!spec || value === undefined || !relevant) return null;
-  const problem = (to: ParamValue): string | null => knobProblem(useLab.getState(), knob.target, spec, to);
+  const validate = (to: ParamValue): string | null => knobProblem(useLab.getState(), knob.target, spec, to);
   const inputFor = (to: ParamValue) => knobInput(useLab.getState(), knob.target, spec, to);
-  const turn = async (to: ParamValue): Promise<void> => {
-    const reason = problem(to);
+  const setValue = async (to: ParamValue): Promise<void> => {
+    const reason = validate(to);
     setRejection(reason ?? '');
     if (reason === null) await setKnob(knob.target, spec, to);
   };
   return (
     <div data-knob={knob.target}>
-      <KnobControl spec={spec} value={value} turn={turn} problem={problem} inputFor={inputFor} />
+      <KnobControl spec={spec} value={value} turn={setValue} problem={validate} inputFor={inputFor} />
       {rejection !== '' && (
         <p className={styles.error} role="alert">
           {rejection}
@@ -95,17 +95,17 @@ export function KnobControl(setting: Setting) {
 }
 
 function NumberKnob(setting: Setting<NumberSpec>) {
-  const { spec, value, turn, problem: problemOf } = setting;
+  const { spec, value, turn: setValue, problem: validate } = setting;
   const id = useId();
   const [draft, setDraft] = useState<string | null>(null);
   const [parsed, setParsed] = useState<{ value: ParamValue; says: string | null } | null>(null);
-  const shown = Number(useShownValue(id, setting));
-  const stops = useMemo(() => sliderStops(spec), [spec]);
+  const shownValue = Number(useShownValue(id, setting));
+  const sliderValues = useMemo(() => sliderStops(spec), [spec]);
   const typed = draft === null ? null : typedValue(spec, draft, decimalSign());
-  const problem = typed === null ? null : problemOf(typed);
+  const errorMessage = typed === null ? null : validate(typed);
   const commit = (): void => {
-    if (typed !== null && problem === null) {
-      void turn(typed);
+    if (typed !== null && errorMessage === null) {
+      void setValue(typed);
       setParsed({ value: typed, says: readingOf(draft ?? '', typed) });
       setDraft(null);
     } else if (draft !== null && draft.trim() === '') setDraft(null);
@@ -120,8 +120,8 @@ function NumberKnob(setting: Setting<NumberSpec>) {
             id={id}
             className={styles.input}
             inputMode="decimal"
-            value={draft ?? String(Number(shown.toPrecision(6)))}
-            aria-invalid={problem !== null}
+            value={draft ?? String(Number(shownValue.toPrecision(6)))}
+            aria-invalid={errorMessage !== null}
             aria-describedby={`${id}-help`}
             onChange={(event) => {
               setDraft(event.target.value);
@@ -137,21 +137,21 @@ function NumberKnob(setting: Setting<NumberSpec>) {
       </div>
       <SettingSlider
         id={id}
-        stops={stops}
+        stops={sliderValues}
         setting={{
           ...setting,
           turn: (to) => {
             setDraft(null);
-            return turn(to);
+            return setValue(to);
           },
         }}
       />
       <p
         id={`${id}-help`}
-        className={problem === null ? styles.help : styles.error}
-        role={problem === null ? undefined : 'alert'}
+        className={errorMessage === null ? styles.help : styles.error}
+        role={errorMessage === null ? undefined : 'alert'}
       >
-        {problem ?? (parsed?.value === value ? parsed.says : null) ?? spec.help}
+        {errorMessage ?? (parsed?.value === value ? parsed.says : null) ?? spec.help}
       </p>
     </div>
   );

@@ -11,8 +11,8 @@ import {
   coversPosition,
   withNewer,
   withOlder,
-  withoutWaiting,
-  flushWaiting,
+  withoutBuffer,
+  flushBuffer,
   type LogRows,
 } from './log-rows';
 
@@ -36,18 +36,18 @@ export class LogFeed {
     const { branch, events } = controller.frames.latest?.position ?? position;
     const source = [opened, branch];
     const loaded = this.rows.getState();
-    const same = this.filter === filter && source.every((part, i) => part === this.source[i]);
+    const isSameQuery = this.filter === filter && source.every((part, i) => part === this.source[i]);
     const running = life === 'running';
-    if (same && !running && coversPosition(loaded, events)) {
-      if (events <= newestEvent(loaded.shown, -1)) this.rows.setState(withoutWaiting, true);
+    if (isSameQuery && !running && coversPosition(loaded, events)) {
+      if (events <= newestEvent(loaded.shown, -1)) this.rows.setState(withoutBuffer, true);
       else this.flushBuffered();
       return;
     }
-    if (same && loaded.gap && this.isUserReading(running)) return;
-    const isIncremental = same && loaded.upTo <= events;
+    if (isSameQuery && loaded.hasGap && this.isUserReading(running)) return;
+    const isIncremental = isSameQuery && loaded.upToEvent <= events;
     const requestId = ++this.lastRequestId;
     const before = null;
-    const after = isIncremental ? loaded.upTo : -1;
+    const after = isIncremental ? loaded.upToEvent : -1;
     const rows = await controller.tryRequest('trace', { ...filter, before, after, limit: PAGE_SIZE });
     if (!rows || requestId !== this.lastRequestId) return;
     this.filter = filter;
@@ -61,7 +61,7 @@ export class LogFeed {
 
   /** Fetches rows that are older than all loaded ones. */
   async loadOlder(): Promise<void> {
-    const { shown, ended } = this.rows.getState();
+    const { shown, isComplete: ended } = this.rows.getState();
     const oldest = shown[shown.length - 1];
     if (ended || !oldest || !this.filter) return;
     const requestId = ++this.lastRequestId;
@@ -87,7 +87,7 @@ export class LogFeed {
 
   /** Shows the buffered rows, unless the user is still reading. */
   private flushBuffered(): void {
-    if (!this.scrolled && !this.hovered) this.rows.setState(flushWaiting, true);
+    if (!this.scrolled && !this.hovered) this.rows.setState(flushBuffer, true);
   }
 
   /** True while new rows must be buffered. Rows must not move under the pointer, or a click would hit the wrong one. */

@@ -5,12 +5,12 @@ import {
   NO_ROWS,
   PAGE_SIZE,
   coversPosition,
-  waitingLabel,
+  bufferLabel,
   withKeys,
   withNewer,
   withOlder,
-  withoutWaiting,
-  flushWaiting,
+  withoutBuffer,
+  flushBuffer,
 } from './log-rows';
 
 /** Rows of events, newest first. */
@@ -29,13 +29,13 @@ describe('rows of the log', () => {
   it('begin with the newest ones', () => {
     const log = firstRows(rows(9, 5), 9);
     expect(log).toMatchObject({ upTo: 9, ended: true, waiting: [] });
-    expect(firstRows(rows(PAGE_SIZE, 1), PAGE_SIZE).ended).toBe(false);
+    expect(firstRows(rows(PAGE_SIZE, 1), PAGE_SIZE).isComplete).toBe(false);
   });
 
   it('are known up to the event that was asked for, even when none matched', () => {
-    expect(firstRows([], 50).upTo).toBe(50);
-    expect(withNewer(firstRows(rows(9, 5), 9), [], 70, false).upTo).toBe(70);
-    expect(withNewer(firstRows(rows(9, 5), 9), rows(12, 10), 11, false).upTo).toBe(12);
+    expect(firstRows([], 50).upToEvent).toBe(50);
+    expect(withNewer(firstRows(rows(9, 5), 9), [], 70, false).upToEvent).toBe(70);
+    expect(withNewer(firstRows(rows(9, 5), 9), rows(12, 10), 11, false).upToEvent).toBe(12);
   });
 
   it('grow at the front while nobody reads', () => {
@@ -47,18 +47,18 @@ describe('rows of the log', () => {
     let log = withNewer(firstRows(rows(9, 5), 9), rows(11, 10), 11, true);
     log = withNewer(log, rows(13, 12), 13, true);
     expect(eventsOf(log.shown)).toEqual([9, 8, 7, 6, 5]);
-    expect(waitingLabel(log)).toBe('4 newer');
-    log = flushWaiting(log);
+    expect(bufferLabel(log)).toBe('4 newer');
+    log = flushBuffer(log);
     expect(eventsOf(log.shown)).toEqual([13, 12, 11, 10, 9, 8, 7, 6, 5]);
-    expect(waitingLabel(log)).toBe('');
+    expect(bufferLabel(log)).toBe('');
   });
 
   it('leave no gap unsaid when too many came', () => {
     const log = withNewer(firstRows(rows(9, 5), 9), rows(500, 501 - PAGE_SIZE), 500, true);
-    expect(waitingLabel(log)).toBe(`${PAGE_SIZE}+ newer`);
-    const shown = flushWaiting(log);
+    expect(bufferLabel(log)).toBe(`${PAGE_SIZE}+ newer`);
+    const shown = flushBuffer(log);
     expect(eventsOf(shown.shown)).toEqual(eventsOf(rows(500, 501 - PAGE_SIZE)));
-    expect(shown.ended).toBe(false);
+    expect(shown.isComplete).toBe(false);
   });
 
   it('do not grow for ever while nobody reads', () => {
@@ -66,17 +66,17 @@ describe('rows of the log', () => {
     for (let event = 1; event < 1000; event++) log = withNewer(log, [row(event)], event, false);
     expect(log.shown.length).toBeLessThan(300);
     expect(log.shown[0]?.event).toBe(999);
-    expect(log.ended).toBe(false);
+    expect(log.isComplete).toBe(false);
   });
 
   it('grow at the end when older ones come, until there are none', () => {
     const log = withOlder(firstRows(rows(200, 201 - PAGE_SIZE), 200), rows(120, 100));
     expect(log.shown).toHaveLength(PAGE_SIZE + 21);
-    expect(log.ended).toBe(true);
+    expect(log.isComplete).toBe(true);
   });
 
   it('forget what has waited when the run goes back', () => {
-    const log = withoutWaiting(withNewer(firstRows(rows(9, 5), 9), rows(500, 501 - PAGE_SIZE), 500, true));
+    const log = withoutBuffer(withNewer(firstRows(rows(9, 5), 9), rows(500, 501 - PAGE_SIZE), 500, true));
     expect(log).toMatchObject({ waiting: [], gap: false, upTo: 9 });
   });
 
@@ -86,7 +86,7 @@ describe('rows of the log', () => {
     expect(coversPosition(log, 11)).toBe(true);
     expect(coversPosition(log, 96)).toBe(false);
     expect(coversPosition(log, 10)).toBe(false);
-    expect(coversPosition({ ...log, ended: true }, 10)).toBe(true);
+    expect(coversPosition({ ...log, isComplete: true }, 10)).toBe(true);
     expect(coversPosition(NO_ROWS, 0)).toBe(false);
   });
 

@@ -10,74 +10,74 @@ export interface LogRows {
   /** The visible rows, newest first and without a gap. */
   shown: readonly TraceRow[];
   /** Newer rows, buffered until the user returns to the top. */
-  waiting: readonly TraceRow[];
+  buffered: readonly TraceRow[];
   /** Rows are missing between the waiting and the visible ones, because too many came at once. */
-  gap: boolean;
+  hasGap: boolean;
   /** The rows of all events up to this number have been requested. */
-  upTo: number;
+  upToEvent: number;
   /** The trace has no older rows. */
-  ended: boolean;
+  isComplete: boolean;
 }
 
-export const NO_ROWS: LogRows = { shown: [], waiting: [], gap: false, upTo: -1, ended: true };
+export const NO_ROWS: LogRows = { shown: [], buffered: [], hasGap: false, upToEvent: -1, isComplete: true };
 
 /** The first rows of an empty log. */
 export function firstRows(rows: readonly TraceRow[], upTo: number): LogRows {
   return {
     shown: rows,
-    waiting: [],
-    gap: false,
-    upTo: newestEvent(rows, upTo),
-    ended: rows.length < PAGE_SIZE,
+    buffered: [],
+    hasGap: false,
+    upToEvent: newestEvent(rows, upTo),
+    isComplete: rows.length < PAGE_SIZE,
   };
 }
 
 /**
  * Adds newly fetched rows, which cover the events up to `upTo`.
- * @param reading buffers the rows instead of showing them, because the user is reading
+ * @param isReading buffers the rows instead of showing them, because the user is reading
  */
-export function withNewer(log: LogRows, rows: readonly TraceRow[], upTo: number, reading: boolean): LogRows {
+export function withNewer(log: LogRows, rows: readonly TraceRow[], upTo: number, isReading: boolean): LogRows {
   const overflow = rows.length >= PAGE_SIZE;
-  const waiting = overflow ? rows : [...rows, ...log.waiting];
-  const buffered = { ...log, waiting, gap: log.gap || overflow, upTo: newestEvent(rows, upTo) };
-  return reading ? buffered : flushWaiting(buffered);
+  const bufferedRows = overflow ? rows : [...rows, ...log.buffered];
+  const updated = { ...log, buffered: bufferedRows, hasGap: log.hasGap || overflow, upToEvent: newestEvent(rows, upTo) };
+  return isReading ? updated : flushBuffer(updated);
 }
 
 /** Moves the buffered rows into the visible list. */
-export function flushWaiting(log: LogRows): LogRows {
-  const { waiting, gap } = log;
-  if (waiting.length === 0) return log;
-  if (gap) return { ...log, shown: waiting, waiting: [], gap: false, ended: false };
-  const shown = [...waiting, ...log.shown];
-  const cut = shown.length > MAX_LIVE_ROWS;
+export function flushBuffer(log: LogRows): LogRows {
+  const { buffered: bufferedRows, hasGap: gap } = log;
+  if (bufferedRows.length === 0) return log;
+  if (gap) return { ...log, shown: bufferedRows, buffered: [], hasGap: false, isComplete: false };
+  const shown = [...bufferedRows, ...log.shown];
+  const isTruncated = shown.length > MAX_LIVE_ROWS;
   return {
     ...log,
-    shown: cut ? shown.slice(0, MAX_LIVE_ROWS) : shown,
-    waiting: [],
-    ended: log.ended && !cut,
+    shown: isTruncated ? shown.slice(0, MAX_LIVE_ROWS) : shown,
+    buffered: [],
+    isComplete: log.isComplete && !isTruncated,
   };
 }
 
 /** Discards the buffered rows. The run was rewound, so they now lie in the future. */
-export function withoutWaiting(log: LogRows): LogRows {
-  return { ...log, waiting: [], gap: false, upTo: newestEvent(log.shown, -1) };
+export function withoutBuffer(log: LogRows): LogRows {
+  return { ...log, buffered: [], hasGap: false, upToEvent: newestEvent(log.shown, -1) };
 }
 
 /** Adds older rows. */
 export function withOlder(log: LogRows, rows: readonly TraceRow[]): LogRows {
-  return { ...log, shown: [...log.shown, ...rows], ended: rows.length < PAGE_SIZE };
+  return { ...log, shown: [...log.shown, ...rows], isComplete: rows.length < PAGE_SIZE };
 }
 
 /** True if the loaded rows cover the position of the run after this number of events. */
 export function coversPosition(log: LogRows, events: number): boolean {
   const oldest = log.shown[log.shown.length - 1];
-  return events <= log.upTo && (log.ended || (oldest !== undefined && oldest.event <= events));
+  return events <= log.upToEvent && (log.isComplete || (oldest !== undefined && oldest.event <= events));
 }
 
 /** A label with the number of buffered rows; empty for none. */
-export function waitingLabel({ waiting, gap }: LogRows): string {
-  if (waiting.length === 0) return '';
-  return gap ? `${PAGE_SIZE}+ newer` : `${waiting.length} newer`;
+export function bufferLabel({ buffered: bufferedRows, hasGap: gap }: LogRows): string {
+  if (bufferedRows.length === 0) return '';
+  return gap ? `${PAGE_SIZE}+ newer` : `${bufferedRows.length} newer`;
 }
 
 /**
@@ -85,13 +85,13 @@ export function waitingLabel({ waiting, gap }: LogRows): string {
  * the position within it.
  */
 export function withKeys(rows: readonly TraceRow[]): { row: TraceRow; key: string }[] {
-  const seen = new Map<number, number>();
+  const countByEvent = new Map<number, number>();
   return rows
     .toReversed()
     .map((row) => {
-      const place = seen.get(row.event) ?? 0;
-      seen.set(row.event, place + 1);
-      return { row, key: `${row.event}.${place}` };
+      const index = countByEvent.get(row.event) ?? 0;
+      countByEvent.set(row.event, index + 1);
+      return { row, key: `${row.event}.${index}` };
     })
     .reverse();
 }

@@ -11,7 +11,7 @@ import { WhyButton } from '../../views/why-button';
 import { useWhy } from '../../state/why/store';
 import { EntryMark } from './entry-mark';
 import { LogFeed, type LogFilter } from './log-feed';
-import { waitingLabel, withKeys, type LogRows } from './log-rows';
+import { bufferLabel, withKeys, type LogRows } from './log-rows';
 import styles from './log.module.css';
 
 const REFRESH_MS = 330;
@@ -24,14 +24,14 @@ const IMPORTANT_KINDS: LogFilter['kinds'] = ['mode', 'node', 'input', 'log', 'in
 
 export function Log() {
   const [text, setText] = useState('');
-  const [everything, setEverything] = useState(false);
+  const [showsAll, setShowsAll] = useState(false);
   const [onlySelected, setOnlySelected] = useState(false);
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : null));
   const node = onlySelected ? selected : null;
   const deferredText = useDeferredValue(text);
   const filter = useMemo<LogFilter>(
-    () => ({ text: deferredText, node, kinds: everything ? null : IMPORTANT_KINDS }),
-    [deferredText, node, everything],
+    () => ({ text: deferredText, node, kinds: showsAll ? null : IMPORTANT_KINDS }),
+    [deferredText, node, showsAll],
   );
   const feed = useFeed(filter);
   const log = useStore(feed.rows);
@@ -49,8 +49,8 @@ export function Log() {
           }}
         />
         <div className={styles.choices} role="group" aria-label="Rows shown">
-          <Toggle pressed={!everything} toggle={setEverything} to={false} title="Important" />
-          <Toggle pressed={everything} toggle={setEverything} to title="Everything" />
+          <Toggle pressed={!showsAll} toggle={setShowsAll} to={false} title="Important" />
+          <Toggle pressed={showsAll} toggle={setShowsAll} to title="Everything" />
           <Button
             size="small"
             look={node === null ? 'plain' : 'chosen'}
@@ -64,7 +64,7 @@ export function Log() {
           </Button>
         </div>
       </div>
-      <Rows feed={feed} log={log} nothing={emptyMessage(text, node, everything)} />
+      <Rows feed={feed} log={log} nothing={emptyMessage(text, node, showsAll)} />
     </div>
   );
 }
@@ -91,10 +91,10 @@ function Toggle({ title, pressed, to, toggle }: ToggleProps) {
   );
 }
 
-function emptyMessage(text: string, node: string | null, everything: boolean): string {
+function emptyMessage(text: string, node: string | null, showsAll: boolean): string {
   const about = node === null ? '' : ` about ${node}`;
   if (text.trim() !== '') return `No row${about} contains “${text.trim()}”.`;
-  return everything ? `Nothing has happened${about} yet.` : `Nothing important has happened${about} yet.`;
+  return showsAll ? `Nothing has happened${about} yet.` : `Nothing important has happened${about} yet.`;
 }
 
 /**
@@ -103,38 +103,38 @@ function emptyMessage(text: string, node: string | null, everything: boolean): s
  */
 function useFeed(filter: LogFilter): LogFeed {
   const [feed] = useState(() => new LogFeed());
-  const life = useLab((state) => state.life);
+  const runStatus = useLab((state) => state.life);
   const events = useLab((state) => (state.life === 'running' ? 0 : state.position.events));
   const branch = useLab((state) => state.position.branch);
   const opened = useLab((state) => state.opened);
   useEffect(() => {
     // While the run is seeking, it has no position.
-    if (life !== 'running' && life !== 'paused') return;
-    let ended = false;
+    if (runStatus !== 'running' && runStatus !== 'paused') return;
+    let isCancelled = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const poll = async (): Promise<void> => {
       if (!document.hidden) await feed.refresh(filter);
-      if (!ended && life === 'running') timer = setTimeout(() => void poll(), REFRESH_MS);
+      if (!isCancelled && runStatus === 'running') timer = setTimeout(() => void poll(), REFRESH_MS);
     };
     void poll();
     return () => {
-      ended = true;
+      isCancelled = true;
       clearTimeout(timer);
     };
-  }, [feed, filter, life, events, branch, opened]);
+  }, [feed, filter, runStatus, events, branch, opened]);
   return feed;
 }
 
 function Rows({ feed, log, nothing }: { feed: LogFeed; log: LogRows; nothing: string }) {
   const list = useRef<HTMLOListElement>(null);
-  const now = useLab((state) => (state.life === 'running' ? Infinity : state.position.events));
+  const playheadEvent = useLab((state) => (state.life === 'running' ? Infinity : state.position.events));
   const rows = useMemo(() => withKeys(log.shown), [log.shown]);
   const [focusedKey, setFocusedKey] = useState('');
-  const reachable = rows.some(({ key }) => key === focusedKey) ? focusedKey : rows[0]?.key;
-  const newer = waitingLabel(log);
+  const tabStopKey = rows.some(({ key }) => key === focusedKey) ? focusedKey : rows[0]?.key;
+  const bufferedLabel = bufferLabel(log);
   return (
     <div className={styles.frame}>
-      {newer !== '' && (
+      {bufferedLabel !== '' && (
         <Button
           size="small"
           look="primary"
@@ -145,7 +145,7 @@ function Rows({ feed, log, nothing }: { feed: LogFeed; log: LogRows; nothing: st
             feed.setScrolled(false);
           }}
         >
-          {newer}
+          {bufferedLabel}
         </Button>
       )}
       {rows.length === 0 && <p className={styles.empty}>{nothing}</p>}
@@ -169,14 +169,14 @@ function Rows({ feed, log, nothing }: { feed: LogFeed; log: LogRows; nothing: st
           <Row
             key={key}
             row={row}
-            now={now}
-            reachable={key === reachable}
+            now={playheadEvent}
+            reachable={key === tabStopKey}
             onFocus={() => {
               setFocusedKey(key);
             }}
           />
         ))}
-        {rows.length > 0 && log.ended && (
+        {rows.length > 0 && log.isComplete && (
           <li className={styles.end}>
             {rows[rows.length - 1]?.row.event === 0 ? 'The run starts here.' : 'There is nothing older.'}
           </li>
@@ -196,8 +196,8 @@ interface RowProps {
 }
 
 /** A log entry. Clicking it seeks to just after its event. */
-function Row({ row, now, reachable, onFocus }: RowProps) {
-  const current = row.event === now;
+function Row({ row, now: playheadEvent, reachable, onFocus }: RowProps) {
+  const current = row.event === playheadEvent;
   const isHighlighted = useWhy((state) => state.lit?.events.has(row.event) === true);
   return (
     <li className={styles.item}>
@@ -207,7 +207,7 @@ function Row({ row, now, reachable, onFocus }: RowProps) {
           styles.row,
           styles[row.tone],
           current && styles.current,
-          row.event > now && styles.later,
+          row.event > playheadEvent && styles.later,
           isHighlighted && styles.highlighted,
         )}
         aria-current={current ? 'true' : undefined}
@@ -231,11 +231,11 @@ function Row({ row, now, reachable, onFocus }: RowProps) {
 
 /** Moves the focus with the arrow keys, Home and End, so that the whole list needs only one stop of the Tab key. */
 function moveFocus(event: KeyboardEvent<HTMLOListElement>): void {
-  const here = document.activeElement?.closest('li');
+  const focusedRow = document.activeElement?.closest('li');
   const buttons = event.currentTarget.querySelectorAll<HTMLElement>('li > button:first-child');
   const to = {
-    ArrowDown: here?.nextElementSibling?.firstElementChild,
-    ArrowUp: here?.previousElementSibling?.firstElementChild,
+    ArrowDown: focusedRow?.nextElementSibling?.firstElementChild,
+    ArrowUp: focusedRow?.previousElementSibling?.firstElementChild,
     Home: buttons[0],
     End: buttons[buttons.length - 1],
   }[event.key];

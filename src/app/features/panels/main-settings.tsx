@@ -27,19 +27,19 @@ interface SettingView {
 }
 
 function toSettingView(main: MainSetting): SettingView {
-  const { spec, value, problem } = main;
-  const stops = spec.type === 'number' ? sliderStops(spec).filter((stop) => problem(stop) === null) : [];
-  const widths = [value, ...stops].map((one) => widthOf(valueText(spec, one), { isBold: true }));
+  const { spec, value, problem: validate } = main;
+  const sliderValues = spec.type === 'number' ? sliderStops(spec).filter((stop) => validate(stop) === null) : [];
+  const widths = [value, ...sliderValues].map((one) => widthOf(valueText(spec, one), { isBold: true }));
   const valuePx = Math.ceil(Math.max(...widths));
   const controlPx =
     spec.type === 'switch' ? PX.switch : valuePx + (spec.type === 'number' ? PX.slider + PX.gap : PX.menu);
-  const turn = async (to: ParamValue): Promise<void> => {
-    const reason = problem(to);
+  const setValue = async (to: ParamValue): Promise<void> => {
+    const reason = validate(to);
     if (reason === null) await main.turn(to);
     else notify(reason, 'warn');
   };
   const minWidthPx = PX.between + widthOf(spec.title) + PX.gap + controlPx;
-  return { setting: { ...main, turn }, stops, valuePx, minWidthPx };
+  return { setting: { ...main, turn: setValue }, stops: sliderValues, valuePx, minWidthPx };
 }
 
 /** The parts of the store that the settings depend on. They do not change from frame to frame. */
@@ -72,17 +72,17 @@ export function MainSettings({ availablePx }: { availablePx?: number }) {
       role="group"
       aria-label="Main settings"
     >
-      {fitting.map((shown) => (
-        <Control key={shown.setting.target} {...shown} side={availablePx === undefined ? 'bottom' : 'top'} />
+      {fitting.map((view) => (
+        <Control key={view.setting.target} {...view} side={availablePx === undefined ? 'bottom' : 'top'} />
       ))}
     </div>
   );
 }
 
-function Control({ setting, stops, valuePx, side }: SettingView & { side: 'top' | 'bottom' }) {
+function Control({ setting, stops: sliderValues, valuePx, side }: SettingView & { side: 'top' | 'bottom' }) {
   const id = useId();
   const { spec, value } = setting;
-  const shown = useShownValue(id, setting);
+  const shownValue = useShownValue(id, setting);
   const spike = useLab((state) => spikeLabel(state, setting));
   return (
     <div className={styles.setting} style={{ '--value': `${valuePx}px` } as CSSProperties}>
@@ -95,9 +95,9 @@ function Control({ setting, stops, valuePx, side }: SettingView & { side: 'top' 
       )}
       {spec.type === 'number' && (
         <>
-          <SettingSlider id={id} setting={setting} stops={stops} />
-          <span className={classes(styles.value, shown !== value && styles.changed)} aria-hidden="true">
-            {valueText(spec, shown)}
+          <SettingSlider id={id} setting={setting} stops={sliderValues} />
+          <span className={classes(styles.value, shownValue !== value && styles.changed)} aria-hidden="true">
+            {valueText(spec, shownValue)}
           </span>
           {spike !== '' && <span className={styles.spike}>{spike}</span>}
         </>

@@ -21,7 +21,7 @@ import { Button } from '../../../ui/button';
 import { Chip } from '../../../ui/chip';
 import { openResilienceDialog, openHelp, openPalette, openFailureSearch } from '../../state/dialogs';
 import { shortcutOf } from '../../state/actions/keys';
-import { formatHeadline } from '../../diagram/canvas/card-words';
+import { formatHeadline } from '../../diagram/canvas/card-text';
 import { CompareTrigger } from '../compare/compare-menu';
 import { formatNumber, formatSpeed, formatWithUnit } from '../../../ui/format';
 import { currentTheme, toggleTheme, usePrefs } from '../../state/storage/prefs';
@@ -31,7 +31,7 @@ import { isRegularLab } from '../share/title';
 import { editCopy } from '../open-system/edit-copy';
 import { showPanel, WIDE_SCREEN, type SheetId } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
-import { SPEED_STOPS } from '../timeline/speed';
+import { SPEEDS } from '../timeline/speed';
 import { showBeside } from '../../state/open-views';
 import { counterLabel } from './counter-labels';
 import { Trigger } from './trigger';
@@ -43,11 +43,11 @@ const MAX_VALUES = 5;
 
 export function More() {
   const selection = useLab((state) => state.selection);
-  const marks = useLab((state) => state.marks.length);
-  const outcomes = useLab((state) => state.lab?.outcomes?.length) ?? 0;
+  const markCount = useLab((state) => state.marks.length);
+  const outcomeCount = useLab((state) => state.lab?.outcomes?.length) ?? 0;
   const isLab = useLab(isRegularLab);
-  const wide = useMedia(WIDE_SCREEN);
-  const spaceTime = useLab((state) => state.lab?.views.includes('space-time') === true);
+  const isWide = useMedia(WIDE_SCREEN);
+  const hasSequenceDiagram = useLab((state) => state.lab?.views.includes('space-time') === true);
   return (
     <div className={styles.more}>
       {selection?.kind === 'node' ? (
@@ -56,7 +56,7 @@ export function More() {
         <p className={styles.empty}>Select a node in the diagram: its values appear here.</p>
       )}
       <nav className={styles.triggers} aria-label="Further tools">
-        {!wide && <NarrowScreenTriggers hasStory={isLab} />}
+        {!isWide && <NarrowScreenTriggers hasStory={isLab} />}
         <Trigger
           title="Break it for me"
           icon={<Zap size={18} />}
@@ -75,9 +75,9 @@ export function More() {
           </ToolTrigger>
         )}
         <ToolTrigger id="log" title="Log" icon={<ScrollText size={18} />}>
-          every event{marks > 0 && `; ${formatNumber(marks)} marked as important`}
+          every event{markCount > 0 && `; ${formatNumber(markCount)} marked as important`}
         </ToolTrigger>
-        {spaceTime && (
+        {hasSequenceDiagram && (
           <Trigger
             title="Sequence diagram"
             icon={<Waypoints size={18} />}
@@ -96,8 +96,8 @@ export function More() {
             openFailureSearch(null);
           }}
         >
-          {outcomes > 0
-            ? `${outcomes} ${outcomes === 1 ? 'outcome' : 'outcomes'} worth finding`
+          {outcomeCount > 0
+            ? `${outcomeCount} ${outcomeCount === 1 ? 'outcome' : 'outcomes'} worth finding`
             : 'search for an invariant violation'}
         </Trigger>
         {isLab && (
@@ -184,7 +184,7 @@ function SelectedNodeSummary({ id }: { id: string }) {
   );
 }
 
-const STOPS = SPEED_STOPS.filter((stop) => [0.02, 0.1, 1, 10, 50].includes(stop));
+const SPEED_CHOICES = SPEEDS.filter((choice) => [0.02, 0.1, 1, 10, 50].includes(choice));
 
 function Speed() {
   const speed = useLab((state) => state.speed);
@@ -192,16 +192,16 @@ function Speed() {
     <section className={styles.section}>
       <h3>Speed</h3>
       <div className={styles.speeds} role="group" aria-label="Simulated time per real time">
-        {STOPS.map((stop) => (
+        {SPEED_CHOICES.map((choice) => (
           <button
-            key={stop}
+            key={choice}
             type="button"
-            aria-pressed={stop === speed}
+            aria-pressed={choice === speed}
             onClick={() => {
-              controller.setSpeed(stop);
+              controller.setSpeed(choice);
             }}
           >
-            {formatSpeed(stop)}
+            {formatSpeed(choice)}
           </button>
         ))}
       </div>

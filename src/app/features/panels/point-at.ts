@@ -10,23 +10,23 @@ import { LATENCY_KNOB } from '../../state/run/knob-spec';
 
 const MAX_WAIT_FRAMES = 40;
 
-/** Polls for an element on each animation frame. If it does not appear, shows `missing` as a notice. */
+/** Polls for an element on each animation frame. If it does not appear, shows `missingMessage` as a notice. */
 function waitForElement(
   selector: string,
-  found: (element: HTMLElement) => void,
-  missing: string,
+  onFound: (element: HTMLElement) => void,
+  missingMessage: string,
   framesLeft = MAX_WAIT_FRAMES,
 ): void {
   const element = document.querySelector<HTMLElement>(selector);
-  if (element) found(element);
-  else if (framesLeft === 0) notify(missing);
+  if (element) onFound(element);
+  else if (framesLeft === 0) notify(missingMessage);
   else {
     requestAnimationFrame(() => {
       // Frames during which a panel is still loading do not count towards the limit.
       waitForElement(
         selector,
-        found,
-        missing,
+        onFound,
+        missingMessage,
         document.querySelector('[data-loading]') ? framesLeft : framesLeft - 1,
       );
     });
@@ -55,8 +55,8 @@ export function pointAtNode(id: string): void {
 
 /** Scrolls to a chart and highlights it. */
 export function pointAtChart(id: string): void {
-  const shown = currentChartId(id, useLab.getState().lab?.charts ?? []);
-  const selector = `[data-chart="${CSS.escape(shown)}"]`;
+  const chartId = currentChartId(id, useLab.getState().lab?.charts ?? []);
+  const selector = `[data-chart="${CSS.escape(chartId)}"]`;
   if (!document.querySelector(selector)) showPanel('charts');
   waitForElement(selector, scrollToAndFlash, 'That chart is not shown now.');
 }
@@ -82,8 +82,8 @@ export function pointAtKnob(target: string): void {
   waitForElement(
     `[data-knob="${CSS.escape(target)}"]`,
     (knob) => {
-      const fold = knob.closest('details');
-      if (fold) fold.open = true;
+      const details = knob.closest('details');
+      if (details) details.open = true;
       scrollToAndFlash(knob);
       knob.querySelector<HTMLElement>('input, select, button')?.focus({ preventScroll: true });
     },

@@ -15,30 +15,30 @@ import styles from './panels.module.css';
 import { commandLine, recordingCommand } from './command-line';
 
 export function RunFacts() {
-  const [known, setKnown] = useState<{ summary: RunSummary; position: Position } | null>(null);
+  const [loaded, setLoaded] = useState<{ summary: RunSummary; position: Position } | null>(null);
   const paused = useLab((state) => state.life === 'paused');
   const scenario = useLab((state) => state.spec?.scenario);
-  const stem = useLab(({ labId, lab }) => fileStem(labId, lab?.scenario));
+  const fileNameStem = useLab(({ labId, lab }) => fileStem(labId, lab?.scenario));
   const nextUs = useLab((state) => state.nextUs);
   const home = useShare((state) => state.home);
   // This object changes with every frame, so the facts are updated even when only the past has changed.
   const position = useLab((state) => state.position);
   useEffect(() => {
     if (!paused) return;
-    let ended = false;
+    let isCancelled = false;
     void controller.tryRequest('summary', {}).then((summary) => {
-      if (!ended) setKnown(summary && { summary, position });
+      if (!isCancelled) setLoaded(summary && { summary, position });
     });
     return () => {
-      ended = true;
+      isCancelled = true;
     };
   }, [paused, position]);
-  if (!paused || !known) return <p className={styles.empty}>Pause to see this run’s hash and its command.</p>;
-  const { summary } = known;
+  if (!paused || !loaded) return <p className={styles.empty}>Pause to see this run’s hash and its command.</p>;
+  const { summary } = loaded;
   const revision = scenario && releasedRevision(scenario);
   const isOwn = home?.id === OWN_LAB || (scenario !== home?.lab.scenario && !revision);
   const command = isOwn
-    ? recordingCommand({ ...summary, lab: stem })
+    ? recordingCommand({ ...summary, lab: fileNameStem })
     : commandLine(revision ? { ...summary, lab: `${summary.lab}@${revision}` } : summary);
   const rows: [string, string][] = [
     ['seed', String(summary.seed)],
@@ -47,7 +47,7 @@ export function RunFacts() {
     ['trace hash', summary.traceHash],
   ];
   return (
-    <section className={styles.section} aria-busy={known.position !== position}>
+    <section className={styles.section} aria-busy={loaded.position !== position}>
       <h3>This run</h3>
       <div>
         {rows.map(([name, value]) => (
@@ -64,7 +64,7 @@ export function RunFacts() {
 }
 
 function Command({ text }: { text: string }) {
-  const { copy, copied, manualCopy: byHand } = useCopy(text);
+  const { copy, copied, manualCopy } = useCopy(text);
   return (
     <>
       <div className={styles.command}>
@@ -78,7 +78,7 @@ function Command({ text }: { text: string }) {
           }}
         />
       </div>
-      {byHand}
+      {manualCopy}
     </>
   );
 }
@@ -86,12 +86,12 @@ function Command({ text }: { text: string }) {
 /**
  * The sentence that introduces the command.
  * @param isOwn whether the scenario belongs to no lab
- * @param isBetween whether more events follow at the same simulated time
+ * @param hasMoreEventsNow whether more events follow at the same simulated time
  */
-function commandIntro(isOwn: boolean, isBetween: boolean): string {
+function commandIntro(isOwn: boolean, hasMoreEventsNow: boolean): string {
   if (isOwn)
     return 'This run has a scenario of its own. Save it as a recording; the command line runs the file:';
-  if (isBetween)
+  if (hasMoreEventsNow)
     return 'More events have this same time. The command line runs all of them, so its hash differs:';
   return 'The same run on the command line gives the same hash:';
 }

@@ -27,21 +27,21 @@ interface ControlProps {
 
 export function SettingSlider({ id, setting, stops }: ControlProps & { stops: readonly number[] }) {
   const isHeld = useHold(id);
-  const [from, shown] = [Number(setting.value), Number(useShownValue(id, setting))];
+  const [appliedValue, shownValue] = [Number(setting.value), Number(useShownValue(id, setting))];
   // A typed value, or the lab's initial one, may lie between two stops.
-  const values = [...new Set([...stops, from, shown])].sort((a, b) => a - b);
+  const values = [...new Set([...stops, appliedValue, shownValue])].sort((a, b) => a - b);
   return (
     <Slider
       label={setting.spec.title}
-      text={valueText(setting.spec, shown)}
-      place={values.indexOf(shown)}
-      from={isHeld ? values.indexOf(from) : undefined}
+      text={valueText(setting.spec, shownValue)}
+      place={values.indexOf(shownValue)}
+      from={isHeld ? values.indexOf(appliedValue) : undefined}
       most={values.length - 1}
       onHold={(by) => {
-        holdSetting(id, setting, shown, by === 'key' ? TAP_MS : 0);
+        holdSetting(id, setting, shownValue, by === 'key' ? TAP_MS : 0);
       }}
-      onMove={(place) => {
-        moveSetting(id, values[place] ?? shown);
+      onMove={(index) => {
+        moveSetting(id, values[index] ?? shownValue);
       }}
       onRelease={() => {
         releaseSetting(id);
@@ -49,8 +49,8 @@ export function SettingSlider({ id, setting, stops }: ControlProps & { stops: re
       onCancel={() => {
         cancelSetting(id);
       }}
-      onSet={(place) => {
-        applySetting(id, setting, values[place] ?? shown);
+      onSet={(index) => {
+        applySetting(id, setting, values[index] ?? shownValue);
       }}
     />
   );
@@ -61,10 +61,10 @@ const CLICK_MS = 1_000;
 
 export function SettingSwitch({ id, setting }: ControlProps) {
   const isHeld = useHold(id);
-  const shown = useShownValue(id, setting) === true;
+  const shownValue = useShownValue(id, setting) === true;
   const releasedAtMs = useRef(-Infinity);
   const hold = (): void => {
-    holdSetting(id, setting, !shown, TAP_MS);
+    holdSetting(id, setting, !shownValue, TAP_MS);
   };
   const release = ({ timeStamp }: SyntheticEvent): void => {
     releasedAtMs.current = timeStamp;
@@ -76,7 +76,7 @@ export function SettingSwitch({ id, setting }: ControlProps) {
   return (
     <Switch
       id={id}
-      checked={isHeld ? setting.value === true : shown}
+      checked={isHeld ? setting.value === true : shownValue}
       onChange={(to, { timeStamp }) => {
         // Enter, the label and screen readers fire a click with no preceding pointer or key release.
         if (timeStamp - releasedAtMs.current > CLICK_MS) applySetting(id, setting, to);
@@ -105,7 +105,7 @@ export function SettingMenu({
   labelId: id,
   setting,
   className,
-  ...place
+  ...placement
 }: { labelId: string; setting: Setting; className: string | undefined } & Pick<MenuProps, 'side' | 'align'>) {
   useHold(id, true);
   const { spec, value } = setting;
@@ -122,7 +122,7 @@ export function SettingMenu({
   }));
   return (
     <MenuButton
-      {...place}
+      {...placement}
       button={
         <button type="button" className={className} aria-labelledby={`${id} ${id}value`}>
           <span id={`${id}value`}>{valueText(spec, value)}</span>

@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import type { Story as StoryData, StorySection } from '../../../scenario/story';
 import { Button } from '../../../ui/button';
-import { LoadError } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/load-error';
 import { useLab } from '../../state/run/store';
 import { showPanel } from '../../state/sheet';
 import { ShowMe } from '../guide/show-me';
@@ -94,8 +94,8 @@ function Contents({ sections, goTo }: { sections: readonly StorySection[]; goTo:
             <button
               type="button"
               onClick={(event) => {
-                const fold = event.currentTarget.closest('details');
-                if (fold) fold.open = false;
+                const details = event.currentTarget.closest('details');
+                if (details) details.open = false;
                 goTo(index);
               }}
             >

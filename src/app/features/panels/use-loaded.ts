@@ -17,24 +17,24 @@ export function useLoaded<T>(key: string, load: (key: string) => Promise<T>): Lo
   const [loaded, setLoaded] = useState<{ key: string; result: Loaded<T> }>({ key, result: LOADING });
   const [retry, setRetry] = useState<{ key: string } | null>(null);
   useEffect(() => {
-    let ended = false;
-    const keep = (result: Loaded<T>): void => {
-      if (!ended) setLoaded({ key, result });
+    let isCancelled = false;
+    const setResult = (result: Loaded<T>): void => {
+      if (!isCancelled) setLoaded({ key, result });
     };
     (retry?.key === key ? loadAgain(() => load(key)) : load(key)).then(
       (value) => {
-        keep({ state: 'there', value });
+        setResult({ state: 'there', value });
       },
       (error: unknown) => {
         const again = (): void => {
-          keep(LOADING);
+          setResult(LOADING);
           setRetry({ key });
         };
-        keep({ state: 'failed', error, again });
+        setResult({ state: 'failed', error, again });
       },
     );
     return () => {
-      ended = true;
+      isCancelled = true;
     };
   }, [key, load, retry]);
   return loaded.key === key ? loaded.result : LOADING;

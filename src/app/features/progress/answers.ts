@@ -9,22 +9,22 @@ import { requestPersistence } from '../../state/storage/persistence';
 import { loadFields, saveFields, type Fields } from '../../state/storage/storage';
 import { PROGRESS_FORMAT, reportChange } from './store';
 
-/** Storage key prefixes. A lab id follows, or `ROUTE_ROUND` for a round. */
+/** Storage key prefixes. A lab id follows, or `MULTI_LAB_ROUND_ID` for a round. */
 export const ANSWERS_PREFIX = 'faultline.answers.';
 export const MARKS_PREFIX = 'faultline.marks.';
 export const ROUNDS_PREFIX = 'faultline.round.';
 /** The id of the round that spans several labs. Each lab also has a round of its own questions. */
-export const ROUTE_ROUND = 'route';
+export const MULTI_LAB_ROUND_ID = 'route';
 
 export const timeSchema = between(0, 1e14);
-const verdictSchema = v.picklist(['knew', 'again'], 'must be "knew" or "again"');
-export const markSchema = v.strictObject({ is: verdictSchema, atMs: timeSchema });
+const assessmentSchema = v.picklist(['knew', 'again'], 'must be "knew" or "again"');
+export const markSchema = v.strictObject({ is: assessmentSchema, atMs: timeSchema });
 const stepSchema = v.strictObject({
   lab: idText,
   /** The text of the question, which also identifies it. */
   words: textOf(1_000),
   /** The user's self-assessment in this round. */
-  mark: v.optional(verdictSchema),
+  mark: v.optional(assessmentSchema),
   /** The model answer is revealed. */
   isShown: v.optional(v.boolean()),
 });
@@ -53,12 +53,12 @@ const ANSWER_SEPARATOR = '\n\n---\n\n';
 
 /** Merges two answers to one question. An answer is dropped only if the other text repeats or extends it. */
 export function joinAnswers(own: string, other: string): string {
-  const has = (text: string, answer: string): boolean =>
+  const containsAnswer = (text: string, answer: string): boolean =>
     text
       .split(ANSWER_SEPARATOR)
       .some((part) => part.startsWith(answer) && !/^[\p{L}\p{N}]/u.test(part.slice(answer.length)));
   const answersMissingFrom = (text: string, from: string): string[] =>
-    from.split(ANSWER_SEPARATOR).filter((answer) => answer.trim() !== '' && !has(text, answer));
+    from.split(ANSWER_SEPARATOR).filter((answer) => answer.trim() !== '' && !containsAnswer(text, answer));
   const added = answersMissingFrom(own, other);
   if (added.length === 0) return own;
   return answersMissingFrom(other, own).length === 0 ? other : [own, ...added].join(ANSWER_SEPARATOR);
@@ -67,9 +67,9 @@ export function joinAnswers(own: string, other: string): string {
 const laterOf = (own: Mark, other: Mark): Mark => (other.atMs > own.atMs ? other : own);
 
 /** The current text of a question that may have been reworded since it was stored. */
-function currentQuestionText(lab: string, words: string): string {
-  const former = FORMER_QUESTIONS[lab] ?? {};
-  return (Object.hasOwn(former, words) ? former[words] : undefined) ?? words;
+function currentQuestionText(lab: string, questionText: string): string {
+  const rewordings = FORMER_QUESTIONS[lab] ?? {};
+  return (Object.hasOwn(rewordings, questionText) ? rewordings[questionText] : undefined) ?? questionText;
 }
 
 /** Merges the valid values of several sources, keyed by the current text of their questions. */
@@ -79,29 +79,29 @@ function mergeByQuestion<T>(
   schema: v.GenericSchema<T>,
   join: (own: T, other: T) => T,
 ): Map<string, T> {
-  const found = new Map<string, T>();
-  for (const [written, value] of sources.flatMap((fields) => Object.entries(fields))) {
+  const merged = new Map<string, T>();
+  for (const [storedText, value] of sources.flatMap((fields) => Object.entries(fields))) {
     if (!v.is(schema, value)) continue;
-    const words = currentQuestionText(lab, written);
-    const known = found.get(words);
-    found.set(words, known === undefined ? value : join(known, value));
+    const questionText = currentQuestionText(lab, storedText);
+    const known = merged.get(questionText);
+    merged.set(questionText, known === undefined ? value : join(known, value));
   }
-  return found;
+  return merged;
 }
 
-/** @param more imported answers, which are merged with the stored ones */
-export function answersOf(lab: string, more: Fields = {}): Map<string, string> {
+/** @param imported imported answers, which are merged with the stored ones */
+export function answersOf(lab: string, imported: Fields = {}): Map<string, string> {
   return mergeByQuestion(
     lab,
-    [loadFields(ANSWERS_PREFIX + lab, PROGRESS_FORMAT), more],
+    [loadFields(ANSWERS_PREFIX + lab, PROGRESS_FORMAT), imported],
     v.string(),
     joinAnswers,
   );
 }
 
-/** @param more imported marks; the later mark of a question wins */
-export function marksOf(lab: string, more: Fields = {}): Map<string, Mark> {
-  return mergeByQuestion(lab, [loadFields(MARKS_PREFIX + lab, PROGRESS_FORMAT), more], markSchema, laterOf);
+/** @param imported imported marks; the later mark of a question wins */
+export function marksOf(lab: string, imported: Fields = {}): Map<string, Mark> {
+  return mergeByQuestion(lab, [loadFields(MARKS_PREFIX + lab, PROGRESS_FORMAT), imported], markSchema, laterOf);
 }
 
 function saveAndNotify(name: string, fields: Fields): void {

@@ -45,12 +45,12 @@ const recordSchema = <T extends v.GenericSchema>(name: v.GenericSchema<string>, 
     v.check((fields) => Object.keys(fields).length <= MAX_LABS, `must have at most ${MAX_LABS} fields`),
   );
 
-const placeSchema = v.strictObject({ lab: idText, atMs: timeSchema });
+const lastVisitSchema = v.strictObject({ lab: idText, atMs: timeSchema });
 export const progressSchema = v.strictObject({
   /** The ids of the completed labs. */
   done: v.optional(listOf(idText, MAX_LABS, 'labs'), []),
   /** The lab that was visited last. */
-  place: v.nullish(placeSchema, null),
+  place: v.nullish(lastVisitSchema, null),
   /** Typed interview answers, by lab and question. */
   answers: v.optional(recordSchema(idText, recordSchema(v.string(), v.string('must be a text'))), {}),
   /** Self-assessments, by lab and question. */
@@ -67,8 +67,8 @@ const fileSchema = v.strictObject({
 type Progress = v.InferOutput<typeof progressSchema>;
 
 /** All stored values whose keys have this prefix, keyed by the rest of the key. */
-function readByPrefix<T>(start: string, read: (id: string) => T | null): Record<string, T> {
-  const ids = keysWithPrefix(start).map((name) => name.slice(start.length));
+function readByPrefix<T>(prefix: string, read: (id: string) => T | null): Record<string, T> {
+  const ids = keysWithPrefix(prefix).map((name) => name.slice(prefix.length));
   return Object.fromEntries(
     ids.sort().flatMap((id) => {
       const value = v.is(idText, id) ? read(id) : null;
@@ -78,10 +78,10 @@ function readByPrefix<T>(start: string, read: (id: string) => T | null): Record<
 }
 
 export function currentProgress(): Progress {
-  const place = lastVisit();
+  const visit = lastVisit();
   return {
     done: doneLabs().filter((id) => v.is(idText, id)),
-    place: v.is(placeSchema, place) ? place : null,
+    place: v.is(lastVisitSchema, visit) ? visit : null,
     answers: readByPrefix(ANSWERS_PREFIX, (lab) => Object.fromEntries(answersOf(lab))),
     marks: readByPrefix(MARKS_PREFIX, (lab) => Object.fromEntries(marksOf(lab))),
     rounds: readByPrefix(ROUNDS_PREFIX, roundOf),
@@ -90,7 +90,7 @@ export function currentProgress(): Progress {
 
 /** `3 ticks, 1 mark and 2 typed answers` */
 function describeCounts({ done, marks, answers }: Progress): string {
-  const pluralize = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
+  const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
   const countEntries = (byLab: Record<string, object>): number =>
     Object.values(byLab).flatMap((one) => Object.keys(one)).length;
   return `${pluralize(new Set(done).size, 'tick')}, ${pluralize(countEntries(marks), 'interview mark')} and ${pluralize(countEntries(answers), 'typed answer')}`;
@@ -143,20 +143,20 @@ function readProgress(bytes: Uint8Array): Checked<Progress> {
  */
 export function* mergedProgress({
   done,
-  place,
+  place: visit,
   answers,
   marks,
   rounds,
 }: Progress): Generator<[string, Fields]> {
   if (done.length > 0) yield [DONE_KEY, { labs: [...new Set([...doneLabs(), ...done])] }];
-  if (place && place.atMs > (lastVisit()?.atMs ?? -1)) yield [LAST_VISIT_KEY, place];
-  for (const [lab, more] of Object.entries(answers))
+  if (visit && visit.atMs > (lastVisit()?.atMs ?? -1)) yield [LAST_VISIT_KEY, visit];
+  for (const [lab, imported] of Object.entries(answers))
     yield [
       ANSWERS_PREFIX + lab,
-      Object.fromEntries([...answersOf(lab, more)].filter(([, text]) => text !== '')),
+      Object.fromEntries([...answersOf(lab, imported)].filter(([, text]) => text !== '')),
     ];
-  for (const [lab, more] of Object.entries(marks))
-    yield [MARKS_PREFIX + lab, Object.fromEntries(marksOf(lab, more))];
+  for (const [lab, imported] of Object.entries(marks))
+    yield [MARKS_PREFIX + lab, Object.fromEntries(marksOf(lab, imported))];
   for (const [id, round] of Object.entries(rounds))
     if (round.atMs > (roundOf(id)?.atMs ?? -1)) yield [ROUNDS_PREFIX + id, round];
 }
@@ -177,12 +177,12 @@ export async function loadProgress(file: File): Promise<void> {
     (lab) =>
       !labEntries.some(({ id }) => id === lab) && !TITLES.some(({ id }) => exerciseProgressId(id) === lab),
   );
-  const more =
+  const unknownLabNote =
     unknownLab === undefined
       ? ''
       : ` This page has no lab “${unknownLab}”: its progress is kept, but not shown.`;
   notify(
-    `Loaded ${name}: ${describeCounts(read.value)} were merged with yours.${more}`,
+    `Loaded ${name}: ${describeCounts(read.value)} were merged with yours.${unknownLabNote}`,
     'calm',
     undefined,
     NOTICE_TOPIC,

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { COURSE } from '../../../labs/routes';
 import { Button } from '../../../ui/button';
 import { saveAllWork } from '../backup/actions';
-import { StorageStatus } from '../backup/work-note';
+import { StorageStatus } from '../backup/storage-note';
 import { pickScenarioFile } from '../commands/pick-file';
 import { loadAndRun } from '../../state/loading/on-demand';
 import styles from './progress-bar.module.css';

@@ -7,7 +7,7 @@ import { loadQuestions } from '../interview/questions';
 import { useLab } from '../../state/run/store';
 import { answersOf, joinAnswers, saveAnswers, saveMarks, saveRound, marksOf, roundOf } from './answers';
 import { currentProgress, isProgressFile, loadProgress, resetProgress } from './file';
-import { trackProgress } from './follow';
+import { trackProgress } from './track-progress';
 import { doneLabs, saveLastVisit, lastVisit, markCompleted } from './store';
 
 let kept = new Map<string, string>();

@@ -60,8 +60,8 @@ export function lastVisit(): LastVisit | null {
 }
 
 /** Storage failures are not reported here: a user who only opened a lab has no work to lose. */
-export function saveLastVisit(place: LastVisit): void {
+export function saveLastVisit(visit: LastVisit): void {
   if (!isNewer(readText(LAST_VISIT_KEY), PROGRESS_FORMAT))
-    writeText(LAST_VISIT_KEY, serializeVersioned({ ...place }, PROGRESS_FORMAT));
+    writeText(LAST_VISIT_KEY, serializeVersioned({ ...visit }, PROGRESS_FORMAT));
   reportChange();
 }

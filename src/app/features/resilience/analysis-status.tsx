@@ -28,13 +28,13 @@ export function AnalysisHeadline<T>({ status, toggle, description, says }: Props
 }
 
 export function Progress<T>({ status, toggle }: ProgressProps<T>) {
-  const work = status.is === 'working' ? status : null;
-  if (!work && status.is !== 'stopped') return null;
+  const running = status.is === 'working' ? status : null;
+  if (!running && status.is !== 'stopped') return null;
   return (
     <div className={styles.progress}>
-      {work && <progress value={work.done} aria-label="Progress" />}
-      <span>{work && `${work.doing}…`}</span>
-      <Button onClick={toggle}>{work ? 'Stop' : 'Start again'}</Button>
+      {running && <progress value={running.done} aria-label="Progress" />}
+      <span>{running && `${running.doing}…`}</span>
+      <Button onClick={toggle}>{running ? 'Stop' : 'Start again'}</Button>
     </div>
   );
 }

@@ -15,7 +15,7 @@ import { useCopy } from '../share/use-copy';
 import styles from './breaking.module.css';
 import { useLastGuesses } from './last-guesses';
 import { useLastFixes } from './last-fixes';
-import type { ReportSubject } from '../../state/resilience/opened';
+import type { ReportSubject } from '../../state/resilience/report-run';
 
 /** A line with a link to the system as it was tested; null when the link would be too long. */
 async function linkLine({ plan: { scenario, knobs }, isDrawing }: ReportSubject): Promise<string | null> {
@@ -29,13 +29,13 @@ async function linkLine({ plan: { scenario, knobs }, isDrawing }: ReportSubject)
 }
 
 export function CopyReport({ subject, report }: { subject: ReportSubject; report: Report }) {
-  const { copy, copied, manualCopy: byHand } = useCopy();
+  const { copy, copied, manualCopy } = useCopy();
   const [hasLink, setHasLink] = useState(false);
-  const text = async (): Promise<string> => {
+  const buildText = async (): Promise<string> => {
     const link = await linkLine(subject);
     setHasLink(link !== null);
-    const last = useLastFixes.getState();
-    const fixes = last.report === report && last.fixSearch ? fixesText(last.fixSearch) : [];
+    const lastFixes = useLastFixes.getState();
+    const fixes = lastFixes.report === report && lastFixes.fixSearch ? fixesText(lastFixes.fixSearch) : [];
     const lastGuesses = useLastGuesses.getState();
     const guesses =
       lastGuesses.report === report && lastGuesses.guessed?.guesses
@@ -51,13 +51,13 @@ export function CopyReport({ subject, report }: { subject: ReportSubject; report
       <Button
         size="small"
         onClick={() => {
-          copy(text());
+          copy(buildText());
         }}
       >
         <Copy size={14} aria-hidden="true" /> Copy the findings
       </Button>
       <span aria-live="polite">{copied !== null && feedback}</span>
-      {byHand}
+      {manualCopy}
     </div>
   );
 }

@@ -12,7 +12,7 @@ import {
 } from '../../../run/resilience/no-return';
 import {
   worksUntilEnd,
-  formatMoment,
+  formatTenthsOfSec,
   describePoint,
   sentenceCase,
   describeWorkingInterval,
@@ -23,7 +23,7 @@ import styles from './breaking.module.css';
 
 interface Props {
   analysis: NoReturnAnalysis;
-  onPlay: (rescue: Mitigation, point: Futures) => void;
+  onPlay: (mitigation: Mitigation, point: Futures) => void;
 }
 
 const NO_MITIGATION_LABEL = 'No action';
@@ -42,9 +42,9 @@ function axisPosition({ trouble: { fromUs, toUs } }: NoReturnAnalysis, us: numbe
 }
 
 export function Curves({ analysis, onPlay }: Props) {
-  const { trouble, luck, curves, futures } = analysis;
+  const { trouble, luck: noActionPoints, curves, futures: sampleCount } = analysis;
   const { fromUs, toUs } = trouble;
-  const ends = luck.filter((_, i) => i === 0 || i === luck.length - 1);
+  const endPoints = noActionPoints.filter((_, i) => i === 0 || i === noActionPoints.length - 1);
   return (
     <section>
       <h3 className={styles.heading}>
@@ -58,14 +58,14 @@ export function Curves({ analysis, onPlay }: Props) {
         <div
           className={styles.plot}
           role="img"
-          aria-label={ends.map((point) => describePoint(NO_MITIGATION_LABEL, point, futures)).join('. ')}
+          aria-label={endPoints.map((point) => describePoint(NO_MITIGATION_LABEL, point, sampleCount)).join('. ')}
         >
-          <Plot analysis={analysis} points={luck} />
+          <Plot analysis={analysis} points={noActionPoints} />
         </div>
       </div>
       <div className={styles.axis} aria-hidden="true">
         {[0, 1, 2, 3, 4].map((i) => (
-          <span key={i}>{formatMoment(fromUs + ((toUs - fromUs) * i) / 4)}</span>
+          <span key={i}>{formatTenthsOfSec(fromUs + ((toUs - fromUs) * i) / 4)}</span>
         ))}
       </div>
     </section>
@@ -77,15 +77,15 @@ export function Curves({ analysis, onPlay }: Props) {
  * such point if the mitigation has no deadline.
  */
 function defaultPointIndex(analysis: NoReturnAnalysis, curve: MitigationCurve): number {
-  const good = curve.points.map((point) => mostlyEndsWell(point) && point.isOwnWell);
+  const recoversAt = curve.points.map((point) => mostlyEndsWell(point) && point.isOwnWell);
   return Math.max(
     0,
-    curve.saving && !worksUntilEnd(analysis, curve) ? good.lastIndexOf(true) : good.indexOf(true),
+    curve.saving && !worksUntilEnd(analysis, curve) ? recoversAt.lastIndexOf(true) : recoversAt.indexOf(true),
   );
 }
 
 function Lane({ analysis, curve, onPlay }: Props & { curve: MitigationCurve }) {
-  const { rescue, points } = curve;
+  const { rescue: mitigation, points } = curve;
   const defaultIndex = defaultPointIndex(analysis, curve);
   const [index, setIndex] = useState(defaultIndex);
   const point = points[index];
@@ -100,32 +100,32 @@ function Lane({ analysis, curve, onPlay }: Props & { curve: MitigationCurve }) {
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = KEY_STEPS[event.key];
     if (step !== undefined) setIndex(Math.max(0, Math.min(points.length - 1, index + step)));
-    else if (event.key === 'Enter') onPlay(rescue, point);
+    else if (event.key === 'Enter') onPlay(mitigation, point);
     else return;
     event.preventDefault();
   };
-  const description = describePoint(rescue.title, point, analysis.futures);
+  const description = describePoint(mitigation.title, point, analysis.futures);
   return (
     <div className={styles.lane}>
       <span className={styles.rowTitle}>
-        {sentenceCase(rescue.title)}{' '}
+        {sentenceCase(mitigation.title)}{' '}
         <em data-recovers={curve.saving !== null}>{describeWorkingInterval(analysis, curve)}</em>
       </span>
       <Button
         size="small"
         title={description}
         onClick={() => {
-          onPlay(rescue, point);
+          onPlay(mitigation, point);
         }}
       >
-        <Play size={12} aria-hidden="true" /> Play at {formatMoment(point.atUs)}
+        <Play size={12} aria-hidden="true" /> Play at {formatTenthsOfSec(point.atUs)}
       </Button>
       <div
         className={styles.plot}
         role="slider"
         tabIndex={0}
         title={description}
-        aria-label={`Moment of ${rescue.title}`}
+        aria-label={`Moment of ${mitigation.title}`}
         aria-valuemin={0}
         aria-valuemax={points.length - 1}
         aria-valuenow={index}
@@ -138,7 +138,7 @@ function Lane({ analysis, curve, onPlay }: Props & { curve: MitigationCurve }) {
           setIndex(defaultIndex);
         }}
         onClick={(event) => {
-          onPlay(rescue, points[nearest(event)] ?? point);
+          onPlay(mitigation, points[nearest(event)] ?? point);
         }}
       >
         <Plot analysis={analysis} points={points} chosen={point} />
@@ -157,7 +157,7 @@ function Plot({
   chosen?: Futures;
 }) {
   const xs = points.map(({ atUs }) => axisPosition(analysis, atUs));
-  const line = points.map(({ atUs, well }) => `${axisPosition(analysis, atUs)},${1 - well}`).join(' ');
+  const line = points.map(({ atUs, well: recoveryRate }) => `${axisPosition(analysis, atUs)},${1 - recoveryRate}`).join(' ');
   return (
     <>
       <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">

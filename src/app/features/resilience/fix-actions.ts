@@ -10,18 +10,18 @@ import { useDialogs } from '../../state/dialogs';
 import { afterRunCloses } from '../../state/run/after-run';
 import { changeScenario, openSystem, runSystem, useOwnSystem } from '../../state/own-system';
 import { notify } from '../../state/run/store';
-import { useAppliedFix } from '../../state/resilience/applied';
+import { useAppliedFix } from '../../state/resilience/applied-fix';
 import { setRunCaption } from '../../state/resilience/on-screen';
 import { saveLatencyLimit, savedLatencyLimit } from './latency-limit';
 import { sampleInputs, sampleStart } from './subject';
-import type { ReportSubject } from '../../state/resilience/opened';
+import type { ReportSubject } from '../../state/resilience/report-run';
 
 /** A new notice replaces the previous one with the same topic. */
 const NOTICE_TOPIC = 'mend';
 
 /** Applies the fix in the builder, as an edit that can be undone. A lab is first copied into the builder. */
 export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSubject, fix: Fix): void {
-  const { says, cures, scenario } = fix;
+  const { says, cures: failureTitle, scenario } = fix;
   useDialogs.setState({ open: null, resume: false });
   if (back && challenge) {
     challenge.take(scenario);
@@ -36,20 +36,20 @@ export function applyFix({ id, visit: { back, challenge }, lab, plan }: ReportSu
   changeScenario(changed);
   // The run on screen is of the system before the edit, so it cannot be resumed.
   if (!isEditing) useOwnSystem.setState({ isEditing: true, left: null });
-  const fixed = useOwnSystem.getState().system;
-  saveLatencyLimit(fixed.id, savedLatencyLimit(id));
+  const fixedSystem = useOwnSystem.getState().system;
+  saveLatencyLimit(fixedSystem.id, savedLatencyLimit(id));
   useAppliedFix.setState({
-    id: fixed.id,
-    nodes: fixed.scenario.nodes,
-    says: `Applied: ${says}. When ${cures}: ${formatGain(fix).replaceAll(' ', '\u00a0')} failed or slow.`,
+    id: fixedSystem.id,
+    nodes: fixedSystem.scenario.nodes,
+    says: `Applied: ${says}. When ${failureTitle}: ${formatGain(fix).replaceAll(' ', '\u00a0')} failed or slow.`,
   });
 }
 
 /** Plays the fixed system under the failure's worst run. The charts overlay the run without the fix. */
 export function watchFix(subject: ReportSubject, { failures }: Report, fix: Fix): void {
   const { plan, visit, lab } = subject;
-  const { says, cures, run, scenario, before } = fix;
-  const unfixedRun = failures.find(({ title }) => title === cures)?.run ?? run;
+  const { says, cures: failureTitle, run, scenario, before } = fix;
+  const unfixedRun = failures.find(({ title }) => title === failureTitle)?.run ?? run;
   const { knobs, seed } = { ...plan, ...run };
   const spec = {
     scenario: plan.scenario,
@@ -58,7 +58,7 @@ export function watchFix(subject: ReportSubject, { failures }: Report, fix: Fix)
     invariants: [],
     log: createLog(sampleInputs(unfixedRun)),
   };
-  const text = `${says}. When ${cures}, ${formatPercentRange(run.share)} fail or are slow in this run, and ${formatPercentRange(unfixedRun === run ? before : unfixedRun.share)} without the fix.`;
+  const text = `${says}. When ${failureTitle}, ${formatPercentRange(run.share)} fail or are slow in this run, and ${formatPercentRange(unfixedRun === run ? before : unfixedRun.share)} without the fix.`;
   const onOpen = (): void => {
     const apply = (): void => {
       applyFix(subject, fix);

@@ -11,7 +11,7 @@ import { kinds } from '../../state/kinds';
 import styles from './breaking.module.css';
 import { useLastFixes } from './last-fixes';
 import { applyFix, watchFix } from './fix-actions';
-import type { ReportSubject } from '../../state/resilience/opened';
+import type { ReportSubject } from '../../state/resilience/report-run';
 import { useAnalysis, type Analysis } from './use-analysis';
 import { Progress } from './analysis-status';
 
@@ -39,7 +39,7 @@ export function FixRows(props: Props) {
 function Fixes({ subject, report }: Props) {
   const { plan, visit } = subject;
   const limits = visit.challenge?.limits;
-  const work = useMemo(
+  const analysis = useMemo(
     (): Analysis<FixSearch> => ({
       plan,
       coordinate: (runJob, onProgress) => findFixes(kinds, report, runJob, { limits, onProgress }),
@@ -47,7 +47,7 @@ function Fixes({ subject, report }: Props) {
     [plan, report, limits],
   );
   const cached = useLastFixes((last) => (last.report === report ? last.fixSearch : undefined));
-  const { status, toggle } = useAnalysis(work, cached);
+  const { status, toggle } = useAnalysis(analysis, cached);
   const fixSearch = status.is === 'done' ? status.result : null;
   useEffect(() => {
     if (fixSearch) useLastFixes.setState({ report, fixSearch });
@@ -70,13 +70,13 @@ function Fixes({ subject, report }: Props) {
 }
 
 function FixRow({ subject, report, fix }: Props & { fix: Fix }) {
-  const { says, why, cures, before, after, costs } = fix;
+  const { says, why, cures: failureTitle, before, after, costs } = fix;
   return (
     <div role="group" aria-label={says} className={styles.fix}>
       <div className={styles.rowTitle}>
         {says}
         <p>
-          When {cures}:{' '}
+          When {failureTitle}:{' '}
           <span>
             {formatPercentRange(before)} → <b>{formatPercentRange(after)}</b> failed or slow
           </span>

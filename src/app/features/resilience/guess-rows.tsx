@@ -24,12 +24,12 @@ import { useLastGuesses } from './last-guesses';
 import { useAnalysis, type Analysis } from './use-analysis';
 import { Progress } from './analysis-status';
 
-const SECTION = 'report-guesses';
+const SECTION_ID = 'report-guesses';
 
 /** A caveat below the report's headline, so that nobody mistakes it for a measurement. */
 export function GuessesCaveat({ report }: { report: Report }) {
-  const guessed = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
-  if (guessed && !guessed.guesses) return null;
+  const result = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
+  if (result && !result.guesses) return null;
   return (
     <p className={styles.detail}>
       Some values of this system are guesses.{' '}
@@ -38,7 +38,7 @@ export function GuessesCaveat({ report }: { report: Report }) {
         size="small"
         className={styles.more}
         onClick={() => {
-          const section = document.getElementById(SECTION);
+          const section = document.getElementById(SECTION_ID);
           section?.focus({ preventScroll: true });
           section?.scrollIntoView({ block: 'start' });
         }}
@@ -51,7 +51,7 @@ export function GuessesCaveat({ report }: { report: Report }) {
 
 /** Runs the analysis in the background while the report is on screen, then shows its results. */
 export function GuessRows({ plan, report }: { plan: ResiliencePlan; report: Report }) {
-  const work = useMemo((): Analysis<Guessed> => {
+  const analysis = useMemo((): Analysis<Guessed> => {
     // The default latency limit depends on the guessed values, so each variation computes its own.
     const limitMs = report.limitMs === defaultLimitMs(report.calm.p99Ms) ? undefined : report.limitMs;
     return {
@@ -62,53 +62,53 @@ export function GuessRows({ plan, report }: { plan: ResiliencePlan; report: Repo
     };
   }, [plan, report]);
   const cached = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
-  const { status, toggle } = useAnalysis(work, cached);
-  const guessed = status.is === 'done' ? status.result : null;
+  const { status, toggle } = useAnalysis(analysis, cached);
+  const result = status.is === 'done' ? status.result : null;
   useEffect(() => {
-    if (guessed) useLastGuesses.setState({ report, guessed });
-  }, [report, guessed]);
-  if (guessed && !guessed.guesses) return null;
+    if (result) useLastGuesses.setState({ report, guessed: result });
+  }, [report, result]);
+  if (result && !result.guesses) return null;
   return (
-    <section id={SECTION} tabIndex={-1} aria-label={GUESSES_HEADING} className={styles.guesses}>
+    <section id={SECTION_ID} tabIndex={-1} aria-label={GUESSES_HEADING} className={styles.guesses}>
       <h3 className={styles.heading}>
         {GUESSES_HEADING} <span>one at a time was changed</span>
       </h3>
       <div aria-live="polite" aria-busy={status.is === 'working'} className={styles.resultList}>
         {status.is === 'stopped' && <p className={styles.note}>{status.says}</p>}
         <Progress status={status} toggle={toggle} />
-        {guessed?.guesses && (
-          <p className={styles.sensitivitySummary}>{sensitivitySummary(guessed.guesses)}</p>
+        {result?.guesses && (
+          <p className={styles.sensitivitySummary}>{sensitivitySummary(result.guesses)}</p>
         )}
       </div>
-      {guessed?.guesses && <Rows work={guessed.guesses} />}
+      {result?.guesses && <Rows work={result.guesses} />}
     </section>
   );
 }
 
-function Rows({ work }: { work: Guesswork }) {
+function Rows({ work: sensitivity }: { work: Guesswork }) {
   const [showsAll, setShowsAll] = useState(false);
-  const rows = guessRows(work);
-  const all = rows.length + work.untried.length + work.fixed.length;
-  const shown = rows.filter(({ isFirst }) => isFirst || showsAll);
+  const rows = guessRows(sensitivity);
+  const guessCount = rows.length + sensitivity.untried.length + sensitivity.fixed.length;
+  const visibleRows = rows.filter(({ isFirst }) => isFirst || showsAll);
   return (
     <div className={styles.resultList}>
-      {shown.map(({ guess, isFirst }) => (
+      {visibleRows.map(({ guess, isFirst }) => (
         <div key={guess.target} className={styles.rowTitle}>
           {isFirst ? `Measure first: ${guess.title}` : capitalised(guess.title)}{' '}
           <em>now {formatGuessValue(guess.value, guess)}</em>
           {[guess.halved, guess.doubled].map(
             (variation) =>
-              variation && <small key={variation.value}>{describeVariation(work, guess, variation)}</small>,
+              variation && <small key={variation.value}>{describeVariation(sensitivity, guess, variation)}</small>,
           )}
         </div>
       ))}
       {showsAll &&
-        untestedNotes(work).map((note) => (
+        untestedNotes(sensitivity).map((note) => (
           <p key={note} className={styles.note}>
             {note}
           </p>
         ))}
-      {all > work.measureFirst.length && (
+      {guessCount > sensitivity.measureFirst.length && (
         <div>
           <Button
             look="ghost"

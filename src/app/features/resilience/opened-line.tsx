@@ -10,7 +10,7 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { Banner } from '../share/banner';
 import { isReportRunOnScreen } from '../../state/resilience/on-screen';
-import { useReportRun } from '../../state/resilience/opened';
+import { useReportRun } from '../../state/resilience/report-run';
 
 export function ReportRunBanner() {
   const opened = useReportRun((state) => state.opened);

@@ -15,7 +15,7 @@ import { saveLatencyLimit, savedLatencyLimit } from './latency-limit';
 import { FixRows } from './fix-rows';
 import { ReportRows } from './report-rows';
 import { openSample, currentReportSubject } from './subject';
-import type { ReportSubject } from '../../state/resilience/opened';
+import type { ReportSubject } from '../../state/resilience/report-run';
 import { useAnalysis, type Analysis } from './use-analysis';
 import { AnalysisHeadline } from './analysis-status';
 
@@ -47,8 +47,8 @@ interface Props {
 function ReportBody({ subject, limitMs: chosenMs, onLimit }: Props) {
   const { id, plan } = subject;
   const [limitMs] = useState(() => chosenMs ?? savedLatencyLimit(id));
-  const text = useMemo(() => JSON.stringify(plan), [plan]);
-  const work = useMemo(
+  const planKey = useMemo(() => JSON.stringify(plan), [plan]);
+  const analysis = useMemo(
     (): Analysis<Report> => ({
       plan,
       coordinate: (runJob, onProgress) => makeReport(plan, runJob, { limitMs, onProgress }),
@@ -56,17 +56,17 @@ function ReportBody({ subject, limitMs: chosenMs, onLimit }: Props) {
     [plan, limitMs],
   );
   const cached = useLastReport((last) =>
-    last.plan === text && last.report?.limitMs === limitMs ? last.report : undefined,
+    last.plan === planKey && last.report?.limitMs === limitMs ? last.report : undefined,
   );
-  const { status, toggle } = useAnalysis(work, cached);
+  const { status, toggle } = useAnalysis(analysis, cached);
   const report = status.is === 'done' ? status.result : null;
   useEffect(() => {
     if (!report) return;
-    useLastReport.setState({ plan: text, report });
+    useLastReport.setState({ plan: planKey, report });
     saveLatencyLimit(id, report.limitMs);
-  }, [id, text, report]);
+  }, [id, planKey, report]);
   const hasGuesses = plan.scenario.nodes.some(({ guessed }) => guessed?.length);
-  const open = (title: string, run: Sample): void => {
+  const openRun = (title: string, run: Sample): void => {
     useDialogs.setState({ open: null, resume: false });
     if (report) void openSample(subject, run, `${title}: ${describeSample(run, report.limitMs)}`);
   };
@@ -84,7 +84,7 @@ function ReportBody({ subject, limitMs: chosenMs, onLimit }: Props) {
           {hasGuesses && <GuessesCaveat report={report} />}
           <ReportRows
             report={report}
-            onOpen={open}
+            onOpen={openRun}
             limitNote={chosenMs === undefined && <SavedLimitNote report={report} onLimit={onLimit} />}
           >
             <FixRows subject={subject} report={report} />

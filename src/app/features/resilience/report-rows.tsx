@@ -33,9 +33,9 @@ export function ReportRows({
 }) {
   const [showsAll, setShowsAll] = useState(false);
   const { failures, slowness, load, growth } = report;
-  const baseline = baselineWarning(report);
+  const warning = baselineWarning(report);
   const worst = failures
-    .filter(({ harms: impacts, also }, i) => i === 0 || impacts || also !== null)
+    .filter(({ harms: hasImpact, also }, i) => i === 0 || hasImpact || also !== null)
     .slice(0, MAX_COLLAPSED_ROWS);
   const hasMore = worst.length < failures.length || slowness.length > 1;
   const openHandler = (title: string, run: Sample) => () => {
@@ -43,7 +43,7 @@ export function ReportRows({
   };
   return (
     <>
-      {baseline !== null && <p className={styles.warning}>{baseline}</p>}
+      {warning !== null && <p className={styles.warning}>{warning}</p>}
       <section>
         <h3 className={styles.heading}>
           Worst single failures <span>requests failed or slow</span>
@@ -112,19 +112,19 @@ interface RowProps {
   onClick: () => void;
 }
 
-function Row({ title, note = '', harmed: impacted, isMild, onClick }: RowProps) {
+function Row({ title, note = '', harmed: impactRange, isMild, onClick }: RowProps) {
   return (
     <button type="button" className={styles.row} data-mild={isMild} title="Watch this run" onClick={onClick}>
       <span className={styles.rowTitle}>
         {title} {note !== '' && <small>{note}</small>}
       </span>
-      {impacted && (
+      {impactRange && (
         <>
           <span className={styles.bar} aria-hidden="true">
-            <i style={{ width: cssPercent(impacted[1]) }} />
-            <i style={{ width: cssPercent(impacted[0]) }} />
+            <i style={{ width: cssPercent(impactRange[1]) }} />
+            <i style={{ width: cssPercent(impactRange[0]) }} />
           </span>
-          <b>{formatPercentRange(impacted)}</b>
+          <b>{formatPercentRange(impactRange)}</b>
         </>
       )}
       <Play size={14} aria-hidden="true" />

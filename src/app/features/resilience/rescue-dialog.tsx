@@ -5,21 +5,21 @@ import { Dialog } from '../../../ui/dialog';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import styles from './breaking.module.css';
 import { Curves } from './curves';
-import { playRescue, currentRescueQuery, type RescueQuery } from './rescue';
+import { playMitigation, currentNoReturnQuery, type NoReturnQuery } from './no-return';
 import { useAnalysis } from './use-analysis';
 import { AnalysisHeadline } from './analysis-status';
 
 export function RescueDialog() {
-  const [question] = useState(currentRescueQuery);
+  const [query] = useState(currentNoReturnQuery);
   return (
     <Dialog title="The point of no return" onClose={closeDialogs} isWide>
-      {question && <RescueBody question={question} />}
+      {query && <NoReturnBody question={query} />}
     </Dialog>
   );
 }
 
-function RescueBody({ question }: { question: RescueQuery }) {
-  const { status, toggle } = useAnalysis(question, question.known);
+function NoReturnBody({ question: query }: { question: NoReturnQuery }) {
+  const { status, toggle } = useAnalysis(query, query.cachedResult);
   const analysis = status.is === 'done' ? status.result : null;
   return (
     <div className={styles.body}>
@@ -34,9 +34,9 @@ function RescueBody({ question }: { question: RescueQuery }) {
           <p className={styles.detail}>{describeNoReturn(analysis).adds}</p>
           <Curves
             analysis={analysis}
-            onPlay={(rescue, point) => {
+            onPlay={(mitigation, point) => {
               useDialogs.setState({ open: null, resume: false });
-              void playRescue(question, analysis, rescue, point);
+              void playMitigation(query, analysis, mitigation, point);
             }}
           />
           <p className={styles.method}>{describeFuturesMethod(analysis)}</p>

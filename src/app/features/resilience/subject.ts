@@ -12,7 +12,7 @@ import { controller } from '../../state/run/controller';
 import { currentKnobs, splitTarget, useLab, type LabState } from '../../state/run/store';
 import { pathOf } from '../../state/address';
 import { fixOnScreen, setRunCaption } from '../../state/resilience/on-screen';
-import type { ReportSubject } from '../../state/resilience/opened';
+import type { ReportSubject } from '../../state/resilience/report-run';
 
 /** The current knob values, plus parameters that an active `set` input has changed but that are not lab knobs. */
 function currentSettings(state: LabState): RunSpec['knobs'] {
@@ -20,8 +20,8 @@ function currentSettings(state: LabState): RunSpec['knobs'] {
   const knobs = { ...currentKnobs(state) };
   for (const { input, endsAtUs } of state.clips) {
     const [value] = input.args;
-    const holds = !input.muted && input.atUs <= us + 1 && (endsAtUs ?? Infinity) > us + 1;
-    if (input.action === 'set' && holds && value !== undefined) knobs[input.target] = value;
+    const isActive = !input.muted && input.atUs <= us + 1 && (endsAtUs ?? Infinity) > us + 1;
+    if (input.action === 'set' && isActive && value !== undefined) knobs[input.target] = value;
   }
   return knobs;
 }
@@ -49,8 +49,8 @@ export async function currentReportSubject(): Promise<ReportSubject> {
 }
 
 export function sampleInputs({ inputs }: Sample) {
-  return inputs.flatMap((words, i) => {
-    const read = parseInput(words, `i${i + 1}`);
+  return inputs.flatMap((text, i) => {
+    const read = parseInput(text, `i${i + 1}`);
     return read.ok ? read.value : [];
   });
 }

@@ -9,7 +9,7 @@ const MAX_WORKERS = 8;
 export interface Analysis<T> {
   plan: ResiliencePlan;
   /** Dispatches the jobs and combines their results. Resolves to a string with the reason if there is no result. */
-  coordinate: (runJob: RunJob, onProgress: (done: number, doing: string) => void) => Promise<T | string>;
+  coordinate: (runJob: RunJob, onProgress: (progress: number, activity: string) => void) => Promise<T | string>;
 }
 
 /** `done` is the progress from 0 to 1, and `doing` names the current phase. `refused`: there is no result. */
@@ -29,37 +29,37 @@ function startAnalysis<T>(
     if (!pool.ended) onStatus(status);
     if (status.is !== 'working') pool.end();
   };
-  const fail = (problem: unknown): void => {
+  const fail = (error: unknown): void => {
     update({
       is: 'stopped',
-      says: `The runs stopped: ${problem instanceof Error ? problem.message : String(problem)}`,
+      says: `The runs stopped: ${error instanceof Error ? error.message : String(error)}`,
     });
   };
   // The run on screen is paused, so its core is free too.
   const pool = new WorkerPool(Math.min(MAX_WORKERS, maxWorkers(plan.scenario), poolSize() + 1), fail);
-  const work = async (): Promise<void> => {
+  const run = async (): Promise<void> => {
     const runJob = dispatchTo(await pool.open('report', plan));
-    const result = await coordinate(runJob, (done, doing) => {
-      update({ is: 'working', done, doing });
+    const result = await coordinate(runJob, (progress, activity) => {
+      update({ is: 'working', done: progress, doing: activity });
     });
     update(typeof result === 'string' ? { is: 'refused', says: result } : { is: 'done', result });
   };
-  work().catch(fail);
+  run().catch(fail);
   return () => {
     pool.end();
   };
 }
 
-/** @param known a cached result; if given, the analysis does not run */
+/** @param cached a cached result; if given, the analysis does not run */
 export function useAnalysis<T>(
-  work: Analysis<T>,
-  known?: T,
+  analysis: Analysis<T>,
+  cached?: T,
 ): { status: AnalysisStatus<T>; toggle: () => void } {
   const [status, setStatus] = useState<AnalysisStatus<T>>(
-    known ? { is: 'done', result: known } : INITIAL_STATUS,
+    cached ? { is: 'done', result: cached } : INITIAL_STATUS,
   );
   const isWorking = status.is === 'working';
-  useEffect(() => (isWorking ? startAnalysis(work, setStatus) : undefined), [work, isWorking]);
+  useEffect(() => (isWorking ? startAnalysis(analysis, setStatus) : undefined), [analysis, isWorking]);
   const toggle = (): void => {
     setStatus(isWorking ? { is: 'stopped', says: 'Stopped.' } : INITIAL_STATUS);
   };

@@ -16,12 +16,12 @@ const PAGES = [
 
 /** The overview page if the query has only general terms; otherwise the exercises that match all its other words. */
 export function searchExercises(text: string): { title: string; path: string }[] {
-  const typed = wordsIn(text).filter((word) => !isStopWord(word));
+  const queryWords = wordsIn(text).filter((word) => !isStopWord(word));
   const isIn = (words: readonly string[], word: string): boolean =>
     words.some((one) => one === word || (word.length > 3 && one.startsWith(word)));
-  const others = typed.filter((word) => !isIn(wordsIn(GENERAL_TERMS), word));
-  if (others.length === 0) return typed.length > 0 ? PAGES.slice(0, 1) : [];
-  return PAGES.filter(({ words }) => others.every((word) => isIn(words, word)));
+  const specificWords = queryWords.filter((word) => !isIn(wordsIn(GENERAL_TERMS), word));
+  if (specificWords.length === 0) return queryWords.length > 0 ? PAGES.slice(0, 1) : [];
+  return PAGES.filter(({ words }) => specificWords.every((word) => isIn(words, word)));
 }
 
 /** The page that Enter opens instead of a lab: when no lab matches, or when the query asks for an exercise. */

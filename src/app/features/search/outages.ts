@@ -19,12 +19,12 @@ const matchesTerm = (terms: readonly string[], typed: string): boolean =>
  * title before its first comma, or more than half of the terms match.
  */
 function scoreOf({ id, title, summary, words }: Outage, typed: readonly string[]): number {
-  const name = termsIn([id, title, ...words.products].join(' '));
-  const rest = termsIn([summary, ...words.keywords, ...words.symptoms].join(' '));
-  const scores = typed.map((term): number => (matchesTerm(name, term) ? 2 : matchesTerm(rest, term) ? 1 : 0));
-  const found = scores.filter((score) => score > 0).length;
+  const nameTerms = termsIn([id, title, ...words.products].join(' '));
+  const otherTerms = termsIn([summary, ...words.keywords, ...words.symptoms].join(' '));
+  const scores = typed.map((term): number => (matchesTerm(nameTerms, term) ? 2 : matchesTerm(otherTerms, term) ? 1 : 0));
+  const matchCount = scores.filter((score) => score > 0).length;
   const isNamed = typed.some((term) => matchesTerm(termsIn(title.replace(/,.*/, '')), term));
-  return isNamed || found > typed.length / 2 ? scores.reduce((sum, score) => sum + score) : 0;
+  return isNamed || matchCount > typed.length / 2 ? scores.reduce((sum, score) => sum + score) : 0;
 }
 
 /** Matching outages, best first; all of them for a generic query such as `post-mortem`. */

@@ -36,18 +36,18 @@ const CONFIDENCE = { prefix: 0.8, typo: 0.7 };
 
 function phrasesOf({ id, title, question, summary, family }: LabEntry) {
   const { keywords, products, symptoms } = wordsOf(id);
-  const own = (text: string, weight: number) => ({ text, weight, by: null });
-  const listed = (texts: readonly string[], weight: number, weightStep: number) =>
-    texts.map((text, place) => ({ text, weight: weight - place * weightStep, by: text }));
+  const visiblePhrase = (text: string, weight: number) => ({ text, weight, by: null });
+  const keywordPhrases = (texts: readonly string[], weight: number, weightStep: number) =>
+    texts.map((text, index) => ({ text, weight: weight - index * weightStep, by: text }));
   return [
-    own(title, 12),
-    own(id, 12),
-    own(question, 6),
-    own(summary, 2),
-    own(FAMILIES.find((one) => one.id === family)?.title ?? '', 2),
-    ...listed(products, 7.5, 0.2),
-    ...listed(symptoms, 7, 0.05),
-    ...listed(keywords, 6, 0.05),
+    visiblePhrase(title, 12),
+    visiblePhrase(id, 12),
+    visiblePhrase(question, 6),
+    visiblePhrase(summary, 2),
+    visiblePhrase(FAMILIES.find((one) => one.id === family)?.title ?? '', 2),
+    ...keywordPhrases(products, 7.5, 0.2),
+    ...keywordPhrases(symptoms, 7, 0.05),
+    ...keywordPhrases(keywords, 6, 0.05),
   ];
 }
 
@@ -55,28 +55,28 @@ function buildIndex() {
   /** Maps every indexed word to its normalized term. */
   const words = new Map<string, string>();
   const labs = entriesOf(COURSE).map((lab) => {
-    const phrases = phrasesOf(lab).map(({ text, weight, by }): Phrase => {
+    const phrases = phrasesOf(lab).map(({ text, weight, by: matchedText }): Phrase => {
       const significant = wordsIn(text).filter((word) => !isStopWord(word));
       for (const word of significant) words.set(word, termOf(word));
-      return { terms: [...new Set(significant.map(termOf))], weight, by };
+      return { terms: [...new Set(significant.map(termOf))], weight, by: matchedText };
     });
     return { lab, phrases };
   });
-  const labsWith = new Map<string, number>();
+  const labCountByTerm = new Map<string, number>();
   for (const { phrases } of labs) {
     for (const term of new Set(phrases.flatMap(({ terms }) => terms)))
-      labsWith.set(term, (labsWith.get(term) ?? 0) + 1);
+      labCountByTerm.set(term, (labCountByTerm.get(term) ?? 0) + 1);
   }
-  for (const word of SYNONYM_WORDS) if (labsWith.has(termOf(word))) words.set(word, termOf(word));
+  for (const word of SYNONYM_WORDS) if (labCountByTerm.has(termOf(word))) words.set(word, termOf(word));
   /** Inverse document frequency: the fewer labs have a term, the more it weighs. */
-  const rarity = new Map([...labsWith].map(([term, count]) => [term, Math.log(1 + labs.length / count)]));
-  return { labs, words, rarity };
+  const idf = new Map([...labCountByTerm].map(([term, count]) => [term, Math.log(1 + labs.length / count)]));
+  return { labs, words, rarity: idf };
 }
 
 const INDEX = buildIndex();
 
 const isKnown = (word: string): boolean => INDEX.rarity.has(termOf(word));
-const exactly = (word: string): TermCandidates => new Map([[termOf(word), 1]]);
+const exactMatch = (word: string): TermCandidates => new Map([[termOf(word), 1]]);
 
 function wordsLike(fits: (known: string) => boolean, confidence: number): TermCandidates {
   return new Map([...INDEX.words].filter(([known]) => fits(known)).map(([, term]) => [term, confidence]));
@@ -84,7 +84,7 @@ function wordsLike(fits: (known: string) => boolean, confidence: number): TermCa
 
 /** Tries an exact match, a prefix, one typo, two words with the space missing, and two typos, in that order. */
 function candidatesFor(word: string, mayBePrefix: boolean): TermCandidates[] {
-  if (isKnown(word)) return [exactly(word)];
+  if (isKnown(word)) return [exactMatch(word)];
   const byPrefix = wordsLike((known) => mayBePrefix && known.startsWith(word), CONFIDENCE.prefix);
   if (byPrefix.size > 0 || word.length < 4 || word.length > 30 || /^\d+$/.test(word)) return [byPrefix];
   const withTypos = (typos: number): TermCandidates =>
@@ -95,13 +95,13 @@ function candidatesFor(word: string, mayBePrefix: boolean): TermCandidates[] {
         typosBetween(word, known) <= typos,
       CONFIDENCE.typo,
     );
-  const near = withTypos(1);
-  if (near.size > 0) return [near];
+  const oneTypo = withTypos(1);
+  if (oneTypo.size > 0) return [oneTypo];
   for (let at = 3; at <= word.length - 3; at++) {
     const halves = [word.slice(0, at), word.slice(at)];
-    if (halves.every(isKnown)) return halves.map(exactly);
+    if (halves.every(isKnown)) return halves.map(exactMatch);
   }
-  return [word.length >= 8 ? withTypos(2) : near];
+  return [word.length >= 8 ? withTypos(2) : oneTypo];
 }
 
 function parseQuery(text: string): TermCandidates[] {
@@ -111,7 +111,7 @@ function parseQuery(text: string): TermCandidates[] {
     const [word = '', next = ''] = typed.slice(i, i + 2);
     // `zoo keeper` is one word.
     if (next !== '' && INDEX.words.has(word + next) && ![word, next].every(isKnown)) {
-      queryTerms.push(exactly(word + next));
+      queryTerms.push(exactMatch(word + next));
       i++;
     } else if (!isStopWord(word) || typed.length === 1) {
       queryTerms.push(...candidatesFor(word, next === '' || word.length >= 4));
@@ -124,22 +124,22 @@ function parseQuery(text: string): TermCandidates[] {
 function scoreLab(lab: LabEntry, phrases: readonly Phrase[], queryTerms: readonly TermCandidates[]): Hit {
   const wordScores = queryTerms.map(() => 0);
   let best = { score: 0, by: null as string | null };
-  for (const { terms, weight, by } of phrases) {
+  for (const { terms, weight, by: matchedText } of phrases) {
     const values = queryTerms.map((candidates) =>
       Math.max(
         0,
         ...terms.map((term) => (candidates.get(term) ?? 0) * (INDEX.rarity.get(term) ?? 0) * weight),
       ),
     );
-    const found = values.filter((value) => value > 0).length;
-    const coverage = Math.min(1, found / terms.length);
+    const matchCount = values.filter((value) => value > 0).length;
+    const coverage = Math.min(1, matchCount / terms.length);
     for (const [i, value] of values.entries())
       wordScores[i] = Math.max(wordScores[i] ?? 0, (value * (1 + coverage)) / 2);
-    const score = sum(values) * coverage * Math.min(found, 2);
-    if (score > best.score) best = { score, by };
+    const score = sum(values) * coverage * Math.min(matchCount, 2);
+    if (score > best.score) best = { score, by: matchedText };
   }
-  const share = wordScores.filter((value) => value > 0).length / queryTerms.length;
-  return { lab, score: (sum(wordScores) + best.score) * Math.sqrt(share), share, by: best.by };
+  const matchedFraction = wordScores.filter((value) => value > 0).length / queryTerms.length;
+  return { lab, score: (sum(wordScores) + best.score) * Math.sqrt(matchedFraction), share: matchedFraction, by: best.by };
 }
 
 function sum(values: readonly number[]): number {

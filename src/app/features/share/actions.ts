@@ -41,9 +41,9 @@ export type LinkResult = Omit<SharedMoment, 'moment'>;
 export async function withLinkCopied<T extends Pick<LinkResult, 'link'>>(
   pendingLink: Promise<T | null>,
 ): Promise<(T & Pick<LinkResult, 'copied'>) | null> {
-  const copied = await copyText(pendingLink.then((made) => made?.link ?? null));
-  const made = await pendingLink;
-  return made && { ...made, copied };
+  const copied = await copyText(pendingLink.then((result) => result?.link ?? null));
+  const result = await pendingLink;
+  return result && { ...result, copied };
 }
 
 /** The link if it is short enough to send; otherwise the reason why there is none. */
@@ -81,11 +81,11 @@ export async function saveScenario(): Promise<void> {
   const scenario = await controller.request('scenario', { knobs: currentKnobs(state) });
   if (!scenario) return;
   const { labId, lab, log } = state;
-  const drawn =
+  const withJoins =
     labId === OWN_LAB && log
       ? (await import('../../../builder/after-joins')).afterJoins(scenario, currentBranch(log).inputs)
       : scenario;
-  saveAsFile({ ...drawn, title: lab?.scenario.title ?? scenario.title }, labId);
+  saveAsFile({ ...withJoins, title: lab?.scenario.title ?? scenario.title }, labId);
 }
 
 export function saveAsFile(scenario: Scenario, labId = OWN_LAB): void {

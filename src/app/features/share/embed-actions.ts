@@ -15,13 +15,13 @@ export interface EmbedAction {
 }
 
 /** Leadership can move, so a fault on the node that the lab's first fault targets is aimed at the current leader. */
-function retargetToLeader(lab: Lab, one: Break): Break {
-  const hasRole = lab.firstBreakRole !== undefined && one.target === firstBreak(lab)?.target;
-  return hasRole ? { ...one, target: 'the leader' } : one;
+function retargetToLeader(lab: Lab, fault: Break): Break {
+  const hasRole = lab.firstBreakRole !== undefined && fault.target === firstBreak(lab)?.target;
+  return hasRole ? { ...fault, target: 'the leader' } : fault;
 }
 
-export function formatFault(lab: Lab, one: Break): string {
-  const input = { ...retargetToLeader(lab, one), id: '', atUs: 0, untilUs: null, muted: false };
+export function formatFault(lab: Lab, fault: Break): string {
+  const input = { ...retargetToLeader(lab, fault), id: '', atUs: 0, untilUs: null, muted: false };
   return formatInput(input).replace(/^\S+ /, '');
 }
 
@@ -40,13 +40,13 @@ export function embedActions({
     };
   };
   const hasLeader = lab.firstBreakRole !== undefined || Object.values(summaries).some(({ leads }) => leads);
-  const roles = [
+  const leaderActions = [
     { title: 'Crash the leader', does: 'crash the leader' },
     { title: 'Isolate the leader', does: 'isolate the leader' },
     { title: 'Crash a follower', does: 'crash a follower' },
   ];
   const all = [
-    ...(hasLeader ? roles : []),
+    ...(hasLeader ? leaderActions : []),
     ...breaksOf(lab).map((one, i) =>
       toAction(one, i === 0 && lab.firstBreakWhen ? FIRST_FAULT_ACTION : undefined),
     ),

@@ -12,28 +12,28 @@ import styles from './embedding.module.css';
 import { embedActions, FIRST_FAULT_ACTION } from './embed-actions';
 
 /** The value of the menu option for an action that the user types. */
-const CUSTOM = '';
+const CUSTOM_ACTION = '';
 
 /** @param link the link to the current moment */
 export function Embedding({ link, title }: { link: string; title: string }) {
   const labId = useLab((state) => state.labId);
-  const lab = `${link.replace(/#.*$/s, '')}#/${labId}`;
+  const labUrl = `${link.replace(/#.*$/s, '')}#/${labId}`;
   // The URL of a user-built system contains the whole scenario.
-  const own = useShare(({ shared }) => shared?.moment.scenario);
-  const [ownStart, setOwnStart] = useState(link);
+  const ownScenario = useShare(({ shared }) => shared?.moment.scenario);
+  const [ownStartUrl, setOwnStartUrl] = useState(link);
   useEffect(() => {
-    if (own) void systemLink(own, link).then(setOwnStart);
-  }, [own, link]);
-  const moment = ['At this moment, paused', link];
+    if (ownScenario) void systemLink(ownScenario, link).then(setOwnStartUrl);
+  }, [ownScenario, link]);
+  const pausedOption = ['At this moment, paused', link];
   const isOutage = labId.startsWith(OUTAGE_LAB);
-  const starts = isOutage
-    ? [['At the first slide of the outage', lab], moment]
+  const startOptions = isOutage
+    ? [['At the first slide of the outage', labUrl], pausedOption]
     : [
-        moment,
-        ['From the start, playing', own ? ownStart : lab],
-        ...guideIds(labId).map((id) => [`With the ${id} and its questions`, `${lab}/guide/${id}`]),
+        pausedOption,
+        ['From the start, playing', ownScenario ? ownStartUrl : labUrl],
+        ...guideIds(labId).map((id) => [`With the ${id} and its questions`, `${labUrl}/guide/${id}`]),
       ];
-  const [address, setAddress] = useState(isOutage ? lab : link);
+  const [address, setAddress] = useState(isOutage ? labUrl : link);
   return (
     <div className={styles.steps}>
       <h3>1. Paste the frame into the HTML of your page</h3>
@@ -45,7 +45,7 @@ export function Embedding({ link, title }: { link: string; title: string }) {
             setAddress(target.value);
           }}
         >
-          {starts.map(([name, value]) => (
+          {startOptions.map(([name, value]) => (
             <option key={name} value={value}>
               {name}
             </option>
@@ -64,9 +64,9 @@ export function Embedding({ link, title }: { link: string; title: string }) {
 
 function LinkCode({ address }: { address: string }) {
   const [actions] = useState(() => embedActions(useLab.getState()));
-  const [chosen, setChosen] = useState(actions[0]?.does ?? CUSTOM);
+  const [chosen, setChosen] = useState(actions[0]?.does ?? CUSTOM_ACTION);
   const [custom, setCustom] = useState('');
-  const problem = useActionError(chosen === CUSTOM ? custom : '');
+  const problem = useActionError(chosen === CUSTOM_ACTION ? custom : '');
   const title = actions.find(({ does }) => does === chosen)?.title ?? custom;
   const text = title.charAt(0).toLowerCase() + title.slice(1);
   return (
@@ -76,7 +76,7 @@ function LinkCode({ address }: { address: string }) {
         <select
           value={chosen}
           onChange={({ target }) => {
-            if (target.value === CUSTOM && custom === '') setCustom(chosen);
+            if (target.value === CUSTOM_ACTION && custom === '') setCustom(chosen);
             setChosen(target.value);
           }}
         >
@@ -85,10 +85,10 @@ function LinkCode({ address }: { address: string }) {
               {name}
             </option>
           ))}
-          <option value={CUSTOM}>Something else, or a setting…</option>
+          <option value={CUSTOM_ACTION}>Something else, or a setting…</option>
         </select>
       </label>
-      {chosen === CUSTOM && <CustomActionField words={custom} onChange={setCustom} />}
+      {chosen === CUSTOM_ACTION && <CustomActionField words={custom} onChange={setCustom} />}
       {problem !== null || title.trim() === '' ? (
         <p role="alert" className={styles.error}>
           {problem ?? 'Type what the link does.'}
@@ -107,14 +107,14 @@ function LinkCode({ address }: { address: string }) {
   );
 }
 
-function CustomActionField({ words, onChange }: { words: string; onChange: (words: string) => void }) {
+function CustomActionField({ words: text, onChange }: { words: string; onChange: (text: string) => void }) {
   const knobs = useLab(({ lab }) => lab?.knobs.map(({ target }) => target).join(', '));
   return (
     <>
       <label>
         In words
         <input
-          value={words}
+          value={text}
           spellCheck={false}
           onChange={({ target }) => {
             onChange(target.value);
@@ -131,12 +131,12 @@ function CustomActionField({ words, onChange }: { words: string; onChange: (word
 
 /** The validation error for a typed action, or null. It is no error that there is no leader at this moment. */
 function useActionError(text: string): string | null {
-  const [known, setKnown] = useState<{ text: string; problem: string | null }>();
+  const [checked, setChecked] = useState<{ text: string; problem: string | null }>();
   useEffect(() => {
     if (['', FIRST_FAULT_ACTION].includes(text.trim())) return;
     void controller.tryRequest('typedAct', { text }).then((read) => {
-      setKnown({ text, problem: !read || read.ok || read.isVacant ? null : read.problem });
+      setChecked({ text, problem: !read || read.ok || read.isVacant ? null : read.problem });
     });
   }, [text]);
-  return known?.text === text ? known.problem : null;
+  return checked?.text === text ? checked.problem : null;
 }

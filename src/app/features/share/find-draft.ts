@@ -12,8 +12,8 @@ export async function findDraftByFingerprint(
   fingerprint: string,
   lab: string,
 ): Promise<StoredDraft | undefined> {
-  return (await storedDrafts(lab)).find((kept) => {
-    const draft = readDraft(kept);
+  return (await storedDrafts(lab)).find((stored) => {
+    const draft = readDraft(stored);
     return draft.ok && workFingerprint(draft.value.moment) === fingerprint;
   });
 }
@@ -21,8 +21,8 @@ export async function findDraftByFingerprint(
 /** Removes the copies of a draft from `localStorage`, except those that are newer than the given one. */
 export function removeLocalCopies({ id, lab, savedAtMs, text }: StoredDraft): void {
   for (const local of localDrafts(lab)) {
-    const { kept } = parseStoredDraft(local.text, lab, 0);
+    const { kept: stored } = parseStoredDraft(local.text, lab, 0);
     // An invalid text has no id, so the whole text is compared.
-    if (local.text === text || (kept.id === id && kept.savedAtMs <= savedAtMs)) removeText(local.name);
+    if (local.text === text || (stored.id === id && stored.savedAtMs <= savedAtMs)) removeText(local.name);
   }
 }

@@ -2,11 +2,11 @@
 import { navigate } from 'wouter/use-hash-location';
 import { useShare } from '../../state/share';
 
-export function goToLab(lab: string, then: () => void): void {
-  const end = useShare.subscribe(({ home, hasArrived }, before) => {
+export function goToLab(lab: string, onOpen: () => void): void {
+  const unsubscribe = useShare.subscribe(({ home, hasArrived }, before) => {
     if (!hasArrived || before.hasArrived) return;
-    end();
-    if (home?.id === lab) then();
+    unsubscribe();
+    if (home?.id === lab) onOpen();
   });
   navigate(`/${lab}`);
 }

@@ -7,7 +7,7 @@ import { OWN_LAB } from '../../../scenario/types';
 import { currentLessonStep, isHealthy } from '../../state/lesson/store';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
-import { resumePointOf } from '../../state/run/place';
+import { resumePointOf } from '../../state/run/run-position';
 import { runIdentity } from '../../state/run/same-run';
 import { notify, useLab, type LabState } from '../../state/run/store';
 import { reportStorageFailure } from '../../state/storage/storage';
@@ -30,7 +30,7 @@ const AUTOSAVE_MS = 2_000;
 interface AutosaveState {
   id: string;
   /** The fingerprint of the run when it was opened. */
-  start: string;
+  startFingerprint: string;
   /** The user has changed the run since then. */
   changed: boolean;
   /** When the draft was last written to IndexedDB, and when to `localStorage` on leaving the page. */
@@ -91,61 +91,61 @@ export function startAutosave(): () => void {
   const save = (): void => {
     enqueueSave(snapshotRun(useLab.getState(), controller.frames.latest));
   };
-  const leave = (): void => {
+  const onPageHide = (): void => {
     saveOnLeave(snapshotRun(useLab.getState(), controller.frames.latest));
   };
-  const hide = (): void => {
-    if (document.visibilityState === 'hidden') leave();
+  const onVisibilityChange = (): void => {
+    if (document.visibilityState === 'hidden') onPageHide();
   };
   const timer = setInterval(save, AUTOSAVE_MS);
   const unsubscribe = useLab.subscribe((state, before) => {
     // Saves the previous run when another one replaces it.
     if (state.spec !== before.spec) enqueueSave(snapshotRun(before, null));
   });
-  window.addEventListener('pagehide', leave);
-  document.addEventListener('visibilitychange', hide);
+  window.addEventListener('pagehide', onPageHide);
+  document.addEventListener('visibilitychange', onVisibilityChange);
   return () => {
     unsubscribe();
     save();
     clearInterval(timer);
-    window.removeEventListener('pagehide', leave);
-    document.removeEventListener('visibilitychange', hide);
+    window.removeEventListener('pagehide', onPageHide);
+    document.removeEventListener('visibilitychange', onVisibilityChange);
   };
 }
 
 /** A snapshot of the run; null when it contains nothing of the user's that is worth saving. */
 function snapshotRun(state: LabState, latest: Frame | null): RunSnapshot | null {
   const { home } = useShare.getState();
-  const place = resumePointOf(state, latest);
-  const here = place && momentAt(place, null);
-  if (!home || !here || !state.spec) return null;
+  const resumePoint = resumePointOf(state, latest);
+  const current = resumePoint && momentAt(resumePoint, null);
+  if (!home || !current || !state.spec) return null;
   // A guide can reproduce its own run.
   if (isGuideLeading(useGuide.getState()) && useGuide.getState().run === runIdentity(state.spec)) return null;
   // The same holds for a lab's initial run and its lesson steps.
-  if ((isHealthy(state) || currentLessonStep(state)) && isPlain(here, home.lab.scenario.seed)) return null;
-  const moment = writeMoment(here);
+  if ((isHealthy(state) || currentLessonStep(state)) && hasDefaultSetup(current, home.lab.scenario.seed)) return null;
+  const moment = writeMoment(current);
   const fingerprint = writtenWorkFingerprint(moment);
-  const run = autosaveStates.get(runIdentity(state.spec)) ?? trackRun(state.spec, here);
-  run.changed ||= fingerprint !== run.start;
+  const run = autosaveStates.get(runIdentity(state.spec)) ?? trackRun(state.spec, current);
+  run.changed ||= fingerprint !== run.startFingerprint;
   const { seed } = home.lab.scenario;
   // A user-built system is saved separately, so its scenario does not count as a change.
-  const scenario = home.id === OWN_LAB ? here.scenario : null;
-  const emptyFingerprint = workFingerprint({ ...here, scenario, knobs: {}, seed, log: createLog() });
+  const scenario = home.id === OWN_LAB ? current.scenario : null;
+  const emptyFingerprint = workFingerprint({ ...current, scenario, knobs: {}, seed, log: createLog() });
   // An unchanged experiment needs no draft, because the user can start it again.
-  return fingerprint === emptyFingerprint || (place.trial && !run.changed) ? null : { run, moment };
+  return fingerprint === emptyFingerprint || (resumePoint.trial && !run.changed) ? null : { run, moment };
 }
 
 /** Tells whether a run has the lab's seed, one branch and no bookmarks. */
-function isPlain({ seed, log }: Moment, ownSeed: number): boolean {
-  return seed === ownSeed && log.branches.length === 1 && !log.bookmarks?.length;
+function hasDefaultSetup({ seed, log }: Moment, labSeed: number): boolean {
+  return seed === labSeed && log.branches.length === 1 && !log.bookmarks?.length;
 }
 
-function trackRun(spec: RunSpec, here: Moment): AutosaveState {
-  const start = workFingerprint({ ...here, log: spec.log });
+function trackRun(spec: RunSpec, current: Moment): AutosaveState {
+  const startFingerprint = workFingerprint({ ...current, log: spec.log });
   const times = { databaseSavedMs: 0, localSavedMs: 0 };
   const run = {
     id: randomId(),
-    start,
+    startFingerprint,
     ...times,
     changed: false,
     text: '',
@@ -170,20 +170,20 @@ async function writeDraft(snapshot: RunSnapshot): Promise<void> {
   const { run, moment } = snapshot;
   try {
     draftModule ??= await import('./find-draft');
-    const { checkMoment, findDraftByFingerprint: draftWith, removeLocalCopies: takeLeft } = draftModule;
+    const { checkMoment, findDraftByFingerprint: findDraft, removeLocalCopies } = draftModule;
     const checked = checkMoment(moment);
     if (!checked.ok && !run.isInvalid)
       notify(`The latest changes to this run are not saved. ${checked.problem}`, 'bad');
     run.isInvalid = !checked.ok;
     if (run.isInvalid) return;
     // A run that was opened from a draft, or has the same content as one, continues this draft.
-    const earlier = run.isLookedUp ? undefined : await draftWith(run.start, moment.lab);
+    const earlier = run.isLookedUp ? undefined : await findDraft(run.startFingerprint, moment.lab);
     if (earlier) Object.assign(run, { id: earlier.id, databaseSavedMs: earlier.savedAtMs });
     run.isLookedUp = true;
     const draft = draftOf(snapshot);
     run.id = await putDraft(draft, [run.databaseSavedMs, run.localSavedMs]);
     run.databaseSavedMs = draft.savedAtMs;
-    takeLeft(draft);
+    removeLocalCopies(draft);
   } catch {
     const failure = writeLocalDraft(draftOf(snapshot));
     if (run.changed) reportStorageFailure(failure);

@@ -3,7 +3,7 @@ import { FileDown, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Button, IconButton } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
-import { StorageNote } from '../backup/work-note';
+import { StorageNote } from '../backup/storage-note';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import { useLoaded } from '../panels/use-loaded';
 import { useLab } from '../../state/run/store';

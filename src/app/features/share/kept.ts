@@ -27,9 +27,9 @@ export interface ListedDraft extends StoredDraft {
 /** All drafts of a lab, the newest first. */
 export async function listSavedRuns(lab: string): Promise<ListedDraft[]> {
   await whenDraftsSaved();
-  const waiting = await moveLocalDrafts(lab);
-  const all = [...(await storedDrafts(lab).catch(() => [])), ...waiting];
-  return all.sort((a, b) => b.savedAtMs - a.savedAtMs).map((kept) => ({ ...kept, draft: readDraft(kept) }));
+  const unmoved = await moveLocalDrafts(lab);
+  const all = [...(await storedDrafts(lab).catch(() => [])), ...unmoved];
+  return all.sort((a, b) => b.savedAtMs - a.savedAtMs).map((stored) => ({ ...stored, draft: readDraft(stored) }));
 }
 
 /**
@@ -39,23 +39,23 @@ export async function listSavedRuns(lab: string): Promise<ListedDraft[]> {
 async function moveLocalDrafts(lab: string): Promise<StoredDraft[]> {
   const unmoved: StoredDraft[] = [];
   for (const { name, text } of localDrafts(lab)) {
-    const { kept, known } = parseStoredDraft(text, lab, Date.now());
+    const { kept: stored, known: knownSaveTimes } = parseStoredDraft(text, lab, Date.now());
     // Drafts written by a newer version of the app are left for that version.
-    const moved = !isFromNewerVersion(text) && (await moveToDatabase(kept, known));
-    if (!moved) unmoved.push(kept);
+    const moved = !isFromNewerVersion(text) && (await moveToDatabase(stored, knownSaveTimes));
+    if (!moved) unmoved.push(stored);
     else if (readText(name) === text) removeText(name);
   }
   return unmoved;
 }
 
 /** Moves a draft to the database. It replaces a draft with the same content. */
-async function moveToDatabase(kept: StoredDraft, known: readonly number[]): Promise<boolean> {
+async function moveToDatabase(stored: StoredDraft, knownSaveTimes: readonly number[]): Promise<boolean> {
   try {
-    const draft = readDraft(kept);
-    const same = draft.ok
-      ? await findDraftByFingerprint(workFingerprint(draft.value.moment), kept.lab)
+    const draft = readDraft(stored);
+    const duplicate = draft.ok
+      ? await findDraftByFingerprint(workFingerprint(draft.value.moment), stored.lab)
       : undefined;
-    await (same ? putDraft({ ...kept, id: same.id }, [same.savedAtMs]) : putDraft(kept, known));
+    await (duplicate ? putDraft({ ...stored, id: duplicate.id }, [duplicate.savedAtMs]) : putDraft(stored, knownSaveTimes));
     return true;
   } catch {
     return false;
@@ -69,12 +69,12 @@ export async function offerRestore(lab: string): Promise<void> {
     lab !== OWN_LAB || moment.revision === useShare.getState().home?.revision;
   const runs = (await listSavedRuns(lab)).filter(({ draft }) => draft.ok && isOfThisSystem(draft.value));
   const last = runs.find(({ changed }) => changed === 1) ?? runs[0];
-  const place = controller.resumePoint();
-  const here = place && momentAt(place, null);
-  if (!last?.draft.ok || last.declined || here?.lab !== lab || useGuide.getState().guide) return;
-  const { draft, ...kept } = last;
-  if (workFingerprint(draft.value.moment) === workFingerprint(here)) return;
-  useShare.setState({ offer: { ...draft.value, kept, line: describeDraft(draft.value, Date.now()) } });
+  const resumePoint = controller.resumePoint();
+  const current = resumePoint && momentAt(resumePoint, null);
+  if (!last?.draft.ok || last.declined || current?.lab !== lab || useGuide.getState().guide) return;
+  const { draft, ...stored } = last;
+  if (workFingerprint(draft.value.moment) === workFingerprint(current)) return;
+  useShare.setState({ offer: { ...draft.value, kept: stored, line: describeDraft(draft.value, Date.now()) } });
 }
 
 /** Closes the offer. The run stays in the list of stored runs. */
@@ -92,15 +92,15 @@ export async function openRun({ moment }: Draft): Promise<boolean> {
 }
 
 /** Deletes a stored run. */
-export async function deleteRun(kept: StoredDraft): Promise<void> {
-  if (useShare.getState().offer?.kept.id === kept.id) useShare.setState({ offer: null });
-  removeLocalCopies(kept);
-  await deleteDraft(kept.id).catch(() => undefined);
+export async function deleteRun(stored: StoredDraft): Promise<void> {
+  if (useShare.getState().offer?.kept.id === stored.id) useShare.setState({ offer: null });
+  removeLocalCopies(stored);
+  await deleteDraft(stored.id).catch(() => undefined);
 }
 
 /** Restores a run that has just been deleted. */
-export async function restoreRun(kept: StoredDraft): Promise<void> {
-  await putDraft(kept, []).catch(() => writeLocalDraft(kept));
+export async function restoreRun(stored: StoredDraft): Promise<void> {
+  await putDraft(stored, []).catch(() => writeLocalDraft(stored));
 }
 
 /** Downloads the stored text unchanged, for a version of the app that can read it. */

@@ -31,9 +31,9 @@ export function writeLocalDraft(draft: StoredDraft): StorageFailure | null {
 
 /** The keys and texts of a lab's drafts in `localStorage`. */
 export function localDrafts(lab: string): { name: string; text: string }[] {
-  const own = primaryKey(lab);
-  return keysWithPrefix(own)
-    .filter((name) => name === own || name.startsWith(`${own}.`))
+  const labKey = primaryKey(lab);
+  return keysWithPrefix(labKey)
+    .filter((name) => name === labKey || name.startsWith(`${labKey}.`))
     .flatMap((name) => {
       const text = readText(name);
       return text === null ? [] : [{ name, text }];

@@ -17,9 +17,9 @@ export interface LinkedCode {
 
 /** Null when the URL contains no program. */
 export async function linkedCode(fragment: string, exercise: string): Promise<Checked<LinkedCode> | null> {
-  const code = encodedMomentIn(fragment, CODE_LAB + exercise);
-  if (code !== null) {
-    const read = await readLink(CODE_LAB + exercise, code);
+  const encoded = encodedMomentIn(fragment, CODE_LAB + exercise);
+  if (encoded !== null) {
+    const read = await readLink(CODE_LAB + exercise, encoded);
     if (!read.ok) return read;
     const { program } = read.value;
     return program ? { ok: true, value: { program, moment: read.value, name: '' } } : null;

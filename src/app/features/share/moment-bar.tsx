@@ -21,7 +21,7 @@ const RestoreBanner = lazyComponent(
 );
 
 export function MomentBar() {
-  const { offer, replayingUs, whole } = useShare();
+  const { offer, replayingUs, whole: parentSystem } = useShare();
   return (
     <>
       {replayingUs !== null && (
@@ -36,14 +36,14 @@ export function MomentBar() {
           </Button>
         </Banner>
       )}
-      {whole && (
-        <Banner text={`This lab runs with the settings that ${whole.part} has in “${whole.title}”.`}>
-          <Button size="small" onClick={() => void openMoment(whole.moment, 'Your run')}>
-            Back to {whole.title}
+      {parentSystem && (
+        <Banner text={`This lab runs with the settings that ${parentSystem.part} has in “${parentSystem.title}”.`}>
+          <Button size="small" onClick={() => void openMoment(parentSystem.moment, 'Your run')}>
+            Back to {parentSystem.title}
           </Button>
         </Banner>
       )}
-      {offer && !whole && <RestoreBanner offer={offer} />}
+      {offer && !parentSystem && <RestoreBanner offer={offer} />}
     </>
   );
 }

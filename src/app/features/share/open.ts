@@ -16,7 +16,7 @@ import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
 import { restoreContext } from '../../state/run/experiments';
 import { endNavigation } from '../../state/run/history';
-import type { ErrorLocator, RunStart } from '../../state/run/place';
+import type { ErrorLocator, RunStart } from '../../state/run/run-position';
 import { showStep } from '../../state/run/steps';
 import { notify, select, useLab } from '../../state/run/store';
 import { loadWithRetry } from '../../state/run/load-with-retry';
@@ -31,8 +31,8 @@ import { isKnownLab, labTitle } from './title';
 import { describeMoment } from './words';
 
 /** Names for lazily loaded code, for the error message if it fails to load. */
-const SCENARIO = 'The scenario of this moment';
-const LINK = 'The code that reads links';
+const SCENARIO_LABEL = 'The scenario of this moment';
+const LINK_READER_LABEL = 'The code that reads links';
 
 const loadReader = () => import('./read-link');
 const loadExperiments = () => import('../panels/open-experiment');
@@ -69,47 +69,47 @@ export async function enterLab(
   lab: Lab,
   isMounted: () => boolean,
   lesson: Lesson | null = null,
-  own: Omit<LabToOpen, 'lab'> = {},
+  ownSystem: Omit<LabToOpen, 'lab'> = {},
 ): Promise<void> {
-  const code = own.start ? null : encodedMomentIn(location.hash, id);
+  const encoded = ownSystem.start ? null : encodedMomentIn(location.hash, id);
   const linked =
-    code === null ? null : await (await loadWithRetry(LINK, loadReader, isMounted)).readLink(id, code);
+    encoded === null ? null : await (await loadWithRetry(LINK_READER_LABEL, loadReader, isMounted)).readLink(id, encoded);
   if (!isMounted()) return;
-  const brought = pendingMoment?.moment.lab === id ? pendingMoment : own.brought;
+  const incoming = pendingMoment?.moment.lab === id ? pendingMoment : ownSystem.brought;
   pendingMoment = null;
   const previous = endNavigation(id);
-  const moment = brought?.moment ?? (linked?.ok ? linked.value : null);
+  const moment = incoming?.moment ?? (linked?.ok ? linked.value : null);
   const home = { id, lab, revision: labRevision(lab) };
   const awaitsGuide = urlNamesGuide(id);
   useShare.setState({ home, awaitsGuide, offer: null, arrival: null, shared: null });
   const displayMode = displayModeOf(location.hash);
-  const isBare =
+  const isPlainLabUrl =
     !moment &&
     (displayMode.length === 0 || displayMode.includes('beats')) &&
     /^\/[\w-]+\/?$/.test(pathOf(location.hash));
-  enterLesson(lab, lesson, isBare);
-  const whole = brought && useShare.getState().whole;
-  useShare.setState({ whole: whole?.moment.lab === id ? null : whole });
+  enterLesson(lab, lesson, isPlainLabUrl);
+  const parentSystem = incoming && useShare.getState().whole;
+  useShare.setState({ whole: parentSystem?.moment.lab === id ? null : parentSystem });
   if (previous) {
     const { spec, position } = previous.place;
     const start = { spec, at: position, name: 'Your run' };
-    const back = await withReplayBanner(position.us, () => controller.openLab(id, lab, start));
-    if (!back || !isMounted()) return;
+    const isReopened = await withReplayBanner(position.us, () => controller.openLab(id, lab, start));
+    if (!isReopened || !isMounted()) return;
     await restoreContext(previous.place);
     previous.arrived();
     return;
   }
   if (awaitsGuide) void GuideCard.preload();
-  const start = moment && (await loadWithRetry(SCENARIO, () => startOfMoment(moment, home), isMounted));
+  const start = moment && (await loadWithRetry(SCENARIO_LABEL, () => startOfMoment(moment, home), isMounted));
   if (!isMounted()) return;
-  const name = brought?.name ?? 'The link';
-  const placed = brought?.placed;
+  const name = incoming?.name ?? 'The link';
+  const locateError = incoming?.placed;
   const opened = await withReplayBanner(moment?.us, () =>
     controller.openLab(
       id,
       lab,
-      start ? { ...start, name, placed } : own.start,
-      isBare ? lesson?.opening : {},
+      start ? { ...start, name, placed: locateError } : ownSystem.start,
+      isPlainLabUrl ? lesson?.opening : {},
     ),
   );
   if (!isMounted()) return;
@@ -134,7 +134,7 @@ async function openGuideFromUrl(lab: string): Promise<void> {
   const path = currentPath(lab);
   if (urlNamesGuide(lab)) await withGuides((code) => code.openGuidePath(path));
   else if (path.startsWith(`/${lab}/experiment/`))
-    await (await loadOrNotify(LINK, loadExperiments, () => void openGuideFromUrl(lab)))?.openExperiment(path);
+    await (await loadOrNotify(LINK_READER_LABEL, loadExperiments, () => void openGuideFromUrl(lab)))?.openExperiment(path);
   else if (path.startsWith(`/${lab}/r/`))
     notify(
       'This result belongs to a guide in a file. Give the link and that file to “Read the results of a class”.',
@@ -145,12 +145,12 @@ async function openGuideFromUrl(lab: string): Promise<void> {
 /** Handles a change of the URL within the current lab: opens the moment, guide or experiment that it names. */
 export async function handleUrlChange(): Promise<void> {
   const { home } = useShare.getState();
-  const code = home ? encodedMomentIn(location.hash, home.id) : null;
+  const encoded = home ? encodedMomentIn(location.hash, home.id) : null;
   if (!home || home.id === OWN_LAB || home.id.startsWith(CODE_LAB)) return;
-  if (code === null) return openGuideFromUrl(home.id);
-  const reader = await loadOrNotify(LINK, loadReader, () => void handleUrlChange());
+  if (encoded === null) return openGuideFromUrl(home.id);
+  const reader = await loadOrNotify(LINK_READER_LABEL, loadReader, () => void handleUrlChange());
   if (!reader) return;
-  const linked = await reader.readLink(home.id, code);
+  const linked = await reader.readLink(home.id, encoded);
   if (linked.ok) await openMoment(linked.value, 'The link');
   else notify(linked.problem, 'bad');
 }
@@ -159,49 +159,49 @@ export async function handleUrlChange(): Promise<void> {
  * Opens a moment in place of the current run. If this fails, the current run stays. A moment of another lab opens that
  * lab first.
  * @param name names the source of the moment in messages, such as "The link"
- * @param placed adds the position in a file to an error message
+ * @param locateError adds the position in a file to an error message
  */
-export async function openMoment(moment: Moment, name: string, placed?: ErrorLocator): Promise<boolean> {
+export async function openMoment(moment: Moment, name: string, locateError?: ErrorLocator): Promise<boolean> {
   if (moment.program) {
     // The exercise page accepts external code only through its URL, so that the learner's draft is not replaced.
-    pendingMoment = { moment, name, placed };
+    pendingMoment = { moment, name, placed: locateError };
     navigate((await momentLink(moment, '')).slice(1));
     return true;
   }
   if (moment.scenario) {
-    const own = await loadOrNotify(
-      SCENARIO,
+    const opener = await loadOrNotify(
+      SCENARIO_LABEL,
       () => import('../open-system/open'),
       () => void openMoment(moment, name),
     );
-    await own?.openOwnMoment(moment, name);
-    return own !== null;
+    await opener?.openOwnMoment(moment, name);
+    return opener !== null;
   }
   const { home } = useShare.getState();
   if (!home) return false;
-  if (moment.lab !== home.id) return openInOtherLab(moment, name, placed);
+  if (moment.lab !== home.id) return openInOtherLab(moment, name, locateError);
   const start = await loadOrNotify(
-    SCENARIO,
+    SCENARIO_LABEL,
     () => startOfMoment(moment, home),
-    () => void openMoment(moment, name, placed),
+    () => void openMoment(moment, name, locateError),
   );
   if (!start) return false;
-  const words = `open ${name.replace(/^(The|Your) /, (word) => word.toLowerCase())}`;
+  const undoLabel = `open ${name.replace(/^(The|Your) /, (word) => word.toLowerCase())}`;
   const opened = await withReplayBanner(moment.us, () =>
-    controller.openUndoable(words, { ...start, name, placed, playing: false }),
+    controller.openUndoable(undoLabel, { ...start, name, placed: locateError, playing: false }),
   );
   if (!opened) return false;
   await restoreViewState(moment, start, name);
   return true;
 }
 
-function openInOtherLab(moment: Moment, name: string, placed?: ErrorLocator): boolean {
-  const known = isKnownLab(moment.lab);
-  if (known) {
-    pendingMoment = { moment, name, placed };
+function openInOtherLab(moment: Moment, name: string, locateError?: ErrorLocator): boolean {
+  const isKnown = isKnownLab(moment.lab);
+  if (isKnown) {
+    pendingMoment = { moment, name, placed: locateError };
     navigate(`/${moment.lab}`);
   } else notify(`${name} was not opened: there is no lab called ${moment.lab}.`, 'bad');
-  return known;
+  return isKnown;
 }
 
 /** Calls `open`. If the replay up to `us` is slow, shows a banner with a button that stops it. */
@@ -217,7 +217,7 @@ async function withReplayBanner(us: number | undefined, open: () => Promise<bool
 }
 
 /** Restores the state of the page for an opened moment, and shows what was opened. */
-async function restoreViewState(moment: Moment, { lab, known }: MomentStart, name: string): Promise<void> {
+async function restoreViewState(moment: Moment, { lab, known: isKnownRevision }: MomentStart, name: string): Promise<void> {
   useLab.setState({ lab, speed: moment.speed });
   select(validSelection(moment));
   setOpenViews(moment.lab, moment.views);
@@ -228,7 +228,7 @@ async function restoreViewState(moment: Moment, { lab, known }: MomentStart, nam
     arrival: {
       line: `${name}: ${describeMoment(title, moment)}`,
       warning:
-        known && actual && isSameRun(moment, { ...actual.position, hash: actual.hash })
+        isKnownRevision && actual && isSameRun(moment, { ...actual.position, hash: actual.hash })
           ? null
           : OTHER_VERSION,
     },

@@ -13,14 +13,14 @@ const MAX_UNDERSCORES = 3;
 export async function readLink(lab: string, code: string): Promise<Checked<Moment>> {
   const { version, content } = await unpackCode(code);
   const checked = content.ok ? readShortMoment(lab, version, content.value) : content;
-  return checked.ok ? checked : problem(`The link was not opened: ${checked.problem}`);
+  return checked.ok ? checked : failure(`The link was not opened: ${checked.problem}`);
 }
 
 /** The version and the unchecked content of `1.<packed>.e`. */
 export async function unpackCode(code: string): Promise<{ version: number; content: Checked<unknown> }> {
   const [, version = '', rest = ''] = /^(\d{1,9})\.(.*)$/s.exec(code) ?? [];
   const content =
-    version === '' ? problem('its version is missing.') : await decodeFirstValid(packedCandidates(rest));
+    version === '' ? failure('its version is missing.') : await decodeFirstValid(packedCandidates(rest));
   return { version: Number(version), content };
 }
 
@@ -37,7 +37,7 @@ function parse(text: string): Checked<unknown> {
   try {
     return { ok: true, value: JSON.parse(text) };
   } catch {
-    return problem('its content is not JSON, so it is damaged.');
+    return failure('its content is not JSON, so it is damaged.');
   }
 }
 
@@ -45,16 +45,16 @@ function parse(text: string): Checked<unknown> {
 function packedCandidates(rest: string): string[] {
   const end = rest.indexOf(END);
   // Before the end marker, any character outside the packed alphabet was inserted by another program.
-  const marked = end < 0 ? [] : [rest.slice(0, end).replace(/[^\w-]/g, '')];
-  const bare = /^[\w-]*/.exec(rest)?.[0] ?? '';
+  const upToMarker = end < 0 ? [] : [rest.slice(0, end).replace(/[^\w-]/g, '')];
+  const unmarked = /^[\w-]*/.exec(rest)?.[0] ?? '';
   const suffixes = Array.from({ length: MAX_UNDERSCORES }, (_, i) => UNDERSCORE.repeat(i + 1));
-  const longer = suffixes.map((suffix) => bare + suffix);
+  const longer = suffixes.map((suffix) => unmarked + suffix);
   const shorter = suffixes
-    .filter((suffix) => bare.endsWith(suffix))
-    .map((suffix) => bare.slice(0, -suffix.length));
-  return [...marked, bare, ...longer, ...shorter];
+    .filter((suffix) => unmarked.endsWith(suffix))
+    .map((suffix) => unmarked.slice(0, -suffix.length));
+  return [...upToMarker, unmarked, ...longer, ...shorter];
 }
 
-function problem(what: string): Checked<never> {
-  return { ok: false, problem: what };
+function failure(errorMessage: string): Checked<never> {
+  return { ok: false, problem: errorMessage };
 }

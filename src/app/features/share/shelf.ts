@@ -16,16 +16,16 @@ interface DraftsSchema extends DBSchema {
   };
 }
 
-let opening: Promise<IDBPDatabase<DraftsSchema>> | null = null;
+let pendingConnection: Promise<IDBPDatabase<DraftsSchema>> | null = null;
 
 function connection(): Promise<IDBPDatabase<DraftsSchema>> {
-  opening ??= open();
-  return opening;
+  pendingConnection ??= open();
+  return pendingConnection;
 }
 
 async function open(): Promise<IDBPDatabase<DraftsSchema>> {
-  const forget = (): void => {
-    opening = null;
+  const resetConnection = (): void => {
+    pendingConnection = null;
   };
   try {
     return await openDB<DraftsSchema>('faultline', 1, {
@@ -38,30 +38,30 @@ async function open(): Promise<IDBPDatabase<DraftsSchema>> {
       // A newer version of the app cannot upgrade the database until this tab closes its connection.
       blocking: (_before, _after, event) => {
         (event.target as IDBDatabase).close();
-        forget();
+        resetConnection();
       },
-      terminated: forget,
+      terminated: resetConnection,
     });
   } catch (error) {
-    forget();
+    resetConnection();
     throw error;
   }
 }
 
 /**
  * Stores a draft, and evicts the oldest drafts when there are too many.
- * @param known the timestamps with which this tab stored it before. If the stored one has a different timestamp,
+ * @param knownSaveTimes the timestamps with which this tab stored it before. If the stored one has a different timestamp,
  * another tab has continued the draft, and this one gets a new id
  * @returns its id
  */
-export async function putDraft(draft: StoredDraft, known: readonly number[]): Promise<string> {
+export async function putDraft(draft: StoredDraft, knownSaveTimes: readonly number[]): Promise<string> {
   const transaction = (await connection()).transaction('drafts', 'readwrite');
   const existing = await transaction.store.get(draft.id);
-  const isOwn = !existing || [...known, draft.savedAtMs].includes(existing.savedAtMs);
+  const isOwn = !existing || [...knownSaveTimes, draft.savedAtMs].includes(existing.savedAtMs);
   const id = isOwn ? draft.id : randomId();
   await transaction.store.put({ ...draft, id, ...(isOwn && existing?.changed === 1 ? { changed: 1 } : {}) });
-  const all = IDBKeyRange.bound([DRAFT_FORMAT.version, draft.lab], [DRAFT_FORMAT.version, draft.lab, []]);
-  const ids = await transaction.store.index('age').getAllKeys(all);
+  const labRange = IDBKeyRange.bound([DRAFT_FORMAT.version, draft.lab], [DRAFT_FORMAT.version, draft.lab, []]);
+  const ids = await transaction.store.index('age').getAllKeys(labRange);
   await Promise.all(ids.slice(0, -MAX_DRAFTS_PER_LAB).map((old) => transaction.store.delete(old)));
   await transaction.done;
   return id;

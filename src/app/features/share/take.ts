@@ -22,8 +22,8 @@ export function momentAt({ spec, position, speed, lab }: ResumePoint, hash: stri
   const { scenario, knobs, seed, log } = spec;
   const [lessonStep, pressUs] = [lessonStepNumber(), lessonStartUs()];
   const program = home.id.startsWith(CODE_LAB) ? scenario.programs?.main : undefined;
-  const known = scenario === home.lab.scenario ? home.revision : releasedRevision(scenario);
-  const revision = program ? labRevision({ ...lab, scenario }) : known;
+  const knownRevision = scenario === home.lab.scenario ? home.revision : releasedRevision(scenario);
+  const revision = program ? labRevision({ ...lab, scenario }) : knownRevision;
   return {
     lab: home.id,
     // A user-built system may have been renamed during its run.
@@ -52,18 +52,18 @@ export function momentAt({ spec, position, speed, lab }: ResumePoint, hash: stri
  */
 export async function captureMoment(retry: () => void): Promise<Checked<Moment> | null> {
   // A *Why?* replay has rewound the run. The moment to share is the one at which the user started the replay.
-  const { request: why } = useWhy.getState();
+  const { request: replayedRequest } = useWhy.getState();
   const { step: currentStep } = useLab.getState();
   const step = currentStep ? { size: currentStep.size, follows: currentStep.follows } : undefined;
   await controller.leaveReplay?.();
-  const place = controller.resumePoint();
-  const facts = place ? await controller.request('moment', {}) : null;
-  if (why !== null) void replayRequest(why, true);
-  if (!place || !facts) return null;
-  const { log, position, hash } = facts;
-  const moment = momentAt({ ...place, spec: { ...place.spec, log }, position }, hash);
+  const resumePoint = controller.resumePoint();
+  const workerState = resumePoint ? await controller.request('moment', {}) : null;
+  if (replayedRequest !== null) void replayRequest(replayedRequest, true);
+  if (!resumePoint || !workerState) return null;
+  const { log, position, hash } = workerState;
+  const moment = momentAt({ ...resumePoint, spec: { ...resumePoint.spec, log }, position }, hash);
   if (!moment) return null;
-  const written = writeMoment({ ...moment, why: why ?? undefined, step, chart: rangeForLink(position.us) });
+  const written = writeMoment({ ...moment, why: replayedRequest ?? undefined, step, chart: rangeForLink(position.us) });
   // The moment is read again as a check, so that only a valid moment is shared.
   const code = await loadOrNotify(
     'The code that checks runs',

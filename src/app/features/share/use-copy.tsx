@@ -20,18 +20,18 @@ export function useCopy(current?: string): CopyState {
     const isCopied = await copyText(text);
     setLast({ text: await text, isCopied });
   };
-  const shown = current === undefined || last?.text === current ? last : null;
+  const feedback = current === undefined || last?.text === current ? last : null;
   return {
     copy: (text) => void copy(text),
-    copied: shown?.isCopied ? shown.text : null,
-    manualCopy: shown?.isCopied === false && (
+    copied: feedback?.isCopied ? feedback.text : null,
+    manualCopy: feedback?.isCopied === false && (
       <label className={styles.manualCopy}>
         The browser does not allow copying here. Copy this with the keyboard:
         <textarea
           readOnly
           autoFocus
           rows={3}
-          value={shown.text}
+          value={feedback.text}
           onFocus={({ target }) => {
             target.select();
           }}

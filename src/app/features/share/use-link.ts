@@ -4,15 +4,15 @@ import { linkTo } from '../guide/link';
 
 /** Null until the link for this path is ready. */
 export function useLink(path: Promise<string> | null): string | null {
-  const [made, setMade] = useState<{ path: Promise<string>; link: string }>();
+  const [resolved, setResolved] = useState<{ path: Promise<string>; link: string }>();
   useEffect(() => {
     let isNewest = true;
     void path?.then((text) => {
-      if (isNewest) setMade({ path, link: linkTo(text) });
+      if (isNewest) setResolved({ path, link: linkTo(text) });
     });
     return () => {
       isNewest = false;
     };
   }, [path]);
-  return made?.path === path ? made.link : null;
+  return resolved?.path === path ? resolved.link : null;
 }

@@ -2,9 +2,9 @@
 import { useEffect, useState } from 'react';
 import { loadLesson } from '../../../labs/lessons';
 import { loadLab } from '../../../labs/index';
-import { followLesson } from '../lesson/follow';
+import { pauseAtLessonOutcomes } from '../lesson/follow';
 import { beforeReload } from '../../state/loading/reload';
-import { trackProgress } from '../progress/follow';
+import { trackProgress } from '../progress/track-progress';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { loadWithRetry } from '../../state/run/load-with-retry';
@@ -14,7 +14,7 @@ import { useOnStage } from '../../state/stage';
 import { hasDrafts, startAutosave } from './keep';
 import { encodedMomentIn, momentLink } from './link';
 import { enterLab, handleUrlChange, urlNamesGuide, type LabToOpen } from './open';
-import { openPart } from './parts';
+import { openPart } from './open-component';
 import { useShare } from '../../state/share';
 import { momentAt } from './take';
 import { isRegularLab } from './title';
@@ -30,18 +30,18 @@ export function useOpenLab(
   autosaves: boolean,
   loadOwn?: () => Promise<LabToOpen>,
 ): string | null {
-  const [problem, setProblem] = useState<string | null>(null);
+  const [errorMessage, setErrorMessage] = useState<string | null>(null);
   useEffect(() => {
     useShare.setState({ openPart });
-    let ended = false;
-    const isMounted = (): boolean => !ended;
+    let isUnmounted = false;
+    const isMounted = (): boolean => !isUnmounted;
     let stopAutosave = (): void => undefined;
-    const follow = (): void => void handleUrlChange();
+    const onHashChange = (): void => void handleUrlChange();
     const load = async () => {
       const loading = loadOwn?.() ?? loadLab(labId)?.then((lab): LabToOpen => ({ lab }));
       if (loading) controller.prepare();
-      const reading = encodedMomentIn(location.hash, labId) !== null && import('./read-link');
-      return Promise.all([loading, loadLesson(labId), reading]);
+      const linkReader = encodedMomentIn(location.hash, labId) !== null && import('./read-link');
+      return Promise.all([loading, loadLesson(labId), linkReader]);
     };
     loadWithRetry('The lab', load, isMounted)
       .then(async ([entry, lesson]) => {
@@ -52,29 +52,29 @@ export function useOpenLab(
           stopAutosave = startAutosave();
           void offerSavedRun(labId);
         }
-        window.addEventListener('hashchange', follow);
+        window.addEventListener('hashchange', onHashChange);
         useShare.setState({ hasArrived: true, awaitsGuide: false });
         entry.onOpen?.();
       })
       .catch((error: unknown) => {
-        setProblem(`The lab could not be loaded: ${error instanceof Error ? error.message : String(error)}`);
+        setErrorMessage(`The lab could not be loaded: ${error instanceof Error ? error.message : String(error)}`);
       });
     return () => {
-      ended = true;
+      isUnmounted = true;
       stopAutosave();
-      window.removeEventListener('hashchange', follow);
+      window.removeEventListener('hashchange', onHashChange);
       useShare.setState({ hasArrived: false });
       controller.leave();
     };
   }, [labId, autosaves, loadOwn]);
   useEffect(() => beforeReload(writeMomentToUrl), []);
-  useEffect(followLesson, []);
+  useEffect(pauseAtLessonOutcomes, []);
   useEffect(() => {
     if (autosaves && isRegularLab({ labId }))
       return trackProgress(labId, displayModeOf(location.hash).length === 0);
   }, [labId, autosaves]);
   useDismissBannerOnPlay();
-  return problem;
+  return errorMessage;
 }
 
 /**
@@ -87,8 +87,8 @@ async function offerSavedRun(lab: string): Promise<void> {
 
 /** Replaces the URL with a link to the current moment. The display mode, such as stage or embed, is preserved. */
 async function writeMomentToUrl(): Promise<void> {
-  const place = controller.resumePoint();
-  const moment = place && momentAt(place, null);
+  const resumePoint = controller.resumePoint();
+  const moment = resumePoint && momentAt(resumePoint, null);
   // A guide's URL already restores its current slide.
   if (!moment || (isGuideLeading(useGuide.getState()) && urlNamesGuide(moment.lab))) return;
   const others = displayModeOf(location.hash).filter((word) => word !== 'stage');

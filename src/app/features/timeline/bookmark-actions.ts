@@ -10,13 +10,13 @@ import { openTool } from './tools';
 export async function addBookmark(note = ''): Promise<void> {
   const { log } = useLab.getState();
   const { branch, us, events } = controller.frames.latest?.position ?? useLab.getState().position;
-  const marks = log?.bookmarks ?? [];
-  const same = marks.find((mark) => mark.branch === branch && mark.us === us && mark.events === events);
-  if (same) {
-    notify(`${formatMoment(us)} is bookmarked already.`, 'calm', addNoteAction(same.id));
+  const bookmarks = log?.bookmarks ?? [];
+  const existing = bookmarks.find((mark) => mark.branch === branch && mark.us === us && mark.events === events);
+  if (existing) {
+    notify(`${formatMoment(us)} is bookmarked already.`, 'calm', addNoteAction(existing.id));
     return;
   }
-  const used = new Set(marks.map(({ id }) => id));
+  const used = new Set(bookmarks.map(({ id }) => id));
   let number = used.size + 1;
   while (used.has(`m${number}`)) number++;
   const bookmark = { id: `m${number}`, branch, us, events, note };

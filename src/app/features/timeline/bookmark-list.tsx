@@ -12,9 +12,9 @@ import styles from './bookmarks.module.css';
 import { useTimeTools } from './tools';
 
 export function BookmarkList() {
-  const marks = useLab((state) => state.log?.bookmarks) ?? NONE;
+  const bookmarks = useLab((state) => state.log?.bookmarks) ?? NONE;
   const us = useLab((state) => state.position.us);
-  const sorted = [...marks].sort((a, b) => a.us - b.us);
+  const sorted = [...bookmarks].sort((a, b) => a.us - b.us);
   return (
     <>
       <Button size="small" shortcut={shortcutOf('bookmark')} onClick={() => void addBookmark()}>
@@ -22,8 +22,8 @@ export function BookmarkList() {
       </Button>
       {sorted.length === 0 && <p className={styles.empty}>No moment is bookmarked yet.</p>}
       <ul className={styles.list}>
-        {sorted.map((mark) => (
-          <BookmarkRow key={mark.id} mark={mark} />
+        {sorted.map((bookmark) => (
+          <BookmarkRow key={bookmark.id} mark={bookmark} />
         ))}
       </ul>
       {sorted.length > 0 && (
@@ -41,21 +41,21 @@ export function BookmarkList() {
   );
 }
 
-function BookmarkRow({ mark }: { mark: Bookmark }) {
+function BookmarkRow({ mark: bookmark }: { mark: Bookmark }) {
   const id = useId();
   const otherBranchTitle = useLab(({ log }) =>
-    log && log.current !== mark.branch
-      ? log.branches.find((one) => one.id === mark.branch)?.title
+    log && log.current !== bookmark.branch
+      ? log.branches.find((one) => one.id === bookmark.branch)?.title
       : undefined,
   );
-  const noting = useTimeTools((tools) => tools.editingNoteId === mark.id);
-  const time = formatMoment(mark.us);
+  const isEditingNote = useTimeTools((tools) => tools.editingNoteId === bookmark.id);
+  const time = formatMoment(bookmark.us);
   return (
     <li className={styles.row}>
       <Button
         size="small"
         title={otherBranchTitle ? `On branch ${otherBranchTitle}` : undefined}
-        onClick={() => void goToBookmark(mark)}
+        onClick={() => void goToBookmark(bookmark)}
       >
         {time}
         {otherBranchTitle !== undefined && <span className={styles.branchName}>{otherBranchTitle}</span>}
@@ -65,19 +65,19 @@ function BookmarkRow({ mark }: { mark: Bookmark }) {
       </label>
       <input
         id={id}
-        key={mark.note}
+        key={bookmark.note}
         className={styles.note}
-        defaultValue={mark.note}
+        defaultValue={bookmark.note}
         placeholder="What happens here?"
         maxLength={200}
         autoComplete="off"
-        autoFocus={noting}
+        autoFocus={isEditingNote}
         onFocus={() => {
           useTimeTools.setState({ editingNoteId: null });
         }}
         onBlur={(event) => {
           const note = event.target.value.trim();
-          if (note !== mark.note) renameBookmark(mark, note);
+          if (note !== bookmark.note) renameBookmark(bookmark, note);
         }}
         onKeyDown={(event) => {
           if (event.key === 'Enter') event.currentTarget.blur();
@@ -89,7 +89,7 @@ function BookmarkRow({ mark }: { mark: Bookmark }) {
         size="small"
         icon={<Trash2 size={14} />}
         onClick={() => {
-          deleteBookmark(mark);
+          deleteBookmark(bookmark);
         }}
       />
     </li>

@@ -34,21 +34,21 @@ export function Bookmarks() {
 
 /** The bookmarks of the current branch, as flags on the timeline. */
 export function BookmarkFlags({ rangeUs }: { rangeUs: number }) {
-  const marks = useLab((state) => state.log?.bookmarks) ?? NONE;
+  const bookmarks = useLab((state) => state.log?.bookmarks) ?? NONE;
   const current = useLab((state) => state.log?.current);
-  return marks
+  return bookmarks
     .filter(({ branch }) => branch === current)
-    .map((mark) => {
-      const words = `Bookmark at ${formatMoment(mark.us)}${mark.note === '' ? '' : `: ${mark.note}`}`;
+    .map((bookmark) => {
+      const label = `Bookmark at ${formatMoment(bookmark.us)}${bookmark.note === '' ? '' : `: ${bookmark.note}`}`;
       return (
         <button
-          key={mark.id}
+          key={bookmark.id}
           type="button"
           className={styles.flag}
-          style={{ left: cssPercent(mark.us, rangeUs) }}
-          aria-label={words}
-          title={words}
-          onClick={() => void goToBookmark(mark)}
+          style={{ left: cssPercent(bookmark.us, rangeUs) }}
+          aria-label={label}
+          title={label}
+          onClick={() => void goToBookmark(bookmark)}
         />
       );
     });

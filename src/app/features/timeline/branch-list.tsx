@@ -96,7 +96,7 @@ function BranchButtons({
   onRename: () => void;
 }) {
   const compared = useLab((state) => state.overlay?.branch === id);
-  const trial = useLab((state) => state.trial?.beside != null);
+  const isExperimentComparing = useLab((state) => state.trial?.beside != null);
   return (
     <div className={styles.buttons}>
       {!current && (
@@ -105,7 +105,7 @@ function BranchButtons({
           look={compared ? 'chosen' : 'ghost'}
           size="small"
           aria-pressed={compared}
-          refusal={trial ? 'The experiment already compares two runs.' : null}
+          refusal={isExperimentComparing ? 'The experiment already compares two runs.' : null}
           icon={<ChartSpline size={14} />}
           onClick={() => {
             if (compared) stopComparing();
@@ -178,14 +178,14 @@ function selectText(field: HTMLInputElement | null): void {
 function DivergenceNote() {
   const overlay = useLab((state) => state.overlay);
   const log = useLab((state) => state.log);
-  const here = log?.branches.find(({ id }) => id === log.current)?.title ?? '';
+  const currentTitle = log?.branches.find(({ id }) => id === log.current)?.title ?? '';
   if (!overlay || !log) return null;
   const { title, divergence } = overlay;
   const sharedUs = sharedUntilUs(log, log.current, overlay.branch);
   return (
     <div className={styles.divergenceNote} role="status">
       {divergence ? (
-        describeDivergence(divergence, `“${here}”`, `“${title}”`).map((line) => <p key={line}>{line}</p>)
+        describeDivergence(divergence, `“${currentTitle}”`, `“${title}”`).map((line) => <p key={line}>{line}</p>)
       ) : (
         <p>
           “{title}” is dashed on the charts. Looking for the first difference after {formatMoment(sharedUs)}…

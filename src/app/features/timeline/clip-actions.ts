@@ -12,13 +12,13 @@ import { timelineRange } from '../../charts/slider/timeline-range';
 const useClipboard = create<{ id: string | null; words: string }>(() => ({ id: null, words: '' }));
 
 /** Changes the start and end of a clip. Quick changes with the same `undoGroup` are undone in one step. */
-export function setSpan({ input, words }: Clip, span: Span, undoGroup = ''): void {
+export function setSpan({ input, words: label }: Clip, span: Span, undoGroup = ''): void {
   const keepsLength =
     span.untilUs === null
       ? input.untilUs === null
       : input.untilUs !== null && span.untilUs - span.atUs === input.untilUs - input.atUs;
   void changeLog(
-    `${keepsLength ? 'move' : 'stretch'} ${words}`,
+    `${keepsLength ? 'move' : 'stretch'} ${label}`,
     { kind: 'time', id: input.id, ...span },
     undoGroup,
   );
@@ -35,35 +35,35 @@ export function nudge(clip: Clip, part: ClipPart, byUs: number): void {
   if (span) setSpan(clip, span, `${part} ${clip.input.id}`);
 }
 
-export function toggleMute({ input, words }: Clip): void {
+export function toggleMute({ input, words: label }: Clip): void {
   const muted = !input.muted;
-  void changeLog(`${muted ? 'mute' : 'unmute'} ${words}`, { kind: 'mute', id: input.id, muted });
+  void changeLog(`${muted ? 'mute' : 'unmute'} ${label}`, { kind: 'mute', id: input.id, muted });
 }
 
-export function remove({ input, words }: Clip): void {
-  void changeLog(`delete ${words}`, { kind: 'delete', id: input.id });
+export function remove({ input, words: label }: Clip): void {
+  void changeLog(`delete ${label}`, { kind: 'delete', id: input.id });
 }
 
 /** Repeats the clip directly after its end. If the clip has no end, the copy begins one second later. */
-export function duplicate({ input, words, endsAtUs }: Clip): void {
+export function duplicate({ input, words: label, endsAtUs }: Clip): void {
   const gapUs = endsAtUs === null || endsAtUs <= input.atUs ? 1_000_000 : endsAtUs - input.atUs;
-  void changeLog(`copy ${words}`, { kind: 'copy', id: input.id, atUs: input.atUs + gapUs });
+  void changeLog(`copy ${label}`, { kind: 'copy', id: input.id, atUs: input.atUs + gapUs });
 }
 
-export function copyClip({ input, words }: Clip): void {
-  useClipboard.setState({ id: input.id, words });
-  notify(`Copied ${words}. Paste puts it at the playhead.`);
+export function copyClip({ input, words: label }: Clip): void {
+  useClipboard.setState({ id: input.id, words: label });
+  notify(`Copied ${label}. Paste puts it at the playhead.`);
 }
 
 /** Inserts the copied clip at the playhead. */
 export function pasteClip(): void {
-  const { id, words } = useClipboard.getState();
+  const { id, words: label } = useClipboard.getState();
   if (id === null) {
     notify('No fault or change has been copied.');
     return;
   }
   const atUs = (controller.frames.latest?.position.us ?? useLab.getState().position.us) + 1;
-  void changeLog(`paste ${words}`, { kind: 'copy', id, atUs });
+  void changeLog(`paste ${label}`, { kind: 'copy', id, atUs });
 }
 
 /** One action on a clip, with its text in the menu. */
@@ -76,11 +76,11 @@ export interface ClipAction {
 }
 
 export function clipActions(clip: Clip): ClipAction[] {
-  const { input, endsAtUs, lasts } = clip;
+  const { input, endsAtUs, lasts: hasDuration } = clip;
   const playheadUs = controller.frames.latest?.position.us ?? useLab.getState().position.us;
-  const noEnd = lasts ? undefined : 'This change has no duration.';
-  const late =
-    endsAtUs !== null && lasts && playheadUs >= endsAtUs
+  const noEnd = hasDuration ? undefined : 'This change has no duration.';
+  const pastEndReason =
+    endsAtUs !== null && hasDuration && playheadUs >= endsAtUs
       ? 'The playhead is after the end of this fault or change.'
       : undefined;
   return [
@@ -91,9 +91,9 @@ export function clipActions(clip: Clip): ClipAction[] {
     },
     {
       title: 'Begin at the playhead',
-      refusal: late,
+      refusal: pastEndReason,
       run: () => {
-        setSpan(clip, { atUs: playheadUs + 1, untilUs: lasts ? input.untilUs : null });
+        setSpan(clip, { atUs: playheadUs + 1, untilUs: hasDuration ? input.untilUs : null });
       },
     },
     {

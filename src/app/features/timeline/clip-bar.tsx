@@ -13,7 +13,7 @@ import { useClipDrag } from './use-clip-drag';
 /** The most rows of clips. If more clips overlap in time, some cover others. */
 export const LANES = 3;
 /** A clip shorter than this fraction of the timeline is too narrow for its label. */
-const MIN_LABEL_SHARE = 0.12;
+const MIN_LABEL_FRACTION = 0.12;
 
 export const ClipBar = memo(function ClipBar({
   clip,
@@ -42,8 +42,8 @@ export const ClipBar = memo(function ClipBar({
   const endsAtUs = span ? (span.untilUs ?? (clip.closedEarly ? clip.endsAtUs : null)) : clip.endsAtUs;
   const shownEndUs = endsAtUs === null ? Math.max(headUs, atUs) : Math.min(endsAtUs, rangeUs);
   const isNamedBeside =
-    isInstant || (isNewest && endsAtUs !== null && endsAtUs - atUs < MIN_LABEL_SHARE * rangeUs);
-  const words = accessibleLabel(clip, atUs, isInstant ? atUs : endsAtUs);
+    isInstant || (isNewest && endsAtUs !== null && endsAtUs - atUs < MIN_LABEL_FRACTION * rangeUs);
+  const label = accessibleLabel(clip, atUs, isInstant ? atUs : endsAtUs);
   return (
     <button
       type="button"
@@ -61,9 +61,9 @@ export const ClipBar = memo(function ClipBar({
       }}
       data-clip={clip.input.id}
       data-part={part ?? undefined}
-      aria-label={words}
+      aria-label={label}
       aria-description={CLIP_KEYS}
-      title={words}
+      title={label}
       {...handlers}
       onPointerDown={(event) => {
         longPress.onPointerDown(event);
@@ -110,10 +110,10 @@ function formatTimeSpan(atUs: number, endsAtUs: number | null): string {
   return `${formatMoment(atUs)} … ${endsAtUs === null ? '' : formatMoment(endsAtUs)}`;
 }
 
-function accessibleLabel({ words, input }: Clip, atUs: number, endsAtUs: number | null): string {
+function accessibleLabel({ words: label, input }: Clip, atUs: number, endsAtUs: number | null): string {
   const when =
     endsAtUs === atUs
       ? `at ${formatMoment(atUs)}`
       : `from ${formatMoment(atUs)}${endsAtUs === null ? '' : ` to ${formatMoment(endsAtUs)}`}`;
-  return `${words}, ${when}${input.muted ? ', muted' : ''}`;
+  return `${label}, ${when}${input.muted ? ', muted' : ''}`;
 }

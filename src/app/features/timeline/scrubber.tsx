@@ -18,8 +18,8 @@ export function Scrubber({ rangeUs }: { rangeUs: number }) {
   const timeAt = (event: PointerEvent): number => {
     const bounds = bar.current?.getBoundingClientRect();
     if (!bounds) return 0;
-    const share = Math.min(1, Math.max(0, (event.clientX - bounds.left) / bounds.width));
-    return Math.min(headUs, share * rangeUs);
+    const fraction = Math.min(1, Math.max(0, (event.clientX - bounds.left) / bounds.width));
+    return Math.min(headUs, fraction * rangeUs);
   };
   const slider = useTimeSlider('Timeline', timeAt, setHoverUs);
   return (
@@ -42,10 +42,10 @@ export function Scrubber({ rangeUs }: { rangeUs: number }) {
 
 /** The part of the run that the charts show. */
 function ShownRange({ rangeUs, headUs }: { rangeUs: number; headUs: number }) {
-  const shown = useChartView((view) => view.shown);
-  if (!shown) return null;
-  const width = cssPercent(Math.max(0, Math.min(shown.toUs, headUs) - shown.fromUs), rangeUs);
-  return <div className={styles.chartRange} style={{ left: cssPercent(shown.fromUs, rangeUs), width }} />;
+  const range = useChartView((view) => view.shown);
+  if (!range) return null;
+  const width = cssPercent(Math.max(0, Math.min(range.toUs, headUs) - range.fromUs), rangeUs);
+  return <div className={styles.chartRange} style={{ left: cssPercent(range.fromUs, rangeUs), width }} />;
 }
 
 function MarkDot({ mark, rangeUs }: { mark: Mark; rangeUs: number }) {

@@ -5,7 +5,7 @@ import { formatSpeed } from '../../../ui/format';
 import { MenuButton } from '../../state/loading/menus';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { SPEED_STOPS } from './speed';
+import { SPEEDS } from './speed';
 
 export function SpeedMenu() {
   const speed = useLab((state) => state.speed);
@@ -25,7 +25,7 @@ export function SpeedMenu() {
 }
 
 function groupsOf(speed: number, adaptive: boolean): MenuGroup[] {
-  const pace = {
+  const adaptiveItem = {
     id: 'adaptive',
     title: 'Adaptive speed',
     note: 'slows down when much happens, speeds up when little does',
@@ -34,16 +34,16 @@ function groupsOf(speed: number, adaptive: boolean): MenuGroup[] {
       useLab.setState({ adaptive: !adaptive });
     },
   };
-  const stops = SPEED_STOPS.toReversed().map((stop) => ({
-    id: String(stop),
-    title: formatSpeed(stop),
-    chosen: { of: 'one', is: stop === speed } as const,
+  const speedItems = SPEEDS.toReversed().map((option) => ({
+    id: String(option),
+    title: formatSpeed(option),
+    chosen: { of: 'one', is: option === speed } as const,
     run: () => {
-      controller.setSpeed(stop);
+      controller.setSpeed(option);
     },
   }));
   return [
-    { title: '', items: [pace] },
-    { title: 'Simulated time per real time', items: stops },
+    { title: '', items: [adaptiveItem] },
+    { title: 'Simulated time per real time', items: speedItems },
   ];
 }

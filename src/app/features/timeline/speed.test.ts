@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { nextSpeed, SPEED_STOPS, describeSpeed } from './speed';
+import { nextSpeed, SPEEDS, describeSpeed } from './speed';
 
 describe('the stops of the speed', () => {
   it('go up one by one from the slowest to the fastest, and down again', () => {
     const up = [0.001];
     while (nextSpeed(up.at(-1) ?? 0, true) !== up.at(-1)) up.push(nextSpeed(up.at(-1) ?? 0, true));
-    expect(up).toEqual([...SPEED_STOPS]);
+    expect(up).toEqual([...SPEEDS]);
     const down = [1000];
     while (nextSpeed(down.at(-1) ?? 0, false) !== down.at(-1)) down.push(nextSpeed(down.at(-1) ?? 0, false));
-    expect(down).toEqual([...SPEED_STOPS].reverse());
+    expect(down).toEqual([...SPEEDS].reverse());
   });
 
   it('are found from between two of them', () => {

@@ -2,13 +2,13 @@
 import { formatSpeed } from '../../../ui/format';
 
 /** The possible speeds, from 1/1000 to 1000. */
-export const SPEED_STOPS = [0.001, 0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 50, 200, 1000] as const;
+export const SPEEDS = [0.001, 0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 50, 200, 1000] as const;
 
 /** The next higher or lower speed of the list. */
 export function nextSpeed(speed: number, up: boolean): number {
   const found = up
-    ? SPEED_STOPS.find((stop) => stop > speed * 1.001)
-    : SPEED_STOPS.findLast((stop) => stop < speed * 0.999);
+    ? SPEEDS.find((candidate) => candidate > speed * 1.001)
+    : SPEEDS.findLast((candidate) => candidate < speed * 0.999);
   return found ?? speed;
 }
 

@@ -13,24 +13,24 @@ const ToolRow = lazyComponent('The timeline tools', async () => (await import('.
 
 /** Renders the toolbar while it is expanded. The watchers run even while it is collapsed. */
 export function TimeTools() {
-  const unfolded = useTimeTools((tools) => tools.isExpanded);
+  const isExpanded = useTimeTools((tools) => tools.isExpanded);
   useEffect(watchOverlay, []);
   useEffect(watchBaseline, []);
   useEffect(watchExperiment, []);
-  return unfolded && <ToolRow />;
+  return isExpanded && <ToolRow />;
 }
 
 export function ToolsButton() {
-  const unfolded = useTimeTools((tools) => tools.isExpanded);
+  const isExpanded = useTimeTools((tools) => tools.isExpanded);
   return (
     <IconButton
-      label={unfolded ? 'Fewer tools' : 'More timeline tools'}
-      look={unfolded ? 'chosen' : 'ghost'}
-      aria-expanded={unfolded}
+      label={isExpanded ? 'Fewer tools' : 'More timeline tools'}
+      look={isExpanded ? 'chosen' : 'ghost'}
+      aria-expanded={isExpanded}
       icon={<Ellipsis size={16} />}
       onClick={() => {
-        useTimeTools.setState({ isExpanded: !unfolded });
-        usePrefs.setState({ timeTools: !unfolded });
+        useTimeTools.setState({ isExpanded: !isExpanded });
+        usePrefs.setState({ timeTools: !isExpanded });
       }}
     />
   );

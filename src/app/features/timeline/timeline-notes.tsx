@@ -26,25 +26,25 @@ function comparedRunLabel(state: LabState): string | undefined {
 }
 
 export function TimelineNotes({ rangeUs }: { rangeUs: number }) {
-  const held = useForecast((state) => state.held);
-  const nowUs = useLab(({ position }) => (held ? position.us : 0));
+  const forecast = useForecast((state) => state.held);
+  const nowUs = useLab(({ position }) => (forecast ? position.us : 0));
   const currentStep = useLab(currentLessonStep);
-  const firstRun = useLab(comparedRunLabel);
+  const comparedLabel = useLab(comparedRunLabel);
   const flag = useTimelineFocus(({ focus }) => focus?.flag);
-  const between = (fromUs: number, toUs: number): CSSProperties => ({
+  const spanStyle = (fromUs: number, toUs: number): CSSProperties => ({
     left: cssPercent(fromUs, rangeUs),
     width: cssPercent(Math.min(toUs, rangeUs) - fromUs, rangeUs),
   });
   return (
     <>
-      {held && (
-        <div className={styles.forecast} style={between(nowUs, forecastRange(nowUs).toUs)}>
-          <span role="status">{held.change}</span>
+      {forecast && (
+        <div className={styles.forecast} style={spanStyle(nowUs, forecastRange(nowUs).toUs)}>
+          <span role="status">{forecast.change}</span>
         </div>
       )}
-      {currentStep && firstRun !== undefined && (
-        <div className={styles.comparedRun} style={between(currentStep.now.atUs, currentStep.toldUs)}>
-          <span>{firstRun}</span>
+      {currentStep && comparedLabel !== undefined && (
+        <div className={styles.comparedRun} style={spanStyle(currentStep.now.atUs, currentStep.toldUs)}>
+          <span>{comparedLabel}</span>
         </div>
       )}
       {flag && (

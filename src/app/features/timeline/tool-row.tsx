@@ -43,21 +43,21 @@ export function ToolRow() {
 }
 
 function UndoButtons() {
-  const last = useHistory(({ past }) => past.at(-1)?.words);
-  const next = useHistory(({ future }) => future.at(-1)?.words);
+  const undoLabel = useHistory(({ past }) => past.at(-1)?.words);
+  const redoLabel = useHistory(({ future }) => future.at(-1)?.words);
   return (
     <>
       <IconButton
-        label={last === undefined ? 'Undo' : `Undo ${last}`}
+        label={undoLabel === undefined ? 'Undo' : `Undo ${undoLabel}`}
         shortcut={shortcutOf('undo')}
-        refusal={last === undefined ? 'There is nothing to undo.' : null}
+        refusal={undoLabel === undefined ? 'There is nothing to undo.' : null}
         icon={<Undo2 size={16} />}
         onClick={() => void undo()}
       />
       <IconButton
-        label={next === undefined ? 'Redo' : `Redo ${next}`}
+        label={redoLabel === undefined ? 'Redo' : `Redo ${redoLabel}`}
         shortcut={shortcutOf('redo')}
-        refusal={next === undefined ? 'There is nothing to redo.' : null}
+        refusal={redoLabel === undefined ? 'There is nothing to redo.' : null}
         icon={<Redo2 size={16} />}
         onClick={() => void redo()}
       />

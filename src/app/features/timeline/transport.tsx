@@ -122,8 +122,8 @@ function Clock() {
       controller.frames.subscribe(({ position: { us }, realSpeed }) => {
         if (!text.current) return;
         // During playback, digits beyond tenths of a second change too fast to read.
-        const words = realSpeed > 0 ? formatSince(us) : formatMoment(us);
-        if (text.current.textContent !== words) text.current.textContent = words;
+        const timeText = realSpeed > 0 ? formatSince(us) : formatMoment(us);
+        if (text.current.textContent !== timeText) text.current.textContent = timeText;
       }),
     [],
   );

@@ -8,7 +8,7 @@ import styles from './until.module.css';
 
 interface FieldsProps {
   values: UntilFormValues;
-  change: (some: Partial<UntilFormValues>) => void;
+  change: (changes: Partial<UntilFormValues>) => void;
 }
 
 export function UntilFields({ values, lines, change }: FieldsProps & { lines: readonly WatchedSeries[] }) {
@@ -70,12 +70,12 @@ function StateChoice({ values, change }: FieldsProps) {
   const [machines, setMachines] = useState<{ node: string; list: readonly MachineView[] } | null>(null);
   const { node } = values;
   useEffect(() => {
-    let ended = false;
+    let isCancelled = false;
     void controller.tryRequest('inspect', { node }).then((details) => {
-      if (!ended) setMachines({ node, list: details?.machines ?? [] });
+      if (!isCancelled) setMachines({ node, list: details?.machines ?? [] });
     });
     return () => {
-      ended = true;
+      isCancelled = true;
     };
   }, [node]);
   if (machines?.node !== node) return null;
@@ -134,8 +134,8 @@ function MetricFields({ values, change, lines }: FieldsProps & { lines: readonly
           ['above', 'above'],
           ['below', 'below'],
         ]}
-        onChange={(way) => {
-          change({ above: way === 'above' });
+        onChange={(direction) => {
+          change({ above: direction === 'above' });
         }}
       />
       <Field
@@ -212,9 +212,9 @@ export function Choice({
             onChange(event.target.value);
           }}
         >
-          {options.map(([key, words]) => (
+          {options.map(([key, label]) => (
             <option key={key} value={key}>
-              {words}
+              {label}
             </option>
           ))}
         </select>

@@ -4,7 +4,7 @@ import { typedAmount } from '../../../scenario/typed';
 import type { ChartSpec } from '../../../scenario/types';
 import type { SignalsView } from '../../charts/live/signal-figures';
 import { linesOf } from '../../charts/model/lab-chart';
-import { shownUnit, unitOfFigure } from '../../charts/units';
+import { displayUnit, unitOfFigure } from '../../charts/units';
 import { decimalSign } from '../../../ui/decimal-sign';
 import { formatMoment } from '../../../ui/format';
 
@@ -48,8 +48,8 @@ export interface WatchedSeries {
   factor: number;
 }
 
-export function watchedSignals({ scope, figures }: SignalsView): WatchedSeries[] {
-  return figures.map((figure) => ({
+export function watchedSignals({ scope, figures: metrics }: SignalsView): WatchedSeries[] {
+  return metrics.map((figure) => ({
     key: figure.signal,
     title: `${figure.chart}: ${figure.label}`,
     ...unitOfFigure(figure, []),
@@ -63,8 +63,8 @@ export function watchedLines(
 ): WatchedSeries[] {
   return charts.flatMap((chart) =>
     linesOf(chart, nodes).map(({ label, series }): WatchedSeries => {
-      const unit = shownUnit(chart);
-      const share = series.stat === 'share' || series.stat === 'ratio';
+      const unit = displayUnit(chart);
+      const isRatio = series.stat === 'share' || series.stat === 'ratio';
       return {
         key: `${chart.id}/${label}`,
         title: `${chart.title}: ${label}`,
@@ -76,7 +76,7 @@ export function watchedLines(
           above,
           value,
         }),
-        factor: share && unit === '%' ? 100 : 1,
+        factor: isRatio && unit === '%' ? 100 : 1,
       };
     }),
   );

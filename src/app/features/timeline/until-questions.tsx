@@ -1,8 +1,8 @@
 /** The *Run until* form: the stop condition and the time limit. */
 import { useState } from 'react';
 import { Button } from '../../../ui/button';
-import { shownSignals } from '../../charts/live/signal-figures';
-import { LIMITS_MIN, runUntil, DEFAULT_LIMIT_MIN } from '../../state/run/run-until';
+import { availableSignals } from '../../charts/live/signal-figures';
+import { LIMITS_IN_MINUTES, runUntil, DEFAULT_LIMIT_MIN } from '../../state/run/run-until';
 import { NONE, useLab } from '../../state/run/store';
 import { closeTools } from './tools';
 import { Choice, UntilFields } from './until-fields';
@@ -29,10 +29,10 @@ export function UntilForm() {
   const [limitMin, setLimitMin] = useState<number>(DEFAULT_LIMIT_MIN);
   const charts = useLab((state) => state.lab?.charts) ?? NONE;
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
-  const lines = [...watchedSignals(shownSignals()), ...watchedLines(charts, nodes)];
+  const lines = [...watchedSignals(availableSignals()), ...watchedLines(charts, nodes)];
   const condition = toStopCondition(values, lines);
-  const change = (some: Partial<UntilFormValues>): void => {
-    setValues((before) => ({ ...before, ...some }));
+  const change = (changes: Partial<UntilFormValues>): void => {
+    setValues((before) => ({ ...before, ...changes }));
   };
   return (
     <form
@@ -57,7 +57,7 @@ export function UntilForm() {
         <Choice
           title="Give up after"
           value={String(limitMin)}
-          options={LIMITS_MIN.map((min) => [String(min), min === 1 ? '1 minute' : `${min} minutes`])}
+          options={LIMITS_IN_MINUTES.map((min) => [String(min), min === 1 ? '1 minute' : `${min} minutes`])}
           help="of simulated time"
           onChange={(min) => {
             setLimitMin(Number(min));

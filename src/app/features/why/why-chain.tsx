@@ -57,9 +57,9 @@ export function WhyChain({ chain }: { chain: CausalChain }) {
 }
 
 /** One step of the chain. Clicking it seeks to just after its event. */
-function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
+function Step({ step, before: previous }: { step: WhyStep; before: WhyStep | null }) {
   const current = useLab((state) => state.life !== 'running' && state.position.events === step.event);
-  const { atUs, event, depth, part, root, text, tone } = step;
+  const { atUs, event, depth, part: role, root, text, tone } = step;
   return (
     <li className={styles.item} style={{ marginInlineStart: `${Math.min(3, depth) * 14}px` }}>
       <button
@@ -67,7 +67,7 @@ function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
         className={classes(
           styles.step,
           styles[tone],
-          part === 'reason' && styles.reason,
+          role === 'reason' && styles.reason,
           current && styles.current,
         )}
         aria-current={current ? 'true' : undefined}
@@ -75,7 +75,7 @@ function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
       >
         <EntryMark row={step} />
         <span>
-          {before && <span className={styles.relation}>{relationLabel(step, before)} </span>}
+          {previous && <span className={styles.relation}>{relationLabel(step, previous)} </span>}
           <span className={styles.text}>{text}</span>
           {root && (root !== 'input' || text.startsWith('you')) && (
             <span className={styles.root}>{ROOT_CAUSE_LABELS[root]}</span>
@@ -88,9 +88,9 @@ function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
 }
 
 /** The relation between a step and the previous one. */
-function relationLabel({ part, atUs }: WhyStep, before: WhyStep): string {
-  const spanUs = before.atUs - atUs;
-  if (part === 'reason') return 'because';
-  if (part === 'next') return spanUs < 0 ? `${formatSpan(-spanUs)} later` : '';
+function relationLabel({ part: role, atUs }: WhyStep, previous: WhyStep): string {
+  const spanUs = previous.atUs - atUs;
+  if (role === 'reason') return 'because';
+  if (role === 'next') return spanUs < 0 ? `${formatSpan(-spanUs)} later` : '';
   return spanUs > 0 ? `${formatSpan(spanUs)} after` : 'when';
 }

@@ -8,7 +8,7 @@ import { closeChain, showChain, useWhy } from '../../state/why/store';
 export function whyCommands({ selection, position }: Pick<LabState, 'selection' | 'position'>): Command[] {
   const group = 'Why';
   const hasChain = useWhy.getState().chain !== null;
-  const ofEvent: Command = {
+  const lastEventCommand: Command = {
     id: 'why event',
     group,
     title: 'Why did the last event happen?',
@@ -23,7 +23,7 @@ export function whyCommands({ selection, position }: Pick<LabState, 'selection' 
     shortcut: shortcutOf('why'),
     run: () => void askWhy(null),
   };
-  const commands = hasChain ? [replay, ofEvent, leave] : [replay, ofEvent];
+  const commands = hasChain ? [replay, lastEventCommand, leave] : [replay, lastEventCommand];
   if (selection?.kind === 'node') {
     const { id } = selection;
     const run = (): void => void showChain({ about: 'node', node: id });

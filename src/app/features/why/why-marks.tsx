@@ -6,8 +6,8 @@ import { useWhy } from '../../state/why/store';
 export function WhyMarks({ untilUs }: { untilUs: number }) {
   const steps = useWhy((state) => state.chain?.steps);
   if (!steps) return null;
-  const moments = new Map(steps.map((step) => [step.atUs, step]));
-  return [...moments.values()].map(({ atUs, text }) => (
+  const stepsByTime = new Map(steps.map((step) => [step.atUs, step]));
+  return [...stepsByTime.values()].map(({ atUs, text }) => (
     <span
       key={atUs}
       className={styles.mark}

@@ -25,14 +25,14 @@ const SNAP_DISTANCE_PX = 18;
 
 /** The lane and row in which a card that is dropped at `point` would be placed. */
 export function dropSpotAt(point: Point | null): Spot | undefined {
-  const { picture } = useMountedCanvas.getState();
-  return point && picture ? spotAt(picture.layout, point).spot : undefined;
+  const { mounted } = useMountedCanvas.getState();
+  return point && mounted ? spotAt(mounted.layout, point).spot : undefined;
 }
 
 export function cardAt(point: Point | null): DrawnCard | undefined {
   const isNear = (at: number, begin: number, size: number): boolean =>
     at > begin - SNAP_DISTANCE_PX && at < begin + size + SNAP_DISTANCE_PX;
-  const cards = useMountedCanvas.getState().picture?.layout.cards;
+  const cards = useMountedCanvas.getState().mounted?.layout.cards;
   return cards?.find(
     ({ x, y, width, height }) => point && isNear(point.x, x, width) && isNear(point.y, y, height),
   )?.card;
@@ -62,11 +62,11 @@ function addCards(builder: BuilderApi, edit: Edit): void {
   if (document.activeElement?.closest('[data-card]')) focusCard(names[0]);
 }
 
-export function addPart(builder: BuilderApi, id: string, spot?: Spot): void {
+export function addComponent(builder: BuilderApi, id: string, spot?: Spot): void {
   addCards(builder, add(kinds, builder.scenario, id, undefined, undefined, spot));
 }
 
-export function pasteParts(builder: BuilderApi, copied: Scenario): void {
+export function pasteComponents(builder: BuilderApi, copied: Scenario): void {
   addCards(builder, paste(kinds, builder.scenario, copied));
 }
 
@@ -77,10 +77,10 @@ export function moveCard(builder: BuilderApi, name: string, spot: Spot): void {
   });
 }
 
-type Linking = NonNullable<ReturnType<typeof useInteraction.getState>['linking']>;
+type PendingLink = NonNullable<ReturnType<typeof useInteraction.getState>['linking']>;
 
 /** Whether the link that is being drawn may connect to the card `other`. */
-export function canLinkTo(scenario: Scenario, { card, port }: Linking, other: DrawnCard): boolean {
+export function canLinkTo(scenario: Scenario, { card, port }: PendingLink, other: DrawnCard): boolean {
   const origin = cardOf(scenario, card);
   if (!origin) return false;
   if (port === null)
@@ -89,7 +89,7 @@ export function canLinkTo(scenario: Scenario, { card, port }: Linking, other: Dr
 }
 
 /** A warning, if completing the link at `other` would merge two cards into one. */
-export function mergeWarning(scenario: Scenario, linking: Linking, other: DrawnCard): string | undefined {
+export function mergeWarning(scenario: Scenario, linking: PendingLink, other: DrawnCard): string | undefined {
   const origin = cardOf(scenario, linking.card);
   if (!origin || linking.port?.startsWith('.')) return undefined;
   const [from, to] = linking.port === null ? [other, origin] : [origin, other];
@@ -117,17 +117,17 @@ export function completeLink(builder: BuilderApi, name: string | undefined): voi
 /** Finds the selected link in the scenario. An edit may have moved it to another port since it was selected. */
 export function findSelectedLink(
   scenario: Scenario,
-  chosen: Pick<DrawnLink, 'from' | 'port' | 'to'> | null,
+  selectedLink: Pick<DrawnLink, 'from' | 'port' | 'to'> | null,
 ): DrawnLink | undefined {
-  const between = drawnLinks(kinds, scenario).filter(
-    ({ from, to }) => from === chosen?.from && to === chosen.to,
+  const linksBetween = drawnLinks(kinds, scenario).filter(
+    ({ from, to }) => from === selectedLink?.from && to === selectedLink.to,
   );
-  return between.find(({ port }) => port === chosen?.port) ?? between[0];
+  return linksBetween.find(({ port }) => port === selectedLink?.port) ?? linksBetween[0];
 }
 
 export function removeSelected(builder: BuilderApi): void {
-  const { cards, link: chosen } = useInteraction.getState();
-  const link = findSelectedLink(builder.scenario, chosen);
+  const { cards, link: selectedLink } = useInteraction.getState();
+  const link = findSelectedLink(builder.scenario, selectedLink);
   if (!link && cards.length === 0) return;
   if (
     !tryEdit(

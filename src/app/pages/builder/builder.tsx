@@ -39,26 +39,26 @@ interface BuilderProps extends BarProps {
 
 /** The full builder page. It needs a `TipProvider` around it. */
 export function Builder({
-  scenario: given,
+  scenario: initialScenario,
   onChange,
-  id = given.title,
+  id = initialScenario.title,
   panel,
   limits,
   empty,
   banner,
   outcome,
-  ...bar
+  ...topBarProps
 }: BuilderProps) {
-  const scenario = useMemo(() => arrangeInLanes(kinds, given), [given]);
-  const history = useBuilderHistory(id, given, (next) => {
+  const scenario = useMemo(() => arrangeInLanes(kinds, initialScenario), [initialScenario]);
+  const history = useBuilderHistory(id, initialScenario, (next) => {
     useInteraction.setState({ message: null, linking: null });
     onChange(next);
   });
   const isPhone = !useMedia(WIDE_SCREEN);
-  const refusalOf = (edit: Edit): string | null =>
+  const checkEdit = (edit: Edit): string | null =>
     edit.ok ? (limits ? breachOf(kinds, limits, scenario, edit.value) : null) : edit.problem;
   const apply = (edit: Edit): string | null => {
-    const rejection = refusalOf(edit);
+    const rejection = checkEdit(edit);
     if (rejection !== null || !edit.ok) return rejection;
     if (JSON.stringify(edit.value) !== JSON.stringify(scenario)) history.change(edit.value);
     if (edit.says) useInteraction.setState({ message: { text: edit.says, isRejection: false } });
@@ -69,7 +69,7 @@ export function Builder({
     limits,
     isPhone,
     isCramped: isPhone || panel !== undefined,
-    rejectionOf: refusalOf,
+    rejectionOf: checkEdit,
     apply,
     replace: history.change,
   };
@@ -78,7 +78,7 @@ export function Builder({
   return (
     <BuilderContext value={builder}>
       <div className={styles.builder}>
-        <TopBar {...bar} history={history} />
+        <TopBar {...topBarProps} history={history} />
         <main className={styles.body}>
           <Palette />
           <div className={styles.middle}>
@@ -102,7 +102,7 @@ export function Builder({
 
 function SidePanel({ panel }: { panel: ReactNode }) {
   const { scenario } = useBuilder();
-  const cards = useInteraction((doing) => doing.cards).flatMap((name) => cardOf(scenario, name) ?? []);
+  const cards = useInteraction((interaction) => interaction.cards).flatMap((name) => cardOf(scenario, name) ?? []);
   return (
     <div className={styles.side}>
       <div className={styles.overviewPanel} data-cramped={cards.length > 0 || undefined}>

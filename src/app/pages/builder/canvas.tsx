@@ -34,20 +34,20 @@ export function Canvas({ empty }: { empty: ReactNode }) {
   const builder = useBuilder();
   const { scenario, isPhone } = builder;
   const frame = useRef<HTMLDivElement>(null);
-  const picture = useRef<HTMLDivElement>(null);
+  const diagram = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(frame) ?? {};
   const layout = useLayout(width, height);
   const [showsAll, setShowsAll] = useState(false);
-  const chosen = useInteraction(({ link }) => findSelectedLink(scenario, link));
+  const selectedLink = useInteraction(({ link }) => findSelectedLink(scenario, link));
   useEffect(() => {
     useMountedCanvas.setState({
-      picture: picture.current && { desk: builder, layout, element: picture.current },
+      mounted: diagram.current && { builder, layout, element: diagram.current },
     });
   }, [builder, layout]);
-  const fit = Math.min(1, width / layout.width, isPhone && !showsAll ? 1 : height / layout.height);
-  const scale = showsAll ? fit : Math.max(MIN_READABLE_SCALE, fit);
-  const used = usedCards(kinds, scenario);
-  const scaled = layout.links.filter(({ link }) => link.type === 'members').map(({ link }) => link.to);
+  const fitScale = Math.min(1, width / layout.width, isPhone && !showsAll ? 1 : height / layout.height);
+  const scale = showsAll ? fitScale : Math.max(MIN_READABLE_SCALE, fitScale);
+  const usedNames = usedCards(kinds, scenario);
+  const autoscaledNames = layout.links.filter(({ link }) => link.type === 'members').map(({ link }) => link.to);
   return (
     <div ref={frame} className={styles.frame}>
       <section
@@ -73,7 +73,7 @@ export function Canvas({ empty }: { empty: ReactNode }) {
           style={{ width: Math.floor(layout.width * scale), height: Math.floor(layout.height * scale) }}
         >
           <div
-            ref={picture}
+            ref={diagram}
             className={styles.diagram}
             style={{ width: layout.width, height: layout.height, scale }}
           >
@@ -88,16 +88,16 @@ export function Canvas({ empty }: { empty: ReactNode }) {
                     {box.says}
                   </p>
                 ))}
-                <Wires layout={layout} chosen={chosen} />
+                <Wires layout={layout} selected={selectedLink} />
                 {layout.cards.map((one) => (
                   <Card
                     key={one.card.name}
                     placed={one}
-                    isIdle={!used.has(one.card.name)}
-                    isScaled={scaled.includes(one.card.name)}
+                    isIdle={!usedNames.has(one.card.name)}
+                    isScaled={autoscaledNames.includes(one.card.name)}
                   />
                 ))}
-                <Handles layout={layout} chosen={chosen} />
+                <Handles layout={layout} selected={selectedLink} />
                 <Preview layout={layout} />
               </>
             )}
@@ -110,7 +110,7 @@ export function Canvas({ empty }: { empty: ReactNode }) {
           </div>
         )}
       </section>
-      {width > 0 && (fit < MIN_READABLE_SCALE || showsAll) && (
+      {width > 0 && (fitScale < MIN_READABLE_SCALE || showsAll) && (
         <IconButton
           className={styles.zoom}
           label={showsAll ? 'Zoom in' : 'Fit to screen'}
@@ -120,7 +120,7 @@ export function Canvas({ empty }: { empty: ReactNode }) {
           }}
         />
       )}
-      {chosen && <LinkBar key={keyOf({ ...chosen, port: '' })} link={chosen} />}
+      {selectedLink && <LinkBar key={keyOf({ ...selectedLink, port: '' })} link={selectedLink} />}
     </div>
   );
 }

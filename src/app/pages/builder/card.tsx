@@ -22,8 +22,8 @@ function headlineNumberOf(card: DrawnCard): [string, string] {
   const { isSource } = specOf(kinds, front);
   if (isSource && mode === 'closed') return [(Number(users) * count).toLocaleString('en'), 'users'];
   if (isSource && ratePerSec !== undefined) return [(Number(ratePerSec) * count).toLocaleString('en'), '/s'];
-  const [one, many] = unitOf(part);
-  return [String(count), members.length > count ? `of ${members.length}` : count === 1 ? one : many];
+  const [singular, plural] = unitOf(part);
+  return [String(count), members.length > count ? `of ${members.length}` : count === 1 ? singular : plural];
 }
 
 export function Card({
@@ -39,19 +39,19 @@ export function Card({
   const { card, x, y, width, height, inlet, ports, remarks } = placed;
   const { name, part, front } = card;
   const isSelected = useInteraction(({ cards }) => cards.includes(name));
-  const fit = useInteraction(({ linking }) =>
+  const canLink = useInteraction(({ linking }) =>
     linking && linking.card !== name ? canLinkTo(builder.scenario, linking, card) : undefined,
   );
   const mergeText = useInteraction(({ linking }) => linking && mergeWarning(builder.scenario, linking, card));
-  const [figure, unit] = headlineNumberOf(card);
-  const isCounted = !specOf(kinds, front).isSource && !isGiven(builder.limits, front);
+  const [headline, unit] = headlineNumberOf(card);
+  const hasStepper = !specOf(kinds, front).isSource && !isGiven(builder.limits, front);
   return (
     <div
       className={styles.card}
       style={{ left: x, top: y, width, height }}
       data-card={name}
       data-stack={card.count > 1 ? Math.min(3, card.count) : undefined}
-      data-can-link={fit}
+      data-can-link={canLink}
       data-idle={isIdle || undefined}
       data-scaled={isScaled || undefined}
     >
@@ -60,9 +60,9 @@ export function Card({
         className={styles.cardButton}
         aria-pressed={isSelected}
         aria-label={[
-          `${fit ? 'Link with ' : ''}${name}`,
+          `${canLink ? 'Link with ' : ''}${name}`,
           part?.title ?? specOf(kinds, front).title,
-          `${figure} ${unit}`,
+          `${headline} ${unit}`,
           ...remarks,
         ].join(', ')}
         onDoubleClick={focusNameField}
@@ -76,7 +76,7 @@ export function Card({
         }}
         onPointerDown={(event) => {
           startDrag(event, {
-            carried: { title: name, part },
+            dragged: { title: name, part },
             onEnd: (point, current) => {
               const spot = dropSpotAt(point);
               if (spot) moveCard(current, name, spot);
@@ -88,7 +88,7 @@ export function Card({
           <PartIcon part={part} kind={front.kind} /> {name}
         </strong>
         <span>
-          <b>{figure}</b> {unit}
+          <b>{headline}</b> {unit}
         </span>
         {remarks.map((text, i) => (
           <small key={i} title={text}>
@@ -97,7 +97,7 @@ export function Card({
         ))}
       </button>
       {mergeText && <p className={styles.mergeWarning}>{mergeText}</p>}
-      {isCounted && fit === undefined && <Stepper card={card} />}
+      {hasStepper && canLink === undefined && <CountStepper card={card} />}
       {[...(inlet ? [inlet] : []), ...ports].map((port) => (
         <Port key={port.id} card={name} port={port} />
       ))}
@@ -105,7 +105,7 @@ export function Card({
   );
 }
 
-function Stepper({ card: { name, count } }: { card: DrawnCard }) {
+function CountStepper({ card: { name, count } }: { card: DrawnCard }) {
   const builder = useBuilder();
   const step = (by: number) => (): void => {
     const edit = setCount(kinds, builder.scenario, name, count + by);
@@ -139,8 +139,8 @@ function Port({
 }) {
   const builder = useBuilder();
   const port = id === '' ? null : id;
-  const isBegun = useInteraction(({ linking }) => linking?.card === card && linking.port === port);
-  const begin = (): void => {
+  const isLinkOrigin = useInteraction(({ linking }) => linking?.card === card && linking.port === port);
+  const beginLink = (): void => {
     resetInteraction({ linking: { card, port } });
   };
   return (
@@ -153,15 +153,15 @@ function Port({
       data-state={isUsed ? 'used' : required ? 'needed' : undefined}
       tabIndex={port === null ? -1 : undefined}
       aria-label={port === null ? `Draw a link to ${card}` : `Draw a link from ${card}: ${title}`}
-      aria-pressed={isBegun}
+      aria-pressed={isLinkOrigin}
       onClick={() => {
         const { linking } = useInteraction.getState();
-        if (linking && (isBegun || linking.card !== card)) completeLink(builder, card);
-        else begin();
+        if (linking && (isLinkOrigin || linking.card !== card)) completeLink(builder, card);
+        else beginLink();
       }}
       onPointerDown={(event) => {
         startDrag(event, {
-          onStart: begin,
+          onStart: beginLink,
           onEnd: (point, current) => {
             completeLink(current, cardAt(point)?.name);
           },

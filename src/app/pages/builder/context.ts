@@ -43,15 +43,15 @@ interface Interaction {
   message: { text: string; isRejection: boolean } | null;
 }
 
-const IDLE: Interaction = { cards: [], link: null, linking: null, message: null };
+const NO_INTERACTION: Interaction = { cards: [], link: null, linking: null, message: null };
 
-export const useInteraction = create<Interaction>(() => IDLE);
+export const useInteraction = create<Interaction>(() => NO_INTERACTION);
 
 /** Resets the selection to `next`. The message of an applied edit stays until the next edit; a rejection is cleared. */
 export function resetInteraction(next: Partial<Interaction>): void {
-  useInteraction.setState(({ message: told }) => ({
-    ...IDLE,
-    message: told?.isRejection ? null : told,
+  useInteraction.setState(({ message: lastMessage }) => ({
+    ...NO_INTERACTION,
+    message: lastMessage?.isRejection ? null : lastMessage,
     ...next,
   }));
 }
@@ -61,7 +61,7 @@ export function select(...cards: string[]): void {
 }
 
 export function clearInteraction(): void {
-  useInteraction.setState(IDLE);
+  useInteraction.setState(NO_INTERACTION);
 }
 
 /**
@@ -69,16 +69,16 @@ export function clearInteraction(): void {
  * @returns whether it was applied
  */
 export function tryEdit({ apply }: BuilderApi, edit: Edit): boolean {
-  const problem = apply(edit);
-  if (problem !== null) useInteraction.setState({ message: { text: problem, isRejection: true } });
-  return problem === null;
+  const rejection = apply(edit);
+  if (rejection !== null) useInteraction.setState({ message: { text: rejection, isRejection: true } });
+  return rejection === null;
 }
 
 /** The mounted canvas, for drag handlers that run outside of React. */
 export const useMountedCanvas = create<{
-  picture: { desk: BuilderApi; layout: Layout; element: HTMLElement } | null;
+  mounted: { builder: BuilderApi; layout: Layout; element: HTMLElement } | null;
 }>(() => ({
-  picture: null,
+  mounted: null,
 }));
 
 /** Calls `callback` with the button of a card, once the card is rendered. */

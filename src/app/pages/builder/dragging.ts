@@ -16,7 +16,7 @@ export interface DraggedItem {
 }
 
 /** The pointer in window coordinates (`screen`) and in diagram coordinates (`point`, null outside the canvas). */
-export const usePointer = create<{ screen: Point | null; point: Point | null; carried?: DraggedItem }>(
+export const usePointer = create<{ screen: Point | null; point: Point | null; dragged?: DraggedItem }>(
   () => ({
     screen: null,
     point: null,
@@ -24,22 +24,22 @@ export const usePointer = create<{ screen: Point | null; point: Point | null; ca
 );
 
 export function toDiagramPoint({ x, y }: Point): Point | null {
-  const { picture } = useMountedCanvas.getState();
-  const canvas = picture?.element.closest('[data-canvas]')?.getBoundingClientRect();
-  if (!picture || !canvas || x < canvas.left || x > canvas.right || y < canvas.top || y > canvas.bottom)
+  const { mounted } = useMountedCanvas.getState();
+  const canvas = mounted?.element.closest('[data-canvas]')?.getBoundingClientRect();
+  if (!mounted || !canvas || x < canvas.left || x > canvas.right || y < canvas.top || y > canvas.bottom)
     return null;
-  const { left, top, width } = picture.element.getBoundingClientRect();
-  const scale = width / picture.layout.width;
+  const { left, top, width } = mounted.element.getBoundingClientRect();
+  const scale = width / mounted.layout.width;
   return { x: (x - left) / scale, y: (y - top) / scale };
 }
 
 function scrollAtEdge({ x, y }: Point): void {
-  const canvas = useMountedCanvas.getState().picture?.element.closest('[data-canvas]');
+  const canvas = useMountedCanvas.getState().mounted?.element.closest('[data-canvas]');
   if (!canvas) return;
   const { left, right, top, bottom } = canvas.getBoundingClientRect();
-  const push = (at: number, low: number, high: number): number =>
+  const scrollStep = (at: number, low: number, high: number): number =>
     at < low + SCROLL_EDGE_PX ? -12 : at > high - SCROLL_EDGE_PX ? 12 : 0;
-  const [dx, dy] = [push(x, left, right), push(y, top, bottom)];
+  const [dx, dy] = [scrollStep(x, left, right), scrollStep(y, top, bottom)];
   if (dx !== 0 || dy !== 0) canvas.scrollBy(dx, dy);
 }
 
@@ -58,7 +58,7 @@ function swallowClick(): void {
 }
 
 interface DragOptions {
-  carried?: DraggedItem;
+  dragged?: DraggedItem;
   onStart?: () => void;
   /**
    * `point` is null if the drag was cancelled or ended outside the canvas. `builder` is the current context: starting
@@ -67,37 +67,37 @@ interface DragOptions {
   onEnd: (point: Point | null, builder: BuilderApi) => void;
 }
 
-export function startDrag(downEvent: PressEvent, { carried, onStart, onEnd }: DragOptions): void {
+export function startDrag(downEvent: PressEvent, { dragged, onStart, onEnd }: DragOptions): void {
   if (downEvent.button !== 0 || !downEvent.isPrimary) return;
   // A touch does not move the focus. Blurring the field commits its text, which would otherwise be lost.
   if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur();
-  const listening = new AbortController();
+  const listeners = new AbortController();
   let screen: Point | null = null;
-  const follow = (): void => {
-    if (listening.signal.aborted || !screen) return;
+  const trackPointer = (): void => {
+    if (listeners.signal.aborted || !screen) return;
     const point = toDiagramPoint(screen);
     if (point) scrollAtEdge(screen);
-    usePointer.setState({ screen, point, carried });
-    requestAnimationFrame(follow);
+    usePointer.setState({ screen, point, dragged });
+    requestAnimationFrame(trackPointer);
   };
   const move = ({ x, y }: PointerEvent): void => {
     if (!screen && Math.hypot(x - downEvent.clientX, y - downEvent.clientY) < DRAG_THRESHOLD_PX) return;
     if (!screen) {
       onStart?.();
-      requestAnimationFrame(follow);
+      requestAnimationFrame(trackPointer);
     }
     screen = { x, y };
   };
   const end = (event: Event): void => {
     if (event instanceof KeyboardEvent && event.key !== 'Escape') return;
-    listening.abort();
+    listeners.abort();
     if (!screen) return;
-    usePointer.setState({ screen: null, point: null, carried: undefined });
+    usePointer.setState({ screen: null, point: null, dragged: undefined });
     swallowClick();
-    const builder = useMountedCanvas.getState().picture?.desk;
+    const builder = useMountedCanvas.getState().mounted?.builder;
     if (builder) onEnd(event.type === 'pointerup' ? toDiagramPoint(screen) : null, builder);
   };
-  const { signal } = listening;
+  const { signal } = listeners;
   window.addEventListener('pointermove', move, { signal });
   for (const type of ['pointerup', 'pointercancel', 'keydown'])
     window.addEventListener(type, end, { signal });

@@ -57,28 +57,28 @@ interface TextProps extends Pick<RowProps, 'title' | 'help' | 'note' | 'confirm'
 
 export function TextField({ value, set, unit, placeholder, ...row }: TextProps) {
   const id = useId();
-  const [draft, setDraft] = useState<{ text: string; over: string; problem: string | null } | null>(null);
-  const typed = draft?.over === value ? draft : null;
+  const [draft, setDraft] = useState<{ text: string; baseValue: string; problem: string | null } | null>(null);
+  const activeDraft = draft?.baseValue === value ? draft : null;
   const commit = (): void => {
-    if (!typed) return;
-    const problem = typed.text.trim() === value ? null : set(typed.text.trim());
-    setDraft(problem === null ? null : { ...typed, problem });
+    if (!activeDraft) return;
+    const problem = activeDraft.text.trim() === value ? null : set(activeDraft.text.trim());
+    setDraft(problem === null ? null : { ...activeDraft, problem });
   };
   return (
-    <Row id={id} {...row} problem={typed?.problem ?? null}>
+    <Row id={id} {...row} problem={activeDraft?.problem ?? null}>
       <span className={styles.field} data-number={unit !== undefined || undefined}>
         <input
           id={id}
-          value={typed?.text ?? value}
+          value={activeDraft?.text ?? value}
           placeholder={placeholder}
           inputMode={unit === undefined ? 'text' : 'decimal'}
           autoComplete="off"
           autoCapitalize="none"
           spellCheck={false}
-          aria-invalid={Boolean(typed?.problem)}
+          aria-invalid={Boolean(activeDraft?.problem)}
           aria-description={row.help}
           onChange={({ target }) => {
-            setDraft({ text: target.value, over: value, problem: null });
+            setDraft({ text: target.value, baseValue: value, problem: null });
           }}
           onFocus={({ target }) => {
             target.select();
@@ -86,7 +86,7 @@ export function TextField({ value, set, unit, placeholder, ...row }: TextProps) 
           onBlur={commit}
           onKeyDown={({ key, currentTarget }) => {
             if (key === 'Enter') commit();
-            if (key === 'Escape' && typed) setDraft(null);
+            if (key === 'Escape' && activeDraft) setDraft(null);
             else if (key === 'Escape') currentTarget.blur();
           }}
         />
@@ -104,14 +104,14 @@ interface NumberProps extends Pick<TextProps, 'note' | 'placeholder' | 'confirm'
   clear?: () => string | null;
 }
 
-export function NumberField({ spec: given, value, set, clear, note, placeholder, confirm }: NumberProps) {
-  const [reading, setReading] = useState<string | null>(null);
-  const spec: NumberSpec = { type: 'number', integer: false, default: 0, ...given };
+export function NumberField({ spec: partialSpec, value, set, clear, note, placeholder, confirm }: NumberProps) {
+  const [parseNote, setParseNote] = useState<string | null>(null);
+  const spec: NumberSpec = { type: 'number', integer: false, default: 0, ...partialSpec };
   const parseAndSet = (text: string): string | null => {
     if (text === '' && clear) return clear();
-    const typed = typedValue(spec, text, decimalSign());
-    setReading(readingOf(text, typed));
-    return paramProblem(spec.title, spec, typed) ?? set(Number(typed));
+    const parsed = typedValue(spec, text, decimalSign());
+    setParseNote(readingOf(text, parsed));
+    return paramProblem(spec.title, spec, parsed) ?? set(Number(parsed));
   };
   const text = value === undefined ? '' : String(Number(value.toPrecision(12)));
   return (
@@ -119,7 +119,7 @@ export function NumberField({ spec: given, value, set, clear, note, placeholder,
       title={spec.title}
       help={spec.help}
       unit={spec.unit}
-      note={reading ?? note}
+      note={parseNote ?? note}
       placeholder={placeholder}
       confirm={confirm}
       value={text}

@@ -6,7 +6,7 @@ import { lanesOf } from '../../../builder/lanes';
 import { refused } from '../../../builder/settle';
 import { readJson } from '../../../patterns/reading/json';
 import { checkScenario } from '../../../scenario/schema';
-import { focusCard, moveCard, pasteParts, removeSelected } from './actions';
+import { focusCard, moveCard, pasteComponents, removeSelected } from './actions';
 import { tryEdit, select, useInteraction, type BuilderApi } from './context';
 import type { History } from '../../state/undo';
 import { isMermaid } from '../../../builder/mermaid/sign';
@@ -35,23 +35,23 @@ function resolveTargetCards(): readonly string[] {
  * An arrow key focuses the neighbouring card. With Shift it moves the card: first out of a shared lane, then into the
  * next lane.
  */
-function onArrow(builder: BuilderApi, name: string, [x, y]: readonly [number, number], moves: boolean): void {
+function onArrow(builder: BuilderApi, name: string, [x, y]: readonly [number, number], shouldMove: boolean): void {
   const [along, across] = builder.isPhone ? [y, x] : [x, y];
   const lanes = lanesOf(builder.scenario);
   const lane = lanes.findIndex((names) => names.includes(name));
-  const [own = [], next = []] = [lanes[lane], lanes[lane + along]];
-  const row = own.indexOf(name);
-  if (!moves) {
+  const [ownLane = [], nextLane = []] = [lanes[lane], lanes[lane + along]];
+  const row = ownLane.indexOf(name);
+  if (!shouldMove) {
     document
       .querySelector<HTMLElement>(
-        `[data-card="${next[Math.min(row + across, next.length - 1)] ?? name}"] > button`,
+        `[data-card="${nextLane[Math.min(row + across, nextLane.length - 1)] ?? name}"] > button`,
       )
       ?.focus();
     return;
   }
   if (along === 0) moveCard(builder, name, { lane, row: Math.max(0, row + (across > 0 ? 2 : -1)) });
-  else if (own.length > 1) moveCard(builder, name, { lane: lane + Math.max(0, along) });
-  else if (next.length > 0) moveCard(builder, name, { lane: lane + along, row: next.length });
+  else if (ownLane.length > 1) moveCard(builder, name, { lane: lane + Math.max(0, along) });
+  else if (nextLane.length > 0) moveCard(builder, name, { lane: lane + along, row: nextLane.length });
   focusCard(name);
 }
 
@@ -67,7 +67,7 @@ function onKey(
   if (chord === 'z' || chord === 'y') (chord === 'y' || shiftKey ? redo : undo)?.();
   else if (chord === 'a') select(...cardsOf(builder.scenario).map((card) => card.name));
   else if (chord === 'd' && resolveTargetCards().length > 0)
-    pasteParts(builder, copy(builder.scenario, resolveTargetCards()));
+    pasteComponents(builder, copy(builder.scenario, resolveTargetCards()));
   else if (key === 'Delete' || key === 'Backspace') {
     resolveTargetCards();
     removeSelected(builder);
@@ -100,7 +100,7 @@ function onPaste(builder: BuilderApi, event: ClipboardEvent): void {
   event.stopPropagation();
   const json = readJson(text);
   const copied = json.ok ? checkScenario(json.value.value) : json;
-  if (copied.ok) pasteParts(builder, copied.value);
+  if (copied.ok) pasteComponents(builder, copied.value);
   else if (isMermaid(text)) void openFlowchart('The pasted text', text);
   else
     tryEdit(
@@ -113,8 +113,8 @@ function onPaste(builder: BuilderApi, event: ClipboardEvent): void {
 
 export function useKeys(builder: BuilderApi, history: History): void {
   useEffect(() => {
-    const listening = new AbortController();
-    const { signal } = listening;
+    const listeners = new AbortController();
+    const { signal } = listeners;
     const onKeyDown = (event: KeyboardEvent): void => {
       if (!event.defaultPrevented && !isFocusInFieldOrPopup() && onKey(builder, history, event))
         event.preventDefault();
@@ -124,7 +124,7 @@ export function useKeys(builder: BuilderApi, history: History): void {
       document.addEventListener(type, onCopy.bind(null, builder), { signal });
     document.addEventListener('paste', onPaste.bind(null, builder), { signal });
     return () => {
-      listening.abort();
+      listeners.abort();
     };
   }, [builder, history]);
 }

@@ -45,7 +45,7 @@ export interface Layout {
   vacated?: readonly (Box & { says: string })[];
 }
 
-const [MARGIN, CARD_GAP, FIRST_PORT, PORT_STEP, REMARK_HEIGHT] = [28, 32, 84, 28, 20];
+const [MARGIN, CARD_GAP, FIRST_PORT_Y, PORT_STEP, REMARK_HEIGHT] = [28, 32, 84, 28, 20];
 /** Scaling down to this factor is not noticeable, so it is preferred to slim cards. */
 const UNNOTICEABLE_SCALE = 0.92;
 /** The smallest scale. A diagram that still does not fit scrolls. */
@@ -69,7 +69,7 @@ export function arrangeInLanes(kinds: Kinds, scenario: Scenario): Scenario {
     present: true,
   }));
   const links = drawnLinks(kinds, scenario);
-  const spots = [...findLanes(nodes, links, findGroups(nodes, neighboursOf(nodes, links), [])).spots];
+  const spots = [...findLanes(nodes, links, findGroups(nodes, neighboursOf(nodes, links), [])).positions];
   const laneOf = new Map(spots.map(([name, { lane }]) => [name, lane]));
   if (links.some(({ from, to }) => (laneOf.get(from) ?? 0) >= (laneOf.get(to) ?? 0)))
     return byFlow(scenario, links);
@@ -95,11 +95,11 @@ function measureCard(
   isSlim: boolean,
 ): Omit<PlacedCard, 'lane'> {
   const links = drawnLinks(kinds, scenario);
-  const [ending, own] = [links.filter(({ to }) => to === card.name), portsOf(kinds, scenario, card)];
+  const [incoming, outPorts] = [links.filter(({ to }) => to === card.name), portsOf(kinds, scenario, card)];
   const { takes, isSource } = specOf(kinds, card.front);
-  const isFed = ending.length > 0 ? ending.every(({ reversed }) => reversed) : card.part?.isFed;
-  const type = isFed ? 'events' : (takes ?? 'own');
-  const hasInlet = ending.length > 0 || takes !== undefined || (!card.part && !isSource);
+  const isEventFed = incoming.length > 0 ? incoming.every(({ reversed }) => reversed) : card.part?.isFed;
+  const type = isEventFed ? 'events' : (takes ?? 'own');
+  const hasInlet = incoming.length > 0 || takes !== undefined || (!card.part && !isSource);
   const guesses = guessesOfCard(kinds, card).length;
   const remarks = [
     zonesOf(card).join(' · '),
@@ -107,32 +107,32 @@ function measureCard(
     noteOf(card),
     guesses > 0 ? counted(guesses, 'guess', 'guesses') : '',
   ].filter((text) => text !== '');
-  const labels = own.map(({ title }) => widthOf(title, { size: 12, isBold: true }));
-  const needed = isTurned
-    ? (Math.max(0, ...labels) + 4) * own.length
+  const labels = outPorts.map(({ title }) => widthOf(title, { size: 12, isBold: true }));
+  const portsWidth = isTurned
+    ? (Math.max(0, ...labels) + 4) * outPorts.length
     : Math.max(0, (labels[0] ?? 0) + (takes && !isSlim ? 56 : 0), ...labels) + 40;
   const width = Math.ceil(
-    Math.max(isSlim ? MIN_CARD_SIZE.slim : MIN_CARD_SIZE.width, nameWidth(card.name) + 48, needed),
+    Math.max(isSlim ? MIN_CARD_SIZE.slim : MIN_CARD_SIZE.width, nameWidth(card.name) + 48, portsWidth),
   );
   const height =
-    (isTurned ? MIN_CARD_SIZE.height - 8 : MIN_CARD_SIZE.height + Math.max(0, own.length - 1) * PORT_STEP) +
+    (isTurned ? MIN_CARD_SIZE.height - 8 : MIN_CARD_SIZE.height + Math.max(0, outPorts.length - 1) * PORT_STEP) +
     (isSlim && !isTurned ? STEPPER_HEIGHT : 0) +
     remarks.length * REMARK_HEIGHT;
-  const ports = own.map((port, i) => ({
+  const ports = outPorts.map((port, i) => ({
     ...port,
     ...(isTurned
-      ? { x: (width * (i + 0.5)) / own.length, y: height }
-      : { x: width, y: FIRST_PORT + i * PORT_STEP }),
+      ? { x: (width * (i + 0.5)) / outPorts.length, y: height }
+      : { x: width, y: FIRST_PORT_Y + i * PORT_STEP }),
     isUsed: links.some((link) => link.from === card.name && link.port === port.id),
   }));
-  const place = isTurned ? { x: width / 2, y: 0 } : { x: 0, y: FIRST_PORT };
+  const inletPoint = isTurned ? { x: width / 2, y: 0 } : { x: 0, y: FIRST_PORT_Y };
   const inlet: PlacedPort = {
-    ...place,
+    ...inletPoint,
     id: '',
     type,
     title: type === 'own' ? '' : type,
     required: false,
-    isUsed: ending.length > 0,
+    isUsed: incoming.length > 0,
   };
   return { card, x: 0, y: 0, width, height, ports, remarks, inlet: hasInlet ? inlet : null };
 }
@@ -144,14 +144,14 @@ export const pointOf = (card: Box, port: Point | null | undefined): Point => ({
 
 /** An SVG path through the points. It passes each one forwards, or backwards if its `heading` is −1. */
 export function pathThrough(points: readonly (Point & { heading?: number })[], isTurned: boolean): string {
-  const text = (x: number, y: number): string => (isTurned ? `${y},${x}` : `${x},${y}`);
+  const formatPoint = (x: number, y: number): string => (isTurned ? `${y},${x}` : `${x},${y}`);
   return points
     .map((point) => transposeIf(isTurned, point))
     .map(({ x, y, heading = 1 }, i, all) => {
       const before = all[i - 1];
-      if (!before) return `M${text(x, y)}`;
-      const pull = Math.max(Math.abs(x - before.x) / 2, 26);
-      return `C${text(before.x + pull * (before.heading ?? 1), before.y)} ${text(x - pull * heading, y)} ${text(x, y)}`;
+      if (!before) return `M${formatPoint(x, y)}`;
+      const controlOffset = Math.max(Math.abs(x - before.x) / 2, 26);
+      return `C${formatPoint(before.x + controlOffset * (before.heading ?? 1), before.y)} ${formatPoint(x - controlOffset * heading, y)} ${formatPoint(x, y)}`;
     })
     .join('');
 }
@@ -164,9 +164,9 @@ const extentOf = (lane: readonly Box[]) => ({
 /**
  * The waypoints of a link, before transposing. It crosses each lane in between through the nearest gap between cards.
  */
-function routeLink(start: Point, end: Point, passed: readonly (readonly Box[])[], heading: number) {
-  const between = passed.flatMap((lane, i) => {
-    const idealY = start.y + ((end.y - start.y) * (i + 1)) / (passed.length + 1);
+function routeLink(start: Point, end: Point, crossedLanes: readonly (readonly Box[])[], heading: number) {
+  const between = crossedLanes.flatMap((lane, i) => {
+    const idealY = start.y + ((end.y - start.y) * (i + 1)) / (crossedLanes.length + 1);
     const box = lane.find(({ y, height }) => idealY > y - CARD_GAP / 2 && idealY < y + height + CARD_GAP / 2);
     const y = !box
       ? idealY
@@ -201,7 +201,7 @@ function placeLinks(
   isTurned: boolean,
 ): Layout['links'] {
   const [lanes, byName] = [lanesIn({ cards, isTurned }), new Map(cards.map((one) => [one.card.name, one]))];
-  const taken: Point[] = [];
+  const takenSpots: Point[] = [];
   return links.flatMap((link) => {
     const [from, to] = [byName.get(link.from), byName.get(link.to)];
     if (!from || !to) return [];
@@ -212,25 +212,25 @@ function placeLinks(
       ),
       pointOf(to, to.inlet),
     ];
-    const passed =
+    const crossedLanes =
       from.lane < to.lane
         ? lanes.slice(from.lane + 1, to.lane)
         : lanes.slice(to.lane, from.lane + 1).reverse();
     const points = routeLink(
       transposeIf(isTurned, start),
       transposeIf(isTurned, end),
-      passed,
+      crossedLanes,
       from.lane < to.lane ? 1 : -1,
     ).map((point) => transposeIf(isTurned, point));
     const [a = start, b = end] = points.slice(from.lane < to.lane ? -2 : 1);
-    const places = HANDLE_POSITIONS.map((share) => transposeIf(isTurned, share)).map(({ x, y }) => ({
+    const handleSpots = HANDLE_POSITIONS.map((share) => transposeIf(isTurned, share)).map(({ x, y }) => ({
       x: a.x + (b.x - a.x) * x,
       y: a.y + (b.y - a.y) * y,
     }));
     const isFree = ({ x, y }: Point): boolean =>
-      taken.every((other) => Math.abs(other.x - x) > HANDLE_SIZE || Math.abs(other.y - y) > HANDLE_SIZE);
-    const middle = places.find(isFree) ?? places[0] ?? a;
-    taken.push(middle);
+      takenSpots.every((other) => Math.abs(other.x - x) > HANDLE_SIZE || Math.abs(other.y - y) > HANDLE_SIZE);
+    const middle = handleSpots.find(isFree) ?? handleSpots[0] ?? a;
+    takenSpots.push(middle);
     return { link, path: pathThrough(points, isTurned), middle };
   });
 }
@@ -243,16 +243,16 @@ export function layOut(
   isTurned: boolean,
   height = Infinity,
 ): Layout {
-  const least = placeCards(kinds, scenario, 0, isTurned, false);
+  const tightLayout = placeCards(kinds, scenario, 0, isTurned, false);
   const availableWidth = isTurned
     ? width
-    : width / Math.max(MIN_READABLE_SCALE, Math.min(1, height / least.height));
+    : width / Math.max(MIN_READABLE_SCALE, Math.min(1, height / tightLayout.height));
   const layout = placeCards(
     kinds,
     scenario,
     availableWidth,
     isTurned,
-    least.width * UNNOTICEABLE_SCALE > availableWidth,
+    tightLayout.width * UNNOTICEABLE_SCALE > availableWidth,
   );
   return { ...layout, links: placeLinks(drawnLinks(kinds, scenario), layout.cards, isTurned) };
 }
@@ -263,25 +263,25 @@ export function layOut(
  */
 export function updateLayoutInPlace(kinds: Kinds, scenario: Scenario, before: Layout): Layout | null {
   const { isTurned, isSlim } = before;
-  const gone = before.cards.filter(({ card }) => cardOf(scenario, card.name)?.name !== card.name);
-  const staying = before.cards.filter((one) => !gone.includes(one));
-  const lanes = [...new Set(staying.map(({ lane }) => lane))];
-  const names = lanes.map((lane) => staying.filter((one) => one.lane === lane).map(({ card }) => card.name));
+  const removedCards = before.cards.filter(({ card }) => cardOf(scenario, card.name)?.name !== card.name);
+  const remainingCards = before.cards.filter((one) => !removedCards.includes(one));
+  const lanes = [...new Set(remainingCards.map(({ lane }) => lane))];
+  const names = lanes.map((lane) => remainingCards.filter((one) => one.lane === lane).map(({ card }) => card.name));
   if (names.join(' ') !== lanesOf(scenario).join(' ')) return null;
-  const cards = staying.flatMap(({ card, x, y, width, height, lane }) => {
-    const now = measureCard(kinds, scenario, cardOf(scenario, card.name) ?? card, isTurned, isSlim);
-    return now.width === width && now.height === height ? { ...now, x, y, lane: lanes.indexOf(lane) } : [];
+  const cards = remainingCards.flatMap(({ card, x, y, width, height, lane }) => {
+    const measured = measureCard(kinds, scenario, cardOf(scenario, card.name) ?? card, isTurned, isSlim);
+    return measured.width === width && measured.height === height ? { ...measured, x, y, lane: lanes.indexOf(lane) } : [];
   });
-  const joined = gone.flatMap(({ card: merged, ...box }) => {
-    const host = staying.find(
+  const vacatedBoxes = removedCards.flatMap(({ card: merged, ...box }) => {
+    const host = remainingCards.find(
       ({ card }) =>
         card.part === merged.part && cardOf(scenario, card.name)?.count === card.count + merged.count,
     );
     return host ? { ...box, says: `${merged.name} has joined ${host.card.name}` } : [];
   });
-  if (cards.length + joined.length < before.cards.length) return null;
+  if (cards.length + vacatedBoxes.length < before.cards.length) return null;
   const links = placeLinks(drawnLinks(kinds, scenario), cards, isTurned);
-  return { ...before, cards, links, vacated: [...(before.vacated ?? []), ...joined] };
+  return { ...before, cards, links, vacated: [...(before.vacated ?? []), ...vacatedBoxes] };
 }
 
 function placeCards(
@@ -296,12 +296,12 @@ function placeCards(
       .flatMap((name) => cardOf(scenario, name) ?? [])
       .map((card) => transposeIf(isTurned, measureCard(kinds, scenario, card, isTurned, isSlim))),
   );
-  const free =
+  const evenGap =
     (availableWidth - 2 * MARGIN - lanes.reduce((sum, lane) => sum + extentOf(lane).end, 0)) /
     Math.max(1, lanes.length - 1);
   const gap = isTurned
     ? LANE_GAP.turned
-    : Math.floor(Math.min(LANE_GAP.most, Math.max(LANE_GAP.least, free)));
+    : Math.floor(Math.min(LANE_GAP.most, Math.max(LANE_GAP.least, evenGap)));
   // The last card of a column counts with the minimum height, so that the ports of single cards line up.
   const spanOf = (lane: readonly Box[]): number =>
     lane.reduce(

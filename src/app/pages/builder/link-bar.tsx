@@ -22,54 +22,54 @@ import { kinds } from '../../state/kinds';
 import { RouteFields } from './route-fields';
 import styles from './settings.module.css';
 
-const TIME = { unit: 'ms', min: 0, max: 600_000 };
-const WHOLE = { unit: '', min: 1, integer: true };
-const DELAY = { ...TIME, title: 'Network latency', help: 'The time that a message takes, one way.' };
-const SHARE = {
+const DURATION_SPEC = { unit: 'ms', min: 0, max: 600_000 };
+const COUNT_SPEC = { unit: '', min: 1, integer: true };
+const LATENCY_SPEC = { ...DURATION_SPEC, title: 'Network latency', help: 'The time that a message takes, one way.' };
+const FRACTION_SPEC = {
   title: 'Fraction',
   help: 'The fraction of requests that make this call.',
   unit: '%',
   min: 0,
   max: 100,
 };
-const NUMBERS = {
-  timeoutMs: { ...TIME, title: 'Timeout', help: 'How long one attempt may take. 0 sets no limit.' },
-  attempts: { ...WHOLE, title: 'Attempts', help: 'The first attempt and its retries.', max: 10 },
+const CALL_SPECS = {
+  timeoutMs: { ...DURATION_SPEC, title: 'Timeout', help: 'How long one attempt may take. 0 sets no limit.' },
+  attempts: { ...COUNT_SPEC, title: 'Attempts', help: 'The first attempt and its retries.', max: 10 },
   connections: {
-    ...WHOLE,
+    ...COUNT_SPEC,
     title: 'Bulkhead',
     help: 'The maximum number of concurrent calls on this link. Further calls are rejected at once.',
     max: 1000,
   },
 };
-const OPTIONAL = onOff({
+const OPTIONAL_SPEC = onOff({
   title: 'Optional',
   help: 'The request continues when this call fails.',
   default: false,
 });
-const SIDE_BY_SIDE = onOff({
+const PARALLEL_SPEC = onOff({
   title: 'Parallel',
   help: 'All calls with this switch start in parallel.',
   default: false,
 });
 
 /** Puts the bar below the cards of its link, or above them, and keeps it in the window. */
-function positionAtLink(bar: HTMLElement, ends: readonly string[]): void {
-  const at = document.querySelector('[data-canvas] [aria-expanded="true"]')?.getBoundingClientRect();
-  if (!at) return;
+function positionAtLink(bar: HTMLElement, cardNames: readonly string[]): void {
+  const handleBox = document.querySelector('[data-canvas] [aria-expanded="true"]')?.getBoundingClientRect();
+  if (!handleBox) return;
   const { offsetWidth: width, offsetHeight: height } = bar;
-  const boxes = ends.map(
-    (name) => document.querySelector(`[data-card="${name}"]`)?.getBoundingClientRect() ?? at,
+  const boxes = cardNames.map(
+    (name) => document.querySelector(`[data-card="${name}"]`)?.getBoundingClientRect() ?? handleBox,
   );
-  const tops = [
+  const candidateTops = [
     Math.max(...boxes.map((box) => box.bottom)) + 12,
     Math.min(...boxes.map((box) => box.top)) - height - 12,
-    at.bottom + 12,
+    handleBox.bottom + 12,
   ];
-  const top = tops.find((y) => y > 0 && y + height < innerHeight) ?? at.top - height - 12;
+  const top = candidateTops.find((y) => y > 0 && y + height < innerHeight) ?? handleBox.top - height - 12;
   bar.style.setProperty(
     '--x',
-    `${Math.max(8, Math.min(innerWidth - width - 8, at.x + (at.width - width) / 2))}px`,
+    `${Math.max(8, Math.min(innerWidth - width - 8, handleBox.x + (handleBox.width - width) / 2))}px`,
   );
   bar.style.setProperty('--y', `${Math.max(8, top)}px`);
 }
@@ -117,7 +117,7 @@ export function LinkBar({ link }: { link: DrawnLink }) {
         {facts && <CallFields link={link} facts={facts} />}
         {!limits && link.type !== 'members' && (
           <NumberField
-            spec={DELAY}
+            spec={LATENCY_SPEC}
             value={wireOf(kinds, scenario, link.from, link.to)?.latencyMs ?? 0}
             set={(ms) => apply(setDelay(kinds, scenario, link, ms))}
           />
@@ -127,7 +127,7 @@ export function LinkBar({ link }: { link: DrawnLink }) {
   );
 }
 
-const ONLY = { all: undefined, reads: ['read'], writes: ['write'] };
+const OPERATIONS_BY_TYPE = { all: undefined, reads: ['read'], writes: ['write'] };
 
 function RequestTypeButtons({ link }: { link: DrawnLink }) {
   const builder = useBuilder();
@@ -136,20 +136,20 @@ function RequestTypeButtons({ link }: { link: DrawnLink }) {
   if (!route && !carries) return null;
   return (
     <span role="group" aria-label="Requests that make this call">
-      {(['all', 'reads', 'writes'] as const).map((carried) => {
-        const only = ONLY[carried];
-        const isChosen = route ? route.only?.join() === only?.join() : carries === carried;
+      {(['all', 'reads', 'writes'] as const).map((requestType) => {
+        const only = OPERATIONS_BY_TYPE[requestType];
+        const isChosen = route ? route.only?.join() === only?.join() : carries === requestType;
         const edit = () =>
-          route ? setRoute(scenario, link, { only }) : setCarried(kinds, scenario, link, carried);
+          route ? setRoute(scenario, link, { only }) : setCarried(kinds, scenario, link, requestType);
         return (
           <Button
-            key={carried}
+            key={requestType}
             size="small"
             look={isChosen ? 'chosen' : 'plain'}
             aria-pressed={isChosen}
             onClick={() => !isChosen && tryEdit(builder, edit())}
           >
-            {carried}
+            {requestType}
           </Button>
         );
       })}
@@ -159,12 +159,12 @@ function RequestTypeButtons({ link }: { link: DrawnLink }) {
 
 function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; facts: CallFacts }) {
   const { scenario, limits, apply } = useBuilder();
-  const set = (some: CallFacts['settings']): string | null => apply(setCall(kinds, scenario, link, some));
+  const set = (changes: CallFacts['settings']): string | null => apply(setCall(kinds, scenario, link, changes));
   const caller = cardOf(scenario, link.from)?.front;
-  const own = caller ? valuesOf(kinds, caller) : {};
+  const callerParams = caller ? valuesOf(kinds, caller) : {};
   const defaults = {
-    timeoutMs: own.downstreamTimeout ? own.downstreamTimeoutMs : 'none',
-    attempts: own.retry ? own.retryAttempts : 1,
+    timeoutMs: callerParams.downstreamTimeout ? callerParams.downstreamTimeoutMs : 'none',
+    attempts: callerParams.retry ? callerParams.retryAttempts : 1,
     connections: 'shared',
   };
   return (
@@ -172,7 +172,7 @@ function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; 
       {(['timeoutMs', 'attempts', 'connections'] as const).map((name) => (
         <NumberField
           key={name}
-          spec={NUMBERS[name]}
+          spec={CALL_SPECS[name]}
           value={settings[name]}
           placeholder={String(defaults[name])}
           set={(value) => set({ [name]: value })}
@@ -181,7 +181,7 @@ function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; 
       ))}
       {!limits && (
         <NumberField
-          spec={SHARE}
+          spec={FRACTION_SPEC}
           value={settings.share && settings.share * 100}
           placeholder="100"
           set={(value) => set({ share: value / 100 })}
@@ -189,7 +189,7 @@ function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; 
         />
       )}
       <Field
-        spec={OPTIONAL}
+        spec={OPTIONAL_SPEC}
         value={optional === 'always' || settings.optional === true}
         note={optional === 'reads' && settings.optional ? 'For reads. A write must be stored.' : undefined}
         set={(on) => {
@@ -200,7 +200,7 @@ function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; 
         }}
       />
       <Field
-        spec={SIDE_BY_SIDE}
+        spec={PARALLEL_SPEC}
         value={settings.sideBySide === true}
         set={(on) => set({ sideBySide: on === true || undefined })}
       />

@@ -1,6 +1,6 @@
 /** The builder's palette of components, and the label that follows the pointer during a drag. */
 import { PALETTE, PART_FAMILIES, type Part } from '../../../builder/palette';
-import { addPart, dropSpotAt } from './actions';
+import { addComponent, dropSpotAt } from './actions';
 import styles from './builder.module.css';
 import { useBuilder } from './context';
 import { startDrag, usePointer } from './dragging';
@@ -9,14 +9,14 @@ import { PartIcon } from './part-icon';
 /** The components that can be added. A challenge may restrict them. */
 export function Palette() {
   const { limits } = useBuilder();
-  const offered = PALETTE.filter(({ id }) => limits?.offers.includes(id) ?? true);
+  const availableParts = PALETTE.filter(({ id }) => limits?.offers.includes(id) ?? true);
   return (
     <section className={styles.palette} aria-label="Components">
-      <p>{offered.length > 0 ? 'Click a component, or drag it in.' : 'No more components are available.'}</p>
-      {PART_FAMILIES.filter((family) => offered.some((part) => part.family === family)).map((family) => (
+      <p>{availableParts.length > 0 ? 'Click a component, or drag it in.' : 'No more components are available.'}</p>
+      {PART_FAMILIES.filter((family) => availableParts.some((part) => part.family === family)).map((family) => (
         <div key={family}>
           <h2>{family}</h2>
-          {offered
+          {availableParts
             .filter((part) => part.family === family)
             .map((part) => (
               <PaletteItem key={part.id} part={part} />
@@ -36,13 +36,13 @@ function PaletteItem({ part }: { part: Part }) {
       title={part.help}
       data-part={part.id}
       onClick={() => {
-        addPart(builder, part.id);
+        addComponent(builder, part.id);
       }}
       onPointerDown={(event) => {
         startDrag(event, {
-          carried: { title: part.title, part },
+          dragged: { title: part.title, part },
           onEnd: (point, current) => {
-            if (point) addPart(current, part.id, dropSpotAt(point));
+            if (point) addComponent(current, part.id, dropSpotAt(point));
           },
         });
       }}
@@ -62,11 +62,11 @@ function PaletteItem({ part }: { part: Part }) {
 
 /** The label of the component or card that is being dragged. */
 export function DragLabel() {
-  const { screen, carried } = usePointer();
-  if (!screen || !carried) return null;
+  const { screen, dragged } = usePointer();
+  if (!screen || !dragged) return null;
   return (
     <div className={styles.dragLabel} style={{ transform: `translate(${screen.x}px, ${screen.y}px)` }}>
-      <PartIcon part={carried.part} /> {carried.title}
+      <PartIcon part={dragged.part} /> {dragged.title}
     </div>
   );
 }

@@ -32,7 +32,7 @@ function settingsOf(node: ScenarioNode, limits: Limits | undefined, heading: str
   const all = Object.entries(params).filter(
     ([, spec]) => isRelevant(spec, valuesOf(kinds, node)) && !(spec.type === 'ref' && spec.port),
   );
-  const main =
+  const mainParams =
     partOf(node)?.main ??
     all
       .filter(([, { type }]) => type !== 'ref')
@@ -40,15 +40,15 @@ function settingsOf(node: ScenarioNode, limits: Limits | undefined, heading: str
       .map(([param]) => param);
   return all
     .map(([param, spec]) => {
-      const named = Object.entries(groups).find(([, names]) => names.includes(param))?.[0];
-      const above = params[conditionsOf(spec)[0]?.param ?? ''];
+      const declaredGroup = Object.entries(groups).find(([, names]) => names.includes(param))?.[0];
+      const controllingSpec = params[conditionsOf(spec)[0]?.param ?? ''];
       const group =
         heading ??
-        named ??
-        (above?.type === 'switch' && main.some((one) => params[one] === above) ? above.title : 'General');
+        declaredGroup ??
+        (controllingSpec?.type === 'switch' && mainParams.some((one) => params[one] === controllingSpec) ? controllingSpec.title : 'General');
       // Next to the number of servers, "Workers" alone could be mistaken for that number.
       const title = param === 'workers' ? `${spec.title} per ${unitOf(partOf(node))[0]}` : spec.title;
-      return { node, param, spec: { ...spec, title }, rank: main.indexOf(param), group };
+      return { node, param, spec: { ...spec, title }, rank: mainParams.indexOf(param), group };
     })
     .filter(
       ({ param, spec, rank }) =>
@@ -74,22 +74,22 @@ export function Params({ card }: { card: DrawnCard }) {
   const [guessed] = useState(() =>
     card.nodes.flatMap(({ kind, guessed = [] }) => guessed.map((param) => `${kind} ${param}`)),
   );
-  const others = settingsByKind.flat().filter(({ rank }) => rank < 0);
-  const rest = others.filter((one) => !guessed.includes(keyOf(one)));
+  const nonMain = settingsByKind.flat().filter(({ rank }) => rank < 0);
+  const advanced = nonMain.filter((one) => !guessed.includes(keyOf(one)));
   const main = [
     ...settingsByKind.flatMap((some) => some.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank)),
-    ...others.filter((one) => !rest.includes(one)),
+    ...nonMain.filter((one) => !advanced.includes(one)),
   ];
-  const wanted = search?.trim().toLowerCase() ?? '';
-  const found = (wanted ? settingsByKind.flat() : rest).filter(({ param, spec, group }) =>
-    `${param} ${spec.title} ${spec.help} ${group}`.toLowerCase().includes(wanted),
+  const query = search?.trim().toLowerCase() ?? '';
+  const matches = (query ? settingsByKind.flat() : advanced).filter(({ param, spec, group }) =>
+    `${param} ${spec.title} ${spec.help} ${group}`.toLowerCase().includes(query),
   );
   return (
     <section>
       {main.map((one) => (
         <Param key={keyOf(one)} {...one} />
       ))}
-      {rest.length > 0 && (
+      {advanced.length > 0 && (
         <Button
           aria-expanded={search !== null}
           onClick={({ currentTarget }) => {
@@ -99,7 +99,7 @@ export function Params({ card }: { card: DrawnCard }) {
             });
           }}
         >
-          {search === null ? `More settings (${rest.length})` : 'Fewer settings'}
+          {search === null ? `More settings (${advanced.length})` : 'Fewer settings'}
         </Button>
       )}
       {search !== null && (
@@ -115,24 +115,24 @@ export function Params({ card }: { card: DrawnCard }) {
               }}
             />
           </span>
-          {[...new Set(found.map(({ group }) => group))].map((title, _i, titles) => (
-            <details key={title} open={wanted !== '' || titles.length === 1}>
+          {[...new Set(matches.map(({ group }) => group))].map((title, _i, titles) => (
+            <details key={title} open={query !== '' || titles.length === 1}>
               <summary>{title}</summary>
-              {found
+              {matches
                 .filter(({ group }) => group === title)
                 .map((one) => (
-                  <Param key={keyOf(one)} {...one} explains />
+                  <Param key={keyOf(one)} {...one} showsHelp />
                 ))}
             </details>
           ))}
-          {found.length === 0 && <p>No setting has these words.</p>}
+          {matches.length === 0 && <p>No setting has these words.</p>}
         </>
       )}
     </section>
   );
 }
 
-function Param({ node, param, spec, explains }: Setting & { explains?: boolean }) {
+function Param({ node, param, spec, showsHelp }: Setting & { showsHelp?: boolean }) {
   const { scenario, limits, apply } = useBuilder();
   const values = valuesOf(kinds, node);
   const value = values[param] ?? spec.default;
@@ -146,13 +146,13 @@ function Param({ node, param, spec, explains }: Setting & { explains?: boolean }
       </div>
     );
   }
-  const other = nodesCalled(scenario, groupOf(node)).find(
+  const differingNode = nodesCalled(scenario, groupOf(node)).find(
     (one) => one.kind === node.kind && valuesOf(kinds, one)[param] !== value,
   );
-  const differs =
-    other && `${other.id} has ${String(valuesOf(kinds, other)[param]) || 'none'}. A new value holds for all.`;
+  const differenceNote =
+    differingNode && `${differingNode.id} has ${String(valuesOf(kinds, differingNode)[param]) || 'none'}. A new value holds for all.`;
   const note =
-    differs ?? adviceOn(spec, value, values)[0] ?? (explains || param === 'keys' ? spec.help : undefined);
+    differenceNote ?? adviceOn(spec, value, values)[0] ?? (showsHelp || param === 'keys' ? spec.help : undefined);
   const isGuess = nodesCalled(scenario, groupOf(node)).some((one) => isGuessed(one, param));
   return (
     <Field

@@ -4,7 +4,7 @@ import { routeOn, setRoute } from '../../../builder/routes';
 import { useBuilder } from './context';
 import { NumberField, TextField } from './fields';
 
-const SHARE = {
+const FRACTION_SPEC = {
   title: 'Fraction',
   help: 'The fraction of these requests that take the route. Fractions that add up to more than 100 % count as weights.',
   unit: '%',
@@ -17,7 +17,7 @@ export function RouteFields({ link }: { link: DrawnLink }) {
   const { scenario, apply } = useBuilder();
   const route = routeOn(scenario, link);
   if (!route) return null;
-  const set = (some: typeof route): string | null => apply(setRoute(scenario, link, some));
+  const set = (changes: typeof route): string | null => apply(setRoute(scenario, link, changes));
   return (
     <>
       <TextField
@@ -28,7 +28,7 @@ export function RouteFields({ link }: { link: DrawnLink }) {
         set={(text) => set({ only: text.match(/[^\s,]+/g) ?? undefined })}
       />
       <NumberField
-        spec={SHARE}
+        spec={FRACTION_SPEC}
         value={route.share && route.share * 100}
         placeholder="100"
         set={(value) => set({ share: value / 100 })}

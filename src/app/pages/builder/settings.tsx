@@ -14,7 +14,7 @@ import { choice } from '../../../kernel/params';
 import { LIMITS } from '../../../scenario/schema';
 import { COUNT } from '../../../scenario/types';
 import { IconButton } from '../../../ui/button';
-import { pasteParts, removeSelected } from './actions';
+import { pasteComponents, removeSelected } from './actions';
 import { select, useBuilder } from './context';
 import { Field, NumberField, TextField } from './fields';
 import { kinds } from '../../state/kinds';
@@ -49,7 +49,7 @@ export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
               label="Duplicate"
               icon={<CopyPlus size={16} />}
               onClick={() => {
-                pasteParts(builder, copy(builder.scenario, names));
+                pasteComponents(builder, copy(builder.scenario, names));
               }}
             />
             <IconButton
@@ -84,14 +84,14 @@ export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
 function CardSettings({ card }: { card: DrawnCard }) {
   const { scenario, limits, apply } = useBuilder();
   const { name, front, part, count } = card;
-  const [, many] = unitOf(part);
-  const trap = trapOf(kinds, scenario, name);
+  const [, pluralUnit] = unitOf(part);
+  const pitfall = trapOf(kinds, scenario, name);
   const isCountGuessed = card.nodes.some((node) => isGuessed(node, COUNT));
   const setName = (text: string): string | null => {
     const newName = text.replace(/\s+/g, '-');
-    const problem = apply(rename(kinds, scenario, name, newName));
-    if (problem === null) select(newName);
-    return problem;
+    const rejection = apply(rename(kinds, scenario, name, newName));
+    if (rejection === null) select(newName);
+    return rejection;
   };
   return (
     <>
@@ -100,7 +100,7 @@ function CardSettings({ card }: { card: DrawnCard }) {
         <section>
           <TextField title="Name" value={name} set={setName} />
           <NumberField
-            spec={{ ...COUNT_SPEC, title: many.charAt(0).toUpperCase() + many.slice(1) }}
+            spec={{ ...COUNT_SPEC, title: pluralUnit.charAt(0).toUpperCase() + pluralUnit.slice(1) }}
             value={count}
             confirm={isCountGuessed ? () => apply(confirmGuess(scenario, name, COUNT)) : undefined}
             set={(to) => apply(setCount(kinds, scenario, name, to))}
@@ -114,20 +114,20 @@ function CardSettings({ card }: { card: DrawnCard }) {
           />
         </section>
       )}
-      {trap && (
+      {pitfall && (
         <div className={styles.pitfall}>
           <p>
-            <TextWithCardLinks text={`${trap.says} ${trap.hint}`} />
+            <TextWithCardLinks text={`${pitfall.says} ${pitfall.hint}`} />
           </p>
-          <FixButtons finding={trap} />
+          <FixButtons finding={pitfall} />
         </div>
       )}
       {front.operations && (
         <section aria-label="Operations">
-          {Object.entries(front.operations).map(([title, ways]) => (
+          {Object.entries(front.operations).map(([title, variants]) => (
             <div key={title}>
               <h3>{title}</h3>
-              {sentencesOf(ways).map((sentence, i) => (
+              {sentencesOf(variants).map((sentence, i) => (
                 <p key={i}>{sentence}</p>
               ))}
             </div>
@@ -141,11 +141,11 @@ function CardSettings({ card }: { card: DrawnCard }) {
 
 function Zones({ card }: { card: DrawnCard }) {
   const { scenario, limits, apply } = useBuilder();
-  const own = zonesOf(scenario).filter((zone) => !ZONES.includes(zone));
-  const zones = limits?.zones ?? (own.length > 1 ? zonesOf(scenario) : [...own, ...ZONES]);
+  const customZones = zonesOf(scenario).filter((zone) => !ZONES.includes(zone));
+  const zones = limits?.zones ?? (customZones.length > 1 ? zonesOf(scenario) : [...customZones, ...ZONES]);
   const value = zonesOf(card).join(', ');
-  const spreads = zones.map((_zone, i) => zones.slice(0, i + 1).join(', '));
-  const options = [...new Set(['', ...zones, ...spreads, value])].map((one) => ({
+  const zoneCombinations = zones.map((_zone, i) => zones.slice(0, i + 1).join(', '));
+  const options = [...new Set(['', ...zones, ...zoneCombinations, value])].map((one) => ({
     value: one,
     title: one || 'none',
     help: '',

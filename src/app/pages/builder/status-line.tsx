@@ -4,7 +4,7 @@ import { cardsOf } from '../../../builder/cards';
 import { check } from '../../../builder/check';
 import type { Finding } from '../../../builder/finding';
 import { Button } from '../../../ui/button';
-import speaking from '../../features/narration/narration-bar.module.css';
+import narrationStyles from '../../features/narration/narration-bar.module.css';
 import { canLinkTo, mergeWarning, scrollToCard } from './actions';
 import styles from './builder.module.css';
 import { tryEdit, select, useBuilder, useInteraction } from './context';
@@ -12,20 +12,20 @@ import { kinds } from '../../state/kinds';
 
 /** A sentence in which each `{name}` becomes a button that selects that card. */
 export function TextWithCardLinks({ text }: { text: string }) {
-  return text.split(/[{}]/).map((piece, i) =>
+  return text.split(/[{}]/).map((segment, i) =>
     i % 2 === 0 ? (
-      piece
+      segment
     ) : (
       <button
         key={i}
         type="button"
-        className={speaking.ref}
+        className={narrationStyles.ref}
         onClick={() => {
-          select(piece);
-          scrollToCard(piece);
+          select(segment);
+          scrollToCard(segment);
         }}
       >
-        {piece}
+        {segment}
       </button>
     ),
   );
@@ -55,35 +55,35 @@ export interface RunOutcome {
 export function StatusLine({ outcome }: { outcome: RunOutcome | undefined }) {
   const { scenario } = useBuilder();
   const finding = useMemo(() => check(kinds, scenario), [scenario]);
-  const { message: told, linking } = useInteraction();
+  const { message: editMessage, linking } = useInteraction();
   const hasLinkTarget = linking && cardsOf(scenario).some((card) => canLinkTo(scenario, linking, card));
   const mergeText =
     linking &&
     cardsOf(scenario)
       .map((card) => mergeWarning(scenario, linking, card))
       .find(Boolean);
-  const shown =
+  const shownOutcome =
     outcome?.says && (outcome.isFirst || ['overload', 'ready'].includes(finding.about)) && outcome;
-  const [says, hint] = shown
-    ? [shown.says, shown.hint]
+  const [says, hint] = shownOutcome
+    ? [shownOutcome.says, shownOutcome.hint]
     : [<TextWithCardLinks text={finding.says} />, <TextWithCardLinks text={finding.hint} />];
-  const [first, second] = linking
+  const [mainText, hintText] = linking
     ? [
         `A link ${linking.port === null ? 'to' : 'from'} ${linking.card}.`,
         hasLinkTarget
           ? `Choose one of the marked components. ${mergeText ?? ''}`
           : 'No component fits this port yet. Add one first.',
       ]
-    : told
-      ? [told.text, told.isRejection ? '' : says]
+    : editMessage
+      ? [editMessage.text, editMessage.isRejection ? '' : says]
       : [says, hint];
   return (
     <section className={styles.statusLine} aria-label="What the drawing needs">
       <p role="status">
-        <span data-rejected={told?.isRejection}>{first}</span> <span className={speaking.try}>{second}</span>
+        <span data-rejected={editMessage?.isRejection}>{mainText}</span> <span className={narrationStyles.try}>{hintText}</span>
       </p>
-      <div className={speaking.buttons}>
-        {linking || told?.isRejection ? (
+      <div className={narrationStyles.buttons}>
+        {linking || editMessage?.isRejection ? (
           <Button
             onClick={() => {
               useInteraction.setState({ linking: null, message: null });
@@ -93,7 +93,7 @@ export function StatusLine({ outcome }: { outcome: RunOutcome | undefined }) {
           </Button>
         ) : (
           <>
-            {!shown && <FixButtons finding={finding} />}
+            {!shownOutcome && <FixButtons finding={finding} />}
             {outcome?.button}
           </>
         )}

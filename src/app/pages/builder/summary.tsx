@@ -12,9 +12,9 @@ import { NumberField } from './fields';
 import { kinds } from '../../state/kinds';
 import styles from './settings.module.css';
 
-const SHOWN_LOADS = 6;
-const PRICE = { help: 'For each server, in a month.', unit: '€', min: 0, max: 1_000_000 };
-const ZONE_DELAY = {
+const MAX_LOAD_ROWS = 6;
+const PRICE_SPEC = { help: 'For each server, in a month.', unit: '€', min: 0, max: 1_000_000 };
+const ZONE_LATENCY_SPEC = {
   title: 'Latency between zones',
   help: 'It is added to each link from one zone to another.',
   unit: 'ms',
@@ -22,7 +22,7 @@ const ZONE_DELAY = {
   max: 600_000,
 };
 
-const KEYS = [
+const SHORTCUTS = [
   ['Enter', 'on a port, then on a component: a link'],
   ['Arrows', 'to the next component; with Shift it moves'],
   ['F2', 'name and settings'],
@@ -34,7 +34,7 @@ const KEYS = [
 export function Summary() {
   const { scenario, apply } = useBuilder();
   const { prices, zoneLatencyMs = 0 } = scenario;
-  const loads = loadsOf(kinds, scenario).slice(0, SHOWN_LOADS);
+  const loads = loadsOf(kinds, scenario).slice(0, MAX_LOAD_ROWS);
   return (
     <section className={styles.panel} aria-label="Load and cost">
       <section>
@@ -49,7 +49,7 @@ export function Summary() {
           {PALETTE.filter(({ family }) => family).map(({ id, title, price }) => (
             <NumberField
               key={id}
-              spec={{ ...PRICE, title }}
+              spec={{ ...PRICE_SPEC, title }}
               value={prices?.[id] ?? price}
               set={(to) => apply({ ok: true, value: { ...scenario, prices: { ...prices, [id]: to } } })}
             />
@@ -83,7 +83,7 @@ export function Summary() {
       {zonesOf(scenario).length > 1 && (
         <section>
           <NumberField
-            spec={ZONE_DELAY}
+            spec={ZONE_LATENCY_SPEC}
             value={zoneLatencyMs}
             set={(to) => apply({ ok: true, value: { ...scenario, zoneLatencyMs: to } })}
           />
@@ -92,9 +92,9 @@ export function Summary() {
       <section>
         <details>
           <summary>Keyboard shortcuts</summary>
-          {KEYS.map(([key, does]) => (
+          {SHORTCUTS.map(([key, description]) => (
             <p key={key}>
-              <b>{key}</b> {does}
+              <b>{key}</b> {description}
             </p>
           ))}
         </details>

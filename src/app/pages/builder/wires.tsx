@@ -26,24 +26,24 @@ function labelsOf(scenario: Scenario, link: DrawnLink): string[] {
   ].filter((word) => typeof word === 'string');
 }
 
-const choose = (link: DrawnLink) => (): void => {
+const selectLink = (link: DrawnLink) => (): void => {
   resetInteraction({ link });
 };
 
 interface Props {
   layout: Layout;
-  chosen: DrawnLink | undefined;
+  selected: DrawnLink | undefined;
 }
 
-export function Wires({ layout, chosen }: Props) {
+export function Wires({ layout, selected }: Props) {
   return (
     <svg className={styles.wires} aria-hidden="true">
       {layout.links.map(({ link, path }) => (
         <g
           key={keyOf(link)}
           data-type={link.type}
-          data-chosen={link === chosen || undefined}
-          onClick={choose(link)}
+          data-chosen={link === selected || undefined}
+          onClick={selectLink(link)}
         >
           <path d={path} />
           <path d={path} />
@@ -54,7 +54,7 @@ export function Wires({ layout, chosen }: Props) {
 }
 
 /** A button on each link, which opens its bar. */
-export function Handles({ layout, chosen }: Props) {
+export function Handles({ layout, selected }: Props) {
   const { scenario } = useBuilder();
   return layout.links.map(({ link, middle }) => {
     const labels = labelsOf(scenario, link);
@@ -66,8 +66,8 @@ export function Handles({ layout, chosen }: Props) {
         style={{ left: middle.x, top: middle.y }}
         title={labels.join(', ') || 'Settings of this link'}
         aria-label={[`Link from ${link.from} to ${link.to}`, ...labels].join(', ')}
-        aria-expanded={link === chosen}
-        onClick={choose(link)}
+        aria-expanded={link === selected}
+        onClick={selectLink(link)}
       >
         {/* Two lines fit between two cards. */}
         <span>{labels.at(0)?.replace('timeout ', 'timeout\n')}</span>
@@ -78,14 +78,14 @@ export function Handles({ layout, chosen }: Props) {
 
 /** What follows the pointer: the link that is being drawn, or the place where a card would go. */
 export function Preview({ layout }: { layout: Layout }) {
-  const { point, carried } = usePointer();
-  const linking = useInteraction((doing) => doing.linking);
-  const mark = point && carried && spotAt(layout, point).mark;
-  if (mark)
+  const { point, dragged } = usePointer();
+  const linking = useInteraction((interaction) => interaction.linking);
+  const dropIndicator = point && dragged && spotAt(layout, point).mark;
+  if (dropIndicator)
     return (
       <div
         className={styles.dropIndicator}
-        style={{ translate: `${mark.x}px ${mark.y}px`, width: mark.width, height: mark.height }}
+        style={{ translate: `${dropIndicator.x}px ${dropIndicator.y}px`, width: dropIndicator.width, height: dropIndicator.height }}
       />
     );
   const card = layout.cards.find((one) => one.card.name === linking?.card);

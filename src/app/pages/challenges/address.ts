@@ -20,21 +20,21 @@ export interface ChallengeRoute {
 }
 
 export async function parseChallengeRoute(path: string): Promise<Checked<ChallengeRoute>> {
-  const reject = (why: string): Checked<never> => ({
+  const reject = (reason: string): Checked<never> => ({
     ok: false,
-    problem: `The link was not opened: ${why}`,
+    problem: `The link was not opened: ${reason}`,
   });
   const { guide, result } = findLinks(`#${path}`).links[0] ?? {};
   const linkedChallenge = guide && typeof guide === 'object' ? await readChallengeLink(guide) : null;
   const submitted = result ? await readDesignResult(result) : null;
   if (linkedChallenge?.ok === false) return reject(linkedChallenge.problem);
   if (submitted?.ok === false) return reject(submitted.problem);
-  const name = submitted?.value.mark ?? /^\/challenges\/([\w-]*)/.exec(path)?.[1] ?? '';
+  const challengeId = submitted?.value.mark ?? /^\/challenges\/([\w-]*)/.exec(path)?.[1] ?? '';
   const challenge =
-    linkedChallenge?.value ?? CHALLENGES.find(({ id }, i) => id === name || String(i + 1) === name);
+    linkedChallenge?.value ?? CHALLENGES.find(({ id }, i) => id === challengeId || String(i + 1) === challengeId);
   if (!challenge)
-    return reject(`there is no challenge called “${name.slice(0, 40)}”. Pick one from the list.`);
-  if (submitted && name !== markOf(challenge)) return reject('its design belongs to another challenge.');
+    return reject(`there is no challenge called “${challengeId.slice(0, 40)}”. Pick one from the list.`);
+  if (submitted && challengeId !== markOf(challenge)) return reject('its design belongs to another challenge.');
   const guest = submitted?.value ?? (path.endsWith('/reference') && challenge.reference ? 'reference' : null);
   return { ok: true, value: { challenge, home: await challengePath(challenge), guest } };
 }

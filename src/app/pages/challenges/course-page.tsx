@@ -2,7 +2,7 @@
 import { Check } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
 import { Link } from 'wouter';
-import { StorageNote } from '../../features/backup/work-note';
+import { StorageNote } from '../../features/backup/storage-note';
 import { FileDrop } from '../../features/commands/file-drop';
 import page from '../class/class.module.css';
 import { BrandMark } from '../shell/brand-mark';
@@ -21,19 +21,19 @@ interface Entry {
 
 interface Props {
   title: string;
-  lead: string;
+  intro: string;
   /** An error message, such as why a link was not opened. */
   problem?: string;
   entries: readonly Entry[];
   /** The hint shown while a file is dragged over the page. */
-  drop: string;
+  dropHint: string;
   /** Below the list. */
   children: ReactNode;
 }
 
 /** A numbered list of things to pass: the challenges, or the exercises. */
-export function CoursePage({ title, lead, problem, entries, drop, children }: Props) {
-  const open = entries.filter(({ isPassed }) => !isPassed);
+export function CoursePage({ title, intro, problem, entries, dropHint, children }: Props) {
+  const unpassed = entries.filter(({ isPassed }) => !isPassed);
   useEffect(() => {
     document.title = `${title} · Faultline`;
   }, [title]);
@@ -53,27 +53,27 @@ export function CoursePage({ title, lead, problem, entries, drop, children }: Pr
           </div>
         )}
         <p className={styles.lead}>
-          {lead}{' '}
+          {intro}{' '}
           <b>
-            {entries.length - open.length} of {entries.length} passed.
+            {entries.length - unpassed.length} of {entries.length} passed.
           </b>
         </p>
         <ol className={styles.list}>
-          {entries.map((one, i) => (
-            <li key={one.href}>
+          {entries.map((entry, i) => (
+            <li key={entry.href}>
               <Link
-                href={one.href}
-                data-next={one === open[0] || undefined}
-                data-passed={one.isPassed || undefined}
+                href={entry.href}
+                data-next={entry === unpassed[0] || undefined}
+                data-passed={entry.isPassed || undefined}
               >
                 <span className={styles.number}>
-                  {one.isPassed ? <Check size={16} aria-hidden="true" /> : i + 1}
+                  {entry.isPassed ? <Check size={16} aria-hidden="true" /> : i + 1}
                 </span>
-                <h2>{one.title}</h2>
-                <p>{one.summary}</p>
+                <h2>{entry.title}</h2>
+                <p>{entry.summary}</p>
                 <small>
-                  {one.note}
-                  {!one.isPassed && (one.isBegun ? ' · begun' : one === open[0] && ' · start here')}
+                  {entry.note}
+                  {!entry.isPassed && (entry.isBegun ? ' · begun' : entry === unpassed[0] && ' · start here')}
                 </small>
               </Link>
             </li>
@@ -82,7 +82,7 @@ export function CoursePage({ title, lead, problem, entries, drop, children }: Pr
         <div className={styles.row}>{children}</div>
         <StorageNote />
       </main>
-      <FileDrop says={drop} />
+      <FileDrop says={dropHint} />
       <Notices />
     </div>
   );

@@ -4,13 +4,13 @@ import { FileDrop } from '../../features/commands/file-drop';
 import { loadAndRun } from '../../state/loading/on-demand';
 
 function openDroppedFiles(files: readonly File[]): void {
-  const page = location.hash;
+  const hashAtDrop = location.hash;
   void loadAndRun(
     'The code that opens files',
     () => import('../../features/commands/scenario-file'),
     ({ openOnChallengePage: openAtChallenge }) =>
       openAtChallenge(files, (design) => {
-        if (location.hash === page) useMountedCanvas.getState().picture?.desk.replace(design);
+        if (location.hash === hashAtDrop) useMountedCanvas.getState().mounted?.builder.replace(design);
       }),
     `${files[0]?.name ?? 'The file'} could not be opened.`,
   );

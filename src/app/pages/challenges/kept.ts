@@ -36,8 +36,8 @@ export function loadChallengeProgress(challenge: Challenge): ChallengeProgress {
 }
 
 export function saveChallengeProgress(challenge: Challenge, change: Partial<ChallengeProgress>): void {
-  const name = storageKeyOf(challenge);
-  saveFields(name, STORAGE_FORMAT, { ...loadFields(name, STORAGE_FORMAT), ...change });
+  const storageKey = storageKeyOf(challenge);
+  saveFields(storageKey, STORAGE_FORMAT, { ...loadFields(storageKey, STORAGE_FORMAT), ...change });
 }
 
 /**
@@ -50,12 +50,12 @@ export function watchChallengeProgress(
   field: keyof ChallengeProgress,
   onChange: (progress: ChallengeProgress) => void,
 ): () => void {
-  const name = storageKeyOf(challenge);
+  const storageKey = storageKeyOf(challenge);
   const fieldIn = (text: string | null): string | undefined => {
     const read = parseVersioned(text ?? '', STORAGE_FORMAT);
     return read.ok ? JSON.stringify(read.value[field]) : undefined;
   };
-  return watchStorage(name, ({ key, oldValue, newValue }) => {
-    if (key === name && fieldIn(oldValue) !== fieldIn(newValue)) onChange(loadChallengeProgress(challenge));
+  return watchStorage(storageKey, ({ key, oldValue, newValue }) => {
+    if (key === storageKey && fieldIn(oldValue) !== fieldIn(newValue)) onChange(loadChallengeProgress(challenge));
   });
 }

@@ -26,10 +26,10 @@ export function ChallengeList({ problem }: { problem?: string }) {
   return (
     <CoursePage
       title="Challenges"
-      lead="Draw a system that meets the targets within the budget. Then we try to break it, thirty times."
+      intro="Draw a system that meets the targets within the budget. Then we try to break it, thirty times."
       problem={problem}
       entries={entries}
-      drop="Drop the file of a challenge"
+      dropHint="Drop the file of a challenge"
     >
       <p>
         To make your own, run <Link href="/build">a system</Link>, break it, and choose <i>Share</i>, then{' '}

@@ -27,13 +27,13 @@ export function outcomeOf(
       : toOutcome('Trying the design…', '');
   if (verdict.passes)
     return toOutcome(verdictWords(verdict), `It costs ${euros(verdict.cost)} a month.`, true);
-  const [reason, next = ''] = reasonsOf(challenge, verdict);
+  const [reason, nextReason = ''] = reasonsOf(challenge, verdict);
   if (reason === undefined)
     return toOutcome(
       'All targets are met in a first round.',
       `Press “Check my design” to play all ${SEEDS}.`,
     );
-  const isOfTarget = reasonsOf(challenge, { ...verdict, targets: [] }).length === 0;
+  const missesOnlyTargets = reasonsOf(challenge, { ...verdict, targets: [] }).length === 0;
   const cause = verdict.targets.map(({ worst }) => worst?.miss?.cause).find(Boolean);
-  return toOutcome(reason, isOfTarget ? (cause ?? 'Press “Watch it go wrong” to see why.') : next);
+  return toOutcome(reason, missesOnlyTargets ? (cause ?? 'Press “Watch it go wrong” to see why.') : nextReason);
 }

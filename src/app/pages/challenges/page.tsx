@@ -11,22 +11,22 @@ const Solving = lazyComponent('The challenge', async () => (await import('./solv
 
 export function ChallengesPage() {
   const [path] = useLocation();
-  const [read, setRead] = useState<{ path: string; asked: Checked<ChallengeRoute> }>();
+  const [parsed, setParsed] = useState<{ path: string; route: Checked<ChallengeRoute> }>();
   useEffect(() => {
     let isNewest = true;
     void parseChallengeRoute(path).then((route) => {
-      if (isNewest) setRead({ path, asked: route });
+      if (isNewest) setParsed({ path, route });
     });
     return () => {
       isNewest = false;
     };
   }, [path]);
   if (/^\/challenges\/?$/.test(path)) return <ChallengeList />;
-  if (read?.path !== path) return null;
-  if (!read.asked.ok) return <ChallengeList problem={read.asked.problem} />;
+  if (parsed?.path !== path) return null;
+  if (!parsed.route.ok) return <ChallengeList problem={parsed.route.problem} />;
   return (
     <TipProvider>
-      <Solving key={path} {...read.asked.value} />
+      <Solving key={path} {...parsed.route.value} />
     </TipProvider>
   );
 }

@@ -39,21 +39,21 @@ interface PanelProps {
 export function Panel(props: PanelProps) {
   const { challenge, home, design, judging, watch, children } = props;
   const { title, brief, task, trials, targets, rules, budget, untilSec, hints, reference } = challenge;
-  const [shown, setShown] = useState(() => loadChallengeProgress(challenge).hints);
+  const [hintCount, setHintCount] = useState(() => loadChallengeProgress(challenge).hints);
   useEffect(
     () =>
-      watchChallengeProgress(challenge, 'hints', (kept) => {
-        setShown(kept.hints);
+      watchChallengeProgress(challenge, 'hints', (progress) => {
+        setHintCount(progress.hints);
       }),
     [challenge],
   );
   const measuredVerdict = judging.verdict?.seeds ? judging.verdict : null;
-  const all = targets.length + rules.length + 1;
-  const place = CHALLENGES.indexOf(challenge) + 1;
+  const criteriaCount = targets.length + rules.length + 1;
+  const challengeNumber = CHALLENGES.indexOf(challenge) + 1;
   const lastHint = useRef<HTMLParagraphElement>(null);
   const showNextHint = (): void => {
-    setShown(shown + 1);
-    saveChallengeProgress(challenge, { hints: shown + 1 });
+    setHintCount(hintCount + 1);
+    saveChallengeProgress(challenge, { hints: hintCount + 1 });
     requestAnimationFrame(() => lastHint.current?.scrollIntoView({ block: 'center' }));
   };
   return (
@@ -61,13 +61,13 @@ export function Panel(props: PanelProps) {
       <Scroller>
         <header>
           <p className={styles.row}>
-            <span>Challenge{place > 0 && ` ${place} of ${CHALLENGES.length}`}</span>
+            <span>Challenge{challengeNumber > 0 && ` ${challengeNumber} of ${CHALLENGES.length}`}</span>
             {measuredVerdict && !measuredVerdict.broken.stored && (
               <span>
                 {measuredVerdict.passes
-                  ? all
-                  : Math.max(0, all - reasonsOf(challenge, measuredVerdict).length)}{' '}
-                of {all} met
+                  ? criteriaCount
+                  : Math.max(0, criteriaCount - reasonsOf(challenge, measuredVerdict).length)}{' '}
+                of {criteriaCount} met
               </span>
             )}
           </p>
@@ -92,7 +92,7 @@ export function Panel(props: PanelProps) {
             <p key={note}>{note}</p>
           ))}
           <div aria-live="polite" className={styles.hints}>
-            {hints.slice(0, shown).map((text, i) => (
+            {hints.slice(0, hintCount).map((text, i) => (
               <p key={i} ref={lastHint}>
                 <b>Hint {i + 1}.</b> {withNonBreakingUnits(text)}
               </p>
@@ -102,13 +102,13 @@ export function Panel(props: PanelProps) {
             {children}
             {reference &&
               !measuredVerdict?.passes &&
-              ((hints.length > 0 && shown >= hints.length) ||
+              ((hints.length > 0 && hintCount >= hints.length) ||
                 loadChallengeProgress(challenge).best !== null) && <ReferenceButton home={home} />}
           </div>
         </section>
       </Scroller>
       <PanelFooter {...props}>
-        {shown < hints.length && !measuredVerdict?.passes && (
+        {hintCount < hints.length && !measuredVerdict?.passes && (
           <Button onClick={showNextHint}>
             <Lightbulb size={14} aria-hidden="true" /> Hint
           </Button>
@@ -119,11 +119,11 @@ export function Panel(props: PanelProps) {
 }
 
 function PanelFooter({ judging: { verdict, isDone }, isWhole, button, children }: PanelProps) {
-  const final = isWhole && isDone ? verdict : null;
+  const finalVerdict = isWhole && isDone ? verdict : null;
   return (
     <footer>
-      <p role="status" className={final ? (final.passes ? styles.good : styles.bad) : undefined}>
-        {final ? [verdictWords(final), ...final.problems.slice(0, 3)].join(' ') : CHECK_DESCRIPTION}
+      <p role="status" className={finalVerdict ? (finalVerdict.passes ? styles.good : styles.bad) : undefined}>
+        {finalVerdict ? [verdictWords(finalVerdict), ...finalVerdict.problems.slice(0, 3)].join(' ') : CHECK_DESCRIPTION}
       </p>
       {isWhole && !isDone && (
         <progress aria-label="Rounds that were played" max={SEEDS} value={verdict?.seeds ?? 0} />
@@ -142,8 +142,8 @@ interface MainProps extends Pick<PanelProps, 'challenge' | 'judging' | 'isWhole'
 }
 
 export function MainButton({ challenge, judging: { verdict, isDone }, isWhole, check, stop }: MainProps) {
-  const place = CHALLENGES.indexOf(challenge);
-  const next = place < 0 ? undefined : CHALLENGES[place + 1];
+  const index = CHALLENGES.indexOf(challenge);
+  const next = index < 0 ? undefined : CHALLENGES[index + 1];
   const isBusy = isWhole && !isDone;
   const goToNext = (): void => {
     navigate(`/challenges/${next?.id ?? ''}`);
@@ -191,13 +191,13 @@ function PassedSummary({
     [challenge, verdict],
   );
   const design = useMemo(() => {
-    const made = challenge.reference && designOf(kinds, challenge, challenge.reference);
-    return made?.ok ? made.value : null;
+    const built = challenge.reference && designOf(kinds, challenge, challenge.reference);
+    return built?.ok ? built.value : null;
   }, [challenge]);
   // The cost of a system with spare members depends on when they run, so it has to be measured.
-  const varies = design?.nodes.some(({ present }) => present === false);
-  const measured = useVerdict(challenge, varies ? design : null, SEEDS).verdict?.cost;
-  const cost = design && !varies ? costOf(design) : measured;
+  const hasVariableCost = design?.nodes.some(({ present }) => present === false);
+  const measuredCost = useVerdict(challenge, hasVariableCost ? design : null, SEEDS).verdict?.cost;
+  const cost = design && !hasVariableCost ? costOf(design) : measuredCost;
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     section.current?.scrollIntoView({ block: 'nearest' });

@@ -21,7 +21,7 @@ import { useMedia } from '../../../ui/use-media';
 import type { ChallengeRoute } from './address';
 import styles from './challenges.module.css';
 import { DesignDrop } from './design-drop';
-import { HandIn } from './hand-in';
+import { SubmitDesign } from './submit-design';
 import { useVerdict } from '../../state/run/judge-challenge';
 import { watchChallengeProgress, saveChallengeProgress, loadChallengeProgress } from './kept';
 import { ChallengeList } from './list';
@@ -84,14 +84,14 @@ function ViewedDesignBanner({
 }
 
 function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { start: Scenario }) {
-  const [path, go] = useLocation();
+  const [path, navigateTo] = useLocation();
   const [design, setDesign] = useState(() =>
     guest === 'reference' ? start : (guest?.design ?? loadChallengeProgress(challenge).design ?? start),
   );
   /** The design for which the full check was requested. Any other design is checked with one seed. */
-  const [checked, setChecked] = useState<Scenario | null>(guest && design);
+  const [checkedDesign, setCheckedDesign] = useState<Scenario | null>(guest && design);
   const id = `challenge ${guest ? path : markOf(challenge)}`;
-  const isWhole = checked === design;
+  const isWhole = checkedDesign === design;
   const judging = useVerdict(challenge, design, isWhole ? SEEDS : 1);
   const { verdict } = judging;
   const isWide = useMedia(WIDE_SCREEN);
@@ -104,8 +104,8 @@ function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { 
   }, [challenge, verdict, guest]);
   useEffect(
     () =>
-      watchChallengeProgress(challenge, 'design', (kept) => {
-        if (kept.design && !guest) setDesign(kept.design);
+      watchChallengeProgress(challenge, 'design', (progress) => {
+        if (progress.design && !guest) setDesign(progress.design);
       }),
     [challenge, guest],
   );
@@ -120,23 +120,23 @@ function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { 
     // If the workers failed, a copy of the design makes the check start again.
     const next = judging.failure === null ? design : { ...design };
     setDesign(next);
-    setChecked(next);
+    setCheckedDesign(next);
   };
   const watch = (run: TrialRun | null | undefined, atSec: number): void => {
-    const take = (fixed: Scenario): void => {
+    const acceptFix = (fixed: Scenario): void => {
       recordExternalEdit(id, design, fixed);
       change(fixed);
     };
     // A submitted or reference design is not saved, so it accepts no fixes.
     const isHinted = !guest && loadChallengeProgress(challenge).hints >= challenge.hints.length;
-    openDesignRun(verdict?.scenario ?? design, run, atSec, path, { limits: challenge, isHinted, take });
+    openDesignRun(verdict?.scenario ?? design, run, atSec, path, { limits: challenge, isHinted, take: acceptFix });
   };
   const stop = (): void => {
-    setChecked(null);
+    setCheckedDesign(null);
   };
   const button = <MainButton {...{ challenge, judging, isWhole, check, stop }} />;
   const goHome = (): void => {
-    go(home);
+    navigateTo(home);
   };
   const banner = guest && <ViewedDesignBanner guest={guest} onLeave={goHome} />;
   return (
@@ -167,7 +167,7 @@ function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { 
         outcome={{ ...outcomeOf(challenge, judging, isWhole), button: !isWide && button }}
         panel={
           <Panel {...{ challenge, home, design, judging, isWhole, watch }} button={isWide && button}>
-            {!guest && <HandIn challenge={challenge} design={design} />}
+            {!guest && <SubmitDesign challenge={challenge} design={design} />}
             {!guest && (
               <Button
                 look="ghost"

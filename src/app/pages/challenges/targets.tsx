@@ -16,11 +16,11 @@ interface Props {
   verdict: ChallengeVerdict | null;
 }
 
-const toneOf = (isMet: boolean | null) => (isMet === null ? undefined : isMet ? styles.good : styles.bad);
+const statusClassOf = (isMet: boolean | null) => (isMet === null ? undefined : isMet ? styles.good : styles.bad);
 
 function StatusIcon({ isMet }: { isMet: boolean | null }) {
   const [Icon, label] = isMet === null ? [Minus, 'Not measured'] : isMet ? [Check, 'Met'] : [X, 'Missed'];
-  return <Icon size={14} role="img" aria-label={label} className={toneOf(isMet)} />;
+  return <Icon size={14} role="img" aria-label={label} className={statusClassOf(isMet)} />;
 }
 
 export function Targets({ challenge, verdict, watch }: Props & { watch: WatchRun }) {
@@ -33,7 +33,7 @@ export function Targets({ challenge, verdict, watch }: Props & { watch: WatchRun
     return (
       <section key={i}>
         <h3>{withNonBreakingUnits([target.says, spanWords(target)].filter(Boolean).join(', '))}</h3>
-        <p className={classes(styles.bigNumber, toneOf(worst && !miss))}>
+        <p className={classes(styles.bigNumber, statusClassOf(worst && !miss))}>
           <strong>{worst ? (worst.value === null ? '–' : numberWords(target, worst.value)) : '?'}</strong>{' '}
           {worst?.value === null ? 'no responses' : unitOf(target)} {worst && <StatusIcon isMet={!miss} />}
         </p>
@@ -81,7 +81,7 @@ export function Targets({ challenge, verdict, watch }: Props & { watch: WatchRun
 /** The cost against the budget, for the top bar, where it is always visible. */
 export function Cost({ cost, budget }: { cost: number; budget: number }) {
   return (
-    <span className={classes(styles.cost, toneOf(cost <= budget))}>
+    <span className={classes(styles.cost, statusClassOf(cost <= budget))}>
       {euros(cost)} of {euros(budget)}
     </span>
   );
@@ -91,7 +91,7 @@ export function Budget({ cost, budget }: { cost: number; budget: number }) {
   return (
     <section>
       <h3>At most {euros(budget)} a month</h3>
-      <div className={toneOf(cost <= budget)}>
+      <div className={statusClassOf(cost <= budget)}>
         <div className={styles.row}>
           <span className={styles.bigNumber}>
             <strong>{cost.toLocaleString('en')}</strong> €

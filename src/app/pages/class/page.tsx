@@ -16,14 +16,14 @@ import { BrandMark } from '../shell/brand-mark';
 import { Notices } from '../shell/notices';
 import { ThemeButton } from '../shell/theme-button';
 import styles from './class.module.css';
-import { useGrading } from './read';
+import { useGrading } from './use-grading';
 import { useClass } from '../../state/class';
 import { Table } from './table';
 
 export function ClassPage() {
   const { text, files } = useClass();
   const { tables, unread, notes, done } = useGrading(text, files);
-  const results = tables.reduce((sum, { rows }) => sum + rows.length, 0);
+  const resultCount = tables.reduce((sum, { rows }) => sum + rows.length, 0);
   useEffect(() => {
     document.title = 'Results of a class · Faultline';
   }, []);
@@ -38,7 +38,7 @@ export function ClassPage() {
       <main className={styles.main}>
         <h1>Teach a class</h1>
         <div className={styles.steps}>
-          <SetTask />
+          <AssignmentForm />
           <ResultsInput />
         </div>
         <p role="status" className={styles.status}>
@@ -47,9 +47,9 @@ export function ClassPage() {
               <progress aria-label="Judged so far" value={done} /> Running each result again…
             </>
           )}
-          {done === null && results + unread.length > 0 && (
+          {done === null && resultCount + unread.length > 0 && (
             <>
-              {counted(results, 'result')} read
+              {counted(resultCount, 'result')} read
               {tables.length > 1 && `, of ${tables.length} different guides`}.{' '}
               {unread.length > 0 && <b className={styles.bad}>{unread.length} not read.</b>} {notes.join(' ')}
             </>
@@ -86,7 +86,7 @@ function openGuideEditor(): void {
   );
 }
 
-function SetTask() {
+function AssignmentForm() {
   const [lab, setLab] = useState('load-balancing');
   return (
     <section>
@@ -156,7 +156,7 @@ function OutageTask() {
 
 function ResultsInput() {
   const { text, files } = useClass();
-  const field = useRef<HTMLInputElement>(null);
+  const fileInput = useRef<HTMLInputElement>(null);
   return (
     <section>
       <h2>2. Read the results</h2>
@@ -173,7 +173,7 @@ function ResultsInput() {
       />
       <div className={styles.row}>
         <input
-          ref={field}
+          ref={fileInput}
           type="file"
           multiple
           hidden
@@ -182,7 +182,7 @@ function ResultsInput() {
             currentTarget.value = '';
           }}
         />
-        <Button onClick={() => field.current?.click()}>
+        <Button onClick={() => fileInput.current?.click()}>
           <FileUp size={14} aria-hidden="true" /> Choose files…
         </Button>
         <p>

@@ -11,19 +11,19 @@ import { saveBlob } from '../../../ui/save-file';
 import styles from './class.module.css';
 
 const ICONS = { good: Check, bad: X, skipped: Minus };
-const OUTCOMES = { good: 'One point', bad: 'No point', skipped: 'Left out' };
+const OUTCOME_LABELS = { good: 'One point', bad: 'No point', skipped: 'Left out' };
 
 export function Table({ table }: { table: ClassTable }) {
   const { title, columns, rows, students, findings, remarks } = table;
   /** The sort order: by the column with this index, by total `points`, or by name (null). */
   const [order, setOrder] = useState<number | 'points' | null>(null);
-  const rank = (row: Row): number =>
+  const sortValue = (row: Row): number =>
     order === null
       ? 0
       : order === 'points'
         ? row.points
         : Number(!row.isReplaced && row.cells[order]?.outcome === 'good');
-  const sortButton = (by: typeof order, words: string) => (
+  const sortButton = (by: typeof order, label: string) => (
     <button
       type="button"
       title="Sort by this column"
@@ -31,7 +31,7 @@ export function Table({ table }: { table: ClassTable }) {
         setOrder(by);
       }}
     >
-      {words}
+      {label}
       <span aria-hidden="true">{order === by && ' ↓'}</span>
     </button>
   );
@@ -87,7 +87,7 @@ export function Table({ table }: { table: ClassTable }) {
           </thead>
           <tbody>
             {rows
-              .toSorted((a, b) => rank(b) - rank(a))
+              .toSorted((a, b) => sortValue(b) - sortValue(a))
               .map((row) => (
                 <StudentRow key={rows.indexOf(row)} row={row} />
               ))}
@@ -99,15 +99,15 @@ export function Table({ table }: { table: ClassTable }) {
 }
 
 function StudentRow({ row: { name, atSec, place, path, points, cells, isReplaced } }: { row: Row }) {
-  const shown = <bdi>{name || 'No name'}</bdi>;
+  const nameElement = <bdi>{name || 'No name'}</bdi>;
   return (
     <tr className={classes(isReplaced && styles.replaced)}>
       <th scope="row">
         {path === null ? (
-          shown
+          nameElement
         ) : (
           <a href={`#${path}`} target="_blank" rel="noreferrer" title="Open this result in a new tab">
-            {shown}
+            {nameElement}
           </a>
         )}
         {name === '' && <small>{place}</small>}
@@ -129,7 +129,7 @@ function ResultCell({ cell: { outcome, says, knobs } }: { cell: Cell }) {
   return (
     <td>
       <span className={classes(styles.outcome, outcome !== 'skipped' && styles[outcome])}>
-        <Icon size={16} role="img" aria-label={OUTCOMES[outcome]} /> {says}
+        <Icon size={16} role="img" aria-label={OUTCOME_LABELS[outcome]} /> {says}
       </span>
       {knobs !== '' && <small>{knobs}</small>}
     </td>

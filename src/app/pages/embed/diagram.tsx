@@ -6,14 +6,14 @@ import { ActionMenu } from '../../diagram/canvas/action-menu';
 import { ChosenMessage } from '../../diagram/canvas/letter';
 import { useSize } from '../../../ui/use-size';
 import { ErrorGuard } from '../../state/loading/guard';
-import { LoadError } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/load-error';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
-import { useOpeningCards } from '../../views/opening';
+import { useOpeningCards } from '../../views/use-opening-cards';
 import { useShownViews } from '../../views/use-shown-views';
 import styles from './embed.module.css';
-import { ViewLayout } from '../../views/picture';
-import { GOOD_HEIGHT, requestEmbedHeight, USABLE_HEIGHT } from '../../state/embed-height';
+import { ViewLayout } from '../../views/view-layout';
+import { FULL_DIAGRAM_HEIGHT, requestEmbedHeight, MIN_DIAGRAM_HEIGHT } from '../../state/embed-height';
 
 export function EmbedDiagram({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeight: number }) {
   const viewport = useRef<HTMLDivElement>(null);
@@ -22,9 +22,9 @@ export function EmbedDiagram({ isLocked, chartsHeight }: { isLocked: boolean; ch
   const { open, opening } = useShownViews();
   const cards = useOpeningCards(opening);
   const missing = useLab((state) => state.missing);
-  const isOpen = useLab(({ opened }) => opened !== null);
+  const isRunOpen = useLab(({ opened }) => opened !== null);
   const awaitsGuide = useShare((share) => share.awaitsGuide);
-  const isShown = isOpen && !awaitsGuide;
+  const isShown = isRunOpen && !awaitsGuide;
   const [isScrolled, setScrolled] = useState(false);
   const hasMore = !isScrolled && size && viewportSize && size.height > viewportSize.height;
   useEffect(() => {
@@ -81,12 +81,12 @@ export function EmbedDiagram({ isLocked, chartsHeight }: { isLocked: boolean; ch
 }
 
 function reportRequiredHeight(viewport: HTMLElement, diagram: HTMLElement, chartsHeight: number): void {
-  const below = viewport.parentElement?.nextElementSibling?.getBoundingClientRect().height ?? 0;
+  const footerHeight = viewport.parentElement?.nextElementSibling?.getBoundingClientRect().height ?? 0;
   // Briefly stop the diagram from stretching, to measure its minimum height.
   diagram.style.flexGrow = '0';
-  const least = diagram.offsetHeight;
+  const minHeight = diagram.offsetHeight;
   diagram.style.flexGrow = '';
-  const fills = diagram.querySelector('[data-fit="fills"]') !== null;
-  const wanted = Math.max(least, fills ? GOOD_HEIGHT : 0, chartsHeight > 0 ? USABLE_HEIGHT : 0);
-  requestEmbedHeight(window.innerWidth, wanted + chartsHeight + below + 1);
+  const fillsSpace = diagram.querySelector('[data-fit="fills"]') !== null;
+  const diagramHeight = Math.max(minHeight, fillsSpace ? FULL_DIAGRAM_HEIGHT : 0, chartsHeight > 0 ? MIN_DIAGRAM_HEIGHT : 0);
+  requestEmbedHeight(window.innerWidth, diagramHeight + chartsHeight + footerHeight + 1);
 }

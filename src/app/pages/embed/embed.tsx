@@ -5,9 +5,9 @@ import { Button, IconButton } from '../../../ui/button';
 import { LessonButton } from '../../features/lesson/lesson-button';
 import { useLessonProgress } from '../../state/lesson/store';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
-import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { formatSince } from '../../../ui/format';
-import { goToStop, nextStop, previousStop } from '../../features/guide/player';
+import { goToSlide, nextSlide, previousSlide } from '../../features/guide/player';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { BreakButton } from '../../features/narration/break-button';
 import { HealButton } from '../../features/narration/heal-button';
@@ -98,18 +98,18 @@ function PlaybackControls() {
       </>
     );
   }
-  if (phase === 'astray') return <Button onClick={() => void goToStop(index)}>Back to the guide</Button>;
+  if (phase === 'astray') return <Button onClick={() => void goToSlide(index)}>Back to the guide</Button>;
   const { length } = guide.stops;
-  const asks = (guide.stops[index]?.question ?? guide.stops[index]?.task) !== undefined;
+  const needsAnswer = (guide.stops[index]?.question ?? guide.stops[index]?.task) !== undefined;
   return (
     <>
-      <Button refusal={index === 0 ? 'This is the first slide.' : null} onClick={() => void previousStop()}>
+      <Button refusal={index === 0 ? 'This is the first slide.' : null} onClick={() => void previousSlide()}>
         Back
       </Button>
       <Button
-        look={asks ? 'plain' : 'primary'}
+        look={needsAnswer ? 'plain' : 'primary'}
         refusal={index === length - 1 ? 'This is the last slide.' : null}
-        onClick={() => void nextStop()}
+        onClick={() => void nextSlide()}
       >
         Next
       </Button>
@@ -125,9 +125,9 @@ function FaultControls() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const { isOffered, staged, isHealthy, isBusy } = useLessonProgress();
   const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
-  const isAtThing = useBarPlace((bar) => bar.isAtSelection);
+  const hasFloatingBar = useBarPlacement((bar) => bar.isAtSelection);
   const selection = useLab((state) => state.selection);
-  if (!isAtThing && selection && selection.kind !== 'message')
+  if (!hasFloatingBar && selection && selection.kind !== 'message')
     return (
       <div className={styles.actions}>
         <ActionButtons about={selection} />

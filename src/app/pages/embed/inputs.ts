@@ -10,23 +10,23 @@ import { formatFault } from '../../features/share/embed-actions';
 const ROLE_WAIT = { times: 100, us: 100_000 };
 
 /** @returns why the input was rejected, or null if it was applied */
-export async function applyTextInput(does: string): Promise<string | null> {
+export async function applyTextInput(inputText: string): Promise<string | null> {
   await controller.leaveReplay?.();
   const { lab } = useLab.getState();
-  const text = lab && does.trim().toLowerCase() === 'break' ? await awaitFirstBreak(lab) : does;
+  const text = lab && inputText.trim().toLowerCase() === 'break' ? await awaitFirstBreak(lab) : inputText;
   if (text === null) return 'This lab has no first break: name an input, such as "crash s1".';
-  const [before, wasPlaying] = [controller.resumePoint(), controller.playing];
-  let read = await controller.request('typedAct', { text });
-  let waits = 0;
-  for (; waits < ROLE_WAIT.times && read?.ok === false && read.isVacant && hasLeaderRole(); waits++) {
+  const [startPoint, wasPlaying] = [controller.resumePoint(), controller.playing];
+  let parsed = await controller.request('typedAct', { text });
+  let waitCount = 0;
+  for (; waitCount < ROLE_WAIT.times && parsed?.ok === false && parsed.isVacant && hasLeaderRole(); waitCount++) {
     await controller.runUntil((controller.resumePoint()?.position.us ?? 0) + ROLE_WAIT.us);
-    read = await controller.request('typedAct', { text });
+    parsed = await controller.request('typedAct', { text });
   }
-  if (read?.ok) await controller.act(read.value);
-  else if (before && waits > 0) await controller.seek(before.position.us, before.position.events);
-  if (wasPlaying && waits > 0) controller.play();
-  if (!read) return 'The simulator did not take the input. Send it again.';
-  return read.ok ? null : read.problem;
+  if (parsed?.ok) await controller.act(parsed.value);
+  else if (startPoint && waitCount > 0) await controller.seek(startPoint.position.us, startPoint.position.events);
+  if (wasPlaying && waitCount > 0) controller.play();
+  if (!parsed) return 'The simulator did not take the input. Send it again.';
+  return parsed.ok ? null : parsed.problem;
 }
 
 function hasLeaderRole(): boolean {
@@ -34,7 +34,7 @@ function hasLeaderRole(): boolean {
 }
 
 async function awaitFirstBreak(lab: Lab): Promise<string | null> {
-  const first = firstBreak(lab);
+  const firstFault = firstBreak(lab);
   await runUntilFaultCondition(lab.firstBreakWhen);
-  return first && formatFault(lab, first);
+  return firstFault && formatFault(lab, firstFault);
 }

@@ -26,22 +26,22 @@ const FORM_FIELDS = 'input, textarea, select';
 
 /** @returns a function that removes the listeners */
 export function forwardKeys(post: (message: unknown) => void): () => void {
-  let isByTab = true;
+  let wasFocusedByTab = true;
   const onPointerDown = (): void => {
-    isByTab = false;
+    wasFocusedByTab = false;
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, shiftKey } = event;
     const focused = document.activeElement;
-    if (key === 'Tab') isByTab = true;
+    if (key === 'Tab') wasFocusedByTab = true;
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const isUsed = (isByTab && focused !== document.body) || document.querySelector('[role="menu"]') !== null;
-    const isTyped = focused?.matches(FORM_FIELDS) === true && !key.startsWith('Page');
-    const code = ALWAYS_FORWARDED.get(key) ?? (isUsed ? undefined : FORWARDED_IF_UNUSED.get(key));
-    if (code === undefined || isTyped) return;
+    const isKeyInUse = (wasFocusedByTab && focused !== document.body) || document.querySelector('[role="menu"]') !== null;
+    const isTyping = focused?.matches(FORM_FIELDS) === true && !key.startsWith('Page');
+    const code = ALWAYS_FORWARDED.get(key) ?? (isKeyInUse ? undefined : FORWARDED_IF_UNUSED.get(key));
+    if (code === undefined || isTyping) return;
     event.stopPropagation();
     // Space would press the button that was clicked last.
-    if (!isUsed && focused instanceof HTMLElement) focused.blur();
+    if (!isKeyInUse && focused instanceof HTMLElement) focused.blur();
     if (key === 'Escape' && useLab.getState().selection) {
       select(null);
       return;

@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../../kernel/time';
 import { MOMENT_LIMITS } from '../../../scenario/moment';
 import { awaitsCause } from '../../features/guide/on-call';
-import { goToStop, nextStop, previousStop } from '../../features/guide/player';
+import { goToSlide, nextSlide, previousSlide } from '../../features/guide/player';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { textOf } from '../../features/narration/hold';
 import { controller } from '../../state/run/controller';
@@ -58,7 +58,7 @@ async function seek(seconds: unknown): Promise<string | null> {
   return null;
 }
 
-async function input(does: unknown, plays: boolean): Promise<string | null> {
+async function input(does: unknown, shouldPlay: boolean): Promise<string | null> {
   const says =
     typeof does === 'string'
       ? await applyTextInput(does)
@@ -66,7 +66,7 @@ async function input(does: unknown, plays: boolean): Promise<string | null> {
   // The visitor has clicked a link in the host page and is watching the iframe, so the error is shown there too.
   if (says !== null) notify(says, 'warn');
   // A guide plays by itself.
-  else if (plays && !isGuideLeading(useGuide.getState())) controller.play();
+  else if (shouldPlay && !isGuideLeading(useGuide.getState())) controller.play();
   return says;
 }
 
@@ -74,23 +74,23 @@ async function input(does: unknown, plays: boolean): Promise<string | null> {
  * The slide (1-based) that the guide is at or is playing towards. It does not change while the visitor leaves the
  * guide.
  */
-let targetStop = 0;
+let targetSlide = 0;
 
 /** Follows the host's slide deck: plays to the next slide, and jumps to any other. */
 async function followDeckTo(to: number): Promise<void> {
-  if (to === targetStop) return;
+  if (to === targetSlide) return;
   const { index, phase, act } = useGuide.getState();
-  if (to === index + 2 && awaitsCause(useGuide.getState())) await nextStop();
-  await (to === index + 2 && phase !== 'playing' && act?.outcome !== null ? nextStop() : goToStop(to - 1));
+  if (to === index + 2 && awaitsCause(useGuide.getState())) await nextSlide();
+  await (to === index + 2 && phase !== 'playing' && act?.outcome !== null ? nextSlide() : goToSlide(to - 1));
 }
 
-async function goTo(to: unknown, plays: boolean): Promise<string | null> {
+async function goTo(to: unknown, shouldPlay: boolean): Promise<string | null> {
   const count = useGuide.getState().guide?.stops.length;
   if (count === undefined) return 'There are no slides without a guide: add /guide/tour to the address.';
-  if (to === 'next') await nextStop();
-  else if (to === 'previous') await previousStop();
+  if (to === 'next') await nextSlide();
+  else if (to === 'previous') await previousSlide();
   else if (typeof to === 'number' && Number.isInteger(to) && to >= 1 && to <= count)
-    await (plays ? followDeckTo(to) : goToStop(to - 1));
+    await (shouldPlay ? followDeckTo(to) : goToSlide(to - 1));
   else return `“to” of stop must be next, previous, or a whole number from 1 to ${count}.`;
   return null;
 }
@@ -105,23 +105,23 @@ export function connectToHost(): () => void {
   const post = (message: unknown): void => {
     window.parent.postMessage(message, '*');
   };
-  let sent = '';
+  let lastSentJson = '';
   const reportStateChange = (): void => {
     const state = stateMessage();
-    if (JSON.stringify(state) !== sent) post(state);
-    sent = JSON.stringify(state);
+    if (JSON.stringify(state) !== lastSentJson) post(state);
+    lastSentJson = JSON.stringify(state);
   };
   const reportSize = (): void => {
     const { height } = useEmbedSize.getState();
     if (height > 0) post({ faultline: 'size', height });
   };
   let isExecuting = false;
-  const reportMove = (): void => {
+  const reportSlideChange = (): void => {
     const { guide, index, phase } = useGuide.getState();
     const to = index + (phase === 'playing' ? 2 : 1);
-    if (!guide || phase === 'astray' || to === targetStop) return;
-    if (targetStop > 0 && !isExecuting) post({ faultline: 'moved', to });
-    targetStop = to;
+    if (!guide || phase === 'astray' || to === targetSlide) return;
+    if (targetSlide > 0 && !isExecuting) post({ faultline: 'moved', to });
+    targetSlide = to;
   };
   let queue = Promise.resolve();
   const onMessage = ({ source, data }: MessageEvent): void => {
@@ -138,16 +138,16 @@ export function connectToHost(): () => void {
   const unsubscribes = [
     useLab.subscribe(reportStateChange),
     useGuide.subscribe(reportStateChange),
-    useGuide.subscribe(reportMove),
+    useGuide.subscribe(reportSlideChange),
     useEmbedSize.subscribe(reportSize),
     forwardKeys(post),
   ];
   reportStateChange();
-  reportMove();
+  reportSlideChange();
   post({ faultline: 'ready', stops: useGuide.getState().guide?.stops.length ?? 0 });
   reportSize();
   return () => {
     window.removeEventListener('message', onMessage);
-    for (const end of unsubscribes) end();
+    for (const unsubscribe of unsubscribes) unsubscribe();
   };
 }

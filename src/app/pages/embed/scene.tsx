@@ -4,7 +4,7 @@ import { isOutage } from '../../../scenario/guide';
 import { useSize } from '../../../ui/use-size';
 import { ChartRow } from '../../charts/live/chart-row';
 import { SingleChart } from '../../charts/live/single-chart';
-import { USABLE_HEIGHT } from '../../state/embed-height';
+import { MIN_DIAGRAM_HEIGHT } from '../../state/embed-height';
 import { isGuideLeading, guideFocusOf, useGuide } from '../../state/guide';
 import { useShare } from '../../state/share';
 import styles from './embed.module.css';
@@ -13,7 +13,7 @@ import { EmbedDiagram } from './diagram';
 /**
  * An iframe of at least this width shows the whole row of charts. A narrower one shows only the first, like a phone.
  */
-const WIDE = 1100;
+const WIDE_MIN_PX = 1100;
 const CHARTS_HEIGHT = { wide: 164, narrow: 124 };
 
 /** The charts are left out if the iframe is not tall enough for both. */
@@ -22,17 +22,17 @@ export function Scene({ isLocked }: { isLocked: boolean }) {
   const size = useSize(scene);
   const awaitsGuide = useShare((share) => share.awaitsGuide);
   // The story of an outage includes its own chart.
-  const isOfOutage = useGuide(
+  const isOutageGuide = useGuide(
     (state) => isGuideLeading(state) && state.guide !== null && isOutage(state.guide),
   );
   const chart = useGuide((state) => (state.phase === 'standing' ? guideFocusOf(state)?.chart : undefined));
-  const isWide = size !== null && size.width >= WIDE;
-  const height = isOfOutage || awaitsGuide ? 0 : CHARTS_HEIGHT[isWide ? 'wide' : 'narrow'];
+  const isWide = size !== null && size.width >= WIDE_MIN_PX;
+  const chartsHeight = isOutageGuide || awaitsGuide ? 0 : CHARTS_HEIGHT[isWide ? 'wide' : 'narrow'];
   return (
     <div ref={scene} className={styles.scene}>
-      <EmbedDiagram isLocked={isLocked} chartsHeight={height} />
-      {size && height > 0 && size.height - height >= USABLE_HEIGHT && (
-        <div className={styles.charts} style={{ height }} inert={isLocked}>
+      <EmbedDiagram isLocked={isLocked} chartsHeight={chartsHeight} />
+      {size && chartsHeight > 0 && size.height - chartsHeight >= MIN_DIAGRAM_HEIGHT && (
+        <div className={styles.charts} style={{ height: chartsHeight }} inert={isLocked}>
           {chart === undefined ? <ChartRow leastWidth={isWide ? 0 : Infinity} /> : <SingleChart id={chart} />}
         </div>
       )}

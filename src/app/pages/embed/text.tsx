@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { isOutage } from '../../../scenario/guide';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useInvitation } from '../../state/lesson/store';
-import { StopPrompt } from '../../features/guide/asking';
+import { SlidePrompt } from '../../features/guide/slide-prompt';
 import { scoreOf, verdictOf } from '../../features/guide/result';
 import { useGuide, type AtStop } from '../../state/guide';
 import { VerdictLine } from '../../features/guide/verdict-line';
@@ -20,19 +20,19 @@ const Story = lazyComponent(
 /** Shows the narration or, with a guide, the caption and the question of its current slide. */
 export function EmbedText({ isLocked }: { isLocked: boolean }) {
   const { guide, index, phase } = useGuide();
-  const isOfOutage = guide !== null && phase !== 'astray' && isOutage(guide);
+  const isOutageGuide = guide !== null && phase !== 'astray' && isOutage(guide);
   // The narration could give the cause of an outage away.
-  useEffect(() => (isOfOutage ? undefined : followNarration()), [isOfOutage]);
+  useEffect(() => (isOutageGuide ? undefined : followNarration()), [isOutageGuide]);
   const sentence = useHeldNarration(({ held }) => held?.narration && textOf(held.narration));
   const title = useLab(({ lab }) => lab?.scenario.title);
   const invitation = useInvitation()?.is;
   const stop = phase === 'astray' ? undefined : guide?.stops[index];
-  if (isOfOutage && stop)
+  if (isOutageGuide && stop)
     return <Story guide={guide} index={index} stop={stop} form="embed" isLocked={isLocked} />;
   return (
     <div className={styles.textPanel}>
       {guide && stop ? (
-        <StopText guide={guide} index={index} stop={stop} isLocked={isLocked} />
+        <SlideText guide={guide} index={index} stop={stop} isLocked={isLocked} />
       ) : (
         <h1>{sentence ?? invitation ?? title ?? 'Loading…'}</h1>
       )}
@@ -40,16 +40,16 @@ export function EmbedText({ isLocked }: { isLocked: boolean }) {
   );
 }
 
-function StopText({ isLocked, ...at }: AtStop & { isLocked: boolean }) {
-  const { guide, index, stop } = at;
+function SlideText({ isLocked, ...slideProps }: AtStop & { isLocked: boolean }) {
+  const { guide, index, stop } = slideProps;
   const state = useGuide();
   const { question } = stop;
   if (state.phase === 'playing') {
-    const guessed = question?.answers[state.guesses[index] ?? -1];
+    const guessedAnswer = question?.answers[state.guesses[index] ?? -1];
     return (
       <div>
         <h1>{question?.asks ?? stop.task?.says ?? stop.caption}</h1>
-        <p className={styles.text}>{guessed ? `Your guess: ${guessed.text}` : 'Watch what follows.'}</p>
+        <p className={styles.text}>{guessedAnswer ? `Your guess: ${guessedAnswer.text}` : 'Watch what follows.'}</p>
       </div>
     );
   }
@@ -66,7 +66,7 @@ function StopText({ isLocked, ...at }: AtStop & { isLocked: boolean }) {
         {stop.text !== undefined && <p className={styles.text}>{stop.text}</p>}
         {hasTried && index === guide.stops.length - 1 && <p>Your result: {scoreOf(guide, state)}.</p>}
       </div>
-      {(question ?? task ?? goal) !== undefined && <StopPrompt {...at} stop={{ ...stop, task, goal }} />}
+      {(question ?? task ?? goal) !== undefined && <SlidePrompt {...slideProps} stop={{ ...stop, task, goal }} />}
     </>
   );
 }

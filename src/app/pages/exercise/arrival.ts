@@ -7,7 +7,7 @@ import type { Exercise } from '../../../exercises/list';
 import { programAsMade } from '../../../exercises/moment';
 import { UNTIL_US } from '../../../nodes/own-code/rules';
 import { CODE_LAB, type Program } from '../../../scenario/types';
-import type { RenderIframe } from '../../features/film/shot';
+import type { RenderIframe } from '../../features/film/film-spec';
 import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { notify, useLab } from '../../state/run/store';
@@ -26,15 +26,15 @@ import { watchForFailure, leaveRun, openRun } from './watching';
 /** The code to open when the URL contains none. An embed never shows the visitor's draft. */
 function initialCode(exercise: Exercise): Program {
   if (displayModeOf(location.hash)[0] !== 'embed') return loadCode(exercise.id) ?? starterFor(exercise);
-  const film = window.frameElement?.hasAttribute('data-film') ? (window.frameElement as RenderIframe) : null;
-  return film?.shot.lab.scenario.programs?.main ?? { language: 'js', source: exercise.starter };
+  const videoFrame = window.frameElement?.hasAttribute('data-film') ? (window.frameElement as RenderIframe) : null;
+  return videoFrame?.shot.lab.scenario.programs?.main ?? { language: 'js', source: exercise.starter };
 }
 
 async function openFromUrl(exercise: Exercise): Promise<void> {
   const { hash } = location;
-  const read = await linkedCode(hash, exercise.id);
+  const decoded = await linkedCode(hash, exercise.id);
   if (hash !== location.hash || !pathOf(hash).startsWith(`/${CODE_LAB}${exercise.id}`)) return;
-  const linked = read?.ok ? read.value : null;
+  const linked = decoded?.ok ? decoded.value : null;
   const program = linked
     ? programAsMade(exercise, linked.program, linked.moment?.revision ?? '')
     : initialCode(exercise);
@@ -52,12 +52,12 @@ async function openFromUrl(exercise: Exercise): Promise<void> {
   await openRun({ program, trial: { seed, inputs }, failure: null }, log ? 'linked' : 'paused');
   // The editor pane and the verdict already describe the link, so its banner is kept only for a warning.
   useShare.setState(({ arrival }) => ({ arrival: arrival?.warning ? arrival : null }));
-  if (read?.ok === false) notify(read.problem, 'bad');
+  if (decoded?.ok === false) notify(decoded.problem, 'bad');
 }
 
 /** Opens the *Inspect* tool while a node is selected, unless another tool is open. */
 function followSelection(): () => void {
-  let hasOpened = false;
+  let hasOpenedInspect = false;
   return useLab.subscribe(({ selection }, before) => {
     if (selection === before.selection) return;
     if (
@@ -65,10 +65,10 @@ function followSelection(): () => void {
       matchMedia(WIDE_SCREEN).matches &&
       usePrefs.getState().tools.every((id) => id === 'more')
     ) {
-      hasOpened = true;
+      hasOpenedInspect = true;
       openTool('inspect');
-    } else if (!selection && hasOpened) {
-      hasOpened = false;
+    } else if (!selection && hasOpenedInspect) {
+      hasOpenedInspect = false;
       closeTool('inspect');
     }
   });
@@ -83,7 +83,7 @@ function closeToolWithCauses(): () => void {
 
 /** Makes the timeline end with the run or at its failure, and flags the time of the cause. */
 function fitTimeline(): () => void {
-  const end = useExercise.subscribe(({ watched }, before) => {
+  const unsubscribe = useExercise.subscribe(({ watched }, before) => {
     if (watched === before.watched) return;
     const { atUs = watched ? endUsOf(watched.program) : UNTIL_US, cause } = watched?.failure ?? {};
     useTimelineFocus.setState({
@@ -91,14 +91,14 @@ function fitTimeline(): () => void {
     });
   });
   return () => {
-    end();
+    unsubscribe();
     useTimelineFocus.setState({ focus: null });
   };
 }
 
 /** @returns a function that leaves the exercise */
 export function enterExercise(exercise: Exercise): () => void {
-  const follow = (): void => void openFromUrl(exercise);
+  const openFromHash = (): void => void openFromUrl(exercise);
   const unsubscribes = [
     syncDraft(exercise.id),
     watchForFailure(),
@@ -109,13 +109,13 @@ export function enterExercise(exercise: Exercise): () => void {
   // A tool that a lab has left open would hide the task.
   if (displayModeOf(location.hash)[0] !== 'embed') usePrefs.getState().tools.forEach(closeTool);
   controller.prepare();
-  follow();
-  window.addEventListener('hashchange', follow);
+  openFromHash();
+  window.addEventListener('hashchange', openFromHash);
   return () => {
-    window.removeEventListener('hashchange', follow);
+    window.removeEventListener('hashchange', openFromHash);
     stopCheck();
     leaveRun();
-    for (const end of unsubscribes) end();
+    for (const unsubscribe of unsubscribes) unsubscribe();
     useShare.setState({ hasArrived: false });
     useExercise.setState({ exercise: null, check: null, watched: null });
   };

@@ -6,8 +6,8 @@ import type { NarrationPart } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import { isBaseline, type Check, type Finding, type WatchedRun } from '../../state/exercise';
 
-export const countFinishedRuns = (now: Checking | null): number =>
-  now?.seeds.filter((is) => is !== 'waits').length ?? 0;
+export const countFinishedRuns = (progress: Checking | null): number =>
+  progress?.seeds.filter((status) => status !== 'waits').length ?? 0;
 
 /** The status text while there is no failure to show: before, during or after a check. */
 export function checkStatusText(check: Check | null, { seeds, nodes, faults }: Exercise): string {

@@ -19,29 +19,29 @@ interface Options extends CheckOptions {
 export async function checkInWorkers(plan: CheckPlan, options: Options = {}): Promise<Checking> {
   const { signal, onFailure } = options;
   const exercise = exerciseOf(plan.exercise);
-  const fitting = fittingWorkers(exercise && scenarioOf(exercise, plan.program));
-  const problems: string[] = [];
+  const workerLimit = fittingWorkers(exercise && scenarioOf(exercise, plan.program));
+  const workerErrors: string[] = [];
   // The run on screen is paused, so its core is free too.
-  const pool = new WorkerPool(Math.min(MAX_WORKERS, fitting, poolSize() + 1), (problem) =>
-    problems.push(problem),
+  const pool = new WorkerPool(Math.min(MAX_WORKERS, workerLimit, poolSize() + 1), (problem) =>
+    workerErrors.push(problem),
   );
-  const end = (): void => {
+  const closePool = (): void => {
     pool.end();
   };
-  signal?.addEventListener('abort', end);
+  signal?.addEventListener('abort', closePool);
   const reportingFailures =
     (thread: CheckThread): CheckThread =>
     async (job) => {
-      const answer = await thread(job);
-      if (answer.failure && !job.inputs && !job.moves) onFailure?.(answer.failure);
-      return answer;
+      const result = await thread(job);
+      if (result.failure && !job.inputs && !job.moves) onFailure?.(result.failure);
+      return result;
     };
   try {
     return await check(plan, (await pool.open('check', plan)).map(reportingFailures), options);
   } catch (cause) {
-    throw problems.length > 0 ? new Error(problems[0], { cause }) : cause;
+    throw workerErrors.length > 0 ? new Error(workerErrors[0], { cause }) : cause;
   } finally {
-    signal?.removeEventListener('abort', end);
-    end();
+    signal?.removeEventListener('abort', closePool);
+    closePool();
   }
 }

@@ -6,12 +6,12 @@ import { checkInWorkers } from './checking';
 
 /** Checks every submitted program, unless `signal` aborts first, and returns the tables of results. */
 export function gradeCodeSubmissions(
-  gathered: CollectedResults,
-  onProgress: (share: number) => void,
+  collected: CollectedResults,
+  onProgress: (fraction: number) => void,
   signal: AbortSignal,
 ): Promise<ClassTable[]> {
   return exerciseTables(
-    gathered,
+    collected,
     (plan, options) => {
       signal.throwIfAborted();
       return checkInWorkers(plan, { ...options, signal });

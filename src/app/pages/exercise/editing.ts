@@ -23,14 +23,14 @@ export function editProgram(change: Partial<Program>): void {
 }
 
 /** Replaces all of the code. The old one can be brought back, also after a reload. */
-export function replaceCode(program: Program, says: string, before = useExercise.getState().program): void {
+export function replaceCode(program: Program, noticeText: string, before = useExercise.getState().program): void {
   const { exercise, linked, visit } = useExercise.getState();
   if (exercise && !linked && !isSameCode(before, program)) saveCode(exercise.id, before, 'replaced');
   editProgram(program);
   const run = (): void => {
     if (useExercise.getState().visit === visit) replaceCode(before, 'The earlier code is back.');
   };
-  notify(says, 'calm', { title: 'Undo', run }, NOTICE_TOPIC);
+  notify(noticeText, 'calm', { title: 'Undo', run }, NOTICE_TOPIC);
 }
 
 export function adoptLinkedCode(): void {
@@ -41,7 +41,7 @@ export function adoptLinkedCode(): void {
   replaceCode(program, 'This code is now your draft.', loadCode(exercise.id) ?? program);
 }
 
-async function openCodeFile(file: File, more: string): Promise<void> {
+async function openCodeFile(file: File, noticeSuffix: string): Promise<void> {
   const bytes =
     file.size > MAX_FILE_BYTES
       ? 'is too large: a node may have 1 MB'
@@ -50,7 +50,7 @@ async function openCodeFile(file: File, more: string): Promise<void> {
     typeof bytes === 'string'
       ? { ok: false as const, problem: `${file.name} ${bytes}.` }
       : readCodeFile(file.name, new Uint8Array(bytes));
-  if (read.ok) replaceCode(read.value, `Opened ${file.name}.${more}`);
+  if (read.ok) replaceCode(read.value, `Opened ${file.name}.${noticeSuffix}`);
   else notify(read.problem, 'bad', undefined, NOTICE_TOPIC);
 }
 
@@ -74,22 +74,22 @@ export function openExerciseFiles(files: readonly File[]): void {
  * @returns a function that removes the listeners
  */
 export function syncDraft(id: string): () => void {
-  const listening = new AbortController();
-  const { signal } = listening;
-  const follow = (event: Event): void => {
+  const listeners = new AbortController();
+  const { signal } = listeners;
+  const reloadDraft = (event: Event): void => {
     const { exercise, linked, program } = useExercise.getState();
-    const kept = loadCode(id);
-    if (exercise?.id !== id || linked || !kept || isSameCode(kept, program)) return;
-    useExercise.setState({ program: kept });
+    const storedCode = loadCode(id);
+    if (exercise?.id !== id || linked || !storedCode || isSameCode(storedCode, program)) return;
+    useExercise.setState({ program: storedCode });
     // Restoring a backup dispatches a synthetic event from this page, and shows its own notice.
     if (event.isTrusted) notify('Another tab has changed this code.', 'calm', undefined, NOTICE_TOPIC);
   };
-  for (const type of ['storage', 'focus', 'pageshow']) window.addEventListener(type, follow, { signal });
+  for (const type of ['storage', 'focus', 'pageshow']) window.addEventListener(type, reloadDraft, { signal });
   const warn = (event: Event): void => {
     if (isDraftUnstored(id)) event.preventDefault();
   };
   window.addEventListener('beforeunload', warn, { signal });
   return () => {
-    listening.abort();
+    listeners.abort();
   };
 }

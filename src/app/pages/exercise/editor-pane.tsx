@@ -31,7 +31,7 @@ function PlainCode() {
   return <pre tabIndex={0}>{useExercise(({ program }) => program.source)}</pre>;
 }
 
-const HELPS = ['A hint', 'What node can do'] as const;
+const HELP_PANELS = ['A hint', 'What node can do'] as const;
 const LANGUAGES = { js: 'JavaScript', ts: 'TypeScript' };
 
 export function EditorPane({ exercise }: { exercise: Exercise }) {
@@ -42,7 +42,7 @@ export function EditorPane({ exercise }: { exercise: Exercise }) {
   const tool = isWide ? tools.at(-1) : undefined;
   // In a short window, collapse the list of messages if the code of an earlier exercise already handles them.
   const knowsMessages = useMedia('(max-height: 799px)') && Boolean(exercise.startsFrom);
-  const hasCauses = useWhy(({ chain }) => chain !== null);
+  const hasCausalChain = useWhy(({ chain }) => chain !== null);
   // The task is collapsed while the user reads code: to find the cause of a failure, or from a link.
   const isReadingCode = useExercise(
     ({ linked, watched }) => linked !== null || Boolean(watched?.failure?.cause),
@@ -54,8 +54,8 @@ export function EditorPane({ exercise }: { exercise: Exercise }) {
       isSameCode(program, (check ?? watched)?.program ?? program),
   );
   const [wantsTask, setWantsTask] = useState<boolean>();
-  const [help, setHelp] = useState<(typeof HELPS)[number] | null>(null);
-  const hasTask = !tool && !(help && isWide) && (wantsTask ?? !isReadingCode);
+  const [help, setHelp] = useState<(typeof HELP_PANELS)[number] | null>(null);
+  const showsTask = !tool && !(help && isWide) && (wantsTask ?? !isReadingCode);
   return (
     <section className="code-desk" aria-label="Task and code">
       <div className="code-row">
@@ -63,18 +63,18 @@ export function EditorPane({ exercise }: { exercise: Exercise }) {
         <Button
           look="ghost"
           size="small"
-          aria-expanded={hasTask}
+          aria-expanded={showsTask}
           onClick={() => {
             if (tool) tools.forEach(closeTool);
             setHelp(null);
-            setWantsTask(!hasTask);
+            setWantsTask(!showsTask);
           }}
         >
-          {hasTask ? 'Collapse the task' : 'Show the task'}
+          {showsTask ? 'Collapse the task' : 'Show the task'}
         </Button>
         <CodeMenu exercise={exercise} />
       </div>
-      {tool === 'more' && hasCauses ? (
+      {tool === 'more' && hasCausalChain ? (
         <div className="code-why">
           <WhySection />
         </div>
@@ -84,8 +84,8 @@ export function EditorPane({ exercise }: { exercise: Exercise }) {
         </div>
       ) : (
         <section className="code-prose" aria-label="Task" tabIndex={0}>
-          {hasTask ? <Task exercise={exercise} /> : <p>{exercise.summary}</p>}
-          <Messages key={String(hasTask)} exercise={exercise} isOpen={hasTask && !knowsMessages} />
+          {showsTask ? <Task exercise={exercise} /> : <p>{exercise.summary}</p>}
+          <Messages key={String(showsTask)} exercise={exercise} isOpen={showsTask && !knowsMessages} />
         </section>
       )}
       <UnsavedCodeNotice id={exercise.id} />
@@ -102,7 +102,7 @@ export function EditorPane({ exercise }: { exercise: Exercise }) {
           <Play size={16} aria-hidden="true" /> Check
         </Button>
         <span>Ctrl + Enter</span>
-        {HELPS.map((title) => (
+        {HELP_PANELS.map((title) => (
           <Button
             key={title}
             look={help === title ? 'chosen' : 'ghost'}
@@ -191,7 +191,7 @@ function backupMenuItems(id: string): MenuItem[] {
 
 function CodeMenu({ exercise }: { exercise: Exercise }) {
   const language = useExercise(({ program }) => program.language);
-  const field = useRef<HTMLInputElement>(null);
+  const fileInput = useRef<HTMLInputElement>(null);
   const isPersistent = usePersistence();
   const groups = (): MenuGroup[] => {
     const replaced = loadCode(exercise.id, 'replaced');
@@ -212,7 +212,7 @@ function CodeMenu({ exercise }: { exercise: Exercise }) {
         title: 'Code',
         items: [
           { id: 'run', title: 'Run it without faults', run: runWithoutFaults },
-          { id: 'open', title: 'Open a file…', run: () => field.current?.click() },
+          { id: 'open', title: 'Open a file…', run: () => fileInput.current?.click() },
           {
             id: 'save',
             title: 'Save as a file',
@@ -253,7 +253,7 @@ function CodeMenu({ exercise }: { exercise: Exercise }) {
         }
       />
       <input
-        ref={field}
+        ref={fileInput}
         type="file"
         accept=".js,.mjs,.cjs,.ts,.mts,.cts,.json"
         hidden

@@ -14,7 +14,7 @@ import type { Extension } from '@codemirror/state';
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { API } from './api';
-import { wrapping } from './editor-wrap';
+import { lineWrapping } from './editor-wrap';
 
 const COLOURS = HighlightStyle.define([
   { tag: tags.keyword, color: 'var(--r3)' },
@@ -89,7 +89,7 @@ export const SETUP: Extension = [
   ]),
   tabPassThrough,
   escapeReleasesTab,
-  wrapping,
+  lineWrapping,
   EditorView.contentAttributes.of({
     'aria-label': 'Code of your node',
     'aria-describedby': 'code-keys',

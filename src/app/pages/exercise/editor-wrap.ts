@@ -5,7 +5,7 @@ import { countColumn, type Extension } from '@codemirror/state';
 const HANGING_INDENT = 4;
 const MAX_INDENT = 16;
 
-const hanging = EditorView.decorations.compute(['doc'], ({ doc, tabSize }) =>
+const hangingIndent = EditorView.decorations.compute(['doc'], ({ doc, tabSize }) =>
   Decoration.set(
     Array.from({ length: doc.lines }, (_, index) => {
       const { from, text } = doc.line(index + 1);
@@ -16,4 +16,4 @@ const hanging = EditorView.decorations.compute(['doc'], ({ doc, tabSize }) =>
   ),
 );
 
-export const wrapping: Extension = [EditorView.lineWrapping, hanging];
+export const lineWrapping: Extension = [EditorView.lineWrapping, hangingIndent];

@@ -57,11 +57,11 @@ function mount(parent: HTMLDivElement): () => void {
   showCode(view);
   showMarks(view);
   // Opening a tool or a hint shrinks the editor. Keep the marked line visible.
-  const resized = new ResizeObserver(() => {
+  const resizeObserver = new ResizeObserver(() => {
     const { value, from } = view.state.field(markedLines).iter();
     if (value && !view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'center' }) });
   });
-  if (matchMedia(WIDE_SCREEN).matches) resized.observe(parent);
+  if (matchMedia(WIDE_SCREEN).matches) resizeObserver.observe(parent);
   const unsubscribes = [
     useExercise.subscribe((now, before) => {
       if (now.program !== before.program) showCode(view);
@@ -72,8 +72,8 @@ function mount(parent: HTMLDivElement): () => void {
     }),
   ];
   return () => {
-    for (const end of unsubscribes) end();
-    resized.disconnect();
+    for (const unsubscribe of unsubscribes) unsubscribe();
+    resizeObserver.disconnect();
     savedEditor = { visit, state: view.state };
     view.destroy();
   };

@@ -20,7 +20,7 @@ import css from './styles/index.css?inline';
 import { EditorPane } from './editor-pane';
 import { openExerciseFiles } from './editing';
 import { runCheck } from './run-check';
-import { CourseMenu, Steps } from './steps';
+import { CourseMenu, ExerciseLinks } from './steps';
 import { useExercise } from '../../state/exercise';
 import { CheckVerdict } from './verdict';
 
@@ -37,7 +37,7 @@ export function ExercisePage({ exercise }: { exercise: Exercise }) {
       <style>{css}</style>
       <RunPage
         labId={CODE_LAB + id}
-        own={{ name: <CourseMenu current={id} />, steps: <Steps current={id} /> }}
+        own={{ name: <CourseMenu current={id} />, steps: <ExerciseLinks current={id} /> }}
         drop={<FileDrop take={openExerciseFiles} says="Drop a file of code or a recording to open it" />}
       >
         <CodeAndRun exercise={exercise} />

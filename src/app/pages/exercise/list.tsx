@@ -19,10 +19,10 @@ export function ExerciseList({ problem }: { problem: string }) {
   return (
     <CoursePage
       title="Write your own node"
-      lead="Write one node in JavaScript or TypeScript. We run several of it under faults, and show you the moment at which it breaks."
+      intro="Write one node in JavaScript or TypeScript. We run several of it under faults, and show you the moment at which it breaks."
       problem={problem}
       entries={entries}
-      drop="Drop a recording or results to open them"
+      dropHint="Drop a recording or results to open them"
     >
       <p>
         In a terminal, <code>faultline test</code> makes the same check. Results go into the{' '}

@@ -13,19 +13,19 @@ import { editProgram } from './editing';
 import { BASELINE, isBaseline, useExercise, type Check } from '../../state/exercise';
 import { isUntouched, openRun } from './watching';
 
-let running: AbortController | null = null;
+let checkAborter: AbortController | null = null;
 
-function updateCheck(part: Partial<Check>): void {
-  useExercise.setState(({ check }) => ({ check: check && { ...check, ...part } }));
+function updateCheck(change: Partial<Check>): void {
+  useExercise.setState(({ check }) => ({ check: check && { ...check, ...change } }));
 }
 
 export function stopCheck(): void {
-  running?.abort();
+  checkAborter?.abort();
   updateCheck({ isRunning: false });
 }
 
 /** @param extraSeeds further seeds, after a pass */
-export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>): Promise<void> {
+export async function runCheck(extraSeeds?: Pick<CheckOptions, 'firstSeed' | 'seeds'>): Promise<void> {
   const { exercise, program, linked, watched } = useExercise.getState();
   if (!exercise) return;
   const { id } = exercise;
@@ -37,7 +37,7 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
   controller.pause();
   select(null);
   useLab.setState({ step: null });
-  const { signal } = (running = new AbortController());
+  const { signal } = (checkAborter = new AbortController());
   const failures = new Map<number, Failure>();
   useExercise.setState({
     check: { program, isRunning: true, now: null, problem: null, failures },
@@ -56,21 +56,21 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
   };
   const onFailure = (failure: Failure): void => void failures.set(failure.seed, failure);
   try {
-    const kept = more ? [] : linked ? linkedFailures() : loadFailures(id);
+    const earlierFailures = extraSeeds ? [] : linked ? linkedFailures() : loadFailures(id);
     const { verdict } = await checkInWorkers(
       {
         exercise: id,
         program,
         without: FAULT_KINDS.filter((kind) => termsOf(program).without.includes(kind)),
       },
-      { ...more, kept, runsAll: !more, signal, onChange, onFailure },
+      { ...extraSeeds, kept: earlierFailures, runsAll: !extraSeeds, signal, onChange, onFailure },
     );
     if (signal.aborted) return;
     updateCheck({ isRunning: false });
     if (verdict === 'passed' && !linked && isSameCode(program, withTerms(program, {})))
       markCompleted([exerciseProgressId(id)]);
     const hasOpenedOtherRun = useExercise.getState().watched !== watched;
-    if (verdict !== 'failed' && !more && !hasOpenedOtherRun)
+    if (verdict !== 'failed' && !extraSeeds && !hasOpenedOtherRun)
       await openRun({ program, trial: BASELINE, failure: null }, 'ended');
   } catch (error) {
     if (signal.aborted) return;
@@ -89,11 +89,11 @@ function linkedFailures() {
 /** Opens the run of one seed of the last check. */
 export function watchSeed(seed: number): void {
   const { check } = useExercise.getState();
-  const drawn = check?.now?.trials[seed - check.now.firstSeed];
-  if (!drawn) return;
-  const own = check.failures.get(seed) ?? null;
-  const failure = own && check.now?.failure?.seed === seed ? check.now.failure : own;
-  void openRun({ program: check.program, trial: failure ?? drawn, failure }, failure ? 'paused' : 'playing');
+  const generatedTrial = check?.now?.trials[seed - check.now.firstSeed];
+  if (!generatedTrial) return;
+  const seedFailure = check.failures.get(seed) ?? null;
+  const failure = seedFailure && check.now?.failure?.seed === seed ? check.now.failure : seedFailure;
+  void openRun({ program: check.program, trial: failure ?? generatedTrial, failure }, failure ? 'paused' : 'playing');
 }
 
 /** Plays the code of the editor without faults, and without a check. */

@@ -9,20 +9,20 @@ const STATUS_LABELS = { waits: 'not run', held: 'no failure', failed: 'fails', u
 const MAX_EMPHASIZED_FAILURES = 15;
 
 /** The grid is a single tab stop, and arrow keys move within it. */
-export function SeedStrip({ now: { seeds, firstSeed }, shown }: { now: Checking; shown: number | null }) {
+export function SeedStrip({ now: { seeds, firstSeed }, shownSeed }: { now: Checking; shownSeed: number | null }) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const columns = width > 640 && seeds.length > 25 ? 50 : width > 400 ? 25 : 20;
   const [focused, setFocused] = useState(0);
-  const row = Math.floor(seeds.findLastIndex((is) => is !== 'waits') / columns);
+  const row = Math.floor(seeds.findLastIndex((status) => status !== 'waits') / columns);
   useEffect(() => {
     const strip = box.current;
     const cell = strip?.querySelectorAll('button')[row * columns];
     if (cell && !strip.matches(':hover, :focus-within'))
       strip.scrollTop = cell.offsetTop - cell.offsetHeight - 3;
   }, [row, columns]);
-  const move = (event: KeyboardEvent): void => {
-    const by = {
+  const moveFocus = (event: KeyboardEvent): void => {
+    const offset = {
       ArrowLeft: -1,
       ArrowRight: 1,
       ArrowUp: -columns,
@@ -30,27 +30,27 @@ export function SeedStrip({ now: { seeds, firstSeed }, shown }: { now: Checking;
       Home: -Infinity,
       End: Infinity,
     }[event.key];
-    if (by === undefined) return;
+    if (offset === undefined) return;
     event.preventDefault();
-    box.current?.querySelectorAll('button')[Math.max(0, Math.min(seeds.length - 1, focused + by))]?.focus();
+    box.current?.querySelectorAll('button')[Math.max(0, Math.min(seeds.length - 1, focused + offset))]?.focus();
   };
   return (
     <div
       ref={box}
       className="code-seeds"
-      data-few-failures={seeds.filter((is) => is === 'failed').length <= MAX_EMPHASIZED_FAILURES}
+      data-few-failures={seeds.filter((status) => status === 'failed').length <= MAX_EMPHASIZED_FAILURES}
       role="toolbar"
       aria-label="Seeds"
       style={{ gridTemplateColumns: `auto repeat(${columns}, 1fr)` }}
-      onKeyDown={move}
+      onKeyDown={moveFocus}
     >
-      {seeds.map((is, index) => (
+      {seeds.map((status, index) => (
         <Cell
           key={index}
-          {...{ is, index, setFocused }}
+          {...{ is: status, index, setFocused }}
           seed={firstSeed + index}
-          isFirst={index % columns === 0}
-          isShown={firstSeed + index === shown}
+          startsRow={index % columns === 0}
+          isShown={firstSeed + index === shownSeed}
           isTabStop={index === focused}
         />
       ))}
@@ -63,32 +63,32 @@ interface CellProps {
   is: keyof typeof STATUS_LABELS;
   index: number;
   seed: number;
-  isFirst: boolean;
+  startsRow: boolean;
   isShown: boolean;
   isTabStop: boolean;
   setFocused: (index: number) => void;
 }
 
 const Cell = memo(function Cell({
-  is,
+  is: status,
   index,
   seed,
-  isFirst,
+  startsRow,
   isShown,
   isTabStop: isStop,
   setFocused,
 }: CellProps) {
-  const name = `Seed ${seed}: ${STATUS_LABELS[is]}`;
+  const name = `Seed ${seed}: ${STATUS_LABELS[status]}`;
   return (
     <>
-      {isFirst && <span aria-hidden="true">{seed}</span>}
+      {startsRow && <span aria-hidden="true">{seed}</span>}
       <button
         type="button"
         title={name}
         aria-label={name}
         aria-current={isShown}
-        aria-disabled={is === 'waits'}
-        data-is={is}
+        aria-disabled={status === 'waits'}
+        data-is={status}
         tabIndex={isStop ? 0 : -1}
         onFocus={() => {
           setFocused(index);

@@ -7,13 +7,13 @@ import bar from '../shell/top-bar.module.css';
 import { usePassed } from './use-passed';
 
 export function CourseMenu({ current }: { current: string }) {
-  const [, go] = useLocation();
+  const [, navigateTo] = useLocation();
   const passed = usePassed();
   const linkItem = (id: string, title: string) => ({
     id,
     title,
     run: () => {
-      go(id);
+      navigateTo(id);
     },
   });
   const items = exercises.map(({ id, number, title }) => ({
@@ -35,7 +35,7 @@ export function CourseMenu({ current }: { current: string }) {
   );
 }
 
-export function Steps({ current }: { current: string }) {
+export function ExerciseLinks({ current }: { current: string }) {
   const passed = usePassed();
   return (
     <nav className="code-steps" aria-label="Exercises">

@@ -11,7 +11,7 @@ import { withNonBreakingSpaces } from './check-text';
 function Prose({ text }: { text: string }) {
   return text
     .split('`')
-    .map((piece, i) => (i % 2 === 0 ? withNonBreakingSpaces(piece) : <code key={i}>{piece}</code>));
+    .map((segment, i) => (i % 2 === 0 ? withNonBreakingSpaces(segment) : <code key={i}>{segment}</code>));
 }
 
 export function Task({ exercise: { task, lab, paper } }: { exercise: Exercise }) {
@@ -57,20 +57,20 @@ export function Messages({ exercise: { messages }, isOpen }: { exercise: Exercis
 }
 
 export function Hints({ exercise: { hints } }: { exercise: Exercise }) {
-  const [shown, setShown] = useState(1);
+  const [hintCount, setHintCount] = useState(1);
   return (
     <>
-      {hints.slice(0, shown).map((text, i) => (
+      {hints.slice(0, hintCount).map((text, i) => (
         <p key={text} role="status">
           <b>Hint {i + 1}.</b> <Prose text={text} />
         </p>
       ))}
-      {shown < hints.length && (
+      {hintCount < hints.length && (
         <p>
           <Button
             size="small"
             onClick={() => {
-              setShown(shown + 1);
+              setHintCount(hintCount + 1);
             }}
           >
             Another hint

@@ -9,16 +9,16 @@ import { exercises, type Exercise } from '../../../exercises/list';
 import type { Checking } from '../../../exercises/types';
 import { counted } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
-import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { formatWithUnit } from '../../../ui/format';
 import { NarrationBar } from '../../features/narration/narration-bar';
-import { NarrationText } from '../../features/narration/words';
+import { NarrationText } from '../../features/narration/narration-text';
 import { useHistory } from '../../state/run/history';
 import { takeStep } from '../../state/run/steps';
 import { useLab } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { isSameCode } from './drafts';
-import { HandIn } from './hand-in';
+import { SubmitCode } from './submit-code';
 import { runCheck, stopCheck, watchSeed } from './run-check';
 import { SeedStrip } from './seed-strip';
 import { isBaseline, useExercise, type Check, type Finding } from '../../state/exercise';
@@ -48,10 +48,10 @@ function takeFocus(verdict: HTMLElement | null): void {
 
 export function CheckVerdict({ exercise }: { exercise: Exercise }) {
   const { check, watched, program } = useExercise();
-  const isAtThing = useBarPlace((bar) => bar.isAtSelection);
+  const hasFloatingBar = useBarPlacement((bar) => bar.isAtSelection);
   const isInspecting = useLab(
     ({ step, selection }) =>
-      step !== null || (!isAtThing && selection !== null && selection.kind !== 'message'),
+      step !== null || (!hasFloatingBar && selection !== null && selection.kind !== 'message'),
   );
   const hasActed = useHistory(({ past }) => past.length > 0);
   const isOpening = useLab(({ opened, failure }) => !opened && failure === null) && !check?.problem;
@@ -60,11 +60,11 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
   const failure = check?.problem ? null : (checkedRun?.failure ?? now?.failure);
   const cause = useLab(({ position }) => (failure?.cause?.events === position.events ? failure.cause : null));
   const statusText = checkStatusText(check, exercise);
-  const isOlder = !isSameCode(program, (check ?? watched)?.program ?? program);
-  const older = watched && !isSameCode(program, watched.program) && (
+  const isStale = !isSameCode(program, (check ?? watched)?.program ?? program);
+  const staleCodeNote = watched && !isSameCode(program, watched.program) && (
     <span className="code-stale">The diagram shows older code</span>
   );
-  const stop = check?.isRunning && (
+  const stopButton = check?.isRunning && (
     <Button onClick={stopCheck}>
       <Square size={14} aria-hidden="true" /> Stop the check
     </Button>
@@ -72,14 +72,14 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
   if (isInspecting || hasActed)
     return (
       <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Result">
-        {older}
+        {staleCodeNote}
         <div className="code-brief">
           <p>
             {withNonBreakingSpaces(
               (cause && (withoutAside(cause) || cause.says)) ?? failure?.says ?? statusText,
             )}
           </p>
-          {stop}
+          {stopButton}
           <StepBackButton />
           {(failure ?? check) && (
             <Button onClick={() => void goToFailure()}>
@@ -94,14 +94,14 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
     now && (countFinishedRuns(now) > 0 || (check.isRunning && !(failure && isBaseline(failure))));
   return (
     <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Result">
-      {older}
+      {staleCodeNote}
       {isOpening && <span className="code-opening">Opening the run…</span>}
       <div className="code-head">
         <p
           role="status"
           aria-busy={check?.isRunning === true && !failure}
           data-is={
-            check?.problem ? 'problem' : isOlder ? 'open' : failure ? 'failed' : (now?.verdict ?? 'open')
+            check?.problem ? 'problem' : isStale ? 'open' : failure ? 'failed' : (now?.verdict ?? 'open')
           }
         >
           {failure ? (
@@ -116,17 +116,17 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
         {now && !failure && <BaselineMetrics now={now} />}
       </div>
       <div className="code-buttons">
-        {failure && failure === checkedRun?.failure && <FailureButtons failure={failure} isOlder={isOlder} />}
+        {failure && failure === checkedRun?.failure && <FailureButtons failure={failure} isStale={isStale} />}
         {check && <OtherRunButton check={check} />}
-        {now?.verdict === 'passed' && <PassedButtons exercise={exercise} now={now} isOlder={isOlder} />}
-        {stop}
-        {hasStrip && <Tally now={now} caption={captionOf(check, checkedRun)} />}
+        {now?.verdict === 'passed' && <PassedButtons exercise={exercise} now={now} isStale={isStale} />}
+        {stopButton}
+        {hasStrip && <FailureCount now={now} caption={captionOf(check, checkedRun)} />}
       </div>
       {now?.failure?.kind === 'limit' && <BaselineMetrics now={now} />}
       {hasStrip && (
         <SeedStrip
           now={now}
-          shown={checkedRun && !isBaseline(checkedRun.trial) ? checkedRun.trial.seed : null}
+          shownSeed={checkedRun && !isBaseline(checkedRun.trial) ? checkedRun.trial.seed : null}
         />
       )}
       {now?.verdict === 'passed' && !failure && triedText(now.tried) && <small>{triedText(now.tried)}</small>}
@@ -157,8 +157,8 @@ function CauseText({ failure: { cause, nodes } }: { failure: Finding }) {
   );
 }
 
-function Tally({ now, caption }: { now: Checking; caption: string }) {
-  const failed = now.seeds.filter((is) => is === 'failed').length;
+function FailureCount({ now, caption }: { now: Checking; caption: string }) {
+  const failed = now.seeds.filter((status) => status === 'failed').length;
   return (
     <p className="code-failure-count">
       {failed > 0 && (
@@ -198,7 +198,7 @@ function StepBackButton({ refusal }: { refusal?: string | null }) {
 }
 
 /** Buttons that lead from a failure to its cause. */
-function FailureButtons({ failure, isOlder }: { failure: Finding; isOlder: boolean }) {
+function FailureButtons({ failure, isStale }: { failure: Finding; isStale: boolean }) {
   const isAtFailure = useLab(({ opened, position }) => !opened || position.events === failure.events);
   const refusal = useLab(({ opened }) => (opened ? null : 'The run is being opened.'));
   const { cause, atUs, line } = failure;
@@ -206,7 +206,7 @@ function FailureButtons({ failure, isOlder }: { failure: Finding; isOlder: boole
     <>
       {cause && (
         <Button
-          className={isOlder ? undefined : 'code-go'}
+          className={isStale ? undefined : 'code-go'}
           refusal={refusal}
           onClick={() => void goToCause(cause)}
         >
@@ -236,38 +236,38 @@ function FailureButtons({ failure, isOlder }: { failure: Finding; isOlder: boole
 
 /** A button that opens the run that the verdict is about, while another run is on screen. */
 function OtherRunButton({ check: { now, program, isRunning } }: { check: Check }) {
-  const shown = useExercise(({ watched }) => watched?.failure);
-  const unsure = now?.verdict === 'unsure' ? now.seeds.indexOf('unsure') : -1;
-  if (now && unsure >= 0)
+  const shownFailure = useExercise(({ watched }) => watched?.failure);
+  const unsureIndex = now?.verdict === 'unsure' ? now.seeds.indexOf('unsure') : -1;
+  if (now && unsureIndex >= 0)
     return (
       <Button
         onClick={() => {
-          watchSeed(now.firstSeed + unsure);
+          watchSeed(now.firstSeed + unsureIndex);
         }}
       >
-        Watch seed {now.firstSeed + unsure}
+        Watch seed {now.firstSeed + unsureIndex}
       </Button>
     );
   const failure = now?.failure;
-  if (!failure || failure === shown || (isRunning && now.phase === 'shrinking')) return null;
+  if (!failure || failure === shownFailure || (isRunning && now.phase === 'shrinking')) return null;
   return (
     <Button onClick={() => void openRun({ program, trial: failure, failure })}>
-      {shown?.seed === failure.seed ? 'Simpler run' : `Seed ${failure.seed}`}, with {faultCountText(failure)}
+      {shownFailure?.seed === failure.seed ? 'Simpler run' : `Seed ${failure.seed}`}, with {faultCountText(failure)}
     </Button>
   );
 }
 
-function PassedButtons({ exercise, now, isOlder }: { exercise: Exercise; now: Checking; isOlder: boolean }) {
-  const [, go] = useLocation();
+function PassedButtons({ exercise, now, isStale }: { exercise: Exercise; now: Checking; isStale: boolean }) {
+  const [, navigateTo] = useLocation();
   const { program, linked } = useExercise();
   const next = exercises.at(exercise.number);
-  if (isOlder) return <Button onClick={() => void runCheck()}>Check the new code</Button>;
+  if (isStale) return <Button onClick={() => void runCheck()}>Check the new code</Button>;
   return (
     <>
       <Button
         className="code-go"
         onClick={() => {
-          go(next ? `/code/${next.id}` : '/code');
+          navigateTo(next ? `/code/${next.id}` : '/code');
         }}
       >
         {next ? `Next: ${next.title}` : 'All exercises'} <ArrowRight size={16} aria-hidden="true" />
@@ -277,7 +277,7 @@ function PassedButtons({ exercise, now, isOlder }: { exercise: Exercise; now: Ch
       >
         1,000 more runs
       </Button>
-      {!linked && <HandIn exercise={exercise.id} program={program} />}
+      {!linked && <SubmitCode exercise={exercise.id} program={program} />}
     </>
   );
 }

@@ -7,7 +7,7 @@ import { CODE_LAB } from '../../../scenario/types';
 import { useDialogs } from '../../state/dialogs';
 import { controller } from '../../state/run/controller';
 import { useHistory } from '../../state/run/history';
-import { defaultStartOf } from '../../state/run/place';
+import { defaultStartOf } from '../../state/run/run-position';
 import { showStep } from '../../state/run/steps';
 import { select, useLab, type LabState } from '../../state/run/store';
 import { useFailureSearch } from '../../state/run/find-failure';
@@ -18,11 +18,11 @@ import { useWhy } from '../../state/why/store';
 import { useExercise, type Finding, type WatchedRun } from '../../state/exercise';
 
 /** Incremented whenever a run is closed, so that a pending `openRun` can tell that it is out of date. */
-let openings = 0;
+let runGeneration = 0;
 
 /** Closes the run and clears the undo history, which must not lead to a run of different code. */
 export function leaveRun(): void {
-  openings++;
+  runGeneration++;
   controller.leave();
   useHistory.setState({ past: [], future: [] });
   useFailureSearch.setState({ says: null });
@@ -31,25 +31,25 @@ export function leaveRun(): void {
 /** Opens a run: paused at its failure or its start, playing from its start, at its end, or at the time in the URL. */
 export async function openRun(
   watched: WatchedRun,
-  how: 'paused' | 'playing' | 'ended' | 'linked' = 'paused',
+  startMode: 'paused' | 'playing' | 'ended' | 'linked' = 'paused',
 ): Promise<void> {
   const { exercise } = useExercise.getState();
   if (!exercise) return;
   leaveRun();
-  const opening = openings;
-  const isCurrent = (): boolean => opening === openings;
+  const generation = runGeneration;
+  const isCurrent = (): boolean => generation === runGeneration;
   useExercise.setState({ watched });
   const { program, trial, failure } = watched;
   const lab = labOf(exercise, program);
   const log = createLog(trial.inputs);
   const spec = { ...defaultStartOf(lab, {}).spec, seed: trial.seed, log };
-  const stop = how === 'ended' ? { atUs: endUsOf(program), events: Number.MAX_SAFE_INTEGER } : failure;
-  const at = stop && { branch: log.current, us: stop.atUs, events: stop.events };
-  const start = how === 'linked' ? undefined : { spec, at, playing: how === 'playing' };
+  const pausePoint = startMode === 'ended' ? { atUs: endUsOf(program), events: Number.MAX_SAFE_INTEGER } : failure;
+  const at = pausePoint && { branch: log.current, us: pausePoint.atUs, events: pausePoint.events };
+  const start = startMode === 'linked' ? undefined : { spec, at, playing: startMode === 'playing' };
   await enterLab(CODE_LAB + exercise.id, lab, isCurrent, null, { start });
   if (!isCurrent()) return;
   useShare.setState({ hasArrived: true });
-  if (how === 'playing')
+  if (startMode === 'playing')
     controller.callAt(endUsOf(program), () => {
       if (!isChangedByHand()) controller.pause();
     });

@@ -3,14 +3,14 @@ import { Search } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../../labs/index';
-import { LoadError } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/load-error';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLoaded } from '../../features/panels/use-loaded';
 import { useMedia } from '../../../ui/use-media';
 import { EntryPoints } from './entry-points';
 import styles from './gallery.module.css';
 import { Head } from './head';
-import { Drop, ProgressBar } from './later';
+import { Drop, ProgressBar } from './lazy-components';
 import { LabMap } from './map';
 import { OutageRow } from './outage-row';
 import { FIRST_LAB, PreviewPlaceholder } from './placeholder';
@@ -34,25 +34,25 @@ const SIDE_BY_SIDE_QUERY = '(min-width: 1000px)';
 /** The preview switches labs only while more than this many pixels of it are visible. */
 const MIN_VISIBLE_PX = 200;
 
-const loadSearch = async (wanted: string) => (wanted === '' ? null : import('./searching'));
+const loadSearch = async (searchKey: string) => (searchKey === '' ? null : import('./searching'));
 
 export function Gallery({ notice }: { notice?: string }) {
-  const [typed, setTyped] = useState('');
-  const [wanted, setWanted] = useState('');
+  const [inputText, setInputText] = useState('');
+  const [searchKey, setSearchKey] = useState('');
   const [labId, setLabId] = useState(FIRST_LAB);
-  const isBeside = useMedia(SIDE_BY_SIDE_QUERY);
+  const isSideBySide = useMedia(SIDE_BY_SIDE_QUERY);
   const page = useRef<HTMLDivElement>(null);
-  const front = useRef<HTMLDivElement>(null);
-  const loaded = useLoaded(wanted, loadSearch);
+  const previewArea = useRef<HTMLDivElement>(null);
+  const loaded = useLoaded(searchKey, loadSearch);
   const search = loaded.state === 'there' ? loaded.value : null;
-  const text = typed.trim();
-  const hits = text === '' ? undefined : search?.searchLabs(text);
+  const query = inputText.trim();
+  const hits = query === '' ? undefined : search?.searchLabs(query);
   useEffect(() => {
     document.title = 'Faultline';
   }, []);
   const openBest = async (): Promise<void> => {
     // If the search module fails to load, the results area shows the error.
-    const best = (await loadSearch(text).catch(() => null))?.bestPath(text);
+    const best = (await loadSearch(query).catch(() => null))?.bestPath(query);
     if (best) navigate(best);
   };
   return (
@@ -67,20 +67,20 @@ export function Gallery({ notice }: { notice?: string }) {
           <Search size={16} aria-hidden="true" />
           <input
             type="search"
-            placeholder={`Search ${labEntries.length} labs${isBeside ? ' by name, product or symptom' : ''}`}
+            placeholder={`Search ${labEntries.length} labs${isSideBySide ? ' by name, product or symptom' : ''}`}
             aria-label="Search labs"
-            value={typed}
+            value={inputText}
             onFocus={() => {
-              setWanted('search');
+              setSearchKey('search');
             }}
             onChange={(event) => {
-              setTyped(event.target.value);
-              setWanted('search');
+              setInputText(event.target.value);
+              setSearchKey('search');
               page.current?.scrollTo({ top: 0 });
             }}
             onKeyDown={({ key, nativeEvent }) => {
               if (key === 'Enter' && !nativeEvent.isComposing) void openBest();
-              if (key === 'Escape') setTyped('');
+              if (key === 'Escape') setInputText('');
             }}
           />
         </label>
@@ -91,8 +91,8 @@ export function Gallery({ notice }: { notice?: string }) {
             {notice}
           </p>
         )}
-        {text === '' ? (
-          <div ref={front} className={styles.preview}>
+        {query === '' ? (
+          <div ref={previewArea} className={styles.preview}>
             <h1>Break distributed systems on purpose</h1>
             <Playing labId={labId} />
           </div>
@@ -100,13 +100,13 @@ export function Gallery({ notice }: { notice?: string }) {
           <div className={styles.results}>
             <h1 className="visually-hidden">Search</h1>
             {loaded.state === 'failed' && <LoadError what="The search" {...loaded} />}
-            {search && hits && <search.SearchResults text={text} hits={hits} />}
+            {search && hits && <search.SearchResults text={query} hits={hits} />}
           </div>
         )}
         <LabMap
           matches={hits?.map(({ lab }) => lab.id) ?? null}
-          onRest={(id) => {
-            if (isBeside && (front.current?.getBoundingClientRect().bottom ?? 0) > MIN_VISIBLE_PX)
+          onPreview={(id) => {
+            if (isSideBySide && (previewArea.current?.getBoundingClientRect().bottom ?? 0) > MIN_VISIBLE_PX)
               setLabId(id);
           }}
         />

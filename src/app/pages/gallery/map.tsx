@@ -12,44 +12,44 @@ import styles from './map.module.css';
 const HOVER_DELAY_MS = 180;
 /** The number of labs that a folded route shows. */
 const COLLAPSED_LAB_COUNT = 5;
-const [START, ...OTHER_ROUTES] = ROUTES;
+const [STARTER_ROUTE, ...OTHER_ROUTES] = ROUTES;
 
 interface MapProps {
   /** Ids of the labs that match a search; null without a search. */
   matches: readonly string[] | null;
   /** Called when the pointer or the focus rests on a lab. */
-  onRest: (labId: string) => void;
+  onPreview: (labId: string) => void;
 }
 
 /** All labs: *Start here* on one line, and the other routes in columns. */
-export function LabMap({ matches, onRest }: MapProps) {
+export function LabMap({ matches, onPreview }: MapProps) {
   useProgress();
   const done = doneLabs();
-  const place = lastVisit();
-  const next = entriesOf([labToGoOn(done, place?.lab) ?? '']).at(0);
+  const lastVisited = lastVisit();
+  const next = entriesOf([labToGoOn(done, lastVisited?.lab) ?? '']).at(0);
   const timer = useRef<number>(undefined);
-  const leave = (): void => {
+  const cancelPreview = (): void => {
     clearTimeout(timer.current);
   };
-  const stops = (ids: readonly string[]): ReactNode =>
+  const renderLabs = (ids: readonly string[]): ReactNode =>
     entriesOf(ids).map((lab, index) => {
-      const rest = (): void => {
-        leave();
-        timer.current = window.setTimeout(onRest, HOVER_DELAY_MS, lab.id);
+      const schedulePreview = (): void => {
+        cancelPreview();
+        timer.current = window.setTimeout(onPreview, HOVER_DELAY_MS, lab.id);
       };
       const [isDone, isMatch] = [done.includes(lab.id), matches?.includes(lab.id)];
       return (
         <li key={lab.id} data-state={isDone ? 'done' : lab === next ? 'next' : 'open'} data-match={isMatch}>
           <i aria-hidden="true">
-            {isDone ? <Check size={14} strokeWidth={3} /> : ids === START.labs && index + 1}
+            {isDone ? <Check size={14} strokeWidth={3} /> : ids === STARTER_ROUTE.labs && index + 1}
           </i>
           <LabLink
             lab={lab}
             aria-current={lab === next && 'step'}
-            onPointerMove={rest}
-            onPointerLeave={leave}
-            onFocus={rest}
-            onBlur={leave}
+            onPointerMove={schedulePreview}
+            onPointerLeave={cancelPreview}
+            onFocus={schedulePreview}
+            onBlur={cancelPreview}
           >
             <span className="visually-hidden">
               {isDone && ', done'}
@@ -59,36 +59,36 @@ export function LabMap({ matches, onRest }: MapProps) {
         </li>
       );
     });
-  const doneOf = (ids: readonly string[]): number => ids.filter((id) => done.includes(id)).length;
-  const started = doneOf(START.labs);
+  const countDone = (ids: readonly string[]): number => ids.filter((id) => done.includes(id)).length;
+  const starterDoneCount = countDone(STARTER_ROUTE.labs);
   return (
     <nav className={styles.map} aria-label="All labs">
       <section className={styles.start}>
         <header>
-          <h2>{START.title}</h2>
+          <h2>{STARTER_ROUTE.title}</h2>
           <p>
-            {START.labs.length} labs, about three minutes each.
-            {started > 0 && ` You have done ${started} of them.`}
+            {STARTER_ROUTE.labs.length} labs, about three minutes each.
+            {starterDoneCount > 0 && ` You have done ${starterDoneCount} of them.`}
           </p>
           <Link href={`/${next?.id ?? 'interview'}`} className={styles.go}>
             {next
-              ? `${place || done.length > 0 ? 'Go on' : 'Start'}: ${next.title}`
+              ? `${lastVisited || done.length > 0 ? 'Go on' : 'Start'}: ${next.title}`
               : 'All done: test yourself'}
             <ArrowRight size={18} aria-hidden="true" />
           </Link>
         </header>
-        <ol>{stops(START.labs)}</ol>
+        <ol>{renderLabs(STARTER_ROUTE.labs)}</ol>
       </section>
       {OTHER_ROUTES.map((route) => (
         <Route
           key={route.id}
           {...route}
-          done={doneOf(route.labs)}
+          doneCount={countDone(route.labs)}
           wanted={route.labs
             .slice(COLLAPSED_LAB_COUNT)
             .filter((id) => (matches ?? [next?.id]).includes(id))
             .join()}
-          stops={stops}
+          renderLabs={renderLabs}
         />
       ))}
     </nav>
@@ -98,16 +98,16 @@ export function LabMap({ matches, onRest }: MapProps) {
 interface RouteProps {
   title: string;
   labs: readonly string[];
-  done: number;
+  doneCount: number;
   /**
    * The joined ids of the collapsed labs that match the search or come next. The route expands to show them, until the
    * user collapses it.
    */
   wanted: string;
-  stops: (ids: readonly string[]) => ReactNode;
+  renderLabs: (ids: readonly string[]) => ReactNode;
 }
 
-function Route({ title, labs, done, wanted, stops }: RouteProps) {
+function Route({ title, labs, doneCount, wanted, renderLabs }: RouteProps) {
   const [choice, setChoice] = useState({ isOpen: false, wanted: '' });
   const isOpen = choice.isOpen || (wanted !== '' && wanted !== choice.wanted);
   return (
@@ -115,11 +115,11 @@ function Route({ title, labs, done, wanted, stops }: RouteProps) {
       <header>
         <h2>{title}</h2>
         <p>
-          {done} of {labs.length}
+          {doneCount} of {labs.length}
           <span className="visually-hidden"> done</span>
         </p>
       </header>
-      <ol>{stops(isOpen ? labs : labs.slice(0, COLLAPSED_LAB_COUNT))}</ol>
+      <ol>{renderLabs(isOpen ? labs : labs.slice(0, COLLAPSED_LAB_COUNT))}</ol>
       <button
         type="button"
         aria-expanded={isOpen}

@@ -9,7 +9,7 @@ import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { BreakButton } from '../../features/narration/break-button';
 import { followNarration, useHeldNarration } from '../../features/narration/held-narration';
-import { LoadError } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/load-error';
 import { ErrorPanel } from '../../state/loading/error-panel';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
@@ -17,14 +17,14 @@ import { LiveRegion } from '../shell/live-region';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { TOPOLOGY } from '../../state/view-choice';
-import { ViewLayout } from '../../views/picture';
+import { ViewLayout } from '../../views/view-layout';
 import styles from './gallery.module.css';
 import { startPreview } from './play';
 import { PreviewPlaceholder } from './placeholder';
 
 export function Playing({ labId }: { labId: string }) {
-  const [round, setRound] = useState(0);
-  useEffect(() => startPreview(labId), [labId, round]);
+  const [restartCount, setRestartCount] = useState(0);
+  useEffect(() => startPreview(labId), [labId, restartCount]);
   useEffect(followNarration, []);
   const lab = useLab((state) => (state.opened && state.labId === labId ? state.lab : null));
   const missing = useLab((state) => state.missing);
@@ -34,7 +34,7 @@ export function Playing({ labId }: { labId: string }) {
   if (lab && !hasRun) setHasRun(true);
   const entry = labEntries.find(({ id }) => id === labId);
   const again = (): void => {
-    setRound(round + 1);
+    setRestartCount(restartCount + 1);
   };
   const errorPanel = missing ? (
     <LoadError {...missing} />
@@ -74,11 +74,11 @@ export function Playing({ labId }: { labId: string }) {
 function PreviewDiagram({ opening: { view, cards, beside } = {} }: { opening?: Opening }) {
   const isWide = useMedia(WIDE_SCREEN);
   const id = view && (view.share >= 0.5 || beside) ? view.id : null;
-  const shown = {
+  const viewProps = {
     open: [id !== null && isWide ? id : TOPOLOGY],
     cards: id === null ? (cards ?? null) : null,
   };
-  return <ViewLayout {...shown} opening={null} canvas={{ opens: undefined }} />;
+  return <ViewLayout {...viewProps} opening={null} canvas={{ opens: undefined }} />;
 }
 
 function Caption({ title, isOpen }: { title?: string; isOpen: boolean }) {

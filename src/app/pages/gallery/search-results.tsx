@@ -3,7 +3,7 @@ import { OUTAGE_LAB } from '../../../scenario/types';
 import { bestExercise, searchExercises } from '../../features/search/exercises';
 import { bestOutage, searchOutages } from '../../features/search/outages';
 import type { Hit } from '../../features/search/search';
-import own from './found.module.css';
+import resultStyles from './found.module.css';
 import { LabLink } from './lab-link';
 import styles from './map.module.css';
 
@@ -13,21 +13,21 @@ const MAX_QUOTE_LENGTH = 60;
 /** The number of matching labs and the best matches, which may be off screen on the map. */
 export function SearchResults({ text, hits }: { text: string; hits: readonly Hit[] }) {
   const quoted = `“${text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text}”`;
-  const best = hits.at(0)?.lab.title;
+  const bestTitle = hits.at(0)?.lab.title;
   const outage = bestOutage(text, hits.length);
-  const page = outage ?? bestExercise(text, hits.length);
+  const bestPage = outage ?? bestExercise(text, hits.length);
   const outages = searchOutages(text).map(({ id, title }) => ({ title, path: `/${OUTAGE_LAB}${id}` }));
   return (
     <>
       <p role="status">
-        {page ? (
+        {bestPage ? (
           <>
             <b>
               {outage ? 'A real outage matches' : 'The exercises match'} {quoted}.
             </b>{' '}
-            Enter opens {page.title}.
+            Enter opens {bestPage.title}.
           </>
-        ) : best === undefined ? (
+        ) : bestTitle === undefined ? (
           <>
             <b>No lab matches {quoted}.</b> Try a product, such as “redis”, or what goes wrong, such as “out
             of memory”.
@@ -37,12 +37,12 @@ export function SearchResults({ text, hits }: { text: string; hits: readonly Hit
             <b>
               {hits.length} {hits.length === 1 ? 'lab matches' : 'labs match'} {quoted}.
             </b>{' '}
-            Enter opens {best}.
+            Enter opens {bestTitle}.
             {hits.length > MAX_SHOWN_HITS && ` These are the best ${MAX_SHOWN_HITS}; the map marks them all.`}
           </>
         )}
       </p>
-      {best !== undefined && !page && (
+      {bestTitle !== undefined && !bestPage && (
         <ol className={styles.best} aria-label="Best matches">
           {hits.slice(0, MAX_SHOWN_HITS).map(({ lab, by }) => (
             <li key={lab.id}>
@@ -60,7 +60,7 @@ export function SearchResults({ text, hits }: { text: string; hits: readonly Hit
 function Pages({ title, pages }: { title: string; pages: readonly { title: string; path: string }[] }) {
   if (pages.length === 0) return null;
   return (
-    <p className={own.pages}>
+    <p className={resultStyles.pages}>
       {title}:
       {pages.map((page) => (
         <a key={page.path} href={`#${page.path}`}>

@@ -10,11 +10,11 @@ import gallery from '../gallery/gallery.module.css';
 import { Head } from '../gallery/head';
 import story from '../../features/panels/story.module.css';
 import { closeTool, usePrefs } from '../../state/storage/prefs';
-import { roundOf, ROUTE_ROUND } from '../../features/progress/answers';
+import { roundOf, MULTI_LAB_ROUND_ID } from '../../features/progress/answers';
 import { ProgressBar } from '../../features/progress/progress-bar';
 import { useProgress } from '../../features/progress/store';
-import { QuestionScreen } from '../../features/interview/asking';
-import { showRound } from '../../features/interview/turn';
+import { QuestionScreen } from '../../features/interview/question-screen';
+import { showRound } from '../../features/interview/show-round';
 import styles from '../../features/interview/interview.module.css';
 import { Setup } from './setup';
 import { RoundSummary } from '../../features/interview/summary';
@@ -26,7 +26,7 @@ export function InterviewPage() {
     // After a visit to a lab from here, the interview tool would otherwise stay open in every lab.
     if (usePrefs.getState().tools.includes('interview')) closeTool('interview');
   }, []);
-  const last = roundOf(ROUTE_ROUND);
+  const last = roundOf(MULTI_LAB_ROUND_ID);
   const round = last?.isClosed === true ? null : last;
   return (
     <div className={gallery.gallery}>
@@ -36,18 +36,18 @@ export function InterviewPage() {
       <main className={classes(story.story, styles.page)}>
         {!round ? (
           <>
-            <Setup last={last?.topic} />
+            <Setup lastTopic={last?.topic} />
             <footer>
               <ProgressBar />
             </footer>
           </>
         ) : round.at < round.steps.length ? (
-          <QuestionScreen key={round.at} id={ROUTE_ROUND} round={round} isInLab={false} />
+          <QuestionScreen key={round.at} id={MULTI_LAB_ROUND_ID} round={round} isInLab={false} />
         ) : (
-          <RoundSummary id={ROUTE_ROUND} round={round} isInLab={false}>
+          <RoundSummary id={MULTI_LAB_ROUND_ID} round={round} isInLab={false}>
             <Button
               onClick={() => {
-                showRound(ROUTE_ROUND, { ...round, isClosed: true });
+                showRound(MULTI_LAB_ROUND_ID, { ...round, isClosed: true });
               }}
             >
               Choose a new round

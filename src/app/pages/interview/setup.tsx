@@ -4,17 +4,17 @@ import { useState } from 'react';
 import { ROUTES } from '../../../labs/routes';
 import { Button } from '../../../ui/button';
 import { Thumb } from '../../features/thumbnails/index';
-import { LoadError } from '../../state/loading/missing';
+import { LoadError } from '../../state/loading/load-error';
 import { useLoaded } from '../../features/panels/use-loaded';
-import { marksOf, ROUTE_ROUND } from '../../features/progress/answers';
+import { marksOf, MULTI_LAB_ROUND_ID } from '../../features/progress/answers';
 import { Heading } from '../../features/interview/heading';
-import { showRound } from '../../features/interview/turn';
+import { showRound } from '../../features/interview/show-round';
 import styles from '../../features/interview/interview.module.css';
 import { loadTopic, titleOf, TOPICS } from '../../features/interview/questions';
 import { chooseQuestions, createRound } from '../../features/interview/round';
 
-const LENGTHS = [5, 10, 20, Infinity];
-const MINUTES_EACH = 2;
+const ROUND_LENGTHS = [5, 10, 20, Infinity];
+const MINUTES_PER_QUESTION = 2;
 /** The number of labs that are listed by name under a topic. */
 const NAMED_LAB_COUNT = 3;
 
@@ -22,18 +22,18 @@ const NAMED_LAB_COUNT = 3;
  * Lets the user choose a route and a number of questions.
  * @param lastTopic the topic of the previous round
  */
-export function Setup({ last }: { last?: string }) {
-  const [topic, setTopic] = useState(TOPICS.find(({ id }) => id === last)?.id ?? ROUTES[0].id);
-  const [wanted, setWanted] = useState(10);
+export function Setup({ lastTopic }: { lastTopic?: string }) {
+  const [topic, setTopic] = useState(TOPICS.find(({ id }) => id === lastTopic)?.id ?? ROUTES[0].id);
+  const [chosenLength, setChosenLength] = useState(10);
   const loaded = useLoaded(topic, loadTopic);
   const questions = loaded.state === 'there' ? loaded.value : null;
-  const most = questions?.length ?? Infinity;
-  const length = wanted < most ? wanted : Infinity;
+  const availableCount = questions?.length ?? Infinity;
+  const length = chosenLength < availableCount ? chosenLength : Infinity;
   const start = async (): Promise<void> => {
     // If the questions fail to load, the form shows the error.
     const all = questions ?? (await loadTopic(topic).catch(() => null));
-    const chosen = all && chooseQuestions(all, wanted, ({ lab, words }) => marksOf(lab).get(words));
-    if (chosen) showRound(ROUTE_ROUND, createRound(topic, chosen));
+    const chosen = all && chooseQuestions(all, chosenLength, ({ lab, words }) => marksOf(lab).get(words));
+    if (chosen) showRound(MULTI_LAB_ROUND_ID, createRound(topic, chosen));
   };
   return (
     <>
@@ -67,8 +67,8 @@ export function Setup({ last }: { last?: string }) {
       </fieldset>
       <fieldset className={styles.choices} data-short>
         <legend>Length</legend>
-        {LENGTHS.filter((one) => one < most || one === Infinity).map((one) => {
-          const count = Math.min(one, most);
+        {ROUND_LENGTHS.filter((one) => one < availableCount || one === Infinity).map((one) => {
+          const count = Math.min(one, availableCount);
           return (
             <label key={one}>
               <input
@@ -76,12 +76,12 @@ export function Setup({ last }: { last?: string }) {
                 name="length"
                 checked={one === length}
                 onChange={() => {
-                  setWanted(one);
+                  setChosenLength(one);
                 }}
               />
               <span>
-                <b>{one < Infinity ? `${one} questions` : `All ${questions ? String(most) : ''}`}</b>{' '}
-                {count < Infinity && `about ${count * MINUTES_EACH} min`}
+                <b>{one < Infinity ? `${one} questions` : `All ${questions ? String(availableCount) : ''}`}</b>{' '}
+                {count < Infinity && `about ${count * MINUTES_PER_QUESTION} min`}
               </span>
             </label>
           );
@@ -99,12 +99,12 @@ export function Setup({ last }: { last?: string }) {
 
 function AnswerCounts({ labs }: { labs: readonly string[] }) {
   const marks = labs.flatMap((lab) => [...marksOf(lab).values()]);
-  const known = marks.filter(({ is }) => is === 'knew').length;
+  const knownCount = marks.filter(({ is }) => is === 'knew').length;
   if (marks.length === 0) return null;
   return (
     <span className={styles.marked}>
-      {known > 0 && <span data-mark="knew">{known} known </span>}
-      {known < marks.length && <span data-mark="again">{marks.length - known} to ask again</span>}
+      {knownCount > 0 && <span data-mark="knew">{knownCount} known </span>}
+      {knownCount < marks.length && <span data-mark="again">{marks.length - knownCount} to ask again</span>}
     </span>
   );
 }

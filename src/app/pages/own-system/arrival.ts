@@ -1,6 +1,6 @@
 /** Decides which user-built system to open: the one in the URL, the one that this tab had open, or the newest. */
 import { OWN_LAB } from '../../../scenario/types';
-import type { RenderIframe } from '../../features/film/shot';
+import type { RenderIframe } from '../../features/film/film-spec';
 import { displayModeOf, pathOf } from '../../state/address';
 import { encodedMomentIn } from '../../features/share/link';
 import { readLink } from '../../features/share/read-link';
@@ -18,9 +18,9 @@ let openedCountAtLeave = 0;
 /** @returns why a link was not opened, or null */
 export async function openSystemFromUrl(): Promise<string | null> {
   const path = pathOf(location.hash);
-  const code = encodedMomentIn(location.hash, OWN_LAB);
-  if (code !== null) {
-    const read = await readLink(OWN_LAB, code);
+  const encodedMoment = encodedMomentIn(location.hash, OWN_LAB);
+  if (encodedMoment !== null) {
+    const read = await readLink(OWN_LAB, encodedMoment);
     if (!read.ok) return read.problem;
     await openOwnMoment(read.value, 'The link', true);
   } else if (path.startsWith(SYSTEM_PATH)) {
@@ -37,13 +37,13 @@ export async function openSystemFromUrl(): Promise<string | null> {
 export function openUnlessOpen(): void {
   if (useOwnSystem.getState().opened > openedCountAtLeave) return;
   const { system, isEditing } = { ...(history.state as Partial<Record<string, unknown>> | null) };
-  const kept = typeof system === 'string' ? loadSystem(system) : null;
-  const opening = {
+  const savedSystem = typeof system === 'string' ? loadSystem(system) : null;
+  const openOptions = {
     isEditing: isEditing !== false && displayModeOf(location.hash).length === 0,
     isLinked: true,
   };
-  if (kept) openSavedSystem(kept, opening);
-  else openNewest(opening);
+  if (savedSystem) openSavedSystem(savedSystem, openOptions);
+  else openNewest(openOptions);
 }
 
 /**
@@ -51,15 +51,15 @@ export function openUnlessOpen(): void {
  * @returns a function that unsubscribes
  */
 export function recordInHistory(): () => void {
-  const note = (): void => {
+  const record = (): void => {
     const { system, isEditing } = useOwnSystem.getState();
     const state = { system: system.id, isEditing };
     if (JSON.stringify(state) !== JSON.stringify(history.state)) history.replaceState(state, '');
   };
-  note();
-  const end = useOwnSystem.subscribe(note);
+  record();
+  const unsubscribe = useOwnSystem.subscribe(record);
   return () => {
-    end();
+    unsubscribe();
     openedCountAtLeave = useOwnSystem.getState().opened;
   };
 }

@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import { Button } from '../../../ui/button';
 import { ReportButton } from '../../features/resilience/report-button';
 import { openResilienceDialog } from '../../state/dialogs';
-import { useAppliedFix } from '../../state/resilience/applied';
+import { useAppliedFix } from '../../state/resilience/applied-fix';
 import { Builder } from '../builder/builder';
 import { planResume } from './resume';
 import { ShareButton } from './share-button';
@@ -17,12 +17,12 @@ export function Editor() {
     system: { id, scenario },
     left,
   } = useOwnSystem();
-  const [before] = useState(scenario);
-  const next = useMemo(() => left && planResume(left, before, scenario), [left, before, scenario]);
-  const banner = next && scenario.nodes.length > 0 && (
+  const [scenarioAtOpen] = useState(scenario);
+  const resumePlan = useMemo(() => left && planResume(left, scenarioAtOpen, scenario), [left, scenarioAtOpen, scenario]);
+  const banner = resumePlan && scenario.nodes.length > 0 && (
     <>
-      <p role="status">{next.says}</p>
-      {next.from && (
+      <p role="status">{resumePlan.says}</p>
+      {resumePlan.from && (
         <Button
           size="small"
           onClick={() => {
@@ -34,10 +34,10 @@ export function Editor() {
       )}
     </>
   );
-  const applied = useAppliedFix();
+  const appliedFix = useAppliedFix();
   // The button stays through later edits, but the text is true only of the scenario that the fix produced.
   const outcome = {
-    says: (applied.nodes === scenario.nodes && applied.says) || '',
+    says: (appliedFix.nodes === scenario.nodes && appliedFix.says) || '',
     hint: 'Break it again to get the next fix.',
     button: (
       <Button
@@ -56,7 +56,7 @@ export function Editor() {
       scenario={scenario}
       onChange={changeScenario}
       onRun={() => {
-        runSystem(next?.from);
+        runSystem(resumePlan?.from);
       }}
       title={<TitleMenu />}
       actions={
@@ -67,7 +67,7 @@ export function Editor() {
       }
       empty={<Starts />}
       banner={banner}
-      outcome={applied.id === id && scenario.nodes.length > 0 ? outcome : undefined}
+      outcome={appliedFix.id === id && scenario.nodes.length > 0 ? outcome : undefined}
     />
   );
 }

@@ -16,11 +16,11 @@ export function FromMermaid({ onClose }: { onClose: () => void }) {
   const [text, setText] = useState('');
   const [problem, setProblem] = useState<string | null>(null);
   const [guessed, setGuessed] = useState<Imported | null>(null);
-  const chart = text.trim() === '' ? EXAMPLE : text;
+  const flowchart = text.trim() === '' ? EXAMPLE : text;
   if (guessed)
     return (
       <Guesses
-        text={chart}
+        text={flowchart}
         guessed={guessed}
         onBack={() => {
           setGuessed(null);
@@ -34,7 +34,7 @@ export function FromMermaid({ onClose }: { onClose: () => void }) {
         className={styles.mermaid}
         onSubmit={(event) => {
           event.preventDefault();
-          const read = fromMermaid(kinds, chart);
+          const read = fromMermaid(kinds, flowchart);
           setProblem(read.ok ? null : read.problem);
           if (read.ok) setGuessed(read.value);
         }}

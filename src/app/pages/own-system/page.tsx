@@ -9,7 +9,7 @@ import { displayModeOf } from '../../state/address';
 import shell from '../shell/shell.module.css';
 import { openSystemFromUrl, recordInHistory, openUnlessOpen } from './arrival';
 import styles from './own.module.css';
-import { Running } from './running';
+import { RunningSystem } from './running';
 import { useOwnSystem } from '../../state/own-system';
 
 const Editor = lazyComponent('The builder', async () => (await import('./editor')).Editor);
@@ -18,22 +18,22 @@ export function OwnPage() {
   const [arrival, setArrival] = useState<{ problem: string | null }>();
   const { isEditing, opened, runs, system } = useOwnSystem();
   useEffect(() => {
-    let end: (() => void) | undefined;
-    let isOpen = true;
-    const follow = (): void =>
+    let stopRecording: (() => void) | undefined;
+    let isMounted = true;
+    const openFromHash = (): void =>
       void openSystemFromUrl().then((problem) => {
-        if (!isOpen) return;
+        if (!isMounted) return;
         openUnlessOpen();
-        end ??= recordInHistory();
+        stopRecording ??= recordInHistory();
         if (problem !== null) notify(problem, 'bad');
         setArrival({ problem });
       });
-    follow();
-    window.addEventListener('hashchange', follow);
+    openFromHash();
+    window.addEventListener('hashchange', openFromHash);
     return () => {
-      isOpen = false;
-      end?.();
-      window.removeEventListener('hashchange', follow);
+      isMounted = false;
+      stopRecording?.();
+      window.removeEventListener('hashchange', openFromHash);
     };
   }, []);
   const { title } = system.scenario;
@@ -48,7 +48,7 @@ export function OwnPage() {
       </p>
     );
   }
-  if (!isEditing) return <Running key={runs} />;
+  if (!isEditing) return <RunningSystem key={runs} />;
   return (
     <TipProvider>
       <div className={shell.page}>

@@ -24,8 +24,8 @@ export function planResume(
   if (acts.length > 0 && Object.keys(spec.knobs).length > 0)
     return { says: 'The run will restart: it began with other settings than this drawing.' };
   // After a rewind, earlier edits may still lie ahead of the playhead. The new ones depend on them, so they go later.
-  const earlier = acts.length > 0 ? currentBranch(spec.log).inputs.filter(changesSystem) : [];
-  const fromUs = Math.max(position.us, ...earlier.map((input) => input.atUs));
+  const earlierEdits = acts.length > 0 ? currentBranch(spec.log).inputs.filter(changesSystem) : [];
+  const fromUs = Math.max(position.us, ...earlierEdits.map((input) => input.atUs));
   const atUs = (Math.floor(fromUs / STEP_US) + 1) * STEP_US;
   const log = acts.reduce((one, act) => {
     const input = { ...act, id: freshInputId(one), atUs, untilUs: null, muted: false };

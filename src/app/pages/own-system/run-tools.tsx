@@ -29,10 +29,10 @@ function returnToBuilder(): void {
     if (useOwnSystem.getState().opened !== opened) return;
     const { scenario } = useOwnSystem.getState().system;
     const nodes = scenario.nodes.map((node) => {
-      const own = changedKnobs.filter(([name]) => name === node.id || name === node.group);
-      const params = Object.fromEntries(own.map(([, param, value]) => [param, value]));
-      const known = Object.keys(params).reduce(withoutGuess, node);
-      return own.length > 0 ? { ...known, params: { ...node.params, ...params } } : node;
+      const nodeKnobs = changedKnobs.filter(([name]) => name === node.id || name === node.group);
+      const params = Object.fromEntries(nodeKnobs.map(([, param, value]) => [param, value]));
+      const confirmedNode = Object.keys(params).reduce(withoutGuess, node);
+      return nodeKnobs.length > 0 ? { ...confirmedNode, params: { ...node.params, ...params } } : node;
     });
     changeScenario({ ...scenario, nodes });
   };

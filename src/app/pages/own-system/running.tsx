@@ -6,7 +6,7 @@ import { OWN_LAB } from '../../../scenario/types';
 import { useCustomPositions } from '../../diagram/canvas/stored-positions';
 import { useSweep } from '../../views/sweep/sweeps';
 import { useHistory } from '../../state/run/history';
-import { defaultStartOf } from '../../state/run/place';
+import { defaultStartOf } from '../../state/run/run-position';
 import { useLab } from '../../state/run/store';
 import { useFailureSearch } from '../../state/run/find-failure';
 import { LabPage } from '../running';
@@ -30,12 +30,12 @@ async function load(): Promise<LabToOpen> {
 
 /** Copies the position of a card that is moved during the run into the scenario. */
 function syncCardPositions(): () => void {
-  return useCustomPositions.subscribe((places) => {
+  return useCustomPositions.subscribe((positions) => {
     if (displayModeOf(location.hash)[0] === 'embed') return;
     const { scenario } = useOwnSystem.getState().system;
     const nodes = scenario.nodes.map((node) => {
-      const place = places[node.id];
-      return place ? { ...node, at: [place.x, place.y] as const } : node;
+      const position = positions[node.id];
+      return position ? { ...node, at: [position.x, position.y] as const } : node;
     });
     changeScenario({ ...scenario, nodes });
   });
@@ -52,11 +52,11 @@ function forgetRun(): void {
   useLab.setState({ labId: '' });
 }
 
-export function Running() {
+export function RunningSystem() {
   useEffect(() => {
-    const end = syncCardPositions();
+    const unsubscribe = syncCardPositions();
     return () => {
-      end();
+      unsubscribe();
       forgetRun();
     };
   }, []);

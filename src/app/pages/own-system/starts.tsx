@@ -21,7 +21,7 @@ const EXAMPLES = Object.values(files).map((content) => {
 
 /** The example systems. Each opens as a new system. */
 export function Starts() {
-  const [asksMermaid, askMermaid] = useState(false);
+  const [showsMermaid, setShowsMermaid] = useState(false);
   return (
     <section className={styles.starts} aria-label="Examples">
       <h2>Start from an example</h2>
@@ -38,16 +38,16 @@ export function Starts() {
         ))}
         <Button
           onClick={() => {
-            askMermaid(true);
+            setShowsMermaid(true);
           }}
         >
           Your Mermaid flowchart…
         </Button>
       </div>
-      {asksMermaid && (
+      {showsMermaid && (
         <FromMermaid
           onClose={() => {
-            askMermaid(false);
+            setShowsMermaid(false);
           }}
         />
       )}

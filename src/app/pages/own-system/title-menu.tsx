@@ -119,29 +119,29 @@ function newSystemGroup(setDialog: (dialog: DialogId) => void): MenuGroup {
 }
 
 /** The title, with a number appended if a saved system already has it. */
-function uniqueTitle(wanted: string): string {
-  const taken = new Set(savedSystems().map(({ scenario }) => scenario.title));
-  let title = wanted;
-  for (let n = 2; taken.has(title); n++) title = `${wanted.slice(0, 110)} ${n}`;
+function uniqueTitle(baseTitle: string): string {
+  const takenTitles = new Set(savedSystems().map(({ scenario }) => scenario.title));
+  let title = baseTitle;
+  for (let n = 2; takenTitles.has(title); n++) title = `${baseTitle.slice(0, 110)} ${n}`;
   return title;
 }
 
 function savedSystemsGroup(isPersistent: boolean): MenuGroup {
-  const { system: open, isEditing } = useOwnSystem.getState();
-  const kept = savedSystems().map((system): MenuItem => {
+  const { system: openedSystem, isEditing } = useOwnSystem.getState();
+  const savedItems = savedSystems().map((system): MenuItem => {
     const { id, scenario, savedAtMs = 0 } = system;
-    const parts = counted(cardsOf(scenario).length, 'component');
+    const sizeText = counted(cardsOf(scenario).length, 'component');
     return {
       id,
       title: scenario.title,
-      note: `${parts}, ${timeOfDay(savedAtMs, Date.now())}`,
-      chosen: { of: 'one', is: id === open.id },
+      note: `${sizeText}, ${timeOfDay(savedAtMs, Date.now())}`,
+      chosen: { of: 'one', is: id === openedSystem.id },
       run: () => {
-        if (system.stamp !== open.stamp) openSavedSystem(loadSystem(id) ?? system, { isEditing });
+        if (system.stamp !== openedSystem.stamp) openSavedSystem(loadSystem(id) ?? system, { isEditing });
       },
     };
   });
-  const unread = unreadableSystems().map((text, index) => ({
+  const unreadableItems = unreadableSystems().map((text, index) => ({
     id: `unread ${index}`,
     title: 'A system that this page cannot read',
     note: 'Save it as a file',
@@ -149,7 +149,7 @@ function savedSystemsGroup(isPersistent: boolean): MenuGroup {
       saveBlob(new Blob([text], { type: 'application/json' }), 'unread-system.json');
     },
   }));
-  const items = [...kept, ...unread];
+  const items = [...savedItems, ...unreadableItems];
   return {
     title: 'Stored in this browser',
     items: items.length > 0 ? [backupMenuItem(isPersistent), ...items] : [],

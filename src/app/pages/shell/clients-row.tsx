@@ -1,6 +1,6 @@
 /** One row with the total throughput and errors of all clients in the diagram. */
 import { formatRate } from '../../../scenario/signal-format';
-import { errorRateLabel, combineSignals, windowLabel } from '../../diagram/canvas/client-words';
+import { errorRateLabel, combineSignals, windowLabel } from '../../diagram/canvas/client-labels';
 import { NONE, useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
 import styles from './shell.module.css';

@@ -1,7 +1,7 @@
 /** The error screen for a run that cannot continue: the reason, and a button that opens the lab again. */
 import { Button } from '../../../ui/button';
 import { useLab } from '../../state/run/store';
-import { restartOriginalLab } from './open-home';
+import { restartOriginalLab } from './restart-lab';
 import styles from './shell.module.css';
 
 export function Failure({ text }: { text: string }) {

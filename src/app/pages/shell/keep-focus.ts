@@ -41,8 +41,8 @@ function recordFocus(element: Element, root: Element): FocusRecord {
 /** The nearest remaining control: the one in the element's place or after it, or else the one before it. */
 function findReplacement({ ancestors, earlier }: FocusRecord): HTMLElement | undefined {
   for (const ancestor of ancestors) {
-    const whole = ancestor.querySelector<HTMLElement>(TAKES_FOCUS);
-    if (whole) return whole;
+    const container = ancestor.querySelector<HTMLElement>(TAKES_FOCUS);
+    if (container) return container;
     const all = [...ancestor.querySelectorAll<HTMLElement>(FOCUSABLE)].filter(
       (one) => isUsable(one) && !one.matches(SKIP_LINKS),
     );
@@ -55,41 +55,41 @@ function findReplacement({ ancestors, earlier }: FocusRecord): HTMLElement | und
 export function keepFocus(root: Element): void {
   let record: FocusRecord | null = null;
   /** The main button is gone for a moment, such as while the next lab loads. */
-  let awaitsMain = false;
+  let awaitsMainButton = false;
   const restoreFocus = (): void => {
     if (!record || !document.hasFocus()) return;
-    if (awaitsMain && focusMainButton()) return;
+    if (awaitsMainButton && focusMainButton()) return;
     if (document.activeElement !== document.body || isUsable(record.element)) return;
-    const isMain = awaitsMain || record.element.matches(MAIN_BUTTON);
+    const isMain = awaitsMainButton || record.element.matches(MAIN_BUTTON);
     if (isMain && focusMainButton()) return;
     findReplacement(record)?.focus({ preventScroll: true });
-    awaitsMain = isMain;
+    awaitsMainButton = isMain;
     if (isMain || document.activeElement === document.body)
-      changes.observe(root, { childList: true, subtree: true });
+      observer.observe(root, { childList: true, subtree: true });
   };
   // Deferred, so that components that move the focus themselves go first.
   const scheduleRestore = (): void => void requestAnimationFrame(() => setTimeout(restoreFocus));
-  const changes = new MutationObserver(scheduleRestore);
-  const follow = (element: Element | null): void => {
-    changes.disconnect();
-    awaitsMain = false;
+  const observer = new MutationObserver(scheduleRestore);
+  const trackFocus = (element: Element | null): void => {
+    observer.disconnect();
+    awaitsMainButton = false;
     record = element && element !== root && root.contains(element) ? recordFocus(element, root) : null;
-    for (const ancestor of record?.ancestors ?? []) changes.observe(ancestor, { childList: true });
+    for (const ancestor of record?.ancestors ?? []) observer.observe(ancestor, { childList: true });
   };
-  let isByKeys = false;
+  let usesKeyboard = false;
   const onKey = ({ target }: KeyboardEvent): void => {
-    isByKeys = true;
-    if (target instanceof Element && root.contains(target) && (awaitsMain || target !== record?.element))
-      follow(target);
+    usesKeyboard = true;
+    if (target instanceof Element && root.contains(target) && (awaitsMainButton || target !== record?.element))
+      trackFocus(target);
   };
   const onPointer = (): void => {
-    isByKeys = false;
-    follow(null);
+    usesKeyboard = false;
+    trackFocus(null);
   };
   window.addEventListener('keydown', onKey, true);
   window.addEventListener('pointerdown', onPointer, true);
   root.addEventListener('focusin', ({ target }) => {
-    if (isByKeys && target instanceof Element) follow(target);
+    if (usesKeyboard && target instanceof Element) trackFocus(target);
   });
   root.addEventListener('focusout', scheduleRestore);
 }

@@ -14,7 +14,7 @@ import { leaveStage, useOnStage } from '../../state/stage';
 import { Failure } from './failure';
 import { LiveRegion } from './live-region';
 import { Phone } from './phone';
-import { RunBanners } from './run-lines';
+import { RunBanners } from './run-banners';
 import { showPanel, WIDE_SCREEN } from '../../state/sheet';
 import styles from './shell.module.css';
 import { TopBar, type CustomBar } from './top-bar';
@@ -57,12 +57,12 @@ interface RunPageProps {
 }
 
 /** The page layout around a run. The caller is responsible for opening the run. */
-export function RunPage({ labId, own, title: brought, line, problem, drop, children }: RunPageProps) {
+export function RunPage({ labId, own, title: givenTitle, line, problem, drop, children }: RunPageProps) {
   const [[displayMode, ...options]] = useState(() => displayModeOf(location.hash));
   const failure = useLab((state) => problem ?? state.failure);
   const isOnStage = useOnStage(({ isOn }) => isOn) && failure === null;
-  const wide = useMedia(WIDE_SCREEN);
-  const title = own ? null : (brought ?? labTitle(labId));
+  const isWide = useMedia(WIDE_SCREEN);
+  const title = own ? null : (givenTitle ?? labTitle(labId));
   useEffect(() => {
     if (title !== null) document.title = `${title} · Faultline`;
   }, [title]);
@@ -93,7 +93,7 @@ export function RunPage({ labId, own, title: brought, line, problem, drop, child
               </ErrorGuard>
             </div>
             <ErrorGuard what="The lab">
-              {children ?? (failure !== null ? <Failure text={failure} /> : wide ? <Workbench /> : <Phone />)}
+              {children ?? (failure !== null ? <Failure text={failure} /> : isWide ? <Workbench /> : <Phone />)}
             </ErrorGuard>
           </>
         )}

@@ -10,8 +10,8 @@ import styles from './top-bar.module.css';
  */
 export function LabsMenu({ title, wide }: { title: string; wide: boolean }) {
   const open = useSheet((state) => state.open === 'labs');
-  const setOpen = (is: boolean): void => {
-    useSheet.setState({ open: is ? 'labs' : null });
+  const setOpen = (isOpen: boolean): void => {
+    useSheet.setState({ open: isOpen ? 'labs' : null });
   };
   const name = (
     <>

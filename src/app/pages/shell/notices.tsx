@@ -7,7 +7,7 @@ import { useNewVersion } from '../../state/offline';
 import { dismissNotice, useLab, type Notice } from '../../state/run/store';
 import styles from './shell.module.css';
 
-const SHOWN_MS = 7_000;
+const DISMISS_AFTER_MS = 7_000;
 
 /** Notices disappear by themselves, except for errors. An informational one is hidden by any newer notice. */
 export function Notices({ children }: { children?: ReactNode }) {
@@ -29,18 +29,18 @@ export function Notices({ children }: { children?: ReactNode }) {
 
 /** The offer of a new version. It stays until the user answers, because it belongs to the page and not to a run. */
 function NewVersion() {
-  const takeOver = useNewVersion((state) => state.takeOver);
-  if (!takeOver) return null;
+  const activate = useNewVersion((state) => state.activate);
+  if (!activate) return null;
   return (
     <div className={classes(styles.notice, styles.calm)} role="status">
       <span>There is a new version of Faultline.</span>
-      <Button size="small" onClick={takeOver}>
+      <Button size="small" onClick={activate}>
         Use it now
       </Button>
       <DismissButton
         label="Later"
         onClick={() => {
-          useNewVersion.setState({ takeOver: null });
+          useNewVersion.setState({ activate: null });
         }}
       />
     </div>
@@ -55,7 +55,7 @@ function NoticeLine({ notice, isOutdated }: { notice: Notice; isOutdated: boolea
       () => {
         dismissNotice(id);
       },
-      SHOWN_MS * text.split('\n').length,
+      DISMISS_AFTER_MS * text.split('\n').length,
     );
     return () => {
       clearTimeout(timer);

@@ -8,9 +8,9 @@ function sizesFrom(text: string | null, panels: readonly string[]): Layout | und
   try {
     const fields = fieldsOf(JSON.parse(text ?? 'null'));
     const sizes = panels.map((panel) => Number(fields[panel]));
-    const fit =
+    const isValid =
       panels.length === Object.keys(fields).length && sizes.every((size) => size >= 0) && sizes.some(Boolean);
-    return fit ? (fields as Layout) : undefined;
+    return isValid ? (fields as Layout) : undefined;
   } catch {
     return undefined;
   }
@@ -23,11 +23,11 @@ function sizesFrom(text: string | null, panels: readonly string[]): Layout | und
 export function usePanelSizes(id: string, panelIds: readonly string[]) {
   const panels = panelIds.join(':');
   return useMemo(() => {
-    const name = `react-resizable-panels:${id}:${panels}`;
+    const storageKey = `react-resizable-panels:${id}:${panels}`;
     return {
-      defaultLayout: sizesFrom(readText(name), panels.split(':')),
+      defaultLayout: sizesFrom(readText(storageKey), panels.split(':')),
       onLayoutChanged: (layout: Layout): void => {
-        reportStorageFailure(writeText(name, JSON.stringify(layout)));
+        reportStorageFailure(writeText(storageKey, JSON.stringify(layout)));
       },
     };
   }, [id, panels]);

@@ -33,18 +33,18 @@ const MIN_HEIGHT_FOR_CHART_PX = 680;
 export function Phone({ line }: { line?: ReactNode }) {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const isGuided = useGuide(isGuideLeading);
-  const open = useSheet((state) => state.open);
+  const openSheet = useSheet((state) => state.open);
   const scroller = useRef<HTMLDivElement>(null);
   const diagram = useRef<HTMLDivElement>(null);
   const narration = useRef<HTMLDivElement>(null);
   const availablePx = useSize(scroller)?.height ?? Infinity;
   const diagramPx = useSize(diagram)?.height ?? 0;
   const narrationPx = useSize(narration)?.height ?? 0;
-  const time = useRef<HTMLDivElement>(null);
-  const timePx = useSize(time)?.height ?? 0;
+  const timeline = useRef<HTMLDivElement>(null);
+  const timelinePx = useSize(timeline)?.height ?? 0;
   // While a lesson is offered, its chart and the timeline stay visible too.
   const { isOffered } = useLessonProgress();
-  const chartPx = isOffered && !isGuided && availablePx >= MIN_HEIGHT_FOR_CHART_PX ? timePx : 0;
+  const chartPx = isOffered && !isGuided && availablePx >= MIN_HEIGHT_FOR_CHART_PX ? timelinePx : 0;
   useEffect(() => {
     // The action bar pushes the narration up, which must not hide what was tapped.
     diagram.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
@@ -57,7 +57,7 @@ export function Phone({ line }: { line?: ReactNode }) {
     };
   }, []);
   return (
-    <div className={classes(styles.phone, open !== null && styles.withSheet)}>
+    <div className={classes(styles.phone, openSheet !== null && styles.withSheet)}>
       <div
         ref={scroller}
         className={classes(styles.scroller, line !== undefined && styles.withVerdict)}
@@ -68,7 +68,7 @@ export function Phone({ line }: { line?: ReactNode }) {
         </div>
         <div
           className={styles.below}
-          style={{ bottom: line ? 'var(--verdict-bottom, 0)' : chartPx - timePx }}
+          style={{ bottom: line ? 'var(--verdict-bottom, 0)' : chartPx - timelinePx }}
         >
           <div ref={narration} className={styles.narration}>
             <ErrorGuard what="The narration">
@@ -80,12 +80,12 @@ export function Phone({ line }: { line?: ReactNode }) {
               {!isGuided && !line && <ReplaySlot />}
             </ErrorGuard>
           </div>
-          <div ref={time} className={styles.time}>
+          <div ref={timeline} className={styles.time}>
             <ErrorGuard what="The timeline">{!isGuided && !line && <Transport />}</ErrorGuard>
           </div>
         </div>
       </div>
-      {open !== null && <Sheet id={open} />}
+      {openSheet !== null && <Sheet id={openSheet} />}
     </div>
   );
 }

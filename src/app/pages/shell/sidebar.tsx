@@ -28,9 +28,9 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
   const labId = useLab((state) => state.labId);
   useProgress();
   const done = doneLabs();
-  const found = text.trim() === '' ? null : searchLabs(text).map(({ lab }) => lab);
-  const groups = found
-    ? [{ title: `${found.length} of ${labEntries.length} labs`, labs: found }]
+  const matches = text.trim() === '' ? null : searchLabs(text).map(({ lab }) => lab);
+  const groups = matches
+    ? [{ title: `${matches.length} of ${labEntries.length} labs`, labs: matches }]
     : ROUTES.map(({ title, labs }) => ({ title, labs: entriesOf(labs) }));
   return (
     <nav className={styles.sidebar} aria-label="Labs">
@@ -44,7 +44,7 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
           setText(event.target.value);
         }}
         onKeyDown={({ key, nativeEvent }) => {
-          const best = found?.at(0);
+          const best = matches?.at(0);
           if (key !== 'Enter' || nativeEvent.isComposing || !best) return;
           navigate(`/${best.id}`);
           onLeave?.();
@@ -64,34 +64,34 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
                 >
                   {lab.title}
                   {done.includes(lab.id) && <Check size={14} role="img" aria-label="done" />}
-                  {found && <small>{lab.question}</small>}
+                  {matches && <small>{lab.question}</small>}
                 </Link>
-                {lab.id === labId && <OpenLab onLeave={onLeave} />}
+                {lab.id === labId && <CurrentLabEntries onLeave={onLeave} />}
               </li>
             ))}
           </ul>
         </section>
       ))}
-      {found?.length === 0 && <p className={styles.noMatch}>No lab matches “{text}”.</p>}
+      {matches?.length === 0 && <p className={styles.noMatch}>No lab matches “{text}”.</p>}
     </nav>
   );
 }
 
 /** The entries of the current lab. The list scrolls to them when they appear. */
-function OpenLab({ onLeave }: { onLeave?: () => void }) {
-  const own = useRef<HTMLDivElement>(null);
+function CurrentLabEntries({ onLeave }: { onLeave?: () => void }) {
+  const container = useRef<HTMLDivElement>(null);
   const loaded = useLab((state) => state.opened !== null);
   useEffect(() => {
     // The menu gets its height a moment after its content.
     const frame = requestAnimationFrame(() => {
-      if (loaded) own.current?.parentElement?.scrollIntoView({ block: 'nearest' });
+      if (loaded) container.current?.parentElement?.scrollIntoView({ block: 'nearest' });
     });
     return () => {
       cancelAnimationFrame(frame);
     };
   }, [loaded]);
   return (
-    <div ref={own} className={styles.labEntries}>
+    <div ref={container} className={styles.labEntries}>
       <Presets onLeave={onLeave} />
       <Outcomes onLeave={onLeave} />
       <Invariants />
@@ -144,35 +144,35 @@ function Presets({ onLeave }: { onLeave?: () => void }) {
  * violates it.
  */
 function Invariants() {
-  const known = useLab((state) => state.opened?.invariants) ?? NONE;
+  const invariants = useLab((state) => state.opened?.invariants) ?? NONE;
   const states = useLab((state) => state.invariants);
-  if (known.length === 0) return null;
+  if (invariants.length === 0) return null;
   return (
     <section>
       <h3 className={styles.heading}>Invariants</h3>
       <ul>
-        {known.map(({ id, title, explain }) => {
+        {invariants.map(({ id, title, explain }) => {
           const state = states.find((one) => one.id === id);
-          const broken = (state?.brokenAtUs ?? -1) >= 0;
+          const isViolated = (state?.brokenAtUs ?? -1) >= 0;
           return (
             <li key={id}>
-              <Tip text={broken ? `${explain} Violated: ${state?.says ?? ''}` : explain}>
+              <Tip text={isViolated ? `${explain} Violated: ${state?.says ?? ''}` : explain}>
                 <button
                   type="button"
-                  className={classes(styles.invariant, broken ? styles.violated : styles.holds)}
+                  className={classes(styles.invariant, isViolated ? styles.violated : styles.holds)}
                   onClick={() => {
-                    if (broken) void controller.seek(state?.brokenAtUs ?? 0);
+                    if (isViolated) void controller.seek(state?.brokenAtUs ?? 0);
                     else openFailureSearch(`invariant:${id}`);
                   }}
                 >
-                  {broken ? (
+                  {isViolated ? (
                     <CircleAlert size={14} aria-hidden="true" />
                   ) : (
                     <Check size={14} aria-hidden="true" />
                   )}
                   <span>
                     {title}
-                    {broken && <small>violated at {formatMoment(state?.brokenAtUs ?? 0)}</small>}
+                    {isViolated && <small>violated at {formatMoment(state?.brokenAtUs ?? 0)}</small>}
                   </span>
                 </button>
               </Tip>

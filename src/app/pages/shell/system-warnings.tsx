@@ -12,19 +12,19 @@ import styles from './shell.module.css';
 
 /** Shows one warning at a time, until the user dismisses them. */
 export function SystemWarnings() {
-  const home = useShare((state) => (state.home?.id === OWN_LAB ? null : state.home?.lab.scenario));
+  const originalScenario = useShare((state) => (state.home?.id === OWN_LAB ? null : state.home?.lab.scenario));
   const spec = useLab(({ spec }) =>
-    spec && spec.scenario !== home && releasedRevision(spec.scenario) === null ? spec : null,
+    spec && spec.scenario !== originalScenario && releasedRevision(spec.scenario) === null ? spec : null,
   );
   const [warnings, setWarnings] = useState<readonly string[]>([]);
   useEffect(() => {
     if (!spec) return;
-    let isOpen = true;
+    let isCurrent = true;
     void controller.tryRequest('lacks', {}).then((found) => {
-      if (isOpen) setWarnings(found ?? []);
+      if (isCurrent) setWarnings(found ?? []);
     });
     return () => {
-      isOpen = false;
+      isCurrent = false;
       setWarnings([]);
     };
   }, [spec]);

@@ -13,13 +13,13 @@ import styles from './shell.module.css';
 export function TimeSheet() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const isGuided = useGuide(isGuideLeading);
-  const time = useRef<HTMLDivElement>(null);
-  const timePx = useSize(time)?.height ?? 0;
+  const timeline = useRef<HTMLDivElement>(null);
+  const timelinePx = useSize(timeline)?.height ?? 0;
   return (
-    <div className={styles.timeSheet} style={{ ['--timeline' as string]: `${timePx}px` }}>
+    <div className={styles.timeSheet} style={{ ['--timeline' as string]: `${timelinePx}px` }}>
       {hasGuide && <GuideCard />}
       <ErrorGuard what="The narration">{!isGuided && <NarrationBar />}</ErrorGuard>
-      <div ref={time}>
+      <div ref={timeline}>
         <ErrorGuard what="The timeline">{!isGuided && <Transport />}</ErrorGuard>
       </div>
       {!isGuided && <ReplaySlot />}

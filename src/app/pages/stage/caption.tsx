@@ -21,7 +21,7 @@ import { useTalk } from './talk-store';
 interface CaptionText {
   main: ReactNode;
   /** The length of the main text, which determines its font size. */
-  letters: number;
+  mainLength: number;
   below?: ReactNode;
 }
 
@@ -29,39 +29,39 @@ interface CaptionText {
 export function Caption() {
   const { guide, index, phase, right } = useGuide();
   const isMoving = useTalk((talk) => talk.isMoving);
-  const newPart = useTalk(secondPartHeading);
-  const part = newPart !== '' && <b className={styles.partHeading}>{newPart}</b>;
+  const partHeading = useTalk(secondPartHeading);
+  const partLabel = partHeading !== '' && <b className={styles.partHeading}>{partHeading}</b>;
   const narration = useHeldNarration(({ held }) => held?.narration);
-  const isSecret = useGuide(awaitsPrediction) && narration?.rule === 'invariant';
+  const wouldSpoil = useGuide(awaitsPrediction) && narration?.rule === 'invariant';
   const title = useLab(({ lab }) => lab?.scenario.title);
   const invitation = useInvitation()?.is ?? title;
   const failure = useLab(codeFailure);
   const step = useLab((state) => state.step);
-  const stop = phase === 'astray' ? undefined : guide?.stops[index];
+  const slide = phase === 'astray' ? undefined : guide?.stops[index];
   const chooseText = (): CaptionText => {
-    if (stop && phase === 'playing')
-      return captionWhilePlaying(stop, narration && !isSecret ? textOf(narration) : '');
+    if (slide && phase === 'playing')
+      return captionWhilePlaying(slide, narration && !wouldSpoil ? textOf(narration) : '');
     // A slide keeps its caption until the speaker single-steps away from it.
-    if (step && (!stop || step.at.us !== stopUs(stop))) return plain(textOf(step));
-    if (!stop && failure && (!narration || narration.rule === 'invariant')) return plain(failure);
-    if (!stop)
+    if (step && (!slide || step.at.us !== stopUs(slide))) return plainCaption(textOf(step));
+    if (!slide && failure && (!narration || narration.rule === 'invariant')) return plainCaption(failure);
+    if (!slide)
       return narration
-        ? { ...plain(textOf(narration)), main: <ColouredNarration {...narration} /> }
-        : plain(invitation ?? '', part);
-    const asked = stop.run ? undefined : guide?.stops[index - 1]?.question;
-    const answers = (right[index - 1] ?? []).map((i) => asked?.answers[i]?.text);
-    const verdict = asked && answers.length > 0 && (
+        ? { ...plainCaption(textOf(narration)), main: <ColouredNarration {...narration} /> }
+        : plainCaption(invitation ?? '', partLabel);
+    const lastQuestion = slide.run ? undefined : guide?.stops[index - 1]?.question;
+    const answers = (right[index - 1] ?? []).map((i) => lastQuestion?.answers[i]?.text);
+    const verdict = lastQuestion && answers.length > 0 && (
       <>
-        {asked.asks} <b>{answers.join(' · ')}</b>
+        {lastQuestion.asks} <b>{answers.join(' · ')}</b>
       </>
     );
-    return plain(stop.caption, questionLine(stop) ?? (part || verdict));
+    return plainCaption(slide.caption, questionLine(slide) ?? (partLabel || verdict));
   };
-  return <Words {...chooseText()} isMoving={isMoving} />;
+  return <CaptionView {...chooseText()} isMoving={isMoving} />;
 }
 
-function plain(main: string, below?: ReactNode): CaptionText {
-  return { main, letters: main.length, below };
+function plainCaption(main: string, below?: ReactNode): CaptionText {
+  return { main, mainLength: main.length, below };
 }
 
 function questionLine({ question }: Stop): ReactNode {
@@ -75,24 +75,24 @@ function questionLine({ question }: Stop): ReactNode {
 }
 
 /** The text while the run plays towards the next slide, when the caption of the previous one may no longer be true. */
-function captionWhilePlaying(stop: Stop, sentence: string): CaptionText {
-  const below = questionLine(stop);
-  if (stop.task) return plain(stop.task.says, below ?? sentence);
-  return plain((!below && sentence) || 'The run goes on. Watch what follows.', below);
+function captionWhilePlaying(slide: Stop, sentence: string): CaptionText {
+  const below = questionLine(slide);
+  if (slide.task) return plainCaption(slide.task.says, below ?? sentence);
+  return plainCaption((!below && sentence) || 'The run goes on. Watch what follows.', below);
 }
 
 /**
  * The number of characters that fit two lines at each font size. `short` is the limit for one line above the charts.
  */
-const LETTERS = { short: 56, large: 88, middle: 118 };
+const MAX_CHARS = { short: 56, large: 88, middle: 118 };
 
 /** Keeps the old text during a transition between runs. */
-const Words = memo(
-  function Words({ main, letters, below }: CaptionText & { isMoving: boolean }) {
-    const size = below || letters > LETTERS.middle ? styles.long : letters > LETTERS.large && styles.middle;
+const CaptionView = memo(
+  function CaptionView({ main, mainLength, below }: CaptionText & { isMoving: boolean }) {
+    const size = below || mainLength > MAX_CHARS.middle ? styles.long : mainLength > MAX_CHARS.large && styles.middle;
     return (
       <div className={styles.caption}>
-        <h1 className={classes(size, !below && letters <= LETTERS.short && styles.short)}>{main}</h1>
+        <h1 className={classes(size, !below && mainLength <= MAX_CHARS.short && styles.short)}>{main}</h1>
         {Boolean(below) && <p>{below}</p>}
       </div>
     );
@@ -114,7 +114,7 @@ function ColouredNarration({ parts }: Narration) {
 export function ClosingScreen() {
   const talk = useTalk();
   const { lesson, guide, outcomes } = talk;
-  const second = talk.more.at(0);
+  const secondPartStart = talk.secondPart.at(0);
   const keys = useLab(({ lab }) => lab?.names?.keys);
   const entry = useLab(({ labId }) => labEntries.find(({ id }) => id === labId));
   const summaries = (lesson ? stepTitles(lesson) : []).flatMap((title, i) => {
@@ -135,7 +135,7 @@ export function ClosingScreen() {
           ))}
         </dl>
       )}
-      {second && <Button onClick={() => void beginSecondPart()}>{secondPartTitle(talk, second)}</Button>}
+      {secondPartStart && <Button onClick={() => void beginSecondPart()}>{secondPartTitle(talk, secondPartStart)}</Button>}
     </div>
   );
 }

@@ -4,7 +4,7 @@
  */
 import { controller } from '../../state/run/controller';
 
-const EVERY_MS = 125;
+const COPY_EVERY_MS = 125;
 
 /** Gives an empty document the styles and the theme of this page. */
 export function copyStyles(to: Document): void {
@@ -46,30 +46,30 @@ export function mirror(stage: HTMLElement, frame: HTMLIFrameElement): () => void
   };
   const observer = new MutationObserver(scheduleCopies);
   observer.observe(stage, { subtree: true, childList: true, attributes: true, characterData: true });
-  const end = controller.frames.subscribe(scheduleCopies);
-  let styled = '';
+  const unsubscribe = controller.frames.subscribe(scheduleCopies);
+  let copiedStylesKey = '';
   const draw = (): void => {
     const [to, container] = [frame.contentDocument, frame.parentElement];
     if (!to || !container) return;
     const scale = Math.min(container.clientWidth / innerWidth, container.clientHeight / innerHeight);
     frame.style.cssText = `width: ${innerWidth}px; height: ${innerHeight}px; scale: ${scale}`;
-    const styles = `${document.styleSheets.length} ${document.documentElement.dataset.theme ?? ''}`;
+    const stylesKey = `${document.styleSheets.length} ${document.documentElement.dataset.theme ?? ''}`;
     // Some browsers replace the first document of a frame.
-    if (styles !== styled || !to.head.firstChild) {
+    if (stylesKey !== copiedStylesKey || !to.head.firstChild) {
       copyStyles(to);
       to.head.firstChild?.appendChild(to.createTextNode('* { animation: none !important }'));
-      styled = styles;
+      copiedStylesKey = stylesKey;
       scheduleCopies();
     }
     if (copiesLeft-- > 0) to.body.replaceChildren(copyOf(stage, to));
   };
   // The timer ends with the window of the frame.
   const host = frame.ownerDocument.defaultView;
-  const timer = host?.setInterval(draw, EVERY_MS);
+  const timer = host?.setInterval(draw, COPY_EVERY_MS);
   draw();
   return () => {
     host?.clearInterval(timer);
     observer.disconnect();
-    end();
+    unsubscribe();
   };
 }

@@ -3,25 +3,25 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { footerHintOf, sectionLabelOf, titleOf } from './script';
 import styles from './stage.module.css';
-import { advanceTalk, jumpToStop } from './talk';
+import { advanceTalk, jumpToSlide } from './talk';
 import { BEFORE_START, isOver, usePhase, useTalk } from './talk-store';
 
 /** A clickable dot for each slide, the current position, and what comes next. */
 export function Progress() {
   const [talk, phase] = [useTalk(), usePhase()];
-  const { stops, at, isMoving } = talk;
-  const count = String(stops.length);
-  const outside = isOver(talk) ? 'The end' : at === BEFORE_START ? `${count} slides` : null;
-  const place = `${at + 1} of ${count}`;
+  const { slides, at, isMoving } = talk;
+  const count = String(slides.length);
+  const offSlideLabel = isOver(talk) ? 'The end' : at === BEFORE_START ? `${count} slides` : null;
+  const positionLabel = `${at + 1} of ${count}`;
   return (
     <>
       <div
         className={styles.dots}
         role="img"
-        aria-label={outside ?? `Slide ${place}`}
+        aria-label={offSlideLabel ?? `Slide ${positionLabel}`}
         data-phase={isMoving ? 'moving' : phase}
       >
-        {stops.map(({ part, index }, i) => (
+        {slides.map(({ part, index }, i) => (
           <i
             key={i}
             className={classes(
@@ -30,11 +30,11 @@ export function Progress() {
               i > 0 && index === 0 && part !== 'lessonStep' && styles.sectionStart,
             )}
             title={titleOf(talk, i)}
-            onClick={() => void jumpToStop(i)}
+            onClick={() => void jumpToSlide(i)}
           />
         ))}
       </div>
-      <span>{outside ?? [place, sectionLabelOf(talk, at)].filter(Boolean).join(' · ')}</span>
+      <span>{offSlideLabel ?? [positionLabel, sectionLabelOf(talk, at)].filter(Boolean).join(' · ')}</span>
       <span className={styles.hint}>{!isMoving && footerHintOf(talk, phase)}</span>
     </>
   );

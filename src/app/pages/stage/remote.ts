@@ -4,7 +4,7 @@ import { controller } from '../../state/run/controller';
 import { select, useLab } from '../../state/run/store';
 import { closeChain } from '../../state/why/store';
 import { leaveStage, useOnStage } from '../../state/stage';
-import { rewindTalk, restartStop, advanceTalk, enqueueMove } from './talk';
+import { rewindTalk, restartSlide, advanceTalk, enqueueMove } from './talk';
 
 /** Whether the run was playing when the screen was blanked. */
 let wasPlaying = false;
@@ -28,20 +28,20 @@ function handleEscape(): void {
   else leaveStage();
 }
 
-const KEYS = new Map<string, () => unknown>([
+const KEY_HANDLERS = new Map<string, () => unknown>([
   ['PageDown', advanceTalk],
   ['ArrowRight', advanceTalk],
   ['PageUp', rewindTalk],
   ['ArrowLeft', rewindTalk],
-  ['Home', restartStop],
+  ['Home', restartSlide],
   ['b', toggleBlank],
   ['.', toggleBlank],
   ['Escape', handleEscape],
 ]);
 
 function onKeyDown(event: KeyboardEvent): void {
-  const run = KEYS.get(keyName(event) ?? '');
-  if (!run || document.querySelector('[role="dialog"], [role="menu"]')) return;
+  const handler = KEY_HANDLERS.get(keyName(event) ?? '');
+  if (!handler || document.querySelector('[role="dialog"], [role="menu"]')) return;
   // In a field, letters and arrows are for the text.
   if (event.target instanceof HTMLInputElement && !/^(Page|Escape)/.test(event.key)) return;
   event.preventDefault();
@@ -49,7 +49,7 @@ function onKeyDown(event: KeyboardEvent): void {
   if (event.repeat) return;
   // On a blank screen, any of these keys only restores the display, so that no slide passes unseen.
   if (useOnStage.getState().isBlank) void toggleBlank();
-  else run();
+  else handler();
 }
 
 /** @returns a function that removes the listener */

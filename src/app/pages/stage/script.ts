@@ -3,17 +3,17 @@ import { labEntries } from '../../../labs/index';
 import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
 import type { Stop } from '../../../scenario/guide';
 import { stepTitles } from '../../state/lesson/narration';
-import type { TalkStop } from './stops';
-import { BEFORE_START, isOver, currentStop, type Phase, type Talk } from './talk-store';
+import type { TalkSlide } from './slides';
+import { BEFORE_START, isOver, currentSlide, type Phase, type Talk } from './talk-store';
 
-function guideStop({ stops, guide }: Talk, at: number): Stop | undefined {
-  const stop = stops[at];
-  return stop?.part === 'guide' ? guide?.stops[stop.index] : undefined;
+function guideSlideAt({ slides, guide }: Talk, at: number): Stop | undefined {
+  const slide = slides[at];
+  return slide?.part === 'guide' ? guide?.stops[slide.index] : undefined;
 }
 
-function lessonStepAt({ stops, lesson }: Talk, at: number): LessonStep | undefined {
-  const stop = stops[at];
-  return stop?.part === 'lessonStep' && lesson ? lessonStepsOf(lesson)[stop.index] : undefined;
+function lessonStepAt({ slides, lesson }: Talk, at: number): LessonStep | undefined {
+  const slide = slides[at];
+  return slide?.part === 'lessonStep' && lesson ? lessonStepsOf(lesson)[slide.index] : undefined;
 }
 
 function withoutFullStop(sentence: string): string {
@@ -21,61 +21,61 @@ function withoutFullStop(sentence: string): string {
 }
 
 /** A short label for the section of the talk, such as `Opening`. Empty if a guide is the whole talk. */
-export function sectionLabelOf({ stops, lesson, guide }: Talk, at: number): string {
-  const stop = stops[at];
-  if (!stop || !lesson) return '';
-  if (stop.part === 'guide') return guide?.id === 'tour' ? 'Tour' : '';
-  return stop.part === 'opening' ? 'Opening' : (stepTitles(lesson)[stop.index] ?? '');
+export function sectionLabelOf({ slides, lesson, guide }: Talk, at: number): string {
+  const slide = slides[at];
+  if (!slide || !lesson) return '';
+  if (slide.part === 'guide') return guide?.id === 'tour' ? 'Tour' : '';
+  return slide.part === 'opening' ? 'Opening' : (stepTitles(lesson)[slide.index] ?? '');
 }
 
 /** The heading of the second part if the talk is at its first slide, and otherwise empty. */
 export function secondPartHeading(talk: Talk): string {
-  const stop = currentStop(talk);
-  if (talk.at === 0 || stop?.index !== 0 || stop.part === 'lessonStep') return '';
-  return secondPartTitle(talk, stop);
+  const slide = currentSlide(talk);
+  if (talk.at === 0 || slide?.index !== 0 || slide.part === 'lessonStep') return '';
+  return secondPartTitle(talk, slide);
 }
 
 /** @param first the first slide of that part */
-export function secondPartTitle({ guide }: Talk, first: TalkStop): string {
+export function secondPartTitle({ guide }: Talk, first: TalkSlide): string {
   return `Part 2, in a new run: ${first.part === 'guide' ? (guide?.title ?? '') : 'the lab in three short scenes'}`;
 }
 
 /** The one-line title of a slide. */
 export function titleOf(talk: Talk, at: number): string {
   if (at === BEFORE_START) return 'PageDown starts the talk.';
-  if (at === talk.stops.length) return 'The talk is over.';
+  if (at === talk.slides.length) return 'The talk is over.';
   const lessonStep = lessonStepAt(talk, at);
   if (lessonStep) return `${sectionLabelOf(talk, at)}: ${lessonStep.button}`;
-  return guideStop(talk, at)?.caption ?? 'Opening: the system before any fault';
+  return guideSlideAt(talk, at)?.caption ?? 'Opening: the system before any fault';
 }
 
 /** The hint in the stage's footer: what the next key press does, or else what was done last. */
 export function footerHintOf(talk: Talk, phase: Phase): string {
-  const { at, stops } = talk;
+  const { at, slides } = talk;
   if (at === BEFORE_START) return 'Press PageDown or → to start the talk';
   if (isOver(talk)) return 'PageUp goes back · Esc leaves';
   if (phase === 'astray') return 'Home leads back to this slide';
   if (phase === 'playing') return 'Playing… PageDown skips ahead';
-  const [stop, lessonStep] = [guideStop(talk, at), lessonStepAt(talk, at + 1)];
-  if (stop?.onCall) return 'Click to choose · PageDown goes on';
-  if (stop?.task) return `Next: ${withoutFullStop(stop.task.says)}`;
+  const [slide, lessonStep] = [guideSlideAt(talk, at), lessonStepAt(talk, at + 1)];
+  if (slide?.onCall) return 'Click to choose · PageDown goes on';
+  if (slide?.task) return `Next: ${withoutFullStop(slide.task.says)}`;
   if (lessonStep) return `Next: ${lessonStep.button}`;
-  if (at + 1 === stops.length) return 'Last slide';
-  if (!stop || !guideStop(talk, at + 1)) return 'Next: part 2, in a new run';
-  const done = stop.run ? undefined : guideStop(talk, at - 1)?.task;
-  return done ? `Done: ${withoutFullStop(done.says)}` : '';
+  if (at + 1 === slides.length) return 'Last slide';
+  if (!slide || !guideSlideAt(talk, at + 1)) return 'Next: part 2, in a new run';
+  const doneTask = slide.run ? undefined : guideSlideAt(talk, at - 1)?.task;
+  return doneTask ? `Done: ${withoutFullStop(doneTask.says)}` : '';
 }
 
 /** The hint in the speaker's window, which always says what the next key press does. */
 export function speakerHintOf(talk: Talk, phase: Phase): string {
-  const { at, stops } = talk;
+  const { at, slides } = talk;
   if (at === BEFORE_START || isOver(talk) || phase !== 'standing') return footerHintOf(talk, phase);
-  if (at + 1 === stops.length) return 'This is the last slide. PageDown shows the end.';
-  if (guideStop(talk, at)?.onCall)
+  if (at + 1 === slides.length) return 'This is the last slide. PageDown shows the end.';
+  if (guideSlideAt(talk, at)?.onCall)
     return 'A click on the stage names the cause, or tries an action. PageDown shows the cause, and then what they did.';
-  const does = guideStop(talk, at)?.task?.says ?? lessonStepAt(talk, at + 1)?.button;
-  if (does !== undefined) return `PageDown does this: ${does}`;
-  const isSameRun = guideStop(talk, at) && guideStop(talk, at + 1) && !guideStop(talk, at + 1)?.run;
+  const nextAction = guideSlideAt(talk, at)?.task?.says ?? lessonStepAt(talk, at + 1)?.button;
+  if (nextAction !== undefined) return `PageDown does this: ${nextAction}`;
+  const isSameRun = guideSlideAt(talk, at) && guideSlideAt(talk, at + 1) && !guideSlideAt(talk, at + 1)?.run;
   return isSameRun ? 'PageDown plays on to the next slide.' : 'PageDown begins a new run.';
 }
 
@@ -90,12 +90,12 @@ const LESSON_STEP_NOTES: Readonly<Record<LessonStep['claim'], string>> = {
 };
 
 export function notesOf(talk: Talk, labId: string): string {
-  const [stop, lessonStep] = [guideStop(talk, talk.at), lessonStepAt(talk, talk.at)];
-  if (stop) return stop.notes ?? stop.text ?? '';
+  const [slide, lessonStep] = [guideSlideAt(talk, talk.at), lessonStepAt(talk, talk.at)];
+  if (slide) return slide.notes ?? slide.text ?? '';
   if (lessonStep) return lessonStep.words?.notes ?? LESSON_STEP_NOTES[lessonStep.claim];
   if (isOver(talk))
-    return `For questions, PageUp or a click on a dot of the stage goes back to a slide.${talk.more.length > 0 ? ' With time left, the button on the stage begins part 2.' : ''}`;
-  if (!currentStop(talk))
+    return `For questions, PageUp or a click on a dot of the stage goes back to a slide.${talk.secondPart.length > 0 ? ' With time left, the button on the stage begins part 2.' : ''}`;
+  if (!currentSlide(talk))
     return 'PageDown plays to the next slide, and a second press jumps there. PageUp goes back. B blanks the screen. A click on a node can break it, and Home then leads back. These keys work in both windows.';
   return talk.lesson?.notes ?? labEntries.find(({ id }) => id === labId)?.summary ?? '';
 }

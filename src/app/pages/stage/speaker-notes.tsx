@@ -33,14 +33,14 @@ export function SpeakerNotes({ stage }: StageRefProps) {
   const [notesWindow, setNotesWindow] = useState<Window | null>(null);
   useEffect(() => {
     if (!notesWindow) return;
-    const end = listenToRemote(notesWindow);
+    const stopListening = listenToRemote(notesWindow);
     const close = (): void => {
       notesWindow.close();
     };
     window.addEventListener('pagehide', close);
     return () => {
       window.removeEventListener('pagehide', close);
-      end();
+      stopListening();
       close();
     };
   }, [notesWindow]);
@@ -60,16 +60,16 @@ export function SpeakerNotes({ stage }: StageRefProps) {
 
 function Notes({ stage }: StageRefProps) {
   const [talk, phase] = [useTalk(), usePhase()];
-  const { at, stops } = talk;
+  const { at, slides } = talk;
   const labId = useLab((state) => state.labId);
   const isBlank = useOnStage((state) => state.isBlank);
   const question = useGuide(({ guide, index }) => guide?.stops[index]?.question);
-  const place = isOver(talk) ? 'The end' : `Slide ${at + 1} of ${stops.length}`;
+  const positionLabel = isOver(talk) ? 'The end' : `Slide ${at + 1} of ${slides.length}`;
   return (
     <main className={styles.notes}>
       <header>
         <span>
-          {at === BEFORE_START ? `${stops.length} slides` : place}
+          {at === BEFORE_START ? `${slides.length} slides` : positionLabel}
           {phase === 'playing' && ' · playing'}
           {isBlank && ' · the screen is blank'}
         </span>
@@ -93,7 +93,7 @@ function Notes({ stage }: StageRefProps) {
       <footer>
         <div>
           <p className={styles.keyHint}>{speakerHintOf(talk, phase)}</p>
-          {at + 1 < stops.length && <p>Next: {titleOf(talk, at + 1)}</p>}
+          {at + 1 < slides.length && <p>Next: {titleOf(talk, at + 1)}</p>}
         </div>
         <Button refusal={at <= 0 ? 'No slide lies before this one.' : null} onClick={() => void rewindTalk()}>
           Back

@@ -7,7 +7,7 @@ import { isOutage } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
-import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { SingleChart } from '../../charts/live/single-chart';
 import { StageCharts } from '../../charts/live/stage-charts';
 import { isGuideLeading, guideFocusOf, useGuide } from '../../state/guide';
@@ -20,7 +20,7 @@ import { WhySection } from '../../features/why/why-section';
 import { Caption, ClosingScreen } from './caption';
 import { NextButton, Progress } from './progress';
 import { listenToRemote } from './remote';
-import { ScaledPicture } from './scaled-picture';
+import { ScaledDiagram } from './scaled-diagram';
 import { SpeakerNotes } from './speaker-notes';
 import styles from './stage.module.css';
 import { leaveStage, useOnStage } from '../../state/stage';
@@ -28,7 +28,7 @@ import { followTalk } from './talk';
 import { isOver, useTalk } from './talk-store';
 import { usePrepared } from './use-prepared';
 
-const OnStage = lazyComponent(
+const OutageSlide = lazyComponent(
   'The outage',
   async () => (await import('../../features/outage/story')).OutageSlide,
 );
@@ -36,22 +36,22 @@ const OnStage = lazyComponent(
 export function Stage() {
   const stage = useRef<HTMLElement>(null);
   useEffect(() => listenToRemote(window), []);
-  const isOfOutage = useGuide(
+  const isOutageGuide = useGuide(
     (state) => isGuideLeading(state) && state.guide !== null && isOutage(state.guide),
   );
   // The narration could give the cause of an outage away.
-  useEffect(() => (isOfOutage ? undefined : followNarration()), [isOfOutage]);
+  useEffect(() => (isOutageGuide ? undefined : followNarration()), [isOutageGuide]);
   useEffect(followTalk, []);
   const chart = useGuide((state) => (state.phase === 'standing' ? guideFocusOf(state)?.chart : undefined));
-  const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
+  const slide = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
   const isPrepared = usePrepared();
-  const hasStops = useTalk(({ stops }) => stops.length > 0);
+  const hasSlides = useTalk(({ slides }) => slides.length > 0);
   const hasEnded = useTalk(isOver);
   const isBlank = useOnStage(({ isBlank }) => isBlank);
-  const isAtThing = useBarPlace((bar) => bar.isAtSelection);
+  const hasFloatingBar = useBarPlacement((bar) => bar.isAtSelection);
   const selection = useLab((state) => state.selection);
   // An outage and some slides have a chart of their own.
-  const hasCharts = !hasEnded && !isOfOutage && chart === undefined;
+  const hasCharts = !hasEnded && !isOutageGuide && chart === undefined;
   return (
     <main
       tabIndex={-1}
@@ -60,25 +60,25 @@ export function Stage() {
       className={classes(
         styles.stage,
         hasCharts && styles.withCharts,
-        isOfOutage && !hasEnded && 'outage-talk',
+        isOutageGuide && !hasEnded && 'outage-talk',
       )}
       aria-label="Stage"
       aria-busy={!isPrepared}
     >
       {hasEnded ? (
-        isOfOutage ? (
+        isOutageGuide ? (
           <div className={styles.end}>
-            <OnStage isEnd />
+            <OutageSlide isEnd />
           </div>
         ) : (
           <ClosingScreen />
         )
       ) : (
         <>
-          <ScaledPicture
-            stop={stop}
-            instead={
-              chart === undefined || isOfOutage ? null : (
+          <ScaledDiagram
+            slide={slide}
+            replacement={
+              chart === undefined || isOutageGuide ? null : (
                 <div className={styles.chart}>
                   <SingleChart id={chart} />
                 </div>
@@ -86,8 +86,8 @@ export function Stage() {
             }
           />
           {isPrepared ? (
-            isOfOutage ? (
-              <OnStage />
+            isOutageGuide ? (
+              <OutageSlide />
             ) : (
               <Caption />
             )
@@ -100,8 +100,8 @@ export function Stage() {
       )}
       {hasCharts && <StageCharts />}
       <footer className={styles.foot}>
-        {isPrepared && hasStops && <Progress />}
-        {!isAtThing && selection && selection.kind !== 'message' && (
+        {isPrepared && hasSlides && <Progress />}
+        {!hasFloatingBar && selection && selection.kind !== 'message' && (
           <div className={styles.actions}>
             <ActionButtons about={selection} />
           </div>
@@ -117,26 +117,26 @@ export function Stage() {
 }
 
 /** The controls fade after this time without a move of the pointer. */
-const SHOWN_MS = 5_000;
+const FADE_AFTER_MS = 5_000;
 
 function Controls({ stage }: { stage: RefObject<HTMLElement | null> }) {
   const isOwn = !useLab(isRegularLab);
-  const hasTalk = useTalk(({ stops }) => stops.length > 0) || !isOwn;
+  const hasTalk = useTalk(({ slides }) => slides.length > 0) || !isOwn;
   const [isShown, setShown] = useState(true);
   useEffect(() => {
-    let timer = setTimeout(setShown, SHOWN_MS, false);
+    let timer = setTimeout(setShown, FADE_AFTER_MS, false);
     const show = (): void => {
       setShown(true);
       clearTimeout(timer);
-      timer = setTimeout(setShown, SHOWN_MS, false);
+      timer = setTimeout(setShown, FADE_AFTER_MS, false);
     };
     window.addEventListener('pointermove', show);
     // The speaker is using the remote, so hide the buttons that cover the diagram.
-    const end = useTalk.subscribe(({ at }, before) => {
+    const unsubscribe = useTalk.subscribe(({ at }, before) => {
       if (at !== before.at && !document.querySelector('[aria-label="Controls"]:hover')) setShown(false);
     });
     return () => {
-      end();
+      unsubscribe();
       clearTimeout(timer);
       window.removeEventListener('pointermove', show);
     };

@@ -5,7 +5,7 @@ import type { Guide } from '../../../scenario/guide';
 import { currentLessonStep, isHealthy } from '../../state/lesson/store';
 import { useGuide, type GuideState } from '../../state/guide';
 import { useLab, type LabState } from '../../state/run/store';
-import type { TalkStop } from './stops';
+import type { TalkSlide } from './slides';
 
 /** The position before the first slide. */
 export const BEFORE_START = -1;
@@ -13,9 +13,9 @@ export const BEFORE_START = -1;
 export interface Talk {
   lesson: Lesson | null;
   guide: Guide | null;
-  stops: readonly TalkStop[];
+  slides: readonly TalkSlide[];
   /** The slides of the second part, until the speaker chooses it. */
-  more: readonly TalkStop[];
+  secondPart: readonly TalkSlide[];
   /** The index of the slide. It is `BEFORE_START` until the talk starts, and the number of slides at its end. */
   at: number;
   /** A transition between slides is in progress. */
@@ -27,8 +27,8 @@ export interface Talk {
 export const NO_TALK: Talk = {
   lesson: null,
   guide: null,
-  stops: [],
-  more: [],
+  slides: [],
+  secondPart: [],
   at: BEFORE_START,
   isMoving: false,
   outcomes: {},
@@ -36,31 +36,31 @@ export const NO_TALK: Talk = {
 
 export const useTalk = create<Talk>(() => NO_TALK);
 
-export function currentStop({ stops, at }: Talk): TalkStop | undefined {
-  return stops[at];
+export function currentSlide({ slides, at }: Talk): TalkSlide | undefined {
+  return slides[at];
 }
 
-export function isOver({ stops, at }: Talk): boolean {
-  return at === stops.length;
+export function isOver({ slides, at }: Talk): boolean {
+  return at === slides.length;
 }
 
 /** Whether the run is at the slide (`standing`), playing towards one (`playing`), or off the script (`astray`). */
 export type Phase = GuideState['phase'];
 
-function phaseOf(stop: TalkStop | undefined, ofGuide: Phase, state: LabState): Phase {
-  if (!stop) return 'standing';
-  if (stop.part === 'guide') return ofGuide;
-  if (stop.part === 'opening') return isHealthy(state) ? 'standing' : 'astray';
+function phaseOf(slide: TalkSlide | undefined, guidePhase: Phase, state: LabState): Phase {
+  if (!slide) return 'standing';
+  if (slide.part === 'guide') return guidePhase;
+  if (slide.part === 'opening') return isHealthy(state) ? 'standing' : 'astray';
   const staged = currentLessonStep(state);
-  if (staged?.index !== stop.index || state.position.us > staged.toldUs) return 'astray';
+  if (staged?.index !== slide.index || state.position.us > staged.toldUs) return 'astray';
   return state.position.us < staged.toldUs ? 'playing' : 'standing';
 }
 
 export function currentPhase(): Phase {
-  return phaseOf(currentStop(useTalk.getState()), useGuide.getState().phase, useLab.getState());
+  return phaseOf(currentSlide(useTalk.getState()), useGuide.getState().phase, useLab.getState());
 }
 
 export function usePhase(): Phase {
-  const [stop, ofGuide] = [useTalk(currentStop), useGuide(({ phase }) => phase)];
-  return useLab((state) => phaseOf(stop, ofGuide, state));
+  const [slide, guidePhase] = [useTalk(currentSlide), useGuide(({ phase }) => phase)];
+  return useLab((state) => phaseOf(slide, guidePhase, state));
 }

@@ -4,17 +4,17 @@ import type { Guide } from '../../../scenario/guide';
 import { lessonStepSentence } from '../../state/lesson/narration';
 import { openLessonStep } from '../../features/lesson/player';
 import { currentLessonStep, useLesson } from '../../state/lesson/store';
-import { goToStop, leaveGuide, nextStop, startGuide } from '../../features/guide/player';
+import { goToSlide, leaveGuide, nextSlide, startGuide } from '../../features/guide/player';
 import { useGuide } from '../../state/guide';
 import { textOf } from '../../features/narration/hold';
 import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
-import { defaultStartOf } from '../../state/run/place';
+import { defaultStartOf } from '../../state/run/run-position';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { setOpenViews } from '../../state/open-views';
-import { talkPartsOf, indexOfStop, type TalkStop } from './stops';
-import { BEFORE_START, isOver, NO_TALK, currentPhase, currentStop, useTalk } from './talk-store';
+import { talkPartsOf, indexOfSlide, type TalkSlide } from './slides';
+import { BEFORE_START, isOver, NO_TALK, currentPhase, currentSlide, useTalk } from './talk-store';
 
 /** The tail of the queue of transitions. They run one at a time, however fast the remote is pressed. */
 let queue: Promise<void> = Promise.resolve();
@@ -24,19 +24,19 @@ let pendingMoves = 0;
  * A key press this soon after the run has reached a slide by itself was meant to skip to that slide, and is ignored.
  */
 const LATE_PRESS_MS = 500;
-let isOnTheWay = false;
+let isPlayingToSlide = false;
 let arrivedMs = -Infinity;
 
 function noteArrival(): void {
   if (pendingMoves > 0) return;
   const phase = currentPhase();
-  if (isOnTheWay && phase === 'standing') arrivedMs = performance.now();
-  isOnTheWay = phase === 'playing' && (isOnTheWay || controller.playing);
+  if (isPlayingToSlide && phase === 'standing') arrivedMs = performance.now();
+  isPlayingToSlide = phase === 'playing' && (isPlayingToSlide || controller.playing);
 }
 
 export function enqueueMove(move: () => void | Promise<void>): Promise<void> {
   pendingMoves++;
-  isOnTheWay = false;
+  isPlayingToSlide = false;
   useTalk.setState({ isMoving: true });
   const moved = queue.then(move).finally(() => {
     syncWithGuide();
@@ -55,26 +55,26 @@ export function planTalk(): Promise<void> {
     const { labId } = useLab.getState();
     const load = async () => ({ guide: await loadGuide(labId, guideIds(labId).at(-1) ?? '') });
     defaultGuide = (await loadOrNotify('The guide', load, () => void planTalk()))?.guide ?? null;
-    setStops(useGuide.getState().guide ?? defaultGuide);
+    setSlides(useGuide.getState().guide ?? defaultGuide);
   });
 }
 
 /** Sets the slides of the talk. Any guide other than the lab's default is the whole talk, without the lesson steps. */
-function setStops(guide: Guide | null): void {
+function setSlides(guide: Guide | null): void {
   const lesson = guide === defaultGuide ? useLesson.getState().lesson : null;
-  const [stops, more] = talkPartsOf(lesson, guide);
-  useTalk.setState({ lesson, guide, stops, more, at: BEFORE_START, outcomes: {} });
-  setCurrentStop('lessonStep', currentLessonStep(useLab.getState())?.index ?? BEFORE_START);
+  const [slides, secondPart] = talkPartsOf(lesson, guide);
+  useTalk.setState({ lesson, guide, slides, secondPart, at: BEFORE_START, outcomes: {} });
+  setCurrentSlide('lessonStep', currentLessonStep(useLab.getState())?.index ?? BEFORE_START);
 }
 
 function addSecondPart(): void {
-  useTalk.setState(({ stops, more }) => ({ stops: [...stops, ...more], more: [] }));
+  useTalk.setState(({ slides, secondPart }) => ({ slides: [...slides, ...secondPart], secondPart: [] }));
 }
 
 /** Sets the current slide. Reaching a slide of the second part adds that part to the talk. */
-function setCurrentStop(part: TalkStop['part'], index: number): void {
-  if (indexOfStop(useTalk.getState().more, part, index) >= 0) addSecondPart();
-  useTalk.setState(({ stops }) => ({ at: indexOfStop(stops, part, index) }));
+function setCurrentSlide(part: TalkSlide['part'], index: number): void {
+  if (indexOfSlide(useTalk.getState().secondPart, part, index) >= 0) addSecondPart();
+  useTalk.setState(({ slides }) => ({ at: indexOfSlide(slides, part, index) }));
 }
 
 /**
@@ -82,37 +82,37 @@ function setCurrentStop(part: TalkStop['part'], index: number): void {
  */
 function syncWithGuide(): void {
   const [{ guide, index }, talk] = [useGuide.getState(), useTalk.getState()];
-  if (talk.stops.length === 0 || (guide === talk.guide && isOver(talk))) return;
-  if (guide ? guide !== talk.guide : currentStop(talk)?.part === 'guide') setStops(guide ?? defaultGuide);
-  if (guide) setCurrentStop('guide', index);
+  if (talk.slides.length === 0 || (guide === talk.guide && isOver(talk))) return;
+  if (guide ? guide !== talk.guide : currentSlide(talk)?.part === 'guide') setSlides(guide ?? defaultGuide);
+  if (guide) setCurrentSlide('guide', index);
 }
 
 /** @returns a function that ends the talk */
 export function followTalk(): () => void {
-  const end = useGuide.subscribe(() => {
+  const unsubscribeGuide = useGuide.subscribe(() => {
     if (pendingMoves === 0) syncWithGuide();
     noteArrival();
   });
-  const endOfRun = useLab.subscribe(noteArrival);
+  const unsubscribeRun = useLab.subscribe(noteArrival);
   return () => {
-    end();
-    endOfRun();
+    unsubscribeGuide();
+    unsubscribeRun();
     useTalk.setState(NO_TALK);
   };
 }
 
 /** @param shouldPlay a lesson step is played from its start; otherwise the run is paused at the step's outcome */
-async function openStop(at: number, plays = false): Promise<void> {
-  const { stops, guide } = useTalk.getState();
-  const [stop, { home }] = [stops[at], useShare.getState()];
-  if (!stop || !home) return;
-  if (stop.part === 'guide' && guide) {
-    await (useGuide.getState().guide === guide ? goToStop(stop.index) : startGuide(guide, stop.index));
+async function openSlide(at: number, shouldPlay = false): Promise<void> {
+  const { slides, guide } = useTalk.getState();
+  const [slide, { home }] = [slides[at], useShare.getState()];
+  if (!slide || !home) return;
+  if (slide.part === 'guide' && guide) {
+    await (useGuide.getState().guide === guide ? goToSlide(slide.index) : startGuide(guide, slide.index));
   } else {
     leaveGuide();
     const { lesson } = useLesson.getState();
-    const isOpen = await (stop.part === 'lessonStep'
-      ? openLessonStep(stop.index, plays)
+    const isOpen = await (slide.part === 'lessonStep'
+      ? openLessonStep(slide.index, shouldPlay)
       : controller.openUndoable('go to the opening', defaultStartOf(home.lab, lesson?.opening ?? {})));
     if (!isOpen) return;
     useLesson.setState({ isOffered: true });
@@ -139,15 +139,15 @@ function noteOutcome(): void {
 }
 
 /** Jumps to a slide, wherever the run is. */
-export function jumpToStop(at: number): Promise<void> {
-  return enqueueMove(() => openStop(at));
+export function jumpToSlide(at: number): Promise<void> {
+  return enqueueMove(() => openSlide(at));
 }
 
 export function beginSecondPart(): Promise<void> {
   return enqueueMove(() => {
-    const first = useTalk.getState().stops.length;
+    const first = useTalk.getState().slides.length;
     addSecondPart();
-    return openStop(first);
+    return openSlide(first);
   });
 }
 
@@ -156,13 +156,13 @@ export function advanceTalk(): Promise<void> {
   if (performance.now() - arrivedMs < LATE_PRESS_MS) return queue;
   return enqueueMove(async () => {
     const talk = useTalk.getState();
-    const [stop, next] = [currentStop(talk), talk.stops[talk.at + 1]];
-    if (stop?.part === 'guide' && next?.part === 'guide') await nextStop();
-    else if (stop?.part === 'lessonStep' && currentPhase() === 'playing') await skipLessonStep();
-    else if (next) await openStop(talk.at + 1, true);
-    else if (stop) {
+    const [slide, next] = [currentSlide(talk), talk.slides[talk.at + 1]];
+    if (slide?.part === 'guide' && next?.part === 'guide') await nextSlide();
+    else if (slide?.part === 'lessonStep' && currentPhase() === 'playing') await skipLessonStep();
+    else if (next) await openSlide(talk.at + 1, true);
+    else if (slide) {
       controller.pause();
-      useTalk.setState({ at: talk.stops.length });
+      useTalk.setState({ at: talk.slides.length });
     }
   });
 }
@@ -173,17 +173,17 @@ export function rewindTalk(): Promise<void> {
     const talk = useTalk.getState();
     const phase = currentPhase();
     // While a lesson step plays, `at` is already that step. While a guide plays, `at` is the slide that it left.
-    const isLeft = phase === 'astray' || (phase === 'playing' && currentStop(talk)?.part === 'guide');
+    const hasLeftSlide = phase === 'astray' || (phase === 'playing' && currentSlide(talk)?.part === 'guide');
     const hasAct = useGuide.getState().act !== null;
-    if (talk.at !== BEFORE_START) await openStop(Math.max(0, isLeft || hasAct ? talk.at : talk.at - 1));
+    if (talk.at !== BEFORE_START) await openSlide(Math.max(0, hasLeftSlide || hasAct ? talk.at : talk.at - 1));
   });
 }
 
 /** Returns to the start of the current slide or, if the run is already there, to the first slide. */
-export function restartStop(): Promise<void> {
+export function restartSlide(): Promise<void> {
   return enqueueMove(() => {
     const [{ at }, phase] = [useTalk.getState(), currentPhase()];
     if (at === BEFORE_START) return controller.seek(0);
-    return openStop(phase === 'standing' && !useGuide.getState().act ? 0 : at, phase === 'playing');
+    return openSlide(phase === 'standing' && !useGuide.getState().act ? 0 : at, phase === 'playing');
   });
 }

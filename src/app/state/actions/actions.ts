@@ -3,7 +3,7 @@
  */
 import { labEntries } from '../../../labs/index';
 import type { ActionRequest, NodeDetails, SummaryView } from '../../../protocol/messages';
-import { CRASH_HELP, KILL_HELP } from '../down-words';
+import { CRASH_HELP, KILL_HELP } from '../down-labels';
 import { controller } from '../run/controller';
 import { isSource } from '../run/nodes';
 import { whyNothingToHeal, activeFaults } from '../run/active-faults';
@@ -14,12 +14,12 @@ import { inputHandler, type Action, type ActionGroup } from './action';
 
 const US_PER_S = 1_000_000;
 const SPIKE_FACTOR = 10;
-const SPIKE_LASTS_US = 5 * US_PER_S;
+const SPIKE_DURATION_US = 5 * US_PER_S;
 
 /** The faults of a node and the actions that end them. `details` adds the actions of the node's kind. */
 export function nodeActions(summary: SummaryView, details: NodeDetails | null): ActionGroup[] {
   const { id } = summary;
-  const down = summary.life === 'down' ? `${id} is down.` : null;
+  const downReason = summary.life === 'down' ? `${id} is down.` : null;
   const faults: Action[] = [
     summary.life === 'down'
       ? {
@@ -42,13 +42,13 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
       title: 'Kill the process',
       help: KILL_HELP,
       keywords: [`kill ${id}`],
-      refusal: down,
+      refusal: downReason,
       run: inputHandler('kill', id),
     },
     summary.paused
       ? { id: `resume ${id}`, title: 'Resume', run: inputHandler('resume', id) }
-      : { id: `pause ${id}`, title: 'Pause', refusal: down, run: inputHandler('pause', id) },
-    { id: `slow ${id}`, title: 'Slow ×5', refusal: down, run: inputHandler('slow', id, 5) },
+      : { id: `pause ${id}`, title: 'Pause', refusal: downReason, run: inputHandler('pause', id) },
+    { id: `slow ${id}`, title: 'Slow ×5', refusal: downReason, run: inputHandler('slow', id, 5) },
     {
       id: `isolate ${id}`,
       title: 'Isolate',
@@ -56,8 +56,8 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
       refusal: summary.isolated ? `${id} is already isolated.` : null,
       run: inputHandler('isolate', id),
     },
-    { id: `skew ${id}`, title: 'Skew clock +0.5 s', refusal: down, run: inputHandler('skew', id, 500_000) },
-    { id: `drift ${id}`, title: 'Drift clock ×1.1', refusal: down, run: inputHandler('drift', id, 1.1) },
+    { id: `skew ${id}`, title: 'Skew clock +0.5 s', refusal: downReason, run: inputHandler('skew', id, 500_000) },
+    { id: `drift ${id}`, title: 'Drift clock ×1.1', refusal: downReason, run: inputHandler('drift', id, 1.1) },
   ];
   const hasFault =
     summary.life === 'down' || activeFaults(useLab.getState()).some(({ input }) => input.target === id);
@@ -67,9 +67,9 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
     refusal: hasFault ? null : `${id} has no fault to heal.`,
     run: inputHandler('heal', id),
   });
-  const offered = useLab.getState().opened?.nodes.find((node) => node.id === id)?.actions ?? [];
-  const known = details?.actions ?? offered.map((action) => ({ ...action, refusal: down }));
-  const own = known.map(({ name, title, help, refusal }): Action => ({
+  const declaredActions = useLab.getState().opened?.nodes.find((node) => node.id === id)?.actions ?? [];
+  const kindActions = details?.actions ?? declaredActions.map((action) => ({ ...action, refusal: downReason }));
+  const customActions = kindActions.map(({ name, title, help, refusal }): Action => ({
     id: `do ${id} ${name}`,
     title,
     help,
@@ -77,10 +77,10 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
     run: inputHandler('do', id, name),
   }));
   const groups: ActionGroup[] = [{ title: 'Faults', actions: faults }, ...zoneActions(id)];
-  if (own.length > 0) groups.unshift({ title: 'Actions', actions: own });
+  if (customActions.length > 0) groups.unshift({ title: 'Actions', actions: customActions });
   if (isSource(useLab.getState(), id)) groups.unshift({ title: 'Traffic', actions: trafficActions(id) });
-  const parts = componentLabActions(id);
-  return parts.length > 0 ? [...groups, { title: 'As its own lab', actions: parts }] : groups;
+  const labActions = componentLabActions(id);
+  return labActions.length > 0 ? [...groups, { title: 'As its own lab', actions: labActions }] : groups;
 }
 
 /** The faults of the whole zone that a node is in. */
@@ -88,14 +88,14 @@ function zoneActions(id: string): ActionGroup[] {
   const nodes = useLab.getState().opened?.nodes ?? [];
   const zone = nodes.find((node) => node.id === id)?.zone;
   if (zone === undefined) return [];
-  const others = [...new Set(nodes.flatMap((node) => (node.zone === zone ? [] : (node.zone ?? []))))];
+  const otherZones = [...new Set(nodes.flatMap((node) => (node.zone === zone ? [] : (node.zone ?? []))))];
   const actions: Action[] = [
     { id: `crash ${zone} of ${id}`, title: `Crash all of ${zone}`, run: inputHandler('crash', zone) },
     {
       id: `partition ${zone} of ${id}`,
       title: `Isolate ${zone} from the other zones`,
-      refusal: others.length > 0 ? null : 'There is no other zone.',
-      run: inputHandler('partition', `${zone} | ${others.join(',')}`),
+      refusal: otherZones.length > 0 ? null : 'There is no other zone.',
+      run: inputHandler('partition', `${zone} | ${otherZones.join(',')}`),
     },
   ];
   return [{ title: 'Zone', actions }];
@@ -123,7 +123,7 @@ export function trafficActions(id: string): Action[] {
       title: `Spike ×${SPIKE_FACTOR} for 5 s`,
       shortcut: 'S',
       run: () =>
-        void controller.act({ action: 'spike', target: id, args: [SPIKE_FACTOR], lastsUs: SPIKE_LASTS_US }),
+        void controller.act({ action: 'spike', target: id, args: [SPIKE_FACTOR], lastsUs: SPIKE_DURATION_US }),
     },
     {
       id: `double ${id}`,
@@ -133,7 +133,7 @@ export function trafficActions(id: string): Action[] {
     {
       id: `stop ${id}`,
       title: 'Stop the traffic for 5 s',
-      run: () => void controller.act({ action: 'spike', target: id, args: [0], lastsUs: SPIKE_LASTS_US }),
+      run: () => void controller.act({ action: 'spike', target: id, args: [0], lastsUs: SPIKE_DURATION_US }),
     },
   ];
 }
@@ -141,12 +141,12 @@ export function trafficActions(id: string): Action[] {
 /** The faults of a link and the actions that end them. */
 export function linkActions(from: string, to: string): ActionGroup[] {
   const state = useLab.getState();
-  const both = state.opened?.links.some((link) => link.from === to && link.to === from) === true;
-  const target = both ? `${from}<->${to}` : `${from}->${to}`;
-  const names = new Set([target, `${to}<->${from}`, `${from}->${to}`, `${to}->${from}`]);
-  const hasFault = activeFaults(state).some(({ input }) => names.has(input.target));
+  const isTwoWay = state.opened?.links.some((link) => link.from === to && link.to === from) === true;
+  const target = isTwoWay ? `${from}<->${to}` : `${from}->${to}`;
+  const linkTargets = new Set([target, `${to}<->${from}`, `${from}->${to}`, `${to}->${from}`]);
+  const hasFault = activeFaults(state).some(({ input }) => linkTargets.has(input.target));
   const actions: Action[] = [
-    { id: `cut ${target}`, title: both ? 'Cut both ways' : 'Cut', run: inputHandler('cut', target) },
+    { id: `cut ${target}`, title: isTwoWay ? 'Cut both ways' : 'Cut', run: inputHandler('cut', target) },
     { id: `latency ${target}`, title: 'Add 200 ms latency', run: inputHandler('latency', target, 200_000) },
     { id: `loss ${target}`, title: 'Lose 20 %', run: inputHandler('loss', target, 0.2) },
     { id: `duplicate ${target}`, title: 'Duplicate 20 %', run: inputHandler('duplicate', target, 0.2) },
@@ -158,7 +158,7 @@ export function linkActions(from: string, to: string): ActionGroup[] {
       run: inputHandler('restore', target),
     },
   ];
-  if (both) {
+  if (isTwoWay) {
     actions.splice(
       1,
       0,
@@ -174,23 +174,23 @@ export function linkActions(from: string, to: string): ActionGroup[] {
       },
     );
   }
-  return [{ title: `${from} ${both ? '↔' : '→'} ${to}`, actions }];
+  return [{ title: `${from} ${isTwoWay ? '↔' : '→'} ${to}`, actions }];
 }
 
 /** The actions on a message in flight. */
 export function messageActions(from: string, to: string, number: number): ActionGroup[] {
   const target = `${from}->${to}#${number}`;
-  const on = (action: string, title: string, help: string, ...args: ActionRequest['args']): Action => ({
+  const messageAction = (action: string, title: string, help: string, ...args: ActionRequest['args']): Action => ({
     id: `${action} ${target}`,
     title,
     help,
     run: () => void actOnMessage({ action, target, args }),
   });
   const actions = [
-    on('drop', 'Drop', 'It never arrives.'),
-    on('delay', 'Delay', 'It arrives 200 ms later.', 200_000),
-    on('copy', 'Duplicate', 'It arrives twice.'),
-    on('deliver', 'Deliver now', 'It arrives at once.'),
+    messageAction('drop', 'Drop', 'It never arrives.'),
+    messageAction('delay', 'Delay', 'It arrives 200 ms later.', 200_000),
+    messageAction('copy', 'Duplicate', 'It arrives twice.'),
+    messageAction('deliver', 'Deliver now', 'It arrives at once.'),
   ];
   return [{ title: `Message from ${from} to ${to}`, actions }];
 }

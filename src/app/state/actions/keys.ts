@@ -127,8 +127,8 @@ export function keyName({ key, code, shiftKey, ctrlKey, altKey, metaKey }: KeyPr
 
 /** On keyboards with other scripts, the position of the key determines the letter. */
 function letterOfKeyCode(key: string, code: string): string | null {
-  const foreign = key.length === 1 && key.charCodeAt(0) > 127;
-  return foreign ? (/^Key([A-Z])$/.exec(code)?.[1]?.toLowerCase() ?? null) : null;
+  const isNonLatin = key.length === 1 && key.charCodeAt(0) > 127;
+  return isNonLatin ? (/^Key([A-Z])$/.exec(code)?.[1]?.toLowerCase() ?? null) : null;
 }
 
 /** The command that a key runs in this state of the page; null when the page must ignore the key. */

@@ -17,12 +17,12 @@ import { formatSince } from '../../../ui/format';
 
 /** The labels of a step's two runs, worded to follow a number. */
 export function runLabelsOf(lesson: Lesson, lessonStep: LessonStep): { before: string; now: string } {
-  const own = 'impact' in lesson ? lesson.cure.words : undefined;
-  const cure = ('impact' in lesson && lesson.cure.setting) || 'the fix';
+  const fixWords = 'impact' in lesson ? lesson.cure.words : undefined;
+  const fixName = ('impact' in lesson && lesson.cure.setting) || 'the fix';
   const isPitfall = 'impact' in lesson && lessonStep.id === 'price' && lesson.price.pitfall !== undefined;
   const [before, now] = isPitfall
     ? ['done right', 'done this way']
-    : (RUN_LABELS[lessonStep.claim] ?? [own?.before ?? `without ${cure}`, own?.now ?? 'with it']);
+    : (RUN_LABELS[lessonStep.claim] ?? [fixWords?.before ?? `without ${fixName}`, fixWords?.now ?? 'with it']);
   return { before: lessonStep.words?.before ?? before, now: lessonStep.words?.now ?? now };
 }
 
@@ -45,11 +45,11 @@ export function faultLabelOfStep(lesson: Lesson, { index, trouble }: StagedLesso
 /** The value of a recorded series of one run at a simulated time; NaN when it has none then. */
 export function numberAt(
   { now, everyUs }: StagedLessonStep,
-  track: LessonRunSeries,
+  series: LessonRunSeries,
   name: string,
   us: number,
 ): number {
-  const values = track.numbers[name] ?? [];
+  const values = series.numbers[name] ?? [];
   return values[Math.min(values.length - 1, Math.floor((us - now.atUs) / everyUs))] ?? NaN;
 }
 
@@ -67,10 +67,10 @@ export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us:
   if (!lessonStep) return null;
   const phase =
     us < staged.now.atUs ? 'early' : us < staged.toldUs ? 'during' : us <= staged.endUs ? 'told' : 'after';
-  const sentence = templateOf(lesson, lessonStep, staged, phase);
-  if (sentence === null) return null;
+  const template = templateOf(lesson, lessonStep, staged, phase);
+  if (template === null) return null;
   return {
-    parts: fillTemplate(sentence, lesson, lessonStep, staged, us),
+    parts: fillTemplate(template, lesson, lessonStep, staged, us),
     rule: 'lessonStep',
     tone: 'calm',
     aboutInput: `${lessonStep.id} ${phase}`,
@@ -101,38 +101,38 @@ function templateOf(
 ): string | null {
   const { words, claim, id } = lessonStep;
   const { held, now, endUs } = staged;
-  const head = firstSentenceOf(lesson, lessonStep, staged);
-  if (phase === 'early') return `${head} This begins at ${formatSince(now.atUs)}.`;
+  const firstSentence = firstSentenceOf(lesson, lessonStep, staged);
+  if (phase === 'early') return `${firstSentence} This begins at ${formatSince(now.atUs)}.`;
   const isProtocol = !('impact' in lesson);
   if (phase === 'during') {
     if (words?.during !== undefined) return words.during;
-    const [was, is] = [lessonStep.before, lessonStep.now].map(({ figure }) => countedOf(lesson, id, figure));
+    const [beforeFigure, nowFigure] = [lessonStep.before, lessonStep.now].map(({ figure }) => countedOf(lesson, id, figure));
     return isProtocol
       ? null
-      : was && is
-        ? `${head} ${comparisonTemplate(lesson, lessonStep, 'total', was, is)}`
-        : head;
+      : beforeFigure && nowFigure
+        ? `${firstSentence} ${comparisonTemplate(lesson, lessonStep, 'total', beforeFigure, nowFigure)}`
+        : firstSentence;
   }
   if (phase === 'told' && held && words?.outcome !== undefined) return words.outcome;
   if (phase === 'after' && (id === 'break' || isProtocol)) return null;
   const verdict = VERDICTS[claim][held ? 0 : 1];
   const { figure } = lessonStep.now;
-  const figures =
+  const comparison =
     figure.stat === 'broken'
       ? ''
       : comparisonTemplate(lesson, lessonStep, 'figure', lessonStep.before.figure, figure);
-  if (phase === 'after' && figures) return `${head} Until ${formatSince(endUs)}: ${uncapitalize(figures)}`;
-  if (figures) return `${head} ${figures} ${verdict}`.trim();
-  return `${head} ${isProtocol || !held ? verdict : 'An invariant is violated that holds when it is done right.'}`;
+  if (phase === 'after' && comparison) return `${firstSentence} Until ${formatSince(endUs)}: ${uncapitalize(comparison)}`;
+  if (comparison) return `${firstSentence} ${comparison} ${verdict}`.trim();
+  return `${firstSentence} ${isProtocol || !held ? verdict : 'An invariant is violated that holds when it is done right.'}`;
 }
 
 /** The first sentence: what was done. */
 function firstSentenceOf(lesson: Lesson, { id, button, now }: LessonStep, staged: StagedLessonStep): string {
-  const trouble = faultLabelOfStep(lesson, staged);
-  if (!('impact' in lesson) || id === 'break') return `${id === 'break' ? trouble : button}.`;
+  const faultLabel = faultLabelOfStep(lesson, staged);
+  if (!('impact' in lesson) || id === 'break') return `${id === 'break' ? faultLabel : button}.`;
   const { cure, price } = lesson;
-  if (id === 'cure') return `${cure.rival ? `${trouble}. ${button}` : fixTitle(cure)}.`;
-  if (button.endsWith('?')) return price.inputs && trouble ? `${trouble}.` : 'The fix has a trade-off.';
+  if (id === 'cure') return `${cure.rival ? `${faultLabel}. ${button}` : fixTitle(cure)}.`;
+  if (button.endsWith('?')) return price.inputs && faultLabel ? `${faultLabel}.` : 'The fix has a trade-off.';
   if (price.pitfall) return `A pitfall: ${uncapitalize(button)}.`;
   if (price.isLimit) return `A limit: ${uncapitalize(button)}.`;
   return price.inputs && now.inputs.length > 0
@@ -158,13 +158,13 @@ function comparisonTemplate(
   lesson: Lesson,
   lessonStep: LessonStep,
   name: string,
-  was: Figure,
-  is: Figure,
+  beforeFigure: Figure,
+  nowFigure: Figure,
 ): string {
   const { before, now } = runLabelsOf(lesson, lessonStep);
-  if (was.says !== is.says) return `{#${name}.before ${was.says}}, {#${name} ${is.says}}.`;
+  if (beforeFigure.says !== nowFigure.says) return `{#${name}.before ${beforeFigure.says}}, {#${name} ${nowFigure.says}}.`;
   // Words such as "ms at p95" cannot stand before their number.
-  const [label, unit] = /^(ms|s|of) /.test(is.says) ? ['', ` ${is.says}`] : [`${capitalize(is.says)}: `, ''];
+  const [label, unit] = /^(ms|s|of) /.test(nowFigure.says) ? ['', ` ${nowFigure.says}`] : [`${capitalize(nowFigure.says)}: `, ''];
   if (lessonStep.id === 'break') return `${label}{#${name}${unit}}.`;
   return `${label}{#${name}.before${unit} ${before}}, {#${name} ${now}}.`;
 }
@@ -182,26 +182,26 @@ function uncapitalize(text: string): string {
  * and any other `{name}` links to a node. A unit can be `singular|plural`.
  */
 function fillTemplate(
-  sentence: string,
+  template: string,
   lesson: Lesson,
   { id, claim, now }: LessonStep,
   staged: StagedLessonStep,
   us: number,
 ): NarrationPart[] {
-  return sentence.split(/[{}]/).flatMap((text, i): NarrationPart[] => {
+  return template.split(/[{}]/).flatMap((text, i): NarrationPart[] => {
     if (i % 2 === 0) return text === '' ? [] : [{ text }];
-    const [, name, other, words = ''] = /^#(\w+)(\.before)?(?: (.*))?$/.exec(text) ?? [];
+    const [, name, isComparison, unit = ''] = /^#(\w+)(\.before)?(?: (.*))?$/.exec(text) ?? [];
     if (name === undefined) {
       const node = staged.roles[text] ?? text;
       return [{ text: node, link: { node } }];
     }
-    const found = numberAt(staged, other ? staged.before : staged.now, name, us);
+    const found = numberAt(staged, isComparison ? staged.before : staged.now, name, us);
     // A count whose window has not begun has counted nothing.
     const value = Number.isNaN(found) && now.figure.stat === 'count' ? 0 : found;
-    const [one = '', many = one] = words.split('|');
-    const isDamage =
+    const [singular = '', plural = singular] = unit.split('|');
+    const isImpact =
       value > 0 && ['harms', 'costs', 'remains'].includes(claim) && /^(total|figure)$/.test(name);
-    const mark = other ? 'before' : !isDamage ? 'now' : isCost(lesson, id) ? 'cost' : 'harm';
-    return [{ text: `${formatLessonNumber(value)} ${value === 1 ? one : many}`.trim(), mark }];
+    const mark = isComparison ? 'before' : !isImpact ? 'now' : isCost(lesson, id) ? 'cost' : 'harm';
+    return [{ text: `${formatLessonNumber(value)} ${value === 1 ? singular : plural}`.trim(), mark }];
   });
 }

@@ -59,10 +59,10 @@ export function openingKnobs(): RunSpec['knobs'] {
 }
 
 /** The lesson step for which a run was opened, by `runIdentity`. */
-const played = new WeakMap<object, StagedLessonStep>();
+const stepsByRun = new WeakMap<object, StagedLessonStep>();
 
 export function noteLessonStep(spec: RunSpec, staged: StagedLessonStep): void {
-  played.set(runIdentity(spec), staged);
+  stepsByRun.set(runIdentity(spec), staged);
   useLesson.setState(({ seen }) => ({ isOffered: true, last: staged, seen: [...seen, staged.index] }));
 }
 
@@ -86,7 +86,7 @@ export function isRunOf({ now, press }: StagedLessonStep, { spec, log }: LabStat
 
 /** The lesson step on screen; null before the first one is played, and after any other action. */
 export function currentLessonStep(state: LabState): StagedLessonStep | null {
-  const staged = state.spec && played.get(runIdentity(state.spec));
+  const staged = state.spec && stepsByRun.get(runIdentity(state.spec));
   return staged && lessonFor(state) && isRunOf(staged, state) ? staged : null;
 }
 
@@ -136,8 +136,8 @@ export function useLessonProgress() {
  */
 export function invitationOf(state: LabState): Invitation | undefined {
   const { lesson, isOffered } = useLesson.getState();
-  const own = state.lab?.invitation;
-  if (!lesson || !isOffered || state.trial || !lessonFor(state)) return own;
+  const labInvitation = state.lab?.invitation;
+  if (!lesson || !isOffered || state.trial || !lessonFor(state)) return labInvitation;
   const opening = lesson.opening ?? {};
   const isOpening = state.spec !== null && sameKnobs(state.spec.knobs, opening);
   if (isOpening && lesson.invitation) return lesson.invitation;
@@ -145,7 +145,7 @@ export function invitationOf(state: LabState): Invitation | undefined {
   const summary = labEntries.find(({ id }) => id === state.labId)?.summary ?? '';
   const { button } = 'impact' in lesson ? lesson.break : lesson.holds;
   return {
-    is: (hasDefaultKnobs && own?.is) || summary,
+    is: (hasDefaultKnobs && labInvitation?.is) || summary,
     try: isOpening ? `${button}, and see what follows.` : '',
   };
 }
@@ -153,6 +153,6 @@ export function invitationOf(state: LabState): Invitation | undefined {
 export function useInvitation(): Invitation | undefined {
   useLesson(({ isOffered }) => isOffered);
   const is = useLab((state) => invitationOf(state)?.is);
-  const next = useLab((state) => invitationOf(state)?.try);
-  return is === undefined ? undefined : { is, try: next ?? '' };
+  const suggestion = useLab((state) => invitationOf(state)?.try);
+  return is === undefined ? undefined : { is, try: suggestion ?? '' };
 }

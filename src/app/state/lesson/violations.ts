@@ -16,9 +16,9 @@ export function violationsToShow<T extends InvariantStatus>(
   lesson: Lesson | null,
   step: number | null,
 ): T[] {
-  const broken = all.filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  const violated = all.filter(({ brokenAtUs }) => brokenAtUs >= 0);
   if (lesson && step !== null)
-    return broken.filter(({ id }) => id === lessonStepsOf(lesson)[step]?.words?.breaks);
+    return violated.filter(({ id }) => id === lessonStepsOf(lesson)[step]?.words?.breaks);
   const order = Object.keys(lesson?.broken ?? {}).reverse();
-  return broken.sort((a, b) => order.indexOf(b.id) - order.indexOf(a.id) || b.brokenAtUs - a.brokenAtUs);
+  return violated.sort((a, b) => order.indexOf(b.id) - order.indexOf(a.id) || b.brokenAtUs - a.brokenAtUs);
 }

@@ -3,7 +3,7 @@ import { useEffect, type ComponentType, type ReactNode } from 'react';
 import { create } from 'zustand';
 import { ErrorGuard } from './guard';
 import styles from './loading.module.css';
-import { LoadError } from './missing';
+import { LoadError } from './load-error';
 import { loadAgain } from './reload';
 
 /** A component with a function that loads its code in advance. */
@@ -44,23 +44,23 @@ export function lazyComponent<P extends object>(
   const fetchWith = (get: typeof load): void => {
     if (pending || useFetched.getState().Shown) return;
     useFetched.setState({ failed: null });
-    const keep = (fetched: Partial<Fetched<P>>): void => {
+    const settle = (fetched: Partial<Fetched<P>>): void => {
       pending = null;
       useFetched.setState(fetched);
     };
     pending = get().then(
       (Shown) => {
-        keep({ Shown });
+        settle({ Shown });
       },
       (error: unknown) => {
-        keep({ failed: { error } });
+        settle({ failed: { error } });
       },
     );
   };
   const fetch = (): void => {
     fetchWith(load);
   };
-  const again = (): void => {
+  const retry = (): void => {
     fetchWith(() => loadAgain(load));
   };
   function Lazy(props: P): ReactNode {
@@ -73,7 +73,7 @@ export function lazyComponent<P extends object>(
         </ErrorGuard>
       );
     }
-    return failed ? frame(<LoadError what={what} error={failed.error} again={again} />) : waiting;
+    return failed ? frame(<LoadError what={what} error={failed.error} again={retry} />) : waiting;
   }
   const preload = async (): Promise<void> => {
     fetch();

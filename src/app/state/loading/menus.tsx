@@ -39,6 +39,6 @@ export function MenuAt({ x, y, ...menu }: Omit<MenuProps, 'trigger'> & { x: numb
   useEffect(() => {
     if (open) loadMenus();
   }, [open]);
-  const place = <span style={{ position: 'fixed', left: x, top: y }} aria-hidden="true" />;
-  return Menu && <Menu {...menu} trigger={place} />;
+  const anchor = <span style={{ position: 'fixed', left: x, top: y }} aria-hidden="true" />;
+  return Menu && <Menu {...menu} trigger={anchor} />;
 }

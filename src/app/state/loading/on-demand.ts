@@ -22,13 +22,13 @@ export const RELOAD_ACTION: Notice['action'] = {
 export async function loadOrNotify<T extends object>(
   what: string,
   load: () => Promise<T>,
-  again: () => void,
+  retryAction: () => void,
 ): Promise<T | null> {
   try {
     return await load();
   } catch {
     const cause = await diagnoseLoadFailure();
-    const retry = { title: 'Try again', run: () => void loadAgain(load).then(again, again) };
+    const retry = { title: 'Try again', run: () => void loadAgain(load).then(retryAction, retryAction) };
     notify(loadFailureMessage(what, cause), 'bad', cause === 'newer' ? RELOAD_ACTION : retry);
     return null;
   }
@@ -43,13 +43,13 @@ export async function loadAndRun<T extends object>(
   what: string,
   load: () => Promise<T>,
   act: (code: T) => void | Promise<void>,
-  failed: string,
+  failureMessage: string,
 ): Promise<void> {
-  const code = await loadOrNotify(what, load, () => void loadAndRun(what, load, act, failed));
+  const code = await loadOrNotify(what, load, () => void loadAndRun(what, load, act, failureMessage));
   if (!code) return;
   try {
     await act(code);
   } catch {
-    notify(failed, 'bad');
+    notify(failureMessage, 'bad');
   }
 }

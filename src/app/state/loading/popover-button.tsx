@@ -25,15 +25,15 @@ export function PopoverButton({ button, ...props }: Props) {
   const { Popover: LoadedPopover } = usePopoverCode();
   const id = useId();
   const [trigger, setTrigger] = useState<HTMLElement | null>(null);
-  const own = useState(false);
-  const { open = own[0], onOpen = own[1] } = props;
+  const localState = useState(false);
+  const { open = localState[0], onOpen = localState[1] } = props;
   const setOpen = useEffectEvent(onOpen);
   useEffect(() => {
     if (!open || LoadedPopover) return;
-    const again = (): void => {
+    const retry = (): void => {
       setOpen(true);
     };
-    void loadOrNotify(`“${props.title}”`, load, again).then((code) => {
+    void loadOrNotify(`“${props.title}”`, load, retry).then((code) => {
       if (!code) setOpen(false);
     });
   }, [open, LoadedPopover, props.title]);

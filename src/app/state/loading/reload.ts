@@ -1,22 +1,22 @@
 /** Reloads the page after a loading failure or an update, with a hook for saving the run first. */
 import { diagnoseLoadFailure } from './cause';
 
-let prepare: (() => Promise<void>) | null = null;
+let beforeReloadHook: (() => Promise<void>) | null = null;
 
 /**
  * Sets what is done before the page is reloaded.
  * @returns a function that removes it
  */
 export function beforeReload(action: () => Promise<void>): () => void {
-  prepare = action;
+  beforeReloadHook = action;
   return () => {
-    prepare = null;
+    beforeReloadHook = null;
   };
 }
 
 /** Reloads the page from wherever it comes now: the server, or the files of the service worker. */
 export async function reloadPage(): Promise<void> {
-  await prepare?.();
+  await beforeReloadHook?.();
   location.reload();
 }
 

@@ -5,19 +5,19 @@ import type * as Parts from './parts';
 export const forPrograms: Partial<typeof Parts> = {};
 
 let loading: Promise<typeof Parts> | null = null;
-const others: (() => Promise<unknown>)[] = [];
+const extraLoaders: (() => Promise<unknown>)[] = [];
 
 /** Registers a module of a higher layer to be loaded too. @returns an object that gets its exports once loaded */
 export function alsoForPrograms<T extends object>(load: () => Promise<T>): Partial<T> {
   const loaded: Partial<T> = {};
-  others.push(async () => Object.assign(loaded, await load()));
+  extraLoaders.push(async () => Object.assign(loaded, await load()));
   loading = null;
   return loaded;
 }
 
 /** Callers share one promise, so they resume in the order of their calls. After a failure it can be called again. */
 export function loadForPrograms(): Promise<typeof Parts> {
-  return (loading ??= Promise.all([import('./parts'), ...others.map((load) => load())]).then(
+  return (loading ??= Promise.all([import('./parts'), ...extraLoaders.map((load) => load())]).then(
     ([parts]) => Object.assign(forPrograms, parts),
     (error: unknown) => {
       loading = null;

@@ -9,17 +9,17 @@ const BLOCKED_AFTER_MS = 1_000;
 export class Watchdog {
   /** User code is running, so the worker cannot read its messages. */
   isRunning = false;
-  private sinceMs = 0;
-  private heardAtMs = 0;
+  private runningSinceMs = 0;
+  private lastHeartbeatMs = 0;
 
   /** The worker has been blocked for a while. Many slow events can block it for long before there is an alarm. */
   get isBlocked(): boolean {
-    return this.isRunning && performance.now() - this.sinceMs > BLOCKED_AFTER_MS;
+    return this.isRunning && performance.now() - this.runningSinceMs > BLOCKED_AFTER_MS;
   }
 
   onHeartbeat(isRunning: boolean): void {
-    this.heardAtMs = performance.now();
-    if (!this.isRunning) this.sinceMs = this.heardAtMs;
+    this.lastHeartbeatMs = performance.now();
+    if (!this.isRunning) this.runningSinceMs = this.lastHeartbeatMs;
     this.isRunning = isRunning;
   }
 
@@ -27,8 +27,8 @@ export class Watchdog {
   alarm(hasSlept: boolean): string | null {
     const nowMs = performance.now();
     // The workers of a hidden tab may get no time.
-    if (hasSlept || document.hidden) this.sinceMs = this.heardAtMs = nowMs;
-    if (nowMs - this.heardAtMs > WATCHDOG_MS) return KEPT_BUSY;
-    return nowMs - this.sinceMs > RUN_MS ? RAN_LONG : null;
+    if (hasSlept || document.hidden) this.runningSinceMs = this.lastHeartbeatMs = nowMs;
+    if (nowMs - this.lastHeartbeatMs > WATCHDOG_MS) return KEPT_BUSY;
+    return nowMs - this.runningSinceMs > RUN_MS ? RAN_LONG : null;
   }
 }

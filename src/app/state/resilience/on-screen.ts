@@ -3,7 +3,7 @@ import { currentBranch } from '../../../run/history/log';
 import { formatInput } from '../../../scenario/words';
 import { runIdentity } from '../run/same-run';
 import { useLab, type LabState } from '../run/store';
-import { useReportRun, type WatchedFix } from './opened';
+import { useReportRun, type WatchedFix } from './report-run';
 
 function inputsOf({ log }: LabState): string {
   return log

@@ -34,7 +34,7 @@ export function activeFaults(state: Pick<LabState, 'clips' | 'position'>): Clip[
 /** The reason why there is nothing to heal; null when there is a fault. */
 export function whyNothingToHeal(state: Pick<LabState, 'clips' | 'position' | 'summaries'>): string | null {
   const { clips, summaries, position } = state;
-  const healed = clips.some(({ input }) => input.action === 'heal' && input.atUs === position.us + 1);
-  const down = !healed && Object.values(summaries).some(({ life }) => life === 'down');
-  return down || activeFaults(state).length > 0 ? null : 'There is nothing to heal.';
+  const isBeingHealed = clips.some(({ input }) => input.action === 'heal' && input.atUs === position.us + 1);
+  const hasDownNode = !isBeingHealed && Object.values(summaries).some(({ life }) => life === 'down');
+  return hasDownNode || activeFaults(state).length > 0 ? null : 'There is nothing to heal.';
 }

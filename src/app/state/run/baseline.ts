@@ -23,10 +23,10 @@ export function isKnobChange({ action }: Clip['input']): boolean {
  * @returns whether it could be pinned
  */
 export async function pinBaseline(shared: boolean): Promise<boolean> {
-  const place = controller.resumePoint();
-  if (!place) return false;
-  const { inputs } = currentBranch(place.spec.log);
-  return openBaseline({ ...place.spec, log: createLog(inputs) }, shared);
+  const resumePoint = controller.resumePoint();
+  if (!resumePoint) return false;
+  const { inputs } = currentBranch(resumePoint.spec.log);
+  return openBaseline({ ...resumePoint.spec, log: createLog(inputs) }, shared);
 }
 
 async function openBaseline(spec: RunSpec, shared: boolean): Promise<boolean> {
@@ -56,9 +56,9 @@ export async function shareInputs(shared: boolean): Promise<void> {
 async function copyInputsToBaseline(): Promise<void> {
   const { baseline, log } = useLab.getState();
   if (!baseline || !log) return;
-  const own = currentBranch(baseline.spec.log).inputs.filter(isKnobChange);
+  const baselineKnobInputs = currentBranch(baseline.spec.log).inputs.filter(isKnobChange);
   const shared = currentBranch(log).inputs.filter((input) => !isKnobChange(input));
-  const spec = { ...baseline.spec, log: createLog([...own, ...shared].sort((a, b) => a.atUs - b.atUs)) };
+  const spec = { ...baseline.spec, log: createLog([...baselineKnobInputs, ...shared].sort((a, b) => a.atUs - b.atUs)) };
   useLab.setState({ baseline: { ...baseline, spec } });
   await controller.tryRequest('setLog', { log: spec.log }, baseline.run);
   controller.refresh();
@@ -67,10 +67,10 @@ async function copyInputsToBaseline(): Promise<void> {
 /** Exchanges the current run and the pinned run. */
 export async function swapWithBaseline(): Promise<void> {
   const { baseline } = useLab.getState();
-  const place = controller.resumePoint();
-  if (!baseline || !place) return;
-  const { inputs } = currentBranch(place.spec.log);
-  const pinned = { ...place.spec, log: createLog(inputs) };
+  const resumePoint = controller.resumePoint();
+  if (!baseline || !resumePoint) return;
+  const { inputs } = currentBranch(resumePoint.spec.log);
+  const pinned = { ...resumePoint.spec, log: createLog(inputs) };
   if (await openAtCurrentTime(baseline.spec, 'swap runs')) await openBaseline(pinned, baseline.shared);
 }
 
@@ -81,42 +81,42 @@ export async function swapWithBaseline(): Promise<void> {
  */
 export async function restartWithKnobs(knobs: RunSpec['knobs'], changed?: readonly string[]): Promise<void> {
   const state = useLab.getState();
-  const place = controller.resumePoint();
-  if (!state.baseline || state.trial || !place) {
+  const resumePoint = controller.resumePoint();
+  if (!state.baseline || state.trial || !resumePoint) {
     await controller.restart(knobs);
     return;
   }
-  const { inputs } = currentBranch(place.spec.log);
-  const replaced = (input: Clip['input']): boolean =>
+  const { inputs } = currentBranch(resumePoint.spec.log);
+  const isReplaced = (input: Clip['input']): boolean =>
     isKnobChange(input) &&
     (!changed || changed.some((target) => knobAliases(state, target).has(input.target)));
-  const log = changeBranch(place.spec.log, { inputs: inputs.filter((input) => !replaced(input)) });
-  await openAtCurrentTime(markSameRun({ ...place.spec, knobs, log }, place.spec), 'other settings');
+  const log = changeBranch(resumePoint.spec.log, { inputs: inputs.filter((input) => !isReplaced(input)) });
+  await openAtCurrentTime(markSameRun({ ...resumePoint.spec, knobs, log }, resumePoint.spec), 'other settings');
 }
 
 /** Opens another run at the time of the current run. */
-async function openAtCurrentTime(spec: RunSpec, words: string): Promise<boolean> {
-  const place = controller.resumePoint();
-  if (!place) return false;
+async function openAtCurrentTime(spec: RunSpec, undoLabel: string): Promise<boolean> {
+  const resumePoint = controller.resumePoint();
+  if (!resumePoint) return false;
   const { life } = useLab.getState();
-  const at = { branch: spec.log.current, us: place.position.us, events: Number.MAX_SAFE_INTEGER };
-  return controller.openUndoable(words, { spec, at, playing: life === 'running' });
+  const at = { branch: spec.log.current, us: resumePoint.position.us, events: Number.MAX_SAFE_INTEGER };
+  return controller.openUndoable(undoLabel, { spec, at, playing: life === 'running' });
 }
 
 async function findDivergence(): Promise<void> {
   const { baseline, spec, log, headUs } = useLab.getState();
   if (!baseline) return;
-  const note = (found: Partial<Baseline>): void => {
-    const now = useLab.getState().baseline;
-    if (now?.run === baseline.run) useLab.setState({ baseline: { ...now, ...found } });
+  const updateBaseline = (found: Partial<Baseline>): void => {
+    const current = useLab.getState().baseline;
+    if (current?.run === baseline.run) useLab.setState({ baseline: { ...current, ...found } });
   };
-  note({ searchedUs: headUs });
+  updateBaseline({ searchedUs: headUs });
   if (spec && log && isSameRun({ ...spec, log }, baseline.spec)) {
-    note({ divergence: { first: null, effect: null } });
+    updateBaseline({ divergence: { first: null, effect: null } });
     return;
   }
   const divergence = await controller.tryRequest('divergeFrom', { beside: baseline.run });
-  if (divergence) note({ divergence });
+  if (divergence) updateBaseline({ divergence });
 }
 
 /** Tells whether two specifications give the same run. */

@@ -85,10 +85,10 @@ export class WorkerClient {
   private readonly events: ClientEvents;
   private readonly pending = new Map<number, PendingRequest>();
   private readonly healthTimer: ReturnType<typeof setInterval>;
-  private requests = 0;
+  private requestCount = 0;
   private tickSinceMs = 0;
   private tickedRun: RunId = 0;
-  private heardAtMs = 0;
+  private lastMessageMs = 0;
   private checkedAtMs = performance.now();
   /** Why the worker can no longer be used; null while it can. */
   private problem: string | null = null;
@@ -120,11 +120,11 @@ export class WorkerClient {
 
   /** The number of requests so far; null while a request or tick is pending. */
   get settledRequests(): number | null {
-    return this.pending.size > 0 || this.ticking ? null : this.requests;
+    return this.pending.size > 0 || this.ticking ? null : this.requestCount;
   }
 
   request<T extends RequestType>(type: T, run: RunId, params: Requests[T]['ask']): Promise<ResponseOf<T>> {
-    const request = ++this.requests;
+    const request = ++this.requestCount;
     return new Promise<ResponseOf<T>>((resolve, reject) => {
       if (this.problem !== null) {
         reject(new WorkerGone(this.problem, false));
@@ -152,7 +152,7 @@ export class WorkerClient {
   }
 
   private receive(message: FromWorker): void {
-    this.heardAtMs = performance.now();
+    this.lastMessageMs = performance.now();
     // A worker that starts a second time has lost its runs, and would reject every request.
     if (message.type === 'ready' && this.loaded) this.fail('The browser started the simulator twice.');
     else if (message.type === 'ready') {
@@ -205,26 +205,26 @@ export class WorkerClient {
     else if (!this.loaded) this.noteLoading(true);
     if (!this.events.onLoading && nowMs - (this.loadingSinceMs ?? nowMs) > GIVES_UP_LOADING_AFTER_MS)
       this.fail(SLOW_LOAD_MESSAGE);
-    const slept = nowMs - this.checkedAtMs > 2 * CHECK_EVERY_MS;
+    const hasSlept = nowMs - this.checkedAtMs > 2 * CHECK_EVERY_MS;
     this.checkedAtMs = nowMs;
     if (this.watchdog?.isRunning) {
-      const alarm = this.watchdog.alarm(slept);
+      const alarm = this.watchdog.alarm(hasSlept);
       if (alarm === null) return;
       for (const { reject } of this.pending.values()) reject(new RequestProblem(alarm, true));
       this.fail(alarm);
       return;
     }
-    if (slept) {
+    if (hasSlept) {
       if (this.tickSinceMs > 0) this.tickSinceMs = nowMs;
       for (const pending of this.pending.values()) pending.sinceMs = nowMs;
       return;
     }
-    const since = Math.min(
+    const oldestPendingMs = Math.min(
       this.tickSinceMs > 0 ? this.tickSinceMs : Infinity,
       ...[...this.pending.values()].map((pending) => pending.sinceMs),
     );
     // A worker that sends messages is busy with a long task, such as running to a distant time.
-    if (this.loaded && nowMs - Math.max(since, this.heardAtMs) > HANGS_AFTER_MS)
+    if (this.loaded && nowMs - Math.max(oldestPendingMs, this.lastMessageMs) > HANGS_AFTER_MS)
       this.fail('The simulator does not respond.');
   }
 

@@ -19,12 +19,12 @@ import { recordUndoStep, recordLeavingLab } from './history';
 import { PlaybackMachine } from './playback';
 import {
   type RunStart,
-  keptSelection,
+  selectionForNewRun,
   resumePointOf,
   defaultStartOf,
   storeFrame,
   storePosition,
-} from './place';
+} from './run-position';
 import { reportMissingCode, reportRejection } from './rejection';
 import { clearRun, EMPTY_RUN, currentKnobs, notify, useLab, type ResumePoint } from './store';
 import { RestartLimit } from './restart-limit';
@@ -147,7 +147,7 @@ export class RunController {
       this.frames.clear();
       // Until the first frame, the requested position counts, because a new worker may need it.
       const position = at ?? EMPTY_RUN.position;
-      const selection = keptSelection(opened.nodes);
+      const selection = selectionForNewRun(opened.nodes);
       useLab.setState({ ...EMPTY_RUN, spec, opened, position, selection, log: spec.log });
       if (before > 0) this.closeRun(before);
       this.playback.send({ type: 'opened', playing });
@@ -166,13 +166,13 @@ export class RunController {
   }
 
   /** Like `open`, but undo returns to the previous run. `words` labels the undo step. */
-  async openUndoable(words: string, start: RunStart, place = this.resumePoint()): Promise<boolean> {
+  async openUndoable(words: string, start: RunStart, point = this.resumePoint()): Promise<boolean> {
     if (!(await this.open(start))) return false;
-    if (place?.trial?.beside) this.closeRun(place.trial.beside.run);
+    if (point?.trial?.beside) this.closeRun(point.trial.beside.run);
     // Older undo actions would no longer be correct in this run.
     const notices = useLab.getState().notices.filter(({ action }) => !action);
     useLab.setState({ trial: null, aside: null, notices });
-    if (place) recordUndoStep({ words, log: place.spec.log, place });
+    if (point) recordUndoStep({ words, log: point.spec.log, place: point });
     return true;
   }
 
@@ -204,15 +204,15 @@ export class RunController {
 
   /** Replaces a worker that has failed or hangs. The new worker continues the run at its position. */
   private replaceWorker(problem: string): void {
-    const place = this.resumePoint();
-    if (!this.restartLimit.allowsRestart(performance.now()) || !place) {
+    const point = this.resumePoint();
+    if (!this.restartLimit.allowsRestart(performance.now()) || !point) {
       this.fail(
         `The simulation stopped (${problem.replace(/\.$/, '')}): open it again, or use another browser.`,
       );
       return;
     }
     this.run = 0;
-    void this.open({ spec: place.spec, at: place.position, playing: this.playing }).then((opened) => {
+    void this.open({ spec: point.spec, at: point.position, playing: this.playing }).then((opened) => {
       if (!opened) return;
       useLab.setState(({ workers }) => ({ workers: workers + 1 }));
       notify(`The simulation had to be restarted (${problem}) and is back where it was.`, 'warn');
@@ -352,9 +352,9 @@ export class RunController {
 
   /** Starts again from the beginning, with the current knobs and without the inputs. */
   async restart(knobs: RunSpec['knobs'] | null = null): Promise<void> {
-    const place = this.resumePoint();
-    if (!place) return;
-    const spec = { ...place.spec, knobs: knobs ?? currentKnobs(useLab.getState()), log: createLog() };
+    const point = this.resumePoint();
+    if (!point) return;
+    const spec = { ...point.spec, knobs: knobs ?? currentKnobs(useLab.getState()), log: createLog() };
     await this.openUndoable('start over', { spec, playing: this.playback.value !== 'paused' });
   }
 

@@ -24,27 +24,27 @@ export function divergenceUs({ overlay, baseline }: LabState): number | undefine
 }
 
 /** The first divergence of two runs in sentences. */
-export function describeDivergence({ first, effect }: Divergence, own: string, other: string): string[] {
-  if (!first) return [capitalize(`${own} and ${other} are the same as far as both have been run.`)];
-  const same = first.here === first.there;
+export function describeDivergence({ first, effect }: Divergence, ownName: string, otherName: string): string[] {
+  if (!first) return [capitalize(`${ownName} and ${otherName} are the same as far as both have been run.`)];
+  const isSameEvent = first.here === first.there;
   const lines = [
-    same
+    isSameEvent
       ? `They differ from ${formatMoment(first.atUs)} on: ${first.here ?? 'an event'}, with a different result in each.`
-      : `They differ from ${formatMoment(first.atUs)} on: ${describeBothRuns(first, own, other)}.`,
+      : `They differ from ${formatMoment(first.atUs)} on: ${describeBothRuns(first, ownName, otherName)}.`,
   ];
   if (!effect) lines.push('This has had no effect so far.');
   else if (effect.atUs !== first.atUs || effect.here !== first.here || effect.there !== first.there) {
     lines.push(
-      `The first consequence, at ${formatMoment(effect.atUs)}: ${describeBothRuns(effect, own, other)}.`,
+      `The first consequence, at ${formatMoment(effect.atUs)}: ${describeBothRuns(effect, ownName, otherName)}.`,
     );
   }
   return lines;
 }
 
-function describeBothRuns({ here, there }: DifferingEvents, own: string, other: string): string {
+function describeBothRuns({ here, there }: DifferingEvents, ownName: string, otherName: string): string {
   return [
-    ...(here === null ? [] : [`in ${own} ${here}`]),
-    ...(there === null ? [] : [`in ${other} ${there}`]),
+    ...(here === null ? [] : [`in ${ownName} ${here}`]),
+    ...(there === null ? [] : [`in ${otherName} ${there}`]),
   ].join('; ');
 }
 

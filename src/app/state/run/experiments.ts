@@ -10,8 +10,8 @@ import { notify, useLab, type LabState, type ResumePoint, type ExperimentState }
 
 const US_PER_S = 1_000_000;
 
-function specFor(lab: Lab, experiment: Experiment, beside: boolean): RunSpec {
-  const { inputs, ...setup } = experimentSetup(lab, experiment, beside);
+function specFor(lab: Lab, experiment: Experiment, isComparison: boolean): RunSpec {
+  const { inputs, ...setup } = experimentSetup(lab, experiment, isComparison);
   return { ...setup, log: createLog(inputs) };
 }
 
@@ -26,15 +26,15 @@ function labForExperiment(lab: Lab): Lab {
 
 /** Runs an experiment from the beginning. The current run is put aside and can be continued later. */
 export async function startExperiment(experiment: Experiment): Promise<void> {
-  const { lab: shown, trial, aside } = useLab.getState();
-  if (!shown) return;
-  const lab = labForExperiment(shown);
-  const place = trial ? aside : controller.resumePoint();
-  const words = `start “${experiment.title}”`;
-  if (!(await controller.openUndoable(words, { spec: specFor(lab, experiment, false) }))) return;
+  const { lab: shownLab, trial, aside } = useLab.getState();
+  if (!shownLab) return;
+  const lab = labForExperiment(shownLab);
+  const previousRun = trial ? aside : controller.resumePoint();
+  const undoLabel = `start “${experiment.title}”`;
+  if (!(await controller.openUndoable(undoLabel, { spec: specFor(lab, experiment, false) }))) return;
   useLab.setState({ lab });
   controller.setSpeed(experiment.pace ?? lab.scenario.pace);
-  await attachExperiment(lab, { experiment, verdict: null }, place);
+  await attachExperiment(lab, { experiment, verdict: null }, previousRun);
 }
 
 /** Starts an experiment and shows a notice, for callers outside the story panel, which alone shows its progress. */
@@ -107,11 +107,11 @@ export function watchExperiment(): () => void {
 function isPastChanged({ log, opened }: LabState, before: LabState, { untilSec }: Experiment): boolean {
   if (!log || !before.log || opened !== before.opened) return false;
   if (currentBranch(log).inputs === currentBranch(before.log).inputs) return false;
-  return pastOf(log, untilSec * US_PER_S) !== pastOf(before.log, untilSec * US_PER_S);
+  return inputsUntil(log, untilSec * US_PER_S) !== inputsUntil(before.log, untilSec * US_PER_S);
 }
 
 /** The inputs that can have an effect up to a time. */
-function pastOf(log: InputLog, us: number): string {
+function inputsUntil(log: InputLog, us: number): string {
   const inputs = currentBranch(log).inputs.filter(({ atUs }) => atUs <= us);
   return JSON.stringify(inputs.map((input) => ({ ...input, untilUs: Math.min(input.untilUs ?? us, us) })));
 }
@@ -146,7 +146,7 @@ function isChanged(experiment: Experiment): boolean {
   const { lab, log } = useLab.getState();
   if (!lab || !log) return false;
   const us = experiment.untilSec * US_PER_S;
-  return pastOf(log, us) !== pastOf(specFor(lab, experiment, false).log, us);
+  return inputsUntil(log, us) !== inputsUntil(specFor(lab, experiment, false).log, us);
 }
 
 /** Goes directly to the verdict. */

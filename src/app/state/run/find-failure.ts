@@ -26,7 +26,7 @@ interface FailureSearchState {
   stage: 'idle' | 'searching' | 'shrinking';
   /** The number of runs so far, and the maximum. */
   runs: number;
-  most: number;
+  maxRuns: number;
   /** The result of the last search, which a banner shows. */
   says: FailureSearchResult | null;
 }
@@ -46,7 +46,7 @@ export interface FailureSearchResult {
 export const useFailureSearch = create<FailureSearchState>(() => ({
   stage: 'idle',
   runs: 0,
-  most: 0,
+  maxRuns: 0,
   says: null,
 }));
 
@@ -54,13 +54,13 @@ export const useFailureSearch = create<FailureSearchState>(() => ({
 const BEFORE_US = 1_000_000;
 const AFTER_US = 500_000;
 
-async function search(workers: WorkerPool, plan: SearchPlan, book: SeedScheduler<SearchHit>): Promise<void> {
+async function search(workers: WorkerPool, plan: SearchPlan, scheduler: SeedScheduler<SearchHit>): Promise<void> {
   const threads = await workers.open('search', plan);
   await Promise.all(
     threads.map((thread) =>
-      book.workThrough(async (seeds) => {
+      scheduler.workThrough(async (seeds) => {
         const searched = await thread(seeds);
-        useFailureSearch.setState({ runs: book.runs + searched.tried });
+        useFailureSearch.setState({ runs: scheduler.runs + searched.tried });
         return searched;
       }),
     ),
@@ -94,23 +94,23 @@ export async function findFailure({
   const { scenario } = spec;
   const untilUs = untilUsOf(outcome);
   const plan: SearchPlan = { scenario, knobs: currentKnobs(state), outcome, untilUs, maxFaults, healed };
-  const book = new SeedScheduler<SearchHit>(shardOf(from, from + runs - 1, 1, 1));
+  const scheduler = new SeedScheduler<SearchHit>(shardOf(from, from + runs - 1, 1, 1));
   const workers = new WorkerPool(Math.min(poolSize(), maxWorkers(scenario)), (problem) => {
     notify(`The search stopped: ${problem}`, 'bad', undefined, 'search');
   });
   pool = workers;
-  useFailureSearch.setState({ stage: 'searching', runs: 0, most: runs, says: null });
+  useFailureSearch.setState({ stage: 'searching', runs: 0, maxRuns: runs, says: null });
   const find = async (): Promise<boolean> => {
-    await search(workers, plan, book);
-    const finding = { labId, outcome: outcome.id, next: from + book.tried, before: null };
-    if (!book.hit) {
-      showResult({ ...finding, text: notFoundSentence(outcome, book.tried) });
+    await search(workers, plan, scheduler);
+    const finding = { labId, outcome: outcome.id, next: from + scheduler.tried, before: null };
+    if (!scheduler.hit) {
+      showResult({ ...finding, text: notFoundSentence(outcome, scheduler.tried) });
       return false;
     }
     useFailureSearch.setState({ stage: 'shrinking' });
     const client = workers.keepOne();
-    const hit = client ? await jobRunnerOf(client, 'shrink', plan)(book.hit) : book.hit;
-    const found = { ...finding, text: foundSentence(outcome, hit, book.tried) };
+    const hit = client ? await jobRunnerOf(client, 'shrink', plan)(scheduler.hit) : scheduler.hit;
+    const found = { ...finding, text: foundSentence(outcome, hit, scheduler.tried) };
     showResult(found);
     return useLab.getState().labId === labId && (await openHit(plan, hit, found));
   };
@@ -136,14 +136,14 @@ async function openHit(
 ): Promise<boolean> {
   const { spec, trial, aside } = useLab.getState();
   if (!spec) return false;
-  const before = trial ? aside : controller.resumePoint();
+  const previousRun = trial ? aside : controller.resumePoint();
   const opened = await controller.openUndoable('go to what was found', {
     spec: { ...spec, knobs, seed, log: createLog(inputs) },
     at: { branch: 'b0', us: atUs + AFTER_US, events: Number.MAX_SAFE_INTEGER },
     playing: false,
   });
   if (!opened) return false;
-  showResult({ ...finding, before });
+  showResult({ ...finding, before: previousRun });
   await controller.seek(atUs - BEFORE_US);
   return true;
 }

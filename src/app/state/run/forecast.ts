@@ -53,7 +53,7 @@ let pausedByHold = false;
 /**
  * The last release that is being applied. Each waits for the one before, so that it is compared with the right value.
  */
-let applying: Promise<void> | null = null;
+let pendingApply: Promise<void> | null = null;
 
 function previewOf({
   setting: { spec, value: from, problem, inputFor },
@@ -67,12 +67,12 @@ function previewOf({
     const change = value === from ? `${spec.title} stays ${before}` : `${spec.title} cannot be ${after}`;
     return { act: null, words: 'forecast, unchanged', change };
   }
-  const start = spec.type === 'number' && spec.unit !== '×' ? valueText({ ...spec, unit: '' }, from) : before;
+  const startText = spec.type === 'number' && spec.unit !== '×' ? valueText({ ...spec, unit: '' }, from) : before;
   const gesture = spec.type === 'choice' ? 'select' : 'release';
   return {
     act,
     words: spec.type === 'number' ? `forecast at ${after}` : `forecast: ${after}`,
-    change: `${spec.title} ${start} → ${after}: ${gesture} to apply, Esc to cancel`,
+    change: `${spec.title} ${startText} → ${after}: ${gesture} to apply, Esc to cancel`,
   };
 }
 
@@ -89,7 +89,7 @@ function showForecast(): void {
 }
 
 function resume(): void {
-  if (!pausedByHold || applying || usePendingValue.getState().draft) return;
+  if (!pausedByHold || pendingApply || usePendingValue.getState().draft) return;
   pausedByHold = false;
   controller.play();
 }
@@ -122,13 +122,13 @@ export function releaseSetting(owner: string): void {
   const draft = { ...held, isHeld: false };
   usePendingValue.setState({ draft });
   showForecast();
-  const turn = async (): Promise<void> => draft.setting.turn(draft.value);
-  const applied: Promise<void> = (applying ? applying.then(turn) : turn()).finally(() => {
-    if (applying === applied) applying = null;
+  const applyValue = async (): Promise<void> => draft.setting.turn(draft.value);
+  const applied: Promise<void> = (pendingApply ? pendingApply.then(applyValue) : applyValue()).finally(() => {
+    if (pendingApply === applied) pendingApply = null;
     if (usePendingValue.getState().draft === draft) usePendingValue.setState({ draft: null });
     resume();
   });
-  applying = applied;
+  pendingApply = applied;
 }
 
 /** Applies a value without a forecast. */

@@ -21,8 +21,8 @@ interface History {
 }
 
 const EMPTY: History = { past: [], future: [], joins: null };
-const STEPS_KEPT = 200;
-const JOIN_MS = 1_200;
+const MAX_UNDO_STEPS = 200;
+const MERGE_WITHIN_MS = 1_200;
 
 export const useHistory = create<History>(() => EMPTY);
 
@@ -30,24 +30,24 @@ export const useHistory = create<History>(() => EMPTY);
  * Pushes a change onto the undo stack.
  * @param mergeKey a name for the changed thing; quick changes with the same name are one step
  */
-export function recordUndoStep(step: UndoStep, join = ''): void {
+export function recordUndoStep(step: UndoStep, mergeKey = ''): void {
   const nowMs = performance.now();
   useHistory.setState(({ past, joins }) => {
-    const joined = join !== '' && joins?.name === join && nowMs - joins.atMs < JOIN_MS;
+    const isMerged = mergeKey !== '' && joins?.name === mergeKey && nowMs - joins.atMs < MERGE_WITHIN_MS;
     return {
-      past: joined ? past : [...past, step].slice(-STEPS_KEPT),
+      past: isMerged ? past : [...past, step].slice(-MAX_UNDO_STEPS),
       future: [],
-      joins: join === '' ? null : { name: join, atMs: nowMs },
+      joins: mergeKey === '' ? null : { name: mergeKey, atMs: nowMs },
     };
   });
 }
 
 /** Notes that the user leaves the lab. Undo in the next lab returns to this run. */
-export function recordLeavingLab(place: ResumePoint | null): void {
-  if (!place || pendingNavigation) return;
+export function recordLeavingLab(resumePoint: ResumePoint | null): void {
+  if (!resumePoint || pendingNavigation) return;
   const last = useHistory.getState().past.at(-1);
-  const touched = last && (last.place?.labId ?? place.labId) === place.labId;
-  if (touched) recordUndoStep({ words: `leave ${place.lab.scenario.title}`, log: place.spec.log, place });
+  const hasChanges = last && (last.place?.labId ?? resumePoint.labId) === resumePoint.labId;
+  if (hasChanges) recordUndoStep({ words: `leave ${resumePoint.lab.scenario.title}`, log: resumePoint.spec.log, place: resumePoint });
   else useHistory.setState({ future: [], joins: null });
 }
 
@@ -76,18 +76,18 @@ export function endNavigation(labId: string): PendingNavigation | null {
 }
 
 /** Notes an undone step. `redoStep` repeats it. */
-export function noteUndone(again: UndoStep): void {
+export function noteUndone(redoStep: UndoStep): void {
   useHistory.setState(({ past, future }) => ({
     past: past.slice(0, -1),
-    future: [...future, again],
+    future: [...future, redoStep],
     joins: null,
   }));
 }
 
 /** Notes a repeated step. `undoStep` undoes it. */
-export function noteRedone(back: UndoStep): void {
+export function noteRedone(undoStep: UndoStep): void {
   useHistory.setState(({ past, future }) => ({
-    past: [...past, back],
+    past: [...past, undoStep],
     future: future.slice(0, -1),
     joins: null,
   }));

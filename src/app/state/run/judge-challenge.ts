@@ -52,21 +52,21 @@ export function useVerdict(
   useEffect(() => () => pool.current?.end(), []);
   useEffect(() => {
     if (!challenge || !design) return undefined;
-    let isWanted = true;
-    const show = (change: Partial<JudgingState>): boolean => {
-      if (isWanted) setState({ challenge, design, seeds, ...WAITING, ...change });
-      return isWanted;
+    let isCurrent = true;
+    const publish = (change: Partial<JudgingState>): boolean => {
+      if (isCurrent) setState({ challenge, design, seeds, ...WAITING, ...change });
+      return isCurrent;
     };
     const timer = setTimeout(() => {
       if (!pool.current || pool.current.ended) pool.current = createJudgingPool();
-      judgeDesign(pool.current, challenge, design, seeds, (verdict) => show({ verdict })).then(
-        (verdict) => show({ verdict, isDone: true }),
+      judgeDesign(pool.current, challenge, design, seeds, (verdict) => publish({ verdict })).then(
+        (verdict) => publish({ verdict, isDone: true }),
         (error: unknown) =>
-          show({ isDone: true, failure: error instanceof Error ? error.message : String(error) }),
+          publish({ isDone: true, failure: error instanceof Error ? error.message : String(error) }),
       );
     }, DEBOUNCE_MS);
     return () => {
-      isWanted = false;
+      isCurrent = false;
       clearTimeout(timer);
     };
   }, [challenge, design, seeds]);

@@ -61,13 +61,13 @@ function groupSizeSpec(state: LabState, group: string): NumberSpec | undefined {
 /** The specification of a knob; undefined when its node or parameter does not exist. */
 export function knobSpec(state: LabState, { target, title, range }: LabKnob): ParamSpec | undefined {
   const [name, param] = splitTarget(target);
-  const found =
+  const baseSpec =
     LINK_SPECS.get(target) ??
     (param === 'present' ? groupSizeSpec(state, name) : paramSpec(state, name, param));
-  if (!found) return undefined;
-  const named = title === undefined ? found : { ...found, title };
-  if (named.type !== 'number' || !range) return named;
-  return { ...named, min: Math.max(named.min, range[0]), max: Math.min(named.max, range[1]) };
+  if (!baseSpec) return undefined;
+  const titledSpec = title === undefined ? baseSpec : { ...baseSpec, title };
+  if (titledSpec.type !== 'number' || !range) return titledSpec;
+  return { ...titledSpec, min: Math.max(titledSpec.min, range[0]), max: Math.min(titledSpec.max, range[1]) };
 }
 
 function paramSpec(state: LabState, name: string, param: string): ParamSpec | undefined {
@@ -100,11 +100,11 @@ export function knobProblem(
   const specs = kind === undefined ? undefined : state.opened?.params[kind];
   if (problem !== null || specs === undefined || !Object.hasOwn(specs, param)) return problem;
   const siblings = siblingValues(state, target);
-  const together = Object.entries(specs).map(([one, { default: standard }]): [string, ParamValue] => [
+  const nodeValues = Object.entries(specs).map(([one, { default: defaultValue }]): [string, ParamValue] => [
     one,
-    siblings[one] ?? standard,
+    siblings[one] ?? defaultValue,
   ]);
-  return combinationProblem(specs, { ...Object.fromEntries(together), [param]: value });
+  return combinationProblem(specs, { ...Object.fromEntries(nodeValues), [param]: value });
 }
 
 /** Advice on the current value of a knob. It is one string, because store selectors compare results by identity. */

@@ -3,22 +3,22 @@ import { loadAgain } from '../loading/reload';
 import { SLOW_LOAD_MESSAGE, RequestProblem } from './client';
 import { useLab } from './store';
 
-const LATE_AFTER_MS = 8_000;
-const late = {
+const SLOW_AFTER_MS = 8_000;
+const slowLoadError = {
   what: 'The simulator',
   error: new RequestProblem(SLOW_LOAD_MESSAGE, false, true),
   again: null,
 };
-let lateTimer: ReturnType<typeof setTimeout> | undefined;
+let slowLoadTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** Records whether the simulator is loading. If that takes long, a message replaces the empty diagram meanwhile. */
 export function reportLoading(loading: boolean): void {
-  clearTimeout(lateTimer);
-  useLab.setState(({ missing }) => ({ loading, missing: missing === late ? null : missing }));
+  clearTimeout(slowLoadTimer);
+  useLab.setState(({ missing }) => ({ loading, missing: missing === slowLoadError ? null : missing }));
   if (!loading) return;
-  lateTimer = setTimeout(() => {
-    if (useLab.getState().opened === null) useLab.setState({ missing: late, loading: false });
-  }, LATE_AFTER_MS);
+  slowLoadTimer = setTimeout(() => {
+    if (useLab.getState().opened === null) useLab.setState({ missing: slowLoadError, loading: false });
+  }, SLOW_AFTER_MS);
 }
 
 /**

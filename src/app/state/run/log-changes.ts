@@ -22,13 +22,13 @@ const LABEL_EDITS: ReadonlySet<LogEdit['kind']> = new Set<LogEdit['kind']>(['ren
  * @param mergeKey see `recordUndoStep`
  * @returns whether the change was possible
  */
-export async function changeLog(words: string, edit: LogEdit, join = ''): Promise<boolean> {
+export async function changeLog(undoLabel: string, edit: LogEdit, mergeKey = ''): Promise<boolean> {
   const response = LABEL_EDITS.has(edit.kind)
     ? await controller.request('editLog', { edit })
     : await controller.requestSeek('editLog', { edit });
   if (!response) return false;
   useLab.setState({ log: response.log });
-  recordUndoStep({ words, log: response.before }, join);
+  recordUndoStep({ words: undoLabel, log: response.before }, mergeKey);
   return true;
 }
 
@@ -51,8 +51,8 @@ async function undoNow(): Promise<void> {
     notify('There is nothing to undo.');
     return;
   }
-  await applyStep(step, (again) => {
-    noteUndone(again);
+  await applyStep(step, (redoStep) => {
+    noteUndone(redoStep);
     replaceNotices(`Undone: ${step.words}.`, { title: 'Redo', run: () => void redo() });
   });
 }
@@ -63,8 +63,8 @@ async function redoNow(): Promise<void> {
     notify('There is nothing to redo.');
     return;
   }
-  await applyStep(step, (back) => {
-    noteRedone(back);
+  await applyStep(step, (inverseStep) => {
+    noteRedone(inverseStep);
     replaceNotices(`Redone: ${step.words}.`);
   });
 }
@@ -80,10 +80,10 @@ function replaceNotices(text: string, action?: Notice['action']): void {
 /** Applies an undo or redo step. If that succeeds, `onApplied` gets the inverse step. */
 async function applyStep(
   { words, log, place }: UndoStep,
-  onApplied: (back: UndoStep) => void,
+  onApplied: (inverseStep: UndoStep) => void,
 ): Promise<void> {
-  const here = controller.resumePoint();
-  if (!here) return;
+  const currentPoint = controller.resumePoint();
+  if (!currentPoint) return;
   if (!place) {
     const response = await controller.requestSeek('setLog', { log });
     if (!response) return;
@@ -92,13 +92,13 @@ async function applyStep(
     return;
   }
   const arrived = (): void => {
-    onApplied({ words, log: here.spec.log, place: here });
+    onApplied({ words, log: currentPoint.spec.log, place: currentPoint });
   };
-  if (place.labId !== here.labId) {
+  if (place.labId !== currentPoint.labId) {
     beginNavigation({ place, arrived });
     navigate(`/${place.labId}`);
   } else if (await controller.open({ spec: place.spec, at: place.position, playing: false })) {
-    if (here.trial?.beside) controller.closeRun(here.trial.beside.run);
+    if (currentPoint.trial?.beside) controller.closeRun(currentPoint.trial.beside.run);
     await restoreContext(place);
     arrived();
   }

@@ -58,8 +58,8 @@ function onLogChange({ overlay, log }: LabState, before: LabState): void {
   const current = log.current;
   if (current === overlay.branch) {
     // The compared branch has become the current one, and the other way round.
-    const was = before.log.current;
-    if (was !== current && log.branches.some(({ id }) => id === was)) void compareWith(was);
+    const previousBranch = before.log.current;
+    if (previousBranch !== current && log.branches.some(({ id }) => id === previousBranch)) void compareWith(previousBranch);
     else stopComparing();
     return;
   }

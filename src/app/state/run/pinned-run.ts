@@ -32,8 +32,8 @@ export class PinnedRun {
    * @param isStoreUpdate whether all parts of the page get this frame; otherwise only those that need every frame
    * @param speed simulated seconds for each real second; 0 while the run is paused
    */
-  follow(client: WorkerClient | null, us: number, due: boolean, speed: number): void {
-    if (this.run !== null && (due || this.frames.hasListeners)) client?.follow(this.run, us, speed);
+  follow(client: WorkerClient | null, us: number, isStoreUpdate: boolean, speed: number): void {
+    if (this.run !== null && (isStoreUpdate || this.frames.hasListeners)) client?.follow(this.run, us, speed);
   }
 
   /** @returns whether the frame belongs to the pinned run */

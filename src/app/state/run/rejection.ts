@@ -1,7 +1,7 @@
 /** Tells the user when the worker rejects a request or could not load the code for it. */
 import { RELOAD_ACTION } from '../loading/on-demand';
 import { isMissingCode, RequestProblem, WorkerGone } from './client';
-import type { ErrorLocator } from './place';
+import type { ErrorLocator } from './run-position';
 import { notify, useLab } from './store';
 
 /**
@@ -9,15 +9,15 @@ import { notify, useLab } from './store';
  * @param prefix the beginning of the sentence
  * @param locateError adds the position in the file
  */
-export function reportRejection(error: unknown, prefix = '', placed?: ErrorLocator): void {
+export function reportRejection(error: unknown, prefix = '', locateError?: ErrorLocator): void {
   if (!(error instanceof RequestProblem)) throw error;
   if (error.fatal || (error instanceof WorkerGone && !error.missing)) return;
   // If a lab cannot be opened at all, the page has nothing else to show.
-  const isEmpty = prefix === '' && useLab.getState().spec === null;
-  if (isEmpty) useLab.setState({ failure: error.message });
+  const isPageEmpty = prefix === '' && useLab.getState().spec === null;
+  if (isPageEmpty) useLab.setState({ failure: error.message });
   else {
-    const why = placed?.(error.message, error.path) ?? error.message;
-    notify(`${prefix}${why}`, 'bad', error.missing ? RELOAD_ACTION : undefined, prefix === '' ? why : prefix);
+    const reason = locateError?.(error.message, error.path) ?? error.message;
+    notify(`${prefix}${reason}`, 'bad', error.missing ? RELOAD_ACTION : undefined, prefix === '' ? reason : prefix);
   }
 }
 

@@ -6,7 +6,7 @@ import { dismissNotice, notify } from './store';
 
 const US_PER_MIN = 60_000_000;
 /** The possible time limits for waiting, in simulated minutes. */
-export const LIMITS_MIN = [1, 10, 60] as const;
+export const LIMITS_IN_MINUTES = [1, 10, 60] as const;
 export const DEFAULT_LIMIT_MIN = 10;
 /** After this time, the page shows that it is running, with a button to stop. */
 const NOTICE_AFTER_MS = 500;
@@ -17,13 +17,13 @@ const NOTICE_AFTER_MS = 500;
  */
 export async function runUntil(
   until: StopCondition,
-  words: string,
+  conditionText: string,
   limitMin: number = DEFAULT_LIMIT_MIN,
 ): Promise<void> {
   const noticeIds: number[] = [];
   const timer = setTimeout(() => {
     const stop = { title: 'Stop', run: () => void controller.tryRequest('stop', {}) };
-    noticeIds.push(notify(`Running until ${words}…`, 'calm', stop));
+    noticeIds.push(notify(`Running until ${conditionText}…`, 'calm', stop));
   }, NOTICE_AFTER_MS);
   const response = await controller.requestSeek('runTo', { until, withinUs: limitMin * US_PER_MIN }, false);
   clearTimeout(timer);
@@ -32,11 +32,11 @@ export async function runUntil(
   const { outcome, says, position } = response;
   if (outcome === 'there') {
     // The trace names a state by its id, while `conditionText` has its label.
-    const event = says === '' || until.kind === 'mode' ? words : says;
+    const event = says === '' || until.kind === 'mode' ? conditionText : says;
     const what = until.kind === 'time' ? '' : `: ${event}`;
     notify(`Stopped at ${formatMoment(position.us)}${what}.`);
   } else if (outcome === 'missed') {
     const span = limitMin === 1 ? 'the next minute' : `the next ${limitMin} minutes`;
-    notify(`Not reached in ${span} of simulated time: ${words}. The run is back where it was.`, 'warn');
-  } else notify(`Stopped at ${formatMoment(position.us)}, before ${words}.`);
+    notify(`Not reached in ${span} of simulated time: ${conditionText}. The run is back where it was.`, 'warn');
+  } else notify(`Stopped at ${formatMoment(position.us)}, before ${conditionText}.`);
 }

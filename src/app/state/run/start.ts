@@ -24,15 +24,15 @@ export interface MomentStart {
 }
 
 /** Loads the data that a moment of a lab needs to run. */
-export async function startOfMoment(moment: Moment, home: OriginalLab): Promise<MomentStart> {
-  const made = await labAtRevision(moment, home.lab);
-  const lab = made ?? home.lab;
+export async function startOfMoment(moment: Moment, original: OriginalLab): Promise<MomentStart> {
+  const labOfRevision = await labAtRevision(moment, original.lab);
+  const lab = labOfRevision ?? original.lab;
   const { knobs, seed, log, us, events } = moment;
   const { scenario, invariants } = lab;
   return {
     lab,
     spec: { scenario, knobs, seed, invariants, log },
     at: { branch: log.current, us, events },
-    known: made !== null,
+    known: labOfRevision !== null,
   };
 }

@@ -6,22 +6,22 @@ import { notify, useLab, type LabState, type CurrentStep } from './store';
 /** `step` is a step of the protocol where the run has one, and else one event. */
 export type StepUnit = 'step' | 'event' | 'meaningful';
 
-const NOTHING_MORE: Readonly<Record<StepUnit, string>> = {
+const NO_NEXT_STEP_TEXT: Readonly<Record<StepUnit, string>> = {
   step: 'From here on the protocol changes nothing. Break something, or press “.” for single events.',
   event: 'There are no more events.',
   meaningful: 'There is no key event in the next ten minutes.',
 };
-const AT_START = 'This is the start.';
+const AT_START_TEXT = 'This is the start.';
 /** Stepping back retraces up to this many steps exactly. Beyond them the worker searches for the previous step. */
-const STEPS_KEPT = 200;
+const MAX_RETRACED_STEPS = 200;
 
 /** Steps are queued, so that they do not overlap however fast a key is pressed. */
 let queue: Promise<void> = Promise.resolve();
-let waiting = 0;
+let pendingSteps = 0;
 
 function enqueue(move: () => Promise<void>): Promise<void> {
-  waiting++;
-  const moved = queue.then(move).finally(() => waiting--);
+  pendingSteps++;
+  const moved = queue.then(move).finally(() => pendingSteps--);
   queue = moved.catch(() => undefined);
   return moved;
 }
@@ -32,14 +32,14 @@ export function hasProtocol({ lab, opened }: LabState): boolean {
 }
 
 /** Pauses the run, and takes one step. */
-export function takeStep(grain: StepUnit, back = false): Promise<void> {
+export function takeStep(unit: StepUnit, back = false): Promise<void> {
   controller.pause();
   return enqueue(async () => {
     const state = useLab.getState();
-    if (grain !== 'step') await stepByEvents(grain, back);
+    if (unit !== 'step') await stepByEvents(unit, back);
     else if (!hasProtocol(state)) await stepByEvents('event', back);
     else if (back && state.step?.before) await returnTo(state.step.before);
-    else await stepInProtocol(back ? 'previous' : 'next', back ? AT_START : NOTHING_MORE.step);
+    else await stepInProtocol(back ? 'previous' : 'next', back ? AT_START_TEXT : NO_NEXT_STEP_TEXT.step);
   });
 }
 
@@ -74,7 +74,7 @@ async function stepByEvents(grain: 'event' | 'meaningful', back: boolean): Promi
   const focus = selection?.kind === 'node' ? selection.id : null;
   const response = await controller.request('step', { grain, back, focus });
   if (response?.moved) await describeStep('event', step?.follows ?? null);
-  else if (response) notify(back ? AT_START : NOTHING_MORE[grain]);
+  else if (response) notify(back ? AT_START_TEXT : NO_NEXT_STEP_TEXT[grain]);
 }
 
 async function stepInProtocol(
@@ -103,11 +103,11 @@ function setCurrentStep(narration: NarratedStep, at: Position, before: CurrentSt
     useLab.setState({ step: { ...narration, at, before: truncateSteps(before) } });
 }
 
-function truncateSteps(step: CurrentStep | null, kept = STEPS_KEPT): CurrentStep | null {
-  return step && kept > 0 ? { ...step, before: truncateSteps(step.before, kept - 1) } : null;
+function truncateSteps(step: CurrentStep | null, remaining = MAX_RETRACED_STEPS): CurrentStep | null {
+  return step && remaining > 0 ? { ...step, before: truncateSteps(step.before, remaining - 1) } : null;
 }
 
 // An action between two steps is an event too, and may change the next step.
 useLab.subscribe(({ step, position }) => {
-  if (step && waiting === 0 && position.events !== step.at.events) void showStep(step.size, step.follows);
+  if (step && pendingSteps === 0 && position.events !== step.at.events) void showStep(step.size, step.follows);
 });

@@ -235,7 +235,7 @@ export function knobValue(state: LabState, target: string): ParamValue | undefin
   const first = members[0];
   const targets = knobAliases(state, target);
   const inputs = state.log?.branches.find((branch) => branch.id === state.log?.current)?.inputs ?? [];
-  const set = inputs.findLast(
+  const lastSetInput = inputs.findLast(
     (input) =>
       input.action === 'set' &&
       targets.has(input.target) &&
@@ -243,17 +243,17 @@ export function knobValue(state: LabState, target: string): ParamValue | undefin
       input.atUs <= state.position.us + 1 &&
       (input.untilUs === null || input.untilUs > state.position.us),
   );
-  if (set) return set.args[0];
+  if (lastSetInput) return lastSetInput.args[0];
   for (const one of targets) {
-    const before = state.spec?.knobs[one];
-    if (before !== undefined) return before;
+    const initialValue = state.spec?.knobs[one];
+    if (initialValue !== undefined) return initialValue;
   }
   if (target === 'links.latencyMs') return state.lab?.scenario.links[0]?.latencyMs ?? 0;
   if (target === 'links.lossRatio')
     return state.lab?.scenario.links.find((link) => link.lossRatio)?.lossRatio;
   if (param === 'present') return members.filter((node) => node.present !== false).length;
-  const own = first?.params?.[param];
-  if (own !== undefined) return own;
+  const scenarioValue = first?.params?.[param];
+  if (scenarioValue !== undefined) return scenarioValue;
   const kind = state.opened?.nodes.find((node) => node.id === first?.id)?.kind;
   return kind === undefined ? undefined : state.opened?.params[kind]?.[param]?.default;
 }

@@ -13,12 +13,12 @@ export interface SweepJob {
   /** The ranges of the charts that are needed from every run. */
   lines: readonly ChartRange[];
   /** Receives the result of each run, in any order. */
-  take: (swept: SweptRun, index: number) => void;
+  take: (result: SweptRun, index: number) => void;
 }
 
 /** The results of one run as a row: the chosen signals (such as p99 latency), then the charts' summary values. */
-export function valuesOf(signals: readonly SignalFigure[], swept: SweptRun): number[] {
-  return [...signals.map(({ signal }) => swept.signals?.[signal] ?? NaN), ...swept.figures];
+export function valuesOf(signals: readonly SignalFigure[], result: SweptRun): number[] {
+  return [...signals.map(({ signal }) => result.signals?.[signal] ?? NaN), ...result.figures];
 }
 
 let pool: WorkerPool | null = null;
@@ -45,11 +45,11 @@ export async function runSweeps(jobs: readonly SweepJob[]): Promise<boolean> {
     for (const sentence of refusals) if (!reported.has(sentence)) notify(sentence, 'warn');
     for (const sentence of refusals) reported.add(sentence);
   };
-  const makeAll = async (): Promise<boolean> => {
+  const runAll = async (): Promise<boolean> => {
     for (const job of jobs) await runSweep(workers, job, reportRejections);
     return true;
   };
-  const isDone = await workers.run(makeAll, (problem) => {
+  const isDone = await workers.run(runAll, (problem) => {
     notify(problem, 'bad');
   });
   return isDone ?? false;
@@ -59,7 +59,7 @@ export async function runSweeps(jobs: readonly SweepJob[]): Promise<boolean> {
 export async function runSweep(
   workers: WorkerPool,
   job: SweepJob,
-  reportRejections?: (swept: SweptRun) => void,
+  reportRejections?: (result: SweptRun) => void,
 ): Promise<void> {
   const threads = await workers.open('sweep', { ...job.plan, charts: job.charts, lines: job.lines });
   const runs = runCount(job.plan);
@@ -67,9 +67,9 @@ export async function runSweep(
   const drainQueue = async (thread: (index: number) => Promise<SweptRun>): Promise<void> => {
     while (nextIndex < runs) {
       const index = nextIndex++;
-      const swept = await thread(index);
-      reportRejections?.(swept);
-      job.take(swept, index);
+      const result = await thread(index);
+      reportRejections?.(result);
+      job.take(result, index);
     }
   };
   await Promise.all(threads.map(drainQueue));

@@ -14,17 +14,17 @@ export function useInspection(id: string | null): NodeDetails | null {
   const log = useLab((state) => state.log);
   useEffect(() => {
     if (id === null) return;
-    let ended = false;
+    let isCancelled = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const poll = async (): Promise<void> => {
       const found = await controller.tryRequest('inspect', { node: id });
-      if (ended) return;
+      if (isCancelled) return;
       setDetails(found);
       if (running) timer = setTimeout(() => void poll(), POLL_MS);
     };
     void poll();
     return () => {
-      ended = true;
+      isCancelled = true;
       clearTimeout(timer);
     };
   }, [id, running, events, log]);

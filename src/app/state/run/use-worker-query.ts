@@ -20,28 +20,28 @@ export function useWorkerQuery<T extends RequestType>(
   const [latest, setLatest] = useState<{ of: unknown; answer: ResponseOf<T> } | null>(null);
   const opened = useLab((state) => state.opened);
   const running = useLab((state) => state.life === 'running');
-  const moment = useLab((state) =>
+  const positionKey = useLab((state) =>
     state.life === 'running' ? '' : `${state.position.events} ${state.position.us}`,
   );
   const log = useLab((state) => state.log);
-  const text = JSON.stringify(params);
+  const paramsJson = JSON.stringify(params);
   useEffect(() => {
-    if (text === 'null') return;
-    let ended = false;
+    if (paramsJson === 'null') return;
+    let isCancelled = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const poll = async (): Promise<void> => {
       if (!running || !document.hidden) {
-        const answer = await controller.tryRequest(type, JSON.parse(text) as Requests[T]['ask']);
-        if (ended) return;
+        const answer = await controller.tryRequest(type, JSON.parse(paramsJson) as Requests[T]['ask']);
+        if (isCancelled) return;
         if (answer !== null) setLatest({ of: opened, answer });
       }
       if (running) timer = setTimeout(() => void poll(), everyMs);
     };
     void poll();
     return () => {
-      ended = true;
+      isCancelled = true;
       clearTimeout(timer);
     };
-  }, [type, text, running, moment, log, opened, everyMs]);
+  }, [type, paramsJson, running, positionKey, log, opened, everyMs]);
   return latest !== null && latest.of === opened ? latest.answer : null;
 }

@@ -21,12 +21,12 @@ export class WorkerPool {
 
   /** @param onBroken called with the reason when a worker fails before the work has ended */
   constructor(size: number, onBroken: (problem: string) => void) {
-    const broken = (problem: string): void => {
+    const handleFailure = (problem: string): void => {
       if (!this.ended) onBroken(problem);
       this.end();
     };
-    const make = (): WorkerClient => new WorkerClient({ onFrame: () => undefined, onBroken: broken });
-    this.clients = Array.from({ length: size }, make);
+    const createClient = (): WorkerClient => new WorkerClient({ onFrame: () => undefined, onBroken: handleFailure });
+    this.clients = Array.from({ length: size }, createClient);
   }
 
   /** Prepares all workers for the jobs of a plan. */

@@ -42,9 +42,9 @@ export function toStoredDraft(
   savedAtMs: number,
   known: readonly number[],
 ): StoredDraft {
-  const about = { id, lab: moment.lab, savedAtMs, changed: changed ? 1 : 0 } as const;
-  const text = serializeVersioned({ ...about, known, moment }, DRAFT_FORMAT);
-  return { ...about, version: DRAFT_FORMAT.version, text };
+  const metadata = { id, lab: moment.lab, savedAtMs, changed: changed ? 1 : 0 } as const;
+  const text = serializeVersioned({ ...metadata, known, moment }, DRAFT_FORMAT);
+  return { ...metadata, version: DRAFT_FORMAT.version, text };
 }
 
 /** A text that changes whenever the user's work in a run does. It ignores the playhead and the selection. */
@@ -55,6 +55,6 @@ export function workFingerprint(moment: Moment): string {
 /** The same as `workFingerprint`, for a moment in its serialised form. */
 export function writtenWorkFingerprint(moment: WrittenMoment): string {
   const { revision, scenario, knobs, seed, inputs, branches, bookmarks } = moment;
-  const done = branches.map(({ headUs: _, ...branch }) => branch);
-  return JSON.stringify([revisionName(revision), scenario, knobs, seed, inputs, done, bookmarks]);
+  const branchesWithoutHead = branches.map(({ headUs: _, ...branch }) => branch);
+  return JSON.stringify([revisionName(revision), scenario, knobs, seed, inputs, branchesWithoutHead, bookmarks]);
 }

@@ -36,20 +36,20 @@ const FORMAT: StorageFormat = { subject: 'preferences', version: 1, migrations: 
 
 /** The valid part of the stored preferences. */
 function storedPrefs(): Prefs {
-  const from: Partial<Record<string, unknown>> = fieldsOf(loadFields(STORAGE_KEY, FORMAT).state);
+  const stored: Partial<Record<string, unknown>> = fieldsOf(loadFields(STORAGE_KEY, FORMAT).state);
   const flag = (name: 'singleKeys' | 'timeTools'): boolean =>
-    typeof from[name] === 'boolean' ? from[name] : DEFAULTS[name];
+    typeof stored[name] === 'boolean' ? stored[name] : DEFAULTS[name];
   return {
-    theme: from.theme === 'dark' || from.theme === 'light' ? from.theme : null,
-    ...toolsFrom(from),
+    theme: stored.theme === 'dark' || stored.theme === 'light' ? stored.theme : null,
+    ...toolsFrom(stored),
     singleKeys: flag('singleKeys'),
     timeTools: flag('timeTools'),
-    moreCharts: moreChartsFrom(from),
-    views: Object.fromEntries(Object.entries(fieldsOf(from.views)).map(([lab, ids]) => [lab, textsOf(ids)])),
+    moreCharts: moreChartsFrom(stored),
+    views: Object.fromEntries(Object.entries(fieldsOf(stored.views)).map(([lab, ids]) => [lab, stringsIn(ids)])),
   };
 }
 
-function textsOf(list: unknown): string[] {
+function stringsIn(list: unknown): string[] {
   return Array.isArray(list) ? list.filter((text): text is string => typeof text === 'string') : [];
 }
 
@@ -64,7 +64,7 @@ usePrefs.subscribe((prefs, before) => {
   saveFields(STORAGE_KEY, FORMAT, { state, version: 0 });
 });
 
-const LIGHT = '(prefers-color-scheme: light)';
+const LIGHT_THEME_QUERY = '(prefers-color-scheme: light)';
 
 let themeOverride: Theme | null = null;
 
@@ -75,7 +75,7 @@ export function overrideTheme(theme: Theme): void {
 
 /** The theme in force. */
 export function currentTheme(): Theme {
-  return themeOverride ?? usePrefs.getState().theme ?? (matchMedia(LIGHT).matches ? 'light' : 'dark');
+  return themeOverride ?? usePrefs.getState().theme ?? (matchMedia(LIGHT_THEME_QUERY).matches ? 'light' : 'dark');
 }
 
 /** Keeps the document's theme in step with the preference and the system. */
@@ -85,7 +85,7 @@ export function syncTheme(): void {
   };
   apply();
   usePrefs.subscribe(apply);
-  matchMedia(LIGHT).addEventListener('change', apply);
+  matchMedia(LIGHT_THEME_QUERY).addEventListener('change', apply);
 }
 
 export function toggleTheme(): void {

@@ -21,9 +21,9 @@ export type Fields = Readonly<Record<string, unknown>>;
 export type StorageFailure = 'blocked' | 'full' | 'newer';
 
 /** The name of the field that holds the version. The earliest releases wrote no such field and ignore it. */
-const VERSION = '$version';
+const VERSION_FIELD = '$version';
 
-const SENTENCES: Readonly<Record<StorageFailure, string>> = {
+const FAILURE_MESSAGES: Readonly<Record<StorageFailure, string>> = {
   blocked:
     'This browser does not allow the page to store data. Your changes are lost when you leave, unless you save them as a file.',
   full: 'The browser’s storage is full. New changes are lost when you leave, unless you save them as a file.',
@@ -33,7 +33,7 @@ const SENTENCES: Readonly<Record<StorageFailure, string>> = {
 
 /** Texts that could not be stored. They last as long as the page is open. */
 const unstored = new Map<string, string>();
-const reported = new Set<StorageFailure>();
+const reportedFailures = new Set<StorageFailure>();
 
 /** The text under a name; null when there is none. */
 export function readText(name: string): string | null {
@@ -97,9 +97,9 @@ export function writeAll(texts: ReadonlyMap<string, string>): StorageFailure | n
  * Calls back when another tab, or restoring a backup, changes a key with this prefix.
  * @returns a function that unsubscribes
  */
-export function watchStorage(prefix: string, changed: (event: StorageEvent) => void): () => void {
+export function watchStorage(prefix: string, onChange: (event: StorageEvent) => void): () => void {
   const listen = (event: StorageEvent): void => {
-    if (event.key?.startsWith(prefix)) changed(event);
+    if (event.key?.startsWith(prefix)) onChange(event);
   };
   window.addEventListener('storage', listen);
   return () => {
@@ -136,10 +136,10 @@ export function keysWithPrefix(prefix: string): string[] {
  * Tells the user that a change could not be stored. The message appears only once, because the reason applies to all
  * later changes too.
  */
-export function reportStorageFailure(why: StorageFailure | null): void {
-  if (why === null || reported.has(why)) return;
-  reported.add(why);
-  notify(SENTENCES[why], 'warn', undefined, STORAGE_TOPIC);
+export function reportStorageFailure(failure: StorageFailure | null): void {
+  if (failure === null || reportedFailures.has(failure)) return;
+  reportedFailures.add(failure);
+  notify(FAILURE_MESSAGES[failure], 'warn', undefined, STORAGE_TOPIC);
 }
 
 /** The fields of a value. A value that is no object has none. */
@@ -153,8 +153,8 @@ export function parseVersioned(
   { subject, version, migrations }: StorageFormat,
 ): Checked<Fields> {
   try {
-    const { [VERSION]: written = 0, ...fields } = fieldsOf(JSON.parse(text));
-    const current = migrate(fields, written, version, migrations, subject);
+    const { [VERSION_FIELD]: storedVersion = 0, ...fields } = fieldsOf(JSON.parse(text));
+    const current = migrate(fields, storedVersion, version, migrations, subject);
     return current.ok ? { ok: true, value: fieldsOf(current.value) } : current;
   } catch {
     return { ok: false, problem: `The ${subject} is not JSON.` };
@@ -163,7 +163,7 @@ export function parseVersioned(
 
 /** The text to store for these fields, in the current version of their format. */
 export function serializeVersioned(fields: Fields, { version }: StorageFormat): string {
-  return JSON.stringify({ ...fields, [VERSION]: version });
+  return JSON.stringify({ ...fields, [VERSION_FIELD]: version });
 }
 
 /** The fields stored under a name. Invalid data give no fields. */
@@ -185,7 +185,7 @@ export function saveFields(name: string, format: StorageFormat, fields: Fields):
 /** Tells whether a text was written in a newer version of a format than this page knows. */
 export function isNewer(text: string | null, { version }: StorageFormat): boolean {
   try {
-    return Number(fieldsOf(JSON.parse(text ?? 'null'))[VERSION]) > version;
+    return Number(fieldsOf(JSON.parse(text ?? 'null'))[VERSION_FIELD]) > version;
   } catch {
     return false;
   }

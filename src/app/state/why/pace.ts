@@ -9,8 +9,8 @@ const MAX_WAYPOINTS = 8;
 
 /** The real time from a caption to the next one. */
 export function moveMs({ captions }: Replay, from: number): number {
-  const moves = captions.map(({ atUs }, i) => (captions[i + 1]?.atUs ?? atUs) > atUs);
-  return moves[from] ? MOVES_MS / Math.max(2, moves.filter(Boolean).length) : 0;
+  const advancesTime = captions.map(({ atUs }, i) => (captions[i + 1]?.atUs ?? atUs) > atUs);
+  return advancesTime[from] ? MOVES_MS / Math.max(2, advancesTime.filter(Boolean).length) : 0;
 }
 
 /**

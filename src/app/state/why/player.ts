@@ -6,7 +6,7 @@ import { create } from 'zustand';
 import type { Position, Replay, ReplayQuery, WhyQuery } from '../../../protocol/messages';
 import { numberAt } from '../lesson/narration';
 import { isReportRunOnScreen } from '../resilience/on-screen';
-import { useReportRun } from '../resilience/opened';
+import { useReportRun } from '../resilience/report-run';
 import { controller } from '../run/controller';
 import { notify, select, useLab, type Selection } from '../run/store';
 import { currentLessonStep, useLesson } from '../lesson/store';
@@ -51,7 +51,7 @@ let replayedRequests: number[] = [];
 let animation = 0;
 let isRequesting = false;
 /** The real time since the current caption has appeared. */
-let sinceMs = 0;
+let captionAgeMs = 0;
 let stopWatching = (): void => undefined;
 
 export async function startReplay(about: WhyQuery | null, isPaused: boolean): Promise<void> {
@@ -98,9 +98,9 @@ async function pauseForReplay(): Promise<ReplayOrigin> {
 function impactAt(us: number): ReplayQuery['impact'] {
   const [staged, { lesson }] = [currentLessonStep(useLab.getState()), useLesson.getState()];
   const lessonStep = staged && lesson && lessonStepsOf(lesson)[staged.index];
-  const counted = lessonStep && countedOf(lesson, lessonStep.id, lessonStep.now.figure);
-  if (!counted) return undefined;
-  return { metric: counted.metric, says: counted.says, total: numberAt(staged, staged.now, 'total', us) };
+  const countedMetric = lessonStep && countedOf(lesson, lessonStep.id, lessonStep.now.figure);
+  if (!countedMetric) return undefined;
+  return { metric: countedMetric.metric, says: countedMetric.says, total: numberAt(staged, staged.now, 'total', us) };
 }
 
 function showReplay(replay: Replay): void {
@@ -140,7 +140,7 @@ export function goToCaption(index: number): void {
 
 function arriveAt(index: number): void {
   const { atUs = 0, event } = useWhy.getState().replay?.captions[index] ?? {};
-  sinceMs = 0;
+  captionAgeMs = 0;
   usePlayer.setState({ index, atUs });
   void controller.request('seek', { us: atUs, events: event });
 }
@@ -153,17 +153,17 @@ export function setPlaying(isPlaying: boolean): void {
   const last = replay.captions.length - 1;
   if (usePlayer.getState().index === last) arriveAt(0);
   const reducesMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
-  let [beforeMs, lastSeekMs, isSeeking] = [performance.now(), 0, false];
+  let [lastFrameMs, lastSeekMs, isSeeking] = [performance.now(), 0, false];
   const frame = (): void => {
     const nowMs = performance.now();
     // A page that was asleep skips no caption.
-    sinceMs += Math.min(250, nowMs - beforeMs);
-    beforeMs = nowMs;
+    captionAgeMs += Math.min(250, nowMs - lastFrameMs);
+    lastFrameMs = nowMs;
     const { index } = usePlayer.getState();
-    const [movedMs, lastsMs] = [sinceMs - HOLD_MS, moveMs(replay, index)];
-    if (movedMs >= lastsMs) arriveAt(index + 1);
+    const [movedMs, durationMs] = [captionAgeMs - HOLD_MS, moveMs(replay, index)];
+    if (movedMs >= durationMs) arriveAt(index + 1);
     else if (movedMs > 0 && !reducesMotion) {
-      const atUs = timeAt(replay, index, movedMs / lastsMs);
+      const atUs = timeAt(replay, index, movedMs / durationMs);
       usePlayer.setState({ atUs });
       if (!isSeeking && nowMs - lastSeekMs > SEEK_EVERY_MS) {
         [lastSeekMs, isSeeking] = [nowMs, true];

@@ -22,18 +22,18 @@ export function View() {
   const advice = snapshots.find(({ picture }) => picture)?.picture;
   if (!advice)
     return <Empty label="Adviser">The adviser waits until each database has finished each task once.</Empty>;
-  const { ranking, reason, turn } = advice;
+  const { ranking, reason, turn: flippingAnswers } = advice;
   return (
     <section className={styles.view} aria-label="Adviser">
       <p role="status" className={styles.winner}>
         <b>First place: {ranking[0]?.name}.</b> {reason}
       </p>
       <div className={styles.scroller} tabIndex={0} role="region" aria-label="Questions and scores">
-        <ScoreTable advice={advice} given={answers} />
+        <ScoreTable advice={advice} selectedAnswers={answers} />
       </div>
       <p className={styles.flipHint}>
-        {turn
-          ? `The ${turn.name} database would be first if you answered ${turn.answers.map(({ asks, text }) => `${text} to “${asks}”`).join(' and ')}`
+        {flippingAnswers
+          ? `The ${flippingAnswers.name} database would be first if you answered ${flippingAnswers.answers.map(({ asks, text }) => `${text} to “${asks}”`).join(' and ')}`
           : 'No other answers would change the first place.'}
       </p>
     </section>
@@ -41,9 +41,9 @@ export function View() {
 }
 
 /** The decision matrix: a row for each question, with its weight and the score of each database. */
-function ScoreTable({ advice: { criteria, ranking }, given }: { advice: Advice; given: readonly number[] }) {
+function ScoreTable({ advice: { criteria, ranking }, selectedAnswers }: { advice: Advice; selectedAnswers: readonly number[] }) {
   const selectAnswer = (question: number, index: number): void => {
-    useAnswers.setState({ answers: criteria.map((_, i) => (i === question ? index : (given[i] ?? 0))) });
+    useAnswers.setState({ answers: criteria.map((_, i) => (i === question ? index : (selectedAnswers[i] ?? 0))) });
   };
   return (
     <table className={styles.table}>
@@ -72,7 +72,7 @@ function ScoreTable({ advice: { criteria, ranking }, given }: { advice: Advice; 
                       <input
                         type="radio"
                         name={id}
-                        checked={index === (given[question] ?? 0)}
+                        checked={index === (selectedAnswers[question] ?? 0)}
                         onChange={() => {
                           selectAnswer(question, index);
                         }}
@@ -84,8 +84,8 @@ function ScoreTable({ advice: { criteria, ranking }, given }: { advice: Advice; 
               )}
             </td>
             <td>× {answers[chosen]?.weight}</td>
-            {marks.map((mark, index) => (
-              <td key={index}>{mark.toFixed(2)}</td>
+            {marks.map((score, index) => (
+              <td key={index}>{score.toFixed(2)}</td>
             ))}
           </tr>
         ))}

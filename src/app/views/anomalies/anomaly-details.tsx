@@ -11,22 +11,22 @@ import { describeAnomalyEvent } from './model';
  * the next anomaly.
  */
 export function AnomalyDetails({
-  list,
+  anomalies,
   anomaly,
-  request,
+  selectedRequest,
   onAnomaly,
   onEvent,
 }: {
-  list: readonly AnomalyView[];
+  anomalies: readonly AnomalyView[];
   anomaly: AnomalyView;
   /** The selected operation. */
-  request: number;
+  selectedRequest: number;
   onAnomaly: (anomaly: AnomalyView) => void;
   onEvent: (event: AnomalyEvent) => void;
 }) {
-  const earlier = list.findLast(({ atUs }) => atUs < anomaly.atUs);
-  const later = list.find(({ atUs }) => atUs > anomaly.atUs);
-  const go = (to: AnomalyView | undefined) => (): void => {
+  const earlier = anomalies.findLast(({ atUs }) => atUs < anomaly.atUs);
+  const later = anomalies.find(({ atUs }) => atUs > anomaly.atUs);
+  const selectHandlerFor = (to: AnomalyView | undefined) => (): void => {
     if (to) onAnomaly(to);
   };
   return (
@@ -40,20 +40,20 @@ export function AnomalyDetails({
           label="Previous anomaly"
           icon={<ChevronLeft size={15} />}
           refusal={earlier ? null : 'there is none'}
-          onClick={go(earlier)}
+          onClick={selectHandlerFor(earlier)}
         />
         <IconButton
           size="small"
           label="Next anomaly"
           icon={<ChevronRight size={15} />}
           refusal={later ? null : 'there is none'}
-          onClick={go(later)}
+          onClick={selectHandlerFor(later)}
         />
         {anomaly.events.map((event) => (
           <Button
             key={event.request}
             size="small"
-            look={event.request === request ? 'chosen' : 'plain'}
+            look={event.request === selectedRequest ? 'chosen' : 'plain'}
             title={`Goes to ${formatMoment(event.toldUs)}, key ${event.key}`}
             onClick={() => {
               onEvent(event);

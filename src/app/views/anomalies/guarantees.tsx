@@ -6,19 +6,19 @@ import { simplestAnomaly, describeModel, formatGuaranteeStatus, guaranteeStatus 
 /** Lists each guarantee, whether the model provides it, and its violations. A click shows one of its anomalies. */
 export function Guarantees({
   picture,
-  chosen,
+  selectedId,
   onChoose,
 }: {
   picture: AnomaliesPicture;
   /** The selected guarantee, or empty. */
-  chosen: string;
+  selectedId: string;
   onChoose: (guarantee: string, anomaly: AnomalyView | null) => void;
 }) {
   const { model, guarantees } = picture;
-  const isBroken = guarantees.some((one) => guaranteeStatus(one) === 'broken');
+  const isViolated = guarantees.some((one) => guaranteeStatus(one) === 'broken');
   return (
     <div className={styles.guarantees}>
-      <p className={styles.model} data-broken={isBroken || undefined}>
+      <p className={styles.model} data-broken={isViolated || undefined}>
         <strong>{model.charAt(0).toUpperCase() + model.slice(1)}.</strong> {describeModel(picture)}
       </p>
       <ul className={styles.list} aria-label="Guarantees">
@@ -28,11 +28,11 @@ export function Guarantees({
               type="button"
               className={styles.guarantee}
               data-status={guaranteeStatus(one)}
-              aria-pressed={one.id === chosen}
-              disabled={one.count === 0 && one.id !== chosen}
+              aria-pressed={one.id === selectedId}
+              disabled={one.count === 0 && one.id !== selectedId}
               title={one.help}
               onClick={() => {
-                onChoose(one.id, one.id === chosen ? null : simplestAnomaly(one));
+                onChoose(one.id, one.id === selectedId ? null : simplestAnomaly(one));
               }}
             >
               <i aria-hidden="true" />

@@ -33,11 +33,11 @@ export function View() {
   const pace = useLab((state) => state.lab?.scenario.pace ?? 1);
   const us = useLab((state) => state.position.us);
   const clients = useViewProviders<Anomalies>('anomalies');
-  const [last, setShown] = useState<SelectedAnomaly | null>(null);
-  const [chosen, setChosen] = useState<ChosenRange | null>(null);
+  const [lastSelection, setSelection] = useState<SelectedAnomaly | null>(null);
+  const [chosenRange, setChosenRange] = useState<ChosenRange | null>(null);
   const [request, setRequest] = useState(0);
-  const shown = last?.opened === opened ? last : null;
-  const timeRange = (shown && chosen) ?? { widthUs: initialWidthUs(pace) / INITIAL_ZOOM, fromUs: null };
+  const selection = lastSelection?.opened === opened ? lastSelection : null;
+  const timeRange = (selection && chosenRange) ?? { widthUs: initialWidthUs(pace) / INITIAL_ZOOM, fromUs: null };
   const window = windowOf(timeRange, us);
   const snapshots = useViewData<Anomalies>('anomalies', null, clients);
   const response = useWorkerQuery('operations', clients.length > 0 ? { ...window, key: null } : null);
@@ -45,12 +45,12 @@ export function View() {
   if (opened && clients.length === 0) return <EmptyView />;
   const picture = snapshots?.at(0)?.picture;
   if (!picture || response === null) return <Loading />;
-  const bars = markAnomaly(operations, shown?.anomaly ?? null);
+  const bars = markAnomaly(operations, selection?.anomaly ?? null);
   const selectedOperation = bars.find((one) => one.request === request) ?? null;
-  const choose = (guarantee: string, anomaly: AnomalyView | null): void => {
-    setShown(anomaly && { opened, guarantee, anomaly });
+  const selectAnomaly = (guarantee: string, anomaly: AnomalyView | null): void => {
+    setSelection(anomaly && { opened, guarantee, anomaly });
     setRequest(0);
-    if (anomaly) setChosen(anomalyTimeRange(anomaly, operations));
+    if (anomaly) setChosenRange(anomalyTimeRange(anomaly, operations));
   };
   const onChoose = (
     one: Pick<OperationView, 'request' | 'endedUs' | 'invokedUs'>,
@@ -61,15 +61,15 @@ export function View() {
   };
   return (
     <section className={styles.view} aria-label="Anomalies">
-      <Guarantees picture={picture} chosen={shown?.guarantee ?? ''} onChoose={choose} />
+      <Guarantees picture={picture} selectedId={selection?.guarantee ?? ''} onChoose={selectAnomaly} />
       <div className={styles.body} role="region" tabIndex={0} aria-label="Operations by session">
-        {shown && (
+        {selection && (
           <AnomalyDetails
-            list={picture.guarantees.find(({ id }) => id === shown.guarantee)?.anomalies ?? NONE}
-            anomaly={shown.anomaly}
-            request={request}
+            anomalies={picture.guarantees.find(({ id }) => id === selection.guarantee)?.anomalies ?? NONE}
+            anomaly={selection.anomaly}
+            selectedRequest={request}
             onAnomaly={(anomaly) => {
-              choose(shown.guarantee, anomaly);
+              selectAnomaly(selection.guarantee, anomaly);
             }}
             onEvent={({ request: number, toldUs }) => {
               onChoose({ request: number, endedUs: toldUs, invokedUs: toldUs }, true);
@@ -77,16 +77,16 @@ export function View() {
           />
         )}
         <Lanes
-          lanes={lanesOf(response, bars).filter(({ id }) => !shown || involvesSession(shown.anomaly, id))}
+          lanes={lanesOf(response, bars).filter(({ id }) => !selection || involvesSession(selection.anomaly, id))}
           operations={bars}
           window={window}
           chosen={selectedOperation}
           onChoose={onChoose}
-          ordered={false}
-          broken={shown !== null}
+          showsOrder={false}
+          hasViolation={selection !== null}
           says={describeBar}
         />
-        {selectedOperation && <Details one={withoutAnomalyFlags(selectedOperation)} />}
+        {selectedOperation && <Details operation={withoutAnomalyFlags(selectedOperation)} />}
       </div>
     </section>
   );

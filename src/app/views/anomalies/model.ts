@@ -6,7 +6,7 @@ import type {
   GuaranteeView,
 } from '../../../nodes/consistency/view';
 import type { OperationView } from '../../../protocol/messages';
-import { describeOperation } from '../operation-timeline/words';
+import { describeOperation } from '../operation-timeline/describe';
 
 export type GuaranteeStatus = 'kept' | 'broken' | 'seen' | 'unseen';
 
@@ -28,11 +28,11 @@ export function formatGuaranteeStatus(guarantee: GuaranteeView): string {
 
 /** One sentence on whether the consistency model has held so far. */
 export function describeModel({ model, guarantees }: AnomaliesPicture): string {
-  const broken = guarantees.filter((one) => guaranteeStatus(one) === 'broken');
-  if (broken.length > 0) return `Guaranteed, but violated: ${broken.map(lowerCaseTitle).join(', ')}.`;
-  const seen = guarantees.filter((one) => guaranteeStatus(one) === 'seen').length;
+  const violated = guarantees.filter((one) => guaranteeStatus(one) === 'broken');
+  if (violated.length > 0) return `Guaranteed, but violated: ${violated.map(lowerCaseTitle).join(', ')}.`;
+  const allowedViolationCount = guarantees.filter((one) => guaranteeStatus(one) === 'seen').length;
   if (guarantees.every(({ promised }) => promised)) return 'It gives all guarantees, and none was violated.';
-  return seen === 0
+  return allowedViolationCount === 0
     ? `No anomaly that ${model} allows has happened yet.`
     : 'The model does not guarantee the violated ones. Click one to see a case.';
 }
@@ -90,10 +90,10 @@ export function anomalyTimeRange(
   operations: readonly OperationView[],
 ): { fromUs: number; widthUs: number } {
   const requests = events.map(({ request }) => request);
-  const begun = operations
+  const invocationTimes = operations
     .filter(({ request }) => requests.includes(request))
     .map(({ invokedUs }) => invokedUs);
-  const fromUs = Math.min(...begun, ...events.map(({ toldUs }) => toldUs - MARGIN_US));
+  const fromUs = Math.min(...invocationTimes, ...events.map(({ toldUs }) => toldUs - MARGIN_US));
   const widthUs = Math.max(MIN_RANGE_US, (atUs - fromUs) * 1.25);
   return { fromUs: Math.max(0, fromUs - widthUs / 12), widthUs };
 }

@@ -38,9 +38,9 @@ export function buildBeliefsTable(
   ];
   if (columns.length === 0) return null;
   const cellOf = (holds: readonly Statement[], column: string): Cell => {
-    const [held, truth] = [holds, truths].map((all) => all.find(({ about }) => about === column));
-    if (!held) return EMPTY_CELL;
-    return { says: held.says, tone: held.tone ?? (truth && truth.says !== held.says ? 'bad' : 'calm') };
+    const [belief, truth] = [holds, truths].map((all) => all.find(({ about }) => about === column));
+    if (!belief) return EMPTY_CELL;
+    return { says: belief.says, tone: belief.tone ?? (truth && truth.says !== belief.says ? 'bad' : 'calm') };
   };
   const rowOf = ({ name, holds, instead }: Believer & { name: string }): Row => ({
     name,

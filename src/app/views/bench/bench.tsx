@@ -7,21 +7,21 @@ const MAX_INPUT_LENGTH = 200;
 interface BenchProps {
   label: string;
   /** The label of the field. */
-  asks: string;
+  inputLabel: string;
   samples: readonly string[];
   text: string;
   onText: (text: string) => void;
   children: ReactNode;
 }
 
-export function Bench({ label, asks, samples, text, onText, children }: BenchProps) {
+export function Bench({ label, inputLabel, samples, text, onText, children }: BenchProps) {
   const id = useId();
   const handleChange = ({ target }: { target: { value: string } }): void => {
     onText(target.value.slice(0, MAX_INPUT_LENGTH));
   };
   return (
     <section className={styles.view} aria-label={label} tabIndex={0}>
-      <label htmlFor={id}>{asks}</label>
+      <label htmlFor={id}>{inputLabel}</label>
       <div className={styles.fields}>
         <input
           id={id}

@@ -36,36 +36,36 @@ export function View() {
   const invariantView = useInvariantView<Board>('board');
   const snapshots = useViewData<Board>('board', null, invariantView ? [] : null, POLL_INTERVAL_MS);
   // The protocol instance being stepped through. After its last step, only the previous step still names it.
-  const of = useLab(({ step }) => step?.follows ?? step?.before?.follows ?? null);
+  const followedInstance = useLab(({ step }) => step?.follows ?? step?.before?.follows ?? null);
   if (!invariantView && !snapshots) return <Loading />;
   const table = buildBoardTable(
     invariantView ? [{ id: '', up: true, picture: invariantView }] : (snapshots ?? []),
   );
   return table ? (
-    <BoardView all={withInstanceRows(table, invariantView?.older ?? [], of)} of={of} />
+    <BoardView fullTable={withInstanceRows(table, invariantView?.older ?? [], followedInstance)} followedInstance={followedInstance} />
   ) : (
     <Empty label="Board">No running node has marks to show.</Empty>
   );
 }
 
-/** @param of the protocol instance that the user is stepping through */
-function BoardView({ all, of }: { all: BoardTable; of: string | null }) {
-  const stage = useRef<HTMLDivElement>(null);
-  const size = useSize(stage);
+/** @param followedInstance the protocol instance that the user is stepping through */
+function BoardView({ fullTable, followedInstance }: { fullTable: BoardTable; followedInstance: string | null }) {
+  const gridBox = useRef<HTMLDivElement>(null);
+  const size = useSize(gridBox);
   const isStepping = useLab(({ step }) => step !== null);
-  const sides = useLab(
+  const partitionTarget = useLab(
     (state) => activeClips(state).find(({ input }) => input.action === 'partition')?.input.target,
   );
-  const side =
-    sides
+  const firstSide =
+    partitionTarget
       ?.split('|')[0]
       ?.split(',')
       .map((id) => id.trim()) ?? NONE;
-  const fitted =
-    isStepping && size && all.rows.some((row) => row.of) ? fitRowsToHeight(all, size.height, of) : all;
-  const layout = size && size.width > 0 ? layOutBoard(fitted, size.width, size.height) : null;
+  const fittedTable =
+    isStepping && size && fullTable.rows.some((row) => row.of) ? fitRowsToHeight(fullTable, size.height, followedInstance) : fullTable;
+  const layout = size && size.width > 0 ? layOutBoard(fittedTable, size.width, size.height) : null;
   const hasPills = layout?.hasPills === true;
-  const table = hasPills ? reorderTable(fitted, side) : fitted;
+  const table = hasPills ? reorderTable(fittedTable, firstSide) : fittedTable;
   const { title, note, looks, verdict, isUnsafe } = table.frame;
   return (
     <section
@@ -75,19 +75,19 @@ function BoardView({ all, of }: { all: BoardTable; of: string | null }) {
       data-pills={hasPills || undefined}
       data-stepping={isStepping || undefined}
       data-narrow={layout?.isNarrow === true || undefined}
-      style={{ ['--preferred-height' as string]: `${preferredHeight(all)}px` }}
+      style={{ ['--preferred-height' as string]: `${preferredHeight(fullTable)}px` }}
     >
       <header>
         <h2>{title}</h2>{' '}
-        {(hasPills || sides === undefined || isDense(table)) &&
+        {(hasPills || partitionTarget === undefined || isDense(table)) &&
           (isUnsafe ? <b>{note}</b> : <span>{note}</span>)}{' '}
-        {sides !== undefined && !isDense(table) && (
-          <b>The network is partitioned{hasPills ? '.' : `: ${sides.replaceAll(',', ', ')}`}</b>
+        {partitionTarget !== undefined && !isDense(table) && (
+          <b>The network is partitioned{hasPills ? '.' : `: ${partitionTarget.replaceAll(',', ', ')}`}</b>
         )}
       </header>
-      <div ref={stage} className={styles.gridArea}>
-        {layout && hasPills && <Faults table={table} layout={layout} side={side} />}
-        {layout && <StepHighlight table={table} layout={layout} of={of} />}
+      <div ref={gridBox} className={styles.gridArea}>
+        {layout && hasPills && <Faults table={table} layout={layout} side={firstSide} />}
+        {layout && <StepHighlight table={table} layout={layout} followedInstance={followedInstance} />}
         {layout && <CellCanvas table={table} layout={layout} />}
         {layout && <BoardLabels table={table} layout={layout} />}
         {layout && hasPills && <ValueArrows table={table} layout={layout} />}
@@ -102,11 +102,11 @@ function BoardView({ all, of }: { all: BoardTable; of: string | null }) {
               <LegendSwatch look={look} /> {look.says}
             </li>
           ))}
-          {all.rows.some(({ framed }) => framed !== undefined) && <li>green frame: a quorum</li>}
-          {all.rows.some(({ boundBy }) => boundBy) && <li>arrow: the vote that forced a value</li>}
+          {fullTable.rows.some(({ framed }) => framed !== undefined) && <li>green frame: a quorum</li>}
+          {fullTable.rows.some(({ boundBy }) => boundBy) && <li>arrow: the vote that forced a value</li>}
         </KeyList>
       )}
-      <QuorumProgress of={of} isNarrow={layout?.isNarrow === true} />
+      <QuorumProgress instance={followedInstance} isNarrow={layout?.isNarrow === true} />
     </section>
   );
 }
@@ -115,11 +115,11 @@ function BoardView({ all, of }: { all: BoardTable; of: string | null }) {
 function StepHighlight({
   table: { frame, rows },
   layout,
-  of,
+  followedInstance,
 }: {
   table: BoardTable;
   layout: BoardLayout;
-  of: string | null;
+  followedInstance: string | null;
 }) {
   const { left, top, cellW, cellH } = layout;
   const column = useLab(({ step }) => frame.columns.indexOf(step?.next?.node ?? ''));
@@ -127,7 +127,7 @@ function StepHighlight({
     <>
       {rows.map(
         (row, i) =>
-          row.of === of && (
+          row.of === followedInstance && (
             <i key={i} className={styles.followedRow} style={{ top: top + i * cellH, height: cellH }} />
           ),
       )}

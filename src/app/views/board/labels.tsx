@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { widthOf } from '../../../ui/text-width';
 import type { BoardRow } from '../../../nodes/serving/view';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
-import { downLabel } from '../../state/down-words';
+import { downLabel } from '../../state/down-labels';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
 import { useNodeButton } from '../ring/use-node-button';
@@ -29,18 +29,18 @@ export function BoardLabels({ table, layout }: { table: BoardTable; layout: Boar
   const { nameW, left, top, cellW, cellH, isDense } = layout;
   const priorityNodes = usePriorityNodes();
   const counts = frame.counts ? countMarksByColumn(table, frame.counts.letters) : [];
-  const counted = counts.flatMap((count, i) => (count > 0 ? [i] : []));
-  counted.sort((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0));
+  const columnsWithCounts = counts.flatMap((count, i) => (count > 0 ? [i] : []));
+  columnsWithCounts.sort((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0));
   const nameWidth = Math.max(...columns.map((id) => widthOf(id, SMALL))) + (isDense ? 10 : 0);
   const labelledColumns = pickLabelIndices(columns.length, cellW, nameWidth, [
     ...priorityNodes.map((id) => columns.indexOf(id)),
-    ...counted,
+    ...columnsWithCounts,
   ]);
   const labelledRows = pickLabelIndices(rows.length, cellH, LINE_PX, [
     ...priorityNodes.map((id) => rows.findIndex(({ name }) => name === id)),
     ...rows.flatMap((row, i) => (hasAlertStatus(row) ? [i] : [])),
   ]);
-  const foot = top + rows.length * cellH + 3;
+  const countsTop = top + rows.length * cellH + 3;
   return (
     <>
       <p className={styles.corner} style={{ height: top }} hidden={layout.hasPills}>
@@ -68,9 +68,9 @@ export function BoardLabels({ table, layout }: { table: BoardTable; layout: Boar
         ))}
       </ol>
       {frame.counts && (
-        <p className={styles.counts} style={{ top: foot }}>
+        <p className={styles.counts} style={{ top: countsTop }}>
           {frame.counts.title}
-          {pickLabelIndices(0, cellW, widthOf('00', SMALL) + 2, counted).map((i) => (
+          {pickLabelIndices(0, cellW, widthOf('00', SMALL) + 2, columnsWithCounts).map((i) => (
             <b key={i} style={{ left: left + (i + 0.5) * cellW }} title={columns[i]}>
               {counts[i]}
             </b>
@@ -108,7 +108,7 @@ const NodeLabel = memo(function NodeLabel({
     summaries[id]?.life === 'down' ? 'down' : faultLabel(summaries[id]),
   );
   const chip = useLab(({ summaries }) => summaries[id]?.chip);
-  const leads = useLab(({ summaries }) => summaries[id]?.leads === true);
+  const isLeader = useLab(({ summaries }) => summaries[id]?.leads === true);
   const downText = useLab(({ summaries }) => downLabel(summaries[id]));
   const role = (fault === 'down' && isRoomy ? downText : fault) || (chip?.text.split(' · ')[0] ?? '');
   // A narrow column shows the role only if it is unusual.
@@ -120,7 +120,7 @@ const NodeLabel = memo(function NodeLabel({
       {...button}
       aria-label={role === '' ? id : `${id}: ${role}`}
       data-fault={fault || undefined}
-      data-leads={(leads && fault === '') || undefined}
+      data-leads={(isLeader && fault === '') || undefined}
       onContextMenu={(event) => {
         event.preventDefault();
         openActionMenu({ kind: 'node', id }, event.clientX, event.clientY);

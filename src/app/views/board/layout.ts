@@ -10,7 +10,7 @@ export interface BoardTable {
 }
 
 /** The letter that fills the row of a node that is down. */
-const DOWN = '\u0000';
+const DOWN_LETTER = '\u0000';
 
 /** Joins the rows of all nodes. Returns null when no node supplies the `frame`. */
 export function buildBoardTable(
@@ -22,10 +22,10 @@ export function buildBoardTable(
   const rows = snapshots.flatMap(
     ({ id, up, picture }) =>
       picture?.rows ??
-      (up || !columns.includes(id) ? [] : [{ name: id, marks: [DOWN.repeat(columns.length)] }]),
+      (up || !columns.includes(id) ? [] : [{ name: id, marks: [DOWN_LETTER.repeat(columns.length)] }]),
   );
-  if (!rows.some(({ marks }) => marks.at(0)?.startsWith(DOWN))) return { frame, rows };
-  return { frame: { ...frame, looks: { ...looks, [DOWN]: { shape: 'hatch', says: 'down' } } }, rows };
+  if (!rows.some(({ marks }) => marks.at(0)?.startsWith(DOWN_LETTER))) return { frame, rows };
+  return { frame: { ...frame, looks: { ...looks, [DOWN_LETTER]: { shape: 'hatch', says: 'down' } } }, rows };
 }
 
 /**
@@ -34,32 +34,32 @@ export function buildBoardTable(
 export function withInstanceRows(
   table: BoardTable,
   older: readonly BoardRow[],
-  of: string | null,
+  instance: string | null,
 ): BoardTable {
-  const own = older.filter((row) => row.of === of);
-  if (own.length === 0 || table.rows.some((row) => row.of === of)) return table;
+  const instanceRows = older.filter((row) => row.of === instance);
+  if (instanceRows.length === 0 || table.rows.some((row) => row.of === instance)) return table;
   const rest = table.rows
-    .slice(own.length)
-    .map((row) => (row.boundBy && row.boundBy.row < own.length ? { ...row, boundBy: undefined } : row));
-  return { ...table, rows: [...own, ...rest] };
+    .slice(instanceRows.length)
+    .map((row) => (row.boundBy && row.boundBy.row < instanceRows.length ? { ...row, boundBy: undefined } : row));
+  return { ...table, rows: [...instanceRows, ...rest] };
 }
 
 /** Keeps as many rows as fit in `height` at two lines each, starting at the first row of the protocol instance `of`. */
-export function fitRowsToHeight(table: BoardTable, height: number, of: string | null): BoardTable {
+export function fitRowsToHeight(table: BoardTable, height: number, instance: string | null): BoardTable {
   const count = Math.max(2, Math.floor((height - HEAD_PX) / TWO_LINES_PX));
   if (isDense(table) || count >= Math.max(table.rows.length, table.frame.leastRows ?? 1)) return table;
   const first = Math.max(
     0,
     Math.min(
-      table.rows.findIndex((row) => row.of === of),
+      table.rows.findIndex((row) => row.of === instance),
       table.rows.length - count,
     ),
   );
   const rows = table.rows.slice(first, first + count).map((row) => {
-    const bound = (row.boundBy?.row ?? -1) - first;
+    const boundByIndex = (row.boundBy?.row ?? -1) - first;
     return {
       ...row,
-      boundBy: row.boundBy && bound >= 0 && bound < count ? { ...row.boundBy, row: bound } : undefined,
+      boundBy: row.boundBy && boundByIndex >= 0 && boundByIndex < count ? { ...row.boundBy, row: boundByIndex } : undefined,
     };
   });
   return { frame: { ...table.frame, leastRows: count }, rows };
@@ -121,14 +121,14 @@ export function preferredHeight(table: BoardTable): number {
 
 /** The minimum cell width for a pill. */
 const PILL_PX = 78;
-const TALLY_PX = 84;
+const VOTE_COUNT_PX = 84;
 
 /** The layout with labelled pills. Null when no mark has a label, or the cells would be too narrow. */
 function pillLayout({ frame, rows }: BoardTable, width: number, height: number): BoardLayout | null {
-  const [nameW, valueW, edgeW] = [Math.max(112, 0.12 * width), Math.max(110, 0.15 * width), 0.19 * width];
-  const [free, count] = [width - nameW - valueW - edgeW, Math.max(1, frame.columns.length)];
-  const tallyW = rows.some(({ rounds }) => rounds) && free - TALLY_PX >= count * PILL_PX ? TALLY_PX : 0;
-  const cellW = (free - tallyW) / count;
+  const [nameW, valueW, statusW] = [Math.max(112, 0.12 * width), Math.max(110, 0.15 * width), 0.19 * width];
+  const [cellsWidth, count] = [width - nameW - valueW - statusW, Math.max(1, frame.columns.length)];
+  const tallyW = rows.some(({ rounds }) => rounds) && cellsWidth - VOTE_COUNT_PX >= count * PILL_PX ? VOTE_COUNT_PX : 0;
+  const cellW = (cellsWidth - tallyW) / count;
   if (cellW < PILL_PX || !Object.values(frame.looks).some(({ word }) => word)) return null;
   const top = HEAD_PX + 6;
   const cellH = Math.min(MAX_CELL.cellH, (height - top) / Math.max(rows.length, frame.leastRows ?? 1));
@@ -136,7 +136,7 @@ function pillLayout({ frame, rows }: BoardTable, width: number, height: number):
   return {
     nameW,
     valueW,
-    statusW: edgeW,
+    statusW,
     tallyW,
     left,
     top,
@@ -182,7 +182,7 @@ export function layOutBoard(table: BoardTable, width: number, height: number): B
   const nameW = dense ? 60 : isNarrow ? 42 : 88;
   const valueW =
     frame.valuesAre === undefined ? 0 : isNarrow ? 66 : Math.min(190, Math.max(140, 0.18 * width));
-  const edgeW = dense
+  const statusW = dense
     ? isNarrow
       ? 8
       : 84
@@ -191,13 +191,13 @@ export function layOutBoard(table: BoardTable, width: number, height: number): B
       : Math.min(200, width < MEDIUM_PX ? 100 : 0.2 * width);
   const left = nameW + valueW;
   const top = dense ? 22 : HEAD_PX;
-  const foot = frame.counts ? 20 : 0;
-  const cellW = Math.min(MAX_CELL.cellW, (width - left - edgeW) / Math.max(1, frame.columns.length));
-  const cellH = Math.min(MAX_CELL.cellH, (height - top - foot) / Math.max(rows.length, frame.leastRows ?? 1));
+  const footerH = frame.counts ? 20 : 0;
+  const cellW = Math.min(MAX_CELL.cellW, (width - left - statusW) / Math.max(1, frame.columns.length));
+  const cellH = Math.min(MAX_CELL.cellH, (height - top - footerH) / Math.max(rows.length, frame.leastRows ?? 1));
   return {
     nameW,
     valueW,
-    statusW: edgeW,
+    statusW,
     tallyW: 0,
     left,
     top,
@@ -210,22 +210,22 @@ export function layOutBoard(table: BoardTable, width: number, height: number): B
 }
 
 /**
- * Picks the rows or columns to label so that no labels overlap: first the `wanted` ones, then evenly spaced others.
+ * Picks the rows or columns to label so that no labels overlap: first the `priorityIndices` ones, then evenly spaced others.
  * @param stepPx the distance between two rows or columns
- * @param needsPx the space that one label takes
+ * @param labelPx the space that one label takes
  */
 export function pickLabelIndices(
   count: number,
   stepPx: number,
-  needsPx: number,
-  wanted: readonly number[],
+  labelPx: number,
+  priorityIndices: readonly number[],
 ): number[] {
-  const apart = Math.max(1, Math.ceil(needsPx / stepPx));
-  const even = Array.from({ length: Math.ceil(count / apart) }, (_, i) => i * apart);
-  const shown: number[] = [];
-  for (const index of [...wanted, ...even])
-    if (index >= 0 && shown.every((other) => Math.abs(other - index) >= apart)) shown.push(index);
-  return shown.sort((a, b) => a - b);
+  const minIndexGap = Math.max(1, Math.ceil(labelPx / stepPx));
+  const evenlySpaced = Array.from({ length: Math.ceil(count / minIndexGap) }, (_, i) => i * minIndexGap);
+  const labelled: number[] = [];
+  for (const index of [...priorityIndices, ...evenlySpaced])
+    if (index >= 0 && labelled.every((other) => Math.abs(other - index) >= minIndexGap)) labelled.push(index);
+  return labelled.sort((a, b) => a - b);
 }
 
 /** Run-length encodes a layer of marks, leaving out spaces. */

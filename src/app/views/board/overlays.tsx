@@ -23,23 +23,23 @@ interface OverlayProps {
 export function Faults({ table: { frame, rows }, layout, side }: OverlayProps & { side: readonly string[] }) {
   const { left, top, cellW, cellH } = layout;
   // A node also counts as down if it reports a fault of its own and has no mark in the newest row.
-  const isOut = (summary: SummaryView | undefined, i: number): boolean =>
+  const countsAsDown = (summary: SummaryView | undefined, i: number): boolean =>
     summary?.life === 'down' || (summary?.chip?.tone === 'bad' && rows.at(-1)?.marks.at(-1)?.[i] === ' ');
-  const down = useLab(useShallow(({ summaries }) => frame.columns.map((id, i) => isOut(summaries[id], i))));
+  const isColumnDown = useLab(useShallow(({ summaries }) => frame.columns.map((id, i) => countsAsDown(summaries[id], i))));
   const height = top + rows.length * cellH;
   const firstSideCount = frame.columns.filter((id) => side.includes(id)).length;
-  const broken = rows.flatMap(({ edge, inFull }) => (edge?.tone === 'bad' ? [inFull?.name] : []));
+  const violatingRowNames = rows.flatMap(({ edge, inFull }) => (edge?.tone === 'bad' ? [inFull?.name] : []));
   return (
     <>
       {rows.map(
         ({ inFull }, i) =>
-          broken.includes(inFull?.name) && (
+          violatingRowNames.includes(inFull?.name) && (
             <i key={i} className={styles.violatingRow} style={{ top: top + i * cellH, height: cellH }} />
           ),
       )}
       {frame.columns.map(
         (id, i) =>
-          down[i] && (
+          isColumnDown[i] && (
             <i
               key={id}
               className={styles.downColumn}

@@ -23,10 +23,10 @@ export type ThemeResolver = (token: string) => string;
 /** Returns a resolver that reads each variable of the current theme once, and caches it. */
 export function createThemeResolver(): ThemeResolver {
   const style = getComputedStyle(document.documentElement);
-  const known = new Map<string, string>();
+  const cache = new Map<string, string>();
   return (token) => {
-    const colour = known.get(token) ?? style.getPropertyValue(token).trim();
-    known.set(token, colour);
+    const colour = cache.get(token) ?? style.getPropertyValue(token).trim();
+    cache.set(token, colour);
     return colour;
   };
 }
@@ -217,10 +217,10 @@ function paintPill(
 }
 
 /** The positions of the dots that count a round's votes, and of the line after the number needed. */
-function tallyLayout({ left, cellW, tallyW }: BoardLayout, columns: number, needs: number) {
+function voteCountLayout({ left, cellW, tallyW }: BoardLayout, columns: number, quorumSize: number) {
   const [start, step] = [left + columns * cellW + 6, (tallyW - 14) / columns];
-  const xOf = (i: number): number => start + (i + 0.5) * step + (i < needs ? 0 : 8);
-  return { xOf, lineX: start + needs * step + 4, radius: Math.min(7, 0.4 * step) };
+  const xOf = (i: number): number => start + (i + 0.5) * step + (i < quorumSize ? 0 : 8);
+  return { xOf, lineX: start + quorumSize * step + 4, radius: Math.min(7, 0.4 * step) };
 }
 
 /** Draws each round of a row as a lane with a slot per column, followed by its vote count with a line at the quorum. */
@@ -246,7 +246,7 @@ function paintRounds(
       });
     });
     if (tallyW === 0) return;
-    const { xOf, lineX, radius } = tallyLayout(layout, looks.length, needs);
+    const { xOf, lineX, radius } = voteCountLayout(layout, looks.length, needs);
     for (const i of looks.keys()) {
       const look = i < looks.filter(Boolean).length ? ({ shape: 'tick', says: '' } as const) : undefined;
       paintPill(pen, ink, look, colour, { x: xOf(i), y, width: 2 * radius, height: 2 * radius });

@@ -11,19 +11,19 @@ const ROW_WIDTH_PX = { wide: 300, narrow: 180 };
 /**
  * Shows how many responses a node has received and how many it needs. This is the node's own knowledge, whereas the
  * grid above shows the global state.
- * @param of the protocol instance that the user is stepping through
+ * @param instance the protocol instance that the user is stepping through
  */
-export function QuorumProgress({ of, isNarrow }: { of: string | null; isNarrow: boolean }) {
+export function QuorumProgress({ instance, isNarrow }: { instance: string | null; isNarrow: boolean }) {
   const step = useLab((state) => state.step);
-  const snapshots = useViewData<Answers>('answers', of, step ? null : []);
+  const snapshots = useViewData<Answers>('answers', instance, step ? null : []);
   if (!step || !snapshots?.length) return null;
   const { node, letter: message } = step.next ?? {};
-  const all = snapshots.flatMap(({ id, picture }) => (picture ? [{ id, ...picture }] : []));
-  const shown = all.find(({ id }) => id === node) ?? all.toSorted((a, b) => b.rank - a.rank).at(0);
-  if (!shown) return <footer className={styles.quorumProgress} />;
-  const { id, title, noun, from, needs, voters } = shown;
-  const isAwaited = message?.to === id && message.title === shown.letter && !from.includes(message.from);
-  const seats = [
+  const collectors = snapshots.flatMap(({ id, picture }) => (picture ? [{ id, ...picture }] : []));
+  const collector = collectors.find(({ id }) => id === node) ?? collectors.toSorted((a, b) => b.rank - a.rank).at(0);
+  if (!collector) return <footer className={styles.quorumProgress} />;
+  const { id, title, noun, from, needs, voters } = collector;
+  const isAwaited = message?.to === id && message.title === collector.letter && !from.includes(message.from);
+  const responders = [
     ...from.map((voter) => ({ id: voter, state: 'counted' as const })),
     ...(isAwaited ? [{ id: message.from, state: 'awaited' as const }] : []),
   ];
@@ -37,7 +37,7 @@ export function QuorumProgress({ of, isNarrow }: { of: string | null; isNarrow: 
           {from.length < needs ? ` of ${needs} ${noun[1]}` : ` ${noun[from.length === 1 ? 0 : 1]}: enough`}
         </span>
       </p>
-      {size >= 22 && <VoteRow seats={seats} voters={voters} needs={needs} colour="var(--acc)" size={size} />}
+      {size >= 22 && <VoteRow seats={responders} voters={voters} needs={needs} colour="var(--acc)" size={size} />}
     </footer>
   );
 }

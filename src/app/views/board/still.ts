@@ -3,7 +3,7 @@ import type { Board, BoardRow, BoardTone } from '../../../nodes/serving/view';
 import { widthOf } from '../../../ui/text-width';
 import { box, text, type Ink, type Mark, type TextStyle } from '../../diagram/widgets/marks';
 import { wrapText, fitText, paragraph } from '../../diagram/widgets/text';
-import { bodyMarks, headMarks, PARTITION_LABEL, WALL } from '../../diagram/still/condition';
+import { bodyMarks, headMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../diagram/still/condition';
 import { MarksPen } from '../../diagram/still/marks-pen';
 import {
   flattenMarks,
@@ -18,7 +18,7 @@ import { valueArrowMarks } from './value-arrows';
 import { layOutBoard, reorderTable, buildBoardTable, type BoardLayout, type BoardTable } from './layout';
 import { paintBoard } from './paint';
 
-const INKS: Readonly<Record<BoardTone, Ink>> = {
+const INK_BY_TONE: Readonly<Record<BoardTone, Ink>> = {
   calm: 'ink',
   good: 'ok',
   warn: 'warn',
@@ -64,7 +64,7 @@ function rowLabelMarks(
   return [
     ...twoLineMarks(name, by, 6, y, nameW - 6, 'ink'),
     ...twoLineMarks(value, remark, nameW, y, valueW - 8, epochInk(values[0]?.colour ?? 0)),
-    ...(edge ? twoLineMarks(edge.text, edge.detail, edgeX, y, width - edgeX, INKS[edge.tone]) : []),
+    ...(edge ? twoLineMarks(edge.text, edge.detail, edgeX, y, width - edgeX, INK_BY_TONE[edge.tone]) : []),
   ];
 }
 
@@ -85,14 +85,14 @@ function faultMarks(
   height: number,
 ): Mark[] {
   const { columns } = table.frame;
-  const wallX = left + columns.filter((id) => side.includes(id)).length * cellW;
+  const partitionX = left + columns.filter((id) => side.includes(id)).length * cellW;
   const down = columns.flatMap((id, i) => {
     const summary = sight.summaries.find((one) => one.id === id && one.life === 'down');
     return summary
       ? bodyMarks({ x: left + i * cellW + 2, y, width: cellW - 4, height }, 10, summary, {})
       : [];
   });
-  return [...down, ...(wallX > left ? [polyline([wallX, y, wallX, y + height], WALL)] : [])];
+  return [...down, ...(partitionX > left ? [polyline([partitionX, y, partitionX, y + height], PARTITION_PAINT)] : [])];
 }
 
 function nameMarks({ sight, table }: DrawContext, { left, cellW }: BoardLayout): Mark[] {
@@ -104,10 +104,10 @@ function nameMarks({ sight, table }: DrawContext, { left, cellW }: BoardLayout):
 
 /** A tint behind a row that is involved in an invariant violation. */
 function violationMarks({ table, width }: DrawContext, row: BoardRow, y: number, height: number): Mark[] {
-  const isBroken = table.rows.some(
+  const isViolating = table.rows.some(
     ({ edge, inFull }) => edge?.tone === 'bad' && inFull?.name === row.inFull?.name,
   );
-  return isBroken ? [box({ x: 0, y: y + 1, width, height: height - 2 }, 8, { fill: 'bad2' })] : [];
+  return isViolating ? [box({ x: 0, y: y + 1, width, height: height - 2 }, 8, { fill: 'bad2' })] : [];
 }
 
 function pillMarks(table: BoardTable, layout: BoardLayout): Mark[] {
@@ -152,12 +152,12 @@ function narrowMarks(context: DrawContext, wide: BoardLayout): Mark[] {
   const rows = table.rows.flatMap((row, i) => {
     const y = HEADER_PX + i * (cellH + ROW_LABEL_PX + 6);
     const [{ name, by }, { values = [], edge }] = [row.inFull ?? row, row];
-    const what = [name, ...values.map((one) => one.text)].join(': ');
-    const end = { ...BOLD, ink: INKS[edge?.tone ?? 'calm'], align: 'end' } as const;
+    const rowLabel = [name, ...values.map((one) => one.text)].join(': ');
+    const end = { ...BOLD, ink: INK_BY_TONE[edge?.tone ?? 'calm'], align: 'end' } as const;
     const maxWidth = width - 20 - widthOf(edge?.text ?? '', end);
     return [
       ...violationMarks(context, row, y - 2, cellH + ROW_LABEL_PX + 6),
-      ...fitText([`${what}, ${by ?? ''}`, what], { x: 4, y: y + ROW_LABEL_PX / 2 }, maxWidth, BOLD),
+      ...fitText([`${rowLabel}, ${by ?? ''}`, rowLabel], { x: 4, y: y + ROW_LABEL_PX / 2 }, maxWidth, BOLD),
       text(edge?.text ?? '', { x: width - 4, y: y + ROW_LABEL_PX / 2 }, end),
       ...faultMarks(context, layout, y + ROW_LABEL_PX, cellH),
       ...pillMarks({ ...table, rows: [row] }, { ...layout, top: y + ROW_LABEL_PX }),
@@ -166,31 +166,31 @@ function narrowMarks(context: DrawContext, wide: BoardLayout): Mark[] {
   return [...faultMarks(context, layout, 0, HEADER_PX - 6), ...nameMarks(context, layout), ...rows];
 }
 
-export const boardStill: ViewStill = (sight, width) => {
-  const invariantView = sight.invariantView<Board>('board');
-  const all = buildBoardTable(
-    invariantView ? [{ id: '', up: true, picture: invariantView }] : sight.pictures<Board>('board', null),
+export const boardStill: ViewStill = (snapshot, width) => {
+  const invariantView = snapshot.invariantView<Board>('board');
+  const fullTable = buildBoardTable(
+    invariantView ? [{ id: '', up: true, picture: invariantView }] : snapshot.pictures<Board>('board', null),
   );
-  if (!all) return null;
-  const [side = []] = partitionSides(sight);
-  const table = reorderTable({ ...all, frame: { ...all.frame, leastRows: 1 } }, side);
+  if (!fullTable) return null;
+  const [side = []] = partitionSides(snapshot);
+  const table = reorderTable({ ...fullTable, frame: { ...fullTable.frame, leastRows: 1 } }, side);
   const { frame, rows } = table;
   const height =
     HEADER_PX +
     Math.max(1, rows.length) * (rows.some(({ rounds }) => rounds) ? ROW_HEIGHTS.inRounds : ROW_HEIGHTS.plain);
   const layout = layOutBoard(table, width, height);
-  const board = (layout.hasPills ? wideMarks : narrowMarks)({ sight, table, side, width }, layout);
+  const board = (layout.hasPills ? wideMarks : narrowMarks)({ sight: snapshot, table, side, width }, layout);
   const note = [frame.note ?? '', side.length > 0 ? `There is a ${PARTITION_LABEL}.` : ''].join(' ').trim();
   const { text: verdict = frame.title, tone = 'calm' } = frame.verdict ?? {};
-  const [first, middle] = sentenceMarks(verdict, { x: 0, y: 0 }, width, { ink: INKS[tone] });
-  const [second, top] = sentenceMarks(note, { x: 0, y: middle + 2 }, width, {
+  const [verdictMarks, middle] = sentenceMarks(verdict, { x: 0, y: 0 }, width, { ink: INK_BY_TONE[tone] });
+  const [noteMarks, top] = sentenceMarks(note, { x: 0, y: middle + 2 }, width, {
     size: 13,
     isBold: false,
     ink: frame.isUnsafe ? 'you' : 'ink2',
   });
-  const down = sight.summaries.flatMap(({ id, life }) => (life === 'down' ? `${id} is down` : []));
+  const down = snapshot.summaries.flatMap(({ id, life }) => (life === 'down' ? `${id} is down` : []));
   return {
-    marks: [...first, ...second, ...flattenMarks(board, { x: 0, y: top + 10 })],
+    marks: [...verdictMarks, ...noteMarks, ...flattenMarks(board, { x: 0, y: top + 10 })],
     says: [frame.title, verdict, note, ...down],
   };
 };

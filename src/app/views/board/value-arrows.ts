@@ -22,10 +22,10 @@ export function valueArrowMarks(
     // The font size of a value grows with its column. A remark under the value moves it up.
     const size = Math.min(20, Math.max(15, valueW / 8.8));
     const isLifted = next?.inFull?.remark !== undefined && cellH >= TWO_LINES_PX;
-    const turn = { x: left - 6, y: rowBorderY + cellH / 2 - (isLifted ? 9 : 0) };
+    const corner = { x: left - 6, y: rowBorderY + cellH / 2 - (isLifted ? 9 : 0) };
     const tip = {
-      x: Math.min(turn.x - 10, nameW + widthOf(value.text, { size, isBold: true }) + 21),
-      y: turn.y,
+      x: Math.min(corner.x - 10, nameW + widthOf(value.text, { size, isBold: true }) + 21),
+      y: corner.y,
     };
     return [
       ...xs.map((x) =>
@@ -40,12 +40,12 @@ export function valueArrowMarks(
       line(
         [
           [Math.max(...xs), rowBorderY],
-          [turn.x, rowBorderY],
-          [turn.x, turn.y],
+          [corner.x, rowBorderY],
+          [corner.x, corner.y],
         ],
         ARROW_STYLE,
       ),
-      ...arrowMarks(turn, tip, { text: '', look: 'asks' }, 0),
+      ...arrowMarks(corner, tip, { text: '', look: 'asks' }, 0),
     ];
   });
 }

@@ -27,7 +27,7 @@ export function View() {
 function Worksheet({ capacity }: { capacity: Capacity }) {
   const [overrides, setOverrides] = useState<Values>({});
   // A reset remounts the rows, so that they also drop input that is not a valid number.
-  const [resets, setResets] = useState(0);
+  const [resetCount, setResetCount] = useState(0);
   const sec = useLab((state) => Math.floor(state.position.us / US_PER_S));
   const query = measurementQuery(capacity, sec);
   const charts = useWorkerQuery('charts', query, 1000);
@@ -44,13 +44,13 @@ function Worksheet({ capacity }: { capacity: Capacity }) {
           size="small"
           onClick={() => {
             setOverrides({});
-            setResets(resets + 1);
+            setResetCount(resetCount + 1);
           }}
         >
           Reset numbers
         </Button>
       </header>
-      <div key={resets} className={styles.steps}>
+      <div key={resetCount} className={styles.steps}>
         {capacity.steps.map(({ title, rows }) => (
           <div key={title}>
             <div className={styles.head}>

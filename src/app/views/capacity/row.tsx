@@ -21,7 +21,7 @@ export function Row({ title, formula, value, isTyped, measured, scale, onType }:
   const id = useId();
   const [draft, setDraft] = useState<string | null>(null);
   const parsed = draft === null ? value : parseEstimate(draft);
-  const problem = typeof parsed === 'string' ? parsed : null;
+  const errorMessage = typeof parsed === 'string' ? parsed : null;
   return (
     <li className={styles.row}>
       <div>
@@ -35,28 +35,28 @@ export function Row({ title, formula, value, isTyped, measured, scale, onType }:
         autoComplete="off"
         data-computed={formula !== '' || undefined}
         data-typed={isTyped || undefined}
-        aria-invalid={problem !== null}
-        aria-describedby={problem === null ? undefined : `${id}-problem`}
+        aria-invalid={errorMessage !== null}
+        aria-describedby={errorMessage === null ? undefined : `${id}-problem`}
         onChange={({ target }) => {
           setDraft(target.value);
           const typed = parseEstimate(target.value);
           if (typeof typed === 'number') onType(typed);
         }}
         onBlur={() => {
-          if (problem === null) setDraft(null);
+          if (errorMessage === null) setDraft(null);
         }}
       />
-      {measured !== null && <Measured paper={value} measured={measured} scale={scale} />}
-      {problem !== null && (
+      {measured !== null && <Measured estimate={value} measured={measured} scale={scale} />}
+      {errorMessage !== null && (
         <p id={`${id}-problem`} className={styles.errorMessage} role="alert">
-          {problem}
+          {errorMessage}
         </p>
       )}
     </li>
   );
 }
 
-function Measured({ paper: estimate, measured, scale }: { paper: number; measured: number; scale: number }) {
+function Measured({ estimate, measured, scale }: { estimate: number; measured: number; scale: number }) {
   const relativeError = (measured * scale) / estimate - 1;
   const differs = Math.abs(relativeError) > TOLERANCE;
   return (

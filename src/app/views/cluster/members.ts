@@ -51,10 +51,10 @@ export function largestGroup(nodes: readonly NodeDescription[], snapshots: reado
 /** The leaders in words. Two leaders of different terms are both named. */
 export function describeLeaders(members: readonly Member[], epochLabel = 'term', leader = 'leader'): string {
   const leaders = members.filter(({ mode }) => mode?.id === 'leader');
-  const named = leaders.map(({ id, epoch }) => (epoch === null ? id : `${id} in ${epochLabel} ${epoch}`));
-  if (named.length === 0) return members.some(({ mode }) => mode?.id === 'follower') ? `No ${leader}` : '';
-  if (named.length === 1) return named.join('').replace(/^\S+/, `$& is ${leader}`);
-  return `${named.length} ${leader.replace(/y$/, 'ie')}s: ${named.join(', ')}`;
+  const leaderLabels = leaders.map(({ id, epoch }) => (epoch === null ? id : `${id} in ${epochLabel} ${epoch}`));
+  if (leaderLabels.length === 0) return members.some(({ mode }) => mode?.id === 'follower') ? `No ${leader}` : '';
+  if (leaderLabels.length === 1) return leaderLabels.join('').replace(/^\S+/, `$& is ${leader}`);
+  return `${leaderLabels.length} ${leader.replace(/y$/, 'ie')}s: ${leaderLabels.join(', ')}`;
 }
 
 /** Describes a candidate's votes: `2 of 5 votes, s4 refused`. Empty for a node that is not a candidate. */
@@ -62,8 +62,8 @@ export function describeVotes({ votes }: Member): string {
   if (votes.length === 0) return '';
   const votersWith = (wanted: MemberVote['vote']): string[] =>
     votes.filter(({ vote }) => vote === wanted).map(({ voter }) => voter);
-  const granted = votersWith('granted').length;
-  const refused = votersWith('refused');
-  const summary = `${granted} of ${counted(votes.length, 'vote')}`;
-  return refused.length === 0 ? summary : `${summary}, ${refused.join(', ')} rejected`;
+  const grantedCount = votersWith('granted').length;
+  const rejectingVoters = votersWith('refused');
+  const summary = `${grantedCount} of ${counted(votes.length, 'vote')}`;
+  return rejectingVoters.length === 0 ? summary : `${summary}, ${rejectingVoters.join(', ')} rejected`;
 }

@@ -4,7 +4,7 @@ import { useLab } from '../../state/run/store';
 
 /** The data for the view `V`, a type from a module's `view.ts`. Null when no invariant of the lab supplies it. */
 export function useInvariantView<V extends NodeView>(name: V['name']): V['picture'] | null {
-  const shown = useLab((state) => state.invariants.find(({ shows }) => shows?.name === name)?.shows);
+  const viewData = useLab((state) => state.invariants.find(({ shows }) => shows?.name === name)?.shows);
   // An invariant that supplies data under this name uses exactly the type that `V` declares.
-  return shown?.picture ?? null;
+  return viewData?.picture ?? null;
 }

@@ -8,7 +8,7 @@ import { unitOfFigure } from '../../charts/units';
 import { formatReading } from '../../charts/ticks';
 
 /** The direction in which a figure improves. */
-type Better = RunDescription['metrics'][number]['better'];
+type BetterDirection = RunDescription['metrics'][number]['better'];
 
 /** One figure of both runs. */
 export interface ComparisonRow {
@@ -19,7 +19,7 @@ export interface ComparisonRow {
   unit: string;
   /** The factor for displayed values: shares are shown as percentages. */
   factor: number;
-  better: Better;
+  better: BetterDirection;
   /** The value in the current run. */
   here: number;
   /** The value in the pinned run; NaN when no run is pinned. */
@@ -40,7 +40,7 @@ export function comparisonRows(
   baseline: RunMeasurements | null,
 ): ComparisonRow[] {
   const directionByMetric = new Map(metrics.map(({ name, better }) => [name, better]));
-  const betterOf = (figure: SweepFigure): Better =>
+  const betterDirectionOf = (figure: SweepFigure): BetterDirection =>
     'signal' in figure
       ? figure.better
       : (directionByMetric.get([figure.series.metric].flat()[0] ?? '') ?? 'neither');
@@ -48,7 +48,7 @@ export function comparisonRows(
     figure,
     index,
     ...unitOfFigure(figure, charts),
-    better: betterOf(figure),
+    better: betterDirectionOf(figure),
     here: figureValue(figure, current, current.signals),
     there: baseline ? figureValue(figure, baseline, baseline.signals) : NaN,
   }));
@@ -77,7 +77,7 @@ export function changeOf({ here: current, there: baseline, better, factor, unit 
   };
 }
 
-function verdictOf(change: number, better: Better): Change['verdict'] {
+function verdictOf(change: number, better: BetterDirection): Change['verdict'] {
   if (better === 'neither' || change === 0) return null;
   return change > 0 === (better === 'more') ? 'better' : 'worse';
 }

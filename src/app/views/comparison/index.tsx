@@ -6,7 +6,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { RunId } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { Switch } from '../../../ui/switch';
-import { shownSignals } from '../../charts/live/signal-figures';
+import { availableSignals } from '../../charts/live/signal-figures';
 import { comparisonRows, type RunMeasurements } from './differences';
 import { knobDifferences } from './knob-differences';
 import { isOfThisRun, useManySeeds } from './many-seeds';
@@ -21,25 +21,25 @@ import { ManySeedsBar } from './many-seeds-bar';
 import { Table } from './table';
 
 export function View() {
-  const pinned = useLab((state) => state.baseline !== null);
+  const hasBaseline = useLab((state) => state.baseline !== null);
   const charts = useLab((state) => state.lab?.charts) ?? NONE;
   const metrics = useLab((state) => state.opened?.metrics) ?? NONE;
   const manySeeds = useManySeeds((state) => state.manySeeds);
-  const current = useLab((state) => manySeeds !== null && isOfThisRun(manySeeds, state));
-  const summaries = useSummaries(pinned);
+  const areSeedsCurrent = useLab((state) => manySeeds !== null && isOfThisRun(manySeeds, state));
+  const summaries = useSummaries(hasBaseline);
   const rows = summaries
-    ? comparisonRows(shownSignals().figures, charts, metrics, summaries.here, summaries.there)
+    ? comparisonRows(availableSignals().figures, charts, metrics, summaries.here, summaries.there)
     : [];
   return (
     <section className={styles.view} aria-label="Comparison">
-      {pinned ? <Pinned /> : <NotPinned />}
+      {hasBaseline ? <Pinned /> : <NotPinned />}
       <ManySeedsBar />
-      {manySeeds && !current && (
+      {manySeeds && !areSeedsCurrent && (
         <p className={styles.note}>
           The run has changed since its {manySeeds.seeds} seeds were run: run them again.
         </p>
       )}
-      <Table rows={rows} pinned={pinned} manySeeds={current ? manySeeds : null} />
+      <Table rows={rows} pinned={hasBaseline} manySeeds={areSeedsCurrent ? manySeeds : null} />
       {summaries && (
         <p className={styles.note}>
           Over the run up to {formatSince(summaries.here.untilUs)}
@@ -72,7 +72,7 @@ function Pinned() {
       knobDifferences(state).map(({ title, here, there }) => `${title}: ${there} → ${here}`),
     ),
   );
-  const shared = useLab((state) => state.baseline?.shared === true);
+  const sharesInputs = useLab((state) => state.baseline?.shared === true);
   const id = useId();
   return (
     <div className={styles.head}>
@@ -88,7 +88,7 @@ function Pinned() {
       <DivergenceLine />
       <div className={styles.buttons}>
         <span className={styles.switch}>
-          <Switch id={id} checked={shared} onChange={(to) => void shareInputs(to)} />
+          <Switch id={id} checked={sharesInputs} onChange={(to) => void shareInputs(to)} />
           <label htmlFor={id} title="Your faults and actions also apply to the baseline">
             Same faults in both
           </label>
@@ -134,13 +134,13 @@ const POLL_INTERVAL_MS = 700;
 async function fetchMeasurements(run?: RunId): Promise<RunMeasurements | null> {
   const [summary, signals] = await Promise.all([
     controller.tryRequest('summary', {}, run),
-    controller.tryRequest('signals', { scope: shownSignals().scope, per: 'run' }, run),
+    controller.tryRequest('signals', { scope: availableSignals().scope, per: 'run' }, run),
   ]);
   return summary && { ...summary, signals: signals?.[0] };
 }
 
 /** The figures of both runs for the same time. They are updated while the run continues and after each jump. */
-function useSummaries(pinned: boolean): { here: RunMeasurements; there: RunMeasurements | null } | null {
+function useSummaries(hasBaseline: boolean): { here: RunMeasurements; there: RunMeasurements | null } | null {
   const [summaries, setSummaries] = useState<{ here: RunMeasurements; there: RunMeasurements | null } | null>(
     null,
   );
@@ -159,14 +159,14 @@ function useSummaries(pinned: boolean): { here: RunMeasurements; there: RunMeasu
       if (isCancelled) return;
       if (here) setSummaries({ here, there });
       // The pinned run may not have reached the time of the current run yet.
-      const behind = here && there && here.untilUs !== there.untilUs;
-      if (running || behind) timer = setTimeout(() => void poll(), POLL_INTERVAL_MS);
+      const isBaselineBehind = here && there && here.untilUs !== there.untilUs;
+      if (running || isBaselineBehind) timer = setTimeout(() => void poll(), POLL_INTERVAL_MS);
     };
     void poll();
     return () => {
       isCancelled = true;
       clearTimeout(timer);
     };
-  }, [running, events, run, pinned, opened]);
+  }, [running, events, run, hasBaseline, opened]);
   return summaries;
 }

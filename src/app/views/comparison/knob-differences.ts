@@ -18,7 +18,7 @@ export interface KnobDifference {
 export function knobDifferences(state: LabState): KnobDifference[] {
   const { baseline, spec, log } = state;
   if (!baseline || !spec) return [];
-  const pinned = { ...state, spec: baseline.spec, log: baseline.spec.log };
+  const baselineState = { ...state, spec: baseline.spec, log: baseline.spec.log };
   const changedTargets = [log ?? spec.log, baseline.spec.log].flatMap((one) =>
     currentBranch(one)
       .inputs.filter(isKnobChange)
@@ -30,7 +30,7 @@ export function knobDifferences(state: LabState): KnobDifference[] {
     ...changedTargets,
   ]);
   return [...targets].flatMap((target) => {
-    const [here, there] = [knobValue(state, target), knobValue(pinned, target)];
+    const [here, there] = [knobValue(state, target), knobValue(baselineState, target)];
     if (here === there || here === undefined || there === undefined) return [];
     const title = knobTitle(state, target);
     return [

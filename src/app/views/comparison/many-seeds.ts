@@ -5,7 +5,7 @@ import { currentBranch } from '../../../run/history/log';
 import { sampleStatistics, type SampleStatistics } from '../../../run/sweep/statistics';
 import { rangeRequestFor, windowLengthsFor } from '../../charts/model/ranges';
 import type { SpreadBand } from '../../charts/model/lab-chart';
-import { shownSignals } from '../../charts/live/signal-figures';
+import { availableSignals } from '../../charts/live/signal-figures';
 import { useChartView, useSpreads } from '../../charts/live/view';
 import { runSweeps, cancelSweeps, valuesOf, type SweepJob } from '../../state/run/sweeps';
 import { NONE, useLab, type LabState } from '../../state/run/store';
@@ -46,17 +46,17 @@ export async function runManySeeds(seeds: number): Promise<void> {
   const { spec, log, opened, headUs, baseline, lab } = state;
   if (!spec || !log || !lab) return;
   const charts = lab.charts;
-  const { scope, figures } = shownSignals();
+  const { scope, figures } = availableSignals();
   const steps = windowLengthsFor(useChartView.getState().zoom);
   const runs = { here: new Samples(seeds), there: new Samples(seeds) };
   const total = seeds * (baseline ? 2 : 1);
   let done = 0;
-  const job = (samples: Samples, of: typeof spec, ranges: readonly ChartRange[]): SweepJob => ({
-    plan: { ...sweepPlanFor(of, [], [1, seeds], headUs), scope },
+  const job = (samples: Samples, runSpec: typeof spec, ranges: readonly ChartRange[]): SweepJob => ({
+    plan: { ...sweepPlanFor(runSpec, [], [1, seeds], headUs), scope },
     charts,
     lines: ranges,
-    take: (swept, place) => {
-      samples.record({ ...swept, figures: valuesOf(figures, swept) }, place);
+    take: (result, runIndex) => {
+      samples.record({ ...result, figures: valuesOf(figures, result) }, runIndex);
       useManySeeds.setState({ progress: { done: ++done, total } });
     },
   });
@@ -101,8 +101,8 @@ class Samples {
     this.runs = Array.from({ length: seeds }, () => null);
   }
 
-  record(swept: SweptRun, place: number): void {
-    this.runs[place] = swept;
+  record(result: SweptRun, runIndex: number): void {
+    this.runs[runIndex] = result;
   }
 
   private get finished(): SweptRun[] {
@@ -130,12 +130,12 @@ class Samples {
   async bands(steps: readonly number[]): Promise<Map<number, Record<string, SpreadBand[]>>> {
     const bands = new Map<number, Record<string, SpreadBand[]>>();
     for (const [step, stepUs] of steps.entries()) {
-      const ofStep: Record<string, SpreadBand[]> = {};
+      const bandsByChart: Record<string, SpreadBand[]> = {};
       for (const [chart, { id }] of (this.finished[0]?.lines[step] ?? []).entries()) {
-        ofStep[id] = bandsOf(this.finished.flatMap(({ lines }) => lines[step]?.[chart] ?? []));
+        bandsByChart[id] = bandsOf(this.finished.flatMap(({ lines }) => lines[step]?.[chart] ?? []));
         await new Promise((resolve) => setTimeout(resolve));
       }
-      bands.set(stepUs, ofStep);
+      bands.set(stepUs, bandsByChart);
     }
     return bands;
   }

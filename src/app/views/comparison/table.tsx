@@ -19,7 +19,7 @@ interface TableProps {
 /** All figures of the charts: the value in both runs, the change, and the results of many seeds. */
 export function Table({ rows, pinned, manySeeds }: TableProps) {
   if (rows.length === 0) return <p className={styles.note}>This lab has no metrics to compare.</p>;
-  const compared = pinned && manySeeds !== null && manySeeds.change.length > 0;
+  const hasSeedChanges = pinned && manySeeds !== null && manySeeds.change.length > 0;
   const headers = ['This run', ...(pinned ? ['Baseline', 'Change'] : [])];
   const groups = [...new Set(rows.map(({ figure }) => figure.chart))];
   return (
@@ -51,7 +51,7 @@ export function Table({ rows, pinned, manySeeds }: TableProps) {
                   row={row}
                   pinned={pinned}
                   manySeeds={manySeeds}
-                  compared={compared}
+                  hasSeedChanges={hasSeedChanges}
                 />
               ))}
           </tbody>
@@ -70,8 +70,8 @@ function FigureRow({
   row,
   pinned,
   manySeeds,
-  compared,
-}: Pick<TableProps, 'pinned' | 'manySeeds'> & { row: ComparisonRow; compared: boolean }) {
+  hasSeedChanges,
+}: Pick<TableProps, 'pinned' | 'manySeeds'> & { row: ComparisonRow; hasSeedChanges: boolean }) {
   const { factor, unit, index } = row;
   const format = (value: number): string => formatReading(value * factor, unit);
   const change = (manySeeds?.change ?? NONE)[index];
@@ -90,7 +90,7 @@ function FigureRow({
           </td>
           <td>
             <ChangeLine change={changeOf(row)} />
-            {compared && change && <EvidenceLine change={evidenceOf(change, row)} />}
+            {hasSeedChanges && change && <EvidenceLine change={evidenceOf(change, row)} />}
           </td>
         </>
       )}

@@ -7,9 +7,9 @@ import styles from './event-stream.module.css';
 import { describeReplay, type Reader } from './text';
 
 /** The state of the aggregate at the selected version, and the event that led to it. */
-export function FoldedState({ part, readers }: { part: StreamPicture; readers: readonly Reader[] }) {
-  const { state, stream, lastVersion, newestSchema } = part;
-  const event = part.events.find(({ version }) => version === state.version);
+export function FoldedState({ streamData, readers }: { streamData: StreamPicture; readers: readonly Reader[] }) {
+  const { state, stream, lastVersion, newestSchema } = streamData;
+  const event = streamData.events.find(({ version }) => version === state.version);
   const atUs = state.atUs ?? -1;
   return (
     <section className={styles.state} tabIndex={0} aria-label="State at this version">

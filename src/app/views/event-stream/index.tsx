@@ -7,7 +7,7 @@ import { Empty, KeyList, Loading } from '../frame';
 import styles from './event-stream.module.css';
 import { FoldedState } from './folded-state';
 import { EventList } from './list';
-import { Sum } from './sum';
+import { BalancePanel } from './balance-panel';
 import { Toolbar, type StreamPosition } from './tools';
 import { readersOf } from './text';
 
@@ -16,7 +16,7 @@ const FIRST_ROWS = 48;
 
 export function View() {
   const opened = useLab((state) => state.opened);
-  const [store = ''] = useViewProviders<EventStream>('event-stream', 'store');
+  const [storeId = ''] = useViewProviders<EventStream>('event-stream', 'store');
   const [stream, setStream] = useState('');
   const [isDetailed, setDetailed] = useState(false);
   const [at, setAt] = useState<StreamPosition>(null);
@@ -28,20 +28,20 @@ export function View() {
     setFrom(first);
     setCount(rows);
   }, []);
-  const choose = useCallback((version: number) => {
+  const selectVersion = useCallback((version: number) => {
     setAt({ version });
   }, []);
-  if (opened && store === '') return <Nothing>No node of this lab stores events.</Nothing>;
-  const part = snapshots?.find(({ id }) => id === store)?.picture;
-  if (part?.role !== 'store') return <Loading />;
-  if (part.streams.length === 0) return <Nothing>The store has no events yet.</Nothing>;
-  const readers = readersOf(snapshots ?? NONE, part.stream);
+  if (opened && storeId === '') return <EmptyView>No node of this lab stores events.</EmptyView>;
+  const streamData = snapshots?.find(({ id }) => id === storeId)?.picture;
+  if (streamData?.role !== 'store') return <Loading />;
+  if (streamData.streams.length === 0) return <EmptyView>The store has no events yet.</EmptyView>;
+  const readers = readersOf(snapshots ?? NONE, streamData.stream);
   return (
     <section className={styles.view} aria-label="Event stream" data-plain={!isDetailed || undefined}>
       <Toolbar
         isDetailed={isDetailed}
         onDetailed={setDetailed}
-        part={part}
+        streamData={streamData}
         at={at}
         onStream={(id) => {
           setStream(id);
@@ -52,25 +52,25 @@ export function View() {
       />
       <div className={styles.panels}>
         <div className={styles.stream}>
-          <Head isDetailed={isDetailed} />
+          <ColumnHeaders isDetailed={isDetailed} />
           <EventList
-            part={part}
+            streamData={streamData}
             readers={readers}
             isDetailed={isDetailed}
-            pinned={at !== null}
-            follows={at === null && from === null}
-            onChoose={choose}
+            hasSelection={at !== null}
+            followsEnd={at === null && from === null}
+            onChoose={selectVersion}
             onWindow={setWindow}
           />
         </div>
-        {isDetailed ? <FoldedState part={part} readers={readers} /> : <Sum part={part} readers={readers} />}
+        {isDetailed ? <FoldedState streamData={streamData} readers={readers} /> : <BalancePanel streamData={streamData} readers={readers} />}
       </div>
-      {isDetailed && <Legend part={part} />}
+      {isDetailed && <Legend streamData={streamData} />}
     </section>
   );
 }
 
-function Nothing({ children }: { children: string }) {
+function EmptyView({ children }: { children: string }) {
   return (
     <Empty label="Event stream">
       <p>{children}</p>
@@ -78,7 +78,7 @@ function Nothing({ children }: { children: string }) {
   );
 }
 
-function Head({ isDetailed }: { isDetailed: boolean }) {
+function ColumnHeaders({ isDetailed }: { isDetailed: boolean }) {
   const titles = isDetailed
     ? ['version', 'time', 'event', '', 'schema']
     : ['event', 'event', 'change', 'running total'];
@@ -92,11 +92,11 @@ function Head({ isDetailed }: { isDetailed: boolean }) {
 }
 
 /** The legend. */
-function Legend({ part }: { part: StreamPicture }) {
+function Legend({ streamData }: { streamData: StreamPicture }) {
   return (
     <KeyList>
       <li className={styles.schemaKey}>
-        <span className={styles.schema}>v1 → v{part.newestSchema}</span>
+        <span className={styles.schema}>v1 → v{streamData.newestSchema}</span>
         read through upcasters
       </li>
       <li>

@@ -12,39 +12,39 @@ const END_PX = ROW_H;
 
 /** The events of a stream. Only the visible rows exist in the document. */
 export function EventList({
-  part,
+  streamData,
   readers,
   isDetailed,
-  pinned,
-  follows,
+  hasSelection,
+  followsEnd,
   onChoose,
   onWindow,
 }: {
-  part: StreamPicture;
+  streamData: StreamPicture;
   readers: readonly Reader[];
   isDetailed: boolean;
   /** The user has selected a version, so the list scrolls to it once. */
-  pinned: boolean;
+  hasSelection: boolean;
   /** The list stays at the end of the stream while the stream grows. */
-  follows: boolean;
+  followsEnd: boolean;
   onChoose: (version: number) => void;
   /** Called with the visible range; null stands for the newest events. */
   onWindow: (from: number | null, count: number) => void;
 }) {
   const scroller = useRef<HTMLDivElement>(null);
   const height = useSize(scroller)?.height ?? 0;
-  const { lastVersion, stream, state } = part;
-  const chosen = state.version;
-  const snapshots = new Set(part.snapshots);
+  const { lastVersion, stream, state } = streamData;
+  const selectedVersion = state.version;
+  const snapshots = new Set(streamData.snapshots);
   useEffect(() => {
     const box = scroller.current;
-    if (follows && box) box.scrollTop = box.scrollHeight;
-  }, [stream, follows, lastVersion, height]);
+    if (followsEnd && box) box.scrollTop = box.scrollHeight;
+  }, [stream, followsEnd, lastVersion, height]);
   useEffect(() => {
     const box = scroller.current;
-    const to = box && pinned ? scrollTopToReveal(chosen, box.scrollTop, box.clientHeight) : null;
+    const to = box && hasSelection ? scrollTopToReveal(selectedVersion, box.scrollTop, box.clientHeight) : null;
     if (box && to !== null) box.scrollTop = to;
-  }, [stream, pinned, chosen]);
+  }, [stream, hasSelection, selectedVersion]);
   const onScroll = (): void => {
     const box = scroller.current;
     if (!box) return;
@@ -53,12 +53,12 @@ export function EventList({
     onWindow(atEnd ? null : from, count);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    const to = versionByKey(event.key, chosen, lastVersion, Math.floor(height / ROW_H) - 1);
+    const to = versionByKey(event.key, selectedVersion, lastVersion, Math.floor(height / ROW_H) - 1);
     if (to === null || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     onChoose(to);
   };
-  const isRendered = part.events.some(({ version }) => version === chosen);
+  const isRendered = streamData.events.some(({ version }) => version === selectedVersion);
   return (
     <div
       ref={scroller}
@@ -66,18 +66,18 @@ export function EventList({
       role="listbox"
       tabIndex={0}
       aria-label={`Events of ${stream}. Arrow keys choose a version.`}
-      aria-activedescendant={isRendered ? rowId(chosen) : undefined}
+      aria-activedescendant={isRendered ? rowId(selectedVersion) : undefined}
       onScroll={onScroll}
       onKeyDown={onKeyDown}
     >
       <div className={styles.rows} role="presentation" style={{ height: lastVersion * ROW_H }}>
-        {part.events.map((event) => (
+        {streamData.events.map((event) => (
           <Row
             key={event.version}
             event={event}
-            newestSchema={part.newestSchema}
+            newestSchema={streamData.newestSchema}
             last={lastVersion}
-            chosen={chosen}
+            chosen={selectedVersion}
             isDetailed={isDetailed}
             isSnapshot={snapshots.has(event.version)}
             readers={readers

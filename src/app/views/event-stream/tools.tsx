@@ -10,14 +10,14 @@ export type StreamPosition = { version: number } | { us: number } | null;
 
 /** Lets the user choose the stream and the version or time. */
 export function Toolbar({
-  part,
+  streamData,
   at,
   isDetailed,
   onDetailed,
   onStream,
   onAt,
 }: {
-  part: StreamPicture;
+  streamData: StreamPicture;
   /** The selected version or time. */
   at: StreamPosition;
   isDetailed: boolean;
@@ -25,7 +25,7 @@ export function Toolbar({
   onStream: (stream: string) => void;
   onAt: (at: StreamPosition) => void;
 }) {
-  const { version } = part.state;
+  const { version } = streamData.state;
   const asOf = at !== null && 'us' in at ? at.us / 1_000_000 : '';
   return (
     <div className={styles.tools}>
@@ -33,12 +33,12 @@ export function Toolbar({
         Events of
         <select
           aria-label="Stream"
-          value={part.stream}
+          value={streamData.stream}
           onChange={({ target }) => {
             onStream(target.value);
           }}
         >
-          {part.streams.map(({ id }) => (
+          {streamData.streams.map(({ id }) => (
             <option key={id} value={id}>
               {id}
             </option>
@@ -60,7 +60,7 @@ export function Toolbar({
             label="Next version"
             size="small"
             icon={<ChevronDown size={14} />}
-            refusal={version >= part.lastVersion ? 'This is the newest version.' : null}
+            refusal={version >= streamData.lastVersion ? 'This is the newest version.' : null}
             onClick={() => {
               onAt({ version: version + 1 });
             }}

@@ -4,7 +4,7 @@ export const ROW_H = 28;
 /** The number of additional rows before and after the visible ones. */
 const OVERSCAN_ROWS = 8;
 /** The first row is always a multiple of this number, so that scrolling does not cause a request for every row. */
-const STEP = 8;
+const FIRST_ROW_STEP = 8;
 
 /** The upper edge of an event's row, in pixels. */
 export function topOf(version: number): number {
@@ -19,8 +19,8 @@ export function rowId(version: number): string {
 /** The first event and the number of events to show, with a few more around the visible ones. */
 export function windowAt(scrollPx: number, heightPx: number): { from: number; count: number } {
   const first = Math.floor(scrollPx / ROW_H) + 1 - OVERSCAN_ROWS;
-  const from = Math.max(1, Math.floor(first / STEP) * STEP);
-  return { from, count: Math.ceil(heightPx / ROW_H) + 2 * OVERSCAN_ROWS + STEP };
+  const from = Math.max(1, Math.floor(first / FIRST_ROW_STEP) * FIRST_ROW_STEP);
+  return { from, count: Math.ceil(heightPx / ROW_H) + 2 * OVERSCAN_ROWS + FIRST_ROW_STEP };
 }
 
 /** The scroll position at which an event becomes visible; null when it is visible already. */

@@ -5,7 +5,7 @@ import { Button } from '../../../ui/button';
 import { toInputLine, MAX_REQUEST_LENGTH, findBearerToken, withToken } from './draft';
 import styles from './exchange.module.css';
 
-const PARTS = [
+const TOKEN_PARTS = [
   ['header', 'Token header'],
   ['claims', 'Token claims'],
   ['signature', 'Signature'],
@@ -26,7 +26,7 @@ export function Editor({
   const line = toInputLine(draft);
   const token = findBearerToken(draft);
   const isTooLong = line.length > MAX_REQUEST_LENGTH;
-  const tooLong = `A request has at most ${MAX_REQUEST_LENGTH} characters.`;
+  const tooLongMessage = `A request has at most ${MAX_REQUEST_LENGTH} characters.`;
   return (
     <>
       <label className={styles.field}>
@@ -57,7 +57,7 @@ export function Editor({
         }}
       />
       {token &&
-        PARTS.map(([part, label]) => (
+        TOKEN_PARTS.map(([part, label]) => (
           <label key={part} className={styles.field}>
             {label}
             <textarea
@@ -75,7 +75,7 @@ export function Editor({
       <div className={styles.send}>
         <Button
           look="chosen"
-          refusal={line === '' ? 'Write a request first.' : isTooLong ? tooLong : null}
+          refusal={line === '' ? 'Write a request first.' : isTooLong ? tooLongMessage : null}
           onClick={() => {
             onSend(line);
           }}

@@ -17,13 +17,13 @@ const STATUS_LABELS: Readonly<Partial<Record<string | number, string>>> = {
 
 export function View() {
   const snapshots = useViewData<Exchanges>('exchange', null);
-  const [chosen, setChosen] = useState('');
+  const [selectedClientId, setSelectedClientId] = useState('');
   if (!snapshots) return <Loading />;
   const clients = snapshots.flatMap(({ id, picture }) => (picture ? [{ id, picture }] : []));
-  const client = clients.find(({ id }) => id === chosen) ?? clients.at(0);
+  const client = clients.find(({ id }) => id === selectedClientId) ?? clients.at(0);
   if (!client) return <Empty label="Exchange">No client that speaks HTTP is running.</Empty>;
   const ids = clients.map(({ id }) => id);
-  return <ClientPanel key={client.id} {...client} ids={ids} onChoose={setChosen} />;
+  return <ClientPanel key={client.id} {...client} ids={ids} onChoose={setSelectedClientId} />;
 }
 
 function ClientPanel({

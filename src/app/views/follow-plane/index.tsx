@@ -17,13 +17,13 @@ export function View() {
   if (!snapshots) return <Loading />;
   const picture = snapshots.find((snapshot) => snapshot.picture)?.picture;
   if (!picture) return <Empty label="Follow plane">No node of this lab knows who follows whom.</Empty>;
-  const { way, follows, pullCost } = picture;
-  const costly = follows.filter(({ posts, looks, isPushed }) => isPushed !== looks * pullCost > posts).length;
+  const { way: fanOutStrategy, follows, pullCost } = picture;
+  const costlierCount = follows.filter(({ posts, looks, isPushed }) => isPushed !== looks * pullCost > posts).length;
   return (
     <section className={styles.view} aria-label="Follow plane">
       <p>
         <b>
-          In use: {way}. {costly} of {follows.length} sample follows take the costlier way.
+          In use: {fanOutStrategy}. {costlierCount} of {follows.length} sample follows take the costlier way.
         </b>{' '}
         The least active user posts at the rate 1.
       </p>

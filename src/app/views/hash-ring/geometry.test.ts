@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { arcPath, arcsOf, keyPlaces, placeAt } from './geometry';
+import { arcPath, arcsOf, keyCoordinates, coordinatesAt } from './geometry';
 
 const QUARTER = 2 ** 30;
 
 describe('positions', () => {
   it('begin at the top and go clockwise', () => {
-    const [top, right, bottom, left] = [0, 1, 2, 3].map((i) => placeAt(i * QUARTER, 10));
+    const [top, right, bottom, left] = [0, 1, 2, 3].map((i) => coordinatesAt(i * QUARTER, 10));
     expect([top.x, top.y]).toEqual([0, -10]);
     expect(right.x).toBeCloseTo(10);
     expect(bottom.y).toBeCloseTo(10);
@@ -38,13 +38,13 @@ describe('arcs', () => {
 
 describe('keys', () => {
   it('stand at their angle, and side by side where they are crowded', () => {
-    const places = keyPlaces(Float64Array.of(QUARTER, QUARTER + 1, 3 * QUARTER, QUARTER + 2));
+    const places = keyCoordinates(Float64Array.of(QUARTER, QUARTER + 1, 3 * QUARTER, QUARTER + 2));
     expect(places.map(({ x }) => Math.round(x))).toEqual([179, 189, -179, 199]);
     for (const { y } of places) expect(y).toBeCloseTo(0, 5);
   });
 
   it('stand in the last row when there is no room at all', () => {
-    const places = keyPlaces(new Float64Array(20));
+    const places = keyCoordinates(new Float64Array(20));
     expect(new Set(places.map(({ y }) => y)).size).toBe(6);
   });
 });

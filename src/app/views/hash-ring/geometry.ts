@@ -13,7 +13,7 @@ const ROWS = 6;
 /** The minimum distance between keys of one row. */
 const MIN_KEY_GAP = 9;
 
-export interface Place {
+export interface Point {
   x: number;
   y: number;
 }
@@ -23,7 +23,7 @@ export function angleOf(position: number): number {
   return (2 * Math.PI * position) / HASH_SPACE;
 }
 
-export function placeAt(position: number, radius: number): Place {
+export function coordinatesAt(position: number, radius: number): Point {
   const angle = angleOf(position);
   return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) };
 }
@@ -59,10 +59,10 @@ export function arcPath({ from, to }: { from: number; to: number }, inner: numbe
   const end = Math.min(to, from + HASH_SPACE * 0.99999);
   const large = end - from > HASH_SPACE / 2 ? 1 : 0;
   const [a, b, c, d] = [
-    placeAt(from, outer),
-    placeAt(end, outer),
-    placeAt(end, inner),
-    placeAt(from, inner),
+    coordinatesAt(from, outer),
+    coordinatesAt(end, outer),
+    coordinatesAt(end, inner),
+    coordinatesAt(from, inner),
   ].map(({ x, y }) => `${formatCoordinate(x)} ${formatCoordinate(y)}`);
   const arc = (radius: number, sweep: number): string => `A${radius} ${radius} 0 ${large} ${sweep}`;
   return `M${a ?? ''}${arc(outer, 1)} ${b ?? ''}L${c ?? ''}${arc(inner, 0)} ${d ?? ''}Z`;
@@ -72,19 +72,19 @@ export function arcPath({ from, to }: { from: number; to: number }, inner: numbe
  * The positions of keys outside the ring. Each key is in the first row with space at its angle, or otherwise in the
  * last row.
  */
-export function keyPlaces(positions: Float64Array): Place[] {
+export function keyCoordinates(positions: Float64Array): Point[] {
   const order = [...positions.keys()].sort((a, b) => (positions[a] ?? 0) - (positions[b] ?? 0));
-  const ends = new Array<number>(ROWS).fill(-Infinity);
-  const places: Place[] = [...positions].map(() => ({ x: 0, y: 0 }));
+  const lastAngleByRow = new Array<number>(ROWS).fill(-Infinity);
+  const coordinates: Point[] = [...positions].map(() => ({ x: 0, y: 0 }));
   for (const key of order) {
     const position = positions[key] ?? 0;
     const angle = angleOf(position);
-    const found = ends.findIndex(
+    const freeRow = lastAngleByRow.findIndex(
       (end, row) => (angle - end) * (FIRST_ROW_RADIUS + row * ROW_GAP) >= MIN_KEY_GAP,
     );
-    const row = found < 0 ? ROWS - 1 : found;
-    ends[row] = angle;
-    places[key] = placeAt(position, FIRST_ROW_RADIUS + row * ROW_GAP);
+    const row = freeRow < 0 ? ROWS - 1 : freeRow;
+    lastAngleByRow[row] = angle;
+    coordinates[key] = coordinatesAt(position, FIRST_ROW_RADIUS + row * ROW_GAP);
   }
-  return places;
+  return coordinates;
 }

@@ -20,14 +20,14 @@ export function View() {
   const opened = useLab((state) => state.opened);
   const [router = ''] = useViewProviders<HashRing>('hash-ring');
   const snapshots = useViewData<HashRing>('hash-ring', null, router === '' ? NONE : [router]);
-  const looks = useNodeStyles();
+  const nodeStyles = useNodeStyles();
   const { opening } = useShownViews();
   if (opened && router === '') return <EmptyView>No node of this lab places keys by their hash.</EmptyView>;
   if (!snapshots) return <Loading />;
   const picture = snapshots[0]?.picture;
   if (!picture) return <EmptyView>{`${router} is down, so the owners of the keys are unknown.`}</EmptyView>;
-  if (opening) return <Overview picture={picture} looks={looks} router={router} />;
-  return <RingDetails picture={picture} looks={looks} />;
+  if (opening) return <Overview picture={picture} nodeStyles={nodeStyles} router={router} />;
+  return <RingDetails picture={picture} nodeStyles={nodeStyles} />;
 }
 
 function EmptyView({ children }: { children: string }) {
@@ -53,10 +53,10 @@ function useNodeStyles(): NodeStyles {
   }, [nodes]);
 }
 
-function RingDetails({ picture, looks }: { picture: RingPicture; looks: NodeStyles }) {
+function RingDetails({ picture, nodeStyles }: { picture: RingPicture; nodeStyles: NodeStyles }) {
   const [lookup, setLookup] = useState({ key: -1, at: 0 });
-  const chosen = lookup.key < picture.positions.length ? lookup.key : -1;
-  const steps = chosen < 0 ? [] : lookupSteps(picture, chosen);
+  const selectedKey = lookup.key < picture.positions.length ? lookup.key : -1;
+  const steps = selectedKey < 0 ? [] : lookupSteps(picture, selectedKey);
   const at = Math.min(lookup.at, Math.max(0, steps.length - 1));
   const choose = useMemo(
     () => (key: number) => {
@@ -71,20 +71,20 @@ function RingDetails({ picture, looks }: { picture: RingPicture; looks: NodeStyl
       </p>
       <div className={styles.panels}>
         <div className={styles.ringArea}>
-          <Ring picture={picture} looks={looks} chosen={chosen} step={steps[at] ?? null} onChoose={choose} />
+          <Ring picture={picture} nodeStyles={nodeStyles} chosen={selectedKey} step={steps[at] ?? null} onChoose={choose} />
           <Legend />
         </div>
         <div className={styles.sidePanel} tabIndex={0} role="region" aria-label="Shares and lookup">
-          <Shares picture={picture} looks={looks} />
+          <Shares picture={picture} nodeStyles={nodeStyles} />
           <p className={styles.spread}>{describeKeySpread(picture)}</p>
           <Lookup
             keys={picture.positions.length}
-            chosen={chosen}
+            chosen={selectedKey}
             steps={steps}
             at={at}
             onChoose={choose}
             onStep={(next) => {
-              setLookup({ key: chosen, at: next });
+              setLookup({ key: selectedKey, at: next });
             }}
           />
         </div>

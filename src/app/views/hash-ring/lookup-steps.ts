@@ -22,31 +22,31 @@ export function lookupSteps(picture: RingPicture, key: number): LookupStep[] {
   const position = positions[key] ?? 0;
   const name = `key-${key}`;
   const owner = ownerOf(picture, key);
-  const none = { point: -1, low: 0, high: 0 };
-  const hashed = { ...none, words: `${hashTitle(hash)} of ${name} is ${hex(position)}.` };
+  const noPoint = { point: -1, low: 0, high: 0 };
+  const hashStep = { ...noPoint, words: `${hashTitle(hash)} of ${name} is ${hex(position)}.` };
   if (points === null || pointOwners === null)
-    return [hashed, { ...none, words: describeRinglessLookup(title, owner) }];
+    return [hashStep, { ...noPoint, words: describeRinglessLookup(title, owner) }];
   let next = 0;
-  const searched = searchSteps(points, position).map(({ low, high, middle, before }): LookupStep => {
+  const binarySearchSteps = searchSteps(points, position).map(({ low, high, middle, before }): LookupStep => {
     next = before ? middle + 1 : middle;
     const at = `${hex(points[middle] ?? 0)} of ${ids[pointOwners[middle] ?? -1] ?? ''}`;
-    const turn = before ? 'is before the key: search after it' : 'does: search before it for an earlier one';
-    const words = `${counted(high - low, 'point')} left. Does point ${middle} come at or after the key? ${at} ${turn}.`;
+    const answer = before ? 'is before the key: search after it' : 'does: search before it for an earlier one';
+    const words = `${counted(high - low, 'point')} left. Does point ${middle} come at or after the key? ${at} ${answer}.`;
     return { words, point: middle, low, high };
   });
-  const found = next === points.length ? 0 : next;
+  const ownerPoint = next === points.length ? 0 : next;
   const conclusion =
     next === points.length
       ? 'No point comes after the key, so continue at point 0'
-      : `Point ${found} is the first`;
+      : `Point ${ownerPoint} is the first`;
   return [
-    hashed,
-    ...searched,
+    hashStep,
+    ...binarySearchSteps,
     {
       words: `${conclusion}: ${owner === '' ? 'nobody' : owner} owns ${name}.`,
-      point: found,
-      low: found,
-      high: found + 1,
+      point: ownerPoint,
+      low: ownerPoint,
+      high: ownerPoint + 1,
     },
   ];
 }

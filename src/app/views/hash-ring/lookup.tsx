@@ -22,7 +22,7 @@ export function Lookup({
   onChoose: (key: number) => void;
   onStep: (at: number) => void;
 }) {
-  const open = chosen >= 0;
+  const hasKey = chosen >= 0;
   return (
     <section className={styles.lookup} aria-label="Lookup">
       <div className={styles.lookupControls}>
@@ -32,7 +32,7 @@ export function Lookup({
             type="number"
             min={0}
             max={keys - 1}
-            value={open ? chosen : ''}
+            value={hasKey ? chosen : ''}
             placeholder="0"
             onChange={({ target }) => {
               const key = target.valueAsNumber;
@@ -42,7 +42,7 @@ export function Lookup({
         </label>
         <Button
           size="small"
-          refusal={!open ? 'Choose a key first.' : at === 0 ? 'This is the first step.' : null}
+          refusal={!hasKey ? 'Choose a key first.' : at === 0 ? 'This is the first step.' : null}
           onClick={() => {
             onStep(at - 1);
           }}
@@ -51,7 +51,7 @@ export function Lookup({
         </Button>
         <Button
           size="small"
-          refusal={!open ? 'Choose a key first.' : at >= steps.length - 1 ? 'This is the last step.' : null}
+          refusal={!hasKey ? 'Choose a key first.' : at >= steps.length - 1 ? 'This is the last step.' : null}
           onClick={() => {
             onStep(at + 1);
           }}
@@ -59,7 +59,7 @@ export function Lookup({
           Next step
         </Button>
       </div>
-      {open ? (
+      {hasKey ? (
         <ol aria-label="Steps">
           {steps.slice(0, at + 1).map(({ words }, i) => (
             <li key={words} aria-current={i === at ? 'step' : undefined}>

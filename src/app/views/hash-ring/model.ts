@@ -11,8 +11,8 @@ export function ownerOf({ ids, owners }: RingPicture, key: number): string {
 /** The owner of a key before the last change; empty when the change did not move the key. */
 export function movedFrom(picture: RingPicture, key: number): string {
   const { before } = picture;
-  const was = before?.ids[before.owners[key] ?? -1] ?? '';
-  return was === ownerOf(picture, key) ? '' : was;
+  const previousOwner = before?.ids[before.owners[key] ?? -1] ?? '';
+  return previousOwner === ownerOf(picture, key) ? '' : previousOwner;
 }
 
 /** The keys moved by the last change, with the expected share: `34 of 200 keys moved, 17.0 %`. */
@@ -20,8 +20,8 @@ export function describeKeyMovement({ last, keys, ids, before }: RingPicture): s
   if (last === null) return 'No node has joined or left yet.';
   const moved = `${last.why}: ${formatNumber(last.moved)} of ${formatNumber(keys)} keys moved, ${formatPercent(last.moved / keys, 1)}.`;
   const n = Math.max(last.nodesBefore, ids.length);
-  const byOne = Math.abs(last.nodesBefore - ids.length) === 1 && before !== null;
-  return byOne ? `${moved} Expected: 1/${n} = ${formatPercent(1 / n, 1)}.` : moved;
+  const changedByOneNode = Math.abs(last.nodesBefore - ids.length) === 1 && before !== null;
+  return changedByOneNode ? `${moved} Expected: 1/${n} = ${formatPercent(1 / n, 1)}.` : moved;
 }
 
 /** The keys that the same change moves under modulo; empty when the change was not a single node. */
@@ -37,10 +37,10 @@ export function describeKeySpread({ shares }: RingPicture): string {
   return `Spread ${cv.toFixed(3)}, expected ${expectedCv.toFixed(3)}; the most loaded node has ${maxByMean.toFixed(2)} × the mean.`;
 }
 
-const HASHES: Readonly<Record<string, string>> = { murmur3: 'Murmur3', fnv1a: 'FNV-1a', md5: 'MD5' };
+const HASH_TITLES: Readonly<Record<string, string>> = { murmur3: 'Murmur3', fnv1a: 'FNV-1a', md5: 'MD5' };
 
 export function hashTitle(hash: string): string {
-  return HASHES[hash] ?? hash;
+  return HASH_TITLES[hash] ?? hash;
 }
 
 /** A position as eight hexadecimal digits. */
@@ -75,13 +75,13 @@ const EXAMPLE_HASH = 26;
 /** Explains, in several lines, how a scheme without a ring picks a key's owner. */
 export function describeFormula({ scheme, ids, before }: RingPicture): string {
   if (scheme !== 'modulo' || ids.length === 0) return 'A formula picks\nthe owner of each key';
-  const sumOf = (all: readonly string[]): string =>
+  const moduloText = (all: readonly string[]): string =>
     `${EXAMPLE_HASH} modulo ${all.length} = ${EXAMPLE_HASH % all.length}`;
   const ownerIn = (all: readonly string[]): string => all[EXAMPLE_HASH % all.length] ?? '';
-  const was = before?.ids ?? [];
-  if (was.length === 0 || was.length === ids.length)
-    return `A key with hash ${EXAMPLE_HASH}:\n${sumOf(ids)},\nso ${ownerIn(ids)} owns it`;
-  return `A key with hash ${EXAMPLE_HASH}\nwas on ${ownerIn(was)}:\n${sumOf(was)}\nis now on ${ownerIn(ids)}:\n${sumOf(ids)}`;
+  const previousIds = before?.ids ?? [];
+  if (previousIds.length === 0 || previousIds.length === ids.length)
+    return `A key with hash ${EXAMPLE_HASH}:\n${moduloText(ids)},\nso ${ownerIn(ids)} owns it`;
+  return `A key with hash ${EXAMPLE_HASH}\nwas on ${ownerIn(previousIds)}:\n${moduloText(previousIds)}\nis now on ${ownerIn(ids)}:\n${moduloText(ids)}`;
 }
 
 /** The nodes to highlight, and the key count with its caption for the centre of the ring. */
@@ -104,12 +104,12 @@ export function pickHighlight(
   { ids, keys, shares, last, before, points }: RingPicture,
   unreachable: readonly string[],
 ): Highlight {
-  const gone = ids.filter((id) => unreachable.includes(id));
-  const ofAll = `of ${formatNumber(keys)} keys`;
-  if (gone.length > 0) {
-    const count = gone.reduce((sum, id) => sum + (shares.counts[ids.indexOf(id)] ?? 0), 0);
-    const whose = gone.length === 1 ? gone.join() : counted(gone.length, 'node');
-    return { nodes: gone, tone: 'bad', count, lines: [ofAll, `are on ${whose},`, 'unreachable'] };
+  const unreachableOwners = ids.filter((id) => unreachable.includes(id));
+  const ofAllKeysText = `of ${formatNumber(keys)} keys`;
+  if (unreachableOwners.length > 0) {
+    const count = unreachableOwners.reduce((sum, id) => sum + (shares.counts[ids.indexOf(id)] ?? 0), 0);
+    const ownersText = unreachableOwners.length === 1 ? unreachableOwners.join() : counted(unreachableOwners.length, 'node');
+    return { nodes: unreachableOwners, tone: 'bad', count, lines: [ofAllKeysText, `are on ${ownersText},`, 'unreachable'] };
   }
   if (shares.maxByMean > OVERLOAD_FACTOR) {
     const count = Math.max(...shares.counts);
@@ -119,7 +119,7 @@ export function pickHighlight(
   if (!last) return { nodes: [], tone: 'ink', count: keys, lines: ['keys'] };
   const nodes = ids.filter((id) => before && !before.ids.includes(id));
   if (!points || nodes.length !== 1)
-    return { nodes: [], tone: 'ink', count: last.moved, lines: [ofAll, 'got a new owner'] };
+    return { nodes: [], tone: 'ink', count: last.moved, lines: [ofAllKeysText, 'got a new owner'] };
   return {
     nodes,
     tone: 'bad',

@@ -5,18 +5,18 @@ import { formatNumber } from '../../../ui/format';
 import { useUnreachableNodes } from '../cluster/use-unreachable-nodes';
 import { Aside } from '../frame';
 import { showBeside } from '../../state/open-views';
-import { arcsOf, INNER_RADIUS, keyPlaces, OUTER_RADIUS, placeAt } from './geometry';
+import { arcsOf, INNER_RADIUS, keyCoordinates, OUTER_RADIUS, coordinatesAt } from './geometry';
 import styles from './overview.module.css';
 import { movedFrom, ownerOf, describeFormula, describeScheme, pickHighlight, type Highlight } from './model';
 import { Arcs, type NodeStyles } from './ring';
 
 interface Props {
   picture: RingPicture;
-  looks: NodeStyles;
+  nodeStyles: NodeStyles;
 }
 
 /** Draws the ring with the nodes of interest highlighted. For a scheme without a ring, it shows the formula instead. */
-export function Overview({ picture, looks, router }: Props & { router: string }) {
+export function Overview({ picture, nodeStyles, router }: Props & { router: string }) {
   const highlight = pickHighlight(picture, useUnreachableNodes(router));
   const showsFormula = !picture.points && highlight.tone !== 'bad';
   return (
@@ -24,14 +24,14 @@ export function Overview({ picture, looks, router }: Props & { router: string })
       <div className={styles.ring} style={{ color: `var(--${showsFormula ? 'you' : highlight.tone})` }}>
         <svg viewBox="-234 -234 468 468" aria-hidden="true">
           {picture.points ? (
-            <Arcs picture={picture} looks={highlightedStyles(looks, highlight)} />
+            <Arcs picture={picture} nodeStyles={highlightedStyles(nodeStyles, highlight)} />
           ) : (
             [INNER_RADIUS, OUTER_RADIUS].map((r) => (
               <circle key={r} r={r} fill="none" stroke="var(--you)" strokeWidth="2" strokeDasharray="7 7" />
             ))
           )}
           <OwnerLabels picture={picture} />
-          {!showsFormula && <KeyDots picture={picture} spot={highlight} />}
+          {!showsFormula && <KeyDots picture={picture} highlight={highlight} />}
         </svg>
         {showsFormula ? (
           <p>{describeFormula(picture)}</p>
@@ -56,12 +56,12 @@ export function Overview({ picture, looks, router }: Props & { router: string })
 }
 
 /** Colours the highlighted nodes by the highlight's tone, and all others in shades of grey. */
-function highlightedStyles(looks: NodeStyles, { nodes, tone }: Highlight): NodeStyles {
-  const colourOf = (id: string, place: number): string =>
+function highlightedStyles(nodeStyles: NodeStyles, { nodes, tone }: Highlight): NodeStyles {
+  const colourOf = (id: string, index: number): string =>
     nodes.includes(id)
       ? `var(--${tone})`
-      : `color-mix(in srgb, var(--ink2) ${22 + ((place * 3) % 7) * 7}%, var(--ground))`;
-  return new Map([...looks].map(([id, look], place) => [id, { ...look, colour: colourOf(id, place) }]));
+      : `color-mix(in srgb, var(--ink2) ${22 + ((index * 3) % 7) * 7}%, var(--ground))`;
+  return new Map([...nodeStyles].map(([id, look], index) => [id, { ...look, colour: colourOf(id, index) }]));
 }
 
 /** The smallest hash range with enough space for its owner's name. */
@@ -72,7 +72,7 @@ function OwnerLabels({ picture: { points, pointOwners, ids } }: { picture: RingP
   return arcs
     .filter(({ from, to }) => to - from >= MIN_LABELLED_RANGE)
     .map(({ from, to, owner }) => {
-      const { x, y } = placeAt((from + to) / 2, INNER_RADIUS - 14);
+      const { x, y } = coordinatesAt((from + to) / 2, INNER_RADIUS - 14);
       // Names in the lower half are turned over, so that none is upside down.
       const rotation = (180 * (from + to)) / 2 ** 32 + (y > 0 ? 180 : 0);
       return (
@@ -83,10 +83,10 @@ function OwnerLabels({ picture: { points, pointOwners, ids } }: { picture: RingP
     });
 }
 
-function KeyDots({ picture, spot: highlight }: { picture: RingPicture; spot: Highlight }) {
-  return keyPlaces(picture.positions).map(({ x, y }, key) => {
-    const own = highlight.nodes.includes(ownerOf(picture, key)) ? highlight.tone : 'acc';
-    const fill = `var(--${movedFrom(picture, key) === '' ? own : 'bad'})`;
+function KeyDots({ picture, highlight }: { picture: RingPicture; highlight: Highlight }) {
+  return keyCoordinates(picture.positions).map(({ x, y }, key) => {
+    const ownerTone = highlight.nodes.includes(ownerOf(picture, key)) ? highlight.tone : 'acc';
+    const fill = `var(--${movedFrom(picture, key) === '' ? ownerTone : 'bad'})`;
     return <circle key={key} cx={x} cy={y} r="4.2" style={{ fill }} />;
   });
 }

@@ -2,7 +2,7 @@
 import { memo, useMemo } from 'react';
 import type { RingPicture } from '../../../nodes/placement/view';
 import { counted } from '../../../scenario/wording';
-import { arcPath, arcsOf, INNER_RADIUS, keyPlaces, OUTER_RADIUS, placeAt } from './geometry';
+import { arcPath, arcsOf, INNER_RADIUS, keyCoordinates, OUTER_RADIUS, coordinatesAt } from './geometry';
 import styles from './hash-ring.module.css';
 import type { LookupStep } from './lookup-steps';
 import { hashTitle, movedFrom, ownerOf, type NodeStyle } from './model';
@@ -15,13 +15,13 @@ export type NodeStyles = ReadonlyMap<string, NodeStyle>;
 /** The ring with each node's hash ranges, and the keys around it. */
 export function Ring({
   picture,
-  looks,
+  nodeStyles,
   chosen,
   step,
   onChoose,
 }: {
   picture: RingPicture;
-  looks: NodeStyles;
+  nodeStyles: NodeStyles;
   /** The key whose lookup is shown; −1 for none. */
   chosen: number;
   step: LookupStep | null;
@@ -35,9 +35,9 @@ export function Ring({
         r={(INNER_RADIUS + OUTER_RADIUS) / 2}
         strokeWidth={OUTER_RADIUS - INNER_RADIUS}
       />
-      <Arcs picture={picture} looks={looks} />
+      <Arcs picture={picture} nodeStyles={nodeStyles} />
       <SearchOverlay picture={picture} chosen={chosen} step={step} />
-      <KeyDots key={last?.atUs ?? -1} picture={picture} looks={looks} chosen={chosen} onChoose={onChoose} />
+      <KeyDots key={last?.atUs ?? -1} picture={picture} nodeStyles={nodeStyles} chosen={chosen} onChoose={onChoose} />
       <text className={styles.title} y={-14}>
         {title}
       </text>
@@ -56,12 +56,12 @@ export function Ring({
 }
 
 function describeRing({ title, ids, keys, shares }: RingPicture): string {
-  const parts = ids.map((id, place) => `${id} ${shares.counts[place] ?? 0}`);
+  const parts = ids.map((id, nodeIndex) => `${id} ${shares.counts[nodeIndex] ?? 0}`);
   return `${title}: ${counted(keys, 'key')} on ${counted(ids.length, 'node')}. ${parts.join(', ')}.`;
 }
 
 /** The hash ranges, as one SVG path per node. */
-export const Arcs = memo(function Arcs({ picture, looks }: { picture: RingPicture; looks: NodeStyles }) {
+export const Arcs = memo(function Arcs({ picture, nodeStyles }: { picture: RingPicture; nodeStyles: NodeStyles }) {
   // Each poll returns new arrays. Joined into strings they compare by value, so the paths are rebuilt only on a change.
   const points = picture.points?.join() ?? '';
   const owners = picture.pointOwners?.join() ?? '';
@@ -72,14 +72,14 @@ export const Arcs = memo(function Arcs({ picture, looks }: { picture: RingPictur
       Float64Array.from(points.split(','), Number),
       Int32Array.from(owners.split(','), Number),
     );
-    return names.split(',').map((id, place) => {
-      const inner = looks.get(id)?.second === true ? INNER_RADIUS + 9 : INNER_RADIUS;
-      const own = arcs.filter(({ owner }) => owner === place);
-      return { id, d: own.map((arc) => arcPath(arc, inner, OUTER_RADIUS)).join('') };
+    return names.split(',').map((id, nodeIndex) => {
+      const inner = nodeStyles.get(id)?.second === true ? INNER_RADIUS + 9 : INNER_RADIUS;
+      const ownArcs = arcs.filter(({ owner }) => owner === nodeIndex);
+      return { id, d: ownArcs.map((arc) => arcPath(arc, inner, OUTER_RADIUS)).join('') };
     });
-  }, [points, owners, names, looks]);
+  }, [points, owners, names, nodeStyles]);
   return shapes.map(({ id, d }) => (
-    <path key={id} d={d} style={{ fill: looks.get(id)?.colour }}>
+    <path key={id} d={d} style={{ fill: nodeStyles.get(id)?.colour }}>
       <title>{id}</title>
     </path>
   ));
@@ -114,27 +114,27 @@ function SearchOverlay({
 }
 
 function Spoke({ position, from, to, kind }: { position: number; from: number; to: number; kind: string }) {
-  const [a, b] = [placeAt(position, from), placeAt(position, to)];
+  const [a, b] = [coordinatesAt(position, from), coordinatesAt(position, to)];
   return <line data-kind={kind} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
 }
 
 /** A dot for each key in its owner's colour. It is hollow while the key is cold: not yet read from that owner. */
 function KeyDots({
   picture,
-  looks,
+  nodeStyles,
   chosen,
   onChoose,
 }: {
   picture: RingPicture;
-  looks: NodeStyles;
+  nodeStyles: NodeStyles;
   chosen: number;
   onChoose: (key: number) => void;
 }) {
   const text = picture.positions.join();
-  const places = useMemo(() => keyPlaces(Float64Array.from(text.split(','), Number)), [text]);
+  const coordinates = useMemo(() => keyCoordinates(Float64Array.from(text.split(','), Number)), [text]);
   return (
     <g className={styles.keys}>
-      {places.map(({ x, y }, key) => {
+      {coordinates.map(({ x, y }, key) => {
         const owner = ownerOf(picture, key);
         return (
           <Dot
@@ -142,8 +142,8 @@ function KeyDots({
             name={key}
             x={x}
             y={y}
-            colour={looks.get(owner)?.colour ?? 'var(--ink3)'}
-            square={looks.get(owner)?.second === true}
+            colour={nodeStyles.get(owner)?.colour ?? 'var(--ink3)'}
+            square={nodeStyles.get(owner)?.second === true}
             cold={picture.cold[key] === 1}
             owner={owner}
             from={movedFrom(picture, key)}

@@ -6,11 +6,11 @@ import styles from './hash-ring.module.css';
 import type { NodeStyles } from './ring';
 
 /** The number of keys of each node, compared with the mean. */
-export function Shares({ picture, looks }: { picture: RingPicture; looks: NodeStyles }) {
+export function Shares({ picture, nodeStyles }: { picture: RingPicture; nodeStyles: NodeStyles }) {
   const { members, ids, keys, shares } = picture;
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : ''));
   const mean = keys / Math.max(1, ids.length);
-  const most = Math.max(1, ...shares.counts);
+  const maxCount = Math.max(1, ...shares.counts);
   return (
     <table className={styles.shares}>
       <caption>Keys of each node</caption>
@@ -26,11 +26,11 @@ export function Shares({ picture, looks }: { picture: RingPicture; looks: NodeSt
       </thead>
       <tbody>
         {members.map((id) => {
-          const place = ids.indexOf(id);
-          const count = place < 0 ? 0 : (shares.counts[place] ?? 0);
-          const look = looks.get(id);
+          const nodeIndex = ids.indexOf(id);
+          const count = nodeIndex < 0 ? 0 : (shares.counts[nodeIndex] ?? 0);
+          const nodeStyle = nodeStyles.get(id);
           return (
-            <tr key={id} data-ejected={place < 0 || undefined} data-selected={id === selected || undefined}>
+            <tr key={id} data-ejected={nodeIndex < 0 || undefined} data-selected={id === selected || undefined}>
               <th scope="row">
                 <button
                   type="button"
@@ -40,23 +40,23 @@ export function Shares({ picture, looks }: { picture: RingPicture; looks: NodeSt
                 >
                   <span
                     className={styles.swatch}
-                    data-second={look?.second === true || undefined}
-                    style={{ background: look?.colour }}
+                    data-second={nodeStyle?.second === true || undefined}
+                    style={{ background: nodeStyle?.colour }}
                   />
                   {id}
                 </button>
               </th>
-              <td>{place < 0 ? 'ejected' : formatNumber(count)}</td>
-              <td>{place < 0 ? '' : (count / mean).toFixed(2)}</td>
+              <td>{nodeIndex < 0 ? 'ejected' : formatNumber(count)}</td>
+              <td>{nodeIndex < 0 ? '' : (count / mean).toFixed(2)}</td>
               <td className={styles.bars} aria-hidden="true">
                 <span
-                  style={{ width: `${((100 * count) / most).toFixed(1)}%`, background: look?.colour }}
+                  style={{ width: `${((100 * count) / maxCount).toFixed(1)}%`, background: nodeStyle?.colour }}
                   className={styles.bar}
                 />
-                {place >= 0 && (
+                {nodeIndex >= 0 && (
                   <span
                     className={styles.mean}
-                    style={{ left: `${Math.min(100, (100 * mean) / most).toFixed(1)}%` }}
+                    style={{ left: `${Math.min(100, (100 * mean) / maxCount).toFixed(1)}%` }}
                   />
                 )}
               </td>

@@ -3,7 +3,7 @@ import type { HashRing, RingPicture } from '../../../nodes/placement/view';
 import { formatNumber } from '../../../ui/format';
 import { disc, line, ORIGIN, outline, text, type Ink, type Mark } from '../../diagram/widgets/marks';
 import { wrapText } from '../../diagram/widgets/text';
-import { arcLegs } from '../../diagram/still/marks-pen';
+import { arcSegments } from '../../diagram/still/marks-pen';
 import {
   legendMarks,
   sentenceMarks,
@@ -12,8 +12,8 @@ import {
   type ViewStill,
 } from '../../diagram/still/part';
 import { activeClips } from '../../state/run/active-faults';
-import { unreachableNodes } from '../cluster/reach';
-import { angleOf, arcsOf, INNER_RADIUS, keyPlaces, OUTER_RADIUS, placeAt, type Place } from './geometry';
+import { unreachableNodes } from '../cluster/reachability';
+import { angleOf, arcsOf, INNER_RADIUS, keyCoordinates, OUTER_RADIUS, coordinatesAt, type Point } from './geometry';
 import { movedFrom, ownerOf, describeFormula, describeScheme, pickHighlight, type Highlight } from './model';
 
 /** The radius of the whole drawing in the units of its geometry. */
@@ -22,7 +22,7 @@ const DRAWING_RADIUS = 234;
 const MAX_NUMBERED_POINTS = 12;
 const DISC_RADIUS = 9;
 const BOLD = { size: 15, isBold: true };
-const RULE = 'A key belongs to the next point clockwise';
+const OWNERSHIP_RULE = 'A key belongs to the next point clockwise';
 
 function arcMarks({ points, pointOwners, ids }: RingPicture, highlight: Highlight, scale: number): Mark[] {
   if (!points || !pointOwners)
@@ -32,8 +32,8 @@ function arcMarks({ points, pointOwners, ids }: RingPicture, highlight: Highligh
   return arcsOf(points, pointOwners).map(({ owner, from, to }) => {
     const [start, end] = [angleOf(from) - Math.PI / 2, angleOf(to) - Math.PI / 2];
     const legs = [
-      ...arcLegs(0, 0, OUTER_RADIUS * scale, start, end),
-      ...arcLegs(0, 0, INNER_RADIUS * scale, end, start),
+      ...arcSegments(0, 0, OUTER_RADIUS * scale, start, end),
+      ...arcSegments(0, 0, INNER_RADIUS * scale, end, start),
     ];
     const isHighlighted = highlight.nodes.includes(ids[owner] ?? '');
     return outline(
@@ -50,7 +50,7 @@ function dotMarks(picture: RingPicture, highlight: Highlight, scale: number): Ma
       : highlight.nodes.includes(ownerOf(picture, key))
         ? highlight.tone
         : 'acc';
-  const keys = keyPlaces(picture.positions).map((place, key) => ({ ...place, ink: inkOf(key) }));
+  const keys = keyCoordinates(picture.positions).map((place, key) => ({ ...place, ink: inkOf(key) }));
   return [...new Set(keys.map(({ ink }) => ink))].map((fill) => ({
     is: 'dots',
     places: keys.flatMap(({ x, y, ink }) => (ink === fill ? [x * scale, y * scale] : [])),
@@ -61,30 +61,30 @@ function dotMarks(picture: RingPicture, highlight: Highlight, scale: number): Ma
 
 const numberOf = (id = ''): string => id.replace(/^\D+(?=\d)/, '');
 
-function numberedDisc(at: Place, id?: string): Mark[] {
-  const type = { size: 12, ink: 'ground', isBold: true, align: 'middle' } as const;
-  return [disc(at, DISC_RADIUS, { fill: 'ink' }), text(numberOf(id), at, type)];
+function numberedDisc(at: Point, id?: string): Mark[] {
+  const textStyle = { size: 12, ink: 'ground', isBold: true, align: 'middle' } as const;
+  return [disc(at, DISC_RADIUS, { fill: 'ink' }), text(numberOf(id), at, textStyle)];
 }
 
 /** A tick across the ring for each point. A disc that would cover another moves further inside. */
 function pointMarks({ points, pointOwners, ids }: RingPicture, scale: number): Mark[] {
-  const taken: Place[] = [];
-  const isFree = ({ x, y }: Place): boolean =>
-    taken.every((one) => Math.hypot(one.x - x, one.y - y) > 2 * DISC_RADIUS);
+  const placedDiscs: Point[] = [];
+  const isFree = ({ x, y }: Point): boolean =>
+    placedDiscs.every((one) => Math.hypot(one.x - x, one.y - y) > 2 * DISC_RADIUS);
   return [...(points ?? [])].flatMap((position, i, all) => {
     const [inner, outer] = [
-      placeAt(position, INNER_RADIUS * scale - 4),
-      placeAt(position, OUTER_RADIUS * scale),
+      coordinatesAt(position, INNER_RADIUS * scale - 4),
+      coordinatesAt(position, OUTER_RADIUS * scale),
     ];
     const stroke = polyline([inner.x, inner.y, outer.x, outer.y], {
       stroke: 'ink',
       thick: all.length > MAX_NUMBERED_POINTS ? 1 : 2,
     });
     const at = [1, 3]
-      .map((step) => placeAt(position, INNER_RADIUS * scale - step * DISC_RADIUS - 2))
+      .map((step) => coordinatesAt(position, INNER_RADIUS * scale - step * DISC_RADIUS - 2))
       .find(isFree);
     if (all.length > MAX_NUMBERED_POINTS || !at) return [stroke];
-    taken.push(at);
+    placedDiscs.push(at);
     return [stroke, ...numberedDisc(at, ids[pointOwners?.[i] ?? -1])];
   });
 }
@@ -95,7 +95,7 @@ function directionMarks(scale: number): Mark[] {
   const [x, y] = [radius * Math.sin(half), -radius * Math.cos(half)];
   const paint = { stroke: 'ink2', thick: 2 } as const;
   return [
-    line(arcLegs(0, 0, radius, -Math.PI / 2 - half, half - Math.PI / 2), paint),
+    line(arcSegments(0, 0, radius, -Math.PI / 2 - half, half - Math.PI / 2), paint),
     polyline([x - 5, y - 7, x, y, x - 9, y + 1], paint),
   ];
 }
@@ -112,30 +112,30 @@ function legendItems({ points, pointOwners, ids }: RingPicture): LegendEntry[] {
   return [point, { sign: [disc(ORIGIN, 3.5, { fill: 'acc' })], says: 'a key' }];
 }
 
-export const hashRingStill: ViewStill = (sight, width) => {
-  const [router] = sight.pictures<HashRing>('hash-ring', null);
+export const hashRingStill: ViewStill = (snapshot, width) => {
+  const [router] = snapshot.pictures<HashRing>('hash-ring', null);
   if (!router?.picture) return null;
   const { picture } = router;
-  const faults = activeClips(sight).map(({ input }) => input);
-  const highlight = pickHighlight(picture, unreachableNodes(sight.summaries, faults, router.id));
+  const faults = activeClips(snapshot).map(({ input }) => input);
+  const highlight = pickHighlight(picture, unreachableNodes(snapshot.summaries, faults, router.id));
   const [scale, showsFormula] = [width / 2 / DRAWING_RADIUS, !picture.points && highlight.tone !== 'bad'];
   // With few points, their discs are inside the ring and leave less width for the text.
   const maxWidth = (picture.points?.length ?? 0) > MAX_NUMBERED_POINTS ? width : 110;
   const lines = showsFormula
     ? describeFormula(picture).split('\n')
     : [formatNumber(highlight.count), ...highlight.lines.flatMap((one) => wrapText(one, maxWidth, BOLD))];
-  const words = lines.map((one, i) => {
+  const centreTextMarks = lines.map((one, i) => {
     const [y, isNumber] = [20 * (i - (lines.length - 1) / 2), !showsFormula && i === 0];
-    const type = {
+    const textStyle = {
       size: isNumber ? 32 : 15,
       ink: showsFormula ? 'you' : highlight.tone,
       isBold: true,
       align: 'middle',
     } as const;
-    return text(one, { x: 0, y: showsFormula ? y : y + (isNumber ? -6 : 4) }, type);
+    return text(one, { x: 0, y: showsFormula ? y : y + (isNumber ? -6 : 4) }, textStyle);
   });
-  const scheme = picture.points ? RULE : describeScheme(picture);
-  const [key] = legendMarks(
+  const scheme = picture.points ? OWNERSHIP_RULE : describeScheme(picture);
+  const [legend] = legendMarks(
     picture.points ? legendItems(picture) : [],
     { x: 6 - width / 2, y: DRAWING_RADIUS * scale },
     width - 6,
@@ -159,9 +159,9 @@ export const hashRingStill: ViewStill = (sight, width) => {
             ...dotMarks(picture, highlight, scale),
             ...pointMarks(picture, scale),
             ...directionMarks(scale),
-            ...key,
+            ...legend,
           ]),
-      ...words,
+      ...centreTextMarks,
     ],
     says: [scheme, lines.join(' ')],
   };

@@ -6,7 +6,7 @@ import type { NodeLogConflict } from '../cluster/use-log-conflicts';
 import { entriesDiffer, entryOf, type NodeLog } from './logs';
 
 /** A leader's or candidate's progress towards a quorum: the servers that stored its entry, or that voted for it. */
-export type Tally = VoteCount & { epoch: number };
+export type QuorumCount = VoteCount & { epoch: number };
 
 /**
  * For each of two leaders with conflicting commits, the servers that hold its entry at the conflicting index. The older
@@ -16,18 +16,18 @@ export function conflictSides(
   logs: readonly NodeLog[],
   conflicts: readonly NodeLogConflict[],
   needs: number | null,
-): Tally[] {
-  const sides = conflicts.flatMap(({ id, at, told }): Tally[] => {
+): QuorumCount[] {
+  const sides = conflicts.flatMap(({ id, at, told }): QuorumCount[] => {
     const entry = entryOf(
       logs.find((log) => log.id === id),
       at,
     );
     if (!told || !entry) return [];
-    const others = logs.filter((log) => {
+    const otherHolders = logs.filter((log) => {
       const own = entryOf(log, at);
       return log.id !== id && own !== undefined && !entriesDiffer(own, entry);
     });
-    const seats = [id, ...others.map((log) => log.id)].map((one) => ({ id: one, state: 'counted' }) as const);
+    const seats = [id, ...otherHolders.map((log) => log.id)].map((one) => ({ id: one, state: 'counted' }) as const);
     const says = [`committed ${entry.short}`, ''] as const;
     return [{ candidate: id, says, seats, voters: logs.length, needs, epoch: entry.epoch }];
   });
@@ -35,7 +35,7 @@ export function conflictSides(
 }
 
 /** Sorts the logs so that each side of the conflict is together, with its leader first. */
-export function sortBySide(logs: readonly NodeLog[], sides: readonly Tally[]): NodeLog[] {
+export function sortBySide(logs: readonly NodeLog[], sides: readonly QuorumCount[]): NodeLog[] {
   const ids = sides.flatMap(({ seats }) => seats.map(({ id }) => id));
   const rank = ({ id }: NodeLog): number => (ids.includes(id) ? ids.indexOf(id) : ids.length);
   return logs.toSorted((a, b) => rank(a) - rank(b));

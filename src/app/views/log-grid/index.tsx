@@ -18,15 +18,15 @@ import { useViewData } from '../cluster/use-view-data';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { Empty } from '../frame';
 import { sortBySide, conflictSides, alignWithLeader } from './conflicts';
-import { RowHeader } from './head';
+import { RowHeader } from './row-header';
 import { LogLegend } from './legend';
 import styles from './log-grid.module.css';
 import { leaderOf, toLogView, type NodeLog } from './logs';
 import { measureGrid } from './measure';
-import { RowStatus } from './tail';
+import { RowStatus } from './row-status';
 import { useLogs, type LogsView } from './use-logs';
 import { logVerdict, type LogVerdict } from './verdict';
-import { VoteTallies } from './votes';
+import { VoteCounts } from './votes';
 
 /**
  * From this width on, the leader's match and next indices are always shown; below it, only while a server is selected.
@@ -39,19 +39,19 @@ export function View() {
   const container = useRef<HTMLDivElement>(null);
   const size = useSize(container);
   const [scrolledTo, setScrolledTo] = useState<number | null>(null);
-  const shown = useLogs(scrolledTo);
-  const election = useElection(shown?.logs ?? NONE);
-  const style: CSSProperties & Record<'--rows', number> = { '--rows': shown?.logs.length ?? 0 };
+  const logsView = useLogs(scrolledTo);
+  const election = useElection(logsView?.logs ?? NONE);
+  const style: CSSProperties & Record<'--rows', number> = { '--rows': logsView?.logs.length ?? 0 };
   return (
     <div ref={container} className={styles.view} style={style}>
-      {shown?.logs.length === 0 && (
+      {logsView?.logs.length === 0 && (
         <Empty label="Logs">
           <p>No node of this lab keeps a replicated log.</p>
           <p>The servers of a Raft cluster do.</p>
         </Empty>
       )}
-      {shown && size && shown.logs.length > 0 && (
-        <LogCard {...shown} election={election} size={size} onScroll={setScrolledTo} />
+      {logsView && size && logsView.logs.length > 0 && (
+        <LogCard {...logsView} election={election} size={size} onScroll={setScrolledTo} />
       )}
     </div>
   );
@@ -60,9 +60,9 @@ export function View() {
 /** The latest election in the group of the first log's server; null for a protocol without elections. */
 function useElection(logs: readonly NodeLog[]): ElectionPicture | null {
   const nodes = useLab(({ opened }) => opened?.nodes) ?? NONE;
-  const own = nodes.filter(({ id }) => logs.some((log) => log.id === id));
-  const [group] = own.map(groupOf);
-  const ids = own.filter((node) => groupOf(node) === group).map(({ id }) => id);
+  const logNodes = nodes.filter(({ id }) => logs.some((log) => log.id === id));
+  const [group] = logNodes.map(groupOf);
+  const ids = logNodes.filter((node) => groupOf(node) === group).map(({ id }) => id);
   return useViewData<Election>('election', ids, ids.slice(0, 1))?.at(0)?.picture ?? null;
 }
 
@@ -109,14 +109,14 @@ interface CardProps extends LogsView {
 function LogCard({
   logs,
   window,
-  referenced: named,
-  clashes: conflicts,
+  referenced: referencedEntry,
+  conflicts,
   election,
   size,
   onScroll,
 }: CardProps) {
   const epochLabel = useClusterLabels(logs.at(0)?.id).epoch;
-  const next = useLab(({ step }) => step?.next?.node);
+  const nextNode = useLab(({ step }) => step?.next?.node);
   const narratedNode = useLab(({ step }) => step?.nodes?.at(0));
   const selected = useLab(({ selection }) => (selection?.kind === 'node' ? selection.id : null));
   const wheelRemainderPx = useRef(0);
@@ -132,28 +132,28 @@ function LogCard({
   const followerProgress = (showsPins ? leaderOf(logs)?.followers : null) ?? NONE;
   const outline = epochColour(Math.max(election?.epoch ?? 0, ...logs.map(({ epoch }) => epoch)));
   // Votes and their reasons are shown during an election, while stepping, and while a node is selected.
-  const hasVotes = next !== undefined || selected !== null || leaderOf(logs)?.epoch !== election?.epoch;
-  const sides =
-    next === undefined ? conflictSides(logs, conflicts, election?.counts.at(0)?.needs ?? null) : [];
-  const rows = sortBySide(logs, sides).map((log): LogRow => {
+  const hasVotes = nextNode !== undefined || selected !== null || leaderOf(logs)?.epoch !== election?.epoch;
+  const conflictCounts =
+    nextNode === undefined ? conflictSides(logs, conflicts, election?.counts.at(0)?.needs ?? null) : [];
+  const rows = sortBySide(logs, conflictCounts).map((log): LogRow => {
     const { id } = log;
-    const shown = toLogView(log, indices, logs, epochLabel);
+    const logView = toLogView(log, indices, logs, epochLabel);
     const skipped = conflicts.find((one) => one.id === id)?.skipped;
     const leader = logs.find((one) => one.id === skipped?.leader);
-    const entries = alignWithLeader(shown.entries, log, leader);
-    const holes = leader ? entries.filter(({ state }) => state === 'gap').length : 0;
+    const entries = alignWithLeader(logView.entries, log, leader);
+    const gapCount = leader ? entries.filter(({ state }) => state === 'gap').length : 0;
     const progress = followerProgress.find((follower) => follower.id === id);
     return {
       name: id,
-      log: { ...shown, entries },
-      last: log.lastIndex + holes,
-      head: <RowHeader id={id} says={shown.headline} />,
+      log: { ...logView, entries },
+      last: log.lastIndex + gapCount,
+      head: <RowHeader id={id} says={logView.headline} />,
       tail: <RowStatus log={log} election={election} sizes={sizes} hasVotes={hasVotes} hasGaps={!!skipped} />,
-      outline: id === next ? outline : undefined,
+      outline: id === nextNode ? outline : undefined,
       isNarrated: id === narratedNode,
       isDown: !log.isUp,
-      beginsSide: id === sides.at(1)?.candidate,
-      mark: named?.id === id ? named : undefined,
+      beginsSide: id === conflictCounts.at(1)?.candidate,
+      mark: referencedEntry?.id === id ? referencedEntry : undefined,
       pins: progress && [progress.match, progress.next].map((at, i) => ({ at, isHollow: i > 0 })),
     };
   });
@@ -195,7 +195,7 @@ function LogCard({
       onWheel={onWheel}
     >
       <Header
-        verdict={next === undefined ? logVerdict(logs, election, indices, conflicts.at(0)) : null}
+        verdict={nextNode === undefined ? logVerdict(logs, election, indices, conflicts.at(0)) : null}
         title={election ? (hasVotes ? election.title : '') : 'Committed'}
       >
         {window.last === 0 ? (
@@ -203,7 +203,7 @@ function LogCard({
         ) : (
           <LogLegend
             entries={rows.flatMap(({ log }) => log.entries)}
-            word={epochLabel}
+            epochLabel={epochLabel}
             hasPins={followerProgress.length > 0}
             isLarge={sizes.isLarge}
           />
@@ -215,13 +215,13 @@ function LogCard({
         rows={rows}
         columns={columns}
         sizes={sizes}
-        lit={sides.length > 0 ? conflicts.at(0)?.at : undefined}
+        highlighted={conflictCounts.length > 0 ? conflicts.at(0)?.at : undefined}
         onUnfold={({ from, to }) => {
           scrollTo(from > window.end ? Infinity : to);
         }}
       />
       {election && (
-        <VoteTallies election={election} sizes={sizes} width={size.width} sides={sides} hasVotes={hasVotes} />
+        <VoteCounts election={election} sizes={sizes} width={size.width} sides={conflictCounts} hasVotes={hasVotes} />
       )}
     </section>
   );

@@ -8,7 +8,7 @@ import { STATE_LABELS } from './logs';
 interface LogLegendProps {
   entries: readonly EntryView[];
   /** The name of a term in the protocol. */
-  word: string;
+  epochLabel: string;
   hasPins: boolean;
   /** Large cells label a no-op themselves, so the legend leaves it out. */
   isLarge: boolean;
@@ -18,7 +18,7 @@ interface LogLegendProps {
 const TERMS_IN_FULL = 2;
 
 /** Explains the colours, outlines and markers that are currently visible. */
-export function LogLegend({ entries, word, hasPins, isLarge }: LogLegendProps) {
+export function LogLegend({ entries, epochLabel, hasPins, isLarge }: LogLegendProps) {
   // While the run plays, uncommitted entries come and go so fast that their legend item would flicker. So it stays.
   const isRunning = useLab(({ life }) => life === 'running');
   const terms = [...new Set(entries.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
@@ -33,7 +33,7 @@ export function LogLegend({ entries, word, hasPins, isLarge }: LogLegendProps) {
           {terms.map((term, i) => (
             <span key={term}>
               <Swatch state="settled" term={term} />
-              {(i === 0 || terms.length <= TERMS_IN_FULL) && word} {term}
+              {(i === 0 || terms.length <= TERMS_IN_FULL) && epochLabel} {term}
             </span>
           ))}
         </li>
@@ -45,7 +45,7 @@ export function LogLegend({ entries, word, hasPins, isLarge }: LogLegendProps) {
       )}
       {zxid && (
         <li>
-          <b>{zxid[0]}</b> is change {zxid[2]} of {word} {zxid[1]}
+          <b>{zxid[0]}</b> is change {zxid[2]} of {epochLabel} {zxid[1]}
         </li>
       )}
       {states.map((state) => (
@@ -56,7 +56,7 @@ export function LogLegend({ entries, word, hasPins, isLarge }: LogLegendProps) {
       ))}
       {!isLarge && entries.some(({ text }) => text === 'no-op') && (
         <li>
-          <b>no-op</b> begins a {word}
+          <b>no-op</b> begins a {epochLabel}
         </li>
       )}
       {entries.some(({ term }) => term === undefined) && (

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageLabel } from '../../../protocol/messages';
-import { voteLines, expandVoteLine, splitTallies } from './vote-lines';
+import { voteLines, expandVoteLine, splitVoteCounts } from './vote-lines';
 import { leaderOf, findReferencedEntry, describeLog, toLogView, type NodeLog } from './logs';
 import { measureGrid } from './measure';
 import { logVerdict } from './verdict';
@@ -151,7 +151,7 @@ it('the candidate of the next step has its seats, however many stand and however
       .map((candidate) => ({ candidate, says: ['', ''] as const, seats: [], voters: 5, needs: 3 }));
     for (const { candidate } of counts)
       for (const isTight of [true, false]) {
-        const { shown, rest } = splitTallies(
+        const { shown, rest } = splitVoteCounts(
           { counts, note: { says: '', isAlarm: false } },
           candidate,
           isTight,

@@ -9,11 +9,11 @@ export type NodeLog = LogPicture & { id: string; isUp: boolean };
 type LogSnapshots = readonly NodeSnapshot<ReplicatedLog>[];
 
 /** The logs that the nodes report, merged with the entries from further requested ranges (`parts`). */
-export function logsOf(snapshots: LogSnapshots, parts: readonly (LogSnapshots | null)[] = []): NodeLog[] {
+export function logsOf(snapshots: LogSnapshots, extraRanges: readonly (LogSnapshots | null)[] = []): NodeLog[] {
   return snapshots.flatMap(({ id, up, picture }) => {
     if (picture === null) return [];
-    const more = parts.flatMap((part) => part?.find((one) => one.id === id)?.picture?.entries ?? []);
-    const entries = new Map([...more, ...picture.entries].map((entry) => [entry.index, entry]));
+    const extraEntries = extraRanges.flatMap((part) => part?.find((one) => one.id === id)?.picture?.entries ?? []);
+    const entries = new Map([...extraEntries, ...picture.entries].map((entry) => [entry.index, entry]));
     const own = [...entries.values()].filter(({ index }) => index <= picture.lastIndex);
     return [{ ...picture, id, isUp: up, entries: own }];
   });
@@ -57,21 +57,21 @@ export function findConflictingLog(
 /** Classifies an entry. `STATE_LABELS` gives the meaning of each state. */
 function stateOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): EntryView['state'] {
   const { index, epoch } = entry;
-  const rival = findConflictingLog(log, entry, logs);
+  const conflictingLog = findConflictingLog(log, entry, logs);
   const leaderEntry = entryOf(leaderOf(logs), index);
   // Within one term the leader's order is the right one.
-  if (leaderEntry?.epoch === epoch && entryOf(rival, index)?.epoch === epoch)
+  if (leaderEntry?.epoch === epoch && entryOf(conflictingLog, index)?.epoch === epoch)
     return entriesDiffer(entry, leaderEntry) ? 'gap' : 'settled';
-  if (rival) return 'rival';
+  if (conflictingLog) return 'rival';
   const source = logs.find(({ id }) => id === log.takesFrom);
-  const standard = source ? entryOf(source, index) : authoritativeEntry(logs, index);
-  if ((source && index > source.lastIndex) || entriesDiffer(entry, standard)) return 'gap';
+  const expectedEntry = source ? entryOf(source, index) : authoritativeEntry(logs, index);
+  if ((source && index > source.lastIndex) || entriesDiffer(entry, expectedEntry)) return 'gap';
   if (index <= log.commitIndex) return 'settled';
   // A crashed server has lost its commit index, which is volatile. The others may still know the entry is committed.
   const hasForgotten = !log.isUp && log.commitIndex === log.snapshotIndex;
-  const knows = (other: NodeLog): boolean =>
+  const knowsCommitted = (other: NodeLog): boolean =>
     index <= other.commitIndex && entryOf(other, index)?.epoch === epoch;
-  return hasForgotten && logs.some(knows) ? 'settled' : 'tentative';
+  return hasForgotten && logs.some(knowsCommitted) ? 'settled' : 'tentative';
 }
 
 export const STATE_LABELS: Readonly<Record<EntryView['state'], string>> = {
@@ -116,12 +116,12 @@ export function describeLog(
   { id, lastIndex, commitIndex, snapshotIndex }: NodeLog,
   leader: NodeLog | null,
 ): string {
-  const known = leader?.followers.find((follower) => follower.id === id);
+  const progress = leader?.followers.find((follower) => follower.id === id);
   const parts = [
     lastIndex === 0 ? 'empty' : counted(lastIndex, 'entry', 'entries'),
     `${commitIndex} known to be committed`,
     snapshotIndex > 0 ? `${snapshotIndex} in a snapshot` : '',
-    leader && known ? `${leader.id} has match ${known.match} and next ${known.next} for it` : '',
+    leader && progress ? `${leader.id} has match ${progress.match} and next ${progress.next} for it` : '',
   ];
   return `Log of ${id}: ${parts.filter((part) => part !== '').join(', ')}`;
 }
@@ -141,15 +141,15 @@ export function findReferencedEntry(
   { from, to, fields }: MessageLabel,
   logs: readonly NodeLog[],
 ): ReferencedEntry | null {
-  const ends = [from, to].flatMap((id) => logs.find((log) => log.id === id) ?? []);
+  const endpointLogs = [from, to].flatMap((id) => logs.find((log) => log.id === id) ?? []);
   const lineOf = ([name, value]: MessageLabel['fields'][number]): string => `${name} ${value}`;
   const index = fields.find(([name]) => name.endsWith('Index'));
-  if (index && ends.at(0)?.id === from) {
+  if (index && endpointLogs.at(0)?.id === from) {
     const lines = fields.filter(([name]) => name === index[0] || name === index[0].replace('Index', 'Term'));
     return Number(index[1]) > 0 ? { id: from, at: Number(index[1]), lines: lines.map(lineOf) } : null;
   }
   for (const field of fields.filter(([name]) => ZXID_FIELDS.includes(name))) {
-    for (const { id, entries } of ends) {
+    for (const { id, entries } of endpointLogs) {
       const entry = entries.find(({ short }) => short === field[1]);
       if (entry) return { id, at: entry.index, lines: [lineOf(field)] };
     }

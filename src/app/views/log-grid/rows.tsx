@@ -38,7 +38,7 @@ interface LogsProps {
   columns: readonly Column[];
   sizes: LogSizes & { isLarge: boolean };
   /** The column to highlight while the pointer is over none. */
-  lit?: number;
+  highlighted?: number;
   onUnfold: (fold: Column) => void;
 }
 
@@ -47,16 +47,16 @@ const SIZES = ['pitch', 'cellW', 'cellH', 'gap', 'headW', 'tailW'] as const;
 const MARK_COLUMNS = 2;
 
 /** Logs stacked with aligned indices. Hovering over an entry highlights its column. */
-export function Logs({ label, epochLabel, rows, columns, sizes, lit, onUnfold }: LogsProps) {
+export function Logs({ label, epochLabel, rows, columns, sizes, highlighted, onUnfold }: LogsProps) {
   const [hovered, setHovered] = useState<number | null>(null);
-  const pointed = hovered ?? lit;
+  const highlightedIndex = hovered ?? highlighted;
   const style = Object.fromEntries(SIZES.map((name) => [`--${name}`, `${sizes[name]}px`]));
-  const marked = rows.find(({ mark }) => mark)?.mark?.at;
+  const markedIndex = rows.find(({ mark }) => mark)?.mark?.at;
   return (
     <div className={styles.logs} style={style}>
       <div className={styles.indices} aria-hidden="true">
         {columns.map((column) => (
-          <span key={column.from} data-lit={[pointed, marked].includes(column.from) || undefined}>
+          <span key={column.from} data-lit={[highlightedIndex, markedIndex].includes(column.from) || undefined}>
             {!isFold(column) && column.from}
           </span>
         ))}
@@ -84,7 +84,7 @@ export function Logs({ label, epochLabel, rows, columns, sizes, lit, onUnfold }:
               <span
                 key={column.from}
                 className={styles.cell}
-                data-lit={(!isFold(column) && column.from === pointed) || undefined}
+                data-lit={(!isFold(column) && column.from === highlightedIndex) || undefined}
                 onPointerEnter={() => {
                   setHovered(column.from);
                 }}
@@ -196,21 +196,21 @@ function RowAnnotations({ row, columns, sizes }: { row: LogRow } & Pick<LogsProp
   const { mark, pins = [], last } = row;
   const columnIndexOf = (at: number): number =>
     columns.findIndex((column) => column.from === at && !isFold(column));
-  const place = mark ? columnIndexOf(mark.at) : -1;
-  const right = (place + 1) * (cellW + gap);
-  const isBeside = mark?.at === last && place + MARK_COLUMNS < slots && cellH >= 26;
+  const markColumn = mark ? columnIndexOf(mark.at) : -1;
+  const right = (markColumn + 1) * (cellW + gap);
+  const hasSpaceForText = mark?.at === last && markColumn + MARK_COLUMNS < slots && cellH >= 26;
   return (
     <>
-      {mark && place >= 0 && isBeside && (
+      {mark && markColumn >= 0 && hasSpaceForText && (
         <span className={styles.markText} style={{ left: right + 6 }}>
           {mark.lines.join('\n')}
         </span>
       )}
       {pins.map(({ at, isHollow }) => {
-        const own = columnIndexOf(at);
-        const isBehind = at === (columns.at(-1)?.to ?? 0) + 1;
-        const left = isBehind ? columns.length * (cellW + gap) : own * (cellW + gap) + cellW / 2 - 5;
-        return (isBehind || own >= 0) && <Pin key={String(isHollow)} isHollow={isHollow} left={left} />;
+        const pinColumn = columnIndexOf(at);
+        const isPastEnd = at === (columns.at(-1)?.to ?? 0) + 1;
+        const left = isPastEnd ? columns.length * (cellW + gap) : pinColumn * (cellW + gap) + cellW / 2 - 5;
+        return (isPastEnd || pinColumn >= 0) && <Pin key={String(isHollow)} isHollow={isHollow} left={left} />;
       })}
     </>
   );

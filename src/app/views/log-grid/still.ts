@@ -6,7 +6,7 @@ import { cellOf } from '../../diagram/widgets/log/cell';
 import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/widgets/log/columns';
 import { box, text, type Ink, type Mark } from '../../diagram/widgets/marks';
 import { inflateBox } from '../../diagram/layout/boxes';
-import { bodyMarks, PARTITION_LABEL, WALL } from '../../diagram/still/condition';
+import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../diagram/still/condition';
 import {
   flattenMarks,
   legendMarks,
@@ -34,39 +34,39 @@ const CONTEXT_ENTRIES = 8;
 const LEGEND_LABELS = { ...STATE_LABELS, rival: 'in conflict: another entry is committed here too' };
 
 /** Fetches the logs from a little before the index of interest: a conflict, or else the end of the shortest log. */
-function gatherLogs(sight: RunSnapshot) {
+function gatherLogs(snapshot: RunSnapshot) {
   const fetchLogs = (from: number | null, count: number) =>
-    logsOf(sight.pictures<ReplicatedLog>('replicated-log', { from, count }));
-  const clashes = sight
+    logsOf(snapshot.pictures<ReplicatedLog>('replicated-log', { from, count }));
+  const conflicts = snapshot
     .pictures<Clash>('clash', null)
     .flatMap(({ id, picture }) => (picture ? { ...picture, id } : []));
   const ends = fetchLogs(null, 1).map(({ lastIndex }) => lastIndex);
-  const [clash] = clashes;
-  const [kept, last] = [clash?.at ?? Math.min(...ends), Math.max(0, ...ends)];
-  const [first, end] = [Math.max(1, kept - CONTEXT_ENTRIES), clash ? kept + CONTEXT_ENTRIES : last];
+  const [conflict] = conflicts;
+  const [focusIndex, last] = [conflict?.at ?? Math.min(...ends), Math.max(0, ...ends)];
+  const [first, end] = [Math.max(1, focusIndex - CONTEXT_ENTRIES), conflict ? focusIndex + CONTEXT_ENTRIES : last];
   const indices = Array.from({ length: Math.max(0, end - first + 1) }, (_, i) => first + i);
-  const [logs, word] = [fetchLogs(first, indices.length + CONTEXT_ENTRIES), epochLabelOf(sight)];
+  const [logs, epochLabel] = [fetchLogs(first, indices.length + CONTEXT_ENTRIES), epochLabelOf(snapshot)];
   const rows = logs.map((log) => {
-    const leader = logs.find(({ id }) => id === clashes.find((one) => one.id === log.id)?.skipped?.leader);
-    const entries = alignWithLeader(toLogView(log, indices, logs, word).entries, log, leader);
+    const leader = logs.find(({ id }) => id === conflicts.find((one) => one.id === log.id)?.skipped?.leader);
+    const entries = alignWithLeader(toLogView(log, indices, logs, epochLabel).entries, log, leader);
     return { log, entries };
   });
-  return { logs, rows, clashes, kept, last, indices, word };
+  return { logs, rows, conflicts, focusIndex, last, indices, epochLabel };
 }
 
 type GatheredLogs = ReturnType<typeof gatherLogs>;
 
 /** The columns to draw: from where the logs diverge, or else the ends of the shortest and the longest log. */
-function columnsOf({ rows, clashes, kept, last }: GatheredLogs, count: number): Column[] {
+function columnsOf({ rows, conflicts, focusIndex, last }: GatheredLogs, count: number): Column[] {
   // No collapsed first column is needed: the indices show that the logs begin earlier.
-  if (clashes.length === 0) {
-    const [first, ...rest] = columnsFor({ last, end: last, keep: [kept] }, count + 1);
-    return first && isFold(first) ? rest : columnsFor({ last, end: last, keep: [kept, kept - 1] }, count);
+  if (conflicts.length === 0) {
+    const [first, ...rest] = columnsFor({ last, end: last, keep: [focusIndex] }, count + 1);
+    return first && isFold(first) ? rest : columnsFor({ last, end: last, keep: [focusIndex, focusIndex - 1] }, count);
   }
-  const rivals = rows.flatMap(({ entries }) =>
+  const conflictIndices = rows.flatMap(({ entries }) =>
     entries.flatMap(({ at, state }) => (state === 'rival' ? at : [])),
   );
-  const from = Math.max(1, kept - count + 2, Math.min(kept - 1, ...rivals, last - count + 1));
+  const from = Math.max(1, focusIndex - count + 2, Math.min(focusIndex - 1, ...conflictIndices, last - count + 1));
   return Array.from({ length: Math.min(count, last - from + 1) }, (_, i) => ({
     from: from + i,
     to: i === count - 1 ? last : from + i,
@@ -76,20 +76,20 @@ function columnsOf({ rows, clashes, kept, last }: GatheredLogs, count: number): 
 /** Every entry has the colour of its term, unless it is a gap or still to come. */
 function entryBodyMarks(
   { state, term = 0 }: Pick<EntryView, 'state' | 'term'>,
-  place: Box,
+  cellBox: Box,
 ): { marks: Mark[]; ink: Ink } {
-  if (state === 'gap' || state === 'due') return cellOf({ state }, place);
+  if (state === 'gap' || state === 'due') return cellOf({ state }, cellBox);
   const ink = epochInk(term);
-  if (state === 'tentative') return { marks: [box(place, 6, { stroke: ink, dash: [4, 3] })], ink };
-  const ring = state === 'rival' ? [box(inflateBox(place, 2), 8, { stroke: 'bad', thick: 2 })] : [];
-  return { marks: [box(place, 6, { fill: ink }), ...ring], ink: 'on-acc' };
+  if (state === 'tentative') return { marks: [box(cellBox, 6, { stroke: ink, dash: [4, 3] })], ink };
+  const ring = state === 'rival' ? [box(inflateBox(cellBox, 2), 8, { stroke: 'bad', thick: 2 })] : [];
+  return { marks: [box(cellBox, 6, { fill: ink }), ...ring], ink: 'on-acc' };
 }
 
 function centredTextMarks({ x, y, width, height }: Box, lines: readonly string[], ink: Ink): Mark[] {
-  const type = { size: lines.length > 1 || width < 50 ? 12 : 14, ink, align: 'middle' } as const;
+  const textStyle = { size: lines.length > 1 || width < 50 ? 12 : 14, ink, align: 'middle' } as const;
   return lines.map((one, i) => {
     const at = { x: x + width / 2, y: y + height / 2 + 12 * (i - (lines.length - 1) / 2) };
-    return text(one, at, { ...type, isBold: i === 0 });
+    return text(one, at, { ...textStyle, isBold: i === 0 });
   });
 }
 
@@ -97,22 +97,22 @@ function cellMarks(
   log: NodeLog,
   entries: readonly EntryView[],
   column: Column,
-  place: Box,
-  word: string,
+  cellBox: Box,
+  epochLabel: string,
 ): Mark[] {
   if (isFold(column)) {
     const folded = Math.min(log.lastIndex, column.to) - column.from + 1;
-    return folded > 0 ? centredTextMarks(place, [String(folded), 'more'], 'ink2') : [];
+    return folded > 0 ? centredTextMarks(cellBox, [String(folded), 'more'], 'ink2') : [];
   }
   const entry = entries.find(({ at }) => at === column.from);
   if (!entry) return [];
-  const { marks, ink } = entryBodyMarks(entry, place);
-  const lines = entry.text === 'no-op' ? [`${word} ${entry.term ?? ''}`, 'begins'] : [entry.text ?? ''];
-  return [...marks, ...centredTextMarks(place, lines, ink)];
+  const { marks, ink } = entryBodyMarks(entry, cellBox);
+  const lines = entry.text === 'no-op' ? [`${epochLabel} ${entry.term ?? ''}`, 'begins'] : [entry.text ?? ''];
+  return [...marks, ...centredTextMarks(cellBox, lines, ink)];
 }
 
 /** The legend for the colours and outlines of the visible entries. */
-function legendItems(entries: readonly EntryView[], word: string): LegendEntry[] {
+function legendItems(entries: readonly EntryView[], epochLabel: string): LegendEntry[] {
   const swatch = { x: -6.5, y: -6.5, width: 13, height: 13 };
   const terms = [...new Set(entries.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
   const states = (['tentative', 'gap', 'rival', 'due'] as const).flatMap(
@@ -121,7 +121,7 @@ function legendItems(entries: readonly EntryView[], word: string): LegendEntry[]
   return [
     ...terms.map((term) => ({
       sign: entryBodyMarks({ state: 'settled', term }, swatch).marks,
-      says: `${word} ${term}`,
+      says: `${epochLabel} ${term}`,
     })),
     ...states.map((entry) => ({
       sign:
@@ -135,10 +135,10 @@ function legendItems(entries: readonly EntryView[], word: string): LegendEntry[]
 
 /** The line between the two sides of a partition. */
 function partitionMarks(y: number, width: number): Mark[] {
-  const type = { size: 12, ink: 'you', isBold: true } as const;
+  const textStyle = { size: 12, ink: 'you', isBold: true } as const;
   return [
-    text(PARTITION_LABEL, { x: PAD, y }, type),
-    polyline([PAD + widthOf(PARTITION_LABEL, type) + 8, y, width - PAD, y], WALL),
+    text(PARTITION_LABEL, { x: PAD, y }, textStyle),
+    polyline([PAD + widthOf(PARTITION_LABEL, textStyle) + 8, y, width - PAD, y], PARTITION_PAINT),
   ];
 }
 
@@ -147,27 +147,27 @@ function partitionMarks(y: number, width: number): Mark[] {
  * @returns the marks, and their bottom edge
  */
 function gridMarks(
-  sight: RunSnapshot,
-  all: GatheredLogs,
+  snapshot: RunSnapshot,
+  gathered: GatheredLogs,
   top: number,
   width: number,
 ): [Mark[], bottom: number] {
-  const { rows, clashes, kept, word } = all;
+  const { rows, conflicts, focusIndex, epochLabel } = gathered;
   const cellsWidth = width - 2 * PAD - NAME_WIDTH + CELL.gap;
-  const least = cellWidthFor(rows.flatMap(({ entries }) => entries.map((entry) => entry.text ?? '')));
-  const count = Math.floor(cellsWidth / (least + CELL.gap + (width > 400 || clashes.length === 0 ? 7 : 0)));
-  const [columns, pitch, [side = []]] = [columnsOf(all, count), cellsWidth / count, partitionSides(sight)];
+  const minCellWidth = cellWidthFor(rows.flatMap(({ entries }) => entries.map((entry) => entry.text ?? '')));
+  const count = Math.floor(cellsWidth / (minCellWidth + CELL.gap + (width > 400 || conflicts.length === 0 ? 7 : 0)));
+  const [columns, pitch, [side = []]] = [columnsOf(gathered, count), cellsWidth / count, partitionSides(snapshot)];
   const xOf = (i: number): number => PAD + NAME_WIDTH + i * pitch;
   const marks = columns.flatMap((column, i): Mark[] => {
-    const isConflictIndex = clashes.length > 0 && column.from === kept;
-    const type = {
+    const isConflictIndex = conflicts.length > 0 && column.from === focusIndex;
+    const textStyle = {
       size: 12,
       align: 'middle',
       ink: isConflictIndex ? 'bad' : 'ink2',
       isBold: isConflictIndex,
     } as const;
     const at = { x: xOf(i) + (pitch - CELL.gap) / 2, y: top + 7 };
-    return isFold(column) ? [] : [text(String(column.from), at, type)];
+    return isFold(column) ? [] : [text(String(column.from), at, textStyle)];
   });
   marks.push(text('index', { x: PAD, y: top + 7 }, { size: 12 }));
   const isInSide = ({ log }: (typeof rows)[number]): number => Number(side.includes(log.id));
@@ -179,36 +179,36 @@ function gridMarks(
       marks.push(...partitionMarks(y + PARTITION_GAP / 2, width));
       y += PARTITION_GAP;
     }
-    const summary = sight.summaries.find(({ id, life }) => id === log.id && life === 'down');
+    const summary = snapshot.summaries.find(({ id, life }) => id === log.id && life === 'down');
     if (summary)
       marks.push(...bodyMarks({ x: 6, y: y + 1.5, width: width - 12, height: PITCH - 3 }, 10, summary, {}));
     const cell = { y: y + (PITCH - CELL.height) / 2, width: pitch - CELL.gap, height: CELL.height };
     marks.push(
       text(log.id, { x: PAD, y: y + PITCH / 2 }, { size: 14, ink: 'ink', isBold: true }),
-      ...columns.flatMap((column, i) => cellMarks(log, entries, column, { ...cell, x: xOf(i) }, word)),
+      ...columns.flatMap((column, i) => cellMarks(log, entries, column, { ...cell, x: xOf(i) }, epochLabel)),
     );
     y += PITCH;
   }
   const visibleEntries = rows
     .flatMap(({ entries }) => entries)
     .filter(({ at }) => columns.some((column) => column.from === at && !isFold(column)));
-  const [key, bottom] = legendMarks(legendItems(visibleEntries, word), { x: PAD, y: y + 4 }, width - 2 * PAD);
-  return [[...marks, ...key], bottom];
+  const [legend, bottom] = legendMarks(legendItems(visibleEntries, epochLabel), { x: PAD, y: y + 4 }, width - 2 * PAD);
+  return [[...marks, ...legend], bottom];
 }
 
-export const logsStill: ViewStill = (sight, width) => {
-  const all = gatherLogs(sight);
-  const { logs, clashes, indices } = all;
+export const logsStill: ViewStill = (snapshot, width) => {
+  const gathered = gatherLogs(snapshot);
+  const { logs, conflicts, indices } = gathered;
   if (logs.length === 0) return null;
   const ids = logs.map(({ id }) => id);
-  const election = sight.pictures<Election>('election', ids)[0]?.picture ?? null;
-  const verdict = logVerdict(logs, election, indices, clashes[0]);
+  const election = snapshot.pictures<Election>('election', ids)[0]?.picture ?? null;
+  const verdict = logVerdict(logs, election, indices, conflicts[0]);
   const says = verdict?.text ?? 'Each row is the log of one server.';
   const ink = verdict ? ({ good: 'ok', warn: 'warn', bad: 'bad' } as const)[verdict.tone] : 'ink';
   const [title, top] = sentenceMarks(says, { x: PAD, y: PAD }, width - 2 * PAD, { ink });
-  const [grid, y] = gridMarks(sight, all, top + 6, width);
+  const [grid, y] = gridMarks(snapshot, gathered, top + 6, width);
   // A gap in a log has nothing to do with the election.
-  const votes = election && !clashes[0]?.skipped ? votesPart(election, logs, clashes, width - 2 * PAD) : null;
+  const votes = election && !conflicts[0]?.skipped ? votesPart(election, logs, conflicts, width - 2 * PAD) : null;
   const height = y + (votes ? votes.height + 12 : 0) + 10;
   const leader = leaderOf(logs);
   return {

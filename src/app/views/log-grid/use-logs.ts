@@ -12,7 +12,7 @@ export interface LogsView {
   /** The entry that the next message refers to. */
   referenced: ReferencedEntry | null;
   /** The servers whose logs have diverged. */
-  clashes: readonly NodeLogConflict[];
+  conflicts: readonly NodeLogConflict[];
 }
 
 const FETCH_COUNT = MAX_COLUMNS + MAX_NEIGHBOURS;
@@ -28,27 +28,27 @@ export function useLogs(scrolledTo: number | null): LogsView | null {
   const message = useLab(({ step }) => step?.next?.letter ?? null);
   const snapshots = useViewData<ReplicatedLog>('replicated-log', { from: null, count: FETCH_COUNT });
   const tails = logsOf(snapshots ?? NONE);
-  const ends = tails.map(({ lastIndex }) => lastIndex);
-  const last = Math.max(0, ...ends);
+  const lastIndices = tails.map(({ lastIndex }) => lastIndex);
+  const last = Math.max(0, ...lastIndices);
   const referenced = message && findReferencedEntry(message, tails);
-  const clashes = useLogConflicts();
-  const pinned = message || scrolledTo !== null ? undefined : clashes.at(0)?.at;
-  const end = Math.min(last, scrolledTo ?? (pinned ?? last) + COLUMNS_AFTER_CONFLICT);
-  const shortest = Math.max(1, Math.min(last, ...ends));
+  const conflicts = useLogConflicts();
+  const conflictIndex = message || scrolledTo !== null ? undefined : conflicts.at(0)?.at;
+  const end = Math.min(last, scrolledTo ?? (conflictIndex ?? last) + COLUMNS_AFTER_CONFLICT);
+  const shortest = Math.max(1, Math.min(last, ...lastIndices));
   const keep =
-    pinned !== undefined ? [pinned] : end < last ? [] : [...(referenced ? [referenced.at] : []), shortest];
+    conflictIndex !== undefined ? [conflictIndex] : end < last ? [] : [...(referenced ? [referenced.at] : []), shortest];
   const extraRangeStarts = keep.map((at) =>
     at - MAX_NEIGHBOURS > last - FETCH_COUNT || last <= FETCH_COUNT ? null : at - MAX_NEIGHBOURS,
   );
-  const parts = [
+  const extraRanges = [
     useLogRange(end < last ? end - FETCH_COUNT + MAX_NEIGHBOURS : null, FETCH_COUNT),
     useLogRange(extraRangeStarts.at(0) ?? null, 2 * MAX_NEIGHBOURS + 1),
     useLogRange(extraRangeStarts.at(1) ?? null, 2 * MAX_NEIGHBOURS + 1),
   ];
-  return snapshots && { logs: logsOf(snapshots, parts), window: { last, end, keep }, referenced, clashes };
+  return snapshots && { logs: logsOf(snapshots, extraRanges), window: { last, end, keep }, referenced, conflicts };
 }
 
 function useLogRange(from: number | null, count: number) {
-  const part = useViewData<ReplicatedLog>('replicated-log', { from, count }, from === null ? NONE : null);
-  return from === null ? null : part;
+  const snapshots = useViewData<ReplicatedLog>('replicated-log', { from, count }, from === null ? NONE : null);
+  return from === null ? null : snapshots;
 }

@@ -15,19 +15,19 @@ export interface LogVerdict {
 /**
  * Describes a safety violation: two entries committed at one index, or a log with its leader's entries out of order.
  */
-function describeViolation(logs: readonly NodeLog[], shown: readonly number[]): string | undefined {
+function describeViolation(logs: readonly NodeLog[], visibleIndices: readonly number[]): string | undefined {
   const leader = leaderOf(logs);
-  const leads = (log: NodeLog): number => Number(log.followers.length > 0);
-  const sorted = logs.toSorted((a, b) => leads(b) - leads(a));
-  const held = sorted.flatMap((log) =>
-    log.entries.flatMap((entry) => (shown.includes(entry.index) ? [{ log, entry }] : [])),
+  const leaderRank = (log: NodeLog): number => Number(log.followers.length > 0);
+  const sorted = logs.toSorted((a, b) => leaderRank(b) - leaderRank(a));
+  const visibleEntries = sorted.flatMap((log) =>
+    log.entries.flatMap((entry) => (visibleIndices.includes(entry.index) ? [{ log, entry }] : [])),
   );
-  for (const { log, entry } of held.sort((a, b) => a.entry.index - b.entry.index)) {
+  for (const { log, entry } of visibleEntries.sort((a, b) => a.entry.index - b.entry.index)) {
     const { index, epoch, short } = entry;
-    const rival = findConflictingLog(log, entry, sorted);
-    if (rival && leads(log) + leads(rival) === 2)
-      return `Two leaders committed different entries. Index ${index} has ${short} and ${entryOf(rival, index)?.short ?? ''}.`;
-    if (rival) return `${log.id} and ${rival.id} have committed different entries at index ${index}.`;
+    const conflictingLog = findConflictingLog(log, entry, sorted);
+    if (conflictingLog && leaderRank(log) + leaderRank(conflictingLog) === 2)
+      return `Two leaders committed different entries. Index ${index} has ${short} and ${entryOf(conflictingLog, index)?.short ?? ''}.`;
+    if (conflictingLog) return `${log.id} and ${conflictingLog.id} have committed different entries at index ${index}.`;
     const leaderEntry = entryOf(leader, index);
     if (leader && leaderEntry?.epoch === epoch && leaderEntry.short !== short)
       return `${log.id} did not check for gaps: it has ${short} where the leader ${leader.id} has ${leaderEntry.short}.`;
@@ -37,12 +37,12 @@ function describeViolation(logs: readonly NodeLog[], shown: readonly number[]): 
 
 /**
  * Null while there is nothing to report.
- * @param shown the visible indices
+ * @param visibleIndices the visible indices
  */
 export function logVerdict(
   logs: readonly NodeLog[],
   election: ElectionPicture | null,
-  shown: readonly number[],
+  visibleIndices: readonly number[],
   conflict?: NodeLogConflict,
 ): LogVerdict | null {
   if (!election) return null;
@@ -51,16 +51,16 @@ export function logVerdict(
     const after = counted(count, 'entry', 'entries');
     return { text: `No check for gaps: ${conflict.id} stored ${after} after a gap at ${late}.`, tone: 'bad' };
   }
-  const violation = describeViolation(logs, conflict && shown.includes(conflict.at) ? [conflict.at] : shown);
+  const violation = describeViolation(logs, conflict && visibleIndices.includes(conflict.at) ? [conflict.at] : visibleIndices);
   if (violation) return { text: violation, tone: 'bad' };
-  const running = logs.filter(({ isUp }) => isUp).length;
-  const needs = election.counts.at(0)?.needs ?? 0;
-  if (running < needs) {
-    const few = `Only ${running} of ${logs.length} ${running === 1 ? 'is up' : 'are up'}`;
-    return { text: `${few}, and ${needs} are needed. No new entry can be committed.`, tone: 'warn' };
+  const upCount = logs.filter(({ isUp }) => isUp).length;
+  const quorumSize = election.counts.at(0)?.needs ?? 0;
+  if (upCount < quorumSize) {
+    const upText = `Only ${upCount} of ${logs.length} ${upCount === 1 ? 'is up' : 'are up'}`;
+    return { text: `${upText}, and ${quorumSize} are needed. No new entry can be committed.`, tone: 'warn' };
   }
   const leader = leaderOf(logs);
-  const former = election.voters.find(({ instead }) => instead?.why.startsWith(FORMER_LEADER_PREFIX));
-  if (leader?.epoch !== election.epoch || !former || leader.commitIndex === 0) return null;
-  return { text: `${leader.id} has taken over from ${former.id}, and the log goes on.`, tone: 'good' };
+  const formerLeader = election.voters.find(({ instead }) => instead?.why.startsWith(FORMER_LEADER_PREFIX));
+  if (leader?.epoch !== election.epoch || !formerLeader || leader.commitIndex === 0) return null;
+  return { text: `${leader.id} has taken over from ${formerLeader.id}, and the log goes on.`, tone: 'good' };
 }

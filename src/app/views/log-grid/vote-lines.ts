@@ -17,19 +17,19 @@ const MAX_NAMES = 2;
  * @param candidates the number of candidates; with only one, a rejection needs no name
  */
 export function voteLines(answers: readonly VoteAnswer[], lines: number, candidates: number): VoteLine[] {
-  const sharing = Math.max(1, answers.length - lines + 1);
-  const groups = [answers.slice(0, sharing), ...answers.slice(sharing).map((answer) => [answer])];
+  const firstLineCount = Math.max(1, answers.length - lines + 1);
+  const groups = [answers.slice(0, firstLineCount), ...answers.slice(firstLineCount).map((answer) => [answer])];
   const markOf = (isYes: boolean, to: readonly string[]): VoteLine['marks'] => {
     const names = to.length > MAX_NAMES ? `${to.length} ${isYes ? 'servers' : 'others'}` : to.join(' ');
     return to.length === 0 ? [] : [{ isYes, text: isYes ? names : candidates === 1 ? 'no' : `not ${names}` }];
   };
   return groups.map((group) => {
-    const named = (isYes: boolean): string[] => group.flatMap((one) => (one.isYes === isYes ? one.to : []));
+    const candidatesWith = (isYes: boolean): string[] => group.flatMap((one) => (one.isYes === isYes ? one.to : []));
     const last = group.at(-1);
     // A reason that does not apply to all names is prefixed with the one that it applies to.
-    const isShared = last !== undefined && named(last.isYes).length === last.to.length;
-    const why = isShared || !last ? (last?.why ?? '') : `${last.to[0]}: ${last.why}`;
-    return { marks: [...markOf(true, named(true)), ...markOf(false, named(false))], why };
+    const isReasonForAll = last !== undefined && candidatesWith(last.isYes).length === last.to.length;
+    const why = isReasonForAll || !last ? (last?.why ?? '') : `${last.to[0]}: ${last.why}`;
+    return { marks: [...markOf(true, candidatesWith(true)), ...markOf(false, candidatesWith(false))], why };
   });
 }
 
@@ -52,15 +52,15 @@ export function countedVotes({ seats }: VoteCount): number {
  * Splits the candidates' tallies into those drawn in full and the rest. The `next` node to act is always drawn.
  * @param isTight a second tally would displace the note beside the first
  */
-export function splitTallies(
+export function splitVoteCounts(
   { counts, note }: Pick<ElectionPicture, 'counts' | 'note'>,
   next: string | null | undefined,
   isTight: boolean,
 ) {
   const sorted = counts.toSorted((a, b) => countedVotes(b) - countedVotes(a));
   const maxShown = isTight && (note.isAlarm || counts.length > 2) ? 1 : 2;
-  const wanted = sorted.findIndex(({ candidate }) => candidate === next);
-  if (wanted >= maxShown) sorted.splice(maxShown - 1, 0, ...sorted.splice(wanted, 1));
+  const nextNodeIndex = sorted.findIndex(({ candidate }) => candidate === next);
+  if (nextNodeIndex >= maxShown) sorted.splice(maxShown - 1, 0, ...sorted.splice(nextNodeIndex, 1));
   return { shown: sorted.slice(0, maxShown), rest: sorted.slice(maxShown) };
 }
 

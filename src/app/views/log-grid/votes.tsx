@@ -4,8 +4,8 @@ import type { ElectionPicture, VoterView } from '../../../nodes/serving/view';
 import { VoteRow } from '../../diagram/widgets/votes/index';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
-import { voteLines, describeVoteResponses, expandVoteLine, splitTallies, countedVotes } from './vote-lines';
-import type { Tally } from './conflicts';
+import { voteLines, describeVoteResponses, expandVoteLine, splitVoteCounts, countedVotes } from './vote-lines';
+import type { QuorumCount } from './conflicts';
 import styles from './log-grid.module.css';
 import type { GridSizes } from './measure';
 
@@ -17,8 +17,8 @@ interface VoteProps {
 
 /** A server's responses to vote requests, with their reasons. */
 export function Vote({ voter: { id, answers }, election, sizes }: VoteProps) {
-  const short = voteLines(answers, sizes.isInline ? sizes.lines : 1, election.candidates.length);
-  const lines = short.map((line) => expandVoteLine(line, id));
+  const compactLines = voteLines(answers, sizes.isInline ? sizes.lines : 1, election.candidates.length);
+  const lines = compactLines.map((line) => expandVoteLine(line, id));
   const isStacked = sizes.lines > 1 && lines.length === 1;
   const says = describeVoteResponses(id, answers);
   return (
@@ -45,40 +45,40 @@ const TEXT_WIDTH = 150;
 /** The width of a circle and its gap, in diameters. */
 const CIRCLE_PITCH = 1.26;
 
-interface VoteTalliesProps extends Omit<VoteProps, 'voter'> {
+interface VoteCountsProps extends Omit<VoteProps, 'voter'> {
   width: number;
   /** The commits of two conflicting leaders, which are shown instead of the election. */
-  sides: readonly Tally[];
+  sides: readonly QuorumCount[];
   /** If false, votes that arrived after the election was won are left out. */
   hasVotes: boolean;
 }
 
 /** The votes that the leading candidates have and need. */
-export function VoteTallies({ election, sizes, width, sides, hasVotes }: VoteTalliesProps) {
+export function VoteCounts({ election, sizes, width, sides, hasVotes }: VoteCountsProps) {
   const { note, epoch } = election;
   const { isNarrow, footH, padding, tailW } = sizes;
-  const next = useLab(({ step }) => step?.next?.node);
-  const { shown: best, rest } = splitTallies(election, next, isNarrow);
+  const nextNode = useLab(({ step }) => step?.next?.node);
+  const { shown: leadingCounts, rest } = splitVoteCounts(election, nextNode, isNarrow);
   const shown =
     sides.length > 0
       ? sides
-      : best.map((count) => ({
+      : leadingCounts.map((count) => ({
           ...count,
           epoch,
           seats: count.seats.filter(({ state }) => hasVotes || state !== 'late'),
         }));
   const isLow = footH <= 70;
-  const others =
+  const othersText =
     rest.length > 2
       ? `${rest.length} more candidates`
       : rest.map((count) => `${count.candidate} has ${countedVotes(count)}`).join(', ');
-  const aside = note.isAlarm || others === '' ? note.says : others;
+  const sideNote = note.isAlarm || othersText === '' ? note.says : othersText;
   const voters = Math.max(1, ...shown.map((count) => count.voters));
   const circlesWidth = width - 2 * padding - (isNarrow ? TEXT_WIDTH - 10 : TEXT_WIDTH + tailW + 10);
   const largest = shown.length > 1 ? (isLow ? 21 : 27) : isLow ? 32 : 42;
   const size = Math.floor(Math.min(largest, circlesWidth / (CIRCLE_PITCH * voters)));
   // A narrow card has no note on the right. An important note replaces the second line instead.
-  const showsNoteInline = isNarrow && (note.isAlarm || others !== '');
+  const showsNoteInline = isNarrow && (note.isAlarm || othersText !== '');
   if (shown.length === 0) return <footer className={styles.counts}>{note.says}</footer>;
   return (
     <footer
@@ -93,7 +93,7 @@ export function VoteTallies({ election, sizes, width, sides, hasVotes }: VoteTal
             <p>
               <b>{count.candidate}</b> {count.says[0]}{' '}
               <span data-alarm={(showsNoteInline && note.isAlarm) || undefined}>
-                {showsNoteInline ? aside : count.says[1]}
+                {showsNoteInline ? sideNote : count.says[1]}
               </span>
             </p>
             {size >= 20 && <VoteRow {...count} colour={epochColour(count.epoch)} size={size} />}
@@ -102,7 +102,7 @@ export function VoteTallies({ election, sizes, width, sides, hasVotes }: VoteTal
       </div>
       {!isNarrow && (
         <small style={{ width: tailW }} data-alarm={note.isAlarm || undefined}>
-          <span>{aside}</span>
+          <span>{sideNote}</span>
         </small>
       )}
     </footer>

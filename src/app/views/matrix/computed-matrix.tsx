@@ -19,19 +19,19 @@ const NEVER_US = Number.MAX_SAFE_INTEGER;
 
 /** Each column is computed by a background run. The switches and the last column act on the current run. */
 export function ComputedMatrix({ lab, matrix }: { lab: Lab; matrix: LabMatrix }) {
-  const { results: made, isBusy, problem } = useMatrixRuns(lab, matrix);
-  const picture = buildMatrixTable(matrix, made);
+  const { results, isBusy, errorMessage } = useMatrixRuns(lab, matrix);
+  const table = buildMatrixTable(matrix, results);
   return (
     <section className={styles.view} aria-label="Matrix" aria-busy={isBusy}>
       <Table
-        picture={{ ...picture, note: problem ?? undefined }}
+        picture={{ ...table, note: errorMessage ?? undefined }}
         controls={matrix.columns.map((column) => (
           <ColumnSwitch key={column.knob} column={column} />
         ))}
         last={{
           title: matrix.own.title,
           cells: [
-            ...matrix.rows.map((row) => <CurrentRunCell key={row.does} row={row} words={matrix.own} />),
+            ...matrix.rows.map((row) => <CurrentRunCell key={row.does} row={row} labels={matrix.own} />),
             <small key="" className={styles.scrollHint}>
               scroll for more columns
             </small>,
@@ -49,8 +49,8 @@ function ColumnSwitch({ column: { title, knob, value } }: { column: LabMatrix['c
   const toggle = (on: boolean): void => {
     // Switching off restores the scenario's own value.
     const to = on ? value : knobValue({ ...useLab.getState(), log: null, spec: null }, knob);
-    const known = spec();
-    if (known && to !== undefined) void setKnob(knob, known, to);
+    const paramSpec = spec();
+    if (paramSpec && to !== undefined) void setKnob(knob, paramSpec, to);
   };
   return (
     <span className={styles.control} title={spec()?.help}>
@@ -63,17 +63,17 @@ function ColumnSwitch({ column: { title, knob, value } }: { column: LabMatrix['c
 }
 
 /** The time of the current run's latest input whose text starts with `words`; null if there is none. */
-function lastInputTime({ log, position }: LabState, words: string): number | null {
+function lastInputTime({ log, position }: LabState, inputPrefix: string): number | null {
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
   const last = inputs.findLast(
     ({ action, target, args, atUs, muted }) =>
-      !muted && atUs <= position.us + 1 && `${[action, target, ...args].join(' ')} `.startsWith(`${words} `),
+      !muted && atUs <= position.us + 1 && `${[action, target, ...args].join(' ')} `.startsWith(`${inputPrefix} `),
   );
   return last?.atUs ?? null;
 }
 
 /** A button that applies the row's input to the current run, and shows the outcome of its latest use. */
-function CurrentRunCell({ row, words }: { row: LabMatrix['rows'][number]; words: LabMatrix['own'] }) {
+function CurrentRunCell({ row, labels }: { row: LabMatrix['rows'][number]; labels: LabMatrix['own'] }) {
   const appliedUs = useLab((state) => lastInputTime(state, row.does));
   // An outcome from before the last change of a setting says nothing about the system as it is now.
   const isStale = useLab((state) => appliedUs !== null && (lastInputTime(state, 'set') ?? 0) > appliedUs);
@@ -92,18 +92,18 @@ function CurrentRunCell({ row, words }: { row: LabMatrix['rows'][number]; words:
     void controller.act({ action, target, args });
     offerToPlay();
   };
-  const outcome = bad > 0 ? `${bad} ${row.badWords ?? words.bad}` : good > 0 ? `${good} ${words.good}` : null;
+  const outcome = bad > 0 ? `${bad} ${row.badWords ?? labels.bad}` : good > 0 ? `${good} ${labels.good}` : null;
   return (
     <button
       type="button"
       className={styles.applyButton}
       data-tone={bad > 0 ? 'bad' : good > 0 ? 'good' : undefined}
-      aria-label={`${words.button}: ${row.title}${outcome === null ? '' : `, ${outcome}`}`}
-      title={outcome === null ? undefined : `${words.button} again`}
+      aria-label={`${labels.button}: ${row.title}${outcome === null ? '' : `, ${outcome}`}`}
+      title={outcome === null ? undefined : `${labels.button} again`}
       onClick={applyInput}
     >
       <Zap size={13} aria-hidden="true" />
-      {outcome ?? (isStale ? `${words.button} again` : words.button)}
+      {outcome ?? (isStale ? `${labels.button} again` : labels.button)}
     </button>
   );
 }

@@ -28,29 +28,29 @@ export function Table({ picture: { title, columns, rows, note }, controls, last 
           <thead>
             <tr>
               <td>{title}</td>
-              {columns.map((column, place) => (
-                <th key={place} scope="col">
+              {columns.map((column, columnIndex) => (
+                <th key={columnIndex} scope="col">
                   {column.title}
                   {column.help !== undefined && <small>{column.help}</small>}
-                  {controls?.[place]}
+                  {controls?.[columnIndex]}
                 </th>
               ))}
               {last && <th scope="col">{last.title}</th>}
             </tr>
           </thead>
           <tbody>
-            {rows.map((row, line) => (
-              <tr key={line} data-apart={row.isApart === true || undefined}>
+            {rows.map((row, rowIndex) => (
+              <tr key={rowIndex} data-apart={row.isApart === true || undefined}>
                 <th scope="row">
                   {row.title}
                   {row.help !== undefined && <small>{row.help}</small>}
                 </th>
-                {columns.map((_, place) => (
-                  <td key={place}>
-                    <Cell cell={row.cells.at(place) ?? null} />
+                {columns.map((_, columnIndex) => (
+                  <td key={columnIndex}>
+                    <Cell cell={row.cells.at(columnIndex) ?? null} />
                   </td>
                 ))}
-                {last && <td>{last.cells[line]}</td>}
+                {last && <td>{last.cells[rowIndex]}</td>}
               </tr>
             ))}
           </tbody>

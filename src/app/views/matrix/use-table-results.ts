@@ -9,7 +9,7 @@ export interface TableResults {
   results: readonly (readonly number[])[];
   isBusy: boolean;
   /** The error message, if the runs stopped early. */
-  problem: string | null;
+  errorMessage: string | null;
 }
 
 /** Performs the runs of a table, and calls `add` with the numbers of each part as it finishes. */
@@ -20,7 +20,7 @@ export type TableRunner<Subject> = (
   add: (numbers: readonly number[]) => void,
 ) => Promise<void>;
 
-const STARTED: TableResults = { results: NONE, isBusy: true, problem: null };
+const STARTED: TableResults = { results: NONE, isBusy: true, errorMessage: null };
 
 /** Caches the latest table, so that it appears at once when its view is reopened. */
 const useCachedTable = create<TableResults & { subject: unknown; settings: string }>(() => ({
@@ -39,13 +39,13 @@ export function useTableResults<Subject>(
 ): TableResults {
   useEffect(() => {
     const cached = useCachedTable.getState();
-    if (cached.subject === subject && cached.settings === settings && !cached.isBusy && !cached.problem)
+    if (cached.subject === subject && cached.settings === settings && !cached.isBusy && !cached.errorMessage)
       return;
     useCachedTable.setState({ ...STARTED, subject, settings });
     const pool = new WorkerPool(1, reportStopped);
     void pool.run(async () => {
       await runTable(pool, subject, settings, (numbers) => {
-        if (!pool.ended) useCachedTable.setState(({ results: made }) => ({ results: [...made, numbers] }));
+        if (!pool.ended) useCachedTable.setState(({ results }) => ({ results: [...results, numbers] }));
       });
       if (!pool.ended) useCachedTable.setState({ isBusy: false });
     }, reportStopped);
@@ -58,5 +58,5 @@ export function useTableResults<Subject>(
 }
 
 function reportStopped(reason: string): void {
-  useCachedTable.setState({ isBusy: false, problem: `The runs for this table stopped: ${reason}` });
+  useCachedTable.setState({ isBusy: false, errorMessage: `The runs for this table stopped: ${reason}` });
 }

@@ -2,12 +2,12 @@
 import { widthOf } from '../../../ui/text-width';
 import type { OperationView } from '../../../protocol/messages';
 import type { TimeWindow } from '../role-timeline/window';
-import { fractionOfWindow } from './placing';
+import { fractionOfWindow } from './window-fraction';
 import styles from './operation-timeline.module.css';
-import { shortLabel } from './words';
+import { shortLabel } from './describe';
 
 /** The bar of an operation with an unknown outcome has no end. It fades out over this distance. */
-const FADES_PX = 26;
+const FADE_OUT_PX = 26;
 
 /** One operation from its invocation to its response, with a mark at its linearization point. */
 export function Bar({
@@ -16,7 +16,7 @@ export function Bar({
   width,
   nowUs,
   chosen,
-  reached,
+  isTabStop,
   says,
   onChoose,
 }: {
@@ -26,7 +26,7 @@ export function Bar({
   nowUs: number;
   chosen: boolean;
   /** The Tab key moves the focus to this bar. */
-  reached: boolean;
+  isTabStop: boolean;
   /** The description of the operation in one sentence. */
   says: string;
   onChoose: (operation: OperationView, shouldSeek: boolean) => void;
@@ -34,7 +34,7 @@ export function Bar({
   const pixels = (us: number): number => fractionOfWindow(us, window) * width;
   const { invokedUs, endedUs, outcome, effectUs, kind } = operation;
   const left = pixels(invokedUs);
-  const end = pixels(endedUs ?? Math.max(nowUs, invokedUs)) + (outcome === 'unknown' ? FADES_PX : 0);
+  const end = pixels(endedUs ?? Math.max(nowUs, invokedUs)) + (outcome === 'unknown' ? FADE_OUT_PX : 0);
   const barWidth = Math.max(4, end - left);
   if (left > width || left + barWidth < 0) return null;
   const text = shortLabel(operation);
@@ -51,7 +51,7 @@ export function Bar({
       aria-pressed={chosen}
       aria-label={says}
       title={says}
-      tabIndex={reached ? 0 : -1}
+      tabIndex={isTabStop ? 0 : -1}
       style={{ left, width: barWidth }}
       onClick={() => {
         onChoose(operation, true);

@@ -5,15 +5,15 @@ import { formatMoment, formatSpan } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { WhyButton } from '../why-button';
 import styles from './operation-timeline.module.css';
-import { describeOutcome, describeCall } from './words';
+import { describeOutcome, describeCall } from './describe';
 
 /** The selected operation, with links to its causes. */
-export function Details({ one }: { one: OperationView }) {
-  const { invokedUs, endedUs, place, request, misfit, failing } = one;
+export function Details({ operation }: { operation: OperationView }) {
+  const { invokedUs, endedUs, place, request, misfit, failing } = operation;
   return (
     <div className={styles.details} role="region" aria-label="The chosen operation">
       <p>
-        <strong>{describeCall(one)}</strong>: {describeOutcome(one)}
+        <strong>{describeCall(operation)}</strong>: {describeOutcome(operation)}
         {endedUs !== null && ` after ${formatSpan(endedUs - invokedUs)}`}.
         {place !== null && ` Position ${place} in the order of its key.`}
         {misfit ? ' It fits in no order.' : failing ? ' It belongs to the non-linearizable part.' : ''}

@@ -3,29 +3,29 @@ import type { HistoryView, OperationView } from '../../../protocol/messages';
 
 export interface HistoryCache {
   /** The worker's response that was merged last. */
-  answer: HistoryView | null;
+  response: HistoryView | null;
   /** Identifies the run and inputs to which the cache belongs. When they change, the cache is cleared. */
-  of: unknown;
+  inputLog: unknown;
   operations: readonly OperationView[];
   /** The violation that was found, and its time; null while there is none. */
   broken: { says: string; atUs: number } | null;
 }
 
-export const EMPTY_CACHE: HistoryCache = { answer: null, of: null, operations: [], broken: null };
+export const EMPTY_CACHE: HistoryCache = { response: null, inputLog: null, operations: [], broken: null };
 
 /** Merges a response into the cache. It replaces the known operations up to its time, and later operations stay. */
-export function mergeHistory(cache: HistoryCache, answer: HistoryView, of: unknown): HistoryCache {
-  const known = cache.of === of ? cache : EMPTY_CACHE;
+export function mergeHistory(cache: HistoryCache, response: HistoryView, inputLog: unknown): HistoryCache {
+  const known = cache.inputLog === inputLog ? cache : EMPTY_CACHE;
   const before = new Map(known.operations.map((one) => [one.request, one]));
-  const now = answer.operations.map((one) => mergeOperation(one, before.get(one.request)));
-  const reported = new Set(now.map(({ request }) => request));
+  const reportedOperations = response.operations.map((one) => mergeOperation(one, before.get(one.request)));
+  const reported = new Set(reportedOperations.map(({ request }) => request));
   const later = known.operations.filter(
-    (one) => !reported.has(one.request) && (one.invokedUs > answer.atUs || one.failing),
+    (one) => !reported.has(one.request) && (one.invokedUs > response.atUs || one.failing),
   );
-  const misfit = now.find((one) => one.misfit);
-  const broken = misfit ? { says: answer.says, atUs: misfit.endedUs ?? misfit.invokedUs } : known.broken;
-  const operations = [...now, ...later].sort((a, b) => a.invokedUs - b.invokedUs);
-  return { answer, of, operations, broken };
+  const misfit = reportedOperations.find((one) => one.misfit);
+  const broken = misfit ? { says: response.says, atUs: misfit.endedUs ?? misfit.invokedUs } : known.broken;
+  const operations = [...reportedOperations, ...later].sort((a, b) => a.invokedUs - b.invokedUs);
+  return { response, inputLog, operations, broken };
 }
 
 /** Merges two records of an operation, keeping an outcome or a violation that is known only from a later time. */

@@ -28,36 +28,36 @@ export function View() {
   const pace = useLab((state) => state.lab?.scenario.pace ?? 1);
   const us = useLab((state) => state.position.us);
   const [key, setKey] = useState<number | null>(null);
-  const [view, setView] = useState<{ labId: string; chosen: ChosenRange } | null>(null);
+  const [view, setView] = useState<{ labId: string; range: ChosenRange } | null>(null);
   const [request, setRequest] = useState(0);
-  const chosen =
-    view?.labId === labId ? view.chosen : { widthUs: initialWidthUs(pace) / INITIAL_ZOOM, fromUs: null };
-  const window = windowOf(chosen, us);
-  const answer = useWorkerQuery('operations', opened ? { ...window, key } : null);
-  const { operations, broken } = useHistoryCache(answer);
-  const choose = (next: ChosenRange): void => {
-    setView({ labId, chosen: next });
+  const range =
+    view?.labId === labId ? view.range : { widthUs: initialWidthUs(pace) / INITIAL_ZOOM, fromUs: null };
+  const window = windowOf(range, us);
+  const response = useWorkerQuery('operations', opened ? { ...window, key } : null);
+  const { operations, broken } = useHistoryCache(response);
+  const setRange = (next: ChosenRange): void => {
+    setView({ labId, range: next });
   };
-  if (!opened || !answer) return <Loading />;
-  if (answer.keys.length === 0 && answer.sessions.length === 0) return <EmptyView />;
+  if (!opened || !response) return <Loading />;
+  if (response.keys.length === 0 && response.sessions.length === 0) return <EmptyView />;
   const shown = key === null ? operations : operations.filter((one) => one.key === key);
   const selectedOperation = shown.find((one) => one.request === request) ?? null;
   const onChoose = (one: OperationView, shouldSeek: boolean): void => {
     setRequest(one.request);
     const isVisible = one.invokedUs >= window.fromUs && one.invokedUs <= window.toUs;
     if (shouldSeek || !isVisible)
-      choose({ ...chosen, fromUs: Math.max(0, one.invokedUs - chosen.widthUs / 2) });
+      setRange({ ...range, fromUs: Math.max(0, one.invokedUs - range.widthUs / 2) });
     if (shouldSeek) void controller.seek(one.endedUs ?? one.invokedUs);
   };
   const misfit = operations.find((one) => one.misfit);
   return (
     <section className={styles.view} aria-label="Operation timeline">
-      <Toolbar chosen={chosen} onWindow={choose} keys={answer.keys} chosenKey={key} onKey={setKey} />
+      <Toolbar range={range} onWindow={setRange} keys={response.keys} chosenKey={key} onKey={setKey} />
       <div className={styles.body} role="region" tabIndex={0} aria-label="Operations by session">
         <VerdictLine
-          answer={answer}
+          response={response}
           broken={broken}
-          onGo={
+          onSeek={
             misfit
               ? () => {
                   onChoose(misfit, true);
@@ -66,16 +66,16 @@ export function View() {
           }
         />
         <Lanes
-          lanes={lanesOf(answer, shown)}
+          lanes={lanesOf(response, shown)}
           operations={shown}
           window={window}
           chosen={selectedOperation}
           onChoose={onChoose}
-          ordered={key !== null || answer.keys.length === 1}
-          broken={broken !== null}
+          showsOrder={key !== null || response.keys.length === 1}
+          hasViolation={broken !== null}
         />
         <TimelineLegend />
-        {selectedOperation && <Details one={selectedOperation} />}
+        {selectedOperation && <Details operation={selectedOperation} />}
       </div>
     </section>
   );
@@ -91,22 +91,22 @@ function EmptyView() {
 }
 
 function Toolbar({
-  chosen,
+  range,
   onWindow,
   keys,
   chosenKey,
   onKey,
 }: {
-  chosen: ChosenRange;
-  onWindow: (chosen: ChosenRange) => void;
+  range: ChosenRange;
+  onWindow: (range: ChosenRange) => void;
   keys: readonly number[];
   chosenKey: number | null;
   onKey: (key: number | null) => void;
 }) {
   const id = useId();
-  const follows = chosen.fromUs === null;
+  const follows = range.fromUs === null;
   const zoom = (factor: number): void => {
-    onWindow(zoomRange(chosen, useLab.getState().position.us, factor, 0.5));
+    onWindow(zoomRange(range, useLab.getState().position.us, factor, 0.5));
   };
   const options = useMemo(() => keys.slice(0, 100), [keys]);
   return (
@@ -131,7 +131,7 @@ function Toolbar({
         look={follows ? 'chosen' : 'plain'}
         onClick={() => {
           const { us } = useLab.getState().position;
-          onWindow({ ...chosen, fromUs: follows ? Math.max(0, us - chosen.widthUs / 2) : null });
+          onWindow({ ...range, fromUs: follows ? Math.max(0, us - range.widthUs / 2) : null });
         }}
       >
         Follow
@@ -159,19 +159,19 @@ function Toolbar({
 }
 
 function VerdictLine({
-  answer,
+  response,
   broken,
-  onGo,
+  onSeek,
 }: {
-  answer: HistoryView;
+  response: HistoryView;
   broken: HistoryCache['broken'];
-  onGo: (() => void) | null;
+  onSeek: (() => void) | null;
 }) {
   if (broken === null) {
-    const title = answer.verdict === 'unknown' ? 'Not known' : 'Linearizable';
+    const title = response.verdict === 'unknown' ? 'Not known' : 'Linearizable';
     return (
-      <p className={styles.verdict} data-verdict={answer.verdict}>
-        <strong>{title}.</strong> {answer.says}
+      <p className={styles.verdict} data-verdict={response.verdict}>
+        <strong>{title}.</strong> {response.says}
       </p>
     );
   }
@@ -180,8 +180,8 @@ function VerdictLine({
       <p>
         <strong>Not linearizable since {formatMoment(broken.atUs)}.</strong> {broken.says}
       </p>
-      {onGo && (
-        <Button size="small" onClick={onGo}>
+      {onSeek && (
+        <Button size="small" onClick={onSeek}>
           Go there
         </Button>
       )}

@@ -8,8 +8,8 @@ import { select, useLab } from '../../state/run/store';
 import { tickText, ticksIn, type TimeWindow } from '../role-timeline/window';
 import { Bar } from './bar';
 import styles from './operation-timeline.module.css';
-import { fractionOfWindow } from './placing';
-import { adjacentOperation, isArrowKey, describeOperation } from './words';
+import { fractionOfWindow } from './window-fraction';
+import { adjacentOperation, isArrowKey, describeOperation } from './describe';
 
 /** The width of a lane's name and the height of a lane, the same as in the style sheet. */
 const NAME_W = 64;
@@ -32,8 +32,8 @@ export function Lanes({
   window,
   chosen,
   onChoose,
-  ordered,
-  broken,
+  showsOrder,
+  hasViolation,
   says = describeOperation,
 }: {
   lanes: readonly LaneHead[];
@@ -43,9 +43,9 @@ export function Lanes({
   chosen: OperationView | null;
   onChoose: (one: OperationView, shouldSeek: boolean) => void;
   /** Only one key is shown, and a line shows the order of its operations. */
-  ordered: boolean;
+  showsOrder: boolean;
   /** A violation is shown. */
-  broken: boolean;
+  hasViolation: boolean;
   /** Describes an operation in one sentence, for screen readers. */
   says?: (one: OperationView) => string;
 }) {
@@ -73,7 +73,7 @@ export function Lanes({
     <div
       ref={box}
       className={styles.lanes}
-      data-broken={broken || undefined}
+      data-broken={hasViolation || undefined}
       onPointerMove={(event) => {
         const at = timeAt(event);
         setHoverUs(at >= window.fromUs && at <= headUs ? at : null);
@@ -104,7 +104,7 @@ export function Lanes({
                     width={width}
                     nowUs={nowUs}
                     chosen={chosen?.request === one.request}
-                    reached={focusTarget?.request === one.request}
+                    isTabStop={focusTarget?.request === one.request}
                     says={says(one)}
                     onChoose={onChoose}
                   />
@@ -112,7 +112,7 @@ export function Lanes({
             </div>
           </div>
         ))}
-        {ordered && <OrderLine operations={operations} lanes={ids} window={window} width={width} />}
+        {showsOrder && <OrderLine operations={operations} lanes={ids} window={window} width={width} />}
       </div>
       <Playhead window={window} />
       {hoverUs !== null && (

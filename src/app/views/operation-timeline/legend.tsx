@@ -2,7 +2,7 @@
 import { KeyList } from '../frame';
 import styles from './operation-timeline.module.css';
 
-const MARKS = [
+const LEGEND_ITEMS = [
   { outcome: 'ok', kind: 'write', text: 'write' },
   { outcome: 'ok', kind: 'read', text: 'read' },
   { outcome: 'failed', kind: 'read', text: 'failed, no effect' },
@@ -13,7 +13,7 @@ const MARKS = [
 export function TimelineLegend() {
   return (
     <KeyList>
-      {MARKS.map(({ outcome, kind, text }) => (
+      {LEGEND_ITEMS.map(({ outcome, kind, text }) => (
         <li key={text}>
           <span className={styles.legendSwatch} data-outcome={outcome} data-kind={kind} />
           {text}

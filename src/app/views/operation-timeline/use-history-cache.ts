@@ -8,7 +8,7 @@ import { EMPTY_CACHE, mergeHistory, type HistoryCache } from './history-cache';
 export function useHistoryCache(response: HistoryView | null): HistoryCache {
   const log = useLab((state) => state.log);
   const [cache, setCache] = useState(EMPTY_CACHE);
-  if (response === null || cache.answer === response) return cache;
+  if (response === null || cache.response === response) return cache;
   const next = mergeHistory(cache, response, log);
   setCache(next);
   return next;

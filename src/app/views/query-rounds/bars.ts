@@ -13,8 +13,8 @@ export interface Bar {
 export function barsOf({ sent }: RoundLog, endUs: number): Bar[] {
   const freeFromUs: number[] = [];
   return sent.map(({ fromUs, toUs }) => {
-    const free = freeFromUs.findIndex((us) => us <= fromUs);
-    const lane = free < 0 ? freeFromUs.length : free;
+    const freeLane = freeFromUs.findIndex((us) => us <= fromUs);
+    const lane = freeLane < 0 ? freeFromUs.length : freeLane;
     freeFromUs[lane] = toUs ?? Infinity;
     return { fromUs, toUs: toUs ?? endUs, lane, isAnswered: toUs !== null };
   });

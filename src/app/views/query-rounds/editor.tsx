@@ -12,12 +12,12 @@ const MAX_QUERY_LENGTH = 200;
 export function Editor({ server, text, children }: { server: string; text: string; children: ReactNode }) {
   const [draft, setDraft] = useState(text);
   const query = draft.trim().replace(/\s+/g, ' ');
-  const refusal =
+  const errorMessage =
     query.length > MAX_QUERY_LENGTH
       ? `A query has at most ${MAX_QUERY_LENGTH} characters, not ${query.length}.`
       : null;
   const run = async (): Promise<void> => {
-    if (refusal !== null) return;
+    if (errorMessage !== null) return;
     await controller.act({ action: 'do', target: server, args: query === '' ? ['query'] : ['query', query] });
     offerToPlay();
   };
@@ -39,13 +39,13 @@ export function Editor({ server, text, children }: { server: string; text: strin
           void run();
         }}
       />
-      <Button refusal={refusal} onClick={() => void run()}>
+      <Button refusal={errorMessage} onClick={() => void run()}>
         Run query
       </Button>
       {children}
-      {refusal !== null && draft !== text && (
+      {errorMessage !== null && draft !== text && (
         <p role="alert" className={styles.error}>
-          {refusal}
+          {errorMessage}
         </p>
       )}
     </div>

@@ -18,11 +18,11 @@ export function View() {
   const [closedAtUs, setClosedAtUs] = useState(-1);
   if (!snapshots) return <Loading />;
   const server = snapshots.find(({ picture }) => picture);
-  const down = snapshots.at(0)?.id;
+  const downServerId = snapshots.at(0)?.id;
   if (!server?.picture)
     return (
       <Empty label="Query rounds">
-        {down !== undefined ? `${down} is down: it runs no query.` : 'This lab has no GraphQL server.'}
+        {downServerId !== undefined ? `${downServerId} is down: it runs no query.` : 'This lab has no GraphQL server.'}
       </Empty>
     );
   const { last, own } = server.picture;

@@ -14,9 +14,9 @@ export function Rounds({ log }: { log: QueryLog }) {
       <ol className={styles.rounds} tabIndex={0} aria-label="Rounds">
         {log.rounds.map((round, index) => (
           <li key={index}>
-            {round.statements.map(({ sql, count }, place) => (
-              <p key={place} title={sql}>
-                <span>{place === 0 && `Round ${index + 1}`}</span>
+            {round.statements.map(({ sql, count }, position) => (
+              <p key={position} title={sql}>
+                <span>{position === 0 && `Round ${index + 1}`}</span>
                 <b>{count} ×</b>
                 <code>{sql}</code>
               </p>
@@ -55,9 +55,9 @@ function Track({ round, endUs, hasFailed }: { round: RoundLog; endUs: number; ha
       {waitedUntilUs > round.fromUs && (
         <i className={styles.poolWait} style={span(round.fromUs, waitedUntilUs)} />
       )}
-      {bars.map(({ fromUs, toUs, lane, isAnswered }, place) => (
+      {bars.map(({ fromUs, toUs, lane, isAnswered }, position) => (
         <i
-          key={place}
+          key={position}
           className={!isAnswered && hasFailed ? styles.unanswered : styles.sent}
           style={{ ...span(fromUs, toUs), ['--lane' as string]: lane }}
         />

@@ -2,27 +2,27 @@
 import { Button } from '../../../ui/button';
 import { startRace, type TabularList } from './key-race';
 import styles from './race.module.css';
-import { columnChoices } from './words';
+import { columnChoices } from './format';
 
 /** Shows which column of a list holds the keys, and lets the user change it. When this is unclear, it asks. */
 export function ColumnChoice({ list }: { list: TabularList }) {
   const { title, from, rules, columns } = list;
   const choices = columnChoices(columns);
-  const choose = (place: number): void => void startRace(title, from, rules, place);
+  const choose = (columnIndex: number): void => void startRace(title, from, rules, columnIndex);
   if (columns.keys === null) {
     const question = `Which column of ${title} holds the keys?`;
     return (
       <div className={styles.question} role="group" aria-label={question}>
         <p>{question}</p>
-        {choices.map(({ place, words }) => (
+        {choices.map(({ index: columnIndex, words: label }) => (
           <Button
-            key={place}
+            key={columnIndex}
             size="small"
             onClick={() => {
-              choose(place);
+              choose(columnIndex);
             }}
           >
-            {words}
+            {label}
           </Button>
         ))}
       </div>
@@ -37,9 +37,9 @@ export function ColumnChoice({ list }: { list: TabularList }) {
           choose(Number(target.value));
         }}
       >
-        {choices.map(({ place, words }) => (
-          <option key={place} value={place}>
-            {words}
+        {choices.map(({ index: columnIndex, words: label }) => (
+          <option key={columnIndex} value={columnIndex}>
+            {label}
           </option>
         ))}
       </select>

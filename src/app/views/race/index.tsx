@@ -12,7 +12,7 @@ import { resetForLab } from './key-race';
 import { KeyListRace } from './list';
 import { LiveRaceView } from './live';
 import styles from './race.module.css';
-import { raceOf, describeLatestRead } from './words';
+import { raceOf, describeLatestRead } from './format';
 
 export function View() {
   const labId = useLab((state) => state.labId);
@@ -22,13 +22,13 @@ export function View() {
   useEffect(() => {
     resetForLab(labId);
   }, [labId]);
-  const choice = (title: string, chosen: boolean): React.ReactNode => (
+  const sourceButton = (title: string, isKeyList: boolean): React.ReactNode => (
     <Button
       size="small"
-      look={usesKeyList === chosen ? 'chosen' : 'plain'}
-      aria-pressed={usesKeyList === chosen}
+      look={usesKeyList === isKeyList ? 'chosen' : 'plain'}
+      aria-pressed={usesKeyList === isKeyList}
       onClick={() => {
-        setUsesKeyList(chosen);
+        setUsesKeyList(isKeyList);
       }}
     >
       {title}
@@ -38,8 +38,8 @@ export function View() {
     <section className={styles.view} aria-label="Race">
       <div className={styles.tools}>
         <div className={styles.choice} role="group" aria-label="Source of the race">
-          {choice('This run', false)}
-          {choice('A list of keys', true)}
+          {sourceButton('This run', false)}
+          {sourceButton('A list of keys', true)}
         </div>
         {!usesKeyList && live && <p className={styles.summary}>{describeLatestRead(live.race)}</p>}
       </div>

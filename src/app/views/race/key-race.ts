@@ -47,7 +47,7 @@ interface KeyRaceState {
   labId: string;
   /** The text in the field. */
   text: string;
-  raced: FinishedRace | null;
+  finishedRace: FinishedRace | null;
   /** The progress of the running race, from 0 to 1; null when none is running. */
   done: number | null;
   /** Why the last list was rejected, or which parts of it were skipped. */
@@ -55,17 +55,17 @@ interface KeyRaceState {
   /** The last list, if it has columns. */
   tabularList: TabularList | null;
   /** The user is choosing another list. */
-  choosing: boolean;
+  isChoosingList: boolean;
 }
 
 const IDLE: KeyRaceState = {
   labId: '',
   text: BELADY_ANOMALY,
-  raced: null,
+  finishedRace: null,
   done: null,
   problems: [],
   tabularList: null,
-  choosing: true,
+  isChoosingList: true,
 };
 
 export const useKeyRace = create<KeyRaceState>(() => IDLE);
@@ -77,15 +77,15 @@ const RACE_ID = 1;
 async function requestStep<S extends keyof KeyRace>(
   client: WorkerClient,
   step: S,
-  question: KeyRace[S]['ask'],
+  params: KeyRace[S]['ask'],
   file: SentFile | null = null,
 ): Promise<KeyRace[S]['answer']> {
-  const sent = { name: 'key-race', step, ask: question, file, budgetMs: SLICE_MS };
+  const sent = { name: 'key-race', step, ask: params, file, budgetMs: SLICE_MS };
   // The task with this name has exactly these steps.
   return (await client.request('task', RACE_ID, sent)) as KeyRace[S]['answer'];
 }
 
-const NO_KEY = 'The text has no keys: give one key on each line.';
+const NO_KEYS_MESSAGE = 'The text has no keys: give one key on each line.';
 /** The worker checks for new messages after this many milliseconds of work. */
 const SLICE_MS = 100;
 
@@ -101,8 +101,8 @@ export function stopRace(): void {
 }
 
 /** Shows why a list was rejected before it was read. */
-export function rejectList(problem: string): void {
-  useKeyRace.setState({ problems: [problem], tabularList: null });
+export function rejectList(errorMessage: string): void {
+  useKeyRace.setState({ problems: [errorMessage], tabularList: null });
 }
 
 /** Forgets the races of the previous lab. */
@@ -125,22 +125,22 @@ export async function startRace(
   column?: number,
 ): Promise<void> {
   stopRace();
-  const pool = new WorkerPool(1, (problem) => {
-    useKeyRace.setState({ done: null, problems: [`The race stopped: ${problem}`] });
+  const pool = new WorkerPool(1, (errorMessage) => {
+    useKeyRace.setState({ done: null, problems: [`The race stopped: ${errorMessage}`] });
   });
   runningPool = pool;
   useKeyRace.setState({ done: 0, problems: [] });
   try {
-    const raced = await runRace(pool, { title, from, rules }, column);
+    const finishedRace = await runRace(pool, { title, from, rules }, column);
     if (pool.ended) return;
     runningPool = null;
-    if (raced === null) {
+    if (finishedRace === null) {
       pool.end();
       return;
     }
     shownPool?.end();
     shownPool = pool;
-    useKeyRace.setState({ raced, done: null, choosing: false });
+    useKeyRace.setState({ finishedRace, done: null, isChoosingList: false });
   } catch (error) {
     // Requests of a cancelled race fail, and this error is expected.
     if (!(error instanceof RequestProblem)) throw error;
@@ -158,14 +158,14 @@ async function runRace(
 ): Promise<FinishedRace | null> {
   if (!client) return null;
   const { title, from, rules } = list;
-  const [given, file] = typeof from === 'object' && 'arrayBuffer' in from ? [null, from] : [from, null];
-  const opened = await requestStep(client, 'open', { from: given, column, rules }, file);
+  const [inlineSource, file] = typeof from === 'object' && 'arrayBuffer' in from ? [null, from] : [from, null];
+  const opened = await requestStep(client, 'open', { from: inlineSource, column, rules }, file);
   const { problems, columns } = opened;
   useKeyRace.setState({ problems, tabularList: columns ? { ...list, columns } : null });
   if (opened.reads === 0) {
     // For a list with columns, the user may still have to choose one.
     const needsColumn = columns?.keys === null;
-    useKeyRace.setState({ done: null, problems: needsColumn ? problems : [...problems, NO_KEY] });
+    useKeyRace.setState({ done: null, problems: needsColumn ? problems : [...problems, NO_KEYS_MESSAGE] });
     return null;
   }
   for (;;) {

@@ -4,14 +4,14 @@ import type { RaceRow } from '../../../nodes/caching/view';
 import { pathOf } from '../../charts/path';
 import { useSize } from '../../../ui/use-size';
 import styles from './race.module.css';
-import { lineStyleOf, spreadLabels } from './words';
+import { lineStyleOf, spreadLabels } from './format';
 
 export interface Line {
   id: string;
   title: string;
   role: RaceRow['role'];
   /** The hit ratios from left to right; null for unknown values. */
-  shares: readonly (number | null)[];
+  hitRatios: readonly (number | null)[];
 }
 
 interface HitRatioChartProps {
@@ -21,8 +21,8 @@ interface HitRatioChartProps {
   from: string;
   to: string;
   /** The line under the pointer, or ''. */
-  lit: string;
-  onPoint: (id: string) => void;
+  hoveredId: string;
+  onHover: (id: string) => void;
 }
 
 const HEIGHT = 220;
@@ -34,13 +34,13 @@ const LABEL_GAP = 14;
 const TICKS = [0, 0.25, 0.5, 0.75, 1];
 
 /** Shows hit ratios as lines, each with its name at its end. */
-export function HitRatioChart({ lines, title, from, to, lit, onPoint }: HitRatioChartProps) {
+export function HitRatioChart({ lines, title, from, to, hoveredId, onHover }: HitRatioChartProps) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const right = Math.max(LEFT + 1, width - RIGHT);
   const toY = (share: number): number => TOP + (1 - share) * (HEIGHT - TOP - FOOT);
-  const ends = lines.map(({ shares }) => toY(shares.findLast((share) => share !== null) ?? 0));
-  const labels = spreadLabels(ends, LABEL_GAP, TOP, HEIGHT - FOOT);
+  const lineEndYs = lines.map(({ hitRatios }) => toY(hitRatios.findLast((share) => share !== null) ?? 0));
+  const labelYs = spreadLabels(lineEndYs, LABEL_GAP, TOP, HEIGHT - FOOT);
   return (
     <div ref={box} className={styles.plot}>
       <svg width={width} height={HEIGHT} role="img" aria-label={title}>
@@ -58,26 +58,26 @@ export function HitRatioChart({ lines, title, from, to, lit, onPoint }: HitRatio
         <text className={styles.tick} x={right} y={HEIGHT - 6} textAnchor="end">
           {to}
         </text>
-        {lines.map(({ id, title: name, role, shares }, index) => {
+        {lines.map(({ id, title: name, role, hitRatios }, index) => {
           const { colour, dash, width: thick } = lineStyleOf(index, role);
-          const points = shares.map((share, i) => ({
-            x: LEFT + ((right - LEFT) * i) / Math.max(1, shares.length - 1),
+          const points = hitRatios.map((share, i) => ({
+            x: LEFT + ((right - LEFT) * i) / Math.max(1, hitRatios.length - 1),
             y: share === null ? null : toY(share),
           }));
           return (
             <g
               key={id}
               className={styles.line}
-              data-dim={(lit !== '' && lit !== id) || undefined}
+              data-dim={(hoveredId !== '' && hoveredId !== id) || undefined}
               onPointerEnter={() => {
-                onPoint(id);
+                onHover(id);
               }}
               onPointerLeave={() => {
-                onPoint('');
+                onHover('');
               }}
             >
               <path d={pathOf(points)} stroke={colour} strokeWidth={thick} strokeDasharray={dash} />
-              <text x={right + 8} y={(labels[index] ?? 0) + 4} fill={colour}>
+              <text x={right + 8} y={(labelYs[index] ?? 0) + 4} fill={colour}>
                 {name}
               </text>
             </g>

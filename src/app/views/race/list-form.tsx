@@ -17,19 +17,19 @@ const ANOMALY_CAPACITY = 3;
  * The form for a list of keys. The user types or pastes it, drops or selects a file, or generates keys like the reads
  * of the run.
  */
-export function ListForm({ places }: { places: number }) {
+export function ListForm({ runCapacity }: { runCapacity: number }) {
   const { done, text } = useKeyRace();
   /** The size that the user has chosen; null before that. */
   const [capacity, setCapacity] = useState<number | null>(null);
   const [ttlReads, setTtlReads] = useState<number | null>(null);
-  const [over, setOver] = useState(false);
-  const fits = (value: number): boolean => Number.isInteger(value) && value >= 1 && value <= MAX_CAPACITY;
-  const problem =
-    fits(capacity ?? 1) && fits(ttlReads ?? 1) ? null : 'Capacity and TTL are whole numbers from 1.';
+  const [isDragOver, setDragOver] = useState(false);
+  const isValidCount = (value: number): boolean => Number.isInteger(value) && value >= 1 && value <= MAX_CAPACITY;
+  const errorMessage =
+    isValidCount(capacity ?? 1) && isValidCount(ttlReads ?? 1) ? null : 'Capacity and TTL are whole numbers from 1.';
   const listCapacity = capacity ?? (text === BELADY_ANOMALY ? ANOMALY_CAPACITY : null);
   const race = (title: string, from: KeySource): void => {
     const chosen = from === text ? listCapacity : capacity;
-    if (problem === null) void startRace(title, from, { capacity: chosen, ttlReads });
+    if (errorMessage === null) void startRace(title, from, { capacity: chosen, ttlReads });
   };
   const raceFile = (file: File | undefined): void => {
     if (!file) return;
@@ -38,17 +38,17 @@ export function ListForm({ places }: { places: number }) {
   };
   return (
     <form
-      className={classes(styles.form, over && styles.dragOver)}
+      className={classes(styles.form, isDragOver && styles.dragOver)}
       data-takes-files
       onDragOver={(event) => {
         event.preventDefault();
-        setOver(true);
+        setDragOver(true);
       }}
       onDragLeave={() => {
-        setOver(false);
+        setDragOver(false);
       }}
       onDrop={(event: DragEvent) => {
-        setOver(false);
+        setDragOver(false);
         if (event.dataTransfer.files.length === 0) return;
         event.preventDefault();
         raceFile(event.dataTransfer.files[0]);
@@ -60,7 +60,7 @@ export function ListForm({ places }: { places: number }) {
       }}
     >
       <ListField
-        onLong={(pasted) => {
+        onLongPaste={(pasted) => {
           race('the pasted list', pasted);
         }}
       />
@@ -68,38 +68,38 @@ export function ListForm({ places }: { places: number }) {
         <NumberField
           label="Capacity"
           value={listCapacity}
-          otherwise="a tenth of the keys"
+          defaultText="a tenth of the keys"
           onChange={setCapacity}
         />
         <NumberField
           label="TTL, in reads"
           value={ttlReads}
-          otherwise="twice the capacity"
+          defaultText="twice the capacity"
           onChange={setTtlReads}
         />
         <Button
           type="submit"
           size="small"
           look={done === null ? 'primary' : 'plain'}
-          refusal={done === null ? problem : null}
+          refusal={done === null ? errorMessage : null}
         >
           {done === null ? 'Race' : 'Stop'}
         </Button>
         {done !== null && <progress className={styles.progress} value={done} aria-label="Race in progress" />}
       </div>
-      <SourceButtons places={places} onFile={raceFile} />
+      <SourceButtons runCapacity={runCapacity} onFile={raceFile} />
     </form>
   );
 }
 
 /** The field for typing and pasting keys. */
-function ListField({ onLong }: { onLong: (text: string) => void }) {
+function ListField({ onLongPaste }: { onLongPaste: (text: string) => void }) {
   const text = useKeyRace((state) => state.text);
   const onPaste = (event: ClipboardEvent): void => {
     const pasted = event.clipboardData.getData('text/plain');
     if (pasted.length <= MAX_FIELD_LENGTH) return;
     event.preventDefault();
-    onLong(pasted);
+    onLongPaste(pasted);
   };
   return (
     <label className={styles.list}>
@@ -123,16 +123,16 @@ function ListField({ onLong }: { onLong: (text: string) => void }) {
 const MILLION = 1_000_000;
 
 interface SourceButtonsProps {
-  places: number;
+  runCapacity: number;
   onFile: (file: File | undefined) => void;
 }
 
 /** Buttons for lists that the user need not type. */
-function SourceButtons({ places, onFile }: SourceButtonsProps) {
+function SourceButtons({ runCapacity, onFile }: SourceButtonsProps) {
   const field = useRef<HTMLInputElement>(null);
   const raceLikeThese = async (): Promise<void> => {
     const stream = await readersStream(MILLION);
-    const rules = { capacity: Math.max(1, places), ttlReads: null };
+    const rules = { capacity: Math.max(1, runCapacity), ttlReads: null };
     if (stream) await startRace('a million reads like those of this run', stream, rules);
   };
   return (
@@ -163,11 +163,11 @@ interface NumberFieldProps {
   /** The number in the field; null while the field is empty. */
   value: number | null;
   /** The text that is shown without a number. */
-  otherwise: string;
+  defaultText: string;
   onChange: (value: number | null) => void;
 }
 
-function NumberField({ label, value, otherwise, onChange }: NumberFieldProps) {
+function NumberField({ label, value, defaultText, onChange }: NumberFieldProps) {
   const id = useId();
   return (
     <span className={styles.count}>
@@ -179,7 +179,7 @@ function NumberField({ label, value, otherwise, onChange }: NumberFieldProps) {
         type="number"
         min={1}
         placeholder="auto"
-        title={`Left empty: ${otherwise}`}
+        title={`Left empty: ${defaultText}`}
         value={value ?? ''}
         onChange={({ target }) => {
           onChange(target.value === '' ? null : target.valueAsNumber);

@@ -13,15 +13,15 @@ import { Table } from './table';
 
 /**
  * The form and the latest result.
- * @param places the capacity of the cache in the current run
+ * @param runCapacity the capacity of the cache in the current run
  */
-export function KeyListRace({ places }: { places: number }) {
-  const { raced, problems, tabularList: columned, choosing, done } = useKeyRace();
+export function KeyListRace({ places: runCapacity }: { places: number }) {
+  const { finishedRace, problems, tabularList, isChoosingList, done } = useKeyRace();
   return (
     <>
-      {choosing && <ListForm places={places} />}
-      {columned && <ColumnChoice list={columned} />}
-      {!choosing && done !== null && (
+      {isChoosingList && <ListForm runCapacity={runCapacity} />}
+      {tabularList && <ColumnChoice list={tabularList} />}
+      {!isChoosingList && done !== null && (
         <progress className={styles.progress} value={done} aria-label="Race in progress" />
       )}
       {problems.length > 0 && (
@@ -31,7 +31,7 @@ export function KeyListRace({ places }: { places: number }) {
           ))}
         </ul>
       )}
-      {raced && <Result key={keyOf(raced)} raced={raced} />}
+      {finishedRace && <Result key={keyOf(finishedRace)} finishedRace={finishedRace} />}
     </>
   );
 }
@@ -46,13 +46,13 @@ const MAX_DRAWN_SLOTS = 24;
 /** With fewer reads, lines would show only random variation. */
 const MIN_READS_FOR_CHART = 1000;
 
-function Result({ raced }: { raced: FinishedRace }) {
-  const { title, opened, rows } = raced;
+function Result({ finishedRace }: { finishedRace: FinishedRace }) {
+  const { title, opened, rows } = finishedRace;
   const { reads, keys, capacity } = opened;
-  const choosing = useKeyRace((state) => state.choosing);
+  const isChoosingList = useKeyRace((state) => state.isChoosingList);
   const canStep = capacity <= MAX_DRAWN_SLOTS;
   const [isStepping, setStepping] = useState(canStep && reads < MIN_READS_FOR_CHART);
-  const [lit, setLit] = useState('');
+  const [hoveredId, setHoveredId] = useState('');
   return (
     <>
       <div className={styles.tools}>
@@ -71,11 +71,11 @@ function Result({ raced }: { raced: FinishedRace }) {
               {isStepping ? 'Whole list' : 'Read by read'}
             </Button>
           )}
-          {!choosing && (
+          {!isChoosingList && (
             <Button
               size="small"
               onClick={() => {
-                useKeyRace.setState({ choosing: true });
+                useKeyRace.setState({ isChoosingList: true });
               }}
             >
               Another list
@@ -84,7 +84,7 @@ function Result({ raced }: { raced: FinishedRace }) {
         </div>
       </div>
       {isStepping ? (
-        <Stepper raced={raced} />
+        <Stepper finishedRace={finishedRace} />
       ) : (
         <>
           {reads >= MIN_READS_FOR_CHART && (
@@ -93,20 +93,20 @@ function Result({ raced }: { raced: FinishedRace }) {
                 id,
                 title: name,
                 role: roleOf(id),
-                shares: curve,
+                hitRatios: curve,
               }))}
               title="Hit ratio along the list"
               from="first read"
               to={`read ${formatNumber(reads)}`}
-              lit={lit}
-              onPoint={setLit}
+              hoveredId={hoveredId}
+              onHover={setHoveredId}
             />
           )}
           <Table
-            race={overallResult(raced)}
+            race={overallResult(finishedRace)}
             coloured={reads >= MIN_READS_FOR_CHART}
-            lit={lit}
-            onPoint={setLit}
+            hoveredId={hoveredId}
+            onHover={setHoveredId}
           />
         </>
       )}
@@ -119,7 +119,7 @@ function roleOf(id: string): RaceRow['role'] {
 }
 
 /** What the race view calls an input item, its key, a success and a failure. */
-const WORDS: RacePicture['words'] = {
+const READ_LABELS: RacePicture['words'] = {
   item: 'Read',
   of: 'key',
   good: ['hit', 'hits'],
@@ -129,7 +129,7 @@ const WORDS: RacePicture['words'] = {
 /** The result for the whole list, in the format of the table. */
 function overallResult({ opened, rows }: FinishedRace): RacePicture {
   return {
-    words: WORDS,
+    words: READ_LABELS,
     count: opened.reads,
     latest: [],
     places: opened.capacity,

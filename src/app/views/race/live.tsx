@@ -9,17 +9,17 @@ import { KeyList } from '../frame';
 import { HitRatioChart, type Line } from './lines';
 import styles from './race.module.css';
 import { Table } from './table';
-import type { LiveRace } from './words';
+import type { LiveRace } from './format';
 
 /** Shows each cache's slots if the node supplies them, and otherwise a chart of hit ratios. */
 export function LiveRaceView({ live }: { live: LiveRace }) {
   const { race } = live;
   const hasSlots = race.rows.some(({ slots }) => slots !== undefined);
-  const [lit, setLit] = useState('');
+  const [hoveredId, setHoveredId] = useState('');
   return (
     <>
-      {!hasSlots && <LiveLines live={live} lit={lit} onPoint={setLit} />}
-      <Table race={race} coloured={!hasSlots} lit={lit} onPoint={hasSlots ? undefined : setLit} />
+      {!hasSlots && <LiveLines live={live} hoveredId={hoveredId} onHover={setHoveredId} />}
+      <Table race={race} coloured={!hasSlots} hoveredId={hoveredId} onHover={hasSlots ? undefined : setHoveredId} />
       {hasSlots && <RaceLegend />}
     </>
   );
@@ -51,12 +51,12 @@ const INTERVAL_US = 4_000_000;
 
 interface LiveLinesProps {
   live: LiveRace;
-  lit: string;
-  onPoint: (id: string) => void;
+  hoveredId: string;
+  onHover: (id: string) => void;
 }
 
 /** Shows the hit ratios over time, when the cache has too many slots to draw. */
-function LiveLines({ live: { node, race }, lit, onPoint }: LiveLinesProps) {
+function LiveLines({ live: { node, race }, hoveredId, onHover }: LiveLinesProps) {
   // The data are requested again at the end of each interval.
   const toUs = useLab((state) => Math.ceil(state.position.us / INTERVAL_US) * INTERVAL_US);
   const fromUs = Math.max(0, toUs - SPAN_US);
@@ -78,8 +78,8 @@ function LiveLines({ live: { node, race }, lit, onPoint }: LiveLinesProps) {
       title={`Fraction of ${race.words.good[1]} over time`}
       from={formatSince(fromUs)}
       to={formatSince(toUs)}
-      lit={lit}
-      onPoint={onPoint}
+      hoveredId={hoveredId}
+      onHover={onHover}
     />
   );
 }
@@ -92,7 +92,7 @@ function linesOf(rows: LiveRace['race']['rows'], data: ChartData | undefined): L
       id,
       title,
       role,
-      shares: Array.from(values, (value) => (Number.isFinite(value) ? value / 100 : null)),
+      hitRatios: Array.from(values, (value) => (Number.isFinite(value) ? value / 100 : null)),
     };
   });
 }

@@ -7,15 +7,15 @@ import { Loading } from '../frame';
 import { cachesAfterRead, type FinishedRace } from './key-race';
 import styles from './race.module.css';
 import { Table } from './table';
-import { describeLatestRead } from './words';
+import { describeLatestRead } from './format';
 
 /** Longer lists cannot be followed read by read. */
 const MAX_STEPS = 20_000;
 
 /** The state of the race after any read, with the previous and next reads. */
-export function Stepper({ raced }: { raced: FinishedRace }) {
-  const last = Math.min(raced.opened.reads, MAX_STEPS);
-  const [read, setRead] = useState(() => Math.min(last, raced.opened.capacity + 1));
+export function Stepper({ finishedRace }: { finishedRace: FinishedRace }) {
+  const last = Math.min(finishedRace.opened.reads, MAX_STEPS);
+  const [read, setRead] = useState(() => Math.min(last, finishedRace.opened.capacity + 1));
   const [view, setView] = useState<RacePicture | null>(null);
   useEffect(() => {
     let isCurrent = true;
@@ -25,8 +25,8 @@ export function Stepper({ raced }: { raced: FinishedRace }) {
     return () => {
       isCurrent = false;
     };
-  }, [read, raced]);
-  const go = (to: number): void => {
+  }, [read, finishedRace]);
+  const goToRead = (to: number): void => {
     setRead(Math.max(0, Math.min(last, to)));
   };
   if (view === null) return <Loading />;
@@ -38,7 +38,7 @@ export function Stepper({ raced }: { raced: FinishedRace }) {
           label="To the beginning"
           icon={<ChevronFirst size={16} />}
           onClick={() => {
-            go(0);
+            goToRead(0);
           }}
         />
         <IconButton
@@ -46,7 +46,7 @@ export function Stepper({ raced }: { raced: FinishedRace }) {
           label="Previous read"
           icon={<ChevronLeft size={16} />}
           onClick={() => {
-            go(read - 1);
+            goToRead(read - 1);
           }}
         />
         <IconButton
@@ -54,7 +54,7 @@ export function Stepper({ raced }: { raced: FinishedRace }) {
           label="Next read"
           icon={<ChevronRight size={16} />}
           onClick={() => {
-            go(read + 1);
+            goToRead(read + 1);
           }}
         />
         <IconButton
@@ -62,7 +62,7 @@ export function Stepper({ raced }: { raced: FinishedRace }) {
           label="To the end"
           icon={<ChevronLast size={16} />}
           onClick={() => {
-            go(last);
+            goToRead(last);
           }}
         />
         <input
@@ -72,7 +72,7 @@ export function Stepper({ raced }: { raced: FinishedRace }) {
           max={last}
           value={read}
           onChange={(event) => {
-            go(event.target.valueAsNumber);
+            goToRead(event.target.valueAsNumber);
           }}
         />
       </div>

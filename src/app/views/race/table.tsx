@@ -2,22 +2,22 @@
 import type { CSSProperties } from 'react';
 import type { RaceRow, RaceSlot, RacePicture } from '../../../nodes/caching/view';
 import styles from './race.module.css';
-import { isLatestHit, keyWidth, lineStyleOf, percent, shortKey } from './words';
+import { isLatestHit, keyWidth, lineStyleOf, percent, shortKey } from './format';
 
 interface TableProps {
   race: RacePicture;
   /** The rows have the colours of their lines. */
   coloured?: boolean;
   /** The row under the pointer, or ''. */
-  lit?: string;
-  onPoint?: (id: string) => void;
+  hoveredId?: string;
+  onHover?: (id: string) => void;
 }
 
 /** A row for each algorithm, with its hit ratio and the content of its cache. */
-export function Table({ race, coloured = false, lit = '', onPoint }: TableProps) {
+export function Table({ race, coloured = false, hoveredId = '', onHover }: TableProps) {
   const { rows, count, words } = race;
-  const bound = rows.find(({ role }) => role === 'bound');
-  const bestPossible = (bound?.good ?? 0) / Math.max(1, count);
+  const optimalRow = rows.find(({ role }) => role === 'bound');
+  const bestPossible = (optimalRow?.good ?? 0) / Math.max(1, count);
   const hasSlots = rows.some(({ slots }) => slots !== undefined);
   const style: CSSProperties & Record<'--key', string> = { '--key': keyWidth(rows) };
   return (
@@ -34,12 +34,12 @@ export function Table({ race, coloured = false, lit = '', onPoint }: TableProps)
           <tr
             key={row.id}
             data-role={row.role || undefined}
-            data-lit={row.id === lit || undefined}
-            onPointerEnter={() => onPoint?.(row.id)}
-            onPointerLeave={() => onPoint?.('')}
+            data-lit={row.id === hoveredId || undefined}
+            onPointerEnter={() => onHover?.(row.id)}
+            onPointerLeave={() => onHover?.('')}
           >
             <th scope="row" title={`${row.title} evicts ${row.help}.`}>
-              {coloured && <Swatch place={index} role={row.role} />}
+              {coloured && <Swatch index={index} role={row.role} />}
               {row.title}
               {row.role === 'used' && <span className={styles.inUseBadge}>in use</span>}
             </th>
@@ -53,7 +53,7 @@ export function Table({ race, coloured = false, lit = '', onPoint }: TableProps)
                   className={styles.bar}
                   style={{ width: `${((100 * row.good) / Math.max(1, count)).toFixed(1)}%` }}
                 />
-                {bound && (
+                {optimalRow && (
                   <span
                     className={styles.optimumMarker}
                     style={{ left: `${(100 * bestPossible).toFixed(1)}%` }}
@@ -73,7 +73,7 @@ export function Table({ race, coloured = false, lit = '', onPoint }: TableProps)
   );
 }
 
-function Swatch({ place: index, role }: { place: number; role: RaceRow['role'] }) {
+function Swatch({ index, role }: { index: number; role: RaceRow['role'] }) {
   const { colour, dash, width } = lineStyleOf(index, role);
   return (
     <svg className={styles.swatch} width="18" height="8" aria-hidden="true">

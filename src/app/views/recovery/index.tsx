@@ -42,7 +42,7 @@ export function View() {
   return (
     <Aside label="Recovery" title={titleOf(loss)}>
       <div className={styles.recovery}>
-        <Figures picture={picture} totalSec={totalSec} />
+        <RecoveryStats picture={picture} totalSec={totalSec} />
         <div className={styles.bar} aria-hidden="true">
           {steps.map((sec, step) => (
             <span
@@ -80,7 +80,7 @@ export function View() {
   );
 }
 
-function Figures({
+function RecoveryStats({
   picture: { loss, droppedWrites },
   totalSec,
 }: {

@@ -3,7 +3,7 @@ import { memo, type CSSProperties, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { GlyphMark } from '../../../ui/glyph';
 import type { Box } from '../../diagram/canvas/geometry';
-import { downLabel } from '../../state/down-words';
+import { downLabel } from '../../state/down-labels';
 import { select, useLab } from '../../state/run/store';
 import { useLogConflicts } from '../cluster/use-log-conflicts';
 import styles from './ring.module.css';
@@ -49,16 +49,16 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
       </button>
       <div className={styles.clientButtons} data-apart={apart ? true : undefined}>
         {ids.map((id) => {
-          const own = apart?.get(id);
-          const style = own && {
-            left: own.x - box.x,
-            top: own.y - box.y,
-            width: own.width,
-            height: own.height,
+          const clientBox = apart?.get(id);
+          const style = clientBox && {
+            left: clientBox.x - box.x,
+            top: clientBox.y - box.y,
+            width: clientBox.width,
+            height: clientBox.height,
           };
           return (
             <Client key={id} id={id} style={style}>
-              {own && <ClientStatus id={id} hasLeader={hasLeader} />}
+              {clientBox && <ClientStatus id={id} hasLeader={hasLeader} />}
             </Client>
           );
         })}

@@ -4,7 +4,7 @@ import type { Membership, OwnServer } from '../../../nodes/serving/view';
 import type { NodeSnapshot, NodeDescription } from '../../../protocol/messages';
 import { nearestMessage, menuPosition, toLocalPoint } from '../../diagram/canvas/hit';
 import { NextMessage } from '../../diagram/canvas/letter';
-import { chooseMessage } from '../../diagram/canvas/letter/choose';
+import { selectMessage } from '../../diagram/canvas/letter/select-message';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { useSize } from '../../../ui/use-size';
@@ -21,7 +21,7 @@ import { useShownViews } from '../use-shown-views';
 import { placeVotes } from './votes';
 import { Clients } from './clients';
 import { VoteBadges, ArcNote, ReplicationArrows, ReorderedMessages } from './annotations';
-import { layoutStage } from './stage';
+import { layoutRingView } from './view-layout';
 import { RingTools } from './tools';
 import { RingCanvas } from './ring-canvas';
 import type { RingDrawing, PaintedNode } from './painter';
@@ -29,7 +29,7 @@ import { Empty, Loading } from '../frame';
 import styles from './ring.module.css';
 import { linkAt, ringScene, styleLinksByRole } from './scene';
 import { Server } from './server';
-import { useReachableServers } from './use-sides';
+import { useReachableServers } from './use-reachable-servers';
 
 /**
  * The time between updates, in milliseconds. It is short, because messages move with every frame and the servers must
@@ -52,7 +52,7 @@ export function View() {
   const ids = new Set(opened.nodes.filter((node) => groupOf(node) === group).map(({ id }) => id));
   const shown = snapshots.filter(({ id }) => ids.has(id));
   if (shown.length === 0) return <EmptyView />;
-  return <Ring glances={shown} />;
+  return <Ring snapshots={shown} />;
 }
 
 function EmptyView() {
@@ -66,16 +66,16 @@ function EmptyView() {
 
 /** The group of nodes to show on the ring. It is remembered, so that it stays when all of its nodes crash. */
 function useGroup(nodes: readonly NodeDescription[], snapshots: readonly NodeSnapshot[] | null): string {
-  const [known, setKnown] = useState<{ of: readonly NodeDescription[]; group: string }>({
+  const [remembered, setRemembered] = useState<{ of: readonly NodeDescription[]; group: string }>({
     of: NONE,
     group: '',
   });
-  const found = largestGroup(nodes, snapshots ?? NONE);
-  if (found !== '' && (known.group !== found || known.of !== nodes)) setKnown({ of: nodes, group: found });
-  return known.of === nodes ? known.group : found;
+  const largest = largestGroup(nodes, snapshots ?? NONE);
+  if (largest !== '' && (remembered.group !== largest || remembered.of !== nodes)) setRemembered({ of: nodes, group: largest });
+  return remembered.of === nodes ? remembered.group : largest;
 }
 
-function Ring({ glances: snapshots }: { glances: readonly NodeSnapshot<Membership>[] }) {
+function Ring({ snapshots }: { snapshots: readonly NodeSnapshot<Membership>[] }) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
   const { roles, epoch, leader } = useClusterLabels(snapshots.at(0)?.id);
@@ -90,17 +90,17 @@ function Ring({ glances: snapshots }: { glances: readonly NodeSnapshot<Membershi
   const showsReplication = useLab(
     (state) => paused && state.step === null && (currentLessonStep(state) !== null || isHealthy(state)),
   );
-  const overtaken = useLogConflicts().find(({ skipped }) => isReordered && skipped);
-  const { layout, picture } = useRingDrawing(
+  const reorderConflict = useLogConflicts().find(({ skipped }) => isReordered && skipped);
+  const { layout, picture: drawing } = useRingDrawing(
     members,
     size,
-    `${overtaken?.id ?? ''} ${overtaken?.skipped?.leader ?? ''}`,
+    `${reorderConflict?.id ?? ''} ${reorderConflict?.skipped?.leader ?? ''}`,
   );
-  const pointerHandlers = usePointerHandlers(stage, picture);
+  const pointerHandlers = usePointerHandlers(stage, drawing);
   const hasLogs = useShownViews().open.includes('log-grid');
   const votes = useMemo(() => (layout ? placeVotes(members, layout) : []), [members, layout]);
   const avoid = useMemo(() => votes.map(({ box }) => box), [votes]);
-  const clients = useMemo(() => [...(layout?.sockets.keys() ?? [])], [layout]);
+  const clients = useMemo(() => [...(layout?.clientAnchors.keys() ?? [])], [layout]);
   const hasLeader = members.some(({ mode }) => mode?.id === 'leader');
   // The next message has the colour of its sender's term.
   const sender = useLab(({ step }) => step?.next?.letter?.from);
@@ -113,11 +113,11 @@ function Ring({ glances: snapshots }: { glances: readonly NodeSnapshot<Membershi
       <div ref={stage} className={styles.ringArea} {...pointerHandlers}>
         {layout && (
           <>
-            <RingCanvas picture={picture} />
+            <RingCanvas drawing={drawing} />
             {snapshots.some(({ dial }) => dial) && <ArcNote id={members.at(0)?.id} box={layout.note} />}
             <VoteBadges answers={votes} />
-            {overtaken ? (
-              <ReorderedMessages clash={overtaken} stage={layout} />
+            {reorderConflict ? (
+              <ReorderedMessages conflict={reorderConflict} stage={layout} />
             ) : (
               showsReplication && <ReplicationArrows stage={layout} />
             )}
@@ -141,7 +141,7 @@ function Ring({ glances: snapshots }: { glances: readonly NodeSnapshot<Membershi
             {clients.length > 0 && (
               <Clients ids={clients} box={layout.card} hasLeader={hasLeader} apart={layout.apart} />
             )}
-            <NextMessage scene={picture.scene} boxes={layout.boxes} avoid={avoid} />
+            <NextMessage scene={drawing.scene} boxes={layout.boxes} avoid={avoid} />
           </>
         )}
       </div>
@@ -154,12 +154,12 @@ function Ring({ glances: snapshots }: { glances: readonly NodeSnapshot<Membershi
 /**
  * The layout of the ring and the data for the painter. The inputs are joined into strings, so that they compare by
  * value and nothing is recomputed until they change.
- * @param replaced the space-separated ids of two servers whose link is replaced by arrows
+ * @param replacedLink the space-separated ids of two servers whose link is replaced by arrows
  */
 function useRingDrawing(
   members: readonly Member[],
   size: { width: number; height: number } | null,
-  replaced: string,
+  replacedLink: string,
 ) {
   const opened = useLab((state) => state.opened);
   const [width, height] = [size?.width ?? 0, size?.height ?? 0];
@@ -172,7 +172,7 @@ function useRingDrawing(
   const leaders = members.flatMap(({ id, mode }) => (sides && mode?.id === 'leader' ? id : [])).join(' ');
   const layout = useMemo(() => {
     const clients = (opened?.nodes ?? NONE).filter(({ isSource }) => isSource).map(({ id }) => id);
-    return width > 0 ? layoutStage(ids.split(' '), clients, width, height, sides, leaders.split(' ')) : null;
+    return width > 0 ? layoutRingView(ids.split(' '), clients, width, height, sides, leaders.split(' ')) : null;
   }, [ids, opened, width, height, sides, leaders]);
   const scene = useMemo(
     () =>
@@ -181,22 +181,22 @@ function useRingDrawing(
         layout?.centres ?? new Map(),
         layout?.nodeR ?? 0,
         // The links of clients would run through the labels of the arrows.
-        replaced.trim() === '' ? layout?.sockets : undefined,
-        replaced.split(' '),
+        replacedLink.trim() === '' ? layout?.clientAnchors : undefined,
+        replacedLink.split(' '),
       ),
-    [layout, opened, replaced],
+    [layout, opened, replacedLink],
   );
   const picture = useMemo((): RingDrawing => {
     const all = opened?.nodes ?? NONE;
-    const tokens = termsAndStates.split('\n').map((look) => look.split(' '));
-    const spots = ids.split(' ').flatMap((id, i): [number, PaintedNode][] => {
+    const termAndStatePairs = termsAndStates.split('\n').map((look) => look.split(' '));
+    const paintedNodes = ids.split(' ').flatMap((id, i): [number, PaintedNode][] => {
       const centre = layout?.centres.get(id);
-      const [epoch, mode] = tokens[i] ?? [];
+      const [epoch, mode] = termAndStatePairs[i] ?? [];
       if (!centre) return [];
       const at = all.findIndex((node) => node.id === id);
       return [[at, { centre, token: epochToken(Number(epoch)), leads: mode === 'leader' }]];
     });
-    const idsInState = (mode: string) => new Set(ids.split(' ').filter((_, i) => tokens[i]?.[1] === mode));
+    const idsInState = (mode: string) => new Set(ids.split(' ').filter((_, i) => termAndStatePairs[i]?.[1] === mode));
     const servers = new Map(clientServerPairs.split('\n').map((pair) => pair.split(' ') as [string, string]));
     const roles = {
       leaders: idsInState('leader'),
@@ -208,7 +208,7 @@ function useRingDrawing(
     return {
       ...styleLinksByRole(scene, new Set(ids.split(' ')), roles),
       nodeR: layout?.nodeR ?? 0,
-      spots: new Map(spots),
+      nodes: new Map(paintedNodes),
       down: roles.down,
     };
   }, [ids, termsAndStates, clientServerPairs, sides, layout, scene, opened]);
@@ -224,9 +224,9 @@ function usePointerHandlers(stage: RefObject<HTMLDivElement | null>, { scene }: 
   };
   const menuAt = (target: Element, x: number, y: number): boolean => {
     const id = target.closest('[data-id]')?.getAttribute('data-id');
-    const about = typeof id === 'string' ? ({ kind: 'node', id } as const) : targetAt(x, y);
-    if (about) openActionMenu(about, x, y);
-    return about !== null;
+    const menuTarget = typeof id === 'string' ? ({ kind: 'node', id } as const) : targetAt(x, y);
+    if (menuTarget) openActionMenu(menuTarget, x, y);
+    return menuTarget !== null;
   };
   const longPress = useLongPress((target, { x, y }) => {
     menuAt(target, x, y);
@@ -236,7 +236,7 @@ function usePointerHandlers(stage: RefObject<HTMLDivElement | null>, { scene }: 
     onClick: (event: MouseEvent) => {
       const at = { x: event.clientX, y: event.clientY };
       const clicked = targetAt(at.x, at.y);
-      if (clicked?.kind === 'message') void chooseMessage(clicked, at);
+      if (clicked?.kind === 'message') void selectMessage(clicked, at);
       else select(clicked);
     },
     onContextMenu: (event: MouseEvent) => {

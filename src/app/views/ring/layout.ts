@@ -30,21 +30,21 @@ export function layoutRing(count: number, width: number, height: number): RingLa
   const largest = Math.max(SMALLEST_NODE, Math.min(LARGEST_NODE, Math.floor(width / NODES_ACROSS)));
   for (let nodeR = largest; ; nodeR--) {
     const centres = centresOf(count, width, height, nodeR + LINK_GAP);
-    const least = 2 * (nodeR + LINK_GAP) + (count > MAX_SPACED_NODES ? 2 : 0.7 * nodeR);
+    const minDistance = 2 * (nodeR + LINK_GAP) + (count > MAX_SPACED_NODES ? 2 : 0.7 * nodeR);
     const hasSpace = centres.every((a, i) =>
-      centres.slice(i + 1).every((b) => Math.hypot(a.x - b.x, a.y - b.y) >= least),
+      centres.slice(i + 1).every((b) => Math.hypot(a.x - b.x, a.y - b.y) >= minDistance),
     );
     if (hasSpace || nodeR === SMALLEST_NODE) return { width, height, nodeR, centres };
   }
 }
 
-function centresOf(count: number, width: number, height: number, edge: number): Point[] {
+function centresOf(count: number, width: number, height: number, margin: number): Point[] {
   if (count === 1) return [{ x: width / 2, y: height / 2 }];
   const angles = Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count - Math.PI / 2);
   // Often no node stands at the very bottom or at the very side, so the ring can be larger.
   const lowest = Math.max(...angles.map(Math.sin));
-  const widest = Math.max(0, width / 2 - edge) / Math.max(0.5, ...angles.map(Math.cos));
-  const radiusY = Math.min(MAX_ASPECT * widest, Math.max(0, height - 2 * edge) / (1 + lowest));
+  const widest = Math.max(0, width / 2 - margin) / Math.max(0.5, ...angles.map(Math.cos));
+  const radiusY = Math.min(MAX_ASPECT * widest, Math.max(0, height - 2 * margin) / (1 + lowest));
   const radiusX = Math.min(widest, Math.max(MIN_RADIUS_X, MAX_ASPECT * radiusY));
   const middleY = (height + radiusY * (1 - lowest)) / 2;
   return angles.map((angle) => ({

@@ -25,7 +25,7 @@ export interface RingDrawing {
   /** Links that are drawn only while a message is on them. */
   spare: readonly Cable[];
   nodeR: number;
-  spots: ReadonlyMap<number, PaintedNode>;
+  nodes: ReadonlyMap<number, PaintedNode>;
   /** Ids of the servers that are not running. */
   down: ReadonlySet<string>;
 }
@@ -35,11 +35,11 @@ const TAU = 2 * Math.PI;
 const NO_RATES = new Float64Array(0);
 
 export class RingPainter {
-  picture: RingDrawing = {
+  drawing: RingDrawing = {
     scene: { cables: [], bundles: [], tracks: [] },
     spare: [],
     nodeR: 0,
-    spots: new Map(),
+    nodes: new Map(),
     down: new Set(),
   };
   private readonly canvas: HTMLCanvasElement;
@@ -83,7 +83,7 @@ export class RingPainter {
   private paint(): void {
     const fitted = fitCanvas(this.canvas);
     const { frame } = this;
-    const { scene } = this.picture;
+    const { scene } = this.drawing;
     if (!fitted || !frame || frame.links.length === 0) return;
     const { context } = fitted;
     const view = this.view();
@@ -102,9 +102,9 @@ export class RingPainter {
   }
 
   private activeSpareLinks({ messages }: Frame): Bundle[] {
-    const busy = new Set(messages.filter((_, at) => at % MESSAGE_STRIDE === 0));
-    return this.picture.spare.flatMap((cable) =>
-      busy.has(cable.there) || busy.has(cable.back) ? [[cable]] : [],
+    const busyLinks = new Set(messages.filter((_, at) => at % MESSAGE_STRIDE === 0));
+    return this.drawing.spare.flatMap((cable) =>
+      busyLinks.has(cable.there) || busyLinks.has(cable.back) ? [[cable]] : [],
     );
   }
 
@@ -115,7 +115,7 @@ export class RingPainter {
       rates: NO_RATES,
       paused: life !== 'running',
       chosen: selection?.kind === 'message' ? selection : null,
-      down: this.picture.down,
+      down: this.drawing.down,
       zoom: 1,
       lit: useWhy.getState().lit,
     };
@@ -123,27 +123,27 @@ export class RingPainter {
 
   /** Draws each node's timer as an arc that shrinks towards the top. Leaders get none, as they wait for nobody. */
   private paintTimers(context: CanvasRenderingContext2D, frame: Frame): void {
-    const { spots, nodeR } = this.picture;
+    const { nodes, nodeR } = this.drawing;
     for (let at = 0; at < frame.dials.length; at += DIAL_STRIDE) {
-      const spot = spots.get(frame.dials[at] ?? -1);
-      if (!spot || spot.leads) continue;
+      const node = nodes.get(frame.dials[at] ?? -1);
+      if (!node || node.leads) continue;
       const dueUs = frame.dials[at + 1] ?? 0;
       // At speeds at which single messages cannot be followed, the timer is always drawn full, because it would
       // flicker.
-      const flows = frame.detail === 'flow';
-      const left = flows ? 1 : timerFractionLeft(dueUs, frame.dials[at + 2] ?? 0, frame.position.us);
-      const { x, y } = spot.centre;
+      const isFlowOnly = frame.detail === 'flow';
+      const fractionLeft = isFlowOnly ? 1 : timerFractionLeft(dueUs, frame.dials[at + 2] ?? 0, frame.position.us);
+      const { x, y } = node.centre;
       const radius = nodeR + 7;
       context.lineWidth = 5;
       context.strokeStyle = this.colourOf('--line');
       context.beginPath();
       context.arc(x, y, radius, 0, TAU);
       context.stroke();
-      context.strokeStyle = this.colourOf(spot.token);
+      context.strokeStyle = this.colourOf(node.token);
       context.lineCap = 'round';
       context.beginPath();
-      context.arc(x, y, radius, -TAU / 4, -TAU / 4 + TAU * left);
-      if (left > 0.002) context.stroke();
+      context.arc(x, y, radius, -TAU / 4, -TAU / 4 + TAU * fractionLeft);
+      if (fractionLeft > 0.002) context.stroke();
       context.lineCap = 'butt';
     }
   }

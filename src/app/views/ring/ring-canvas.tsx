@@ -7,7 +7,7 @@ import { RingPainter, type RingDrawing } from './painter';
 import styles from './ring.module.css';
 
 /** Links, messages and timers, on a canvas below the nodes. */
-export function RingCanvas({ picture }: { picture: RingDrawing }) {
+export function RingCanvas({ drawing }: { drawing: RingDrawing }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<RingPainter | null>(null);
   useEffect(() => {
@@ -43,8 +43,8 @@ export function RingCanvas({ picture }: { picture: RingDrawing }) {
   }, []);
   useEffect(() => {
     if (!painter.current) return;
-    painter.current.picture = picture;
+    painter.current.drawing = drawing;
     painter.current.repaint();
-  }, [picture]);
+  }, [drawing]);
   return <canvas ref={canvas} className={styles.animationCanvas} aria-hidden="true" />;
 }

@@ -19,7 +19,7 @@ function distanceBetween(a: Point, b: Point): number {
 
 /** The curve from a client to a server, bent around the other servers where possible. */
 function clientCurve(from: Point, server: Point, all: readonly Point[], r: number): Curve {
-  const bent = (by: number): Curve => {
+  const curveWithBend = (by: number): Curve => {
     const { x, y } = interpolate(from, server, 0.5);
     const share = by / distanceBetween(from, server);
     const controlPoint = { x: x - (server.y - from.y) * share, y: y + (server.x - from.x) * share };
@@ -36,12 +36,12 @@ function clientCurve(from: Point, server: Point, all: readonly Point[], r: numbe
       (other) =>
         other === server || SAMPLES.every((t) => distanceBetween(curvePoint(curve, t), other) > r + by),
     );
-  const curves = BENDS.map(bent);
+  const curves = BENDS.map(curveWithBend);
   // A line that passes close to a server seems to end there, but a wide bend may leave the visible area.
   return (
     curves.slice(0, GENTLE_BENDS).find((curve) => isClear(curve, 20)) ??
     curves.find((curve) => isClear(curve, 4)) ??
-    bent(0)
+    curveWithBend(0)
   );
 }
 
@@ -102,21 +102,21 @@ export function styleLinksByRole(scene: Scene, ring: ReadonlySet<string>, roles:
   const isPartitioned = ({ a, b }: Cable): boolean =>
     [...(sides?.values() ?? [])].some((side) => side.includes(a) !== side.includes(b));
   // Partitioned clients are drawn between the servers, where idle links would cross them.
-  const isKept = (cable: Cable): boolean => !isPartitioned(cable) && !(sides && isIdle(cable));
-  const cables = all.filter((cable) => (isInRing(cable) ? isKept(cable) : isUsed(cable)));
+  const isDrawn = (cable: Cable): boolean => !isPartitioned(cable) && !(sides && isIdle(cable));
+  const cables = all.filter((cable) => (isInRing(cable) ? isDrawn(cable) : isUsed(cable)));
   const shown: Scene = { ...scene, cables, bundles: cables.map((cable) => [cable]) };
   return { scene: shown, spare: all.filter((cable) => !isInRing(cable) && !cables.includes(cable)) };
 }
 
 /** The drawn link that is nearest to a point; null when none is within reach. */
-export function linkAt({ cables }: Scene, at: Point, reach: number) {
+export function linkAt({ cables }: Scene, at: Point, maxDistance: number) {
   let found: { kind: 'link'; from: string; to: string } | null = null;
-  let least = reach;
+  let minDistance = maxDistance;
   for (const { a, b, curves } of cables) {
     const distance = Math.min(
       ...curves.flatMap((curve) => SAMPLES.map((t) => distanceBetween(curvePoint(curve, t), at))),
     );
-    if (distance < least) [found, least] = [{ kind: 'link', from: a, to: b }, distance];
+    if (distance < minDistance) [found, minDistance] = [{ kind: 'link', from: a, to: b }, distance];
   }
   return found;
 }

@@ -7,7 +7,7 @@ import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
 import { describeVotes, type Member } from '../cluster/members';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
-import { downLabel } from '../../state/down-words';
+import { downLabel } from '../../state/down-labels';
 import { faultLabel } from './words';
 import { voteDots } from './layout';
 import { useNodeButton } from './use-node-button';
@@ -40,9 +40,9 @@ export const Server = memo(function Server({
   const summary = useLab((state) => state.summaries[id]);
   const button = useNodeButton(id);
   const termLabel = `${useClusterLabels(id).epoch} ${String(epoch)}`;
-  const next = useLab((state) => state.step?.next?.node === id);
+  const actsNext = useLab((state) => state.step?.next?.node === id);
   const narratedRole = useLab(({ step }) => ['acts', 'sender'][step?.nodes?.indexOf(id) ?? -1]);
-  const down = summary?.life === 'down';
+  const isDown = summary?.life === 'down';
   const fault = faultLabel(summary);
   const style: CSSProperties & Record<'--term', string> = {
     left: centre.x - nodeR,
@@ -51,10 +51,10 @@ export const Server = memo(function Server({
     height: 2 * nodeR,
     '--term': epochColour(epoch ?? 0),
   };
-  const role = down ? downLabel(summary) : (mode?.title.toLowerCase() ?? 'not running');
-  const hasDots = member.votes.length > 0 && !down;
+  const role = isDown ? downLabel(summary) : (mode?.title.toLowerCase() ?? 'not running');
+  const hasDots = member.votes.length > 0 && !isDown;
   const hasTerm =
-    epoch !== null && !down && (hasDots ? nodeR >= LARGE_RADIUS && !hasLogs : nodeR >= MEDIUM_RADIUS);
+    epoch !== null && !isDown && (hasDots ? nodeR >= LARGE_RADIUS && !hasLogs : nodeR >= MEDIUM_RADIUS);
   return (
     <button
       type="button"
@@ -63,8 +63,8 @@ export const Server = memo(function Server({
       {...button}
       data-small={nodeR < MEDIUM_RADIUS || undefined}
       data-large={nodeR >= LARGE_RADIUS || undefined}
-      data-mode={down || mode === null ? 'down' : mode.id}
-      data-next={next || undefined}
+      data-mode={isDown || mode === null ? 'down' : mode.id}
+      data-next={actsNext || undefined}
       data-told={narratedRole}
       data-fault={fault !== '' || undefined}
       aria-label={describeServer(member, termLabel, role, fault, firesInUs)}
@@ -72,7 +72,7 @@ export const Server = memo(function Server({
     >
       <span className={styles.name}>
         {id}
-        {!down && mode?.id === 'leader' && <Crown size="0.7em" />}
+        {!isDown && mode?.id === 'leader' && <Crown size="0.7em" />}
       </span>
       <span className={styles.role}>{fault === '' ? role : fault}</span>
       {hasTerm && <span className={styles.term}>{termLabel}</span>}

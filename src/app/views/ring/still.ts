@@ -3,11 +3,11 @@ import type { Clash, Membership } from '../../../nodes/serving/view';
 import type { NodeSnapshot, SummaryView } from '../../../protocol/messages';
 import type { Point } from '../../diagram/canvas/geometry';
 import { around, disc, text, type Mark } from '../../diagram/widgets/marks';
-import { cross } from '../../diagram/widgets/signs';
+import { cross } from '../../diagram/widgets/icons';
 import { fitText } from '../../diagram/widgets/text';
 import { bodyMarks } from '../../diagram/still/condition';
 import { partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../diagram/still/part';
-import { downLabel } from '../../state/down-words';
+import { downLabel } from '../../state/down-labels';
 import { epochInk } from '../../../ui/epochs';
 import { chord, layoutRing } from './layout';
 import { faultLabel, describeClients } from './words';
@@ -34,28 +34,28 @@ function roleOf({ summary, mode }: Server): string {
 function serverMarks(server: Server, radius: number, epochLabel: string): Mark[] {
   const { id, summary, picture, centre } = server;
   const [isUp, ink] = [summary.life === 'up', epochInk(picture?.epoch ?? 0)];
-  const leads = isUp && summary.leads === true;
+  const isLeader = isUp && summary.leads === true;
   const at = (down: number): Point => ({ x: centre.x, y: centre.y + down });
-  const type = {
+  const textStyle = {
     size: 12,
     align: 'middle',
-    ...(leads && ({ ink: 'on-acc', isBold: true } as const)),
+    ...(isLeader && ({ ink: 'on-acc', isBold: true } as const)),
   } as const;
   const hasFault = !isUp || faultLabel(summary) !== '';
-  const body = leads
+  const body = isLeader
     ? [disc(centre, radius, { fill: ink })]
     : bodyMarks(around(centre, 2 * radius), radius, summary, { fill: 'raised', stroke: ink, thick: 2 });
   return [
     ...body,
-    text(id, at(isUp ? -17 : -9), { ink: 'ink', ...type, size: 17, isBold: true }),
+    text(id, at(isUp ? -17 : -9), { ink: 'ink', ...textStyle, size: 17, isBold: true }),
     ...fitText(
       [roleOf(server)],
       at(isUp ? 1 : 10),
       2 * radius - 6,
-      hasFault && !leads ? { ...type, ink: 'you', isBold: true } : type,
+      hasFault && !isLeader ? { ...textStyle, ink: 'you', isBold: true } : textStyle,
     ),
     ...(isUp && picture
-      ? fitText([`${epochLabel} ${picture.epoch}`], at(16), 1.7 * radius, { ink, isBold: true, ...type })
+      ? fitText([`${epochLabel} ${picture.epoch}`], at(16), 1.7 * radius, { ink, isBold: true, ...textStyle })
       : []),
   ];
 }
@@ -63,13 +63,13 @@ function serverMarks(server: Server, radius: number, epochLabel: string): Mark[]
 /** The links of a leader have the colour of its term. */
 function linkMarks(a: Server, b: Server, radius: number, sides: readonly string[][]): Mark[] {
   const { from, to } = chord(a.centre, b.centre, radius - 6);
-  const places = [from.x, from.y, to.x, to.y];
-  if (!a.up || !b.up) return [polyline(places, { stroke: 'line2', dash: [3, 6] })];
+  const coordinates = [from.x, from.y, to.x, to.y];
+  if (!a.up || !b.up) return [polyline(coordinates, { stroke: 'line2', dash: [3, 6] })];
   const [sideA, sideB] = [a, b].map(({ id }) => sides.findIndex((side) => side.includes(id)));
   if (sideA !== sideB && sideA !== -1 && sideB !== -1) {
     const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
     return [
-      polyline(places, { stroke: 'line2', dash: [5, 6] }),
+      polyline(coordinates, { stroke: 'line2', dash: [5, 6] }),
       disc(middle, 8, { fill: 'ground' }),
       ...cross(middle, 4.5, 'you'),
     ];
@@ -77,7 +77,7 @@ function linkMarks(a: Server, b: Server, radius: number, sides: readonly string[
   const leader = [a, b].find(({ summary }) => summary.leads);
   return [
     polyline(
-      places,
+      coordinates,
       leader ? { stroke: epochInk(leader.picture?.epoch ?? 0), thick: 3 } : { stroke: 'link', thick: 1 },
     ),
   ];

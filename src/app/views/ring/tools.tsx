@@ -2,7 +2,7 @@
 import { ReactFlowProvider } from '@xyflow/react';
 import { memo, useEffect } from 'react';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
-import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { PartitionTool, PartitionLines } from '../../diagram/canvas/partition';
 import { useLab } from '../../state/run/store';
 import { TOUCH_SCREEN } from '../../state/sheet';
@@ -10,10 +10,10 @@ import { useMedia } from '../../../ui/use-media';
 import { TOPOLOGY } from '../../state/view-choice';
 import { useShownViews } from '../use-shown-views';
 import styles from './ring.module.css';
-import { actionBarBox, type Stage } from './stage';
+import { actionBarBox, type RingViewLayout } from './view-layout';
 
 /** The partition tool and the action bar. If the main diagram is open too, it shows the action bar instead. */
-export const RingTools = memo(function RingTools({ stage }: { stage: Stage }) {
+export const RingTools = memo(function RingTools({ stage }: { stage: RingViewLayout }) {
   const { open } = useShownViews();
   // Only the servers determine the partition line, because partitioned clients are drawn in the corners.
   const partitionBoxes = stage.apart
@@ -29,25 +29,25 @@ export const RingTools = memo(function RingTools({ stage }: { stage: Stage }) {
   );
 });
 
-function NodeActionBar({ stage }: { stage: Stage }) {
+function NodeActionBar({ stage }: { stage: RingViewLayout }) {
   const node = useLab(({ selection }) => (selection?.kind === 'node' ? selection : null));
   // While stepping, the middle of the ring is reserved for the next message.
   const isStepping = useLab(({ step }) => step !== null);
-  const place = useMedia(TOUCH_SCREEN) || isStepping ? null : node && actionBarBox(stage, node.id);
-  const isAtThing = place !== null;
+  const barBox = useMedia(TOUCH_SCREEN) || isStepping ? null : node && actionBarBox(stage, node.id);
+  const isAtSelection = barBox !== null;
   useEffect(() => {
-    useBarPlace.setState({ isAtSelection: isAtThing });
+    useBarPlacement.setState({ isAtSelection });
     return () => {
-      useBarPlace.setState({ isAtSelection: false });
+      useBarPlacement.setState({ isAtSelection: false });
     };
-  }, [isAtThing]);
-  if (!node || !place) return null;
+  }, [isAtSelection]);
+  if (!node || !barBox) return null;
   // Long labels overflow towards the middle, where no edge clips them.
-  const justifyContent = place.x + place.width / 2 > stage.width / 2 ? 'flex-end' : 'flex-start';
+  const justifyContent = barBox.x + barBox.width / 2 > stage.width / 2 ? 'flex-end' : 'flex-start';
   return (
     <div
       className={styles.actionBar}
-      style={{ left: place.x, top: place.y, width: place.width, justifyContent }}
+      style={{ left: barBox.x, top: barBox.y, width: barBox.width, justifyContent }}
     >
       <ActionButtons about={node} />
     </div>

@@ -2,7 +2,7 @@
 import type { Box } from '../../diagram/canvas/geometry';
 import type { Member } from '../cluster/members';
 import { chord, LINK_GAP } from './layout';
-import { overlap, touchesCircle, type Stage } from './stage';
+import { overlap, touchesCircle, type RingViewLayout } from './view-layout';
 
 export interface PlacedVote {
   candidate: string;
@@ -11,7 +11,7 @@ export interface PlacedVote {
   epoch: number;
   box: Box;
   /** There is space for "yes" or "no" beside the icon. */
-  hasWord: boolean;
+  hasLabel: boolean;
 }
 
 const LABELLED_SIZE = { width: 60, height: 24 };
@@ -24,28 +24,28 @@ const MIDDLE_POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7];
 const NEAR_POSITIONS = [0.2, 0.28, 0.12, 0.36, 0.05, 0.44, 0.5];
 
 /** A response with no free position on its link is left out. The candidate's vote dots still count it. */
-export function placeVotes(members: readonly Member[], { centres, nodeR }: Stage): PlacedVote[] {
+export function placeVotes(members: readonly Member[], { centres, nodeR }: RingViewLayout): PlacedVote[] {
   const candidates = members.filter(({ votes }) => votes.length > 0);
   const placed: PlacedVote[] = [];
   const isFree = (box: Box): boolean =>
     !placed.some((other) => overlap(box, other.box)) &&
     ![...centres.values()].some((centre) => touchesCircle(box, centre, nodeR + LINK_GAP - 4));
-  const shares = candidates.length > 1 ? NEAR_POSITIONS : MIDDLE_POSITIONS;
+  const linkFractions = candidates.length > 1 ? NEAR_POSITIONS : MIDDLE_POSITIONS;
   const sizes = candidates.length > 2 ? [ICON_SIZE] : [LABELLED_SIZE, ICON_SIZE];
   for (const { id, epoch, votes } of candidates) {
     for (const { voter, vote } of votes) {
-      const [own, theirs] = [centres.get(id), centres.get(voter)];
-      if (voter === id || vote === 'asked' || !own || !theirs) continue;
-      const { from, to } = chord(own, theirs, nodeR);
-      const boxAt = (size: typeof ICON_SIZE, share: number): Box => ({
-        x: from.x + (to.x - from.x) * share - size.width / 2,
-        y: from.y + (to.y - from.y) * share - size.height / 2,
+      const [candidateCentre, voterCentre] = [centres.get(id), centres.get(voter)];
+      if (voter === id || vote === 'asked' || !candidateCentre || !voterCentre) continue;
+      const { from, to } = chord(candidateCentre, voterCentre, nodeR);
+      const boxAt = (size: typeof ICON_SIZE, fraction: number): Box => ({
+        x: from.x + (to.x - from.x) * fraction - size.width / 2,
+        y: from.y + (to.y - from.y) * fraction - size.height / 2,
         ...size,
       });
-      const box = sizes.flatMap((size) => shares.map((share) => boxAt(size, share))).find(isFree);
+      const box = sizes.flatMap((size) => linkFractions.map((fraction) => boxAt(size, fraction))).find(isFree);
       if (!box) continue;
-      const hasWord = box.width > ICON_SIZE.width;
-      placed.push({ candidate: id, voter, isYes: vote === 'granted', epoch: epoch ?? 0, box, hasWord });
+      const hasLabel = box.width > ICON_SIZE.width;
+      placed.push({ candidate: id, voter, isYes: vote === 'granted', epoch: epoch ?? 0, box, hasLabel });
     }
   }
   return placed;

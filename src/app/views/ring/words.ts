@@ -6,7 +6,7 @@ import {
   inFlightWhileStuck,
   combineSignals,
   throughputLabel,
-} from '../../diagram/canvas/client-words';
+} from '../../diagram/canvas/client-labels';
 
 /** The label of the meter in a client's summary that counts its outstanding requests. */
 const IN_FLIGHT_METER = 'in flight';
@@ -28,12 +28,12 @@ export function describeClients(
   summaries: readonly SummaryView[],
   { hasLeader, isStepping }: Record<'hasLeader' | 'isStepping', boolean>,
 ): { says: string; tone: 'calm' | 'warn' | 'bad' } {
-  const sum = (of: (summary: SummaryView) => number | undefined): number =>
-    summaries.reduce((all, summary) => all + (of(summary) ?? 0), 0);
-  const open = sum(({ meters }) => Number(meters.find(({ label }) => label === IN_FLIGHT_METER)?.text ?? 0));
+  const sum = (valueOf: (summary: SummaryView) => number | undefined): number =>
+    summaries.reduce((all, summary) => all + (valueOf(summary) ?? 0), 0);
+  const inFlightCount = sum(({ meters }) => Number(meters.find(({ label }) => label === IN_FLIGHT_METER)?.text ?? 0));
   const signals = combineSignals(summaries);
-  const waiting = hasLeader && !isStepping ? inFlightWhileStuck(signals) : open;
-  if (waiting > 0) return { says: `${formatNumber(waiting)} pending`, tone: 'warn' };
+  const pendingCount = hasLeader && !isStepping ? inFlightWhileStuck(signals) : inFlightCount;
+  if (pendingCount > 0) return { says: `${formatNumber(pendingCount)} pending`, tone: 'warn' };
   if (!signals) return { says: '', tone: 'calm' };
   if (signals.errors > 0) return { says: errorRateLabel(signals), tone: 'bad' };
   return { says: hasLeader ? throughputLabel(signals) : 'no leader', tone: 'calm' };

@@ -9,13 +9,13 @@ const MAX_ROWS = 40;
 /** All elections in words, newest first. A click on a row goes to its time. */
 export function Elections({ elections }: { elections: readonly Election[] }) {
   if (elections.length === 0) return null;
-  const split = elections.filter(({ outcome }) => outcome === 'split').length;
-  const earlier = elections.length - MAX_ROWS;
+  const splitVoteCount = elections.filter(({ outcome }) => outcome === 'split').length;
+  const omittedCount = elections.length - MAX_ROWS;
   return (
     <section className={styles.elections} aria-label="Elections">
       <h3>
         {elections.length} {elections.length === 1 ? 'election' : 'elections'}
-        {split > 0 && `, ${split} with split votes`}
+        {splitVoteCount > 0 && `, ${splitVoteCount} with split votes`}
       </h3>
       <ol>
         {elections
@@ -35,7 +35,7 @@ export function Elections({ elections }: { elections: readonly Election[] }) {
             </li>
           ))}
       </ol>
-      {earlier > 0 && <p className={styles.note}>{earlier} earlier</p>}
+      {omittedCount > 0 && <p className={styles.note}>{omittedCount} earlier</p>}
     </section>
   );
 }

@@ -24,7 +24,7 @@ const OWN_MACHINE = '';
 
 /** All elections with a candidate, by term. */
 export function electionsOf(marks: readonly Mark[]): Election[] {
-  const found = new Map<number, { atUs: number; event: number; candidates: string[]; winner: string }>();
+  const electionByTerm = new Map<number, { atUs: number; event: number; candidates: string[]; winner: string }>();
   const states = new Map<string, string>();
   for (const { node, moved, kind, epoch, atUs, event } of marks) {
     if (moved?.machine === OWN_MACHINE) states.set(node, moved.change.to);
@@ -32,15 +32,15 @@ export function electionsOf(marks: readonly Mark[]): Election[] {
     const state = states.get(node);
     const isCandidacy = (moved?.machine === OWN_MACHINE || kind === 'epoch') && state === 'candidate';
     if (isCandidacy) {
-      const known = found.get(epoch);
-      if (!known) found.set(epoch, { atUs, event, candidates: [node], winner: '' });
-      else if (!known.candidates.includes(node)) known.candidates.push(node);
+      const existing = electionByTerm.get(epoch);
+      if (!existing) electionByTerm.set(epoch, { atUs, event, candidates: [node], winner: '' });
+      else if (!existing.candidates.includes(node)) existing.candidates.push(node);
     }
-    const election = moved?.change.to === 'leader' ? found.get(epoch) : undefined;
+    const election = moved?.change.to === 'leader' ? electionByTerm.get(epoch) : undefined;
     if (election) election.winner = node;
   }
-  const newest = Math.max(...found.keys());
-  return [...found]
+  const newest = Math.max(...electionByTerm.keys());
+  return [...electionByTerm]
     .sort(([a], [b]) => a - b)
     .map(([epoch, one]) => ({ epoch, ...one, outcome: outcomeOf(one, epoch === newest) }));
 }

@@ -6,7 +6,7 @@ import { NONE, useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { Elections } from './election-list';
 import { electionsOf } from './elections';
-import { RoleLegend } from './key';
+import { RoleLegend } from './legend';
 import { Lanes } from './lanes';
 import { Empty, Loading } from '../frame';
 import styles from './role-timeline.module.css';
@@ -30,12 +30,12 @@ export function View() {
     [marks, opened],
   );
   const [view, setView] = useState<{ labId: string; chosen: ChosenRange } | null>(null);
-  const chosen = view?.labId === labId ? view.chosen : { widthUs: initialWidthUs(pace), fromUs: null };
-  const choose = (next: ChosenRange): void => {
+  const range = view?.labId === labId ? view.chosen : { widthUs: initialWidthUs(pace), fromUs: null };
+  const setRange = (next: ChosenRange): void => {
     setView({ labId, chosen: next });
   };
   const zoom = (factor: number): void => {
-    choose(zoomRange(chosen, useLab.getState().position.us, factor, 0.5));
+    setRange(zoomRange(range, useLab.getState().position.us, factor, 0.5));
   };
   if (!opened || !lanes) return <Loading />;
   if (lanes.length === 0) return <NoStateMachines />;
@@ -58,12 +58,12 @@ export function View() {
         />
         <Button
           size="small"
-          aria-pressed={chosen.fromUs === null}
-          look={chosen.fromUs === null ? 'chosen' : 'plain'}
+          aria-pressed={range.fromUs === null}
+          look={range.fromUs === null ? 'chosen' : 'plain'}
           onClick={() => {
-            choose({
-              widthUs: chosen.widthUs,
-              fromUs: chosen.fromUs === null ? useLab.getState().position.us - chosen.widthUs / 2 : null,
+            setRange({
+              widthUs: range.widthUs,
+              fromUs: range.fromUs === null ? useLab.getState().position.us - range.widthUs / 2 : null,
             });
           }}
         >
@@ -71,7 +71,7 @@ export function View() {
         </Button>
       </div>
       <div className={styles.body}>
-        <Lanes lanes={lanes} elections={elections} chosen={chosen} onChoose={choose} />
+        <Lanes lanes={lanes} elections={elections} chosen={range} onChoose={setRange} />
         <RoleLegend lanes={lanes} />
         <Elections elections={elections} />
       </div>
@@ -98,11 +98,11 @@ function useLanes(): Lane[] | null {
   const statesJson = snapshots && JSON.stringify(snapshots.map(({ mode }) => mode?.id ?? ''));
   return useMemo(() => {
     if (!opened || statesJson === null) return null;
-    const now = JSON.parse(statesJson) as string[];
+    const currentStates = JSON.parse(statesJson) as string[];
     const nodeStates = opened.nodes.map(({ id, mode }, index) => ({
       id,
       first: mode,
-      mode: now[index] ?? '',
+      mode: currentStates[index] ?? '',
     }));
     return lanesOf(
       nodes,

@@ -5,7 +5,7 @@ import { menuPosition } from '../../diagram/canvas/hit';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { select, useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
-import { epochOf, familyOf, roleStyleOf, describeSpan, type Family } from '../../charts/roles/roles';
+import { epochOf, familyOf, roleStyleOf, describeSpan, type RoleFamily } from '../../charts/roles/roles';
 import styles from './role-timeline.module.css';
 import { laneName, type Lane, type Span } from '../../charts/roles/spans';
 import type { TimeWindow } from './window';
@@ -77,7 +77,7 @@ function spanStyle(
 }
 
 /** The label of a bar, shortened to the available width. */
-function labelOf(span: Span, width: number, family: Family | null): string {
+function labelOf(span: Span, width: number, family: RoleFamily | null): string {
   const epoch = epochOf(span, family);
   const short = span.paused ? 'paused' : epoch === null ? '' : `${family?.epoch.charAt(0) ?? 't'}${epoch}`;
   return (

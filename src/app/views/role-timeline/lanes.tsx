@@ -100,12 +100,12 @@ function onKey(event: KeyboardEvent, lanes: readonly Lane[]): void {
   event.preventDefault();
   event.stopPropagation();
   const { us, events } = useLab.getState().position;
-  const found = adjacentTransition(
+  const transition = adjacentTransition(
     lanes,
     { us, event: events },
     event.key === 'ArrowLeft' ? 'before' : 'after',
   );
-  if (found) void controller.seek(found.us, found.event);
+  if (transition) void controller.seek(transition.us, transition.event);
 }
 
 /** The mouse wheel zooms together with Ctrl or ⌘. Scrolling sideways moves the time range. */

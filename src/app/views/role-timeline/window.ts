@@ -40,30 +40,30 @@ export function windowOf({ widthUs, fromUs }: ChosenRange, playheadUs: number): 
 
 /** Zooms by a factor; above 1, less time is visible. The time at the given share of the width keeps its position. */
 export function zoomRange(
-  chosen: ChosenRange,
+  range: ChosenRange,
   playheadUs: number,
   factor: number,
   share: number,
 ): ChosenRange {
-  const widthUs = clampWidth(chosen.widthUs / factor);
-  if (chosen.fromUs === null) return { widthUs, fromUs: null };
-  const { fromUs } = windowOf(chosen, playheadUs);
-  return { widthUs, fromUs: Math.max(0, fromUs + share * (chosen.widthUs - widthUs)) };
+  const widthUs = clampWidth(range.widthUs / factor);
+  if (range.fromUs === null) return { widthUs, fromUs: null };
+  const { fromUs } = windowOf(range, playheadUs);
+  return { widthUs, fromUs: Math.max(0, fromUs + share * (range.widthUs - widthUs)) };
 }
 
 /** Moves the range by a share of its length. Afterwards it no longer follows the playhead. */
-export function panRange(chosen: ChosenRange, playheadUs: number, share: number): ChosenRange {
-  const { fromUs } = windowOf(chosen, playheadUs);
-  return { widthUs: chosen.widthUs, fromUs: Math.max(0, fromUs + share * chosen.widthUs) };
+export function panRange(range: ChosenRange, playheadUs: number, share: number): ChosenRange {
+  const { fromUs } = windowOf(range, playheadUs);
+  return { widthUs: range.widthUs, fromUs: Math.max(0, fromUs + share * range.widthUs) };
 }
 
 const TICK_STEPS = [1, 2, 5];
 
 /** Round times within the range, about `targetCount` of them. */
 export function ticksIn({ fromUs, toUs }: TimeWindow, targetCount: number): number[] {
-  const wanted = (toUs - fromUs) / Math.max(1, targetCount);
-  const power = 10 ** Math.floor(Math.log10(wanted));
-  const step = Math.max(1, (TICK_STEPS.find((one) => one * power >= wanted) ?? 10) * power);
+  const minStepUs = (toUs - fromUs) / Math.max(1, targetCount);
+  const power = 10 ** Math.floor(Math.log10(minStepUs));
+  const step = Math.max(1, (TICK_STEPS.find((one) => one * power >= minStepUs) ?? 10) * power);
   const ticks: number[] = [];
   for (let i = Math.ceil(fromUs / step); i * step <= toUs; i++) ticks.push(Math.round(i * step));
   return ticks;

@@ -1,15 +1,15 @@
 /** A node's name as a button, for the headers of views. */
 import { openActionMenu } from '../../diagram/canvas/open-menu';
-import { useIsPointed } from '../../state/pointed';
+import { useIsHighlighted } from '../../state/hovered-link';
 import { select, useLab, type LabState } from '../../state/run/store';
-import { downLabel } from '../../state/down-words';
+import { downLabel } from '../../state/down-labels';
 import styles from './rows.module.css';
 
 /** Shows the node's current fault, as its card does. A click selects the node, and a right click opens its actions. */
 export function NodeName({ id }: { id: string }) {
   const fault = useLab((state) => faultOf(state, id));
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
-  const isPointed = useIsPointed(id);
+  const isPointed = useIsHighlighted(id);
   return (
     <button
       type="button"

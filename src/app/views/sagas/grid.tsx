@@ -44,34 +44,34 @@ export function Grid({
   const height = useSize(box)?.height ?? 0;
   const rowHeight = Math.max(MIN_ROW_PX, Math.floor(height / Math.max(1, Math.floor(height / MIN_ROW_PX))));
   const [scrollTop, setScrollTop] = useState(0);
-  const [place, setPlace] = useState<CellPosition | null>(null);
+  const [focusedCell, setFocusedCell] = useState<CellPosition | null>(null);
   const releaseTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const shouldFocus = useRef(false);
   useEffect(() => {
-    if (!shouldFocus.current || place === null) return;
+    if (!shouldFocus.current || focusedCell === null) return;
     shouldFocus.current = false;
-    const cell = `[data-saga="${place.saga}"] [data-column="${place.column}"]`;
+    const cell = `[data-saga="${focusedCell.saga}"] [data-column="${focusedCell.column}"]`;
     box.current?.querySelector<HTMLElement>(cell)?.focus();
   });
   const first = Math.max(0, Math.floor(scrollTop / rowHeight) - OVERSCAN_ROWS);
   const renderedRows = rows.slice(first, Math.ceil((scrollTop + height) / rowHeight) + OVERSCAN_ROWS);
-  const known = place !== null && renderedRows.some(({ id }) => id === place.saga);
-  const focus = known ? place : { saga: renderedRows[0]?.id ?? -1, column: 0 };
-  const goTo = (target: EventTarget): void => {
-    const found = cellPositionOf(target);
-    if (found === null) return;
-    setPlace(found);
-    const row = rows.find(({ id }) => id === found.saga);
-    const us = row === undefined ? -1 : seekTimeOf(row, found.column);
+  const isFocusRendered = focusedCell !== null && renderedRows.some(({ id }) => id === focusedCell.saga);
+  const focus = isFocusRendered ? focusedCell : { saga: renderedRows[0]?.id ?? -1, column: 0 };
+  const seekToCell = (target: EventTarget): void => {
+    const position = cellPositionOf(target);
+    if (position === null) return;
+    setFocusedCell(position);
+    const row = rows.find(({ id }) => id === position.saga);
+    const us = row === undefined ? -1 : seekTimeOf(row, position.column);
     if (us >= 0) void controller.seek(us);
   };
   const onKey = (event: KeyboardEvent): void => {
-    if (event.key === 'Enter' || event.key === ' ') goTo(event.target);
+    if (event.key === 'Enter' || event.key === ' ') seekToCell(event.target);
     else {
       const next = cellAfterKey(event.key, cellPositionOf(event.target) ?? focus, rows, plan.length + 1);
       if (next === null) return;
       shouldFocus.current = true;
-      setPlace(next);
+      setFocusedCell(next);
       scrollRowIntoView(
         box.current,
         rows.findIndex(({ id }) => id === next.saga),
@@ -109,7 +109,7 @@ export function Grid({
         onHold(false);
       }}
       onClick={(event) => {
-        goTo(event.target);
+        seekToCell(event.target);
       }}
       onKeyDown={onKey}
     >
@@ -146,11 +146,11 @@ function cellAfterKey(
   last: number,
 ): CellPosition | null {
   const at = rows.findIndex(({ id }) => id === saga);
-  const inRow = { ArrowLeft: column - 1, ArrowRight: column + 1, Home: 0, End: last }[key];
-  if (inRow !== undefined) return { saga, column: Math.min(last, Math.max(0, inRow)) };
-  const by = { ArrowUp: -1, ArrowDown: 1, PageUp: -10, PageDown: 10 }[key];
-  if (by === undefined) return null;
-  const row = rows[Math.min(rows.length - 1, Math.max(0, at + by))];
+  const nextColumn = { ArrowLeft: column - 1, ArrowRight: column + 1, Home: 0, End: last }[key];
+  if (nextColumn !== undefined) return { saga, column: Math.min(last, Math.max(0, nextColumn)) };
+  const rowDelta = { ArrowUp: -1, ArrowDown: 1, PageUp: -10, PageDown: 10 }[key];
+  if (rowDelta === undefined) return null;
+  const row = rows[Math.min(rows.length - 1, Math.max(0, at + rowDelta))];
   return row === undefined ? null : { saga: row.id, column };
 }
 

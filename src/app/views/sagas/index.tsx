@@ -50,7 +50,7 @@ const NOUN_BY_SERVICE: Readonly<Record<string, string>> = {
 function SagaTable({ sagas: { plan, rows } }: { sagas: Sagas }) {
   const [filter, setFilter] = useState<Filter>('all');
   const style: CSSProperties & Record<'--steps', number> = { '--steps': plan.length };
-  const afterPivot = plan.findIndex(({ nature }) => nature === 'pivot') + 3;
+  const columnAfterPivot = plan.findIndex(({ nature }) => nature === 'pivot') + 3;
   return (
     <section className={styles.view} style={style} aria-label="Sagas">
       <div className={styles.head}>
@@ -87,7 +87,7 @@ function SagaTable({ sagas: { plan, rows } }: { sagas: Sagas }) {
         />
       ))}
       <p className={styles.foot}>
-        <span style={{ gridColumn: `${afterPivot} / -1` }}>pivot: no compensation from here on</span>
+        <span style={{ gridColumn: `${columnAfterPivot} / -1` }}>pivot: no compensation from here on</span>
       </p>
     </section>
   );
@@ -110,14 +110,14 @@ function Orders({
   filter,
   isChoreographed,
 }: Sagas & { filter: Filter; isChoreographed: boolean }) {
-  const [pinned, setPinned] = useState<ReadonlySet<number> | null>(null);
+  const [frozenIds, setFrozenIds] = useState<ReadonlySet<number> | null>(null);
   const title = `Orders from ${useClientsOf(isChoreographed ? 'participant' : 'orchestrator')}`;
   const followed = useFollowed('order');
   const others = rows.filter(({ id }) => id !== followed.id);
-  const listed = filterRows(others, filter, pinned);
+  const listed = filterRows(others, filter, frozenIds);
   const shown = [...rows.filter(({ id }) => id === followed.id), ...listed];
-  const hidden = filterRows(others, filter, null).length - listed.length;
-  const stuck = rows.filter(isStuck).length;
+  const heldBackCount = filterRows(others, filter, null).length - listed.length;
+  const stuckCount = rows.filter(isStuck).length;
   return (
     <>
       <p className={styles.title}>
@@ -125,15 +125,15 @@ function Orders({
         {isChoreographed
           ? 'choreography: each service triggers the next'
           : 'the orchestrator calls each step'}
-        {stuck > 0 && <em>{stuck} stuck</em>}
-        {hidden > 0 && (
+        {stuckCount > 0 && <em>{stuckCount} stuck</em>}
+        {heldBackCount > 0 && (
           <button
             type="button"
             onClick={() => {
-              setPinned(null);
+              setFrozenIds(null);
             }}
           >
-            Show {hidden} new
+            Show {heldBackCount} new
           </button>
         )}
       </p>
@@ -146,7 +146,7 @@ function Orders({
           rows={shown}
           followed={followed}
           onHold={(held) => {
-            setPinned(held ? (pinned ?? new Set(rows.map(({ id }) => id))) : null);
+            setFrozenIds(held ? (frozenIds ?? new Set(rows.map(({ id }) => id))) : null);
           }}
         />
       )}

@@ -3,7 +3,7 @@ import { memo } from 'react';
 import type { StepView } from '../../../nodes/saga/view';
 import { formatMoment } from '../../../ui/format';
 import type { Followed } from '../rows/use-followed';
-import { ElapsedTime } from '../rows/waited';
+import { ElapsedTime } from '../rows/elapsed-time';
 import { CellMark } from './cell-mark';
 import { isStuck, seekTimeOf, nextColumn, describeCell, describeRow, type SagaRow } from './rows';
 import styles from './sagas.module.css';

@@ -89,14 +89,14 @@ function lastProgressUs({ beganAtUs, cells }: SagaRow): number {
 /** Marks a saga as stalled. If it is running forwards, its next step gets the state `still`. */
 function markStalled(row: SagaRow, participants: readonly ParticipantPicture[]): SagaRow {
   const sinceUs = lastProgressUs(row);
-  const held = participants.flatMap(({ service, held: ids }) =>
+  const heldResources = participants.flatMap(({ service, held: ids }) =>
     ids.includes(row.id) ? (RESOURCE_BY_SERVICE[service] ?? []) : [],
   );
   const next = row.state === 'running' ? row.cells.findIndex(({ state }) => state !== 'done') : -1;
   return {
     ...row,
     cells: row.cells.map((cell, i) => (i === next ? { state: 'still', atUs: sinceUs } : cell)),
-    still: { sinceUs, holds: held.length > 0 ? `${held.includes('money') ? 'money' : 'goods'} held` : '' },
+    still: { sinceUs, holds: heldResources.length > 0 ? `${heldResources.includes('money') ? 'money' : 'goods'} held` : '' },
   };
 }
 
@@ -123,38 +123,38 @@ function choreographedRows(
   const holdingsByService = new Map(
     participants.map(({ service, holdings }) => [service, new Map(holdings.map((one) => [one.saga, one]))]),
   );
-  const first = holdingsByService.get(plan[0]?.at ?? '') ?? new Map<number, HoldingView>();
+  const firstHoldings = holdingsByService.get(plan[0]?.at ?? '') ?? new Map<number, HoldingView>();
   const unsentBySaga = groupBySaga(participants.flatMap(({ outbox }) => outbox));
-  const parked = groupBySaga(participants.flatMap((part) => part.parked));
-  return [...first.values()].map((begun) => {
-    const cells = plan.map((step): Cell => cellOf(step, holdingsByService.get(step.at)?.get(begun.saga)));
-    for (const { step, undo } of unsentBySaga.get(begun.saga) ?? [])
+  const parked = groupBySaga(participants.flatMap((participant) => participant.parked));
+  return [...firstHoldings.values()].map((firstHolding) => {
+    const cells = plan.map((step): Cell => cellOf(step, holdingsByService.get(step.at)?.get(firstHolding.saga)));
+    for (const { step, undo } of unsentBySaga.get(firstHolding.saga) ?? [])
       markPending(cells, step, undo ? 'undoing' : 'running');
     // A participant may list a saga as parked although it has continued, because only the response was lost.
-    const stuck = begun.state === 'held' ? (parked.get(begun.saga) ?? []) : [];
-    for (const { step } of stuck) markPending(cells, step, 'stuck');
-    const state = stuck.length > 0 ? 'person' : stateOf(begun, cells);
+    const parkedSteps = firstHolding.state === 'held' ? (parked.get(firstHolding.saga) ?? []) : [];
+    for (const { step } of parkedSteps) markPending(cells, step, 'stuck');
+    const state = parkedSteps.length > 0 ? 'person' : stateOf(firstHolding, cells);
     const ended = state === 'done' || state === 'compensated';
     return {
-      id: begun.saga,
+      id: firstHolding.saga,
       choreographed: true,
       state,
-      beganAtUs: begun.reservedAtUs,
-      endedAtUs: ended ? Math.max(begun.settledAtUs, begun.undoneAtUs, begun.reservedAtUs) : -1,
+      beganAtUs: firstHolding.reservedAtUs,
+      endedAtUs: ended ? Math.max(firstHolding.settledAtUs, firstHolding.undoneAtUs, firstHolding.reservedAtUs) : -1,
       cells,
-      left: stuck.flatMap(({ left }) => left),
+      left: parkedSteps.flatMap(({ left }) => left),
     };
   });
 }
 
 function groupBySaga<T extends { saga: number }>(all: readonly T[]): Map<number, T[]> {
-  const found = new Map<number, T[]>();
+  const bySaga = new Map<number, T[]>();
   for (const item of all) {
-    const known = found.get(item.saga);
+    const known = bySaga.get(item.saga);
     if (known) known.push(item);
-    else found.set(item.saga, [item]);
+    else bySaga.set(item.saga, [item]);
   }
-  return found;
+  return bySaga;
 }
 
 /** Sets the state of a step whose event is still on its way, if nothing else is known about the step. */
@@ -199,25 +199,25 @@ export function nextColumn(
   plan: readonly StepView[],
   node: string,
 ): number {
-  const own = plan.flatMap(({ at }, step) => (at === node ? [step] : []));
-  if (own.length === 0)
+  const ownSteps = plan.flatMap(({ at }, step) => (at === node ? [step] : []));
+  if (ownSteps.length === 0)
     return cells.findIndex((cell) => cell.state === 'running' || cell.state === 'undoing');
   const step =
     state === 'compensating'
-      ? own.find((one) => cells[one]?.state !== 'waiting')
-      : own.find((one) => cells[one]?.state !== 'done');
+      ? ownSteps.find((one) => cells[one]?.state !== 'waiting')
+      : ownSteps.find((one) => cells[one]?.state !== 'done');
   // A customer may read a stalled order. That advances none of its steps.
   const isAhead = still !== undefined && cells[step ?? -1]?.state === 'waiting';
   return step === undefined || isAhead ? -1 : step;
 }
 
-/** The rows that match a filter. `pinned` freezes the set of ids, so that no rows appear while the user reads. */
+/** The rows that match a filter. `frozenIds` freezes the set of ids, so that no rows appear while the user reads. */
 export function filterRows(
   rows: readonly SagaRow[],
   filter: Filter,
-  pinned: ReadonlySet<number> | null,
+  frozenIds: ReadonlySet<number> | null,
 ): readonly SagaRow[] {
-  return rows.filter(({ id, state }) => FILTERS[filter](state) && (pinned === null || pinned.has(id)));
+  return rows.filter(({ id, state }) => FILTERS[filter](state) && (frozenIds === null || frozenIds.has(id)));
 }
 
 const ROW_LABELS: Readonly<Record<RowState, string>> = {

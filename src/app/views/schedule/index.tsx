@@ -75,10 +75,10 @@ function Row({ row, minutes, now }: { row: ScheduleRow } & Pick<Schedule['pictur
         <small>{row.when}</small>
       </span>
       {row.cells.map((cell, index) => {
-        const refusal = cell?.wasRefused ? ', stale leader rejected' : '';
-        const many = cell && cell.runs > 1 ? `, the worst of ${counted(cell.runs, 'run')}` : '';
+        const rejectionText = cell?.wasRefused ? ', stale leader rejected' : '';
+        const runCountText = cell && cell.runs > 1 ? `, the worst of ${counted(cell.runs, 'run')}` : '';
         const label = cell
-          ? `${minutes[index]?.time ?? ''}${many}: ${OUTCOME_LABELS[cell.fate].says}${refusal}`
+          ? `${minutes[index]?.time ?? ''}${runCountText}: ${OUTCOME_LABELS[cell.fate].says}${rejectionText}`
           : undefined;
         return (
           <span

@@ -68,23 +68,23 @@ interface Bracket {
 
 function bracketOver(
   { rows }: Schedule['picture'],
-  [fate, what, isDamage]: (typeof SUMMARISED_OUTCOMES)[number],
+  [fate, label, isFailure]: (typeof SUMMARISED_OUTCOMES)[number],
 ): Bracket[] {
-  const found = rows.flatMap(({ cells }) =>
+  const matchingCells = rows.flatMap(({ cells }) =>
     cells.flatMap((cell, column) => (cell?.fate === fate ? { column, runs: cell.runs } : [])),
   );
-  if (found.length === 0) return [];
-  const columns = found.map(({ column }) => column);
+  if (matchingCells.length === 0) return [];
+  const columns = matchingCells.map(({ column }) => column);
   // A cell with several runs records only the worst outcome, so those runs cannot be counted.
-  const count = found.every(({ runs }) => runs === 1) ? counted(found.length, 'run') : 'Runs';
+  const count = matchingCells.every(({ runs }) => runs === 1) ? counted(matchingCells.length, 'run') : 'Runs';
   const more = fate === 'missed' ? ': their work is never done' : '';
   return [
     {
       from: Math.min(...columns),
       to: Math.max(...columns),
-      says: `${count} ${what}`,
+      says: `${count} ${label}`,
       more,
-      isFailure: isDamage,
+      isFailure,
     },
   ];
 }

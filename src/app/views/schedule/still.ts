@@ -23,12 +23,12 @@ const CELL_STYLES: Readonly<Record<Fate, Entry['state']>> = {
 const ROW_PITCH_PX = 36;
 const NAME_STYLE = { size: 13, ink: 'ink', isBold: true } as const;
 
-function cellMarks(state: Entry['state'], wordings: readonly string[], place: Box): Mark[] {
-  const { marks, ink } = cellOf({ state }, place);
-  const middle = { x: place.x + place.width / 2, y: place.y + place.height / 2 };
+function cellMarks(state: Entry['state'], wordings: readonly string[], cellBox: Box): Mark[] {
+  const { marks, ink } = cellOf({ state }, cellBox);
+  const middle = { x: cellBox.x + cellBox.width / 2, y: cellBox.y + cellBox.height / 2 };
   return [
     ...marks,
-    ...fitText(wordings, middle, place.width, { size: 12, ink, isBold: true, align: 'middle' }),
+    ...fitText(wordings, middle, cellBox.width, { size: 12, ink, isBold: true, align: 'middle' }),
   ];
 }
 
@@ -37,38 +37,38 @@ function cellLabelsOf({ fate, lateMin }: NonNullable<ScheduleRow['cells'][number
   return [word, fate === 'late' && lateMin > 0 ? String(lateMin) : sign];
 }
 
-export const scheduleStill: ViewStill = (sight, width) => {
-  const board = sight.invariantView<Schedule>('schedule');
+export const scheduleStill: ViewStill = (snapshot, width) => {
+  const board = snapshot.invariantView<Schedule>('schedule');
   if (!board) return null;
   const rows = board.rows.filter(({ cells }) => cells.some(Boolean));
   const left = Math.max(50, ...rows.map(({ job }) => widthOf(job, NAME_STYLE))) + 8;
   const columnPitch = (width - left) / board.minutes.length;
-  const place = (column: number, row: number, count = 1): Box => ({
+  const cellBox = (column: number, row: number, count = 1): Box => ({
     x: left + column * columnPitch + 1,
     y: row * ROW_PITCH_PX,
     width: count * columnPitch - 2,
     height: ROW_PITCH_PX - 6,
   });
-  const name = (words: string, row: number): Mark =>
-    text(words, { x: 0, y: (row + 0.5) * ROW_PITCH_PX - 3 }, NAME_STYLE);
+  const rowLabelMark = (label: string, row: number): Mark =>
+    text(label, { x: 0, y: (row + 0.5) * ROW_PITCH_PX - 3 }, NAME_STYLE);
   let column = 0;
   const leaderMarks = leaderSpans(board).flatMap(({ leader, length }) => {
     const wordings = leader === '' ? ['no leader', 'none'] : [`${leader} launches the jobs`, leader];
     return cellMarks(
       leader === '' ? 'gap' : 'fresh',
       wordings,
-      place((column += length) - length, 0, length),
+      cellBox((column += length) - length, 0, length),
     );
   });
   const times = board.minutes.flatMap(({ time }, i) =>
     /[05]$/.test(time)
-      ? fitText([time], { x: place(i, 0).x, y: -12 }, width - place(i, 0).x, { size: 12 })
+      ? fitText([time], { x: cellBox(i, 0).x, y: -12 }, width - cellBox(i, 0).x, { size: 12 })
       : [],
   );
-  const cells = rows.flatMap(({ job, cells: own }, row) => [
-    name(job, row + 1),
-    ...own.flatMap((cell, i) =>
-      cell ? cellMarks(CELL_STYLES[cell.fate], cellLabelsOf(cell), place(i, row + 1)) : [],
+  const cells = rows.flatMap(({ job, cells: jobCells }, row) => [
+    rowLabelMark(job, row + 1),
+    ...jobCells.flatMap((cell, i) =>
+      cell ? cellMarks(CELL_STYLES[cell.fate], cellLabelsOf(cell), cellBox(i, row + 1)) : [],
     ),
   ]);
   const brackets = bracketsOf(board);
@@ -76,7 +76,7 @@ export const scheduleStill: ViewStill = (sight, width) => {
     brackets.map(({ says, more }) => `${says}${more}.`).join(' '),
     `${CATCH_UP_LABELS[board.catchUp].join(': ')}.`,
   ];
-  const ink = brackets.some(({ isFailure: isDamage }) => isDamage) ? 'bad' : 'warn';
+  const ink = brackets.some(({ isFailure }) => isFailure) ? 'bad' : 'warn';
   const [outcomeMarks, y] = sentenceMarks(
     outcomes,
     { x: 0, y: (rows.length + 1) * ROW_PITCH_PX + 4 },
@@ -97,7 +97,7 @@ export const scheduleStill: ViewStill = (sight, width) => {
   return {
     marks: [
       ...times,
-      name('leader', 0),
+      rowLabelMark('leader', 0),
       ...leaderMarks,
       ...cells,
       ...outcomeMarks,

@@ -5,7 +5,7 @@
 import { Check, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { Scoreboard, StoreScore } from '../../../nodes/quorum/view';
-import { useLessonStepNodes } from '../../state/lesson/about';
+import { useLessonStepNodes } from '../../state/lesson/step-nodes';
 import { NONE, useLab } from '../../state/run/store';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, Loading } from '../frame';
@@ -75,43 +75,43 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
           title="Consistent"
           help="no response contradicts another"
           stores={stores}
-          says={consistencyCell}
-          strong
+          cellOf={consistencyCell}
+          isHeadline
         />
         <Row
           title="Available"
           help="both sides get responses"
           stores={stores}
-          says={availabilityCell}
-          strong
+          cellOf={availabilityCell}
+          isHeadline
         />
         {sides.map((side) => (
           <Row
             key={side}
             title={`Served in the ${side}`}
             stores={stores}
-            says={(one) => successRateCell(one.sides.find((other) => other.side === side))}
+            cellOf={(one) => successRateCell(one.sides.find((other) => other.side === side))}
           />
         ))}
         <Row
           title="Contradictions"
           help="stale values; rare without a partition"
           stores={stores}
-          says={({ anomalies }) => countCell(anomalies)}
+          cellOf={({ anomalies }) => countCell(anomalies)}
         />
         {flagsStaleReads && (
           <Row
             title="Marked as possibly stale"
             help="and how many really were stale"
             stores={stores}
-            says={({ marked, markedOld }) => countCell(marked, `${markedOld} stale`)}
+            cellOf={({ marked, markedOld }) => countCell(marked, `${markedOld} stale`)}
           />
         )}
         <Row
           title="Conflicts"
           help="found after a partition; rare without one"
           stores={stores}
-          says={({ conflicts, settled }) => countCell(conflicts, `${settled} resolved`)}
+          cellOf={({ conflicts, settled }) => countCell(conflicts, `${settled} resolved`)}
         />
       </tbody>
     </table>
@@ -122,27 +122,27 @@ function Row({
   title,
   help,
   stores,
-  says,
-  strong = false,
+  cellOf,
+  isHeadline = false,
 }: {
   title: string;
   help?: string;
   stores: readonly StoreScore[];
-  says: (score: StoreScore) => ScoreCell;
-  strong?: boolean;
+  cellOf: (score: StoreScore) => ScoreCell;
+  isHeadline?: boolean;
 }) {
   return (
-    <tr data-strong={strong || undefined}>
+    <tr data-strong={isHeadline || undefined}>
       <th scope="row">
         {title}
         {help !== undefined && <small>{help}</small>}
       </th>
       {stores.map((score) => {
-        const { text, tone, detail } = says(score);
-        const Mark = strong && TONE_ICONS[tone];
+        const { text, tone, detail } = cellOf(score);
+        const Icon = isHeadline && TONE_ICONS[tone];
         return (
           <td key={score.store} data-tone={tone}>
-            {Mark && <Mark size={20} strokeWidth={2.75} aria-hidden="true" />}
+            {Icon && <Icon size={20} strokeWidth={2.75} aria-hidden="true" />}
             {text}
             {detail !== undefined && <small> {detail}</small>}
           </td>

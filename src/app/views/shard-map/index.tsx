@@ -9,7 +9,7 @@ import { useViewProviders, useViewData } from '../cluster/use-view-data';
 import { Aside, Empty, Loading } from '../frame';
 import { nodeStyleAt } from '../hash-ring/model';
 import { useShownViews } from '../use-shown-views';
-import { MigrationProgress } from './move-steps';
+import { MigrationProgress } from './migration-progress';
 import { recentRequestsOf, rowsOf, describeBusiest, describeMap, keyRangesOf } from './model';
 import { ShardTable } from './shard-table';
 import { Strip } from './strip';
@@ -21,7 +21,7 @@ export function View() {
   const [planner = ''] = useViewProviders<ShardMap>('shard-map', 'planner');
   const shards = useViewProviders<ShardMap>('shard-map', 'shard');
   const colours = useMemo(
-    () => new Map(shards.map((id, place) => [id, nodeStyleAt(place).colour])),
+    () => new Map(shards.map((id, index) => [id, nodeStyleAt(index).colour])),
     [shards],
   );
   const snapshots = useViewData<ShardMap>('shard-map', null, planner === '' ? NONE : [planner, ...shards]);
@@ -40,13 +40,13 @@ export function View() {
       </p>
       <Strip
         keys={picture.keys}
-        stretches={keyRangesOf(picture)}
+        ranges={keyRangesOf(picture)}
         recent={recentRequestsOf(shardSnapshots, picture.keys, nowUs)}
         colours={colours}
-        out={unreachable}
+        unreachable={unreachable}
       />
       <MigrationProgress move={picture.move} note={picture.note} colours={colours} />
-      <ShardTable rows={rows} out={unreachable} colours={colours} />
+      <ShardTable rows={rows} unreachable={unreachable} colours={colours} />
     </Aside>
   );
 }

@@ -21,15 +21,15 @@ export interface KeyRange {
 }
 
 export function keyRangesOf({ owners, epochs, moving }: ShardMapPicture): KeyRange[] {
-  const found: KeyRange[] = [];
+  const ranges: KeyRange[] = [];
   for (const [i, owner] of owners.entries()) {
     const [epoch = 0, isMoving = false] = [epochs[i], moving[i]];
     const [from, to] = [i / owners.length, (i + 1) / owners.length];
-    const last = found.at(-1);
+    const last = ranges.at(-1);
     if (last?.owner === owner && last.epoch === epoch && last.isMoving === isMoving) last.to = to;
-    else found.push({ from, to, owner, epoch, isMoving });
+    else ranges.push({ from, to, owner, epoch, isMoving });
   }
-  return found;
+  return ranges;
 }
 
 /** A recent request: the position of its key, and its age from 0 for now to 1. */
@@ -61,7 +61,7 @@ export function recentRequestsOf(
 export interface ShardRow {
   id: string;
   /** Which keys the shard owns, as text; empty for none. */
-  part: string;
+  keysLabel: string;
   /** The number of rows; null while the shard is down. */
   rows: number | null;
   /** Its throughput in req/s. */
@@ -78,12 +78,12 @@ export function rowsOf({ parts, perSec }: ShardMapPicture, shards: readonly Shar
   const rows = shards.flatMap((shard) => {
     const data = shardDataOf(shard);
     const { id } = shard;
-    const part = parts[id] ?? '';
-    if (data === null && part === '') return [];
-    return [{ id, part, rows: data?.rows ?? null, perSec: data === null ? 0 : (perSec[id] ?? 0) }];
+    const keysLabel = parts[id] ?? '';
+    if (data === null && keysLabel === '') return [];
+    return [{ id, keysLabel, rows: data?.rows ?? null, perSec: data === null ? 0 : (perSec[id] ?? 0) }];
   });
-  const rates = rows.filter(({ part, rows: held }) => part !== '' && held !== null);
-  const mean = rates.reduce((sum, row) => sum + row.perSec, 0) / Math.max(1, rates.length);
+  const servingShards = rows.filter(({ keysLabel, rows: rowCount }) => keysLabel !== '' && rowCount !== null);
+  const mean = servingShards.reduce((sum, row) => sum + row.perSec, 0) / Math.max(1, servingShards.length);
   return rows.map((row) => ({ ...row, relativeLoad: mean > 0 ? row.perSec / mean : 0 }));
 }
 
@@ -99,7 +99,7 @@ const SCHEME_LABELS: Readonly<Record<string, string>> = {
 
 /** `4000 keys by range on 5 shards.` */
 export function describeMap({ scheme, keys, parts }: ShardMapPicture): string {
-  const shardsWithKeys = Object.values(parts).filter((part) => part !== '').length;
+  const shardsWithKeys = Object.values(parts).filter((keysLabel) => keysLabel !== '').length;
   const shards = counted(shardsWithKeys, 'shard');
   return `${formatNumber(keys)} keys by ${SCHEME_LABELS[scheme] ?? scheme} on ${shards}.`;
 }

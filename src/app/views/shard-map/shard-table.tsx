@@ -8,16 +8,16 @@ import styles from './shard-map.module.css';
 export function ShardTable({
   rows,
   colours,
-  out,
+  unreachable,
 }: {
   rows: readonly ShardRow[];
   colours: ReadonlyMap<string, string>;
   /** Shards that the router cannot reach. */
-  out: readonly string[];
+  unreachable: readonly string[];
 }) {
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : ''));
   const total = rows.reduce((sum, { perSec }) => sum + perSec, 0);
-  const maxRelativeLoad = Math.max(1, ...rows.map(({ relativeLoad: byMean }) => byMean));
+  const maxRelativeLoad = Math.max(1, ...rows.map(({ relativeLoad }) => relativeLoad));
   return (
     <table aria-label="Shards" className={styles.table}>
       <thead>
@@ -31,10 +31,10 @@ export function ShardTable({
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ id, part, rows: held, perSec, relativeLoad: byMean }) => (
+        {rows.map(({ id, keysLabel, rows: rowCount, perSec, relativeLoad }) => (
           <tr
             key={id}
-            data-unreachable={out.includes(id) || undefined}
+            data-unreachable={unreachable.includes(id) || undefined}
             data-selected={id === selected || undefined}
           >
             <th scope="row">
@@ -48,22 +48,22 @@ export function ShardTable({
                 {id}
               </button>
             </th>
-            <td className={styles.keysLabel}>{part === '' ? 'nothing yet' : part}</td>
-            <td className={styles.number}>{held === null ? '' : formatNumber(held)}</td>
-            {out.includes(id) ? (
+            <td className={styles.keysLabel}>{keysLabel === '' ? 'nothing yet' : keysLabel}</td>
+            <td className={styles.number}>{rowCount === null ? '' : formatNumber(rowCount)}</td>
+            {unreachable.includes(id) ? (
               <td className={styles.load}>unreachable</td>
             ) : (
               <td className={styles.load}>
                 <span
                   className={styles.bar}
                   style={{
-                    width: `${((40 * byMean) / maxRelativeLoad).toFixed(1)}%`,
+                    width: `${((40 * relativeLoad) / maxRelativeLoad).toFixed(1)}%`,
                     background: colours.get(id),
                   }}
                 />
-                <span data-hot={byMean >= HOT_LOAD_RATIO || undefined}>
+                <span data-hot={relativeLoad >= HOT_LOAD_RATIO || undefined}>
                   {`${(total > 0 ? (100 * perSec) / total : 0).toFixed(0)} %`}
-                  {byMean >= HOT_LOAD_RATIO && ', most'}
+                  {relativeLoad >= HOT_LOAD_RATIO && ', most'}
                 </span>
               </td>
             )}

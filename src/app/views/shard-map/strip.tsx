@@ -9,20 +9,20 @@ const MIN_LABELLED_SHARE = 0.07;
 /** All keys in their order, in the colours of their shards. The latest requests are shown above their keys. */
 export function Strip({
   keys,
-  stretches,
+  ranges,
   recent,
   colours,
-  out,
+  unreachable,
 }: {
   keys: number;
-  stretches: readonly KeyRange[];
+  ranges: readonly KeyRange[];
   recent: readonly RecentRequest[];
   colours: ReadonlyMap<string, string>;
   /** Shards that the router cannot reach. */
-  out: readonly string[];
+  unreachable: readonly string[];
 }) {
-  const named = stretches.filter(({ from, to }) => to - from >= MIN_LABELLED_SHARE);
-  const says = named.map(({ owner, from, to }) => `${owner} ${formatPercent(to - from)}`).join(', ');
+  const labelledRanges = ranges.filter(({ from, to }) => to - from >= MIN_LABELLED_SHARE);
+  const says = labelledRanges.map(({ owner, from, to }) => `${owner} ${formatPercent(to - from)}`).join(', ');
   return (
     <figure
       className={styles.strip}
@@ -42,18 +42,18 @@ export function Strip({
         ))}
       </svg>
       <div className={styles.keys}>
-        {stretches.map(({ from, to, owner, epoch, isMoving }) => (
+        {ranges.map(({ from, to, owner, epoch, isMoving }) => (
           <div
             key={from}
             className={styles.keyRange}
             data-moving={isMoving || undefined}
-            data-unreachable={out.includes(owner) || undefined}
+            data-unreachable={unreachable.includes(owner) || undefined}
             data-wide={to - from >= MIN_LABELLED_SHARE || undefined}
             // Each part is drawn slightly wider, so that there is no gap between neighbours.
             style={{
               left: cssPercent(from),
               width: `calc(${cssPercent(to - from)} + 1px)`,
-              backgroundColor: out.includes(owner) ? 'var(--bad)' : colours.get(owner),
+              backgroundColor: unreachable.includes(owner) ? 'var(--bad)' : colours.get(owner),
             }}
             title={`${owner}, epoch ${epoch}`}
           >

@@ -24,14 +24,14 @@ const makeCells: TableRunner<SideBySide> = async (pool, comparison, _settings, a
   for (const trial of comparison.rows)
     for (const job of jobs.splice(0, comparison.systems.length)) {
       const values: number[] = [];
-      await runSweep(pool, { ...job, take: (swept) => values.push(measureRun(trial, swept)) });
+      await runSweep(pool, { ...job, take: (result) => values.push(measureRun(trial, result)) });
       add(values);
     }
 };
 
 function ComparisonTable({ comparison }: { comparison: SideBySide }) {
-  const { results: made, isBusy, problem } = useTableResults(comparison, '', makeCells);
-  const table = comparisonTableOf(comparison, made);
+  const { results, isBusy, errorMessage } = useTableResults(comparison, '', makeCells);
+  const table = comparisonTableOf(comparison, results);
   return (
     <section
       className={classes(styles.view, styles.fewColumns)}
@@ -42,7 +42,7 @@ function ComparisonTable({ comparison }: { comparison: SideBySide }) {
         picture={{
           ...table,
           title: isBusy ? 'The runs are in progress…' : table.title,
-          note: problem ?? table.note,
+          note: errorMessage ?? table.note,
         }}
       />
     </section>

@@ -12,9 +12,9 @@ const STEP_US = 100_000;
 
 /** One sweep job for each cell, row by row. */
 export function jobsOf({ systems, rows, seeds }: SideBySide): Omit<SweepJob, 'take'>[] {
-  return rows.flatMap(({ leader, knobs, inputs: words, fromSec, untilSec, metric }) =>
+  return rows.flatMap(({ leader, knobs, inputs: trialInputs, fromSec, untilSec, metric }) =>
     systems.map(({ scenario, leadAction }) => {
-      const inputWords = [...(leadAction === undefined ? [] : [`1ms do ${leader} ${leadAction}`]), ...words];
+      const inputWords = [...(leadAction === undefined ? [] : [`1ms do ${leader} ${leadAction}`]), ...trialInputs];
       const { inputs, invariants } = experimentSetup(
         { scenario, invariants: [] },
         { inputs: inputWords },
@@ -47,7 +47,7 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
  * the second half minus that in the first. `pause`: the longest time without a count, in seconds.
  */
 export function measureRun({ reads }: Trial, { lines }: SweptRun): number {
-  const counts = [...(lines[0]?.[0]?.lines[0]?.points ?? [])].filter((_, place) => place % 2 === 1);
+  const counts = [...(lines[0]?.[0]?.lines[0]?.points ?? [])].filter((_, index) => index % 2 === 1);
   if (reads.as === 'runs') return Number(sum(counts) > 0);
   if (reads.as === 'rise') return sum(counts) - 2 * sum(counts.slice(0, counts.length / 2));
   let [idleSteps, longest] = [0, 0];
@@ -62,8 +62,8 @@ function cellOf({ reads }: Trial, values: readonly number[]): MatrixCell {
   const total = sum(values);
   if (reads.as === 'runs') {
     const impact = total > 0 ? 'bad' : 'good';
-    const some = `${total} of ${values.length}`;
-    const text = total === 0 ? 'never' : total === values.length ? 'always' : some;
+    const fractionText = `${total} of ${values.length}`;
+    const text = total === 0 ? 'never' : total === values.length ? 'always' : fractionText;
     return { text, tone: reads.isHarm ? impact : 'calm' };
   }
   const format = (value: number): string => value.toFixed(reads.as === 'pause' ? 1 : 0);

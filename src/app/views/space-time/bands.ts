@@ -32,9 +32,9 @@ export function drawBands(
     // A change of a setting is not a fault, and an instantaneous input has no band.
     if (input.action === 'set' || endsAtUs === input.atUs || input.atUs > Math.min(toUs, nowUs)) continue;
     const endUs = Math.min(endsAtUs ?? nowUs, nowUs);
-    const sides = bandOf(viewport, clip, nodes);
-    if (endUs < fromUs || sides === null) continue;
-    const [left, right] = sides;
+    const xRange = bandOf(viewport, clip, nodes);
+    if (endUs < fromUs || xRange === null) continue;
+    const [left, right] = xRange;
     const top = Math.max(HEADER_PX - 4, timeToY(viewport, input.atUs));
     const bottom = Math.min(viewport.height, timeToY(viewport, endUs));
     pen.fillStyle = palette.faultBand;
@@ -49,7 +49,7 @@ export function drawBands(
 
 function drawBandLabel(
   pen: Pen,
-  words: string,
+  label: string,
   x: number,
   y: number,
   palette: SpaceTimeScene['palette'],
@@ -58,5 +58,5 @@ function drawBandLabel(
   pen.textAlign = 'left';
   pen.textBaseline = 'middle';
   pen.fillStyle = palette.you;
-  pen.fillText(words, x, y);
+  pen.fillText(label, x, y);
 }

@@ -43,7 +43,7 @@ export function Diagram() {
       onKeyDown={onKey}
       onFocus={({ currentTarget }) => {
         if (currentTarget.matches(':focus-visible'))
-          useSpaceTime.setState((stage) => ({ chosen: stage.chosen ?? newestEvent() }));
+          useSpaceTime.setState((state) => ({ chosen: state.chosen ?? newestEvent() }));
       }}
     >
       <canvas ref={canvas} className={styles.canvas} />
@@ -136,20 +136,20 @@ function onKey(event: KeyboardEvent): void {
 
 /** The tooltip for the event under the pointer. */
 function EventTooltip() {
-  const hover = useSpaceTime((stage) => stage.hover);
+  const hover = useSpaceTime((state) => state.hover);
   if (!hover) return null;
   const viewport = currentViewport();
   const x = viewport.xs[hover.node] ?? viewport.width / 2;
   const y = timeToY(viewport, hover.atUs);
-  const right = x > viewport.width * 0.55;
-  const low = y > viewport.height * 0.75;
+  const isOnRight = x > viewport.width * 0.55;
+  const isNearBottom = y > viewport.height * 0.75;
   return (
     <div
       className={styles.tip}
       aria-hidden="true"
       style={{
-        [right ? 'right' : 'left']: `${Math.round(right ? viewport.width - x + 14 : x + 14)}px`,
-        [low ? 'bottom' : 'top']: `${Math.round(low ? viewport.height - y + 10 : y + 10)}px`,
+        [isOnRight ? 'right' : 'left']: `${Math.round(isOnRight ? viewport.width - x + 14 : x + 14)}px`,
+        [isNearBottom ? 'bottom' : 'top']: `${Math.round(isNearBottom ? viewport.height - y + 10 : y + 10)}px`,
       }}
     >
       <p>{hover.text}</p>
@@ -163,7 +163,7 @@ function EventTooltip() {
 
 /** The time between the sending of a message and its end. */
 function FlightTime({ row }: { row: number }) {
-  const data = useSpaceTime((stage) => stage.data);
+  const data = useSpaceTime((state) => state.data);
   if (!data || row < 0 || flightAt(data, row, 'endEvent') < 0) return null;
   const tookUs = flightAt(data, row, 'endUs') - flightAt(data, row, 'sentUs');
   return <>, took {formatSpan(tookUs)}</>;
@@ -171,7 +171,7 @@ function FlightTime({ row }: { row: number }) {
 
 /** Describes the selected event for screen readers. */
 function SelectionAnnouncement() {
-  const chosen = useSpaceTime((stage) => stage.chosen);
+  const chosen = useSpaceTime((state) => state.chosen);
   return (
     <p className="visually-hidden" role="status">
       {chosen ? `${formatMoment(chosen.atUs)}: ${chosen.text}` : ''}
@@ -181,8 +181,8 @@ function SelectionAnnouncement() {
 
 /** Explains why a part of the trace is not shown. */
 function MissingDataNote() {
-  const missing = useSpaceTime((stage) => stage.data?.missing ?? null);
-  const rebuilding = useSpaceTime((stage) => stage.rebuilding);
+  const missing = useSpaceTime((state) => state.data?.missing ?? null);
+  const rebuilding = useSpaceTime((state) => state.rebuilding);
   const running = useLab((state) => state.life === 'running');
   const text = rebuilding
     ? 'Rebuilding this range by replay…'

@@ -66,12 +66,12 @@ function drawTicks(pen: Pen, viewport: Viewport, { palette }: SpaceTimeScene): v
 function drawLifelines(
   pen: Pen,
   viewport: Viewport,
-  { downtimes: lives, palette, nowUs, focus }: SpaceTimeScene,
+  { downtimes, palette, nowUs, focus }: SpaceTimeScene,
 ): void {
   const { fromUs, toUs } = visibleRange(viewport);
   const start = Math.max(0, fromUs);
   const end = Math.min(nowUs, toUs);
-  for (const [node, spans] of lives.entries()) {
+  for (const [node, spans] of downtimes.entries()) {
     const x = viewport.xs[node] ?? NaN;
     if (Number.isNaN(x) || end <= start) continue;
     pen.strokeStyle = palette.link;
@@ -98,10 +98,10 @@ function drawLifelines(
 function drawStates(
   pen: Pen,
   viewport: Viewport,
-  { stateSpans: modes, palette, nowUs }: SpaceTimeScene,
+  { stateSpans, palette, nowUs }: SpaceTimeScene,
 ): void {
   const { fromUs, toUs } = visibleRange(viewport);
-  for (const [node, spans] of modes.entries()) {
+  for (const [node, spans] of stateSpans.entries()) {
     const x = viewport.xs[node] ?? NaN;
     if (Number.isNaN(x)) continue;
     for (const span of spans) {
@@ -121,7 +121,7 @@ function drawFlights(pen: Pen, viewport: Viewport, scene: SpaceTimeScene, data: 
   const [first, last] = flightsIn(data, fromUs, toUs, scene.longestUs);
   const dense = last - first > DENSE_MESSAGE_COUNT;
   // The start of the last drawn line for each link and style. A line that would cover it is left out.
-  const drawn = new Map<number, number>();
+  const lastDrawnY = new Map<number, number>();
   const highlightedRows: number[] = [];
   for (let row = first; row < last; row++) {
     if (!isFlightVisible(data, row, filter)) continue;
@@ -136,9 +136,9 @@ function drawFlights(pen: Pen, viewport: Viewport, scene: SpaceTimeScene, data: 
     if (dense) {
       const key =
         (flightAt(data, row, 'link') * 8 + flightAt(data, row, 'look')) * 4 + flightAt(data, row, 'fate');
-      const before = drawn.get(key);
+      const before = lastDrawnY.get(key);
       if (before !== undefined && segment[1] - before < DENSE_MIN_GAP_PX) continue;
-      drawn.set(key, segment[1]);
+      lastDrawnY.set(key, segment[1]);
     }
     const ends = [flightAt(data, row, 'from'), flightAt(data, row, 'to')];
     const faint = lit !== null || (focus >= 0 && !ends.includes(focus));
@@ -146,7 +146,7 @@ function drawFlights(pen: Pen, viewport: Viewport, scene: SpaceTimeScene, data: 
     drawFlight(pen, segment, data, row, {
       colour: flightColour(data, row, palette),
       width: dense ? 1 : 1.6,
-      heads: !dense,
+      hasArrowhead: !dense,
       palette,
     });
   }
@@ -154,7 +154,7 @@ function drawFlights(pen: Pen, viewport: Viewport, scene: SpaceTimeScene, data: 
   for (const row of highlightedRows) {
     const segment = segmentOf(viewport, data, row, scene.nowUs);
     if (segment)
-      drawFlight(pen, segment, data, row, { colour: palette.you, width: 3.2, heads: true, palette });
+      drawFlight(pen, segment, data, row, { colour: palette.you, width: 3.2, hasArrowhead: true, palette });
   }
 }
 
@@ -216,16 +216,16 @@ function drawEventRing(
   const x = viewport.xs[target.node] ?? NaN;
   if (Number.isNaN(x)) return;
   const atEnd = segment && data && flightAt(data, target.row, 'endEvent') === target.event;
-  const lostAt = atEnd && flightAt(data, target.row, 'fate') === FATE.lost;
+  const isLostHere = atEnd && flightAt(data, target.row, 'fate') === FATE.lost;
   pen.beginPath();
-  pen.arc(lostAt ? segment[2] : x, lostAt ? segment[3] : timeToY(viewport, target.atUs), 8, 0, 2 * Math.PI);
+  pen.arc(isLostHere ? segment[2] : x, isLostHere ? segment[3] : timeToY(viewport, target.atUs), 8, 0, 2 * Math.PI);
   pen.stroke();
 }
 
 function drawNames(
   pen: Pen,
   viewport: Viewport,
-  { nodes, palette, focus, lit, downtimes: lives, nowUs }: SpaceTimeScene,
+  { nodes, palette, focus, lit, downtimes, nowUs }: SpaceTimeScene,
 ): void {
   pen.fillStyle = palette.ground;
   pen.fillRect(0, 0, viewport.width, HEADER_PX - 2);
@@ -238,7 +238,7 @@ function drawNames(
   for (const [i, { id }] of nodes.entries()) {
     const x = viewport.xs[i] ?? NaN;
     if (Number.isNaN(x) || x < GUTTER_PX - 20) continue;
-    const down = lives[i]?.some((span) => span.state === 'down' && span.fromUs <= nowUs && span.toUs > nowUs);
+    const down = downtimes[i]?.some((span) => span.state === 'down' && span.fromUs <= nowUs && span.toUs > nowUs);
     const dim = lit && !lit.nodes.has(id);
     pen.fillStyle =
       lit?.nodes.has(id) || i === focus ? palette.you : dim ? palette.ink3 : down ? palette.bad : palette.ink;

@@ -77,10 +77,10 @@ export class SpaceTimeFeed {
   }
 
   /** Tells whether the loaded data cover the visible time range. Its newest part changes with every event. */
-  private covers(visible: { fromUs: number; toUs: number }, events: number, live: boolean): boolean {
+  private covers(visible: { fromUs: number; toUs: number }, events: number, showsNow: boolean): boolean {
     const { data } = useSpaceTime.getState();
     if (!data || data.fromUs > visible.fromUs) return false;
-    if (live || data.events > events) return data.events === events;
+    if (showsNow || data.events > events) return data.events === events;
     return data.toUs >= visible.toUs;
   }
 }

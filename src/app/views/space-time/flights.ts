@@ -24,13 +24,13 @@ export function segmentOf(
   if (Number.isNaN(x0) || Number.isNaN(x1)) return null;
   const sentUs = flightAt(data, row, 'sentUs');
   const endUs = flightAt(data, row, 'endUs');
-  const seenUs = Math.min(endUs, Math.max(nowUs, sentUs));
+  const drawnUntilUs = Math.min(endUs, Math.max(nowUs, sentUs));
   const inFlight = flightAt(data, row, 'fate') === FATE.inFlight || endUs > nowUs;
   const share =
     inFlight && endUs > sentUs && Number.isFinite(endUs)
-      ? (seenUs - sentUs) / (endUs - sentUs)
+      ? (drawnUntilUs - sentUs) / (endUs - sentUs)
       : flightAt(data, row, 'share');
-  return clipLine(viewport, x0, timeToY(viewport, sentUs), x0 + (x1 - x0) * share, timeToY(viewport, seenUs));
+  return clipLine(viewport, x0, timeToY(viewport, sentUs), x0 + (x1 - x0) * share, timeToY(viewport, drawnUntilUs));
 }
 
 export function flightColour(data: SpaceTimeData, row: number, palette: Palette): string {
@@ -43,7 +43,7 @@ export function flightColour(data: SpaceTimeData, row: number, palette: Palette)
 interface FlightStyle {
   colour: string;
   width: number;
-  heads: boolean;
+  hasArrowhead: boolean;
   palette: Palette;
 }
 
@@ -52,7 +52,7 @@ export function drawFlight(
   segment: Segment,
   data: SpaceTimeData,
   row: number,
-  { colour, width, heads, palette }: FlightStyle,
+  { colour, width, hasArrowhead, palette }: FlightStyle,
 ): void {
   const [x0, y0, x1, y1] = segment;
   const style = flightAt(data, row, 'look');
@@ -63,9 +63,9 @@ export function drawFlight(
   pen.moveTo(x0, y0);
   pen.lineTo(x1, y1);
   pen.stroke();
-  if (fate === FATE.lost) drawCross(pen, x1, y1, palette.bad, heads ? 4.5 : 2.5);
-  else if (heads && fate === FATE.inFlight) drawDot(pen, x1, y1, style, colour, palette);
-  else if (heads) drawArrowhead(pen, segment, style, colour, palette);
+  if (fate === FATE.lost) drawCross(pen, x1, y1, palette.bad, hasArrowhead ? 4.5 : 2.5);
+  else if (hasArrowhead && fate === FATE.inFlight) drawDot(pen, x1, y1, style, colour, palette);
+  else if (hasArrowhead) drawArrowhead(pen, segment, style, colour, palette);
 }
 
 function drawCross(pen: Pen, x: number, y: number, colour: string, size: number): void {

@@ -44,9 +44,9 @@ export function clampZoom(usPerPx: number): number {
 /** The time at the upper edge that keeps the current time visible, with as little scrolling as possible. */
 export function followingTopUs(topUs: number, nowUs: number, usPerPx: number, height: number): number {
   const span = (height - HEADER_PX) * usPerPx;
-  const lowest = -EDGE_PX * usPerPx;
-  if (nowUs > topUs + span * PLAYHEAD_SHARE) return Math.max(lowest, nowUs - span * PLAYHEAD_SHARE);
-  return nowUs < topUs + span * 0.04 ? Math.max(lowest, nowUs - span / 2) : Math.max(lowest, topUs);
+  const minTopUs = -EDGE_PX * usPerPx;
+  if (nowUs > topUs + span * PLAYHEAD_SHARE) return Math.max(minTopUs, nowUs - span * PLAYHEAD_SHARE);
+  return nowUs < topUs + span * 0.04 ? Math.max(minTopUs, nowUs - span / 2) : Math.max(minTopUs, topUs);
 }
 
 /** The time at the upper edge after a zoom that keeps the time at `y` in its position. */
@@ -57,8 +57,8 @@ export function zoomedTopUs(viewport: Viewport, y: number, usPerPx: number): num
 /** Limits the time at the upper edge, so that the diagram is never empty. */
 export function clampTopUs(topUs: number, usPerPx: number, height: number, nowUs: number): number {
   const span = (height - HEADER_PX) * usPerPx;
-  const lowest = -EDGE_PX * usPerPx;
-  return Math.max(lowest, Math.min(topUs, Math.max(lowest, nowUs - span * 0.1)));
+  const minTopUs = -EDGE_PX * usPerPx;
+  return Math.max(minTopUs, Math.min(topUs, Math.max(minTopUs, nowUs - span * 0.1)));
 }
 
 /** The maximum distance by which the columns can be moved to the left. */
@@ -97,9 +97,9 @@ export function fitTimes(
   const [first, last] = [Math.min(...times), Math.max(...times)];
   const availablePx = height - HEADER_PX;
   if (first >= topUs && last <= topUs + availablePx * usPerPx) return null;
-  const wide = clampZoom(Math.max(usPerPx, (last - first) / (availablePx * (1 - 2 * FIT_MARGIN))));
+  const zoomedUsPerPx = clampZoom(Math.max(usPerPx, (last - first) / (availablePx * (1 - 2 * FIT_MARGIN))));
   const middle = (first + last) / 2;
-  return { usPerPx: wide, topUs: Math.max(-EDGE_PX * wide, middle - (availablePx * wide) / 2) };
+  return { usPerPx: zoomedUsPerPx, topUs: Math.max(-EDGE_PX * zoomedUsPerPx, middle - (availablePx * zoomedUsPerPx) / 2) };
 }
 
 const TICK_STEPS = [1, 2, 5] as const;
@@ -107,10 +107,10 @@ const MIN_TICK_GAP_PX = 56;
 
 /** The times of the horizontal lines: round times with a minimum distance. */
 export function ticksOf(viewport: Viewport): { stepUs: number; times: number[] } {
-  const wanted = viewport.usPerPx * MIN_TICK_GAP_PX;
+  const minStepUs = viewport.usPerPx * MIN_TICK_GAP_PX;
   let stepUs = 1;
-  for (let power = 1; stepUs < wanted; power *= 10) {
-    stepUs = power * (TICK_STEPS.find((step) => step * power >= wanted) ?? 10);
+  for (let power = 1; stepUs < minStepUs; power *= 10) {
+    stepUs = power * (TICK_STEPS.find((step) => step * power >= minStepUs) ?? 10);
   }
   const { fromUs, toUs } = visibleRange(viewport);
   const times: number[] = [];

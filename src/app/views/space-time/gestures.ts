@@ -1,7 +1,7 @@
 /**
  * Handles the gestures of the diagram: dragging moves it, the wheel and pinching zoom, and a click goes to an event.
  */
-import { chooseMessage } from '../../diagram/canvas/letter/choose';
+import { selectMessage } from '../../diagram/canvas/letter/select-message';
 import { controller } from '../../state/run/controller';
 import { select, useLab } from '../../state/run/store';
 import { HEADER_PX } from './geometry';
@@ -37,7 +37,7 @@ async function openEvent(target: LifelineEvent, at: Point): Promise<void> {
       ? controller.seek(target.atUs, target.event)
       : controller.seek(target.atUs - 1, target.event - 1));
   }
-  await chooseMessage(entry, at);
+  await selectMessage(entry, at);
 }
 
 class Gestures {
@@ -78,14 +78,14 @@ class Gestures {
       panBy(at.x - before.x, at.y - before.y);
       return;
     }
-    const distanceToOther = (place: Point): number =>
-      Math.max(12, Math.hypot(place.x - other.x, place.y - other.y));
+    const distanceToOther = (point: Point): number =>
+      Math.max(12, Math.hypot(point.x - other.x, point.y - other.y));
     zoomBy(distanceToOther(at) / distanceToOther(before), (at.y + other.y) / 2);
   };
 
   readonly onPointerUp = (event: PointerEvent): void => {
-    const known = this.pointers.delete(event.pointerId);
-    if (!known || this.dragged || event.type === 'pointercancel') return;
+    const wasDown = this.pointers.delete(event.pointerId);
+    if (!wasDown || this.dragged || event.type === 'pointercancel') return;
     const at = this.localPointOf(event);
     const viewport = currentViewport();
     if (at.y < HEADER_PX) {

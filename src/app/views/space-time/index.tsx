@@ -5,7 +5,7 @@ import { Diagram } from './diagram';
 import { Loading } from '../frame';
 import styles from './space-time.module.css';
 import { Tools } from './tools';
-import { EventList } from './in-words';
+import { EventList } from './event-list';
 
 export function View() {
   const opened = useLab((state) => state.opened);
@@ -13,7 +13,7 @@ export function View() {
   if (!opened) return <Loading />;
   return (
     <section className={styles.view} aria-label="Sequence diagram">
-      <Tools words={showsText} onWords={setShowsText} />
+      <Tools showsText={showsText} onShowsText={setShowsText} />
       <div className={styles.diagramArea}>
         <Diagram />
         {showsText && <EventList />}

@@ -35,9 +35,9 @@ export function drawPoints(pen: Pen, viewport: Viewport, scene: SpaceTimeScene, 
       continue;
     }
     labels.push({ row, x, y });
-    const lit = scene.lit?.events.has(pointAt(data, row, 'event')) === true;
-    pen.globalAlpha = scene.lit && !lit ? 0.35 : 1;
-    pen.fillStyle = lit ? scene.palette.you : toneColour(toneAt(data, row), scene.palette);
+    const isInChain = scene.lit?.events.has(pointAt(data, row, 'event')) === true;
+    pen.globalAlpha = scene.lit && !isInChain ? 0.35 : 1;
+    pen.fillStyle = isInChain ? scene.palette.you : toneColour(toneAt(data, row), scene.palette);
     drawMarker(pen, kind, x, y);
     pen.globalAlpha = 1;
   }
@@ -71,8 +71,8 @@ function drawLocalEvents(
   const { palette, filter, lit } = scene;
   if (filter.collapsed) {
     const { fromUs, toUs } = visibleRange(viewport);
-    const seen = flightsIn(data, fromUs, toUs, scene.longestUs);
-    const runs = localRuns(data, first, last, indexMessageTimes(data, ...seen, scene.nodes.length));
+    const flightRows = flightsIn(data, fromUs, toUs, scene.longestUs);
+    const runs = localRuns(data, first, last, indexMessageTimes(data, ...flightRows, scene.nodes.length));
     for (const run of runs) {
       const x = viewport.xs[run.node] ?? NaN;
       if (Number.isNaN(x) || run.count < 2) continue;
@@ -82,7 +82,7 @@ function drawLocalEvents(
     }
     return;
   }
-  const drawn = new Map<number, number>();
+  const lastDrawnY = new Map<number, number>();
   for (let row = first; row < last; row++) {
     if (pointAt(data, row, 'kind') !== POINT_KIND.local) continue;
     const node = pointAt(data, row, 'node');
@@ -90,11 +90,11 @@ function drawLocalEvents(
     const y = timeToY(viewport, pointAt(data, row, 'atUs'));
     const bad = toneAt(data, row) === 'bad';
     const isLit = lit?.events.has(pointAt(data, row, 'event')) === true;
-    if (Number.isNaN(x) || (!bad && !isLit && y - (drawn.get(node) ?? -99) < 2)) continue;
-    drawn.set(node, y);
+    if (Number.isNaN(x) || (!bad && !isLit && y - (lastDrawnY.get(node) ?? -99) < 2)) continue;
+    lastDrawnY.set(node, y);
     pen.fillStyle = isLit ? palette.you : bad ? palette.bad : palette.ink3;
-    const reach = bad || isLit ? 6 : 3.5;
-    pen.fillRect(x - reach, y - 1, 2 * reach, 2);
+    const halfWidth = bad || isLit ? 6 : 3.5;
+    pen.fillRect(x - halfWidth, y - 1, 2 * halfWidth, 2);
   }
 }
 
@@ -118,7 +118,7 @@ function drawLabels(
 ): void {
   const { palette, nodes } = scene;
   const drawnPatterns = new Set<string>();
-  const taken: { x: number; y: number; width: number }[] = [];
+  const placedLabels: { x: number; y: number; width: number }[] = [];
   const priorityOf = (row: number): number => LABEL_PRIORITY[pointAt(data, row, 'kind')] ?? 0;
   labels.sort((a, b) => priorityOf(b.row) - priorityOf(a.row) || a.y - b.y);
   pen.font = `550 12px ${palette.sans}`;
@@ -126,25 +126,25 @@ function drawLabels(
   pen.textBaseline = 'middle';
   for (const { row, x, y } of labels.slice(0, 400)) {
     const node = nodes[pointAt(data, row, 'node')]?.id ?? '';
-    const words = shortLabel(data.texts[pointAt(data, row, 'text')] ?? '', node);
+    const label = shortLabel(data.texts[pointAt(data, row, 'text')] ?? '', node);
     // Labels that differ only in their numbers are shown once.
-    const pattern = `${node} ${words.replace(/\d+/g, '')}`;
+    const pattern = `${node} ${label.replace(/\d+/g, '')}`;
     if (pointAt(data, row, 'kind') === POINT_KIND.log && drawnPatterns.has(pattern)) continue;
-    const text = truncateToWidth(pen, words, Math.max(LABEL_MIN_PX, viewport.laneWidth * 1.5));
+    const text = truncateToWidth(pen, label, Math.max(LABEL_MIN_PX, viewport.laneWidth * 1.5));
     const width = pen.measureText(text).width + 8;
     const left = Math.max(GUTTER_PX, Math.min(x + 9, viewport.width - width - 4));
-    const overlaps = taken.some(
+    const overlaps = placedLabels.some(
       (one) => Math.abs(one.y - y) < LABEL_PX && left < one.x + one.width && one.x < left + width,
     );
     if (overlaps || y < HEADER_PX) continue;
-    taken.push({ x: left, y, width });
+    placedLabels.push({ x: left, y, width });
     drawnPatterns.add(pattern);
-    const lit = scene.lit?.events.has(pointAt(data, row, 'event')) === true;
+    const isInChain = scene.lit?.events.has(pointAt(data, row, 'event')) === true;
     pen.globalAlpha = 0.86;
     pen.fillStyle = palette.ground;
     pen.fillRect(left, y - 8, width, 16);
-    pen.globalAlpha = scene.lit && !lit ? 0.5 : 1;
-    pen.fillStyle = lit ? palette.you : toneColour(toneAt(data, row), palette);
+    pen.globalAlpha = scene.lit && !isInChain ? 0.5 : 1;
+    pen.fillStyle = isInChain ? palette.you : toneColour(toneAt(data, row), palette);
     pen.fillText(text, left + 4, y);
     pen.globalAlpha = 1;
   }

@@ -108,15 +108,15 @@ export function eventsOfFlight(
 ): { sent: LifelineEvent | null; ended: LifelineEvent | null } {
   const [from, to] = [flightAt(data, row, 'from'), flightAt(data, row, 'to')];
   const [a, b] = [nodes[from]?.id ?? '', nodes[to]?.id ?? ''];
-  const words = describeFlight(data, row);
+  const description = describeFlight(data, row);
   const tone = flightTone(data, row);
   const sendEvent = flightAt(data, row, 'sendEvent');
   const endEvent = flightAt(data, row, 'endEvent');
   const lost = flightAt(data, row, 'fate') === FATE.lost;
-  const sent = `${a} sends ${b} ${withArticle(words)}`;
+  const sent = `${a} sends ${b} ${withArticle(description)}`;
   const ended = lost
-    ? `the ${words} from ${a} to ${b} is lost`
-    : `${b} receives ${withArticle(words)} from ${a}`;
+    ? `the ${description} from ${a} to ${b} is lost`
+    : `${b} receives ${withArticle(description)} from ${a}`;
   const sentUs = flightAt(data, row, 'sentUs');
   // A message that is lost at once ends in the event that sent it. Its line is drawn a little longer.
   const endUs = lost && endEvent === sendEvent ? sentUs : flightAt(data, row, 'endUs');
@@ -236,25 +236,25 @@ export function localRuns(
   last: number,
   hasMessageBetween: HasMessageBetween,
 ): LocalRun[] {
-  const open = new Map<number, LocalRun>();
+  const runByNode = new Map<number, LocalRun>();
   const runs: LocalRun[] = [];
   for (let row = first; row < last; row++) {
     const node = pointAt(data, row, 'node');
     const atUs = pointAt(data, row, 'atUs');
     if (pointAt(data, row, 'kind') !== POINT_KIND.local) {
-      open.delete(node);
+      runByNode.delete(node);
       continue;
     }
-    const run = open.get(node);
+    const run = runByNode.get(node);
     if (run && !hasMessageBetween(node, run.toUs, atUs)) {
       run.toUs = atUs;
       run.count++;
       run.row = row;
       continue;
     }
-    const fresh = { node, fromUs: atUs, toUs: atUs, count: 1, row };
-    open.set(node, fresh);
-    runs.push(fresh);
+    const newRun = { node, fromUs: atUs, toUs: atUs, count: 1, row };
+    runByNode.set(node, newRun);
+    runs.push(newRun);
   }
   return runs;
 }
@@ -300,17 +300,17 @@ export interface DowntimeSpan {
 /** The time ranges in which a node was down or paused, from the marks (notable events) of the current branch. */
 export function downtimeSpansOf(marks: readonly Mark[], node: string, present: boolean): DowntimeSpan[] {
   const spans: DowntimeSpan[] = [];
-  let open: DowntimeSpan | null = present ? null : { state: 'down', fromUs: -Infinity, toUs: Infinity };
-  if (open) spans.push(open);
+  let current: DowntimeSpan | null = present ? null : { state: 'down', fromUs: -Infinity, toUs: Infinity };
+  if (current) spans.push(current);
   for (const { life, node: at, atUs } of marks) {
     if (life === undefined || at !== node) continue;
     // A node that is down cannot be paused.
-    if (open?.state === 'down' && (life === 'pauses' || life === 'resumes')) continue;
-    if (open) open.toUs = atUs;
-    open = null;
+    if (current?.state === 'down' && (life === 'pauses' || life === 'resumes')) continue;
+    if (current) current.toUs = atUs;
+    current = null;
     if (life !== 'ends' && life !== 'pauses') continue;
-    open = { state: life === 'ends' ? 'down' : 'paused', fromUs: atUs, toUs: Infinity };
-    spans.push(open);
+    current = { state: life === 'ends' ? 'down' : 'paused', fromUs: atUs, toUs: Infinity };
+    spans.push(current);
   }
   return spans;
 }
@@ -329,21 +329,21 @@ export interface StateSpan {
 export function stateSpansOf(marks: readonly Mark[], node: string): StateSpan[] {
   const spans: StateSpan[] = [];
   const ranks = new Map<string, number>();
-  let open: StateSpan | null = null;
+  let current: StateSpan | null = null;
   for (const { node: at, moved, life, atUs } of marks) {
     if (at !== node) continue;
     const ends = life === 'ends';
     if (!ends && moved?.machine !== '') continue;
-    if (open) open.toUs = atUs;
-    open = null;
+    if (current) current.toUs = atUs;
+    current = null;
     if (ends || !moved) continue;
     const { from, to } = moved.change;
     if (ranks.size === 0) ranks.set(from, 0);
     const rank = ranks.get(to) ?? ranks.size;
     ranks.set(to, rank);
     if (rank === 0) continue;
-    open = { rank, fromUs: atUs, toUs: Infinity };
-    spans.push(open);
+    current = { rank, fromUs: atUs, toUs: Infinity };
+    spans.push(current);
   }
   return spans;
 }

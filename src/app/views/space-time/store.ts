@@ -101,33 +101,33 @@ export function nowUs(): number {
 let spanCache: {
   marks: readonly Mark[];
   opened: LabState['opened'];
-  lives: DowntimeSpan[][];
-  modes: StateSpan[][];
-  named: Set<string>;
+  downtimes: DowntimeSpan[][];
+  stateSpans: StateSpan[][];
+  everPresent: Set<string>;
 } = {
   marks: NONE,
   opened: null,
-  lives: [],
-  modes: [],
-  named: new Set(),
+  downtimes: [],
+  stateSpans: [],
+  everPresent: new Set(),
 };
 
 /** When each node was down, paused or outside its initial state. Cached until the marks or the run change. */
 function currentNodeSpans({ marks, opened }: LabState): typeof spanCache {
   if (spanCache.marks === marks && spanCache.opened === opened) return spanCache;
-  const life = marks.filter(({ kind }) => kind === 'life');
-  const lives = (opened?.nodes ?? []).map(({ id, present }) => downtimeSpansOf(life, id, present));
-  const modes = (opened?.nodes ?? []).map(({ id }) => stateSpansOf(marks, id));
-  spanCache = { marks, opened, lives, modes, named: new Set(life.map(({ node }) => node)) };
+  const lifecycleMarks = marks.filter(({ kind }) => kind === 'life');
+  const downtimes = (opened?.nodes ?? []).map(({ id, present }) => downtimeSpansOf(lifecycleMarks, id, present));
+  const stateSpans = (opened?.nodes ?? []).map(({ id }) => stateSpansOf(marks, id));
+  spanCache = { marks, opened, downtimes, stateSpans, everPresent: new Set(lifecycleMarks.map(({ node }) => node)) };
   return spanCache;
 }
 
 /** The nodes with a lifeline: all that are or were present and are not hidden. */
 export function shownNodes(state: LabState): number[] {
-  const { named } = currentNodeSpans(state);
+  const { everPresent } = currentNodeSpans(state);
   const { nodes } = useSpaceTime.getState();
   return (state.opened?.nodes ?? []).flatMap(({ id }, i) =>
-    !nodes.has(i) && (isNodePresent(state, id) || named.has(id)) ? [i] : [],
+    !nodes.has(i) && (isNodePresent(state, id) || everPresent.has(id)) ? [i] : [],
   );
 }
 
@@ -158,8 +158,8 @@ export function currentScene(): SpaceTimeScene {
     longestUs,
     nowUs: nowUs(),
     nodes: all,
-    downtimes: currentNodeSpans(state).lives,
-    stateSpans: currentNodeSpans(state).modes,
+    downtimes: currentNodeSpans(state).downtimes,
+    stateSpans: currentNodeSpans(state).stateSpans,
     clips: state.clips,
     filter: { types, nodes, collapsed },
     lit: useWhy.getState().lit,

@@ -14,9 +14,9 @@ import { useSpaceTime, zoomBy } from './store';
 const ZOOM_FACTOR = 1.6;
 
 /** The buttons for zoom, following, filters, the text version, and *Why?*. */
-export function Tools({ words, onWords }: { words: boolean; onWords: (words: boolean) => void }) {
-  const follows = useSpaceTime((stage) => stage.follows);
-  const spanUs = useSpaceTime((stage) => (stage.height - HEADER_PX) * stage.usPerPx);
+export function Tools({ showsText, onShowsText }: { showsText: boolean; onShowsText: (showsText: boolean) => void }) {
+  const follows = useSpaceTime((spaceTime) => spaceTime.follows);
+  const spanUs = useSpaceTime((spaceTime) => (spaceTime.height - HEADER_PX) * spaceTime.usPerPx);
   return (
     <div className={styles.tools} role="group" aria-label="Sequence diagram tools">
       <IconButton
@@ -49,10 +49,10 @@ export function Tools({ words, onWords }: { words: boolean; onWords: (words: boo
       <FilterMenu />
       <Button
         size="small"
-        look={words ? 'plain' : 'ghost'}
-        aria-pressed={words}
+        look={showsText ? 'plain' : 'ghost'}
+        aria-pressed={showsText}
         onClick={() => {
-          onWords(!words);
+          onShowsText(!showsText);
         }}
       >
         In words
@@ -64,7 +64,7 @@ export function Tools({ words, onWords }: { words: boolean; onWords: (words: boo
 
 /** The button *Why?* for the selected event. */
 function SelectedEventWhyButton() {
-  const chosen = useSpaceTime((stage) => stage.chosen);
+  const chosen = useSpaceTime((spaceTime) => spaceTime.chosen);
   if (!chosen) return null;
   const { event, entry, text } = chosen;
   return <WhyButton className={styles.why} ask={{ about: 'event', event, entry }} about={text} />;
@@ -78,14 +78,14 @@ function toggleInSet<T>(set: ReadonlySet<T>, one: T): Set<T> {
 }
 
 function FilterMenu() {
-  const data = useSpaceTime((stage) => stage.data);
-  const hidden = useSpaceTime((stage) => stage.types);
-  const hiddenNodes = useSpaceTime((stage) => stage.nodes);
-  const collapsed = useSpaceTime((stage) => stage.collapsed);
+  const data = useSpaceTime((spaceTime) => spaceTime.data);
+  const hiddenTypes = useSpaceTime((spaceTime) => spaceTime.types);
+  const hiddenNodes = useSpaceTime((spaceTime) => spaceTime.nodes);
+  const collapsed = useSpaceTime((spaceTime) => spaceTime.collapsed);
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
   const summaries = useLab((state) => state.summaries);
   const types = useMemo(() => (data ? typesIn(data) : []), [data]);
-  const hiddenCount = hidden.size + hiddenNodes.size;
+  const hiddenCount = hiddenTypes.size + hiddenNodes.size;
   return (
     <PopoverButton
       title="Filter"
@@ -98,13 +98,13 @@ function FilterMenu() {
     >
       <fieldset>
         <legend>Messages</legend>
-        {[...new Set([...types, ...hidden])].map((type) => (
+        {[...new Set([...types, ...hiddenTypes])].map((type) => (
           <label key={type}>
             <input
               type="checkbox"
-              checked={!hidden.has(type)}
+              checked={!hiddenTypes.has(type)}
               onChange={() => {
-                useSpaceTime.setState({ types: toggleInSet(hidden, type) });
+                useSpaceTime.setState({ types: toggleInSet(hiddenTypes, type) });
               }}
             />
             {type}

@@ -12,7 +12,7 @@ export class Engine {
   private readonly onOutcome: (outcome: SearchOutcome) => void;
   private worker: Worker | null = null;
   private isReady = false;
-  private waiting: string | null = null;
+  private queuedText: string | null = null;
   private running: { text: string; timer: ReturnType<typeof setTimeout> } | null = null;
 
   constructor(onOutcome: (outcome: SearchOutcome) => void) {
@@ -20,7 +20,7 @@ export class Engine {
   }
 
   submit(text: string): void {
-    this.waiting = text;
+    this.queuedText = text;
     this.runNext();
   }
 
@@ -58,11 +58,11 @@ export class Engine {
   }
 
   private runNext(): void {
-    const text = this.waiting;
+    const text = this.queuedText;
     if (text === null) return;
     this.worker ??= this.start();
     if (!this.isReady || this.running) return;
-    this.waiting = null;
+    this.queuedText = null;
     const timer = setTimeout(() => {
       this.terminate();
       this.onOutcome({ text, results: 'tooLong' });

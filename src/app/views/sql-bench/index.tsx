@@ -49,15 +49,15 @@ export function View() {
     );
   }
   const shown = response?.text ?? text;
-  const renderResult = (side: 'pasted' | 'bound'): ReactNode => {
+  const renderResult = (variant: 'pasted' | 'bound'): ReactNode => {
     if (!response) return <p>Loading SQLite…</p>;
     if (response.results === 'tooLong') return <p>The search took too long, and was stopped.</p>;
-    return <Rows result={response.results[side]} />;
+    return <Rows result={response.results[variant]} />;
   };
   return (
     <Bench
       label="SQL bench"
-      asks={`The attacker, a customer called ${ATTACKER}, searches for`}
+      inputLabel={`The attacker, a customer called ${ATTACKER}, searches for`}
       samples={SAMPLES}
       text={text}
       onText={setText}
@@ -82,23 +82,23 @@ export function View() {
 
 function Rows({ result }: { result: Result }) {
   if ('error' in result) return <p className={styles.bad}>SQLite rejects the query: {result.error}</p>;
-  const { rows, isTruncated: isCut } = result;
+  const { rows, isTruncated } = result;
   if (rows.length === 0) return <p>SQLite finds no row.</p>;
-  const isForeign = (row: readonly string[]): boolean => row[1] !== ATTACKER;
-  const foreign = rows.filter(isForeign).length;
+  const isOfOtherCustomer = (row: readonly string[]): boolean => row[1] !== ATTACKER;
+  const leakedCount = rows.filter(isOfOtherCustomer).length;
   return (
     <>
-      <p className={foreign > 0 ? styles.bad : undefined}>
-        SQLite finds {isCut && 'more than '}
+      <p className={leakedCount > 0 ? styles.bad : undefined}>
+        SQLite finds {isTruncated && 'more than '}
         {rows.length} {rows.length === 1 ? 'row' : 'rows'}
-        {foreign > 0 && `, ${foreign} not of ${ATTACKER}`}.
+        {leakedCount > 0 && `, ${leakedCount} not of ${ATTACKER}`}.
       </p>
       <table className={styles.rows}>
         <tbody>
-          {rows.map((row, line) => (
-            <tr key={line} className={isForeign(row) ? styles.bad : undefined}>
-              {row.map((cell, place) => (
-                <td key={place}>{cell}</td>
+          {rows.map((row, rowIndex) => (
+            <tr key={rowIndex} className={isOfOtherCustomer(row) ? styles.bad : undefined}>
+              {row.map((cell, columnIndex) => (
+                <td key={columnIndex}>{cell}</td>
               ))}
             </tr>
           ))}

@@ -16,7 +16,7 @@ import type { ChartArrow } from './arrows';
 
 /** One way to draw an arrow and its label. */
 export interface Candidate {
-  part: ChartArrow;
+  arrow: ChartArrow;
   route: Route;
   form: LabelForm;
   label: Box;
@@ -62,20 +62,20 @@ const SIDES: readonly Side[] = ['top', 'right', 'bottom', 'left'];
  * @param paired another arrow runs in the opposite direction between the same states
  */
 export function candidatesOf(
-  part: ChartArrow,
+  arrow: ChartArrow,
   forms: readonly LabelForm[],
   area: DrawingArea,
   paired: boolean,
 ): Candidate[] {
-  const found = routesOf(part, area, paired).flatMap(({ route, cost: routeCost }) =>
+  const candidates = routesOf(arrow, area, paired).flatMap(({ route, cost: routeCost }) =>
     forms.flatMap((form, rank) =>
-      labelPlaces(part, route, form).map(({ label, align, cost: placeCost }): Candidate => {
-        const cost = routeCost + placeCost + rank * COST.stacked + labelCost(label, route, area);
-        return { part, route, form, label, align, cost };
+      labelPositions(arrow, route, form).map(({ label, align, cost: positionCost }): Candidate => {
+        const cost = routeCost + positionCost + rank * COST.stacked + labelCost(label, route, area);
+        return { arrow, route, form, label, align, cost };
       }),
     ),
   );
-  return found.sort((a, b) => a.cost - b.cost);
+  return candidates.sort((a, b) => a.cost - b.cost);
 }
 
 interface ScoredRoute {
@@ -83,23 +83,23 @@ interface ScoredRoute {
   cost: number;
 }
 
-function routesOf(part: ChartArrow, area: DrawingArea, paired: boolean): ScoredRoute[] {
-  const to = area.cards.get(part.to);
-  const from = area.cards.get(part.from);
+function routesOf(arrow: ChartArrow, area: DrawingArea, paired: boolean): ScoredRoute[] {
+  const to = area.cards.get(arrow.to);
+  const from = area.cards.get(arrow.from);
   if (!to) return [];
-  if (part.kind === 'bundle') {
+  if (arrow.kind === 'bundle') {
     if (!from) return [];
     const bows = paired ? PAIRED_BOWS : SINGLE_BOWS;
     return bows.map((bow) => {
       const route = curveBetween(from, to, paired ? SHIFT_PX : 0, bow);
-      return { route, cost: bowCost(bow) + routeCost(route, part, area) };
+      return { route, cost: bowCost(bow) + routeCost(route, arrow, area) };
     });
   }
-  const shape = part.kind === 'loop' ? loopAt : stubAt;
+  const shape = arrow.kind === 'loop' ? loopAt : stubAt;
   return SIDES.flatMap((side) =>
-    [0, -0.8, 0.8].map((place) => {
-      const route = shape(to, side, place);
-      return { route, cost: 4 * Math.abs(place) + sideCost(part, side) + routeCost(route, part, area) };
+    [0, -0.8, 0.8].map((offset) => {
+      const route = shape(to, side, offset);
+      return { route, cost: 4 * Math.abs(offset) + sideCost(arrow, side) + routeCost(route, arrow, area) };
     }),
   );
 }
@@ -132,33 +132,33 @@ interface ScoredLabel {
 }
 
 /** The possible places of a label: beside or over a curve between two cards, or around an arrow at a single card. */
-function labelPlaces({ kind }: ChartArrow, route: Route, { w, h }: LabelForm): ScoredLabel[] {
-  return kind === 'bundle' ? placesAlong(route, w, h) : placesAround(route, w, h);
+function labelPositions({ kind }: ChartArrow, route: Route, { w, h }: LabelForm): ScoredLabel[] {
+  return kind === 'bundle' ? positionsAlong(route, w, h) : positionsAround(route, w, h);
 }
 
-function placesAlong({ points }: Route, w: number, h: number): ScoredLabel[] {
-  const places: ScoredLabel[] = [];
+function positionsAlong({ points }: Route, w: number, h: number): ScoredLabel[] {
+  const positions: ScoredLabel[] = [];
   for (const t of [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]) {
     const i = Math.min(points.length - 2, Math.max(1, Math.round(t * (points.length - 1))));
     const [before, here, after] = [points[i - 1], points[i], points[i + 1]];
     if (!before || !here || !after) continue;
     const length = Math.hypot(after.x - before.x, after.y - before.y) || 1;
     const normal = { x: -(after.y - before.y) / length, y: (after.x - before.x) / length };
-    const reach = 4 + (Math.abs(normal.x) * w + Math.abs(normal.y) * h) / 2;
-    const off = COST.awayFromMiddle * Math.abs(t - 0.5);
+    const clearance = 4 + (Math.abs(normal.x) * w + Math.abs(normal.y) * h) / 2;
+    const offCentreCost = COST.awayFromMiddle * Math.abs(t - 0.5);
     for (const direction of [1, -1, 0]) {
-      const centre = { x: here.x + normal.x * reach * direction, y: here.y + normal.y * reach * direction };
-      places.push({
+      const centre = { x: here.x + normal.x * clearance * direction, y: here.y + normal.y * clearance * direction };
+      positions.push({
         label: boxAround(centre, w, h),
         align: centre.x < here.x - w / 4 ? 'end' : 'start',
-        cost: off + (direction === 0 ? COST.overMiddle : 0),
+        cost: offCentreCost + (direction === 0 ? COST.overMiddle : 0),
       });
     }
   }
-  return places;
+  return positions;
 }
 
-function placesAround({ bounds }: Route, w: number, h: number): ScoredLabel[] {
+function positionsAround({ bounds }: Route, w: number, h: number): ScoredLabel[] {
   const { x, y } = bounds;
   const [right, bottom] = [x + bounds.w, y + bounds.h];
   const [middleX, middleY] = [x + bounds.w / 2, y + bounds.h / 2];

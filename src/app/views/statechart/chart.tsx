@@ -20,14 +20,14 @@ interface ChartProps {
   layout: ChartLayout;
   /** The current state and its duration in words; null when the machine is not running. */
   now: { mode: string; since: string } | null;
-  lit: EdgeHighlights;
+  highlights: EdgeHighlights;
   flash: Flash | null;
   label: string;
 }
 
 /** Draws states as cards and transitions as arrows. `ChartInWords` is its text alternative. */
-export function Chart({ chart, layout, now, lit, flash, label }: ChartProps) {
-  const { view, cards, parts, start } = layout;
+export function Chart({ chart, layout, now, highlights, flash, label }: ChartProps) {
+  const { view, cards, parts: arrows, start } = layout;
   return (
     <svg
       className={styles.chart}
@@ -36,16 +36,16 @@ export function Chart({ chart, layout, now, lit, flash, label }: ChartProps) {
       aria-label={label}
     >
       {start && <InitialStateMarker box={start} />}
-      {parts.map((part) => (
-        <ActualSourceRoute key={keyOf(part)} part={part} lit={lit} />
+      {arrows.map((arrow) => (
+        <ActualSourceRoute key={keyOf(arrow)} arrow={arrow} highlights={highlights} />
       ))}
-      {parts.map((part) => (
-        <Arrow key={keyOf(part)} part={part} chart={chart} lit={lit} />
+      {arrows.map((arrow) => (
+        <Arrow key={keyOf(arrow)} arrow={arrow} chart={chart} highlights={highlights} />
       ))}
-      {parts.map((part) => (
-        <Label key={keyOf(part)} part={part} chart={chart} lit={lit} />
+      {arrows.map((arrow) => (
+        <Label key={keyOf(arrow)} arrow={arrow} chart={chart} highlights={highlights} />
       ))}
-      {flash && <TransitionFlash key={flash.event} flash={flash} parts={parts} />}
+      {flash && <TransitionFlash key={flash.event} flash={flash} parts={arrows} />}
       {cards.map(({ id, box }) => (
         <StateCard key={id} box={box} mode={chart.modes.find((mode) => mode.id === id)} now={now} />
       ))}
@@ -106,13 +106,13 @@ function toneOf({ edges }: DrawnArrow, { taken, refused }: EdgeHighlights): 'tak
   return keys.some((key) => refused.has(key)) ? 'refused' : null;
 }
 
-function Arrow({ part, chart, lit }: { part: DrawnArrow; chart: StateChart; lit: EdgeHighlights }) {
-  const tone = toneOf(part, lit);
-  const { route, kind } = part;
+function Arrow({ arrow, chart, highlights }: { arrow: DrawnArrow; chart: StateChart; highlights: EdgeHighlights }) {
+  const tone = toneOf(arrow, highlights);
+  const { route, kind } = arrow;
   const [from] = route.points;
   return (
     <g className={classes(styles.arrow, tone && styles[tone])}>
-      <title>{tooltipOf(part, chart)}</title>
+      <title>{tooltipOf(arrow, chart)}</title>
       <path d={route.d} className={styles.hitArea} />
       <path d={route.d} className={styles.line} />
       {kind === 'anywhere' && from && <circle cx={from.x} cy={from.y} r="3" className={styles.source} />}
@@ -134,25 +134,25 @@ function Arrowhead({ route: { tip, angle } }: { route: Route }) {
 }
 
 /** After a transition along a "from any state" arrow, draws the route from the actual source state. */
-function ActualSourceRoute({ part, lit }: { part: DrawnArrow; lit: EdgeHighlights }) {
-  const isTaken = toneOf(part, lit) === 'taken';
-  const way = isTaken ? part.sourceRoutes.find(({ from }) => from === lit.taken?.from) : undefined;
-  return way ? <path d={way.route.d} className={styles.sourceRoute} /> : null;
+function ActualSourceRoute({ arrow, highlights }: { arrow: DrawnArrow; highlights: EdgeHighlights }) {
+  const isTaken = toneOf(arrow, highlights) === 'taken';
+  const sourceRoute = isTaken ? arrow.sourceRoutes.find(({ from }) => from === highlights.taken?.from) : undefined;
+  return sourceRoute ? <path d={sourceRoute.route.d} className={styles.sourceRoute} /> : null;
 }
 
-function tooltipOf(part: DrawnArrow, chart: StateChart): string {
-  const says = part.edges.map((edge) => `${stateLabel(chart, edge.from)}: ${describeEdge(chart, edge)}`);
+function tooltipOf(arrow: DrawnArrow, chart: StateChart): string {
+  const says = arrow.edges.map((edge) => `${stateLabel(chart, edge.from)}: ${describeEdge(chart, edge)}`);
   return says.join('\n');
 }
 
-function Label({ part, chart, lit }: { part: DrawnArrow; chart: StateChart; lit: EdgeHighlights }) {
-  const { label, form } = part;
+function Label({ arrow, chart, highlights }: { arrow: DrawnArrow; chart: StateChart; highlights: EdgeHighlights }) {
+  const { label, form } = arrow;
   return (
     <g className={styles.label}>
-      <title>{tooltipOf(part, chart)}</title>
+      <title>{tooltipOf(arrow, chart)}</title>
       <rect x={label.x} y={label.y} width={label.w} height={label.h} rx="3" />
       {form.rows.map((row, index) => (
-        <Row key={index} row={row} x={rowXOf(part, row)} y={label.y + 1 + ROW_PX * index} lit={lit} />
+        <Row key={index} row={row} x={rowXOf(arrow, row)} y={label.y + 1 + ROW_PX * index} highlights={highlights} />
       ))}
     </g>
   );
@@ -164,19 +164,19 @@ function rowXOf({ label, form, align }: DrawnArrow, row: LabelRow): number {
   return label.x + (align === 'start' || stacked ? PAD_PX : label.w - PAD_PX - row.w);
 }
 
-function Row({ row, x, y, lit }: { row: LabelRow; x: number; y: number; lit: EdgeHighlights }) {
+function Row({ row, x, y, highlights }: { row: LabelRow; x: number; y: number; highlights: EdgeHighlights }) {
   const { text, keys, caption, indentPx, markPx } = row;
-  const taken = lit.taken !== null && keys.includes(edgeKey(lit.taken));
-  const refused = keys.some((key) => lit.refused.has(key));
-  const marked = refused && markPx !== null;
-  const tone = taken ? styles.taken : refused ? styles.refused : undefined;
+  const isTaken = highlights.taken !== null && keys.includes(edgeKey(highlights.taken));
+  const isRejected = keys.some((key) => highlights.refused.has(key));
+  const showsIcon = isRejected && markPx !== null;
+  const tone = isTaken ? styles.taken : isRejected ? styles.refused : undefined;
   return (
     <g className={classes(caption && styles.caption, tone)}>
-      {refused && <title>The guard is false, so this transition was not taken.</title>}
+      {isRejected && <title>The guard is false, so this transition was not taken.</title>}
       <text x={x + indentPx} y={y + 11.5} fontSize={LABEL_PX}>
-        {marked ? textBesideMark(text) : text}
+        {showsIcon ? textBesideMark(text) : text}
       </text>
-      {marked && (
+      {showsIcon && (
         <path
           className={styles.rejectedIcon}
           transform={`translate(${x + markPx + 5} ${y + 7.5})`}
@@ -191,10 +191,10 @@ function Row({ row, x, y, lit }: { row: LabelRow; x: number; y: number; lit: Edg
 const REJECTED_ICON_PATH = 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0M-2.8-2.8 2.8 2.8';
 
 /** Highlights the last transition for a moment. */
-function TransitionFlash({ flash: { from, to }, parts }: { flash: Flash; parts: readonly DrawnArrow[] }) {
-  const part =
-    parts.find((one) => one.kind !== 'anywhere' && one.from === from && one.to === to) ??
-    parts.find((one) => one.kind === 'anywhere' && one.to === to);
-  const route = part?.sourceRoutes.find((way) => way.from === from)?.route ?? part?.route;
+function TransitionFlash({ flash: { from, to }, parts: arrows }: { flash: Flash; parts: readonly DrawnArrow[] }) {
+  const arrow =
+    arrows.find((one) => one.kind !== 'anywhere' && one.from === from && one.to === to) ??
+    arrows.find((one) => one.kind === 'anywhere' && one.to === to);
+  const route = arrow?.sourceRoutes.find((sourceRoute) => sourceRoute.from === from)?.route ?? arrow?.route;
   return route ? <path d={route.d} className={styles.flash} /> : null;
 }

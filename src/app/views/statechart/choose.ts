@@ -15,9 +15,9 @@ export interface MachineOfNode {
  */
 export function machineNameOf({ node, machine }: MachineOfNode, all: readonly MachineOfNode[]): string {
   const title = lowerFirst(machine.title);
-  const alike = all.filter((one) => one.node === node && one.machine.title === machine.title);
+  const sameTitle = all.filter((one) => one.node === node && one.machine.title === machine.title);
   const key = machine.id.split('/')[0] ?? '';
-  return `${node}: ${title}${alike.length > 1 ? ` for ${key}` : ''}`;
+  return `${node}: ${title}${sameTitle.length > 1 ? ` for ${key}` : ''}`;
 }
 
 /** The selected node and machine. */
@@ -36,18 +36,18 @@ export function concernsNode({ node, machine }: MachineOfNode, id: string | null
 
 /** The first machine of a node, or otherwise the first one that describes it. */
 export function firstMachineOf(all: readonly MachineOfNode[], id: string | null): MachineOfNode | undefined {
-  return all.find(({ node }) => node === id) ?? all.find((found) => concernsNode(found, id));
+  return all.find(({ node }) => node === id) ?? all.find((entry) => concernsNode(entry, id));
 }
 
 /** The selected machine, or else the first one for the selected node, or else the first one of all. */
 export function chooseMachine(
   all: readonly MachineOfNode[],
   selection: MachineRef | null,
-  selected: string | null,
+  selectedNode: string | null,
 ): MachineOfNode | undefined {
   return (
     all.find(({ node, machine }) => node === selection?.node && machine.id === selection.machine) ??
-    firstMachineOf(all, selected) ??
+    firstMachineOf(all, selectedNode) ??
     all[0]
   );
 }

@@ -28,13 +28,13 @@ export function usedOptions(
 export function filterChart(chart: StateChart, options: readonly string[], first?: StateChange): StateChart {
   const isOn = ({ needs = [] }: Pick<ChartEdge, 'needs'>): boolean =>
     needs.every((one) => options.includes(one));
-  const modes = chart.modes.filter(isOn);
-  const isShown = (mode: string): boolean => modes.some(({ id }) => id === mode);
+  const states = chart.modes.filter(isOn);
+  const isShown = (mode: string): boolean => states.some(({ id }) => id === mode);
   const starts = chart.edges.filter((edge) => isStart(chart, edge) && isShown(edge.to));
   const takenStart = starts.find(({ to }) => first?.from === chart.initial && to === first.to);
   const defaultStart = starts.findLast(({ event }) => event === chart.start);
   const initial = isShown(chart.initial)
     ? chart.initial
     : ((takenStart ?? defaultStart)?.to ?? chart.initial);
-  return { ...chart, initial, modes, edges: chart.edges.filter(isOn) };
+  return { ...chart, initial, modes: states, edges: chart.edges.filter(isOn) };
 }

@@ -106,12 +106,12 @@ export function curveBetween(from: Box, to: Box, shift: number, bow: number): Ro
   const start = offsetPoint(a, right, shift);
   const end = offsetPoint(b, right, shift);
   const control = offsetPoint({ x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 }, right, 2 * bow);
-  const whole = (t: number): Point => blossom(start, control, end, t, t);
-  const first = exitParameter(0, (t) => isInside(whole(t), from));
-  const last = exitParameter(1, (t) => isInside(whole(t), to, 1));
-  const p0 = whole(first);
+  const pointAt = (t: number): Point => blossom(start, control, end, t, t);
+  const first = exitParameter(0, (t) => isInside(pointAt(t), from));
+  const last = exitParameter(1, (t) => isInside(pointAt(t), to, 1));
+  const p0 = pointAt(first);
   const p1 = blossom(start, control, end, first, last);
-  const p2 = whole(last);
+  const p2 = pointAt(last);
   return routeOf(`M${formatPoint(p0)}Q${formatPoint(p1)} ${formatPoint(p2)}`, (t) =>
     blossom(p0, p1, p2, t, t),
   );
@@ -128,9 +128,9 @@ function exitParameter(end: 0 | 1, isIn: (t: number) => boolean): number {
   return out;
 }
 
-/** A small loop at a side of a card. `place` runs from -1 to 1 along that side. */
-export function loopAt(card: Box, side: Side, place: number): Route {
-  const { foot, out, aside } = anchorOnSide(card, side, place);
+/** A small loop at a side of a card. `offset` runs from -1 to 1 along that side. */
+export function loopAt(card: Box, side: Side, offset: number): Route {
+  const { foot, out, aside } = anchorOnSide(card, side, offset);
   const p0 = offsetPoint(foot, aside, -7);
   const p1 = offsetPoint(offsetPoint(foot, aside, -19), out, 30);
   const p2 = offsetPoint(offsetPoint(foot, aside, 19), out, 30);
@@ -141,8 +141,8 @@ export function loopAt(card: Box, side: Side, place: number): Route {
 }
 
 /** A short arrow into a side of a card, without a source. */
-export function stubAt(card: Box, side: Side, place: number): Route {
-  const { foot, out } = anchorOnSide(card, side, place);
+export function stubAt(card: Box, side: Side, offset: number): Route {
+  const { foot, out } = anchorOnSide(card, side, offset);
   const p0 = offsetPoint(foot, out, 26);
   const p1 = offsetPoint(foot, out, 1);
   return routeOf(`M${formatPoint(p0)}L${formatPoint(p1)}`, (t) =>
@@ -151,16 +151,16 @@ export function stubAt(card: Box, side: Side, place: number): Route {
 }
 
 /** A point on a side of a card, with the directions away from the card and along the side. */
-function anchorOnSide(card: Box, side: Side, place: number): { foot: Point; out: Point; aside: Point } {
+function anchorOnSide(card: Box, side: Side, offset: number): { foot: Point; out: Point; aside: Point } {
   const out = OUTWARDS[side];
   const aside = { x: -out.y, y: out.x };
-  const reach = side === 'top' || side === 'bottom' ? card.w / 2 - 16 : card.h / 2 - 12;
+  const maxOffset = side === 'top' || side === 'bottom' ? card.w / 2 - 16 : card.h / 2 - 12;
   const edge = offsetPoint(
     centreOf(card),
     out,
     side === 'top' || side === 'bottom' ? card.h / 2 : card.w / 2,
   );
-  return { foot: offsetPoint(edge, aside, place * reach), out, aside };
+  return { foot: offsetPoint(edge, aside, offset * maxOffset), out, aside };
 }
 
 function offsetPoint(from: Point, direction: Point, by: number): Point {

@@ -12,47 +12,47 @@ import styles from './statechart.module.css';
 const MAX_ROWS = 60;
 
 /**
- * Newest first. A click on a row seeks to it. `standing` is the index of the last transition before the playhead, which
+ * Newest first. A click on a row seeks to it. `currentIndex` is the index of the last transition before the playhead, which
  * is highlighted.
  */
 export const TransitionHistory = memo(function TransitionHistory({
   node,
   chart,
   changes,
-  standing,
-  moved,
+  currentIndex,
+  hasTransitioned,
 }: {
   node: string;
   chart: StateChart;
   changes: readonly RecordedTransition[];
-  standing: number;
+  currentIndex: number;
   /** The machine has made a transition, though perhaps only routine ones, which are not recorded. */
-  moved: boolean;
+  hasTransitioned: boolean;
 }) {
-  const rows = rowsAround(changes, standing, MAX_ROWS);
+  const rows = rowsAround(changes, currentIndex, MAX_ROWS);
   const [newest] = rows;
-  const later = newest ? changes.length - 1 - newest.place : 0;
-  const earlier = changes.length - rows.length - later;
+  const laterCount = newest ? changes.length - 1 - newest.place : 0;
+  const earlierCount = changes.length - rows.length - laterCount;
   return (
     <section className={styles.history} aria-label="Transitions">
       <h3>Transitions</h3>
       {changes.length === 0 && (
         <p className={styles.note}>
-          {moved ? 'Only routine transitions, which are not stored.' : 'None so far.'}
+          {hasTransitioned ? 'Only routine transitions, which are not stored.' : 'None so far.'}
         </p>
       )}
-      {later > 0 && <p className={styles.note}>{later} later</p>}
+      {laterCount > 0 && <p className={styles.note}>{laterCount} later</p>}
       <ol>
-        {rows.map(({ change: { event, change }, place }) => (
+        {rows.map(({ change: { event, change }, place: index }) => (
           <li key={event} className={styles.historyItem}>
             <button
               type="button"
               className={classes(
                 styles.row,
-                place === standing && styles.currentRow,
-                place > standing && styles.later,
+                index === currentIndex && styles.currentRow,
+                index > currentIndex && styles.later,
               )}
-              aria-current={place === standing || undefined}
+              aria-current={index === currentIndex || undefined}
               title="Go to this moment"
               onClick={() => void controller.seek(change.atUs, event)}
             >
@@ -69,7 +69,7 @@ export const TransitionHistory = memo(function TransitionHistory({
           </li>
         ))}
       </ol>
-      {earlier > 0 && <p className={styles.note}>{earlier} earlier</p>}
+      {earlierCount > 0 && <p className={styles.note}>{earlierCount} earlier</p>}
     </section>
   );
 });

@@ -18,29 +18,29 @@ import styles from './statechart.module.css';
 export function View() {
   const opened = useLab((state) => state.opened);
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : null));
-  const all = useMachines();
+  const machines = useMachines();
   const [choice, setChoice] = useState<MachineRef | null>(null);
   const [lastSelected, setLastSelected] = useState<string | null>(selected);
   // Until the user has made a choice, the view shows the first machine that changes its state.
   const isUnchosen = choice === null && selected === null;
   const marks = useLab((state) => (isUnchosen ? state.marks : NONE));
   const events = useLab((state) => (isUnchosen ? state.position.events : 0));
-  const transitioned = isUnchosen ? lastTransitionedMachine(all ?? [], marks, events) : undefined;
+  const transitioned = isUnchosen ? lastTransitionedMachine(machines ?? [], marks, events) : undefined;
   if (transitioned) setChoice(refOf(transitioned));
-  const shown = chooseMachine(all ?? [], choice, selected);
-  if (lastSelected !== selected && all) {
+  const shown = chooseMachine(machines ?? [], choice, selected);
+  if (lastSelected !== selected && machines) {
     setLastSelected(selected);
     // When the user selects a node, the view shows its first machine, unless it already shows one of its machines.
-    const first = firstMachineOf(all, selected);
+    const first = firstMachineOf(machines, selected);
     if (first && !(shown && concernsNode(shown, selected))) setChoice(refOf(first));
     else if (shown) setChoice(refOf(shown));
   }
-  if (!opened || !all) return <Loading />;
+  if (!opened || !machines) return <Loading />;
   if (!shown) return <NoStateMachines />;
   return (
     <section className={styles.view} aria-label="State machine">
-      <MachineSelect all={all} shown={shown} onChoose={setChoice} />
-      <MachineBody found={shown} all={all} name={machineNameOf(shown, all)} />
+      <MachineSelect machines={machines} shown={shown} onChoose={setChoice} />
+      <MachineBody selected={shown} all={machines} name={machineNameOf(shown, machines)} />
     </section>
   );
 }
@@ -59,15 +59,15 @@ function NoStateMachines() {
 }
 
 function MachineSelect({
-  all,
+  machines,
   shown,
   onChoose,
 }: {
-  all: readonly MachineOfNode[];
+  machines: readonly MachineOfNode[];
   shown: MachineOfNode;
   onChoose: (choice: MachineRef) => void;
 }) {
-  const at = all.findIndex(({ node, machine }) => node === shown.node && machine.id === shown.machine.id);
+  const at = machines.findIndex(({ node, machine }) => node === shown.node && machine.id === shown.machine.id);
   return (
     <div className={styles.head}>
       <select
@@ -75,13 +75,13 @@ function MachineSelect({
         aria-label="Machine"
         value={at}
         onChange={(event) => {
-          const found = all[Number(event.target.value)];
-          if (found) onChoose({ node: found.node, machine: found.machine.id });
+          const entry = machines[Number(event.target.value)];
+          if (entry) onChoose({ node: entry.node, machine: entry.machine.id });
         }}
       >
-        {all.map((found, index) => (
-          <option key={`${found.node} ${found.machine.id}`} value={index}>
-            {machineNameOf(found, all)}
+        {machines.map((entry, index) => (
+          <option key={`${entry.node} ${entry.machine.id}`} value={index}>
+            {machineNameOf(entry, machines)}
           </option>
         ))}
       </select>

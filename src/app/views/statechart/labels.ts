@@ -44,16 +44,16 @@ const FROM_ANYWHERE = 'from any state';
 const GUARD_LEFT_OUT = ' […]';
 
 /** All forms of an arrow's label, the widest first. */
-export function labelForms(part: ChartArrow, measure: Measure): LabelForm[] {
+export function labelForms(arrow: ChartArrow, measure: Measure): LabelForm[] {
   const width: WidthOf = (text) => Math.ceil(measure(text, LABEL_PX));
-  const hasDescriptions = part.edges.every(({ says }) => says !== undefined);
+  const hasDescriptions = arrow.edges.every(({ says }) => says !== undefined);
   const forms = hasDescriptions
-    ? [descriptionRows(part, width, WIDE_PX), descriptionRows(part, width, NARROW_PX)]
-    : [inlineGuardRows(part, width)];
-  if (!hasDescriptions && part.edges.some(({ guard }) => guard !== ''))
-    forms.push(stackedGuardRows(part, width), eventOnlyRows(part, width));
+    ? [descriptionRows(arrow, width, WIDE_PX), descriptionRows(arrow, width, NARROW_PX)]
+    : [inlineGuardRows(arrow, width)];
+  if (!hasDescriptions && arrow.edges.some(({ guard }) => guard !== ''))
+    forms.push(stackedGuardRows(arrow, width), eventOnlyRows(arrow, width));
   return forms.map((own, index) => {
-    const rows = [...captionOf(part, width), ...own];
+    const rows = [...captionOf(arrow, width), ...own];
     return {
       rows,
       short: index === 2,
@@ -99,9 +99,9 @@ function splitInTwo(text: string, width: WidthOf): string[] {
 }
 
 /** Each row is `event [guard]`. */
-function inlineGuardRows(part: ChartArrow, width: WidthOf): LabelRow[] {
+function inlineGuardRows(arrow: ChartArrow, width: WidthOf): LabelRow[] {
   const rows = new Map<string, string[]>();
-  for (const edge of part.edges) {
+  for (const edge of arrow.edges) {
     const text = edge.guard === '' ? edge.event : `${edge.event} [${edge.guard}]`;
     rows.set(text, [...(rows.get(text) ?? []), edgeKey(edge)]);
   }
@@ -111,8 +111,8 @@ function inlineGuardRows(part: ChartArrow, width: WidthOf): LabelRow[] {
 }
 
 /** The event is in the first row, and its guards are below it. */
-function stackedGuardRows(part: ChartArrow, width: WidthOf): LabelRow[] {
-  return eventsOf(part).flatMap(({ event, edges }) => {
+function stackedGuardRows(arrow: ChartArrow, width: WidthOf): LabelRow[] {
+  return eventsOf(arrow).flatMap(({ event, edges }) => {
     const unguarded = edges.filter(({ guard }) => guard === '');
     const guarded = edges.filter(({ guard }) => guard !== '');
     return [
@@ -123,8 +123,8 @@ function stackedGuardRows(part: ChartArrow, width: WidthOf): LabelRow[] {
 }
 
 /** Only the event is shown, with dots in place of its guards. */
-function eventOnlyRows(part: ChartArrow, width: WidthOf): LabelRow[] {
-  return eventsOf(part).map(({ event, edges }) => {
+function eventOnlyRows(arrow: ChartArrow, width: WidthOf): LabelRow[] {
+  return eventsOf(arrow).map(({ event, edges }) => {
     const guarded = edges.some(({ guard }) => guard !== '');
     const text = guarded ? event + GUARD_LEFT_OUT : event;
     return rowOf(text, edges.map(edgeKey), width, 0, guarded ? width(event) + 4 : null);

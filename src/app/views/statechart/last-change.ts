@@ -57,23 +57,23 @@ export function lowerFirst(text: string): string {
 export function describeChange(chart: StateChart, last: StateChange | null): string {
   if (!last) return `Nothing has happened yet: ${stateLabel(chart, chart.initial)}.`;
   const { from, to, event, guard, atUs } = last;
-  const moment = formatMoment(atUs);
+  const timeText = formatMoment(atUs);
   const cause = takenEdge(chart, last)?.says ?? (guard === '' ? event : `${event}, ${guard}`);
-  if (from !== to) return `${stateLabel(chart, from)} → ${stateLabel(chart, to)} at ${moment}: ${cause}`;
+  if (from !== to) return `${stateLabel(chart, from)} → ${stateLabel(chart, to)} at ${timeText}: ${cause}`;
   const isTaken = takenEdge(chart, last) !== null;
   if (!isTaken && chart.edges.some(({ says }) => says !== undefined))
-    return `still ${stateLabel(chart, to)} at ${moment}`;
-  const refused = !isTaken && last.refused.length > 0;
-  return `still ${stateLabel(chart, to)} at ${moment}: ${refused ? `${event}, but every guard is false` : cause}`;
+    return `still ${stateLabel(chart, to)} at ${timeText}`;
+  const isRejected = !isTaken && last.refused.length > 0;
+  return `still ${stateLabel(chart, to)} at ${timeText}: ${isRejected ? `${event}, but every guard is false` : cause}`;
 }
 
 /** A description of each guard that rejected the last event. */
 export function describeRejections(chart: StateChart, last: StateChange | null): string[] {
   if (!last) return [];
-  const texts = last.refused.flatMap((refused) => {
-    const edge = takenEdge(chart, { ...last, ...refused });
+  const texts = last.refused.flatMap((rejection) => {
+    const edge = takenEdge(chart, { ...last, ...rejection });
     if (!edge) return [];
-    if (edge.says === undefined) return `${last.event}: guard ${refused.guard} is false`;
+    if (edge.says === undefined) return `${last.event}: guard ${rejection.guard} is false`;
     return edge.says === takenEdge(chart, last)?.says ? [] : `guard is false: ${edge.says}`;
   });
   return [...new Set(texts)];

@@ -7,7 +7,7 @@ import { OVERLAP_COST, type Candidate, type DrawingArea } from './candidates';
 import { boundsOf, boxAround, curveBetween, pointsInside, type Box, type Route } from './geometry';
 import { labelForms, type LabelForm, type Measure } from './labels';
 import { arrowsOf, type ChartArrow } from './arrows';
-import { APART_Y, placeStates, type StatePosition } from './places';
+import { SIDE_ROW_Y, placeStates, type StatePosition } from './state-positions';
 import { placeArrows } from './place-arrows';
 
 /** An arrow with its route and label. */
@@ -64,18 +64,18 @@ const DROP_GUARDS_COST = 80;
 
 /** Tries several heights, first with guards in the labels and then without, and returns the cheapest layout. */
 export function layoutChart(chart: StateChart, space: AvailableSpace, measure: Measure): ChartLayout {
-  const chartParts = arrowsOf(chart);
-  const places = placeStates(chartParts);
-  const titles = chart.modes.map(({ title }) => measure(title, TITLE_PX));
-  const cardW = Math.max(CARD_MIN_W, Math.ceil(Math.max(...titles, 0)) + 2 * CARD_PAD);
+  const chartArrows = arrowsOf(chart);
+  const positions = placeStates(chartArrows);
+  const titleWidths = chart.modes.map(({ title }) => measure(title, TITLE_PX));
+  const cardW = Math.max(CARD_MIN_W, Math.ceil(Math.max(...titleWidths, 0)) + 2 * CARD_PAD);
   const width = Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, space.width));
   const height = Math.max(MIN_HEIGHT, space.height);
-  const { parts } = chartParts;
-  const forms = parts.map((part) => labelForms(part, measure));
+  const { parts } = chartArrows;
+  const forms = parts.map((arrow) => labelForms(arrow, measure));
   const attempt = (labelOptions: readonly LabelForm[][], stretch: number): Attempt => {
-    const stage = drawingAreaOf(places, cardW, width, Math.round(height * stretch), chart.initial);
-    const { candidates, cost } = placeArrows(parts, labelOptions, stage);
-    return { stage, candidates, cost: cost + (stretch - 1) * STRETCH_COST };
+    const area = drawingAreaOf(positions, cardW, width, Math.round(height * stretch), chart.initial);
+    const { candidates, cost } = placeArrows(parts, labelOptions, area);
+    return { area, candidates, cost: cost + (stretch - 1) * STRETCH_COST };
   };
   const withGuards = forms.map((all) => all.slice(0, 2));
   const stretches = HEIGHT_FACTORS.filter((stretch) => stretch === 1 || height * stretch <= SOFT_MAX_HEIGHT);
@@ -93,7 +93,7 @@ export function layoutChart(chart: StateChart, space: AvailableSpace, measure: M
 
 /** One possible drawing. */
 interface Attempt {
-  stage: DrawingArea;
+  area: DrawingArea;
   candidates: readonly Candidate[];
   /** The mean cost per arrow. */
   cost: number;
@@ -122,21 +122,21 @@ function hasOverlap({ candidates, cost }: Attempt): boolean {
 
 /** The cards at their positions in a drawing of this size. */
 function drawingAreaOf(
-  places: readonly StatePosition[],
+  positions: readonly StatePosition[],
   cardW: number,
   width: number,
   height: number,
   initial: string,
 ): DrawingArea {
-  const apart = places.some(({ y }) => y === APART_Y);
+  const hasSideStates = positions.some(({ y }) => y === SIDE_ROW_Y);
   const sideMargin = Math.min(120, Math.max(0, (width - 340) * 0.3));
   const reachX = (width - cardW) / 2 - 6 - sideMargin;
   const top = 54 + CARD_H / 2;
-  const bottom = height - CARD_H / 2 - (apart ? 6 : 54);
-  const ringBottom = apart ? top + (bottom - top) * 0.6 : bottom;
+  const bottom = height - CARD_H / 2 - (hasSideStates ? 6 : 54);
+  const ringBottom = hasSideStates ? top + (bottom - top) * 0.6 : bottom;
   const cards = new Map<string, Box>();
-  for (const { id, x, y } of places) {
-    const centreY = y === APART_Y ? bottom : top + ((y + 1) / 2) * (ringBottom - top);
+  for (const { id, x, y } of positions) {
+    const centreY = y === SIDE_ROW_Y ? bottom : top + ((y + 1) / 2) * (ringBottom - top);
     cards.set(id, boxAround({ x: width / 2 + x * reachX, y: centreY }, cardW, CARD_H));
   }
   const first = cards.get(initial);
@@ -146,15 +146,15 @@ function drawingAreaOf(
   return { width, height, cards, obstacles };
 }
 
-function toLayout({ stage, candidates }: Attempt, chart: StateChart): ChartLayout {
-  const { width, cards, obstacles } = stage;
-  const parts = candidates.map(({ part, route, form, label, align }): DrawnArrow => ({
-    ...part,
+function toLayout({ area, candidates }: Attempt, chart: StateChart): ChartLayout {
+  const { width, cards, obstacles } = area;
+  const parts = candidates.map(({ arrow, route, form, label, align }): DrawnArrow => ({
+    ...arrow,
     route,
     form,
     label,
     align,
-    sourceRoutes: part.kind === 'anywhere' ? sourceRoutesOf(part, cards) : [],
+    sourceRoutes: arrow.kind === 'anywhere' ? sourceRoutesOf(arrow, cards) : [],
   }));
   const everything = boundsOf([
     ...cards.values(),

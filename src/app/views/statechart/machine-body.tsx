@@ -24,21 +24,21 @@ const PAD = 12;
 /** The height of the text below the chart that should be visible without scrolling. */
 const TEXT_HEIGHT_PX = 120;
 
-/** Shows the machine `found`. The options of `all` machines decide which optional states are drawn. */
+/** Shows the machine `selected`. The options of `all` machines decide which optional states are drawn. */
 export function MachineBody({
-  found,
+  selected,
   all,
   name,
 }: {
-  found: MachineOfNode;
+  selected: MachineOfNode;
   all: readonly MachineOfNode[];
   name: string;
 }) {
-  const { node, machine } = found;
+  const { node, machine } = selected;
   const body = useRef<HTMLDivElement>(null);
   const size = useSize(body);
   const details = useInspection(node);
-  const live = details?.machines.find(({ id }) => id === machine.id) ?? null;
+  const liveMachine = details?.machines.find(({ id }) => id === machine.id) ?? null;
   const fullChart = machine.chart;
   const marks = useLab((state) => state.marks);
   const events = useLab((state) => state.position.events);
@@ -46,15 +46,15 @@ export function MachineBody({
     () => historyOf(marks, { node, machine: machine.id, chart: fullChart }),
     [marks, node, machine.id, fullChart],
   );
-  const options = [...all.flatMap((one) => one.machine.options ?? []), ...useUsedOptions(fullChart, live)];
+  const options = [...all.flatMap((one) => one.machine.options ?? []), ...useUsedOptions(fullChart, liveMachine)];
   const { chart, layout } = useLayout(
     filterChart(fullChart, options, changes[0]?.change),
     useDebouncedSize(chartSpaceIn(size)),
   );
   const currentIndex = transitionIndexAt(changes, events);
   const flash = useFlash(changes[currentIndex], `${node} ${machine.id}`);
-  const since = useTimeInState(live?.sinceUs ?? 0);
-  const last = live?.last ?? null;
+  const since = useTimeInState(liveMachine?.sinceUs ?? 0);
+  const last = liveMachine?.last ?? null;
   const wide = size !== null && size.width >= SIDE_TEXT_MIN_PX;
   return (
     <div ref={body} className={styles.body} data-beside={wide || undefined}>
@@ -63,26 +63,26 @@ export function MachineBody({
           <Chart
             chart={chart}
             layout={layout}
-            now={live && { mode: live.mode, since }}
-            lit={highlightsOf(chart, changes[currentIndex]?.change ?? null, last)}
+            now={liveMachine && { mode: liveMachine.mode, since }}
+            highlights={highlightsOf(chart, changes[currentIndex]?.change ?? null, last)}
             flash={flash}
-            label={`State machine of ${name}. ${describeCurrentState(chart, live)}`}
+            label={`State machine of ${name}. ${describeCurrentState(chart, liveMachine)}`}
           />
         </div>
       )}
       <div className={styles.textPanel}>
-        {live || !details ? (
+        {liveMachine || !details ? (
           <LastChange chart={fullChart} shown={chart} last={last} />
         ) : (
           <p className={styles.note}>{explainAbsence(details)}</p>
         )}
-        <ChartInWords chart={chart} mode={live?.mode ?? null} visible={layout?.shortened ?? false} />
+        <ChartInWords chart={chart} mode={liveMachine?.mode ?? null} visible={layout?.shortened ?? false} />
         <TransitionHistory
           node={node}
           chart={fullChart}
           changes={changes}
-          standing={currentIndex}
-          moved={last !== null}
+          currentIndex={currentIndex}
+          hasTransitioned={last !== null}
         />
       </div>
     </div>
@@ -93,10 +93,10 @@ export function MachineBody({
  * The optional features of the machine that this run has used. Routine transitions are not recorded as marks, so the
  * features seen live are remembered here.
  */
-function useUsedOptions(chart: StateChart, live: MachineView | null): string[] {
+function useUsedOptions(chart: StateChart, liveMachine: MachineView | null): string[] {
   const marks = useLab((state) => state.marks);
   const opened = useLab((state) => state.opened);
-  const marked = useMemo(
+  const recordedOptions = useMemo(
     () =>
       usedOptions(
         chart,
@@ -107,14 +107,14 @@ function useUsedOptions(chart: StateChart, live: MachineView | null): string[] {
   );
   const [seen, setSeen] = useState({ opened, options: [] as string[] });
   const known = seen.opened === opened ? seen.options : [];
-  const now = usedOptions(chart, live?.last ? [live.last] : [], live?.mode ?? null);
-  const fresh = now.filter((option) => !known.includes(option));
-  if (fresh.length > 0) setSeen({ opened, options: [...known, ...fresh] });
-  return [...marked, ...known, ...fresh];
+  const now = usedOptions(chart, liveMachine?.last ? [liveMachine.last] : [], liveMachine?.mode ?? null);
+  const newOptions = now.filter((option) => !known.includes(option));
+  if (newOptions.length > 0) setSeen({ opened, options: [...known, ...newOptions] });
+  return [...recordedOptions, ...known, ...newOptions];
 }
 
-function describeCurrentState(chart: StateChart, live: MachineView | null): string {
-  return live ? `It is ${stateLabel(chart, live.mode)}.` : 'It is not running.';
+function describeCurrentState(chart: StateChart, liveMachine: MachineView | null): string {
+  return liveMachine ? `It is ${stateLabel(chart, liveMachine.mode)}.` : 'It is not running.';
 }
 
 /** Explains why the node is not running this machine now. */
@@ -192,8 +192,8 @@ function useFlash(newest: RecordedTransition | undefined, machine: string): Flas
   const event = newest?.event ?? 0;
   const [seen, setSeen] = useState({ machine, running, event, flash: false });
   if (seen.machine !== machine || seen.running !== running || seen.event !== event) {
-    const watched = seen.machine === machine && seen.running && running;
-    setSeen({ machine, running, event, flash: watched && event > seen.event });
+    const wasPlaying = seen.machine === machine && seen.running && running;
+    setSeen({ machine, running, event, flash: wasPlaying && event > seen.event });
   }
   return seen.flash && newest ? { event, from: newest.change.from, to: newest.change.to } : null;
 }

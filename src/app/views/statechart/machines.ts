@@ -8,12 +8,12 @@ import type { MachineOfNode } from './choose';
 
 interface MachineCache {
   /** The run that was inspected; null before the first inspection. `cacheKey` is its `cacheKeyOf` at that time. */
-  of: RunDescription | null;
+  run: RunDescription | null;
   cacheKey: string;
-  found: readonly MachineOfNode[];
+  machines: readonly MachineOfNode[];
 }
 
-const useMachineCache = create<MachineCache>(() => ({ of: null, cacheKey: '', found: [] }));
+const useMachineCache = create<MachineCache>(() => ({ run: null, cacheKey: '', machines: [] }));
 
 /**
  * A key that changes when machines may have appeared or disappeared. It counts the setting changes so far, such as
@@ -21,13 +21,13 @@ const useMachineCache = create<MachineCache>(() => ({ of: null, cacheKey: '', fo
  */
 function cacheKeyOf({ log, position, summaries }: LabState): string {
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? NONE;
-  let settings = 0;
+  let settingChanges = 0;
   for (const { action, atUs, muted } of inputs) {
-    if (action === 'set' && !muted && atUs <= position.us) settings++;
+    if (action === 'set' && !muted && atUs <= position.us) settingChanges++;
   }
-  let up = 0;
-  for (const id in summaries) if (summaries[id]?.life === 'up') up++;
-  return `${settings} ${up}`;
+  let upCount = 0;
+  for (const id in summaries) if (summaries[id]?.life === 'up') upCount++;
+  return `${settingChanges} ${upCount}`;
 }
 
 /** All machines of the run, in the order of its nodes; null until they are known. */
@@ -37,26 +37,26 @@ export function useMachines(): readonly MachineOfNode[] | null {
   const cache = useMachineCache();
   useEffect(() => {
     const known = useMachineCache.getState();
-    if (!opened || (known.of === opened && known.cacheKey === cacheKey)) return;
+    if (!opened || (known.run === opened && known.cacheKey === cacheKey)) return;
     let isCancelled = false;
     const inspectNodes = async (): Promise<void> => {
-      const found: MachineOfNode[] = [];
+      const machines: MachineOfNode[] = [];
       for (const { id } of opened.nodes) {
         const details = await controller.tryRequest('inspect', { node: id });
         if (isCancelled) return;
         // A node that is down reports no machines, so its known machines are kept.
-        const before = known.of === opened && details?.summary.life === 'down' ? known.found : NONE;
-        found.push(
+        const before = known.run === opened && details?.summary.life === 'down' ? known.machines : NONE;
+        machines.push(
           ...before.filter(({ node }) => node === id),
           ...(details?.machines ?? []).map((machine) => ({ node: id, machine })),
         );
       }
-      useMachineCache.setState({ of: opened, cacheKey, found });
+      useMachineCache.setState({ run: opened, cacheKey, machines });
     };
     void inspectNodes();
     return () => {
       isCancelled = true;
     };
   }, [opened, cacheKey]);
-  return opened && cache.of === opened ? cache.found : null;
+  return opened && cache.run === opened ? cache.machines : null;
 }

@@ -24,16 +24,16 @@ const GOOD_ENOUGH_COST = 4;
  * short arrows first, because they have the fewest possibilities, and the order of the machine's definition.
  */
 export function placeArrows(
-  parts: readonly ChartArrow[],
+  arrows: readonly ChartArrow[],
   forms: readonly (readonly LabelForm[])[],
   area: DrawingArea,
 ): Choice {
-  const options = parts.map((part, i) => {
-    const paired = parts.some(({ from, to }) => from === part.to && to === part.from && from !== to);
-    return candidatesOf(part, forms[i] ?? [], area, paired);
+  const options = arrows.map((arrow, i) => {
+    const paired = arrows.some(({ from, to }) => from === arrow.to && to === arrow.from && from !== to);
+    return candidatesOf(arrow, forms[i] ?? [], area, paired);
   });
   const cache: RouteCostCache = new Map();
-  const lengths = parts.map((part) => lengthOf(part, area));
+  const lengths = arrows.map((arrow) => lengthOf(arrow, area));
   const shortFirst = options.toSorted(
     (a, b) => (lengths[options.indexOf(a)] ?? 0) - (lengths[options.indexOf(b)] ?? 0),
   );
@@ -64,9 +64,9 @@ function placeInOrder(options: Options, cache: RouteCostCache): Choice {
       if (best) chosen = chosen.with(i, best.candidate);
     }
     if (chosen.every((candidate, i) => candidate === before[i])) {
-      const freed = untangle(options, chosen, cache);
-      if (!freed) break;
-      chosen = freed;
+      const untangled = untangle(options, chosen, cache);
+      if (!untangled) break;
+      chosen = untangled;
     }
   }
   return { candidates: chosen, cost: costOf(chosen, cache) / Math.max(1, options.length) };
@@ -81,9 +81,9 @@ const MAX_UNTANGLE_CANDIDATES = 60;
  * @returns a better choice, or null
  */
 function untangle(options: Options, chosen: readonly Candidate[], cache: RouteCostCache): Candidate[] | null {
-  for (const [i, part] of chosen.entries()) {
-    if (part.cost < OVERLAP_COST && blockersOf(part, chosen, i).length === 0) continue;
-    let least = costOf(chosen, cache) - 1e-6;
+  for (const [i, current] of chosen.entries()) {
+    if (current.cost < OVERLAP_COST && blockersOf(current, chosen, i).length === 0) continue;
+    let lowestCost = costOf(chosen, cache) - 1e-6;
     let found: Candidate[] | null = null;
     for (const candidate of options[i]?.slice(0, MAX_UNTANGLE_CANDIDATES) ?? []) {
       const [blocker, ...more] = blockersOf(candidate, chosen, i);
@@ -93,7 +93,7 @@ function untangle(options: Options, chosen: readonly Candidate[], cache: RouteCo
       if (!blockerMove) continue;
       const next = moved.with(blocker, blockerMove.candidate);
       const cost = costOf(next, cache);
-      if (cost < least) [least, found] = [cost, next];
+      if (cost < lowestCost) [lowestCost, found] = [cost, next];
     }
     if (found) return found;
   }

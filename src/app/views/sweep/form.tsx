@@ -3,7 +3,7 @@ import { useEffect, useId, useState } from 'react';
 import { counted } from '../../../scenario/wording';
 import type { Axis } from '../../../scenario/axis';
 import { Button } from '../../../ui/button';
-import { suggestedValues, readAxis, sizeProblem, startSweep, stopSweep, useSweep } from './sweeps';
+import { suggestedValues, parseAxisField, sizeErrorOf, startSweep, stopSweep, useSweep } from './sweeps';
 import { knobSpec } from '../../state/run/knob-spec';
 import { NONE, useLab } from '../../state/run/store';
 import styles from './sweep.module.css';
@@ -30,16 +30,16 @@ export function SweepForm() {
   );
   const running = useSweep((state) => state.running);
   useEffect(() => stopSweep, []);
-  const start = knobs[0]?.target ?? '';
-  const one = first ?? { target: start, values: valuesFor(start) };
-  const fields = second.target === '' ? [one] : [one, second];
-  const read = fields.map(({ target, values }) => readAxis(target, values));
-  const axes = read.flatMap((field): Axis[] => ('axis' in field ? [field.axis] : []));
+  const defaultTarget = knobs[0]?.target ?? '';
+  const firstField = first ?? { target: defaultTarget, values: valuesFor(defaultTarget) };
+  const fields = second.target === '' ? [firstField] : [firstField, second];
+  const parsed = fields.map(({ target, values }) => parseAxisField(target, values));
+  const axes = parsed.flatMap((field): Axis[] => ('axis' in field ? [field.axis] : []));
   const settings = { axes, seeds, untilSec };
-  const duplicateProblem =
-    one.target === second.target ? 'The two settings are the same: choose another.' : null;
-  const problem =
-    axes.length < fields.length ? 'Some values are not valid.' : (duplicateProblem ?? sizeProblem(settings));
+  const duplicateError =
+    firstField.target === second.target ? 'The two settings are the same: choose another.' : null;
+  const errorMessage =
+    axes.length < fields.length ? 'Some values are not valid.' : (duplicateError ?? sizeErrorOf(settings));
   const runs = axes.reduce((count, { values }) => count * values.length, seeds);
   if (knobs.length === 0) return <p className={styles.note}>This lab has no setting to vary.</p>;
   return (
@@ -48,37 +48,37 @@ export function SweepForm() {
       onSubmit={(event) => {
         event.preventDefault();
         if (running) stopSweep();
-        else if (problem === null) void startSweep(settings);
+        else if (errorMessage === null) void startSweep(settings);
       }}
     >
-      <KnobField label="Vary" field={one} knobs={knobs} onChange={setFirst} problem={problemOf(read[0])} />
+      <KnobField label="Vary" field={firstField} knobs={knobs} onChange={setFirst} errorMessage={errorMessageOf(parsed[0])} />
       <KnobField
         label="and"
         field={second}
-        knobs={knobs.filter(({ target }) => target !== one.target)}
+        knobs={knobs.filter(({ target }) => target !== firstField.target)}
         onChange={setSecond}
         optional
-        problem={problemOf(read[1])}
+        errorMessage={errorMessageOf(parsed[1])}
       />
       <div className={styles.bar}>
         <CountInput label="Seeds" value={seeds} onChange={setSeeds} />
         <CountInput label="Seconds each" value={untilSec} onChange={setUntilSec} />
-        <Button type="submit" look={running ? 'plain' : 'primary'} refusal={running ? null : problem}>
+        <Button type="submit" look={running ? 'plain' : 'primary'} refusal={running ? null : errorMessage}>
           {running ? 'Stop' : `Start ${counted(runs, 'run')}`}
         </Button>
         <Progress />
       </div>
-      {problem !== null && axes.length === fields.length && (
+      {errorMessage !== null && axes.length === fields.length && (
         <p className={styles.errorMessage} role="alert">
-          {problem}
+          {errorMessage}
         </p>
       )}
     </form>
   );
 }
 
-function problemOf(read: ReturnType<typeof readAxis> | undefined): string | null {
-  return read && 'problem' in read ? read.problem : null;
+function errorMessageOf(parsed: ReturnType<typeof parseAxisField> | undefined): string | null {
+  return parsed && 'problem' in parsed ? parsed.problem : null;
 }
 
 /** The knobs of the lab for which a sweep is possible. */
@@ -116,10 +116,10 @@ interface KnobFieldProps {
   knobs: readonly { target: string; title: string }[];
   onChange: (field: Field) => void;
   optional?: boolean;
-  problem: string | null;
+  errorMessage: string | null;
 }
 
-function KnobField({ label, field, knobs, onChange, optional = false, problem }: KnobFieldProps) {
+function KnobField({ label, field, knobs, onChange, optional = false, errorMessage }: KnobFieldProps) {
   return (
     <fieldset className={styles.field}>
       <legend className="visually-hidden">{label}</legend>
@@ -142,14 +142,14 @@ function KnobField({ label, field, knobs, onChange, optional = false, problem }:
         </select>
       </label>
       {field.target !== '' && (
-        <ValuesInput field={field} label={label} problem={problem} onChange={onChange} />
+        <ValuesInput field={field} label={label} errorMessage={errorMessage} onChange={onChange} />
       )}
     </fieldset>
   );
 }
 
 /** The input for the values: checkboxes for choices, and a text field with a list or ranges for numbers. */
-function ValuesInput({ field, label, problem, onChange }: Omit<KnobFieldProps, 'knobs' | 'optional'>) {
+function ValuesInput({ field, label, errorMessage, onChange }: Omit<KnobFieldProps, 'knobs' | 'optional'>) {
   const id = useId();
   const choices = choicesOf(field.target);
   const chosen = field.values.split(',').filter((value) => value !== '');
@@ -162,10 +162,10 @@ function ValuesInput({ field, label, problem, onChange }: Omit<KnobFieldProps, '
               type="checkbox"
               checked={chosen.includes(value)}
               onChange={({ target }) => {
-                const kept = choices.filter((one) =>
+                const ticked = choices.filter((one) =>
                   one.value === value ? target.checked : chosen.includes(one.value),
                 );
-                onChange({ ...field, values: kept.map((one) => one.value).join(',') });
+                onChange({ ...field, values: ticked.map((one) => one.value).join(',') });
               }}
             />
             {title}
@@ -187,7 +187,7 @@ function ValuesInput({ field, label, problem, onChange }: Omit<KnobFieldProps, '
           className={styles.input}
           value={field.values}
           spellCheck={false}
-          aria-invalid={problem !== null}
+          aria-invalid={errorMessage !== null}
           aria-describedby={id}
           onChange={(event) => {
             onChange({ ...field, values: event.target.value });
@@ -196,10 +196,10 @@ function ValuesInput({ field, label, problem, onChange }: Omit<KnobFieldProps, '
       </label>
       <p
         id={id}
-        className={problem === null ? styles.note : styles.errorMessage}
-        role={problem === null ? undefined : 'alert'}
+        className={errorMessage === null ? styles.note : styles.errorMessage}
+        role={errorMessage === null ? undefined : 'alert'}
       >
-        {problem ?? 'A list, or ranges such as 2..6:2.'}
+        {errorMessage ?? 'A list, or ranges such as 2..6:2.'}
       </p>
     </>
   );

@@ -8,10 +8,10 @@ import { describePoint, type SweepView } from './plot-data';
 import styles from './sweep.module.css';
 
 /** The result for two knobs, one per axis. A stronger colour means a higher mean. */
-export function HeatMap({ shown }: { shown: SweepView }) {
-  const { points, factor, unit, title, sweep } = shown;
-  const [down, across] = sweep.plan.axes;
-  if (!down || !across) return null;
+export function HeatMap({ view }: { view: SweepView }) {
+  const { points, factor, unit, title, sweep } = view;
+  const [rowAxis, columnAxis] = sweep.plan.axes;
+  if (!rowAxis || !columnAxis) return null;
   const state = useLab.getState();
   const means = points.map(({ spread }) => spread.mean).filter((mean) => Number.isFinite(mean));
   const [low, high] = [Math.min(...means), Math.max(...means)];
@@ -20,24 +20,24 @@ export function HeatMap({ shown }: { shown: SweepView }) {
     <div className={styles.scroll} tabIndex={0} role="region" aria-label={title}>
       <table className={styles.heat}>
         <caption className={styles.note}>
-          {knobTitle(state, down.target)} down, {knobTitle(state, across.target)} across
+          {knobTitle(state, rowAxis.target)} down, {knobTitle(state, columnAxis.target)} across
         </caption>
         <thead>
           <tr>
             <td />
-            {across.values.map((value) => (
+            {columnAxis.values.map((value) => (
               <th key={String(value)} scope="col">
-                {formatKnobValue(state, across.target, value)}
+                {formatKnobValue(state, columnAxis.target, value)}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {down.values.map((value, row) => (
+          {rowAxis.values.map((value, row) => (
             <tr key={String(value)}>
-              <th scope="row">{formatKnobValue(state, down.target, value)}</th>
-              {across.values.map((_, column) => {
-                const point = points[row * across.values.length + column];
+              <th scope="row">{formatKnobValue(state, rowAxis.target, value)}</th>
+              {columnAxis.values.map((_, column) => {
+                const point = points[row * columnAxis.values.length + column];
                 const mean = point?.spread.mean ?? NaN;
                 if (!point || Number.isNaN(mean)) return <td key={column}>–</td>;
                 const text = formatReading(mean * factor, unit);

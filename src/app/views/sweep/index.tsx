@@ -28,16 +28,16 @@ export function View() {
 }
 
 function Result({ sweep }: { sweep: Sweep }) {
-  const [figure, setFigure] = useState(0);
+  const [metricIndex, setMetricIndex] = useState(0);
   const [asTable, setAsTable] = useState(false);
   const charts = useLab((state) => state.lab?.charts);
-  const selectedFigure = sweep.figures[figure] ?? sweep.figures[0];
-  if (!selectedFigure) return <p className={styles.note}>This lab has no metrics to sweep.</p>;
-  const shown: SweepView = {
+  const selectedMetric = sweep.figures[metricIndex] ?? sweep.figures[0];
+  if (!selectedMetric) return <p className={styles.note}>This lab has no metrics to sweep.</p>;
+  const view: SweepView = {
     sweep,
-    points: pointsOf(sweep, figure),
-    title: `${selectedFigure.chart}: ${selectedFigure.label}`,
-    ...unitOfFigure(selectedFigure, charts ?? []),
+    points: pointsOf(sweep, metricIndex),
+    title: `${selectedMetric.chart}: ${selectedMetric.label}`,
+    ...unitOfFigure(selectedMetric, charts ?? []),
   };
   return (
     <>
@@ -46,14 +46,14 @@ function Result({ sweep }: { sweep: Sweep }) {
           <span className={styles.label}>Metric</span>
           <select
             className={styles.select}
-            value={figure}
+            value={metricIndex}
             onChange={(event) => {
-              setFigure(Number(event.target.value));
+              setMetricIndex(Number(event.target.value));
             }}
           >
-            {sweep.figures.map(({ chart: of, label }, index) => (
+            {sweep.figures.map(({ chart, label }, index) => (
               <option key={index} value={index}>
-                {of}: {label}
+                {chart}: {label}
               </option>
             ))}
           </select>
@@ -79,7 +79,7 @@ function Result({ sweep }: { sweep: Sweep }) {
           <Download size={14} aria-hidden="true" /> CSV
         </Button>
       </div>
-      <SweepPlot shown={shown} asTable={asTable} />
+      <SweepPlot view={view} asTable={asTable} />
       <p className={styles.note}>
         {sweep.plan.axes.length === 1 && !asTable
           ? 'Means of the seeds; the band holds nine of ten.'
@@ -90,9 +90,9 @@ function Result({ sweep }: { sweep: Sweep }) {
   );
 }
 
-function SweepPlot({ shown, asTable }: { shown: SweepView; asTable: boolean }) {
-  if (asTable) return <PointTable shown={shown} />;
-  if (shown.sweep.plan.axes.length === 2) return <HeatMap shown={shown} />;
-  const isNumeric = shown.points.every(({ values }) => typeof values[0] === 'number');
-  return isNumeric ? <LinePlot shown={shown} /> : <RowPlot shown={shown} />;
+function SweepPlot({ view, asTable }: { view: SweepView; asTable: boolean }) {
+  if (asTable) return <PointTable view={view} />;
+  if (view.sweep.plan.axes.length === 2) return <HeatMap view={view} />;
+  const isNumeric = view.points.every(({ values }) => typeof values[0] === 'number');
+  return isNumeric ? <LinePlot view={view} /> : <RowPlot view={view} />;
 }

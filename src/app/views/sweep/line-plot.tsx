@@ -1,7 +1,7 @@
 /** The line plot for a sweep over one numeric knob. */
 import { useRef } from 'react';
 import { bandPath, pathOf } from '../../charts/path';
-import { formatValueTick, shareOf, valueScale } from '../../charts/ticks';
+import { formatValueTick, axisFractionOf, valueScale } from '../../charts/ticks';
 import { useSize } from '../../../ui/use-size';
 import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { useLab } from '../../state/run/store';
@@ -18,22 +18,22 @@ const BOTTOM = 40;
 const LABEL_WIDTH = 84;
 
 /** Plots the mean for each value, with a band from the 5th to the 95th percentile across seeds. */
-export function LinePlot({ shown }: { shown: SweepView }) {
+export function LinePlot({ view }: { view: SweepView }) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
-  const { points, factor, unit, title, sweep } = shown;
+  const { points, factor, unit, title, sweep } = view;
   const withResults = points.filter(({ spread }) => spread.count > 0);
   const target = sweep.plan.axes[0]?.target ?? '';
   const state = useLab.getState();
-  const scale = valueScale(extentOf(shown), null);
-  const numbers = points.map(({ values }) => values[0]);
-  const [first, last] = [Number(numbers[0]), Number(numbers.at(-1))];
+  const scale = valueScale(extentOf(view), null);
+  const knobValues = points.map(({ values }) => values[0]);
+  const [first, last] = [Number(knobValues[0]), Number(knobValues.at(-1))];
   const toX = (index: number): number => {
     const share =
-      last === first ? (index + 0.5) / points.length : (Number(numbers[index]) - first) / (last - first);
+      last === first ? (index + 0.5) / points.length : (Number(knobValues[index]) - first) / (last - first);
     return LEFT + share * (width - LEFT - RIGHT);
   };
-  const toY = (value: number): number => TOP + (1 - shareOf(scale, value)) * (HEIGHT - TOP - BOTTOM);
+  const toY = (value: number): number => TOP + (1 - axisFractionOf(scale, value)) * (HEIGHT - TOP - BOTTOM);
   const everyNth = Math.max(1, Math.ceil((points.length * LABEL_WIDTH) / Math.max(1, width - LEFT)));
   return (
     <div ref={box} className={styles.plot}>
@@ -86,7 +86,7 @@ export function LinePlot({ shown }: { shown: SweepView }) {
         {withResults.map((point) => (
           <PointMark
             key={point.number}
-            shown={shown}
+            view={view}
             point={point}
             x={toX(point.number)}
             y={toY(point.spread.mean * factor)}

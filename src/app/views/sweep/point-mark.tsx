@@ -6,19 +6,19 @@ import { describePoint, type SweepView } from './plot-data';
 import styles from './sweep.module.css';
 
 interface PointMarkProps {
-  shown: SweepView;
+  view: SweepView;
   point: SweepPoint;
   x: number;
   y: number;
 }
 
 /** The mean of a point. A click on it opens its first run. */
-export function PointMark({ shown, point, x, y }: PointMarkProps) {
-  const { sweep, factor, unit } = shown;
+export function PointMark({ view, point, x, y }: PointMarkProps) {
+  const { sweep, factor, unit } = view;
   const { mean, margin, count } = point.spread;
   const format = (value: number): string => formatReading(value * factor, unit);
   const says = `${describePoint(sweep, point)}: ${format(mean)}`;
-  const open = (): void => void openPoint(sweep, point.number);
+  const openRun = (): void => void openPoint(sweep, point.number);
   return (
     <circle
       className={styles.point}
@@ -28,11 +28,11 @@ export function PointMark({ shown, point, x, y }: PointMarkProps) {
       role="button"
       tabIndex={0}
       aria-label={`${says}. Open as a run`}
-      onClick={open}
+      onClick={openRun}
       onKeyDown={(event) => {
         if (event.key !== 'Enter') return;
         event.stopPropagation();
-        open();
+        openRun();
       }}
     >
       <title>{`${says} ±${format(margin)}, ${counted(count, 'seed')}`}</title>

@@ -8,8 +8,8 @@ import { describePoint, type SweepView } from './plot-data';
 import styles from './sweep.module.css';
 
 /** A row for each combination of knob values, with the statistics of the metric across seeds. */
-export function PointTable({ shown }: { shown: SweepView }) {
-  const { points, factor, unit, title, sweep } = shown;
+export function PointTable({ view }: { view: SweepView }) {
+  const { points, factor, unit, title, sweep } = view;
   const state = useLab.getState();
   const format = (value: number): string => formatReading(value * factor, unit);
   return (

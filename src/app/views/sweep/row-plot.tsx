@@ -1,6 +1,6 @@
 /** The dot plot for a sweep over one knob with discrete choices. */
 import { useRef } from 'react';
-import { formatReading, formatValueTick, shareOf, valueScale } from '../../charts/ticks';
+import { formatReading, formatValueTick, axisFractionOf, valueScale } from '../../charts/ticks';
 import { useSize } from '../../../ui/use-size';
 import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { useLab } from '../../state/run/store';
@@ -14,16 +14,16 @@ const LABEL_WIDTH = 176;
 const VALUE_WIDTH = 64;
 
 /** Plots a row for each choice: the mean, with a whisker from the 5th to the 95th percentile across seeds. */
-export function RowPlot({ shown }: { shown: SweepView }) {
+export function RowPlot({ view }: { view: SweepView }) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
-  const { points, factor, unit, title, sweep } = shown;
+  const { points, factor, unit, title, sweep } = view;
   const state = useLab.getState();
   const target = sweep.plan.axes[0]?.target ?? '';
-  const scale = valueScale(extentOf(shown), null);
+  const scale = valueScale(extentOf(view), null);
   const height = HEADER_HEIGHT + points.length * ROW_HEIGHT;
   const toX = (value: number): number =>
-    LABEL_WIDTH + shareOf(scale, value) * Math.max(0, width - LABEL_WIDTH - VALUE_WIDTH);
+    LABEL_WIDTH + axisFractionOf(scale, value) * Math.max(0, width - LABEL_WIDTH - VALUE_WIDTH);
   return (
     <div ref={box} className={styles.plot}>
       <svg width={width} height={height} role="group" aria-label={`${title} by ${knobTitle(state, target)}`}>
@@ -52,7 +52,7 @@ export function RowPlot({ shown }: { shown: SweepView }) {
                     y1={y}
                     y2={y}
                   />
-                  <PointMark shown={shown} point={point} x={toX(mean * factor)} y={y} />
+                  <PointMark view={view} point={point} x={toX(mean * factor)} y={y} />
                   <text className={styles.rowLabel} x={width} y={y + 4} textAnchor="end">
                     {formatReading(mean * factor, unit)}
                   </text>

@@ -11,7 +11,7 @@ import { pointCount, runAt, runCount, seedCount, variedKnobsAt } from '../../../
 import { parseAxis, type Axis } from '../../../scenario/axis';
 import { typedValue } from '../../../scenario/typed';
 import { knobSpec } from '../../state/run/knob-spec';
-import { shownSignals } from '../../charts/live/signal-figures';
+import { availableSignals } from '../../charts/live/signal-figures';
 import { controller } from '../../state/run/controller';
 import { runSweeps, cancelSweeps, valuesOf } from '../../state/run/sweeps';
 import { notify, useLab } from '../../state/run/store';
@@ -76,14 +76,14 @@ function spreadValues({ min, max, integer, logScale }: NumberSpec): number[] {
  * Reads the values that the user has typed for a knob.
  * @returns the axis, or one sentence about the error
  */
-export function readAxis(target: string, values: string): { axis: Axis } | { problem: string } {
+export function parseAxisField(target: string, values: string): { axis: Axis } | { problem: string } {
   const spec = knobSpec(useLab.getState(), { target });
-  const read = parseAxis(`${target}=${values}`, spec && ((_, word) => typedValue(spec, word)));
-  return read.ok ? { axis: read.value } : { problem: read.problem };
+  const parsed = parseAxis(`${target}=${values}`, spec && ((_, word) => typedValue(spec, word)));
+  return parsed.ok ? { axis: parsed.value } : { problem: parsed.problem };
 }
 
 /** The reason why a sweep of this size is not possible, in one sentence; null when it is. */
-export function sizeProblem({ axes, seeds, untilSec }: SweepSettings): string | null {
+export function sizeErrorOf({ axes, seeds, untilSec }: SweepSettings): string | null {
   const runs = axes.reduce((count, { values }) => count * values.length, seeds);
   if (!Number.isInteger(seeds) || seeds < 1)
     return 'A point needs at least one seed: give a whole number from 1.';
@@ -99,7 +99,7 @@ export async function startSweep(settings: SweepSettings): Promise<void> {
   const { spec, log, lab, labId } = useLab.getState();
   if (!spec || !log || !lab) return;
   const currentSpec = { ...spec, log };
-  const { scope, figures: signals } = shownSignals();
+  const { scope, figures: signals } = availableSignals();
   const plan = {
     ...sweepPlanFor(
       currentSpec,
@@ -131,8 +131,8 @@ export async function startSweep(settings: SweepSettings): Promise<void> {
       plan,
       charts: lab.charts,
       lines: [],
-      take: (swept, place) => {
-        results[place] = valuesOf(signals, swept);
+      take: (result, runIndex) => {
+        results[runIndex] = valuesOf(signals, result);
         done++;
         if (performance.now() - publishedAtMs > PUBLISH_EVERY_MS) publish();
       },
@@ -157,10 +157,10 @@ export interface SweepPoint {
 }
 
 /** All points of a sweep with the spread of one figure. */
-export function pointsOf({ plan, results: made }: Sweep, figure: number): SweepPoint[] {
+export function pointsOf({ plan, results }: Sweep, figure: number): SweepPoint[] {
   const seeds = seedCount(plan);
   return Array.from({ length: pointCount(plan) }, (_, number) => {
-    const runs = made.slice(number * seeds, (number + 1) * seeds);
+    const runs = results.slice(number * seeds, (number + 1) * seeds);
     const varied = variedKnobsAt(plan, number);
     return {
       number,
@@ -176,21 +176,21 @@ export async function openPoint({ spec, plan, labId }: Sweep, point: number): Pr
   const { seed } = runAt(plan, point * seedCount(plan));
   const varied = variedKnobsAt(plan, point);
   const knobs = { ...plan.knobs, ...varied };
-  const words = Object.entries(varied)
+  const knobsText = Object.entries(varied)
     .map(([target, value]) => `${target} ${String(value)}`)
     .join(', ');
   const start = { spec: { ...spec, knobs, seed, log: createLog(plan.inputs) } };
-  if (!(await controller.openUndoable(`open ${words}`, start))) return;
-  notify(`Opened: ${words}, seed ${seed}. Undo takes you back.`, 'calm', undefined, 'sweep');
+  if (!(await controller.openUndoable(`open ${knobsText}`, start))) return;
+  notify(`Opened: ${knobsText}, seed ${seed}. Undo takes you back.`, 'calm', undefined, 'sweep');
 }
 
 /** The rows of the sweep for a CSV file: one row per run, one column per knob and figure. */
-export function sweepRows({ plan, figures, results: made }: Sweep): string[][] {
+export function sweepRows({ plan, figures, results }: Sweep): string[][] {
   const names = figures.map(
     ({ chart, label, unit }) => `${chart}: ${label}${unit === '' ? '' : ` (${unit})`}`,
   );
   const head = [...plan.axes.map(({ target }) => target), 'seed', ...names];
-  const rows = made.flatMap((values, run) => {
+  const rows = results.flatMap((values, run) => {
     if (!values) return [];
     const { point, seed } = runAt(plan, run);
     const varied = variedKnobsAt(plan, point);

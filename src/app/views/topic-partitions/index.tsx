@@ -12,7 +12,7 @@ import { NodeName } from '../rows/node-name';
 import { Strip } from './strip';
 import { firstValueOf, describeGroup, describeZombies, spanOf, stripsOf, dataByRole } from './strips';
 import styles from './topic-partitions.module.css';
-import { OwnerLines } from './wires';
+import { OwnerLines } from './owner-lines';
 
 /** The colours of consumers. Yellow and brown are left out: amber marks what was read twice. */
 const COLOURS = [1, 4, 3, 5, 7, 8];
@@ -27,7 +27,7 @@ export function View() {
   const consumers = useMemo(() => [...readers, ...owners], [readers, owners]);
   const [controller = ''] = useViewProviders<TopicPartitions>('topic-partitions', 'controller');
   const colours = useMemo(
-    () => new Map(consumers.map((id, place) => [id, `var(--r${COLOURS[place % COLOURS.length]})`])),
+    () => new Map(consumers.map((id, index) => [id, `var(--r${COLOURS[index % COLOURS.length]})`])),
     [consumers],
   );
   const snapshots = useViewData<TopicPartitions>(
@@ -42,15 +42,15 @@ export function View() {
   if (strips.length === 0)
     return <NoPartitions>{`The partitions are unknown, because ${controller} is absent.`}</NoPartitions>;
   const span = spanOf(strips);
-  const members = firstValueOf(dataByRole(snapshots, 'coordinator'));
+  const group = firstValueOf(dataByRole(snapshots, 'coordinator'));
   const down = new Set(snapshots.flatMap(({ id, up }) => (up ? [] : [id])));
   return (
     <section className={styles.view} aria-label="Topic partitions" data-detailed={isDetailed || undefined}>
       <p className={styles.summary}>
         {isDetailed
-          ? describeGroup(members, strips)
+          ? describeGroup(group, strips)
           : 'Each row is a partition, each box a record. New records come in at the right.'}{' '}
-        <em>{members?.joining === true ? '' : describeZombies(strips)}</em>
+        <em>{group?.joining === true ? '' : describeZombies(strips)}</em>
       </p>
       <div
         className={styles.body}
@@ -107,9 +107,9 @@ const DETAILED_LEGEND_ITEMS = [
 function PartitionLegend({ isDetailed }: { isDetailed: boolean }) {
   return (
     <KeyList>
-      {[...LEGEND_ITEMS, ...(isDetailed ? DETAILED_LEGEND_ITEMS : [])].map(([fate, text]) => (
-        <li key={fate}>
-          <span className={styles.swatch} data-fate={fate} aria-hidden="true">
+      {[...LEGEND_ITEMS, ...(isDetailed ? DETAILED_LEGEND_ITEMS : [])].map(([recordState, text]) => (
+        <li key={recordState}>
+          <span className={styles.swatch} data-fate={recordState} aria-hidden="true">
             <i />
           </span>
           {text}

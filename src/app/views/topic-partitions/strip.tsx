@@ -28,12 +28,12 @@ export function Strip({
   /** The nodes that are not running. */
   down: ReadonlySet<string>;
 }) {
-  const { partition, leader, start, end, mark, committed, readers, owner } = strip;
+  const { partition, leader, start, end, mark: highWatermark, committed, readers, owner } = strip;
   const name = `p${partition}`;
   const lag = lagOf(strip);
   const overlapCounts = labelOverlapsOf(strip, span);
   const segments = segmentsOf(strip, span);
-  const marked = segments.findLast(({ fate }) => fate === 'again' || fate === 'skipped');
+  const faultySegment = segments.findLast(({ fate }) => fate === 'again' || fate === 'skipped');
   const isUnread = readers.length === 0;
   return (
     <li
@@ -54,16 +54,16 @@ export function Strip({
         )}
       </div>
       <div className={styles.strip}>
-        {readers.map(({ id, position, works }, i) => (
+        {readers.map(({ id, position, works: isProcessing }, i) => (
           <ConsumerPin
             key={i}
             at={positionOnStrip(position, strip, span)}
             isBeyond={position > end}
             colour={colours.get(id)}
             isMember={id === owner}
-            works={works}
+            isProcessing={isProcessing}
             text={id}
-            crowd={overlapCounts[i] ?? 0}
+            overlapCount={overlapCounts[i] ?? 0}
           />
         ))}
         {segments.map(({ fate, left, width }, i) => (
@@ -80,18 +80,18 @@ export function Strip({
         ))}
         {strip.isClosed === true && <span className={styles.close}>close</span>}
         {isUnread && <span className={styles.unread}>no consumer {name}</span>}
-        {marked && !isUnread && (
+        {faultySegment && !isUnread && (
           <span
-            className={marked.fate === 'again' ? styles.duplicateLabel : styles.unread}
-            style={{ right: cssPercent(1 - marked.left - marked.width) }}
+            className={faultySegment.fate === 'again' ? styles.duplicateLabel : styles.unread}
+            style={{ right: cssPercent(1 - faultySegment.left - faultySegment.width) }}
           >
-            {marked.fate === 'again' ? 'read twice' : 'skipped'}
+            {faultySegment.fate === 'again' ? 'read twice' : 'skipped'}
           </span>
         )}
         <OffsetMarker kind="committed" at={positionOnStrip(committed, strip, span)} />
         {isDetailed && (
           <>
-            <OffsetMarker kind="water" at={positionOnStrip(mark, strip, span)} />
+            <OffsetMarker kind="water" at={positionOnStrip(highWatermark, strip, span)} />
             <LaggingReplicas strip={strip} span={span} down={down} />
             <span className={styles.offsetRange}>
               offsets {formatNumber(Math.max(start, end - span))} to {formatNumber(end)}
@@ -112,9 +112,9 @@ function ConsumerPin({
   isBeyond,
   colour,
   isMember,
-  works,
+  isProcessing,
   text,
-  crowd,
+  overlapCount,
 }: {
   at: number | null;
   /** The reader is beyond the end of the log, because the log was truncated. */
@@ -122,20 +122,20 @@ function ConsumerPin({
   colour: string | undefined;
   /** The consumer owns the partition. Otherwise it is a zombie. */
   isMember: boolean;
-  works: boolean;
+  isProcessing: boolean;
   text: string;
   /** The number of earlier labels that this one would overlap. */
-  crowd: number;
+  overlapCount: number;
 }) {
   return (
     <span
       className={styles.pin}
-      data-processing={works || undefined}
+      data-processing={isProcessing || undefined}
       data-zombie={!isMember || undefined}
       style={{
         left: cssPercent(at ?? (isBeyond ? 1 : 0)),
         ['--consumer-colour' as string]: colour,
-        ['--label-shift' as string]: `${28 * crowd}px`,
+        ['--label-shift' as string]: `${28 * overlapCount}px`,
       }}
     >
       {at !== null ? text : isBeyond ? `${text} ›` : `‹ ${text}`}
@@ -159,22 +159,22 @@ function LaggingReplicas({
   span: number;
   down: ReadonlySet<string>;
 }) {
-  const behind = strip.followers.filter(
+  const laggingReplicas = strip.followers.filter(
     ({ id, end, inSync }) => end !== strip.end || !inSync || down.has(id),
   );
-  const places = new Map<string, Follower[]>();
-  for (const replica of behind) {
-    const place = cssPercent(positionOnStrip(replica.end, strip, span) ?? (replica.end > strip.end ? 1 : 0));
-    places.set(place, [...(places.get(place) ?? []), replica]);
+  const replicasByLeft = new Map<string, Follower[]>();
+  for (const replica of laggingReplicas) {
+    const cssLeft = cssPercent(positionOnStrip(replica.end, strip, span) ?? (replica.end > strip.end ? 1 : 0));
+    replicasByLeft.set(cssLeft, [...(replicasByLeft.get(cssLeft) ?? []), replica]);
   }
-  return [...places].map(([left, copies]) => (
+  return [...replicasByLeft].map(([left, replicas]) => (
     <span
       key={left}
       className={styles.replica}
-      data-out={copies.some(({ inSync }) => !inSync) || undefined}
+      data-out={replicas.some(({ inSync }) => !inSync) || undefined}
       style={{ left }}
     >
-      {copies.map(({ id }) => id).join(' ')}
+      {replicas.map(({ id }) => id).join(' ')}
     </span>
   ));
 }
@@ -183,13 +183,13 @@ function describePartition({
   partition,
   leader,
   end,
-  mark,
+  mark: highWatermark,
   committed,
   readers,
-  followers: copies,
+  followers: replicas,
 }: StripData): string {
-  const read = readers.map(({ id, position }) => `${id} reads at ${position}`).join(', ') || 'no consumer';
-  const inSync = copies.filter((replica) => replica.inSync).map(({ id }) => id);
-  const led = leader === '' ? 'no leader' : `led by ${leader}`;
-  return `Partition ${partition}: ${led}, in sync ${inSync.join(', ') || 'no other'}; ends at ${end}, readable up to ${mark}, committed up to ${committed}; ${read}.`;
+  const readersText = readers.map(({ id, position }) => `${id} reads at ${position}`).join(', ') || 'no consumer';
+  const inSync = replicas.filter((replica) => replica.inSync).map(({ id }) => id);
+  const leaderText = leader === '' ? 'no leader' : `led by ${leader}`;
+  return `Partition ${partition}: ${leaderText}, in sync ${inSync.join(', ') || 'no other'}; ends at ${end}, readable up to ${highWatermark}, committed up to ${committed}; ${readersText}.`;
 }

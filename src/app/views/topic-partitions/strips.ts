@@ -72,7 +72,7 @@ export function firstValueOf<T>(byNode: ReadonlyMap<string, T>): T | null {
 /** One strip for each topic partition; none until the controller has a partition map. */
 export function stripsOf(snapshots: readonly NodeSnapshot<TopicPartitions>[]): Strip[] {
   const map = firstValueOf(dataByRole(snapshots, 'controller'));
-  const members = firstValueOf(dataByRole(snapshots, 'coordinator'));
+  const group = firstValueOf(dataByRole(snapshots, 'coordinator'));
   const results = firstValueOf(dataByRole(snapshots, 'results'));
   const brokers = dataByRole(snapshots, 'broker');
   const owners = [...dataByRole(snapshots, 'owner')];
@@ -84,7 +84,7 @@ export function stripsOf(snapshots: readonly NodeSnapshot<TopicPartitions>[]): S
   const closed = firstValueOf(dataByRole(snapshots, 'closer'))?.closed;
   return (map?.partitions ?? []).map(({ leader, replicas, inSync }, partition): Strip => {
     const leaderLog = brokers.get(leader === '' ? (inSync[0] ?? '') : leader);
-    const own = saved.find((one) => one.partition === partition);
+    const savedOffset = saved.find((one) => one.partition === partition);
     return {
       partition,
       isClosed: closed?.includes(partition),
@@ -97,8 +97,8 @@ export function stripsOf(snapshots: readonly NodeSnapshot<TopicPartitions>[]): S
         .map((id) => ({ id, end: brokers.get(id)?.ends[partition] ?? 0, inSync: inSync.includes(id) })),
       again: results?.again.find((run) => run.partition === partition),
       skipped: results?.skipped.find((run) => run.partition === partition),
-      owner: members?.owners[partition] ?? own?.id ?? '',
-      committed: Math.max(0, members?.committed[partition] ?? own?.offset ?? 0),
+      owner: group?.owners[partition] ?? savedOffset?.id ?? '',
+      committed: Math.max(0, group?.committed[partition] ?? savedOffset?.offset ?? 0),
       reached: owners.flatMap(([, { readings }]) => readings).find((one) => one.partition === partition)
         ?.position,
       readers: consumers.flatMap(([id, { readings, works }]) =>
@@ -130,10 +130,10 @@ export function spanOf(strips: readonly Strip[]): number {
   const needed = Math.max(
     0,
     ...strips.map((strip) => {
-      const { end, followers: copies, readers, committed, start } = strip;
+      const { end, followers, readers, committed, start } = strip;
       const low = Math.min(
         committed,
-        ...copies.map((follower) => follower.end),
+        ...followers.map((follower) => follower.end),
         ...readers.map(({ position }) => position),
       );
       return end - Math.max(start, low);
@@ -161,7 +161,7 @@ export interface Segment {
 /** The states of the records on a strip whose right end is the newest record, the oldest first. */
 export function segmentsOf(strip: Strip, span: number): Segment[] {
   const { start, end, mark, committed, readers } = strip;
-  const marked = (['again', 'skipped'] as const)
+  const faultyRanges = (['again', 'skipped'] as const)
     .flatMap((fate) => (strip[fate] ? [{ fate, ...strip[fate] }] : []))
     .sort((a, b) => a.from - b.from);
   const from = end - span;
@@ -175,22 +175,22 @@ export function segmentsOf(strip: Strip, span: number): Segment[] {
     ['waiting', mark],
     ['tentative', end],
   ];
-  const found: Segment[] = [];
+  const segments: Segment[] = [];
   let at = Math.max(start, from);
   const add = (fate: RecordState, to: number): void => {
     if (to <= at) return;
-    found.push({ fate, left: (at - from) / span, width: (to - at) / span });
+    segments.push({ fate, left: (at - from) / span, width: (to - at) / span });
     at = to;
   };
   for (const [fate, border] of borders) {
     const to = Math.min(end, border);
-    for (const run of marked) {
+    for (const run of faultyRanges) {
       add(fate, Math.min(to, run.from));
       add(run.fate, Math.min(to, run.to));
     }
     add(fate, to);
   }
-  return found;
+  return segments;
 }
 
 /** The position of an offset, from 0 to 1; null outside the strip. */
@@ -204,9 +204,9 @@ const OVERLAP_SHARE = 0.09;
 
 /** For each reader, the number of earlier names that would overlap its name. */
 export function labelOverlapsOf(strip: Strip, span: number): number[] {
-  const places = strip.readers.map(({ position }) => positionOnStrip(position, strip, span) ?? 0);
-  return places.map(
-    (place, i) => places.slice(0, i).filter((one) => Math.abs(one - place) < OVERLAP_SHARE).length,
+  const positions = strip.readers.map(({ position }) => positionOnStrip(position, strip, span) ?? 0);
+  return positions.map(
+    (fraction, i) => positions.slice(0, i).filter((one) => Math.abs(one - fraction) < OVERLAP_SHARE).length,
   );
 }
 
@@ -215,19 +215,19 @@ export function describeZombies(strips: readonly Strip[]): string {
   const ids = strips.flatMap(({ owner, readers }) =>
     readers.filter(({ id }) => id !== owner).map(({ id }) => id),
   );
-  const found = [...new Set(ids)].sort();
-  if (found.length === 0) return '';
-  return found.length === 1
-    ? `${found.join('')} no longer owns what it reads.`
-    : `${found.join(', ')} no longer own what they read.`;
+  const zombieIds = [...new Set(ids)].sort();
+  if (zombieIds.length === 0) return '';
+  return zombieIds.length === 1
+    ? `${zombieIds.join('')} no longer owns what it reads.`
+    : `${zombieIds.join(', ')} no longer own what they read.`;
 }
 
 /** `Generation 3: 3 consumers read 6 partitions. 12 records behind.` */
 export function describeGroup(group: GroupPicture | null, strips: readonly Strip[]): string {
   if (group === null) return 'The group has no coordinator.';
-  const behind = `Consumer lag: ${formatNumber(strips.reduce((sum, strip) => sum + lagOf(strip), 0))} records.`;
-  if (group.joining) return `The group is rebalancing. ${behind}`;
-  const members = new Set(group.owners.filter((owner) => owner !== '')).size;
-  const who = members === 1 ? '1 consumer reads' : `${counted(members, 'consumer')} read`;
-  return `Generation ${group.generation}: ${who} ${counted(strips.length, 'partition')}. ${behind}`;
+  const lagText = `Consumer lag: ${formatNumber(strips.reduce((sum, strip) => sum + lagOf(strip), 0))} records.`;
+  if (group.joining) return `The group is rebalancing. ${lagText}`;
+  const consumerCount = new Set(group.owners.filter((owner) => owner !== '')).size;
+  const who = consumerCount === 1 ? '1 consumer reads' : `${counted(consumerCount, 'consumer')} read`;
+  return `Generation ${group.generation}: ${who} ${counted(strips.length, 'partition')}. ${lagText}`;
 }

@@ -94,11 +94,11 @@ const MAX_TRANSACTIONS = 40;
 
 /**
  * Builds the board; null when no node has data about transactions.
- * @param first the id of a transaction to list first
+ * @param firstId the id of a transaction to list first
  */
 export function boardOf(
   snapshots: readonly NodeSnapshot<Transactions>[],
-  first: number | null = null,
+  firstId: number | null = null,
 ): Board | null {
   const nodeData = snapshots.flatMap(({ id, up, picture }): NodeData[] =>
     picture === null ? [] : [{ ...picture, id, up }],
@@ -111,22 +111,22 @@ export function boardOf(
   return {
     nodes: nodeData.map(identityOf),
     participants: participants.map(identityOf),
-    transactions: transactionsOf(nodeData, first),
+    transactions: transactionsOf(nodeData, firstId),
     locks: locksOf(participants),
     hasPreCommit: nodeData.some((one) => one.role === 'coordinator' && one.hasPreCommit),
     hops: new Map(nodeData.flatMap((one) => (one.role === 'coordinator' ? (one.hops ?? []) : []))),
   };
 }
 
-function transactionsOf(nodeData: readonly NodeData[], first: number | null): TransactionRow[] {
+function transactionsOf(nodeData: readonly NodeData[], firstId: number | null): TransactionRow[] {
   const rows = new Map<number, { row: number; atUs: number }>();
-  const note = (id: number, row: number, atUs: number): void => {
-    const known = rows.get(id);
-    if (row >= 0 && (known === undefined || known.atUs < atUs)) rows.set(id, { row, atUs });
+  const recordRow = (id: number, row: number, atUs: number): void => {
+    const previous = rows.get(id);
+    if (row >= 0 && (previous === undefined || previous.atUs < atUs)) rows.set(id, { row, atUs });
   };
   for (const { transactions, ended, log } of nodeData) {
-    for (const { transaction, row, atUs } of [...ended, ...log]) note(transaction, row, atUs);
-    for (const { id, row, sinceUs } of transactions) note(id, row, sinceUs);
+    for (const { transaction, row, atUs } of [...ended, ...log]) recordRow(transaction, row, atUs);
+    for (const { id, row, sinceUs } of transactions) recordRow(id, row, sinceUs);
   }
   const known = nodeData.map(cellsOf);
   const isCoordinatorDown = nodeData.some(({ role, up }) => role === 'coordinator' && !up);
@@ -135,13 +135,13 @@ function transactionsOf(nodeData: readonly NodeData[], first: number | null): Tr
     const isBlocked = cells.some(
       ({ standing }) => standing === 'blocked' || (isCoordinatorDown && standing === 'doubt'),
     );
-    const isOver = ({ standing }: Cell): boolean => standing === 'committed' || standing === 'aborted';
+    const isDecided = ({ standing }: Cell): boolean => standing === 'committed' || standing === 'aborted';
     const hasVotes = nodeData.some((one) => one.role === 'participant' && one.voted?.includes(id));
-    const isAgreed = cells.slice(1).every((cell) => isOver(cell) && cell.standing === cells[1]?.standing);
+    const isAgreed = cells.slice(1).every((cell) => isDecided(cell) && cell.standing === cells[1]?.standing);
     if (isCoordinatorDown && hasVotes && cells[0] === NONE && isAgreed)
       return { id, row, atUs, isResolvedByPeers: true, cells: cells.with(0, UNDECIDED) };
     if (!isBlocked) return { id, row, atUs, cells };
-    if (isCoordinatorDown && isOver(cells[0] ?? NONE) && !cells.slice(1).some(isOver))
+    if (isCoordinatorDown && isDecided(cells[0] ?? NONE) && !cells.slice(1).some(isDecided))
       cells[0] = DECISION_NOT_SENT;
     const votes = nodeData.flatMap(({ log }) =>
       log.filter((one) => one.transaction === id && one.record === 'prepared'),
@@ -156,8 +156,8 @@ function transactionsOf(nodeData: readonly NodeData[], first: number | null): Tr
       ),
     };
   });
-  const rank = ({ id, blockedSinceUs, isResolvedByPeers: isRescued }: TransactionRow): number =>
-    id === first ? 0 : blockedSinceUs === undefined && !isRescued ? 2 : 1;
+  const rank = ({ id, blockedSinceUs, isResolvedByPeers }: TransactionRow): number =>
+    id === firstId ? 0 : blockedSinceUs === undefined && !isResolvedByPeers ? 2 : 1;
   return all.sort((a, b) => rank(a) - rank(b) || b.id - a.id).slice(0, MAX_TRANSACTIONS);
 }
 
@@ -194,14 +194,14 @@ function locksOf(participants: readonly NodeData<ParticipantPicture>[]): LockRow
       row,
       cells: participants.map(({ locks }, i) => {
         const lock = locks.find((one) => one.row === row);
-        const claimant = (who: number, standing?: CellStatus): Claimant => ({
-          name: who > 0 ? `trip ${who}` : GUEST,
-          isGuest: who <= 0,
+        const claimant = (transactionId: number, standing?: CellStatus): Claimant => ({
+          name: transactionId > 0 ? `trip ${transactionId}` : GUEST,
+          isGuest: transactionId <= 0,
           count: 1,
-          standing: standing ?? cells[i]?.get(who)?.standing ?? 'calm',
+          standing: standing ?? cells[i]?.get(transactionId)?.standing ?? 'calm',
         });
         if (lock === undefined || lock.holder === 0) return [];
-        return [claimant(lock.holder), ...groupGuests(lock.waiting.map((who) => claimant(who, 'waits')))];
+        return [claimant(lock.holder), ...groupGuests(lock.waiting.map((transactionId) => claimant(transactionId, 'waits')))];
       }),
     }));
 }
@@ -240,9 +240,9 @@ export function lockQueueAt({ locks }: Board, participant: number): Claimant[] {
 /** The outcome of a transaction across all nodes. */
 export function outcomeOf({
   cells,
-  isResolvedByPeers: isRescued,
+  isResolvedByPeers,
 }: TransactionRow): 'all booked' | 'none booked' | 'partly booked' | 'under way' {
-  const statuses = new Set(cells.slice(isRescued ? 1 : 0).map(({ standing }) => standing));
+  const statuses = new Set(cells.slice(isResolvedByPeers ? 1 : 0).map(({ standing }) => standing));
   statuses.delete('none');
   if (statuses.has('aborted')) return statuses.has('committed') ? 'partly booked' : 'none booked';
   return statuses.size === 1 && statuses.has('committed') ? 'all booked' : 'under way';

@@ -15,7 +15,7 @@ import { useViewProviders, useViewData } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
 import { useFollowed, type Followed } from '../rows/use-followed';
-import { ElapsedTime } from '../rows/waited';
+import { ElapsedTime } from '../rows/elapsed-time';
 import { boardOf, outcomeOf, lockQueueAt, type Board, type Claimant, type TransactionRow } from './board';
 import { arrowOf, drawLifelines } from './lifelines';
 import styles from './transactions.module.css';
@@ -48,8 +48,8 @@ export function View() {
 function TransactionBoard({ board, followed }: { board: Board; followed: Followed }) {
   const diagramBox = useRef<HTMLDivElement>(null);
   const size = useSize(diagramBox);
-  const isSlow = useLab(({ speed }) => speed <= MAX_WATCHABLE_SPEED);
-  const trip = board.transactions.find(({ id }) => id === followed.id) ?? chooseTransaction(board, isSlow);
+  const isSlowMotion = useLab(({ speed }) => speed <= MAX_WATCHABLE_SPEED);
+  const trip = board.transactions.find(({ id }) => id === followed.id) ?? chooseTransaction(board, isSlowMotion);
   const { nodes, participants, hasPreCommit } = board;
   const width = size?.width ?? 0;
   const gutterWidth = width > 860 ? 170 : width > 500 ? 100 : 52;

@@ -7,7 +7,7 @@ import { counted } from '../../../scenario/wording';
 import type { Size } from '../../../ui/use-size';
 import { arrowMarks } from '../../diagram/widgets/arrows';
 import { box, group, line, type Ink, type Mark } from '../../diagram/widgets/marks';
-import { cross, itemMarks, itemWidth } from '../../diagram/widgets/signs';
+import { cross, itemMarks, itemWidth } from '../../diagram/widgets/icons';
 import { fitText, paragraph } from '../../diagram/widgets/text';
 import type { Board, TransactionRow } from './board';
 import { terminationOutcomeOf, isDecision, roundsOf, type Round } from './trip';
@@ -52,15 +52,15 @@ interface DiagramLayout extends Size {
   board: Board;
   trip: TransactionRow;
   items: readonly Item[];
-  /** `side` is the width of the column of round names, and `gap` the distance between lifelines. */
-  side: number;
+  /** `gutter` is the width of the column of round names, and `gap` the distance between lifelines. */
+  gutter: number;
   gap: number;
   /** The height of a row. */
   pitch: number;
 }
 
 const columnOf = ({ nodes }: Board, id: string): number => nodes.findIndex((node) => node.id === id);
-const xOf = ({ side, gap }: DiagramLayout, column: number): number => side + (column + 0.5) * gap;
+const xOf = ({ gutter, gap }: DiagramLayout, column: number): number => gutter + (column + 0.5) * gap;
 const rightmostColumnOf = (board: Board, { from, to }: Hop): number =>
   Math.max(columnOf(board, from), columnOf(board, to));
 const involvesNode = (id: string, hop?: Hop): boolean => hop?.from === id || (hop?.to === id && !hop.fate);
@@ -94,8 +94,8 @@ function roundLabelsOf(
   const { id, hops } = round;
   if (id === 'ask') {
     const { says, isSolved } = terminationOutcomeOf(round, hasPreCommit);
-    const asker = hops.at(0)?.from ?? '';
-    const title = [`${asker} asks the others`, `${asker} asks`, 'ask'];
+    const querier = hops.at(0)?.from ?? '';
+    const title = [`${querier} asks the others`, `${querier} asks`, 'ask'];
     return { title, detail: says, ink: isSolved ? 'ok' : says === '' ? 'warn' : 'bad' };
   }
   const [phase, name] = {
@@ -113,7 +113,7 @@ function roundLabelsOf(
 
 const BAND_FILLS: Partial<Record<Ink, Ink>> = { ok: 'ok2', bad: 'bad2', warn: 'warn2' };
 
-function roundBandMarks(round: Round, { board, items, side, width, pitch }: DiagramLayout): Mark[] {
+function roundBandMarks(round: Round, { board, items, gutter, width, pitch }: DiagramLayout): Mark[] {
   const rows = items.filter((item) => item.round === round);
   const edge = round.hops.length === 0 ? 1.5 : 1;
   const [y, bottom] = [
@@ -121,14 +121,14 @@ function roundBandMarks(round: Round, { board, items, side, width, pitch }: Diag
     ((rows.at(-1)?.at ?? 0) + edge) * pitch - 1,
   ];
   const { title, detail, ink } = roundLabelsOf(round, board);
-  const [size, x] = side > 160 ? [15, 12] : [12, 4];
+  const [size, x] = gutter > 160 ? [15, 12] : [12, 4];
   const top = y + 0.5 * size + 4;
   const lines = Math.floor((bottom - top - 4) / (size + 1));
   const small = { size: Math.max(12, size - 2), ink: BAND_FILLS[ink] ? ink : 'ink2' } as const;
   return [
     box({ x: 0, y, width, height: bottom - y }, 8, { fill: BAND_FILLS[ink] ?? 'panel' }),
-    ...fitText(title, { x, y: top }, side + 6, { size, ink, isBold: true }),
-    ...paragraph(detail, { x, y: top + size + 3 }, side + 16, lines, small),
+    ...fitText(title, { x, y: top }, gutter + 6, { size, ink, isBold: true }),
+    ...paragraph(detail, { x, y: top + size + 3 }, gutter + 16, lines, small),
   ];
 }
 
@@ -154,18 +154,18 @@ function lifelineMarks(column: number, layout: DiagramLayout): Mark[] {
   const vote = own.find(({ hop }) => hop?.from === id && (hop.says === 'yes' || hop.says === 'begin'));
   const { standing, says } = trip.cells[column] ?? {};
   if (vote) {
-    const isOpen = standing === 'doubt' || standing === 'blocked';
+    const isInDoubt = standing === 'doubt' || standing === 'blocked';
     const decided = own.find(({ hop }) => hop && isDecision(hop)) ?? own.at(-1) ?? vote;
-    const [y, bottom] = [vote.at * pitch - 3, isOpen ? height : decided.at * pitch + 3];
-    const fill = isOpen && trip.blockedSinceUs !== undefined ? 'bad' : 'warn';
+    const [y, bottom] = [vote.at * pitch - 3, isInDoubt ? height : decided.at * pitch + 3];
+    const fill = isInDoubt && trip.blockedSinceUs !== undefined ? 'bad' : 'warn';
     marks.push(box({ x: x - 4, y, width: 8, height: Math.max(6, bottom - y) }, 3, { fill }));
   }
   if (!crash) return marks;
   const sentNoDecision = column === 0 && !own.some(({ hop }) => hop && isDecision(hop));
   const hasDecided = says === 'decided, not sent' || standing === 'committed';
-  const why = sentNoDecision ? [hasDecided ? 'decides, then crashes' : 'crashes before it decides'] : [];
+  const crashLabels = sentNoDecision ? [hasDecided ? 'decides, then crashes' : 'crashes before it decides'] : [];
   const direction = column === 0 ? 1 : -1;
-  const type = {
+  const textStyle = {
     size: gap > 190 ? 15 : 12,
     ink: 'you',
     isBold: true,
@@ -174,7 +174,7 @@ function lifelineMarks(column: number, layout: DiagramLayout): Mark[] {
   return [
     ...marks,
     ...cross({ x, y: endY }, 7, 'you'),
-    ...fitText([...why, 'crashes'], { x: x + 13 * direction, y: endY }, gap - 18, type),
+    ...fitText([...crashLabels, 'crashes'], { x: x + 13 * direction, y: endY }, gap - 18, textStyle),
   ];
 }
 
@@ -197,15 +197,15 @@ function messageMarks(hop: Hop, y: number, layout: DiagramLayout): Mark[] {
 
 /**
  * Draws the diagram. If it is too tall, the earliest rounds are left out.
- * @param side the width to the left of the columns
+ * @param gutter the width to the left of the columns
  */
-export function drawLifelines(board: Board, trip: TransactionRow, size: Size, side: number): Mark[] {
+export function drawLifelines(board: Board, trip: TransactionRow, size: Size, gutter: number): Mark[] {
   const rounds = roundsOf(board, trip);
   const pitchOf = (items: readonly Item[]): number => size.height / ((items.at(-1)?.at ?? 0) + 1.5);
   while (rounds.length > 1 && pitchOf(itemsOf(board, rounds)) < ROW_HEIGHT.least) rounds.shift();
   const items = itemsOf(board, rounds);
   const pitch = Math.min(ROW_HEIGHT.most, Math.max(ROW_HEIGHT.least, pitchOf(items)));
-  const layout = { ...size, board, trip, items, side, pitch, gap: (size.width - side) / board.nodes.length };
+  const layout = { ...size, board, trip, items, gutter, pitch, gap: (size.width - gutter) / board.nodes.length };
   return [
     ...rounds.flatMap((round) => roundBandMarks(round, layout)),
     ...board.nodes.flatMap((_, column) => lifelineMarks(column, layout)),

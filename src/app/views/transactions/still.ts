@@ -34,12 +34,12 @@ const CELL_STYLES: Readonly<Record<CellStatus, Entry['state']>> = {
 
 function cellMarks({ standing, says }: Cell, x: number, y: number, width: number): Mark[] {
   const { marks, ink } = cellOf({ state: CELL_STYLES[standing] }, around({ x, y }, width, CELL_HEIGHT));
-  const type = { size: width < 120 ? 12 : 14, ink, isBold: width >= 120, align: 'middle' } as const;
-  const lines = wrapText(says, width - 2, type).slice(0, 2);
+  const textStyle = { size: width < 120 ? 12 : 14, ink, isBold: width >= 120, align: 'middle' } as const;
+  const lines = wrapText(says, width - 2, textStyle).slice(0, 2);
   return [
     ...marks,
     ...lines.flatMap((one, i) =>
-      fitText([one], { x, y: y + 14 * (i - (lines.length - 1) / 2) }, width, type),
+      fitText([one], { x, y: y + 14 * (i - (lines.length - 1) / 2) }, width, textStyle),
     ),
   ];
 }
@@ -47,20 +47,20 @@ function cellMarks({ standing, says }: Cell, x: number, y: number, width: number
 /** The legend: the meaning of the bars, and the explanations that do not fit beside the rounds. */
 function legendOf(board: Board, trip: TransactionRow, isNarrow: boolean): LegendEntry[] {
   const bar = box(around(ORIGIN, 8, 14), 3, { fill: trip.blockedSinceUs === undefined ? 'warn' : 'bad' });
-  const askRound = roundsOf(board, trip).find(({ id }) => id === 'ask');
-  const answer = isNarrow && askRound ? terminationOutcomeOf(askRound, board.hasPreCommit).says : '';
-  const added = `Pre-commit${isNarrow ? ' (pre)' : ''} is the added phase, before the decision.`;
-  const blocked = 'A lock counts as blocked if its database has to ask for the decision.';
+  const terminationRound = roundsOf(board, trip).find(({ id }) => id === 'ask');
+  const terminationText = isNarrow && terminationRound ? terminationOutcomeOf(terminationRound, board.hasPreCommit).says : '';
+  const preCommitNote = `Pre-commit${isNarrow ? ' (pre)' : ''} is the added phase, before the decision.`;
+  const blockedNote = 'A lock counts as blocked if its database has to ask for the decision.';
   return [
     { sign: [bar], says: 'It has voted yes, and must keep its lock.' },
-    ...[board.hasPreCommit ? added : '', answer && `${answer}.`, askRound ? blocked : '']
+    ...[board.hasPreCommit ? preCommitNote : '', terminationText && `${terminationText}.`, terminationRound ? blockedNote : '']
       .filter(Boolean)
       .map((says) => ({ sign: [], says })),
   ];
 }
 
-export const transactionsStill: ViewStill = (sight, width) => {
-  const board = boardOf(sight.pictures<Transactions>('transactions', null));
+export const transactionsStill: ViewStill = (snapshot, width) => {
+  const board = boardOf(snapshot.pictures<Transactions>('transactions', null));
   const trip = board && chooseTransaction(board);
   if (!trip) return null;
   const gutterWidth = width > 500 ? 170 : 52;
@@ -70,13 +70,13 @@ export const transactionsStill: ViewStill = (sight, width) => {
     HEADER_HEIGHT + height + 4 + CELL_HEIGHT / 2,
     HEADER_HEIGHT + height + 10 + 1.5 * CELL_HEIGHT,
   ];
-  const end = trip.blockedSinceUs === undefined ? outcomeOf(trip) : 'waits';
+  const outcome = trip.blockedSinceUs === undefined ? outcomeOf(trip) : 'waits';
   const label = { size: gutterWidth > 100 ? 15 : 12, isBold: true, ink: 'ink' } as const;
   const columns = board.nodes.map(({ id, up }, i) => {
     const [x, cell, summary] = [
       gutterWidth + (i + 0.5) * columnWidth,
       trip.cells[i],
-      sight.summaries.find((one) => one.id === id),
+      snapshot.summaries.find((one) => one.id === id),
     ];
     const participant = board.participants.findIndex((one) => one.id === id);
     const [holder] = lockQueueAt(board, participant);
@@ -106,10 +106,10 @@ export const transactionsStill: ViewStill = (sight, width) => {
       ...fitText([`trip ${trip.id}`], { x: 0, y: 28 }, gutterWidth, label),
       ...flattenMarks(drawLifelines(board, trip, { width, height }, gutterWidth), { x: 0, y: HEADER_HEIGHT }),
       ...fitText(
-        [end, 'State'],
+        [outcome, 'State'],
         { x: 0, y: stateY },
         gutterWidth,
-        end === 'waits' ? { ...label, ink: 'bad' } : label,
+        outcome === 'waits' ? { ...label, ink: 'bad' } : label,
       ),
       ...fitText(['Locks now', 'Locks'], { x: 0, y: locksY }, gutterWidth, label),
       ...legendMarks(
@@ -119,6 +119,6 @@ export const transactionsStill: ViewStill = (sight, width) => {
       )[0],
       ...columns.flatMap(({ marks }) => marks),
     ],
-    says: [`The messages of trip ${trip.id}: ${end}`, ...columns.map(({ says }) => says)],
+    says: [`The messages of trip ${trip.id}: ${outcome}`, ...columns.map(({ says }) => says)],
   };
 };

@@ -17,9 +17,9 @@ const RECENT_COUNT = 7;
 /**
  * A transaction that a fault has affected, or else the newest one with the typical outcome. Of several affected ones it
  * picks the newest, which is the one during which the coordinator crashed.
- * @param isSlow the run is slow enough to watch a transaction in progress
+ * @param isSlowMotion the run is slow enough to watch a transaction in progress
  */
-export function chooseTransaction(board: Board, isSlow = false): TransactionRow | undefined {
+export function chooseTransaction(board: Board, isSlowMotion = false): TransactionRow | undefined {
   const { transactions, nodes } = board;
   const hopsOf = ({ id }: TransactionRow): readonly Hop[] => board.hops.get(id) ?? [];
   const trips = transactions.filter((trip) => hopsOf(trip).length > 0).sort((a, b) => b.id - a.id);
@@ -33,11 +33,11 @@ export function chooseTransaction(board: Board, isSlow = false): TransactionRow 
     outcomeOf(trip) !== 'under way' &&
     trip.cells.every(({ standing }) => ['none', 'committed', 'aborted'].includes(standing)) &&
     hopsOf(trip).every(({ fate }) => fate !== 'on-its-way');
-  const open = isSlow ? trips.findLast((trip) => !isOver(trip)) : undefined;
-  const last = trips.filter(isOver).slice(0, RECENT_COUNT);
-  const booked = last.filter((trip) => outcomeOf(trip) === 'all booked');
-  const typical = 2 * booked.length >= last.length ? booked : last.filter((trip) => !booked.includes(trip));
-  return open ?? typical.at(0) ?? trips.at(-1);
+  const inProgress = isSlowMotion ? trips.findLast((trip) => !isOver(trip)) : undefined;
+  const recent = trips.filter(isOver).slice(0, RECENT_COUNT);
+  const committed = recent.filter((trip) => outcomeOf(trip) === 'all booked');
+  const typical = 2 * committed.length >= recent.length ? committed : recent.filter((trip) => !committed.includes(trip));
+  return inProgress ?? typical.at(0) ?? trips.at(-1);
 }
 
 export const isDecision = ({ says }: Hop): boolean => says === 'commit' || says === 'abort';
@@ -49,20 +49,20 @@ function roundOf({ from, to, says }: Hop, coordinator: string): RoundId {
 }
 
 /** All waiting participants send the same queries, so only those of the first one are shown. */
-function isShown(hop: Hop, coordinator: string, asker: string | undefined): boolean {
+function isShown(hop: Hop, coordinator: string, querier: string | undefined): boolean {
   const { from, to, says, fate } = hop;
-  if (says === 'done') return fate !== 'lost' || asker === undefined;
+  if (says === 'done') return fate !== 'lost' || querier === undefined;
   if (roundOf(hop, coordinator) !== 'ask' || isDecision(hop)) return true;
-  return says === 'ask' || says === 'preCommit' ? from === asker : to === asker;
+  return says === 'ask' || says === 'preCommit' ? from === querier : to === querier;
 }
 
 /** The rounds in chronological order. Within a round, messages are grouped by type and then ordered by column. */
 export function roundsOf({ nodes, hops: all, hasPreCommit }: Board, { id }: TransactionRow): Round[] {
   const columns = nodes.map((node) => node.id);
   const [coordinator = ''] = columns;
-  const own = all.get(id) ?? [];
-  const asker = own.find(({ says }) => says === 'ask')?.from;
-  const shown = own.filter((hop) => isShown(hop, coordinator, asker));
+  const allHops = all.get(id) ?? [];
+  const querier = allHops.find(({ says }) => says === 'ask')?.from;
+  const shown = allHops.filter((hop) => isShown(hop, coordinator, querier));
   const rightmostColumn = ({ from, to }: Hop): number => Math.max(columns.indexOf(from), columns.indexOf(to));
   const rounds = [...new Set(shown.map((hop) => roundOf(hop, coordinator)))].map((round): Round => {
     const hops = shown.filter((hop) => roundOf(hop, coordinator) === round);
@@ -83,13 +83,13 @@ export function terminationOutcomeOf(
   { hops }: Round,
   hasPreCommit: boolean,
 ): { says: string; isSolved: boolean } {
-  const asker = hops.at(0)?.from;
+  const querier = hops.at(0)?.from;
   const decision = hops.find(isDecision);
   if (!decision) {
     const isStuck = !hasPreCommit && hops.some(({ says }) => says === 'unsure');
     return { says: isStuck ? 'Nobody knows, so all must wait' : '', isSolved: false };
   }
-  if (!hasPreCommit || decision.from !== asker)
+  if (!hasPreCommit || decision.from !== querier)
     return { says: `${decision.from} knows the outcome`, isSolved: true };
   const who = decision.says === 'commit' ? 'One' : 'Nobody';
   return { says: `${who} is pre-committed, so ${decision.says} is safe`, isSolved: true };

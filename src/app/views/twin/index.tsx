@@ -7,8 +7,8 @@ import { useLab } from '../../state/run/store';
 import { Empty } from '../frame';
 
 export function View() {
-  const pinned = useLab((state) => state.baseline !== null);
-  if (pinned) return <Canvas side="pinned" caption={<RunCaption side="pinned" />} />;
+  const hasBaseline = useLab((state) => state.baseline !== null);
+  if (hasBaseline) return <Canvas side="pinned" caption={<RunCaption side="pinned" />} />;
   return (
     <Empty label="Side by side">
       <p>Two runs side by side: the same seed and faults, but different settings.</p>

@@ -9,33 +9,33 @@ import { knobDifferences } from '../comparison/knob-differences';
 
 /** Names the run, the settings in which the two runs differ, and the first violated invariant. */
 export function RunCaption({ side }: { side: Side }) {
-  const own = side === 'own';
-  const pinned = useLab((state) => state.baseline !== null);
+  const isCurrentRun = side === 'own';
+  const hasBaseline = useLab((state) => state.baseline !== null);
   const knobs = useLab(
     useShallow((state) =>
-      knobDifferences(state).map(({ title, here, there }) => `${title}: ${own ? here : there}`),
+      knobDifferences(state).map(({ title, here, there }) => `${title}: ${isCurrentRun ? here : there}`),
     ),
   );
-  if (!pinned) return null;
+  if (!hasBaseline) return null;
   return (
     <>
-      <strong>{own ? 'This run' : 'Baseline'}</strong>
+      <strong>{isCurrentRun ? 'This run' : 'Baseline'}</strong>
       <span className={styles.knobs}>
         {knobs.length === 0 ? 'the same settings in both' : knobs.join(' · ')}
       </span>
-      <FirstViolation own={own} />
+      <FirstViolation isCurrentRun={isCurrentRun} />
     </>
   );
 }
 
-function FirstViolation({ own }: { own: boolean }) {
+function FirstViolation({ isCurrentRun }: { isCurrentRun: boolean }) {
   const currentInvariants = useLab((state) => state.invariants);
   const baselineInvariants = usePinnedRun((state) => state.invariants);
-  const titles = useLab((state) => state.opened?.invariants);
-  const violated = (own ? currentInvariants : baselineInvariants).filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  const definitions = useLab((state) => state.opened?.invariants);
+  const violated = (isCurrentRun ? currentInvariants : baselineInvariants).filter(({ brokenAtUs }) => brokenAtUs >= 0);
   const first = violated.toSorted((a, b) => a.brokenAtUs - b.brokenAtUs)[0];
   if (!first) return null;
-  const title = titles?.find(({ id }) => id === first.id)?.title ?? first.id;
+  const title = definitions?.find(({ id }) => id === first.id)?.title ?? first.id;
   return (
     <span className={styles.violation}>
       {title}: violated at {formatSince(first.brokenAtUs)}

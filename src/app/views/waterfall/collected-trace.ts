@@ -8,19 +8,19 @@ const HYSTERESIS = 0.15;
 
 /** The number of the trace whose duration is closest to `us`; null without traces. */
 export function traceNearDuration(
-  heads: readonly TraceHead[],
+  summaries: readonly TraceHead[],
   us: number,
   shown: number | null,
 ): number | null {
   const distance = ({ fromUs, toUs }: TraceHead): number => Math.abs(toUs - fromUs - us);
-  const least = Math.min(...heads.map(distance));
-  const stays = heads.find((head) => head.number === shown && distance(head) <= least + HYSTERESIS * us);
-  return (stays ?? heads.findLast((head) => distance(head) === least))?.number ?? null;
+  const minDistance = Math.min(...summaries.map(distance));
+  const stillClose = summaries.find((summary) => summary.number === shown && distance(summary) <= minDistance + HYSTERESIS * us);
+  return (stillClose ?? summaries.findLast((summary) => distance(summary) === minDistance))?.number ?? null;
 }
 
 /** The number of the newest trace with an error. One that is shown stays while it is listed. */
-export function failedTrace(heads: readonly TraceHead[], shown: number | null): number | null {
-  const failed = heads.filter(({ hasError }) => hasError);
+export function failedTrace(summaries: readonly TraceHead[], shown: number | null): number | null {
+  const failed = summaries.filter(({ hasError }) => hasError);
   return (failed.find(({ number }) => number === shown) ?? failed.at(-1))?.number ?? null;
 }
 
@@ -30,7 +30,7 @@ function outcomeOf({ call, span }: TraceRow): HopEnd {
 }
 
 /** The index of the row to inspect first: where the error began, or else the one with the most self time. */
-export function culpritOf(rows: readonly TraceRow[]): number {
+export function suspectRowIndex(rows: readonly TraceRow[]): number {
   const failed = rows.findLastIndex((row) => outcomeOf(row) !== 'completed');
   const times = rows.map(({ own }) => totalDurationUs(own));
   return failed >= 0 ? failed : times.indexOf(Math.max(...times));
@@ -42,10 +42,10 @@ function hopOf(row: TraceRow, at: number, rows: readonly TraceRow[]): Hop {
   const begunUs = span?.begunUs ?? Infinity;
   const waiting =
     span && begunUs > span.fromUs ? [{ name: 'waiting', fromUs: span.fromUs, toUs: begunUs }] : [];
-  const serving = own.map((part) => ({
+  const serving = own.map((interval) => ({
     name: 'serving',
-    fromUs: Math.max(part.fromUs, begunUs),
-    toUs: part.toUs,
+    fromUs: Math.max(interval.fromUs, begunUs),
+    toUs: interval.toUs,
   }));
   return {
     parent,
@@ -61,8 +61,8 @@ function hopOf(row: TraceRow, at: number, rows: readonly TraceRow[]): Hop {
     endedUs: toUs,
     deadlineUs: 0,
     end: outcomeOf(row),
-    spans: [...waiting, ...serving.filter((part) => part.toUs > part.fromUs)],
-    critical: at === culpritOf(rows) ? own : [],
+    spans: [...waiting, ...serving.filter((interval) => interval.toUs > interval.fromUs)],
+    critical: at === suspectRowIndex(rows) ? own : [],
     message: { link: -1, number: 0 },
   };
 }
@@ -75,14 +75,14 @@ export function journeyOf({ number, rows }: Trace['picture']): Journey {
 
 /** The summary above the chart: the outcome, the service responsible, and any defect of the trace itself. */
 export function describeTrace({ number, rows }: Trace['picture']): string {
-  const [root, culprit] = [rows[0]?.span, rows[culpritOf(rows)]];
-  if (!root || !culprit) return '';
+  const [root, suspect] = [rows[0]?.span, rows[suspectRowIndex(rows)]];
+  if (!root || !suspect) return '';
   const took = formatLatency(root.toUs - root.fromUs);
   const name = `Trace ${number}`;
   const says =
-    outcomeOf(culprit) === 'completed'
-      ? `${name} took ${took}. ${culprit.service} needed the most: ${formatLatency(totalDurationUs(culprit.own))}.`
-      : `${name} ${root.error ? 'failed after' : 'took'} ${took}. The error began at ${culprit.service}.`;
+    outcomeOf(suspect) === 'completed'
+      ? `${name} took ${took}. ${suspect.service} needed the most: ${formatLatency(totalDurationUs(suspect.own))}.`
+      : `${name} ${root.error ? 'failed after' : 'took'} ${took}. The error began at ${suspect.service}.`;
   return [says, ...rows.flatMap(traceDefectsOf).slice(0, 1)].join(' ');
 }
 

@@ -46,7 +46,7 @@ function queuedUs({ critical, spans }: Hop): number {
     (sum, { fromUs, toUs }) =>
       sum +
       waits.reduce(
-        (part, wait) => part + Math.max(0, Math.min(toUs, wait.toUs) - Math.max(fromUs, wait.fromUs)),
+        (overlapUs, wait) => overlapUs + Math.max(0, Math.min(toUs, wait.toUs) - Math.max(fromUs, wait.fromUs)),
         0,
       ),
     0,
@@ -114,12 +114,12 @@ export function attemptLabel({ attempt, call, from, sentUs }: Hop, hops: readonl
 /** The complete description of a call in one sentence, with times since the start of the request. */
 export function describeHop(hop: Hop, { startedUs, hops }: Journey): string {
   const { from, to, sentUs, endedUs, end, spans } = hop;
-  const again = { hedge: ' as a hedge', retry: ' again', '': '' }[attemptLabel(hop, hops)] ?? '';
+  const attemptText = { hedge: ' as a hedge', retry: ' again', '': '' }[attemptLabel(hop, hops)] ?? '';
   const after = endedUs === null ? '' : ` after ${formatLatency(endedUs - sentUs)}`;
   const intervals = spans.map(({ name, fromUs, toUs }) => `${name} ${formatLatency(toUs - fromUs)}`);
   const criticalUs = criticalPathUs(hop);
   return [
-    `${from} calls ${to}${again} at ${formatLatency(sentUs - startedUs)}: ${outcomeLabel(end)}${after}`,
+    `${from} calls ${to}${attemptText} at ${formatLatency(sentUs - startedUs)}: ${outcomeLabel(end)}${after}`,
     ...intervals,
     ...(criticalUs > 0 ? [`the request waited ${formatLatency(criticalUs)} for it`] : []),
   ].join(', ');
@@ -129,12 +129,12 @@ export function describeHop(hop: Hop, { startedUs, hops }: Journey): string {
 const MAX_ROWS = 16;
 
 /**
- * The calls to draw, and how many are `left` out. Root calls have priority, then the critical path, then long calls.
+ * The calls to draw, and how many are `omittedCount` out. Root calls have priority, then the critical path, then long calls.
  */
-export function drawnHops(hops: readonly Hop[], maxRows = MAX_ROWS): { hops: readonly Hop[]; left: number } {
-  if (hops.length <= maxRows) return { hops, left: 0 };
+export function drawnHops(hops: readonly Hop[], maxRows = MAX_ROWS): { hops: readonly Hop[]; omittedCount: number } {
+  if (hops.length <= maxRows) return { hops, omittedCount: 0 };
   const weight = (hop: Hop): number =>
     (hop.depth === 0 ? 1e15 : 0) + 1e6 * criticalPathUs(hop) + ((hop.endedUs ?? Infinity) - hop.sentUs);
-  const kept = new Set([...hops].sort((a, b) => weight(b) - weight(a)).slice(0, maxRows));
-  return { hops: hops.filter((hop) => kept.has(hop)), left: hops.length - maxRows };
+  const drawn = new Set([...hops].sort((a, b) => weight(b) - weight(a)).slice(0, maxRows));
+  return { hops: hops.filter((hop) => drawn.has(hop)), omittedCount: hops.length - maxRows };
 }

@@ -24,7 +24,7 @@ export function CallDetails({
     onPin(journey.request);
     await controller.seek(us);
   };
-  const moments = [
+  const phases = [
     ['Sent', sentUs],
     ['Arrives', arrivedUs],
     ['Response', answeredUs],
@@ -34,7 +34,7 @@ export function CallDetails({
     <div className={styles.details} role="region" aria-label="The chosen call">
       <p>{describeHop(hop, journey)}.</p>
       <div className={styles.actions}>
-        {moments.map(
+        {phases.map(
           ([title, us]) =>
             us !== null && (
               <Button key={title} size="small" onClick={() => void goTo(us)}>

@@ -8,9 +8,9 @@ import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { useViewProviders } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
 import { CallDetails } from './details';
-import { updateHeldJourney, NOTHING_HELD } from './held';
-import { CallList } from './in-words';
-import { WaterfallLegend } from './key';
+import { updateHeldJourney, NOTHING_HELD } from './held-journey';
+import { CallList } from './call-list';
+import { WaterfallLegend } from './legend';
 import { RecentRequests } from './recent';
 import { WaterfallChart } from './rows';
 import { Traces } from './traces';
@@ -25,23 +25,23 @@ export function View() {
 
 /** The waterfall from the simulator's own trace. A *journey* is one request with all calls (*hops*) made for it. */
 function Journeys() {
-  const [of, setQuery] = useState<JourneyQuery>({ which: 'slowest' });
-  const [inWords, setInWords] = useState(false);
-  const response = useWorkerQuery('journeys', { of });
-  const journey = useHeldJourney(response, of);
+  const [query, setQuery] = useState<JourneyQuery>({ which: 'slowest' });
+  const [showsText, setShowsText] = useState(false);
+  const response = useWorkerQuery('journeys', { of: query });
+  const journey = useHeldJourney(response, query);
   if (!response) return <Loading />;
-  if (response.recent.length === 0 && journey === null && of.client === undefined) return <NoRequests />;
+  if (response.recent.length === 0 && journey === null && query.client === undefined) return <NoRequests />;
   const pin = (request: number): void => {
-    setQuery({ which: 'request', request, client: of.client });
+    setQuery({ which: 'request', request, client: query.client });
   };
   return (
     <section className={styles.view} aria-label="Waterfall">
-      <Tools of={of} onChoose={setQuery} inWords={inWords} onWords={setInWords} />
+      <Tools of={query} onChoose={setQuery} showsText={showsText} onShowsText={setShowsText} />
       <RecentRequests requests={response.recent} shown={journey?.request ?? 0} onChoose={pin} />
       {journey === null ? (
         <p className={styles.summary}>The trace no longer contains this request.</p>
       ) : (
-        <JourneyPanel key={journey.request} journey={journey} inWords={inWords} onPin={pin} />
+        <JourneyPanel key={journey.request} journey={journey} showsText={showsText} onPin={pin} />
       )}
     </section>
   );
@@ -59,12 +59,12 @@ function NoRequests() {
  * The journey to show. It changes slowly enough to be read, and stays complete when the user goes back to an earlier
  * time.
  */
-function useHeldJourney(response: JourneysView | null, of: JourneyQuery): Journey | null {
+function useHeldJourney(response: JourneysView | null, query: JourneyQuery): Journey | null {
   const log = useLab((state) => state.log);
   const isPlaying = useLab((state) => state.life === 'running');
   const [held, setHeld] = useState(NOTHING_HELD);
   if (response === null || held.response === response) return held.journey;
-  const next = updateHeldJourney(held, response, JSON.stringify(of), log, isPlaying);
+  const next = updateHeldJourney(held, response, JSON.stringify(query), log, isPlaying);
   setHeld(next);
   return next.journey;
 }
@@ -75,15 +75,15 @@ const QUERY_BUTTONS = [
 ] as const;
 
 function Tools({
-  of,
+  of: query,
   onChoose,
-  inWords,
-  onWords,
+  showsText,
+  onShowsText,
 }: {
   of: JourneyQuery;
-  onChoose: (of: JourneyQuery) => void;
-  inWords: boolean;
-  onWords: (inWords: boolean) => void;
+  onChoose: (query: JourneyQuery) => void;
+  showsText: boolean;
+  onShowsText: (showsText: boolean) => void;
 }) {
   const selection = useLab((state) => state.selection);
   const clients = useLab((state) => state.opened?.nodes ?? NONE).filter(({ isSource }) => isSource);
@@ -94,10 +94,10 @@ function Tools({
         <Button
           key={which}
           size="small"
-          aria-pressed={of.which === which}
-          look={of.which === which ? 'chosen' : 'plain'}
+          aria-pressed={query.which === which}
+          look={query.which === which ? 'chosen' : 'plain'}
           onClick={() => {
-            onChoose({ which, client: of.client });
+            onChoose({ which, client: query.client });
           }}
         >
           {title}
@@ -105,8 +105,8 @@ function Tools({
       ))}
       <Button
         size="small"
-        aria-pressed={of.which === 'message'}
-        look={of.which === 'message' ? 'chosen' : 'plain'}
+        aria-pressed={query.which === 'message'}
+        look={query.which === 'message' ? 'chosen' : 'plain'}
         refusal={message === null ? 'Select a message on the canvas first.' : null}
         onClick={() => {
           if (message) onChoose({ which: 'message', link: message.link, number: message.number });
@@ -119,10 +119,10 @@ function Tools({
           <Button
             key={id}
             size="small"
-            aria-pressed={of.client === id}
-            look={of.client === id ? 'chosen' : 'plain'}
+            aria-pressed={query.client === id}
+            look={query.client === id ? 'chosen' : 'plain'}
             onClick={() => {
-              onChoose({ which: 'slowest', client: of.client === id ? undefined : id });
+              onChoose({ which: 'slowest', client: query.client === id ? undefined : id });
             }}
           >
             From {id}
@@ -131,10 +131,10 @@ function Tools({
       <Button
         size="small"
         className={styles.textToggle}
-        aria-pressed={inWords}
-        look={inWords ? 'chosen' : 'plain'}
+        aria-pressed={showsText}
+        look={showsText ? 'chosen' : 'plain'}
         onClick={() => {
-          onWords(!inWords);
+          onShowsText(!showsText);
         }}
       >
         In words
@@ -145,11 +145,11 @@ function Tools({
 
 function JourneyPanel({
   journey,
-  inWords,
+  showsText,
   onPin,
 }: {
   journey: Journey;
-  inWords: boolean;
+  showsText: boolean;
   onPin: (request: number) => void;
 }) {
   const [selectedKey, setSelectedKey] = useState<string | null>(null);
@@ -157,7 +157,7 @@ function JourneyPanel({
   return (
     <div className={styles.body} role="region" tabIndex={0} aria-label="The trace of a request">
       <p className={styles.summary}>{describeJourney(journey)}</p>
-      {inWords ? (
+      {showsText ? (
         <CallList journey={journey} onPin={onPin} />
       ) : (
         <>

@@ -24,9 +24,9 @@ interface TimeRange {
 }
 
 /** The position of a time range within the whole journey, as a CSS style. */
-function barStyleOf({ fromUs, toUs }: TimeRange, whole: TimeRange): CSSProperties {
-  const length = whole.toUs - whole.fromUs;
-  const left = (100 * (fromUs - whole.fromUs)) / length;
+function barStyleOf({ fromUs, toUs }: TimeRange, timeRange: TimeRange): CSSProperties {
+  const length = timeRange.toUs - timeRange.fromUs;
+  const left = (100 * (fromUs - timeRange.fromUs)) / length;
   return { left: `${left.toFixed(3)}%`, width: `${((100 * (toUs - fromUs)) / length).toFixed(3)}%` };
 }
 
@@ -58,9 +58,9 @@ export function WaterfallChart({
   /** Keeps this request in the view, so that seeking does not replace it. */
   onPin: (request: number) => void;
 }) {
-  const whole = timeRangeOf(journey);
-  const { hops, left } = drawnHops(journey.hops);
-  const reached = chosen ?? slowest ?? hops[0];
+  const timeRange = timeRangeOf(journey);
+  const { hops, omittedCount } = drawnHops(journey.hops);
+  const tabStop = chosen ?? slowest ?? hops[0];
   const onKey = (event: KeyboardEvent<HTMLElement>): void => {
     const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
     if (step === undefined || !(event.target instanceof HTMLElement)) return;
@@ -71,23 +71,23 @@ export function WaterfallChart({
   };
   return (
     <div className={styles.chart}>
-      <Ruler whole={whole} request={journey.request} onPin={onPin} />
+      <Ruler timeRange={timeRange} request={journey.request} onPin={onPin} />
       <div className={styles.rows} role="group" aria-label="Calls made for the request" onKeyDown={onKey}>
         {hops.map((hop) => (
           <Row
             key={`${hop.from} ${hop.call} ${hop.attempt}`}
             hop={hop}
             journey={journey}
-            whole={whole}
+            timeRange={timeRange}
             slowest={hop === slowest}
             chosen={hop === chosen}
-            reached={hop === reached}
+            isTabStop={hop === tabStop}
             onChoose={onChoose}
           />
         ))}
-        <Playhead whole={whole} />
+        <Playhead timeRange={timeRange} />
       </div>
-      {left > 0 && <p className={styles.omittedNote}>{left} more calls were faster.</p>}
+      {omittedCount > 0 && <p className={styles.omittedNote}>{omittedCount} more calls were faster.</p>}
     </div>
   );
 }
@@ -95,26 +95,26 @@ export function WaterfallChart({
 function Row({
   hop,
   journey,
-  whole,
+  timeRange,
   slowest,
   chosen,
-  reached,
+  isTabStop,
   onChoose,
 }: {
   hop: Hop;
   journey: Journey;
-  whole: TimeRange;
+  timeRange: TimeRange;
   slowest: boolean;
   chosen: boolean;
   /** The Tab key moves the focus to this row. */
-  reached: boolean;
+  isTabStop: boolean;
   onChoose: (hop: Hop) => void;
 }) {
   const { to, depth, sentUs, arrivedUs, answeredUs, endedUs, end, spans, critical } = hop;
   const selected = useLab((state) => state.selection?.kind === 'node' && state.selection.id === to);
   const attempt = attemptLabel(hop, journey.hops);
   const says = describeHop(hop, journey);
-  const until = endedUs ?? whole.toUs;
+  const until = endedUs ?? timeRange.toUs;
   // The duration of a span excludes the network time to its service and back.
   const tookUs = hop.type === SPAN_HOP_TYPE ? (answeredUs ?? until) - (arrivedUs ?? sentUs) : until - sentUs;
   return (
@@ -124,7 +124,7 @@ function Row({
       aria-pressed={chosen}
       aria-label={says}
       title={says}
-      tabIndex={reached ? 0 : -1}
+      tabIndex={isTabStop ? 0 : -1}
       data-end={end}
       data-slowest={slowest || undefined}
       data-selected={selected || undefined}
@@ -137,11 +137,11 @@ function Row({
         {attempt !== '' && <small>{attempt}</small>}
       </span>
       <span className={styles.track}>
-        <i className={styles.inFlight} style={barStyleOf({ fromUs: sentUs, toUs: until }, whole)} />
+        <i className={styles.inFlight} style={barStyleOf({ fromUs: sentUs, toUs: until }, timeRange)} />
         {arrivedUs !== null && (
           <i
             className={styles.atCallee}
-            style={barStyleOf({ fromUs: arrivedUs, toUs: answeredUs ?? until }, whole)}
+            style={barStyleOf({ fromUs: arrivedUs, toUs: answeredUs ?? until }, timeRange)}
           />
         )}
         {spans.map((span) => (
@@ -150,11 +150,11 @@ function Row({
             className={styles.span}
             data-name={span.name}
             title={`${span.name} ${formatLatency(span.toUs - span.fromUs)}`}
-            style={barStyleOf(span, whole)}
+            style={barStyleOf(span, timeRange)}
           />
         ))}
         {critical.map((interval) => (
-          <i key={interval.fromUs} className={styles.critical} style={barStyleOf(interval, whole)} />
+          <i key={interval.fromUs} className={styles.critical} style={barStyleOf(interval, timeRange)} />
         ))}
       </span>
       <span className={styles.duration}>{formatLatency(tookUs)}</span>
@@ -163,17 +163,17 @@ function Row({
 }
 
 function Ruler({
-  whole,
+  timeRange,
   request,
   onPin,
 }: {
-  whole: TimeRange;
+  timeRange: TimeRange;
   request: number;
   onPin: (request: number) => void;
 }) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 400;
-  const length = whole.toUs - whole.fromUs;
+  const length = timeRange.toUs - timeRange.fromUs;
   return (
     <div
       ref={box}
@@ -182,7 +182,7 @@ function Ruler({
       onClick={({ clientX, currentTarget }) => {
         const { left } = currentTarget.getBoundingClientRect();
         onPin(request);
-        void controller.seek(whole.fromUs + Math.max(0, ((clientX - left) * length) / width));
+        void controller.seek(timeRange.fromUs + Math.max(0, ((clientX - left) * length) / width));
       }}
     >
       {ticksIn({ fromUs: 0, toUs: length }, width / TICK_EVERY_PX).map((us) => (
@@ -195,7 +195,7 @@ function Ruler({
 }
 
 /** The playhead, while it is within the journey. It is updated with every frame without a React render. */
-function Playhead({ whole: { fromUs, toUs } }: { whole: TimeRange }) {
+function Playhead({ timeRange: { fromUs, toUs } }: { timeRange: TimeRange }) {
   const line = useRef<HTMLDivElement>(null);
   useEffect(
     () =>

@@ -4,14 +4,14 @@ import type { Monitoring, Trace, TraceHead, TraceRow, Traces as Heads } from '..
 import type { NodeSnapshot } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { useLessonStepNodes } from '../../state/lesson/about';
+import { useLessonStepNodes } from '../../state/lesson/step-nodes';
 import { useViewData } from '../cluster/use-view-data';
 import { Loading } from '../frame';
-import { WaterfallLegend } from './key';
+import { WaterfallLegend } from './legend';
 import { RecentRequests } from './recent';
 import { WaterfallChart } from './rows';
 import {
-  culpritOf,
+  suspectRowIndex,
   failedTrace,
   journeyOf,
   describeSpanRow,
@@ -31,36 +31,36 @@ export function Traces({ collector }: { collector: string }) {
   const [userChoice, setChoice] = useState<TraceChoice | null>(null);
   // While a lesson step is about the collector, default to a trace with an error.
   const isLessonSubject = useLessonStepNodes().includes(collector);
-  const wish = userChoice ?? (isLessonSubject ? FAILED : 'p99');
-  const [number, setNumber] = useState<number | null>(null);
-  const store = useViewData<Monitoring>('monitoring', null)?.[0];
-  const listed = useViewData<Heads>('traces', null, [collector])?.[0];
-  const trace = useViewData<Trace>('trace', number ?? 0, [collector])?.[0]?.picture;
-  const heads = listed?.picture ?? [];
-  const next = resolveTraceChoice(wish, heads, store?.picture, number);
-  if (next !== number) setNumber(next);
-  if (!listed) return <Loading />;
+  const choice = userChoice ?? (isLessonSubject ? FAILED : 'p99');
+  const [traceNumber, setTraceNumber] = useState<number | null>(null);
+  const metricsStore = useViewData<Monitoring>('monitoring', null)?.[0];
+  const collectorSnapshot = useViewData<Heads>('traces', null, [collector])?.[0];
+  const trace = useViewData<Trace>('trace', traceNumber ?? 0, [collector])?.[0]?.picture;
+  const summaries = collectorSnapshot?.picture ?? [];
+  const next = resolveTraceChoice(choice, summaries, metricsStore?.picture, traceNumber);
+  if (next !== traceNumber) setTraceNumber(next);
+  if (!collectorSnapshot) return <Loading />;
   return (
     <section className={classes(styles.view, styles.traces)} aria-label="Waterfall">
-      <Percentiles store={store} wish={wish} onChoose={setChoice} />
-      <Alert store={store} />
+      <Percentiles metricsStore={metricsStore} choice={choice} onChoose={setChoice} />
+      <Alert metricsStore={metricsStore} />
       <RecentRequests
         noun="Trace"
-        requests={heads.map((head) => ({
+        requests={summaries.map((head) => ({
           request: head.number,
           startedUs: head.fromUs,
           endedUs: head.toUs,
           good: !head.hasError,
         }))}
-        shown={number ?? 0}
+        shown={traceNumber ?? 0}
         onChoose={setChoice}
       />
       {trace ? (
         <TracePanel key={trace.id} trace={trace} onPin={setChoice} />
       ) : (
         <p className={styles.summary}>
-          {listed.up
-            ? `${collector} has no ${wish === FAILED ? 'recent trace with an error' : 'such trace'}.`
+          {collectorSnapshot.up
+            ? `${collector} has no ${choice === FAILED ? 'recent trace with an error' : 'such trace'}.`
             : `${collector} is down, so there are no traces.`}
         </p>
       )}
@@ -69,29 +69,29 @@ export function Traces({ collector }: { collector: string }) {
 }
 
 function resolveTraceChoice(
-  wish: TraceChoice,
-  heads: readonly TraceHead[],
+  choice: TraceChoice,
+  summaries: readonly TraceHead[],
   metrics: Monitoring['picture'] | null | undefined,
   shown: number | null,
 ): number | null {
-  if (typeof wish === 'number') return wish;
-  if (wish === FAILED) return failedTrace(heads, shown);
-  const ms = metrics?.percentiles.find(({ name }) => name === wish)?.ms ?? null;
+  if (typeof choice === 'number') return choice;
+  if (choice === FAILED) return failedTrace(summaries, shown);
+  const ms = metrics?.percentiles.find(({ name }) => name === choice)?.ms ?? null;
   // Without metrics, the slowest trace is the most informative.
-  const us = ms === null ? Math.max(0, ...heads.map(({ fromUs, toUs }) => toUs - fromUs)) : ms * 1000;
-  return traceNearDuration(heads, us, shown);
+  const us = ms === null ? Math.max(0, ...summaries.map(({ fromUs, toUs }) => toUs - fromUs)) : ms * 1000;
+  return traceNearDuration(summaries, us, shown);
 }
 
 function Percentiles({
-  store,
-  wish,
+  metricsStore,
+  choice,
   onChoose,
 }: {
-  store: NodeSnapshot<Monitoring> | undefined;
-  wish: TraceChoice;
-  onChoose: (wish: TraceChoice) => void;
+  metricsStore: NodeSnapshot<Monitoring> | undefined;
+  choice: TraceChoice;
+  onChoose: (choice: TraceChoice) => void;
 }) {
-  const metrics = store?.picture;
+  const metrics = metricsStore?.picture;
   const choices = [
     ...(metrics?.percentiles ?? []).map(({ name, ms }) => ({
       name,
@@ -109,8 +109,8 @@ function Percentiles({
         <Button
           key={name}
           size="small"
-          aria-pressed={wish === name}
-          look={wish === name ? 'chosen' : 'plain'}
+          aria-pressed={choice === name}
+          look={choice === name ? 'chosen' : 'plain'}
           refusal={refusal}
           onClick={() => {
             onChoose(name);
@@ -123,12 +123,12 @@ function Percentiles({
   );
 }
 
-function Alert({ store }: { store: NodeSnapshot<Monitoring> | undefined }) {
-  const down = store && {
-    says: `${store.id} is down: there are no percentiles and no alerts.`,
+function Alert({ metricsStore }: { metricsStore: NodeSnapshot<Monitoring> | undefined }) {
+  const downAlert = metricsStore && {
+    says: `${metricsStore.id} is down: there are no percentiles and no alerts.`,
     tone: 'warn',
   };
-  const { says, tone } = store?.picture ?? down ?? {};
+  const { says, tone } = metricsStore?.picture ?? downAlert ?? {};
   return (
     <p className={styles.alert} data-tone={tone}>
       {says}
@@ -145,7 +145,7 @@ function TracePanel({ trace, onPin }: { trace: Trace['picture']; onPin: (number:
       <p className={styles.summary}>{describeTrace(trace)}</p>
       <WaterfallChart
         journey={journey}
-        slowest={journey.hops[culpritOf(trace.rows)] ?? null}
+        slowest={journey.hops[suspectRowIndex(trace.rows)] ?? null}
         chosen={journey.hops[selectedIndex] ?? null}
         onChoose={({ call }) => {
           onPin(trace.number);

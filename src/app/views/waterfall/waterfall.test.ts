@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Hop, Journey, JourneysView } from '../../../protocol/messages';
-import { updateHeldJourney, NOTHING_HELD } from './held';
+import { updateHeldJourney, NOTHING_HELD } from './held-journey';
 import { drawnHops, attemptLabel, describeHop, describeJourney, slowestOf } from './describe';
 
 const MS = 1_000;
@@ -81,7 +81,7 @@ describe('a journey in words', () => {
   it('of many calls draws those that decided', () => {
     const many = Array.from({ length: 100 }, (_, i) => hop({ call: i + 2, endedUs: i * MS }));
     const drawn = drawnHops([whole, ...many.slice(0, 50), copy, ...many.slice(50)], 10);
-    expect(drawn.left).toBe(92);
+    expect(drawn.omittedCount).toBe(92);
     expect(drawn.hops.slice(0, 2)).toEqual([whole, copy]);
     expect(drawn.hops.slice(2)).toEqual(many.slice(92));
   });

@@ -35,7 +35,7 @@ function checks(seen: Names): Lanes {
     const signs = [...rounds].map(([atUs, hasFailed]) => ({ atUs, hasFailed }));
     return { name, signs, note: healthOf(seen, name) };
   });
-  return { is: 'attempts', form: 'lanes', word: 'check', spanUs, rows };
+  return { is: 'attempts', form: 'lanes', word: 'probe', spanUs, rows };
 }
 
 export const detail = defineDetail<NameServiceState, Names['params']>({

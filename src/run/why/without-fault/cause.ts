@@ -7,7 +7,7 @@ import type { ScannedRequest } from '../scan';
 import { arrivalOf, belongsToHop, diagnose, hopSucceeded } from '../diagnosis';
 import type { Hop } from '../../trace/hop';
 import type { Evidence } from './evidence';
-import { findMisconfiguration, findRejectionReason } from './refusal';
+import { findMisconfiguration, findRejectionReason } from './rejection';
 
 /** Whether the caller itself stopped waiting. The status is not enough: a response can relay another's timeout. */
 function callerGaveUp({ end, deadlineUs, endedUs, answeredUs }: Hop): boolean {
@@ -38,19 +38,19 @@ export function findFailureCause(evidence: Evidence, request: ScannedRequest): F
   const hasCalled = hops.some(({ parent }) => hops[parent] === hop);
   const misconfiguration = hasCalled && hop ? null : findMisconfiguration(evidence, node, hop);
   if (misconfiguration) return misconfiguration;
-  const abandoned = path.find(callerGaveUp);
-  if (!hop || !abandoned) return { part, ...findRejectionReason(evidence, node, request, hop) };
-  const limitUs = (abandoned.deadlineUs || (abandoned.endedUs ?? request.end?.atUs ?? 0)) - abandoned.sentUs;
+  const timedOutHop = path.find(callerGaveUp);
+  if (!hop || !timedOutHop) return { part, ...findRejectionReason(evidence, node, request, hop) };
+  const limitUs = (timedOutHop.deadlineUs || (timedOutHop.endedUs ?? request.end?.atUs ?? 0)) - timedOutHop.sentUs;
   const timeout = {
     part,
-    others: [evidence.node(abandoned.from).group],
+    others: [evidence.node(timedOutHop.from).group],
     limit: formatMs(limitUs / US_PER_MS),
   };
   const workMs = serviceTimeMs(node, hop);
   if (workMs * US_PER_MS >= limitUs) return { reason: 'longWork', ...timeout, what: formatMs(workMs) };
   const arrival = arrivalOf(request, hop);
-  const waited = hop.spans.find(({ name }) => name === 'waiting');
-  if (arrival?.isQueued && (!waited || waited.toUs - waited.fromUs > limitUs / 2))
+  const queueSpan = hop.spans.find(({ name }) => name === 'waiting');
+  if (arrival?.isQueued && (!queueSpan || queueSpan.toUs - queueSpan.fromUs > limitUs / 2))
     return { reason: 'longQueue', ...timeout, crowded: arrival };
   if ((hop.arrivedUs ?? Infinity) - hop.sentUs > limitUs / 4) return { reason: 'slowLink', ...timeout };
   if (Number(node.params.hangRatio) > 0) return { reason: 'hangs', part };
@@ -95,13 +95,13 @@ function findCallCycle(evidence: Evidence, hops: readonly Hop[], node: ModelNode
     if (hop.type === deepest?.type) callees.push(hop.to);
   // Services may call each other back once, with different operations.
   const repeated = callees.find((id) => callees.filter((other) => other === id).length > 2);
-  const stuck =
+  const wiringCycle =
     evidence.hasCounted(node, 'requests.completed') && new Set(callees).size === callees.length
       ? null
       : evidence.cycleThrough(node);
   const ids =
     repeated === undefined
-      ? stuck?.map(({ id }) => id)
+      ? wiringCycle?.map(({ id }) => id)
       : callees.slice(callees.indexOf(repeated), callees.lastIndexOf(repeated));
   if (!ids) return null;
   const others = [...new Set(ids.map((id) => evidence.node(id).group))].sort();

@@ -50,11 +50,11 @@ export function whyFailing(traced: TraceSource, nowUs: number, drawing?: Scenari
     if (failed.length === 0) continue;
     const sentence = `${describeFailing(scan, failed)}: ${mostCommonCause(scan, failed)}.`;
     // Only a node can be a link, so other names lose their braces.
-    const plain = (drawing ? withCardNames(drawing, sentence) : sentence).replace(
+    const linkedSentence = (drawing ? withCardNames(drawing, sentence) : sentence).replace(
       /\{(.*?)\}/g,
       (all, name: string) => (traced.model.nodeIndex.has(name) ? all : name),
     );
-    return capitalizeSentence(withLinks(plain));
+    return capitalizeSentence(withLinks(linkedSentence));
   }
   return null;
 }
@@ -81,9 +81,9 @@ function mostCommonCause(scan: Scan, failed: readonly ScannedRequest[]): string 
   const frequency = ({ says }: { says: string }): number =>
     causes.filter((other) => other.says === says).length;
   const commonest = causes.reduce((best, one) => (frequency(one) >= frequency(best) ? one : best));
-  const held = commonest.crowded && contentionAt(scan.traced, commonest.crowded)?.heldBy;
-  const says = held
-    ? `${commonest.says}. Its workers wait for {${evidence.node(held.node).group}}`
+  const blockedBy = commonest.crowded && contentionAt(scan.traced, commonest.crowded)?.heldBy;
+  const says = blockedBy
+    ? `${commonest.says}. Its workers wait for {${evidence.node(blockedBy.node).group}}`
     : commonest.says;
   const others = causes.filter((one) => one.part !== commonest.part && one.says !== commonest.says);
   const second = others.find((one) => frequency(one) >= causes.length / 5);
@@ -107,9 +107,9 @@ function describeFailing({ requests, untilUs }: Scan, failed: readonly ScannedRe
   /** Narrows `all` to an attribute that the failed requests share, unless they could share it by coincidence. */
   const narrowBy = (by: (one: ScannedRequest) => string | undefined): string | undefined => {
     const value = soleValue(failed.map(by));
-    const alike = all.filter((one) => by(one) === value);
-    if (value === undefined || (failed.length / alike.length) * (all.length - alike.length) < 5) return;
-    all = alike;
+    const matching = all.filter((one) => by(one) === value);
+    if (value === undefined || (failed.length / matching.length) * (all.length - matching.length) < 5) return;
+    all = matching;
     return value;
   };
   const source = narrowBy(({ start }) => start.node);

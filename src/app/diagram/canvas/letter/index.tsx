@@ -4,7 +4,7 @@
  */
 import { useLab } from '../../../state/run/store';
 import { ReplayOnDiagram } from '../../replay/index';
-import { useChosenMessage } from './choose';
+import { useSelectedMessage } from './select-message';
 import { MessageBar, OnWire } from './parts';
 import type { DiagramOverlayProps } from './props';
 
@@ -13,13 +13,13 @@ import type { DiagramOverlayProps } from './props';
  * their positioned parent.
  */
 export function NextMessage(props: DiagramOverlayProps) {
-  const letter = useLab(({ step }) => step?.next?.letter);
-  return letter ? <OnWire letter={letter} {...props} /> : <ReplayOnDiagram {...props} />;
+  const message = useLab(({ step }) => step?.next?.letter);
+  return message ? <OnWire letter={message} {...props} /> : <ReplayOnDiagram {...props} />;
 }
 
 /** The bar of the message that was clicked, while it is selected. */
 export function ChosenMessage() {
-  const { message, at } = useChosenMessage();
+  const { message, at } = useSelectedMessage();
   const isSelected = useLab(({ selection }) => selection === message);
   return message && isSelected ? (
     <MessageBar key={JSON.stringify(message)} message={message} at={at} />

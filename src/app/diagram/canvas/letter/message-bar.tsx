@@ -12,23 +12,23 @@ import { TOUCH_SCREEN } from '../../../state/sheet';
 import { useMedia } from '../../../../ui/use-media';
 import { ButtonBar } from '../action-buttons';
 import type { Point } from '../geometry';
-import { isSameMessage, useChosenMessage, type MessageRef } from './choose';
+import { isSameMessage, useSelectedMessage, type MessageRef } from './select-message';
 import styles from './letter.module.css';
 import { centreOf } from '../place-card';
-import { MessageFields } from './sheet';
+import { MessageFields } from './message-fields';
 import { boxOf, useFloating } from '../use-floating';
 import { useMessage } from './use-message';
 
 const ICONS = [MailX, Hourglass, Copy, MailCheck];
-const LETTER = '[data-letter]';
+const NEXT_MESSAGE_CARD = '[data-letter]';
 
 /** Closes when the message has been delivered, or when playback resumes. */
 export function MessageBar({ message, at }: { message: MessageRef; at: Point | null }) {
   const details = useMessage(message);
-  const isOver = useLab(({ life }) => life === 'running' || (life === 'paused' && details === null));
+  const shouldClose = useLab(({ life }) => life === 'running' || (life === 'paused' && details === null));
   useEffect(() => {
-    if (isOver) useChosenMessage.setState({ message: null });
-  }, [isOver]);
+    if (shouldClose) useSelectedMessage.setState({ message: null });
+  }, [shouldClose]);
   return details ? createPortal(<MessagePopover {...{ message, details, at }} />, document.body) : null;
 }
 
@@ -48,17 +48,17 @@ function MessagePopover({
   const isNextMessage = useLab(({ step }) => isSameMessage(message, step?.next?.letter));
   const waitUs = useLab(({ position }) => details.arrivesAtUs - position.us);
   const getAnchor = useCallback(() => {
-    const own = isNextMessage && !at ? document.querySelector(LETTER) : null;
-    const keeps = `[aria-label="What happens"]${isNextMessage ? '' : `, ${LETTER}`}`;
-    return { nodes: [from, to], at: own ? centreOf(boxOf(own)) : at, keeps, liesOn: own !== null };
+    const element = isNextMessage && !at ? document.querySelector(NEXT_MESSAGE_CARD) : null;
+    const keepVisible = `[aria-label="What happens"]${isNextMessage ? '' : `, ${NEXT_MESSAGE_CARD}`}`;
+    return { nodes: [from, to], at: element ? centreOf(boxOf(element)) : at, keeps: keepVisible, liesOn: element !== null };
   }, [from, to, at, isNextMessage]);
   const placed = useFloating(card, getAnchor);
   useEffect(() => {
-    const [before, own] = [document.activeElement, card.current];
-    own?.focus({ preventScroll: true });
+    const [lastFocused, element] = [document.activeElement, card.current];
+    element?.focus({ preventScroll: true });
     return () => {
-      if (before instanceof HTMLElement && document.activeElement === document.body)
-        before.focus({ preventScroll: true });
+      if (lastFocused instanceof HTMLElement && document.activeElement === document.body)
+        lastFocused.focus({ preventScroll: true });
     };
   }, []);
   useEffect(() => {
@@ -70,12 +70,12 @@ function MessagePopover({
   const choices = messageActions(from, to, message.number)
     .flatMap(({ actions }) => actions)
     .map(({ title, help, run }, i) => ({ title, help, run, Icon: ICONS[i] ?? MailX }));
-  const tie = !isTouch && at && placed?.tie;
+  const leaderLine = !isTouch && at && placed?.tie;
   return (
     <>
-      {tie && (
+      {leaderLine && (
         <svg className={styles.popoverLeader} aria-hidden="true">
-          <line x1={tie[0].x} y1={tie[0].y} x2={tie[1].x} y2={tie[1].y} />
+          <line x1={leaderLine[0].x} y1={leaderLine[0].y} x2={leaderLine[1].x} y2={leaderLine[1].y} />
         </svg>
       )}
       <div

@@ -3,36 +3,36 @@ import { useMemo, useRef } from 'react';
 import type { MessageLabel } from '../../../../protocol/messages';
 import { useSize } from '../../../../ui/use-size';
 import { pointOnTrack, type Box, type Point } from '../geometry';
-import { chooseMessage } from './choose';
+import { selectMessage } from './select-message';
 import styles from './letter.module.css';
 import { centreOf, placeCard } from '../place-card';
 import type { DiagramOverlayProps } from './props';
-import { MessageFields } from './sheet';
+import { MessageFields } from './message-fields';
 
-const SHARES = Array.from({ length: 41 }, (_, i) => i / 40);
+const SAMPLE_FRACTIONS = Array.from({ length: 41 }, (_, i) => i / 40);
 const IDENTITY_TRANSFORM = [0, 0, 1] as const;
 const NO_BOXES: readonly Box[] = [];
 
 /** The card and its highlighted link. Pan and zoom move the card but do not scale it. */
-export function OnWire({ letter, ...picture }: DiagramOverlayProps & { letter: MessageLabel }) {
-  const { scene, boxes, avoid = NO_BOXES, transform = IDENTITY_TRANSFORM } = picture;
+export function OnWire({ letter: message, ...overlay }: DiagramOverlayProps & { letter: MessageLabel }) {
+  const { scene, boxes, avoid = NO_BOXES, transform = IDENTITY_TRANSFORM } = overlay;
   const layer = useRef<HTMLDivElement>(null);
   const card = useRef<HTMLDivElement>(null);
-  const [room, size] = [useSize(layer), useSize(card)];
-  const { from, to, link } = letter;
+  const [layerSize, size] = [useSize(layer), useSize(card)];
+  const { from, to, link } = message;
   const { wire, placed } = useMemo(() => {
     const [dx, dy, zoom] = transform;
-    const point = ({ x, y }: Point): Point => ({ x: dx + x * zoom, y: dy + y * zoom });
-    const box = (one: Box): Box => ({ ...point(one), width: one.width * zoom, height: one.height * zoom });
-    const ends = [to, from].flatMap((id) => boxes.get(id) ?? []).map(box);
+    const toScreen = ({ x, y }: Point): Point => ({ x: dx + x * zoom, y: dy + y * zoom });
+    const boxToScreen = (one: Box): Box => ({ ...toScreen(one), width: one.width * zoom, height: one.height * zoom });
+    const ends = [to, from].flatMap((id) => boxes.get(id) ?? []).map(boxToScreen);
     const track = scene.tracks[link];
-    const points = track ? SHARES.map((share) => point(pointOnTrack(track, share, { x: 0, y: 0 }))) : [];
-    if (!room || !size || ends.length === 0) return { wire: points, placed: null };
-    const others = [...new Set(boxes.values()), ...avoid].map(box);
+    const points = track ? SAMPLE_FRACTIONS.map((share) => toScreen(pointOnTrack(track, share, { x: 0, y: 0 }))) : [];
+    if (!layerSize || !size || ends.length === 0) return { wire: points, placed: null };
+    const others = [...new Set(boxes.values()), ...avoid].map(boxToScreen);
     const at = track ? points : ends.slice(0, 1).map(centreOf);
-    const found = placeCard(size, { room, wire: at, ends, others });
-    return { wire: points, placed: track ? found : { ...found, tie: null } };
-  }, [scene, boxes, avoid, transform, from, to, link, room, size]);
+    const placement = placeCard(size, { room: layerSize, wire: at, ends, others });
+    return { wire: points, placed: track ? placement : { ...placement, tie: null } };
+  }, [scene, boxes, avoid, transform, from, to, link, layerSize, size]);
   return (
     <div ref={layer} className={styles.layer}>
       <svg aria-hidden="true">
@@ -53,11 +53,11 @@ export function OnWire({ letter, ...picture }: DiagramOverlayProps & { letter: M
           data-letter
           onClick={(event) => {
             event.stopPropagation();
-            void chooseMessage(letter);
+            void selectMessage(message);
           }}
         >
           <span className="visually-hidden">Next message: </span>
-          <MessageFields letter={letter} />
+          <MessageFields letter={message} />
         </button>
       </div>
     </div>

@@ -3,21 +3,21 @@ import { useEffect, useState } from 'react';
 import type { MessageDetails } from '../../../../protocol/messages';
 import { controller } from '../../../state/run/controller';
 import { useLab } from '../../../state/run/store';
-import type { MessageRef } from './choose';
+import type { MessageRef } from './select-message';
 
 /** The details of a message; null when it is not in flight, and undefined until that is known. */
 export function useMessage({ link, number }: MessageRef): MessageDetails | null | undefined {
-  const [known, setKnown] = useState<(MessageRef & { details: MessageDetails | null }) | null>(null);
+  const [fetched, setFetched] = useState<(MessageRef & { details: MessageDetails | null }) | null>(null);
   const events = useLab((state) => state.position.events);
   const log = useLab((state) => state.log);
   useEffect(() => {
-    let ended = false;
+    let isCancelled = false;
     void controller.tryRequest('message', { link, number }).then((details) => {
-      if (!ended) setKnown({ link, number, details });
+      if (!isCancelled) setFetched({ link, number, details });
     });
     return () => {
-      ended = true;
+      isCancelled = true;
     };
   }, [link, number, events, log]);
-  return known?.link === link && known.number === number ? known.details : undefined;
+  return fetched?.link === link && fetched.number === number ? fetched.details : undefined;
 }

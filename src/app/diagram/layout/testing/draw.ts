@@ -2,7 +2,7 @@
 import { curvePath } from '../../canvas/geometry';
 import type { Card, Diagram, DiagramNode, LayoutSpace } from '../types';
 
-export interface Drawn {
+export interface SheetEntry {
   title: string;
   nodes: readonly DiagramNode[];
   room: LayoutSpace;
@@ -30,17 +30,17 @@ function drawCard(card: Card, isSource: boolean): string {
         : `${text(right - 20, y + height / 2 + 8, 24, '104', 'end')}${text(right, y + height / 2 + 8, 12, 'ms', 'end')}`;
     return `${box}${text(begin, y + height / 2 + 5, 15, id)}${number}`;
   }
-  const word =
+  const status =
     width >= 176
       ? text(right, y + 26, 12, level === 'team' ? `×${card.nodes.length}` : '51 % busy', 'end')
       : '';
   const size = isSource && height >= 120 ? 36 : 28;
   const number = text(x + 16, y + 44 + size / 2 + 4, size, isSource ? '377   16' : '104');
   const meter = `<rect x="${(right - 106).toFixed(1)}" y="${(y + 58).toFixed(1)}" width="106" height="9" fill="none" stroke="#0b6aa8"/>`;
-  return `${box}${text(x + 36, y + 27, 15, id)}${word}${number}${level === 'full' && !isSource ? meter : ''}`;
+  return `${box}${text(x + 36, y + 27, 15, id)}${status}${number}${level === 'full' && !isSource ? meter : ''}`;
 }
 
-function drawDiagram({ title, nodes, room, picture }: Drawn): string {
+function drawDiagram({ title, nodes, room, picture }: SheetEntry): string {
   const sources = new Set(nodes.filter(({ isSource }) => isSource).map(({ id }) => id));
   const height = Math.max(room.height, picture.height);
   const corner = room.corner ?? { width: 0, height: 0 };
@@ -67,18 +67,18 @@ function drawDiagram({ title, nodes, room, picture }: Drawn): string {
   return `${text(0, -12, 20, says)}${parts.join('')}`;
 }
 
-/** @param across the number of layouts in a row */
-export function drawSheet(drawn: readonly Drawn[], across: number): string {
-  const pitch = Math.max(...drawn.map(({ room }) => room.width)) + 2 * MARGIN;
-  const heightOf = ({ room, picture }: Drawn): number => Math.max(room.height, picture.height);
+/** @param columns the number of layouts in a row */
+export function drawSheet(entries: readonly SheetEntry[], columns: number): string {
+  const pitch = Math.max(...entries.map(({ room }) => room.width)) + 2 * MARGIN;
+  const heightOf = ({ room, picture }: SheetEntry): number => Math.max(room.height, picture.height);
   const groups: string[] = [];
   let y = 0;
-  for (let first = 0; first < drawn.length; first += across) {
-    const row = drawn.slice(first, first + across);
+  for (let first = 0; first < entries.length; first += columns) {
+    const row = entries.slice(first, first + columns);
     for (const [i, one] of row.entries())
       groups.push(`<g transform="translate(${i * pitch + MARGIN},${y + HEADING})">${drawDiagram(one)}</g>`);
     y += Math.max(...row.map(heightOf)) + HEADING + MARGIN;
   }
-  const width = pitch * Math.min(across, drawn.length);
+  const width = pitch * Math.min(columns, entries.length);
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${y.toFixed(0)}" width="${width}" height="${y.toFixed(0)}" font-family="Inter,Arial,sans-serif" font-weight="600" fill="#1b2230"><rect width="100%" height="100%" fill="#fff"/>${groups.join('')}</svg>`;
 }

@@ -50,23 +50,23 @@ export function flawsOf(
   members: ReadonlyMap<string, readonly string[]>,
 ): string[] {
   const { cards, lines, ways, frames } = diagram;
-  const found: string[] = [];
+  const flaws: string[] = [];
   for (const [i, card] of cards.entries()) {
     const { id, bar } = card;
-    for (const other of cards.slice(i + 1)) if (overlap(card, other)) found.push(`${id} covers ${other.id}`);
+    for (const other of cards.slice(i + 1)) if (overlap(card, other)) flaws.push(`${id} covers ${other.id}`);
     const extent = room.isPhone ? { width: room.width, height: diagram.height } : room;
-    if (!diagram.pans && !isWithin(card, extent)) found.push(`${id} stands outside`);
-    if (card.width < MIN_WIDTHS[card.level](nameWidth(id))) found.push(`${id} is too narrow for its words`);
+    if (!diagram.pans && !isWithin(card, extent)) flaws.push(`${id} stands outside`);
+    if (card.width < MIN_WIDTHS[card.level](nameWidth(id))) flaws.push(`${id} is too narrow for its words`);
     if (room.corner) {
       const { width, height } = room.corner;
       if (!diagram.pans && overlap(card, { x: 0, y: room.height - height, width, height }))
-        found.push(`${id} covers the quiet buttons`);
+        flaws.push(`${id} covers the quiet buttons`);
     }
     if (!bar) continue;
-    if (!isWithin(bar, room)) found.push(`the bar of ${id} stands outside`);
-    const free = { x: bar.x, y: bar.y - 5, width: bar.width, height: 46 };
+    if (!isWithin(bar, room)) flaws.push(`the bar of ${id} stands outside`);
+    const paddedBar = { x: bar.x, y: bar.y - 5, width: bar.width, height: 46 };
     for (const other of cards)
-      if (overlap(free, other)) found.push(`the bar of ${id} has no room at ${other.id}`);
+      if (overlap(paddedBar, other)) flaws.push(`the bar of ${id} has no room at ${other.id}`);
   }
   const isEnd = (end: string, card: Card): boolean =>
     end === card.id || (members.get(end)?.includes(card.id) ?? false);
@@ -78,13 +78,13 @@ export function flawsOf(
         ) &&
         runsOver(curves, card)
       )
-        found.push(`${ends.join('–')} runs over ${card.id}`);
+        flaws.push(`${ends.join('–')} runs over ${card.id}`);
   for (const curves of ways) {
     for (const [i, curve] of (curves ?? []).entries()) {
       const before = curves?.[i - 1];
       if (before && Math.hypot(before.to.x - curve.from.x, before.to.y - curve.from.y) > TOLERANCE)
-        found.push(`a way is torn at ${Math.round(curve.from.x)}, ${Math.round(curve.from.y)}`);
+        flaws.push(`a way is torn at ${Math.round(curve.from.x)}, ${Math.round(curve.from.y)}`);
     }
   }
-  return found;
+  return flaws;
 }

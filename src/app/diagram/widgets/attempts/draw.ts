@@ -5,7 +5,7 @@
 import type { Size } from '../../../../ui/use-size';
 import type { WidgetRenderer, WidgetData } from '../renderers';
 import { box, group, line, text, type Mark } from '../marks';
-import { cross, diamond, tick } from '../signs';
+import { cross, diamond, tick } from '../icons';
 import { fitText } from '../text';
 import { formatSpan } from '../../../../ui/format';
 import { drawLanes, describeLanes, type Lanes } from './lanes';
@@ -49,11 +49,11 @@ function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
     const width = Math.max(MIN_BAR_WIDTH, along(bar.untilUs ?? nowUs) - x - 2);
     // An attempt that has only just started does not yet fit left of the present.
     if (x + width > (i > 0 && bar.untilUs === undefined ? along(nowUs) + 4 : room)) break;
-    const wait = [
+    const backoffLine = [
       [end + 3, 0],
       [x - 3, 0],
     ] as const;
-    if (x - end > 10) marks.push(line(wait, { stroke: 'ink3', dash: [2, 4] }));
+    if (x - end > 10) marks.push(line(backoffLine, { stroke: 'ink3', dash: [2, 4] }));
     const textStyle = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
     marks.push(
       box({ x, y: -height / 2, width, height }, 5, { fill: bar.try > 1 ? 'warn' : 'acc' }),
@@ -74,9 +74,9 @@ function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number
   const rowCapacity = Math.max(1, Math.min(10, Math.floor((height - AXIS_HEIGHT) / PITCH.least)));
   const pitch = Math.min(PITCH.most, (height - AXIS_HEIGHT) / rowCapacity);
   // If fewer rows fit, sample the requests by their start time.
-  const every = Math.ceil(10 / rowCapacity);
-  const stepOf = ({ bars }: Row): number => Math.floor((10 * (bars[0]?.fromUs ?? 0)) / spanUs);
-  const shown = rows.filter((row) => stepOf(row) % every === 0).slice(-rowCapacity);
+  const sampleEvery = Math.ceil(10 / rowCapacity);
+  const timeBucketOf = ({ bars }: Row): number => Math.floor((10 * (bars[0]?.fromUs ?? 0)) / spanUs);
+  const shown = rows.filter((row) => timeBucketOf(row) % sampleEvery === 0).slice(-rowCapacity);
   const bottom = height - AXIS_HEIGHT;
   const grid = [0, 1, 2, 3, 4, 5].map((i) => {
     const x = left + ((right - left) * i) / 5;
@@ -92,9 +92,9 @@ function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number
     ...fitText([`${formatSpan(spanUs)} ago`], { x: left, y: height - 8 }, right - left - 24, { size: 12 }),
     text('now', { x: right, y: height - 8 }, { size: 12, align: 'middle' }),
   ];
-  const step = Math.max(pitch, Math.min(PITCH.most, (bottom * every) / 10, bottom / shown.length));
+  const rowPitch = Math.max(pitch, Math.min(PITCH.most, (bottom * sampleEvery) / 10, bottom / shown.length));
   const drawn = shown.flatMap((row, i): Mark[] => {
-    const [x, y] = [xOf(row.bars[0]?.fromUs ?? nowUs), bottom - (shown.length - i - 0.5) * step];
+    const [x, y] = [xOf(row.bars[0]?.fromUs ?? nowUs), bottom - (shown.length - i - 0.5) * rowPitch];
     const scale = {
       along: (us: number) => xOf(us) - x,
       room: width - x,
@@ -114,8 +114,8 @@ function describe({ rows }: Attempts): string[] {
   return [
     'A sample of the last requests, with their attempts.',
     ...rows.map(({ request, bars, end = 'pending', why }) => {
-      const tries = `${bars.length} ${bars.length === 1 ? 'attempt' : 'attempts'}`;
-      return `Request ${request}: ${tries}, ${end === 'answered' ? 'succeeded' : end}${why === undefined ? '' : `, ${why}`}.`;
+      const attemptsText = `${bars.length} ${bars.length === 1 ? 'attempt' : 'attempts'}`;
+      return `Request ${request}: ${attemptsText}, ${end === 'answered' ? 'succeeded' : end}${why === undefined ? '' : `, ${why}`}.`;
     }),
   ];
 }

@@ -16,7 +16,7 @@ type Lane = Row['lanes'][number];
 
 const LANE = { least: 13, good: 18, most: 52 };
 /** The height of the heading above a row's lanes. `GAP` is the space below them. */
-const HEADING = 24;
+const HEADING_HEIGHT = 24;
 const GAP = 12;
 const MAX_ROWS = 3;
 const NAME: TextStyle = { isBold: true, align: 'end' };
@@ -32,11 +32,11 @@ interface Scale {
 }
 
 /** The widths reserved for the sidecar's label left of its calls, and for their count at the right. */
-const HOP = { proxy: 96, said: 84 };
+const SIDECAR_WIDTHS = { proxy: 96, said: 84 };
 
-function inkOf({ end, try: number }: Lane['bars'][number], { isLate }: Lane): Ink {
+function inkOf({ end, try: attempt }: Lane['bars'][number], { isLate }: Lane): Ink {
   if (isLate === true || end === 'timeout') return 'bad';
-  if (number > 1) return 'warn';
+  if (attempt > 1) return 'warn';
   if (end === 'error' || end === 'refused') return 'bad';
   return end === 'cancelled' ? 'link' : 'acc';
 }
@@ -59,22 +59,22 @@ function headingOf({ fromUs, untilUs, hasFailed, notes }: Row, isTimed = true): 
 }
 
 function barsMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale, y: number): Mark[] {
-  const high = lane - Math.max(3, lane / 5);
-  let free = 0;
+  const barHeight = lane - Math.max(3, lane / 5);
+  let nextFreeX = 0;
   return one.bars.flatMap((bar, i, { length }) => {
     // Short bars move to the right, so that each can be counted.
-    const x = Math.min(width - 4, Math.max(free, xOf(bar.fromUs - row.fromUs)));
+    const x = Math.min(width - 4, Math.max(nextFreeX, xOf(bar.fromUs - row.fromUs)));
     const to = Math.max(x + 3, xOf((bar.untilUs ?? row.untilUs ?? nowUs) - row.fromUs) - 1.5);
-    free = to + 2;
+    nextFreeX = to + 2;
     const [ink, isWasted] = [inkOf(bar, one), bar.try > 1 && bar.end === 'cancelled'];
-    const words = high >= 13 && bar.says !== undefined ? bar.says.split('|') : [];
+    const words = barHeight >= 13 && bar.says !== undefined ? bar.says.split('|') : [];
     const textStyle = {
       ink: isWasted ? ink : ink === 'link' ? 'ink' : 'on-acc',
       isBold: true,
       align: 'middle',
     } as const;
-    const within = fitText(words, { x: (x + to) / 2, y }, to - x - 3, textStyle);
-    const [before, behind] = [
+    const labelInside = fitText(words, { x: (x + to) / 2, y }, to - x - 3, textStyle);
+    const [labelBefore, labelAfter] = [
       fitText(words, { x: x - 6, y }, i === 0 && bar.try === 1 ? x - left - 6 : 0, {
         ...BOLD,
         ink,
@@ -85,14 +85,14 @@ function barsMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale
         ink,
       }),
     ];
-    const beside = length > 2 || high < 15 ? [] : behind.length > 0 ? behind : before;
+    const labelOutside = length > 2 || barHeight < 15 ? [] : labelAfter.length > 0 ? labelAfter : labelBefore;
     return [
       box(
-        { x, y: y - high / 2, width: to - x, height: high },
+        { x, y: y - barHeight / 2, width: to - x, height: barHeight },
         4,
         isWasted ? { stroke: ink, dash: [4, 3] } : { fill: ink },
       ),
-      ...(within.length > 0 ? within : beside),
+      ...(labelInside.length > 0 ? labelInside : labelOutside),
     ];
   });
 }
@@ -111,15 +111,15 @@ function laneMarks(one: Lane, row: Row, scale: Scale, y: number): Mark[] {
 
 /** Marks the time at which the first hedged request is sent. */
 function hedgeMarks({ lanes, fromUs }: Row, { xOf, left, lane }: Scale, bottom: number): Mark[] {
-  const at = lanes.findIndex(({ bars }) => (bars.at(0)?.try ?? 1) > 1);
-  if (at < 0) return [];
-  const x = xOf((lanes[at]?.bars[0]?.fromUs ?? fromUs) - fromUs);
+  const hedgeIndex = lanes.findIndex(({ bars }) => (bars.at(0)?.try ?? 1) > 1);
+  if (hedgeIndex < 0) return [];
+  const x = xOf((lanes[hedgeIndex]?.bars[0]?.fromUs ?? fromUs) - fromUs);
   const words = ['late: call a second server', 'late: send again', 'late'];
   const textStyle = { ink: 'warn', isBold: true, align: 'end' } as const;
   return [
-    box({ x: x - 2, y: HEADING - 2, width: 2, height: bottom - HEADING + 4 }, 1, { fill: 'warn' }),
+    box({ x: x - 2, y: HEADING_HEIGHT - 2, width: 2, height: bottom - HEADING_HEIGHT + 4 }, 1, { fill: 'warn' }),
     ...(lane >= 15
-      ? fitText(words, { x: x - 8, y: HEADING + (at + 0.5) * lane }, x - left - 8, textStyle)
+      ? fitText(words, { x: x - 8, y: HEADING_HEIGHT + (hedgeIndex + 0.5) * lane }, x - left - 8, textStyle)
       : []),
   ];
 }
@@ -129,20 +129,20 @@ function responseMarks(row: Row, { xOf, lane }: Scale, limitX: number): Mark[] {
   if (row.hasFailed || row.untilUs === undefined || lane < 15) return [];
   const x = xOf(row.untilUs - row.fromUs);
   // Skip lanes with a labelled bar, since the label may extend past the bar's end.
-  const free = row.lanes.flatMap(({ bars }, i) => (bars.some(({ says }) => says) ? [] : HEADING + i * lane));
+  const unlabelledYs = row.lanes.flatMap(({ bars }, i) => (bars.some(({ says }) => says) ? [] : HEADING_HEIGHT + i * lane));
   const words = ['the user gets the response', 'succeeded'];
-  return free.flatMap((y, i) => [
+  return unlabelledYs.flatMap((y, i) => [
     box({ x: x - 1, y, width: 2, height: lane }, 0, { fill: 'acc' }),
     ...(i === 0 ? fitText(words, { x: x + 8, y: y + lane / 2 }, limitX - x - 14, { ink: 'acc' }) : []),
   ]);
 }
 
 function rowMarks(row: Row, { limitUs }: Parts, scale: Scale): Mark[] {
-  const bottom = HEADING + row.lanes.length * scale.lane;
+  const bottom = HEADING_HEIGHT + row.lanes.length * scale.lane;
   const x = scale.xOf(limitUs ?? 0);
   const limit = line(
     [
-      [x, HEADING - 2],
+      [x, HEADING_HEIGHT - 2],
       [x, bottom + 2],
     ],
     { stroke: 'ink2', dash: [4, 4] },
@@ -153,7 +153,7 @@ function rowMarks(row: Row, { limitUs }: Parts, scale: Scale): Mark[] {
     ...(limitUs === undefined
       ? []
       : [limit, ...hedgeMarks(row, scale, bottom), ...responseMarks(row, scale, x)]),
-    ...row.lanes.flatMap((one, i) => laneMarks(one, row, scale, HEADING + (i + 0.5) * scale.lane)),
+    ...row.lanes.flatMap((one, i) => laneMarks(one, row, scale, HEADING_HEIGHT + (i + 0.5) * scale.lane)),
   ];
 }
 
@@ -186,18 +186,18 @@ function sidecarMarks(
 ): Mark[] {
   const { width, height } = size;
   if (height < 24) return [];
-  const top = proxy.isFront && height >= 60 ? HEADING - 2 : 0;
-  const [high, left, right] = [Math.min(58, height - top - 2), HOP.proxy + 4, width - HOP.said - 8];
-  const [x, y, hasRule] = [HOP.proxy / 2 + 2, (top + height) / 2, high >= 38];
+  const top = proxy.isFront && height >= 60 ? HEADING_HEIGHT - 2 : 0;
+  const [high, left, right] = [Math.min(58, height - top - 2), SIDECAR_WIDTHS.proxy + 4, width - SIDECAR_WIDTHS.said - 8];
+  const [x, y, showsPolicy] = [SIDECAR_WIDTHS.proxy / 2 + 2, (top + height) / 2, high >= 38];
   const textStyle = { ...BOLD, ink: 'ink', align: 'middle' } as const;
   const sidecar = [
     box({ x: 1, y: y - high / 2, width: right + 6, height: high }, 8, {
       thick: 2,
       stroke: proxy.isOff ? 'ink3' : 'ok',
     }),
-    text('sidecar', { x, y: hasRule ? y - 9 : y }, textStyle),
-    ...(hasRule
-      ? fitText(proxy.says, { x, y: y + 9 }, HOP.proxy - 6, { ...textStyle, ink: proxy.isOff ? 'you' : 'ok' })
+    text('sidecar', { x, y: showsPolicy ? y - 9 : y }, textStyle),
+    ...(showsPolicy
+      ? fitText(proxy.says, { x, y: y + 9 }, SIDECAR_WIDTHS.proxy - 6, { ...textStyle, ink: proxy.isOff ? 'you' : 'ok' })
       : []),
   ];
   const [row, one] = [rows.at(0), rows.at(0)?.lanes.at(0)];
@@ -206,12 +206,12 @@ function sidecarMarks(
   const isByCallee = callees.length > 0 && new Set(one.bars.map(({ to }) => to)).size === one.bars.length;
   const bars = one.bars
     .map((bar, i) => {
-      const place = isByCallee ? callees.indexOf(bar.to) : i;
-      return { ...bar, fromUs: place, untilUs: place + 1 };
+      const position = isByCallee ? callees.indexOf(bar.to) : i;
+      return { ...bar, fromUs: position, untilUs: position + 1 };
     })
     .sort((a, b) => a.fromUs - b.fromUs);
-  const xOf = (place: number): number =>
-    left + ((right - left) * place) / (isByCallee ? callees : bars).length;
+  const xOf = (position: number): number =>
+    left + ((right - left) * position) / (isByCallee ? callees : bars).length;
   const scale = { xOf, left, width: right, lane: high - 4, nowUs };
   const heading = { words: headingOf(row, false), stress: row.hasFailed ? 'hurts' : 'calm' } as const;
   const calls = [
@@ -230,12 +230,12 @@ export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
   const top = defence && height >= 170 ? DEFENCE_HEIGHT : 0;
   const bottom = height - (height >= 130 ? 16 : 0);
   const laneHeightFor = (some: readonly Row[]): number =>
-    (bottom - top - some.length * (HEADING + GAP) + GAP / 2) /
+    (bottom - top - some.length * (HEADING_HEIGHT + GAP) + GAP / 2) /
     some.reduce((sum, row) => sum + row.lanes.length, 0);
   let shown = rows.slice(-MAX_ROWS);
   while (shown.length > 1 && laneHeightFor(shown) < LANE.good) shown = shown.slice(1);
   const lane = Math.max(LANE.least, Math.min(LANE.most, laneHeightFor(shown)));
-  const maxLanes = Math.floor((bottom - top - HEADING - 2) / lane + 0.01);
+  const maxLanes = Math.floor((bottom - top - HEADING_HEIGHT - 2) / lane + 0.01);
   const lanes = shown.flatMap((row) => row.lanes);
   const left = Math.min(width / 2, Math.max(16, ...lanes.map(({ name }) => widthOf(name, BOLD))) + 10);
   const right = width - (lanes.some(({ said }) => said) ? 76 : 3);
@@ -246,7 +246,7 @@ export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
   const drawn = (maxLanes > 0 ? shown : []).map((row) => {
     const marks = rowMarks({ ...row, lanes: row.lanes.slice(0, maxLanes) }, data, scale);
     const placed = { ...group(row.request, { x: 0, y }, marks), request: row.request };
-    y += HEADING + GAP + row.lanes.length * lane + spare;
+    y += HEADING_HEIGHT + GAP + row.lanes.length * lane + spare;
     return placed;
   });
   return [

@@ -1,7 +1,7 @@
 /** The `shares` form of the attempts widget: traffic enters at the left and splits into a stream per callee. */
 import type { Size } from '../../../../ui/use-size';
 import { formatPercent } from '../../../../ui/format';
-import { rowSpacingInWidgets } from '../../layout/levels';
+import { rowSpacingInWidgets } from '../../layout/shared-rows';
 import type { WidgetData } from '../renderers';
 import { around, box, group, line, text, type Ink, type PathSegment, type Mark } from '../marks';
 import { noteMarks } from '../note';
@@ -22,15 +22,15 @@ const labelOf = ({ name, share }: Row): string =>
 /** Rounds the shares to whole percentages that keep their sum, by the largest remainder method. */
 function roundShares(rows: readonly Row[]): Row[] {
   const exact = rows.map(({ share }) => 100 * (share ?? 0));
-  const spare = Math.round(exact.reduce((sum, one) => sum + (one % 1), 0));
-  const up = [...exact.entries()]
+  const missingPoints = Math.round(exact.reduce((sum, one) => sum + (one % 1), 0));
+  const roundedUp = [...exact.entries()]
     .sort(([, a], [, b]) => (b % 1) - (a % 1))
-    .slice(0, spare)
+    .slice(0, missingPoints)
     .map(([i]) => i);
   return rows.map((row, i) =>
     row.share === null
       ? row
-      : { ...row, share: (Math.floor(100 * row.share) + Number(up.includes(i))) / 100 },
+      : { ...row, share: (Math.floor(100 * row.share) + Number(roundedUp.includes(i))) / 100 },
   );
 }
 
@@ -39,29 +39,29 @@ function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): 
   const isFailing = note?.stress === 'hurts';
   const ink: Ink = isFailing ? 'bad' : share === null ? 'ink3' : 'acc';
   const thick = share === null ? 2 : 3 + Math.min(0.45, share) * Math.min(60, pitch * 0.8);
-  const [bend, wide] = [
+  const [bend, labelWidth] = [
     Math.min(76, width / 4),
     widthOf(labelOf({ ...row, share: share && 0.88 }), LABEL) + 22,
   ];
-  const end = width - wide;
-  const inlet = Math.max(height / 3, (height - CARD.above + CARD.below) / 2);
+  const end = width - labelWidth;
+  const inletY = Math.max(height / 3, (height - CARD.above + CARD.below) / 2);
   const legs: PathSegment[] = [
-    [4, inlet],
-    [bend * 0.6, inlet, bend * 0.3, y, bend, y],
+    [4, inletY],
+    [bend * 0.6, inletY, bend * 0.3, y, bend, y],
     [end + 4, y],
   ];
   const stream =
     share === null
       ? line(legs, { stroke: 'link', dash: [3, 6] })
       : line(legs, { stroke: isFailing ? 'bad2' : 'acc2', thick });
-  const places = dots.flatMap((far) => [bend + (end - bend - 6) * far, y]);
-  const [middle, high] = [{ x: width - wide / 2 - 1, y }, Math.min(28, pitch - 2)];
-  const noteY = y + Math.max(thick, high) / 2 + 13;
+  const dotCoordinates = dots.flatMap((progress) => [bend + (end - bend - 6) * progress, y]);
+  const [middle, labelHeight] = [{ x: width - labelWidth / 2 - 1, y }, Math.min(28, pitch - 2)];
+  const noteY = y + Math.max(thick, labelHeight) / 2 + 13;
   return [
     stream,
     group(row.name, { x: 0, y: 0 }, [
-      { is: 'dots', places, radius: 3.5, fill: ink },
-      box(around(middle, wide, high), 8, { fill: 'panel', stroke: ink, thick: 2 }),
+      { is: 'dots', places: dotCoordinates, radius: 3.5, fill: ink },
+      box(around(middle, labelWidth, labelHeight), 8, { fill: 'panel', stroke: ink, thick: 2 }),
       text(labelOf(row), middle, {
         ...LABEL,
         ink: isFailing ? STRESS_INK.hurts : share === null ? 'ink2' : 'ink',
@@ -76,19 +76,19 @@ function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): 
 export function drawShares({ rows, isLevel }: Shares, size: Size): Mark[] {
   const { height } = size;
   const shown = roundShares(rows).slice(0, Math.max(1, Math.floor(height / MIN_ROW_HEIGHT)));
-  const even = (height + CARD.above + CARD.below) / shown.length;
-  const first = Math.max(height >= 200 ? 24 : 13, even / 2 - CARD.above);
-  const last = Math.min(height - (height >= 200 ? 42 : 13), first + (shown.length - 1) * even);
+  const evenPitch = (height + CARD.above + CARD.below) / shown.length;
+  const first = Math.max(height >= 200 ? 24 : 13, evenPitch / 2 - CARD.above);
+  const last = Math.min(height - (height >= 200 ? 42 : 13), first + (shown.length - 1) * evenPitch);
   const pitch = shown.length > 1 ? (last - first) / (shown.length - 1) : height;
-  const at = (isLevel ? rowSpacingInWidgets(shown.length, height) : null) ?? { first, pitch };
-  const drawn = shown.map((row, i) => rowMarks(row, size, at.first + i * at.pitch, at.pitch));
+  const spacing = (isLevel ? rowSpacingInWidgets(shown.length, height) : null) ?? { first, pitch };
+  const drawn = shown.map((row, i) => rowMarks(row, size, spacing.first + i * spacing.pitch, spacing.pitch));
   return [...drawn.map(([stream]) => stream), ...drawn.map(([, rest]) => rest)];
 }
 
 export function describeShares({ rows }: Shares): string[] {
-  const used = rows.filter(({ share }) => share !== null).length;
+  const usedCount = rows.filter(({ share }) => share !== null).length;
   return [
-    `${used} of ${rows.length} in use, with these shares of the requests.`,
+    `${usedCount} of ${rows.length} in use, with these shares of the requests.`,
     ...roundShares(rows).map(
       (row) => `${[labelOf(row), ...(row.note?.words.slice(0, 1) ?? [])].join(', ')}.`,
     ),

@@ -6,9 +6,9 @@ import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { WidgetRenderer, WidgetData } from '../renderers';
 import { box, group, line, ORIGIN, text, type Ink, type Mark, type TextStyle } from '../marks';
-import { cross, itemMarks, itemWidth } from '../signs';
+import { cross, itemMarks, itemWidth } from '../icons';
 import { fitText, labelledValueMarks, labelledValueWidth, labelledValueText, STRESS_INK } from '../text';
-import { SHAPE_HEIGHT, shapeMarks } from './shape';
+import { DATA_MODEL_HEIGHT, dataModelMarks } from './data-model';
 
 type Coins = WidgetData<'coins'>;
 
@@ -48,26 +48,26 @@ function arrow(from: Point, x: number, stroke: Ink): Mark[] {
   ];
 }
 
-function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Mark[] {
-  const hasPlaces = height >= 84;
-  const nameSize = hasPlaces && width >= 160 ? 15 : 13;
-  const floor = height - (hasPlaces ? 43 : 17);
+function accountMarks({ amount, purses, are }: Coins, { width, height }: Size): Mark[] {
+  const showsLocations = height >= 84;
+  const nameSize = showsLocations && width >= 160 ? 15 : 13;
+  const floor = height - (showsLocations ? 43 : 17);
   const size = { width: Math.min(54, width * 0.22), height: floor - 6 };
   const [left, right, y] = [width * 0.2, width * 0.8, floor - size.height / 2];
   const x = { kept: left, given: right, lost: width / 2 }[are];
-  const ends = purses.flatMap(({ name, place, isDown }, i) => {
+  const accounts = purses.flatMap(({ name, place, isDown }, i) => {
     const middle = i === 0 ? left : right;
     const textStyle: TextStyle = { align: 'middle', ink: isDown ? 'you' : 'ink2', isBold: isDown };
-    const where = isDown ? [`${place} is down`, 'down'] : [`on ${place}`, place];
+    const locationWordings = isDown ? [`${place} is down`, 'down'] : [`on ${place}`, place];
     const empty = { x: middle - size.width / 2, y: floor - size.height, ...size };
     return [
       ...(middle === x ? [] : [box(empty, 6, { stroke: are === 'lost' ? 'bad' : 'link', dash: [4, 4] })]),
       text(
         name,
-        { x: middle, y: floor + (hasPlaces ? 14 : 10) },
+        { x: middle, y: floor + (showsLocations ? 14 : 10) },
         { ...BOLD, size: nameSize, align: 'middle' },
       ),
-      ...(hasPlaces ? fitText(where, { x: middle, y: floor + 33 }, width * 0.4, textStyle) : []),
+      ...(showsLocations ? fitText(locationWordings, { x: middle, y: floor + 33 }, width * 0.4, textStyle) : []),
     ];
   });
   const [from, to] = [left + size.width / 2 + 10, right - size.width / 2 - 10];
@@ -75,18 +75,18 @@ function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Ma
   if (are === 'lost') {
     const word = text(
       'lost',
-      { x, y: floor + (hasPlaces ? 14 : 10) },
+      { x, y: floor + (showsLocations ? 14 : 10) },
       { ...BOLD, size: nameSize, ink: 'bad', align: 'middle' },
     );
-    return [...ends, coins, word];
+    return [...accounts, coins, word];
   }
   const label = are === 'given' ? `${amount} coins` : 'coins stay';
   return [
-    ...ends,
+    ...accounts,
     coins,
     ...arrow({ x: from, y }, are === 'given' ? to : to - 18, are === 'given' ? 'acc' : 'link'),
     ...(are === 'given' ? [] : cross({ x: to - 5, y }, 5, 'you')),
-    ...(hasPlaces
+    ...(showsLocations
       ? fitText([label], { x: width / 2, y: y - 22 }, to - from, { ...BOLD, align: 'middle' })
       : []),
   ];
@@ -115,23 +115,23 @@ const verdictStyle = ({ verdict }: Coins): TextStyle => ({ ...BOLD, ink: STRESS_
 function frameMarks(data: Coins, room: Box): Mark[] {
   const { frame, steps, verdict } = data;
   const [x, width] = [room.x + 10, room.width - 20];
-  const high = (room.height - 54) / Math.max(1, steps.length);
+  const stepHeight = (room.height - 54) / Math.max(1, steps.length);
   return [
     box(room, 12, frame.isOn ? { stroke: 'ink', thick: 2 } : { stroke: 'you', dash: [5, 4] }),
     ...fitText([frame.name], { x, y: room.y + 16 }, width + 6, frameStyle(data)),
-    ...steps.flatMap((step, i) => stepMarks(step, { x, y: room.y + 27 + i * high, width, height: high })),
+    ...steps.flatMap((step, i) => stepMarks(step, { x, y: room.y + 27 + i * stepHeight, width, height: stepHeight })),
     ...fitText(verdict.words, { x, y: room.y + room.height - 15 }, width + 6, verdictStyle(data)),
   ];
 }
 
 function lostMarks({ lost, amount }: Coins, { y, width, height }: Box): Mark[] {
-  const said =
+  const lostValue =
     labelledValueWidth(lost, 24) <= width ? lost : { ...lost, says: lost.says.replace(/^\S+ /, '') };
   const pitch = Math.max(8, Math.min(30, width / Math.max(1, lost.value)));
   const count = height < 54 ? 0 : Math.min(lost.value, Math.floor(width / pitch));
   const coins = stack(amount, { width: pitch - 4, height: height - 32 }, 'bad');
   return [
-    ...labelledValueMarks(said, { x: 0, y: y + 15 }, 24),
+    ...labelledValueMarks(lostValue, { x: 0, y: y + 15 }, 24),
     ...Array.from({ length: count }, (_, i) =>
       group(`lost ${i}`, { x: (i + 0.5) * pitch, y: y + height }, coins),
     ),
@@ -141,39 +141,39 @@ function lostMarks({ lost, amount }: Coins, { y, width, height }: Box): Mark[] {
 /** The compact layout: the text is beside the accounts, or below them if the widget is narrow. */
 function drawCompact(data: Coins, { width, height }: Size): Mark[] {
   const isNarrow = width < 270 && height >= 110;
-  const purses = isNarrow
+  const accountsSize = isNarrow
     ? { width, height: height - 60 }
     : { width: Math.min(260, width * 0.46), height: Math.min(height, 130) };
   const [x, y, pitch] = isNarrow
     ? [0, height - 27, 19]
-    : [purses.width + 8, height / 2, Math.min(24, height / 3)];
+    : [accountsSize.width + 8, height / 2, Math.min(24, height / 3)];
   const at = (row: number): Point => ({ x, y: y + row * pitch });
   const small = { size: height < 70 || isNarrow ? 13 : 15 };
-  const lost: TextStyle = { ...small, ink: STRESS_INK[data.lost.stress ?? 'calm'] };
+  const lostStyle: TextStyle = { ...small, ink: STRESS_INK[data.lost.stress ?? 'calm'] };
   return [
-    ...purseMarks(data, purses),
+    ...accountMarks(data, accountsSize),
     ...fitText([data.frame.name], at(-1), width - x, { ...frameStyle(data), ...small }),
     ...fitText(data.verdict.words, at(0), width - x, { ...verdictStyle(data), ...small }),
-    ...fitText([labelledValueText(data.lost)], at(1), width - x, lost),
+    ...fitText([labelledValueText(data.lost)], at(1), width - x, lostStyle),
   ];
 }
 
 function drawFull(data: Coins, { width, height }: Size): Mark[] {
-  const steps = Math.min(140, height * 0.53);
-  const lost = Math.max(30, Math.min(76, height - steps - 136));
-  const purses = Math.min(150, height - steps - lost - 16);
+  const stepsHeight = Math.min(140, height * 0.53);
+  const lostHeight = Math.max(30, Math.min(76, height - stepsHeight - 136));
+  const accountsHeight = Math.min(150, height - stepsHeight - lostHeight - 16);
   return [
-    group('purses', ORIGIN, purseMarks(data, { width, height: purses })),
-    ...frameMarks(data, { x: 1, y: purses + 8, width: width - 2, height: steps }),
-    ...lostMarks(data, { x: 0, y: purses + steps + 16, width, height: lost }),
+    group('purses', ORIGIN, accountMarks(data, { width, height: accountsHeight })),
+    ...frameMarks(data, { x: 1, y: accountsHeight + 8, width: width - 2, height: stepsHeight }),
+    ...lostMarks(data, { x: 0, y: accountsHeight + stepsHeight + 16, width, height: lostHeight }),
   ];
 }
 
 function draw(data: Coins, { width, height }: Size): Mark[] {
   if (height < MIN_FULL_HEIGHT) return drawCompact(data, { width, height });
   if (height < MIN_HEIGHT_FOR_SHAPE) return drawFull(data, { width, height });
-  const below = drawFull(data, { width, height: height - SHAPE_HEIGHT });
-  return [...shapeMarks(data.shape, width), group('below', { x: 0, y: SHAPE_HEIGHT }, below)];
+  const below = drawFull(data, { width, height: height - DATA_MODEL_HEIGHT });
+  return [...dataModelMarks(data.shape, width), group('below', { x: 0, y: DATA_MODEL_HEIGHT }, below)];
 }
 
 export const drawer: WidgetRenderer<Coins> = {

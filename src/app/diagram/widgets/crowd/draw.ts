@@ -18,7 +18,7 @@ const INKS: Readonly<Record<Part['state'], Ink>> = {
   lacks: 'bad',
 };
 /** The width of the admission gate with and without its labels, and half the height of its gap. */
-const DOOR = { wide: 104, narrow: 14, half: 13 };
+const GATE = { wide: 104, narrow: 14, half: 13 };
 const LINE_HEIGHT = 26;
 /** The width of the U-turn arrows for rejected clients, and the minimum field height at which they are drawn. */
 const U_TURN = { width: 76, from: 200 };
@@ -53,8 +53,8 @@ function legendMarks(parts: readonly Part[], width: number, isSquare?: boolean):
 /** Draws U-turn arrows in front of the wall, for the clients that are rejected. */
 function rejectionMarks({ x, y, width, height }: Box): Mark[] {
   const [middle, right, paint] = [y + height / 2, x + width - 14, { stroke: 'bad', thick: 2.5 } as const];
-  const turns = [-1, 1].flatMap((way) => {
-    const [from, back] = [middle + way * 22, middle + way * 50];
+  const turns = [-1, 1].flatMap((direction) => {
+    const [from, back] = [middle + direction * 22, middle + direction * 50];
     return [
       line(
         [
@@ -83,19 +83,19 @@ function rejectionMarks({ x, y, width, height }: Box): Mark[] {
 }
 
 /** Draws the admission limit (`door`): a wall with a gap, an arrow through it, and the admitted rate. */
-function doorMarks(
+function admissionMarks(
   { inPerSec, mostPerSec, says }: NonNullable<Crowd['door']>,
   { x, y, width, height }: Box,
 ): Mark[] {
   const middle = y + height / 2;
-  const length = Math.max(2, height / 2 - DOOR.half);
+  const length = Math.max(2, height / 2 - GATE.half);
   const posts = [y, y + height - length].map((top) =>
     box({ x: x + 6, y: top, width: 5, height: length }, 2, { fill: 'ink3' }),
   );
-  if (width < DOOR.wide) return posts;
+  if (width < GATE.wide) return posts;
   const [left, room, end] = [x + 18, width - 18, x + 62];
-  const through = { stroke: inPerSec > 0 ? 'acc' : 'link', thick: 2.5 } as const;
-  const words = (count: number, what: string, top: number, ink: Ink): Mark[] => [
+  const arrowPaint = { stroke: inPerSec > 0 ? 'acc' : 'link', thick: 2.5 } as const;
+  const rateMarks = (count: number, what: string, top: number, ink: Ink): Mark[] => [
     ...fitText([`${formatCount(count)}/s`], { x: left, y: top }, room, { size: 17, ink, isBold: true }),
     ...fitText([what], { x: left, y: top + 17 }, room, { size: 15, ink }),
   ];
@@ -106,7 +106,7 @@ function doorMarks(
         [x + 2, middle],
         [isLow ? x + 14 : end, middle],
       ],
-      through,
+      arrowPaint,
     ),
   ];
   if (!isLow)
@@ -117,21 +117,21 @@ function doorMarks(
           [end, middle],
           [end - 7, middle + 6],
         ],
-        through,
+        arrowPaint,
       ),
     );
-  const admittedMarks = words(
+  const admittedMarks = rateMarks(
     inPerSec,
     says,
     isLow ? middle - 8 : middle - 38,
     inPerSec > 0 ? 'acc' : 'ink2',
   );
-  const most = mostPerSec === undefined || isLow ? '' : `capacity: ${formatCount(mostPerSec)}/s`;
-  const limit = most ? paragraph(most, { x: left, y: middle + 24 }, room, 2, { size: 15 }) : [];
+  const capacityText = mostPerSec === undefined || isLow ? '' : `capacity: ${formatCount(mostPerSec)}/s`;
+  const limit = capacityText ? paragraph(capacityText, { x: left, y: middle + 24 }, room, 2, { size: 15 }) : [];
   return [...posts, ...arrow, ...(height >= 36 ? admittedMarks : []), ...limit];
 }
 
-function offMarks(words: string, { width, height }: DrawContext<Crowd>): Mark[] {
+function disabledMarks(words: string, { width, height }: DrawContext<Crowd>): Mark[] {
   const textStyle = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
   return [
     box({ x: 1, y: 1, width: width - 2, height: height - 2 }, 10, { stroke: 'you', thick: 2, dash: [6, 6] }),
@@ -150,21 +150,21 @@ function followedUserMarks(dot: Point | undefined, field: Box): Mark[] {
   ];
 }
 
-function draw(data: Crowd, place: DrawContext<Crowd>): Mark[] {
+function draw(data: Crowd, context: DrawContext<Crowd>): Mark[] {
   const { noun, form, parts, door, off } = data;
-  const { width, height, alike } = place;
-  if (off !== undefined) return offMarks(off, place);
-  const same = alike.filter((one) => one.noun === noun);
+  const { width, height, alike } = context;
+  if (off !== undefined) return disabledMarks(off, context);
+  const peers = alike.filter((one) => one.noun === noun);
   // A short, wide widget has its counts at the left.
   const isLow = height < 130 && width >= 420;
   const lines = Math.min(
-    Math.max(...same.map((one) => one.parts.length)),
+    Math.max(...peers.map((one) => one.parts.length)),
     Math.floor(height / (isLow ? LINE_HEIGHT : (data.isSquare ? 2 : 3) * LINE_HEIGHT)) || 1,
   );
-  const named = parts.filter(({ count }, i) => count > 0 || i === 0).slice(-lines);
+  const legendParts = parts.filter(({ count }, i) => count > 0 || i === 0).slice(-lines);
   const [left, top] = isLow ? [Math.max(160, Math.min(280, width / 2.2)), 0] : [0, lines * LINE_HEIGHT + 4];
   const hasUnit = height >= 60;
-  const doorWidth = door ? (width - left >= 240 ? DOOR.wide : DOOR.narrow) : 0;
+  const doorWidth = door ? (width - left >= 240 ? GATE.wide : GATE.narrow) : 0;
   const turnWidth = door?.refusedPerSec && height - top >= U_TURN.from && width >= 360 ? U_TURN.width : 0;
   const field = {
     x: left,
@@ -173,7 +173,7 @@ function draw(data: Crowd, place: DrawContext<Crowd>): Mark[] {
     height: Math.max(0, height - top - (hasUnit && !isLow ? 18 : 0)),
   };
   const size = Math.max(
-    ...same.map((one) =>
+    ...peers.map((one) =>
       Math.max(
         one.size,
         one.parts.reduce((sum, { count }) => sum + count, 0),
@@ -182,29 +182,29 @@ function draw(data: Crowd, place: DrawContext<Crowd>): Mark[] {
   );
   // A small number of machines fit into one row.
   if (data.isSquare && size <= 12) field.height = Math.min(field.height, (1.5 * field.width) / size);
-  const unit = countPerDot(size, field);
-  const { places, pitch } = dotPositions(form, Math.ceil(size / unit), field);
-  const numbers = places.flatMap(({ x, y }) => [x, y]);
+  const perDot = countPerDot(size, field);
+  const { places, pitch } = dotPositions(form, Math.ceil(size / perDot), field);
+  const coordinates = places.flatMap(({ x, y }) => [x, y]);
   const drawn = parts.flatMap(({ state, count }) =>
     dots(
       state,
-      numbers.splice(0, 2 * (count > 0 ? Math.max(1, Math.round(count / unit)) : 0)),
+      coordinates.splice(0, 2 * (count > 0 ? Math.max(1, Math.round(count / perDot)) : 0)),
       Math.min(11, pitch * 0.36),
       data.isSquare,
     ),
   );
-  const free: Mark[] = door ? [] : [{ is: 'dots', places: numbers, radius: 1, fill: 'line2' }];
-  const says = `a dot is ${formatCount(unit)} ${noun}`;
+  const free: Mark[] = door ? [] : [{ is: 'dots', places: coordinates, radius: 1, fill: 'line2' }];
+  const says = `a dot is ${formatCount(perDot)} ${noun}`;
   return [
-    ...legendMarks(named, isLow ? left - 4 : width, data.isSquare),
+    ...legendMarks(legendParts, isLow ? left - 4 : width, data.isSquare),
     ...free,
     ...drawn,
     ...(data.followed === undefined
       ? []
-      : followedUserMarks(places[Math.floor(data.followed / unit)], field)),
-    ...(door ? doorMarks(door, { ...field, x: width - doorWidth, width: doorWidth }) : []),
+      : followedUserMarks(places[Math.floor(data.followed / perDot)], field)),
+    ...(door ? admissionMarks(door, { ...field, x: width - doorWidth, width: doorWidth }) : []),
     ...(turnWidth > 0 ? rejectionMarks({ ...field, x: field.x + field.width, width: turnWidth }) : []),
-    ...(hasUnit && unit > 1
+    ...(hasUnit && perDot > 1
       ? fitText([says], { x: 0, y: height - 7 }, isLow ? left : width, { size: 12 })
       : []),
   ];

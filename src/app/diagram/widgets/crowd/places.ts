@@ -20,27 +20,27 @@ function hashToUnit(cell: number): number {
 
 export function dotPositions(
   form: WidgetData<'crowd'>['form'],
-  dots: number,
+  dotCount: number,
   field: Box,
 ): { places: Point[]; pitch: number } {
   let pitch = Math.max(
     PITCH.least,
-    Math.min(PITCH.most, Math.sqrt((field.width * field.height) / Math.max(1, dots))),
+    Math.min(PITCH.most, Math.sqrt((field.width * field.height) / Math.max(1, dotCount))),
   );
-  const fits = (): number => Math.floor(field.width / pitch) * Math.floor(field.height / pitch);
-  while (fits() < dots && pitch > PITCH.least) pitch = Math.max(PITCH.least, pitch - 0.25);
-  const [across, down] = [Math.floor(field.width / pitch), Math.floor(field.height / pitch)];
-  const cells = Array.from({ length: across * down }, (_, i) => {
-    const [column, row] = [i % across, Math.floor(i / across)];
-    const toDoor = Math.hypot(across - column, 1.25 * (row - (down - 1) / 2));
+  const capacity = (): number => Math.floor(field.width / pitch) * Math.floor(field.height / pitch);
+  while (capacity() < dotCount && pitch > PITCH.least) pitch = Math.max(PITCH.least, pitch - 0.25);
+  const [columns, rows] = [Math.floor(field.width / pitch), Math.floor(field.height / pitch)];
+  const cells = Array.from({ length: columns * rows }, (_, i) => {
+    const [column, row] = [i % columns, Math.floor(i / columns)];
+    const distanceToGate = Math.hypot(columns - column, 1.25 * (row - (rows - 1) / 2));
     const rank = {
-      fills: column - row * across,
+      fills: column - row * columns,
       spreads: i,
-      presses: toDoor * (1 + hashToUnit(i) / 3),
+      presses: distanceToGate * (1 + hashToUnit(i) / 3),
       scattered: hashToUnit(i),
     };
-    const x = field.x + field.width - (across - column - 0.5) * pitch;
-    return { x, y: field.y + field.height - (down - row - 0.5) * pitch, rank: rank[form] };
+    const x = field.x + field.width - (columns - column - 0.5) * pitch;
+    return { x, y: field.y + field.height - (rows - row - 0.5) * pitch, rank: rank[form] };
   });
-  return { places: cells.sort((a, b) => a.rank - b.rank).slice(0, dots), pitch };
+  return { places: cells.sort((a, b) => a.rank - b.rank).slice(0, dotCount), pitch };
 }

@@ -17,7 +17,7 @@ import {
   type Paint,
   type TextStyle,
 } from '../marks';
-import { tick } from '../signs';
+import { tick } from '../icons';
 import { widthOf } from '../../../../ui/text-width';
 import { fitText, paragraph } from '../text';
 import { tableMarks } from './table';
@@ -29,9 +29,9 @@ const LANE = { least: 26, withPill: 46, most: 120 };
 const SENDER_STYLE: TextStyle = { size: 15, isBold: true };
 const PILL: TextStyle = { size: 14, ink: 'on-acc', isBold: true, align: 'middle' };
 /** From this width on, a lane shows what its sender carries. */
-const WIDE = 520;
+const WIDE_FROM = 520;
 /** From this width on, the text is large. */
-const LARGE = 760;
+const LARGE_FROM = 760;
 const QUOTE_HEIGHT = 100;
 /** The card's padding and header height, which the line of a gate's outgoing call has to cross. */
 const CARD = { pad: 14, head: 42 };
@@ -58,17 +58,17 @@ function headerMarks({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid,
     gates.every(({ name }) =>
       name.split('|').some((one) => widthOf(one, { size, isBold: true }) <= pitch - 4),
     );
-  const size = (width >= LARGE ? [18, 15, 13] : [15, 13]).find(fits);
+  const size = (width >= LARGE_FROM ? [18, 15, 13] : [15, 13]).find(fits);
   const hasHints = size !== undefined && height >= 130;
   const marks = gates.flatMap(({ name, hint, isOff }, i) => {
     const [x, ink] = [xOf(i), isOff ? ('you' as const) : ('ink' as const)];
     const room = Math.min((size ? pitch : 2 * pitch) - 3, 2 * (width - x));
     const at = { x, y: 9 + (size ? 0 : (i % 2) * 15) };
-    const under: TextStyle = isOff ? { size: 15, ink, isBold: true } : { size: size === 18 ? 15 : 12 };
+    const hintStyle: TextStyle = isOff ? { size: 15, ink, isBold: true } : { size: size === 18 ? 15 : 12 };
     return [
       ...fitText(name.split('|'), at, room, { size: size ?? 12, ink, isBold: true, align: 'middle' }),
       ...(hasHints
-        ? fitText([isOff ? 'off' : (hint ?? '')], { x, y: 29 }, room, { ...under, align: 'middle' })
+        ? fitText([isOff ? 'off' : (hint ?? '')], { x, y: 29 }, room, { ...hintStyle, align: 'middle' })
         : []),
     ];
   });
@@ -76,21 +76,21 @@ function headerMarks({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid,
 }
 
 /** The name of the sender. Where there is room, it stands above a pill with what the sender carries. */
-function senderMarks(own: Lane, ink: Ink, grid: Grid): Mark[] {
-  const [{ who, small = '', carries }, { names, lane }, thick] = [own, grid, thicknessOf(own, grid)];
-  const [wide, name] = [widthOf(carries ?? '', PILL) + 16, widthOf(who, SENDER_STYLE) + 6];
-  if (carries && lane < LANE.withPill && NAME_BESIDE + wide <= names)
+function senderMarks(senderLane: Lane, ink: Ink, grid: Grid): Mark[] {
+  const [{ who, small = '', carries }, { names, lane }, thick] = [senderLane, grid, thicknessOf(senderLane, grid)];
+  const [textWidth, name] = [widthOf(carries ?? '', PILL) + 16, widthOf(who, SENDER_STYLE) + 6];
+  if (carries && lane < LANE.withPill && NAME_BESIDE + textWidth <= names)
     return [
-      stroke([NAME_BESIDE + wide, 0], [names + 4, 0], ink, thick),
-      box({ x: NAME_BESIDE, y: -11, width: wide, height: 22 }, 11, { fill: ink }),
-      text(carries, { x: NAME_BESIDE + wide / 2, y: 0 }, PILL),
+      stroke([NAME_BESIDE + textWidth, 0], [names + 4, 0], ink, thick),
+      box({ x: NAME_BESIDE, y: -11, width: textWidth, height: 22 }, 11, { fill: ink }),
+      text(carries, { x: NAME_BESIDE + textWidth / 2, y: 0 }, PILL),
       ...fitText([`${who} ${small}`, who], { x: 0, y: 0 }, NAME_BESIDE - 4, { ...SENDER_STYLE, ink }),
     ];
-  if (carries && wide <= names && lane >= LANE.withPill)
+  if (carries && textWidth <= names && lane >= LANE.withPill)
     return [
-      stroke([wide, 0], [names + 4, 0], ink, thick),
-      box({ x: 0, y: -11, width: wide, height: 22 }, 11, { fill: ink }),
-      text(carries, { x: wide / 2, y: 0 }, PILL),
+      stroke([textWidth, 0], [names + 4, 0], ink, thick),
+      box({ x: 0, y: -11, width: textWidth, height: 22 }, 11, { fill: ink }),
+      text(carries, { x: textWidth / 2, y: 0 }, PILL),
       ...fitText([who], { x: 0, y: -21 }, names, { ...SENDER_STYLE, ink }),
       ...fitText([small], { x: name, y: -21 }, names - name, { size: 15, ink: 'ink' }),
     ];
@@ -105,7 +105,7 @@ function senderMarks(own: Lane, ink: Ink, grid: Grid): Mark[] {
 
 /** Draws the outcome at the end of a lane. */
 function endMarks(ends: readonly string[], x: number, ink: Ink, { width, lane }: Grid): Mark[] {
-  const textStyle: TextStyle = { size: width >= LARGE ? 18 : 15, ink, isBold: true };
+  const textStyle: TextStyle = { size: width >= LARGE_FROM ? 18 : 15, ink, isBold: true };
   for (const words of ends) {
     const lines = paragraph(words, { x, y: 0 }, width - x, lane >= 44 ? 2 : 1, textStyle);
     if (lines.length > 0) return lines.map((one) => ({ ...one, y: one.y - (lines.length - 1) * 10 }));
@@ -117,23 +117,23 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
   const { passed, skips = [], isHarmful, exception, ends, hasFailed } = lane;
   const { xOf } = grid;
   const [ink, isStopped] = [isHarmful ? ('bad' as const) : ('acc' as const), passed < gates.length];
-  const end = isStopped ? xOf(passed) : xOf(gates.length - 1) + (grid.width >= LARGE ? 44 : 22);
+  const end = isStopped ? xOf(passed) : xOf(gates.length - 1) + (grid.width >= LARGE_FROM ? 44 : 22);
   const ticks = gates.slice(0, passed).flatMap(({ isOff }, i) => {
     const at = { x: xOf(i), y: 0 };
     return isOff || skips.includes(i)
       ? []
       : [disc(at, 11, { fill: 'panel', stroke: ink, thick: 2 }), tick(at, ink)];
   });
-  const last = isStopped
+  const endCap = isStopped
     ? [box(around({ x: end, y: 0 }, 12, Math.min(44, grid.lane - 4)), 4, { fill: 'ink' })]
     : [-6, 6].map((y) => stroke([end - 8, y], [end, 0], ink));
-  const why = exception !== undefined && grid.lane >= 56 && !isStopped ? [exception] : [];
-  const whyAt = { x: end - 2, y: 19 };
-  const whyType: TextStyle = { ink: 'warn', isBold: true, align: 'end' };
-  const plate = {
-    x: end - widthOf(why[0] ?? '', whyType) - 4,
+  const exceptions = exception !== undefined && grid.lane >= 56 && !isStopped ? [exception] : [];
+  const exceptionAt = { x: end - 2, y: 19 };
+  const exceptionStyle: TextStyle = { ink: 'warn', isBold: true, align: 'end' };
+  const backing = {
+    x: end - widthOf(exceptions[0] ?? '', exceptionStyle) - 4,
     y: 11,
-    width: widthOf(why[0] ?? '', whyType) + 4,
+    width: widthOf(exceptions[0] ?? '', exceptionStyle) + 4,
     height: 16,
   };
   const isBad = hasFailed === true || isStopped !== (isHarmful === true);
@@ -141,8 +141,8 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
     stroke([grid.names + 4, 0], [end, 0], ink, thicknessOf(lane, grid)),
     ...senderMarks(lane, ink, grid),
     ...ticks,
-    ...last,
-    ...why.flatMap((words) => [box(plate, 3, { fill: 'panel' }), text(words, whyAt, whyType)]),
+    ...endCap,
+    ...exceptions.flatMap((words) => [box(backing, 3, { fill: 'panel' }), text(words, exceptionAt, exceptionStyle)]),
     ...endMarks(ends, end + (isStopped ? 14 : 7), isBad ? 'bad' : isHarmful ? 'ok' : 'ink', grid),
   ];
 }
@@ -150,8 +150,8 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
 /** Selects at most `maxLanes` lanes, preferring those that are rejected or malicious. */
 function selectLanes({ gates, lanes }: Gates, maxLanes: number): Lane[] {
   const isPlain = ({ passed, isHarmful }: Lane): number => Number(passed === gates.length && !isHarmful);
-  const kept = lanes.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, maxLanes);
-  return lanes.filter((lane) => kept.includes(lane));
+  const selected = lanes.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, maxLanes);
+  return lanes.filter((lane) => selected.includes(lane));
 }
 
 /** Draws the sender's input in large type, between the text that surrounds it. */
@@ -166,57 +166,57 @@ function quoteMarks(quote: NonNullable<Gates['quote']>, width: number): Mark[] {
   if (!fit) return [];
   const { before, size } = fit;
   const [textStyle, y] = [{ size, ink: 'ink', isBold: true } as const, 54];
-  const [x, wide] = [14 + widthOf(before, textStyle) + pad + gap, widthOf(typed, textStyle)];
-  const frame = { x: x - pad + 2, y: y - 19, width: wide + 2 * pad - 4, height: 38 };
+  const [x, textWidth] = [14 + widthOf(before, textStyle) + pad + gap, widthOf(typed, textStyle)];
+  const frame = { x: x - pad + 2, y: y - 19, width: textWidth + 2 * pad - 4, height: 38 };
   return [
     box({ x: 0, y: 0, width, height: QUOTE_HEIGHT - 14 }, 10, { fill: 'ground' }),
     ...fitText([title], { x: 14, y: 18 }, width - 28, { size: 15 }),
     ...(isApart ? [box(frame, 8, { stroke: 'acc', fill: 'acc2' })] : []),
     text(before, { x: x - pad - gap, y }, { ...textStyle, align: 'end' }),
     text(typed, { x, y }, { ...textStyle, ink: isApart ? 'ink' : isHarmful ? 'bad' : 'acc' }),
-    text(after, { x: x + wide + pad, y }, textStyle),
+    text(after, { x: x + textWidth + pad, y }, textStyle),
   ].filter((mark) => mark.is !== 'text' || mark.text !== '');
 }
 
 /** Draws a post as one segment for each lane that reaches it, so that it crosses no text. */
-function postMarks({ isOff }: Gates['gates'][number], reached: readonly number[], height: number): Mark[] {
+function postMarks({ isOff }: Gates['gates'][number], laneYs: readonly number[], height: number): Mark[] {
   const paint: Paint = isOff ? { stroke: 'you', dash: [6, 5], thick: 2 } : { fill: 'line2' };
-  return reached.map((y) => box(around({ x: 0, y }, 12, Math.max(0, height - 4)), 4, paint));
+  return laneYs.map((y) => box(around({ x: 0, y }, 12, Math.max(0, height - 4)), 4, paint));
 }
 
 function drawLanes(data: Gates, { width, height }: Size): Mark[] {
   const { gates } = data;
-  const wanted = data.lanes.map(({ who, carries = '' }) =>
-    width < WIDE
+  const senderWidths = data.lanes.map(({ who, carries = '' }) =>
+    width < WIDE_FROM
       ? widthOf(who, SENDER_STYLE)
-      : Math.max(width >= LARGE + 200 ? 236 : 132, widthOf(who, SENDER_STYLE), widthOf(carries, PILL) + 16),
+      : Math.max(width >= LARGE_FROM + 200 ? 236 : 132, widthOf(who, SENDER_STYLE), widthOf(carries, PILL) + 16),
   );
-  const names = Math.min(width / 4, Math.max(48, ...wanted));
-  const behind = width < WIDE ? Math.max(44, width / 7) : width / 5;
-  const pitch = (width - names - behind) / Math.max(1, gates.length);
-  const callsAt = (gate: number) => (width >= WIDE && height >= 130 ? gates[gate]?.calls : undefined);
+  const names = Math.min(width / 4, Math.max(48, ...senderWidths));
+  const outcomeWidth = width < WIDE_FROM ? Math.max(44, width / 7) : width / 5;
+  const pitch = (width - names - outcomeWidth) / Math.max(1, gates.length);
+  const callsAt = (gate: number) => (width >= WIDE_FROM && height >= 130 ? gates[gate]?.calls : undefined);
   const xOf = (gate: number): number => {
     const calls = callsAt(gate);
     return calls ? calls.at * (width + 2 * CARD.pad) - CARD.pad - 1 : names + 4 + (gate + 0.5) * pitch;
   };
-  const across = { width, height, names, pitch, xOf };
-  const wires = gates.flatMap((_, i) => {
+  const columns = { width, height, names, pitch, xOf };
+  const callLines = gates.flatMap((_, i) => {
     const calls = callsAt(i);
     return calls
       ? stroke([xOf(i), -6], [xOf(i), -CARD.head], calls.isFlood ? 'bad' : 'acc', calls.isFlood ? 9 : 2)
       : [];
   });
-  const [titles, top] = headerMarks(data, across);
+  const [titles, top] = headerMarks(data, columns);
   const lanes = selectLanes(data, Math.max(0, Math.floor((height - top) / LANE.least)));
-  const grid = { ...across, lane: Math.min(LANE.most, (height - top) / Math.max(1, lanes.length)) };
+  const grid = { ...columns, lane: Math.min(LANE.most, (height - top) / Math.max(1, lanes.length)) };
   const yOf = (i: number): number => top + (i + 0.5) * grid.lane;
   const posts = gates.map((gate, at) => {
-    const reached = lanes.flatMap(({ passed }, i) => (passed >= at ? [yOf(i)] : []));
-    const marks = postMarks(gate, lanes.length > 0 ? reached : [yOf(0)], grid.lane);
+    const laneYs = lanes.flatMap(({ passed }, i) => (passed >= at ? [yOf(i)] : []));
+    const marks = postMarks(gate, lanes.length > 0 ? laneYs : [yOf(0)], grid.lane);
     return group(gate.name, { x: grid.xOf(at), y: 0 }, marks);
   });
   const rows = lanes.map((lane, i) => group(`lane ${i}`, { x: 0, y: yOf(i) }, laneMarks(lane, data, grid)));
-  return [...wires, ...titles, ...posts, ...rows];
+  return [...callLines, ...titles, ...posts, ...rows];
 }
 
 function draw(data: Gates, { width, height }: Size): Mark[] {

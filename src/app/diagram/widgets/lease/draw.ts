@@ -12,7 +12,7 @@ type Lease = WidgetData<'lease'>;
 type Span = Lease['spans'][number];
 
 /** The time window, in lease durations: its length, its past part, and the margins around a followed incident. */
-const WINDOW = { all: 2.5, past: 1.5, beforeCase: 1.1, afterCase: 0.4 };
+const WINDOW = { all: 2.5, past: 1.5, beforeIncident: 1.1, afterIncident: 0.4 };
 const NOTE_HEIGHT = 24;
 /** The width reserved for the names of the holders. */
 const NAME_WIDTH = 34;
@@ -57,52 +57,52 @@ function windowOf(lease: Lease, { alike, nowUs }: DrawContext<Lease>) {
   // Several consecutive incidents extend the window.
   const lengthUs =
     WINDOW.all * lastsUs + Math.min(2 * lastsUs, (incidents.at(-1)?.atUs ?? 0) - (first?.atUs ?? 0));
-  const caseUs = first
+  const incidentStartUs = first
     ? Math.max(
-        first.atUs - WINDOW.beforeCase * lastsUs,
-        first.untilUs + WINDOW.afterCase * lastsUs - lengthUs,
+        first.atUs - WINDOW.beforeIncident * lastsUs,
+        first.untilUs + WINDOW.afterIncident * lastsUs - lengthUs,
       )
     : Infinity;
-  return { fromUs: Math.min(nowUs - WINDOW.past * lastsUs, caseUs), lengthUs, lastsUs, caseUs: first?.atUs };
+  return { fromUs: Math.min(nowUs - WINDOW.past * lastsUs, incidentStartUs), lengthUs, lastsUs, incidentUs: first?.atUs };
 }
 
 /** Draws the token, the label and the reason for the end on the elapsed part of a bar. */
 function elapsedLabelMarks({ token, says, end }: Span, from: number, to: number, middle: number): Mark[] {
   const marks: Mark[] = [];
   let [left, right] = [from + 6, to - 6];
-  const wide = Math.max(22, widthOf(String(token), TOKEN) + 6);
-  if (token !== undefined && wide + 1 <= to - from) {
-    const at = { x: from + Math.min(5, (to - from - wide) / 2) + wide / 2, y: middle };
-    marks.push(box(around(at, wide, 22), 11, { fill: 'ground' }), text(String(token), at, TOKEN));
-    left = at.x + wide / 2 + 5;
+  const tokenWidth = Math.max(22, widthOf(String(token), TOKEN) + 6);
+  if (token !== undefined && tokenWidth + 1 <= to - from) {
+    const at = { x: from + Math.min(5, (to - from - tokenWidth) / 2) + tokenWidth / 2, y: middle };
+    marks.push(box(around(at, tokenWidth, 22), 11, { fill: 'ground' }), text(String(token), at, TOKEN));
+    left = at.x + tokenWidth / 2 + 5;
   }
   const textStyle: TextStyle = { size: 15, ink: 'ink', isBold: true };
-  const ending = fitText([end ?? ''], { x: right, y: middle }, right - left, {
+  const endLabel = fitText([end ?? ''], { x: right, y: middle }, right - left, {
     ...textStyle,
     ink: 'warn',
     align: 'end',
   });
-  if (end && ending.length > 0) right -= widthOf(end, textStyle) + 10;
-  return [...marks, ...ending, ...fitText(says, { x: left, y: middle }, right - left, textStyle)];
+  if (end && endLabel.length > 0) right -= widthOf(end, textStyle) + 10;
+  return [...marks, ...endLabel, ...fitText(says, { x: left, y: middle }, right - left, textStyle)];
 }
 
 function spanMarks(span: Span, { xOf, nowUs, lastsUs, y, height }: Scale): Mark[] {
   const { fromUs, untilUs, stale, ahead = [] } = span;
   const [from, until, middle] = [xOf(fromUs), xOf(untilUs), y + height / 2];
   const now = Math.min(until, xOf(nowUs));
-  const over = stale ? xOf(stale.fromUs) : now;
+  const validUntil = stale ? xOf(stale.fromUs) : now;
   const bar = (left: number, right: number, fill: Ink): Mark[] =>
     right - left < 2 ? [] : [box({ x: left, y, width: right - left - 1, height }, 5, { fill })];
-  const bright = (left: number, fill: Ink, words: readonly string[]): Mark[] => [
+  const highlightedBar = (left: number, fill: Ink, words: readonly string[]): Mark[] => [
     ...bar(left, until, fill),
     ...fitText(words, { x: left + 7, y: middle }, until - left - 12, ON_BRIGHT),
   ];
-  const past = [
-    ...bar(from, over, untilUs > nowUs && !stale ? 'acc2' : 'line2'),
-    ...elapsedLabelMarks(span, from, over, middle),
+  const elapsedMarks = [
+    ...bar(from, validUntil, untilUs > nowUs && !stale ? 'acc2' : 'line2'),
+    ...elapsedLabelMarks(span, from, validUntil, middle),
   ];
-  if (stale) return [...past, ...bright(over, 'bad', stale.says)];
-  return [...past, ...bright(now, untilUs - nowUs < lastsUs / 5 ? 'warn' : 'acc', ahead)];
+  if (stale) return [...elapsedMarks, ...highlightedBar(validUntil, 'bad', stale.says)];
+  return [...elapsedMarks, ...highlightedBar(now, untilUs - nowUs < lastsUs / 5 ? 'warn' : 'acc', ahead)];
 }
 
 /** Draws a bracket below the bars, with its note inside or else beside it. */
@@ -125,13 +125,13 @@ function noteMarks(note: NonNullable<Lease['note']>, { xOf, y, height }: Scale, 
   return [bracket, text(words, { x, y: top + 13 }, textStyle)];
 }
 
-function drawRow(lease: Lease, place: DrawContext<Lease>): Mark[] {
-  const { width, nowUs } = place;
-  const { fromUs, lengthUs, lastsUs, caseUs } = windowOf(lease, place);
+function drawRow(lease: Lease, context: DrawContext<Lease>): Mark[] {
+  const { width, nowUs } = context;
+  const { fromUs, lengthUs, lastsUs, incidentUs: incidentStartUs } = windowOf(lease, context);
   const xOf = (us: number): number => Math.max(0, Math.min(width, ((us - fromUs) / lengthUs) * width));
-  const hasNotes = place.height >= 26 + NOTE_HEIGHT;
-  const height = Math.min(36, place.height - (hasNotes ? NOTE_HEIGHT + 1 : 0));
-  const y = Math.max(0, (place.height - height - (hasNotes ? NOTE_HEIGHT : 0)) / 2);
+  const hasNotes = context.height >= 26 + NOTE_HEIGHT;
+  const height = Math.min(36, context.height - (hasNotes ? NOTE_HEIGHT + 1 : 0));
+  const y = Math.max(0, (context.height - height - (hasNotes ? NOTE_HEIGHT : 0)) / 2);
   const scale = { xOf, nowUs, lastsUs, y, height };
   const [now, isNowVisible, middle] = [xOf(nowUs), nowUs <= fromUs + lengthUs, y + height / 2];
   const note =
@@ -145,8 +145,8 @@ function drawRow(lease: Lease, place: DrawContext<Lease>): Mark[] {
       isBold: true,
     }),
     box({ x: 0, y, width, height }, 5, { fill: 'line', tint: 0.35 }),
-    ...(caseUs !== undefined && xOf(caseUs) > 0
-      ? [verticalLine(xOf(caseUs), 0, y + height, 'bad', [3, 4])]
+    ...(incidentStartUs !== undefined && xOf(incidentStartUs) > 0
+      ? [verticalLine(xOf(incidentStartUs), 0, y + height, 'bad', [3, 4])]
       : []),
     ...lease.spans.flatMap((span) => spanMarks(span, scale)),
     ...note,
@@ -172,15 +172,15 @@ function drawRow(lease: Lease, place: DrawContext<Lease>): Mark[] {
 /** Draws the time without a holder: a band behind the rows, and a labelled bar level with the middle row. */
 function vacancyMarks(
   lease: Lease,
-  place: DrawContext<Lease>,
+  context: DrawContext<Lease>,
   left: number,
 ): [behind: Mark[], above: Mark[]] {
   if (!lease.vacancy) return [[], []];
-  const { fromUs, lengthUs } = windowOf(lease, place);
+  const { fromUs, lengthUs } = windowOf(lease, context);
   const [x = 0, right = 0] = [lease.vacancy.fromUs, lease.vacancy.untilUs].map(
-    (us) => left + (place.width - left) * Math.max(0, Math.min(1, (us - fromUs) / lengthUs)),
+    (us) => left + (context.width - left) * Math.max(0, Math.min(1, (us - fromUs) / lengthUs)),
   );
-  const [width, y] = [right - x, place.height / 2 - (place.height >= 160 ? NOTE_HEIGHT / 2 + 1 : 0)];
+  const [width, y] = [right - x, context.height / 2 - (context.height >= 160 ? NOTE_HEIGHT / 2 + 1 : 0)];
   if (width < 4) return [[], []];
   const words = fitText(lease.vacancy.says, { x: x + width / 2, y }, width - 6, {
     ...ON_BRIGHT,
@@ -188,18 +188,18 @@ function vacancyMarks(
   });
   const bar = box({ x, y: y - 15, width, height: 30 }, 5, { fill: 'warn' });
   return [
-    [box({ x, y: 0, width, height: place.height - 3 }, 5, { fill: 'warn', tint: 0.18 })],
-    words.length > 0 && place.height >= 72 ? [bar, ...words] : [],
+    [box({ x, y: 0, width, height: context.height - 3 }, 5, { fill: 'warn', tint: 0.18 })],
+    words.length > 0 && context.height >= 72 ? [bar, ...words] : [],
   ];
 }
 
-function draw(lease: Lease, place: DrawContext<Lease>): Mark[] {
-  const x = leasesInGroup(lease, place.alike).some(({ name }) => name) ? NAME_WIDTH : 0;
-  const rows = rowsOf(lease).slice(0, Math.max(1, Math.floor(place.height / 24)));
-  const pitch = place.height / rows.length;
-  const size = { width: place.width - x, height: pitch - (rows.length > 1 ? 3 : 0) };
-  const [behind, above] = vacancyMarks(lease, place, x);
-  const drawn = rows.map((row, i) => group(i, { x, y: i * pitch }, drawRow(row, { ...place, ...size })));
+function draw(lease: Lease, context: DrawContext<Lease>): Mark[] {
+  const x = leasesInGroup(lease, context.alike).some(({ name }) => name) ? NAME_WIDTH : 0;
+  const rows = rowsOf(lease).slice(0, Math.max(1, Math.floor(context.height / 24)));
+  const pitch = context.height / rows.length;
+  const size = { width: context.width - x, height: pitch - (rows.length > 1 ? 3 : 0) };
+  const [behind, above] = vacancyMarks(lease, context, x);
+  const drawn = rows.map((row, i) => group(i, { x, y: i * pitch }, drawRow(row, { ...context, ...size })));
   return [...behind, ...drawn, ...above];
 }
 

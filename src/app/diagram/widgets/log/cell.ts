@@ -23,12 +23,12 @@ const TERM_INKS: readonly Ink[] = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8
 export const RING_OFFSET = 3;
 
 /** The shape of an entry, and the colour for text on it. */
-export function cellOf(entry: Omit<Entry, 'at'>, place: Box): { marks: Mark[]; ink: Ink } {
+export function cellOf(entry: Omit<Entry, 'at'>, bounds: Box): { marks: Mark[]; ink: Ink } {
   const { state, term, isFollowed } = entry;
   const termInk = term === undefined ? undefined : TERM_INKS.at((term - 1) % TERM_INKS.length);
   const { ink, ...paint } =
     termInk && state === 'settled' ? { fill: termInk, ink: 'on-acc' as const } : ENTRY_STYLES[state];
-  const { x, y, width, height } = place;
+  const { x, y, width, height } = bounds;
   const ring = {
     x: x - RING_OFFSET,
     y: y - RING_OFFSET,
@@ -36,12 +36,12 @@ export function cellOf(entry: Omit<Entry, 'at'>, place: Box): { marks: Mark[]; i
     height: height + 2 * RING_OFFSET,
   };
   return {
-    marks: [box(place, 6, paint), ...(isFollowed ? [box(ring, 9, { stroke: 'ink', thick: 2 })] : [])],
+    marks: [box(bounds, 6, paint), ...(isFollowed ? [box(ring, 9, { stroke: 'ink', thick: 2 })] : [])],
     ink,
   };
 }
 
 /** The dashed placeholder of a defence that is switched off. */
-export function offPlaceholder(place: Box): Mark {
-  return box(place, 8, { stroke: 'you', dash: [6, 5], thick: 2 });
+export function disabledPlaceholder(bounds: Box): Mark {
+  return box(bounds, 8, { stroke: 'you', dash: [6, 5], thick: 2 });
 }

@@ -25,33 +25,33 @@ export interface LogWindow {
   keep: readonly number[];
 }
 
-/** Chooses at most `room` columns: the end, the kept positions, then those before the end. The rest are folded. */
-export function columnsFor({ last, end, keep }: LogWindow, room: number): Column[] {
-  if (last <= room) return Array.from({ length: last }, (_, i) => ({ from: i + 1, to: i + 1 }));
+/** Chooses at most `maxColumns` columns: the end, the kept positions, then those before the end. The rest are folded. */
+export function columnsFor({ last, end, keep }: LogWindow, maxColumns: number): Column[] {
+  if (last <= maxColumns) return Array.from({ length: last }, (_, i) => ({ from: i + 1, to: i + 1 }));
   let shown: number[] = [];
-  const add = (at: number, foldsStart = true): void => {
-    if (at < 1 || at > last || shown.includes(at)) return;
-    const more = [...shown, at].sort((a, b) => a - b);
-    if (withFolds(more, foldsStart ? 1 : Math.min(...more), last).length <= room) shown = more;
+  const add = (position: number, foldsStart = true): void => {
+    if (position < 1 || position > last || shown.includes(position)) return;
+    const candidate = [...shown, position].sort((a, b) => a - b);
+    if (withFolds(candidate, foldsStart ? 1 : Math.min(...candidate), last).length <= maxColumns) shown = candidate;
   };
   // If space is short, omit the leading fold: the column numbers already show that the logs start earlier.
-  for (const at of [end, ...keep]) add(at, false);
+  for (const position of [end, ...keep]) add(position, false);
   add(end - 1);
-  for (const at of keep) add(at + 1);
+  for (const position of keep) add(position + 1);
   add(end - 2);
-  for (const at of keep) add(at - 1);
-  for (let back = 3; back < room; back++) if (shown.includes(end - back + 1)) add(end - back);
+  for (const position of keep) add(position - 1);
+  for (let back = 3; back < maxColumns; back++) if (shown.includes(end - back + 1)) add(end - back);
   const all = withFolds(shown, 1, last);
-  return all.length <= room ? all : all.slice(1);
+  return all.length <= maxColumns ? all : all.slice(1);
 }
 
 function withFolds(shown: readonly number[], first: number, last: number): Column[] {
   const columns: Column[] = [];
   let from = first;
-  for (const at of shown) {
-    if (at > from) columns.push({ from, to: at - 1 });
-    columns.push({ from: at, to: at });
-    from = at + 1;
+  for (const position of shown) {
+    if (position > from) columns.push({ from, to: position - 1 });
+    columns.push({ from: position, to: position });
+    from = position + 1;
   }
   return from <= last ? [...columns, { from, to: last }] : columns;
 }

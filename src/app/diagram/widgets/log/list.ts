@@ -1,11 +1,11 @@
 /** Draws a log as a vertical list, oldest first. Followed entries stay visible, and the rest may be collapsed. */
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
-import { CARD_EDGES } from '../../layout/levels';
+import { CARD_EDGES } from '../../layout/shared-rows';
 import { disc, group, text, type Mark, type TextStyle } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
 import { wrapText, fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
-import { cellOf, offPlaceholder, RING_OFFSET, type Entry, type List } from './cell';
+import { cellOf, disabledPlaceholder, RING_OFFSET, type Entry, type List } from './cell';
 
 const GAP = 7;
 const FOLD_HEIGHT = 17;
@@ -25,7 +25,7 @@ function entryMarks(entry: Entry, width: number, height: number): Mark[] {
     ink,
     isBold: true,
   };
-  const endType: TextStyle = { ...textStyle, size: width < 230 ? 13 : 15, align: 'end' };
+  const endStyle: TextStyle = { ...textStyle, size: width < 230 ? 13 : 15, align: 'end' };
   let [left, right] = [10, width - 10];
   if (entry.token !== undefined) {
     const [token, at] = [String(entry.token), { x: 19, y }];
@@ -33,12 +33,12 @@ function entryMarks(entry: Entry, width: number, height: number): Mark[] {
     marks.push(...fitText([token], at, 26, { size: 12, ink: 'ink', isBold: true, align: 'middle' }));
     left = 38;
   }
-  const least = Math.min(...wordings.map((one) => widthOf(one, textStyle)));
-  if (entry.end && left + least + 6 + widthOf(entry.end, endType) <= right) {
-    marks.push(text(entry.end, { x: right, y }, endType));
-    right -= widthOf(entry.end, endType) + 6;
+  const minTextWidth = Math.min(...wordings.map((one) => widthOf(one, textStyle)));
+  if (entry.end && left + minTextWidth + 6 + widthOf(entry.end, endStyle) <= right) {
+    marks.push(text(entry.end, { x: right, y }, endStyle));
+    right -= widthOf(entry.end, endStyle) + 6;
   }
-  if (entry.small && left + least + 8 + widthOf(entry.small) <= right) {
+  if (entry.small && left + minTextWidth + 8 + widthOf(entry.small) <= right) {
     marks.push(text(entry.small, { x: left, y }, { ink }));
     left += widthOf(entry.small) + 8;
   }
@@ -50,12 +50,12 @@ function selectEntries({ entries, shows, most = Infinity }: List, room: number, 
   const fromEnd = shows === 'oldest' ? entries : entries.toReversed();
   const followed = fromEnd.filter(({ isFollowed }) => isFollowed);
   const distance = ({ at }: Entry): number => Math.min(...followed.map((one) => Math.abs(one.at - at)));
-  const near = followed.length > 0 ? fromEnd.toSorted((a, b) => distance(a) - distance(b)) : fromEnd;
+  const byProximity = followed.length > 0 ? fromEnd.toSorted((a, b) => distance(a) - distance(b)) : fromEnd;
   let shown: Entry[] = [];
-  for (const entry of new Set([...followed, ...fromEnd.slice(0, 1), ...near.slice(0, room / pitch + 2)])) {
-    const more = [...shown, entry].sort((a, b) => a.at - b.at);
-    const folds = more.filter((one, i) => one.at - (more[i - 1]?.at ?? Infinity) > 1).length;
-    if (more.length <= most && more.length * pitch + folds * FOLD_HEIGHT - GAP <= room) shown = more;
+  for (const entry of new Set([...followed, ...fromEnd.slice(0, 1), ...byProximity.slice(0, room / pitch + 2)])) {
+    const candidate = [...shown, entry].sort((a, b) => a.at - b.at);
+    const folds = candidate.filter((one, i) => one.at - (candidate[i - 1]?.at ?? Infinity) > 1).length;
+    if (candidate.length <= most && candidate.length * pitch + folds * FOLD_HEIGHT - GAP <= room) shown = candidate;
   }
   return shown;
 }
@@ -71,8 +71,8 @@ function entriesMarks(list: List, { x, y: top, width, height }: Box, row: number
     const fold = { x: x + width / 2, y: y + FOLD_HEIGHT / 2 - GAP / 2 };
     const marks = skipped > 0 ? [text(`${skipped} more`, fold, { size: 12, align: 'middle' })] : [];
     const at = { x, y: y + (skipped > 0 ? FOLD_HEIGHT : 0) };
-    const isWhole = list.isSpread && shown.length === list.entries.length && shown.length > 1;
-    y = at.y + (isWhole ? (height - row) / (shown.length - 1) : row + GAP);
+    const spreadsAll = list.isSpread && shown.length === list.entries.length && shown.length > 1;
+    y = at.y + (spreadsAll ? (height - row) / (shown.length - 1) : row + GAP);
     return [...marks, group(entry.at, at, entryMarks(entry, width, row))];
   });
 }
@@ -91,21 +91,21 @@ function centred(wordings: readonly string[], { x, y, width, height }: Box, text
   return [];
 }
 
-function stepMarks(step: NonNullable<List['above']>, place: Box): Mark[] {
+function stepMarks(step: NonNullable<List['above']>, bounds: Box): Mark[] {
   const { text: words, state, end } = step;
-  if (end) return [group(words, place, entryMarks({ ...step, at: 0 }, place.width, place.height))];
-  const { marks, ink } = cellOf({ state }, place);
-  return [...marks, ...centred(words.split('|'), place, { size: 15, ink, isBold: true })];
+  if (end) return [group(words, bounds, entryMarks({ ...step, at: 0 }, bounds.width, bounds.height))];
+  const { marks, ink } = cellOf({ state }, bounds);
+  return [...marks, ...centred(words.split('|'), bounds, { size: 15, ink, isBold: true })];
 }
 
-function offMarks({ name, says }: NonNullable<List['off']>, place: Box): Mark[] {
-  const middle = place.y + place.height / 2;
-  const hasSays = says !== undefined && place.height >= PLACEHOLDER_HEIGHT - GAP;
-  const first = hasSays ? { ...place, y: middle - 19, height: 20 } : place;
+function disabledMarks({ name, says }: NonNullable<List['off']>, bounds: Box): Mark[] {
+  const middle = bounds.y + bounds.height / 2;
+  const hasSays = says !== undefined && bounds.height >= PLACEHOLDER_HEIGHT - GAP;
+  const first = hasSays ? { ...bounds, y: middle - 19, height: 20 } : bounds;
   return [
-    offPlaceholder(place),
+    disabledPlaceholder(bounds),
     ...centred([name], first, { size: 15, ink: 'you', isBold: true }),
-    ...(hasSays ? centred([says], { ...place, y: middle + 2, height: 18 }, {}) : []),
+    ...(hasSays ? centred([says], { ...bounds, y: middle + 2, height: 18 }, {}) : []),
   ];
 }
 
@@ -146,21 +146,21 @@ export function drawList(list: List, size: Size): Mark[] {
     free.y = first.y + step + 2 * GAP;
     free.height = last.y - 2 * GAP - free.y;
   }
-  if (list.off && list.entries.length === 0 && !list.empty) return [...marks, ...offMarks(list.off, free)];
+  if (list.off && list.entries.length === 0 && !list.empty) return [...marks, ...disabledMarks(list.off, free)];
   const off = list.off && reserve(PLACEHOLDER_HEIGHT + GAP, 'bottom');
-  if (list.off && off) marks.push(...offMarks(list.off, off));
+  if (list.off && off) marks.push(...disabledMarks(list.off, off));
   const name = list.name && reserve(NAME_HEIGHT + GAP / 2, 'top');
   if (list.name && name)
     marks.push(
       ...fitText([list.name], { x: RING_OFFSET, y: name.y + 10 }, free.width, { size: 15, ink: 'ink' }),
     );
-  const grown = list.most ? (free.height + GAP - (list.most > 2 ? FOLD_HEIGHT : 0)) / list.most - GAP : 0;
+  const stretchedRow = list.most ? (free.height + GAP - (list.most > 2 ? FOLD_HEIGHT : 0)) / list.most - GAP : 0;
   return [
     ...marks,
     ...entriesMarks(
       list,
       free,
-      Math.max(first ? 28 : row, Math.min(list.most === 2 ? LARGE_ROW_HEIGHT : 50, grown)),
+      Math.max(first ? 28 : row, Math.min(list.most === 2 ? LARGE_ROW_HEIGHT : 50, stretchedRow)),
     ),
   ];
 }

@@ -3,10 +3,10 @@ import type { LabelledValue } from '../../../../protocol/messages';
 import { formatNumber } from '../../../../ui/format';
 import type { DrawContext, WidgetData } from '../renderers';
 import { group, line, text, type Ink, type PathSegment, type Mark, type TextStyle } from '../marks';
-import { cross } from '../signs';
+import { cross } from '../icons';
 import { widthOf } from '../../../../ui/text-width';
 import { fitText, paragraph, STRESS_INK } from '../text';
-import { cellOf, offPlaceholder, RING_OFFSET, type Entry, type Rows } from './cell';
+import { cellOf, disabledPlaceholder, RING_OFFSET, type Entry, type Rows } from './cell';
 import { columnsFor, isFold, MAX_COLUMNS, type Column } from './columns';
 import { drawLoops } from './loops';
 
@@ -31,7 +31,7 @@ const VALUE_WIDTH = 72;
 const NAME: TextStyle = { size: 14, ink: 'ink', isBold: true };
 /** Below this width, cells are smaller. */
 const WIDE = 440;
-const FEW = 6;
+const FEW_COLUMNS = 6;
 const TICKS = { every: 4, margin: 8 };
 
 const wordingsOf = ({ text: words, at }: Entry): string[] => (words ?? String(at)).split('|');
@@ -45,42 +45,42 @@ function logsInGroup(log: Rows, { alike }: DrawContext<WidgetData<'log'>>): read
 /** The columns for positions from 1 on. If only a few fit, they centre on the first kept position and omit the end. */
 function columnsOf(end: number, keep: readonly number[], count: number): Column[] {
   const [first] = keep;
-  if (first !== undefined && count < FEW && end - first >= count - 1) {
+  if (first !== undefined && count < FEW_COLUMNS && end - first >= count - 1) {
     const from = Math.max(1, first - Math.floor((count - 1) / 2));
     return Array.from({ length: count }, (_, i) => ({ from: from + i, to: from + i }));
   }
   // The entry numbers already show that a log starts earlier, so a leading fold is replaced by an entry.
-  const within = (room: number): Column[] =>
+  const columnsWithin = (room: number): Column[] =>
     columnsFor({ last: end, end, keep }, room).filter((one, i) => i > 0 || !isFold(one));
-  const roomy = within(count + 1);
-  return roomy.length <= count ? roomy : within(count);
+  const withOneMore = columnsWithin(count + 1);
+  return withOneMore.length <= count ? withOneMore : columnsWithin(count);
 }
 
 function gridOf(logs: readonly Rows[], width: number): Grid {
   const rows = logs.flatMap((one) => one.rows);
   const entries = rows.flatMap((row) => row.entries);
-  const named = Math.max(0, ...rows.map(({ name }) => (name ? widthOf(name, NAME) + 10 : 0)));
-  const left = RING_OFFSET + 1 + named;
+  const nameWidth = Math.max(0, ...rows.map(({ name }) => (name ? widthOf(name, NAME) + 10 : 0)));
+  const left = RING_OFFSET + 1 + nameWidth;
   const room = width - left - RING_OFFSET - (rows.some(({ said }) => said) ? VALUE_WIDTH : 0);
-  const most = Math.min(...logs.map((one) => one.most ?? MAX_COLUMNS));
-  const size = width < Math.min(WIDE, 180 * most) ? 13 : 16;
+  const maxColumns = Math.min(...logs.map((one) => one.most ?? MAX_COLUMNS));
+  const size = width < Math.min(WIDE, 180 * maxColumns) ? 13 : 16;
   const widest = Math.max(
     0,
     ...entries.map((one) => widthOf(wordingsOf(one).at(-1) ?? '', { size, isBold: true })),
   );
-  const least = Math.max(width < WIDE ? 34 : 50, widest + 8);
-  const count = Math.max(1, Math.min(most, Math.floor((room + GAP) / (least + GAP))));
-  const wide = width < WIDE ? 1 : Math.max(...logs.map(({ firstWide }) => firstWide ?? 1));
-  const pitch = (room + GAP) / (count + wide - 1);
-  const grid = { left, width: room, cell: pitch - GAP, first: wide * pitch - GAP, size };
+  const minCell = Math.max(width < WIDE ? 34 : 50, widest + 8);
+  const count = Math.max(1, Math.min(maxColumns, Math.floor((room + GAP) / (minCell + GAP))));
+  const firstSpan = width < WIDE ? 1 : Math.max(...logs.map(({ firstWide }) => firstWide ?? 1));
+  const pitch = (room + GAP) / (count + firstSpan - 1);
+  const grid = { left, width: room, cell: pitch - GAP, first: firstSpan * pitch - GAP, size };
   if (entries.length === 0) return { ...grid, columns: [] };
   const positions = entries.map(({ at }) => at);
-  const before = Math.min(...positions) - 1;
-  const last = Math.min(Math.max(...positions), ...logs.map(({ until }) => until ?? Infinity)) - before;
+  const offset = Math.min(...positions) - 1;
+  const last = Math.min(Math.max(...positions), ...logs.map(({ until }) => until ?? Infinity)) - offset;
   const followed = entries.flatMap(({ at, isFollowed }) => (isFollowed ? [at] : []));
-  const keep = [...followed, ...logs.flatMap((one) => one.keep ?? [])].map((at) => at - before);
+  const keep = [...followed, ...logs.flatMap((one) => one.keep ?? [])].map((at) => at - offset);
   const columns = columnsOf(last, keep, count);
-  return { ...grid, columns: columns.map(({ from, to }) => ({ from: from + before, to: to + before })) };
+  return { ...grid, columns: columns.map(({ from, to }) => ({ from: from + offset, to: to + offset })) };
 }
 
 /** The left edge of a column, and the grid with the width of its cell. */
@@ -90,10 +90,10 @@ function columnAt(grid: Grid, i: number): Grid & { x: number } {
 }
 
 /** Draws tally marks on both sides of a cell's text, to show that it stands for many entries. */
-function tickMarks(width: number, height: number, free: number, stroke: Ink): Mark[] {
-  const count = Math.max(0, Math.floor((width - free - 2 * TICKS.margin) / 2 / TICKS.every));
-  const places = Array.from({ length: count }, (_, i) => TICKS.margin + i * TICKS.every);
-  return [...places, ...places.map((x) => width - x)].map((x) =>
+function tickMarks(width: number, height: number, textWidth: number, stroke: Ink): Mark[] {
+  const count = Math.max(0, Math.floor((width - textWidth - 2 * TICKS.margin) / 2 / TICKS.every));
+  const offsets = Array.from({ length: count }, (_, i) => TICKS.margin + i * TICKS.every);
+  return [...offsets, ...offsets.map((x) => width - x)].map((x) =>
     line(
       [
         [x, 8],
@@ -120,8 +120,8 @@ function foldMarks({ entries }: Row, { from, to }: Column, { cell }: Grid, heigh
   const folded = entries.filter(({ at }) => at >= from && at <= to);
   const state = folded[0]?.state;
   if (!state) return [];
-  const isAlike = state !== 'settled' && folded.every((one) => one.state === state);
-  const body = isAlike ? cellOf({ state }, { x: 0, y: 0, width: cell, height }) : null;
+  const hasOneState = state !== 'settled' && folded.every((one) => one.state === state);
+  const body = hasOneState ? cellOf({ state }, { x: 0, y: 0, width: cell, height }) : null;
   const textStyle = { size: 12, ink: body?.ink ?? 'ink2', align: 'middle' } as const;
   const [x, y, count] = [cell / 2, height / 2, folded.length];
   const words =
@@ -135,12 +135,12 @@ function foldMarks({ entries }: Row, { from, to }: Column, { cell }: Grid, heigh
 }
 
 function noteMarks({ note, entries }: Row, grid: Grid, y: number, room: number): Mark[] {
-  const places = grid.columns.flatMap(({ from, to }, i) =>
+  const columnIndices = grid.columns.flatMap(({ from, to }, i) =>
     note && to >= note.from && from <= note.to ? i : [],
   );
-  if (!note || places.length === 0) return [];
-  const last = columnAt(grid, Math.max(...places));
-  const [left, right] = [columnAt(grid, Math.min(...places)).x, last.x + last.cell];
+  if (!note || columnIndices.length === 0) return [];
+  const last = columnAt(grid, Math.max(...columnIndices));
+  const [left, right] = [columnAt(grid, Math.min(...columnIndices)).x, last.x + last.cell];
   const isGood = entries.some(({ at, state }) => at === note.from && state === 'good');
   const ink = note.stress && note.stress !== 'calm' ? STRESS_INK[note.stress] : isGood ? 'ok' : 'acc';
   const textStyle = { size: room < WIDE ? 13 : 15, ink, isBold: true, align: 'middle' } as const;
@@ -186,7 +186,7 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
   if (row.off) {
     const textStyle = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
     const words = fitText(row.off, { x: grid.left + grid.width / 2, y }, grid.width - 12, textStyle);
-    return [...name, offPlaceholder({ x: grid.left, y: 0, width: grid.width, height }), ...words];
+    return [...name, disabledPlaceholder({ x: grid.left, y: 0, width: grid.width, height }), ...words];
   }
   if (row.empty && row.entries.length === 0) {
     const { marks, ink } = cellOf({ state: 'due' }, { x: grid.left, y: 0, width: grid.width, height });
@@ -199,11 +199,11 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
   }
   // Cells are keyed by column, not by entry: an animated cell would slide over the one that replaces it.
   const cells = grid.columns.flatMap((column, i) => {
-    const own = columnAt(grid, i);
-    const at = { x: own.x, y: 0 };
-    if (isFold(column)) return group(i, at, foldMarks(row, column, own, height));
+    const columnGrid = columnAt(grid, i);
+    const at = { x: columnGrid.x, y: 0 };
+    if (isFold(column)) return group(i, at, foldMarks(row, column, columnGrid, height));
     const entry = row.entries.find((one) => one.at === column.from);
-    return entry ? group(i, at, entryMarks(entry, own, height)) : [];
+    return entry ? group(i, at, entryMarks(entry, columnGrid, height)) : [];
   });
   return [
     ...name,
@@ -230,23 +230,23 @@ function bookmarkMarks({ bookmark }: Rows, { entries }: Row, grid: Grid, height:
   ];
 }
 
-export function drawRows(log: Rows, place: DrawContext<WidgetData<'log'>>): Mark[] {
-  if (log.rows[0]?.loops) return drawLoops(log.rows[0], place);
-  const logs = logsInGroup(log, place);
-  const grid = gridOf(logs, place.width);
-  const rows = log.rows.slice(0, Math.max(1, Math.floor(place.height / HEIGHT.least)));
-  const pitch = place.height / rows.length;
+export function drawRows(log: Rows, context: DrawContext<WidgetData<'log'>>): Mark[] {
+  if (log.rows[0]?.loops) return drawLoops(log.rows[0], context);
+  const logs = logsInGroup(log, context);
+  const grid = gridOf(logs, context.width);
+  const rows = log.rows.slice(0, Math.max(1, Math.floor(context.height / HEIGHT.least)));
+  const pitch = context.height / rows.length;
   // Space for a note is always reserved, so that nothing shifts when one appears.
-  const note = pitch - RING_OFFSET - NOTE_HEIGHT >= HEIGHT.least ? NOTE_HEIGHT : RING_OFFSET;
-  const padding = rows.length > 1 && pitch - RING_OFFSET - note >= HEIGHT.least + 10 ? 5 : 0;
-  const height = Math.min(HEIGHT.most, pitch - RING_OFFSET - note - padding);
+  const noteHeight = pitch - RING_OFFSET - NOTE_HEIGHT >= HEIGHT.least ? NOTE_HEIGHT : RING_OFFSET;
+  const padding = rows.length > 1 && pitch - RING_OFFSET - noteHeight >= HEIGHT.least + 10 ? 5 : 0;
+  const height = Math.min(HEIGHT.most, pitch - RING_OFFSET - noteHeight - padding);
   if (height < 14) return [];
-  const top = Math.max(RING_OFFSET, Math.min((pitch - height) / 2, pitch - height - note - padding));
+  const top = Math.max(RING_OFFSET, Math.min((pitch - height) / 2, pitch - height - noteHeight - padding));
   return rows.map((row, i) =>
     group(i, { x: 0, y: i * pitch + top }, [
-      ...rowMarks(row, grid, height, place.width),
+      ...rowMarks(row, grid, height, context.width),
       ...bookmarkMarks(log, row, grid, height),
-      ...(note === NOTE_HEIGHT ? noteMarks(row, grid, height, place.width) : []),
+      ...(noteHeight === NOTE_HEIGHT ? noteMarks(row, grid, height, context.width) : []),
     ]),
   );
 }

@@ -1,6 +1,6 @@
 /** Draws the `screen` widget: one user's phone, with a few items and a verdict. In a small space it is a strip. */
 import type { ClientSignals, SummaryView } from '../../../../protocol/messages';
-import { signalLabels } from '../../canvas/client-words';
+import { signalLabels } from '../../canvas/client-labels';
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
@@ -15,7 +15,7 @@ const GAP = 7;
 const PAD = 13;
 /** `least` is the minimum height for a whole phone. `caption` and `line` are the heights of the texts below it. */
 const PHONE = { width: 240, least: 220, caption: 24, line: 15 };
-const VERDICTS = { calm: 'ok', warns: 'warn', hurts: 'bad' } as const;
+const VERDICT_INKS = { calm: 'ok', warns: 'warn', hurts: 'bad' } as const;
 
 const showsError = ({ state, form }: Item): boolean => state === 'harm' || form === 'hole';
 
@@ -25,11 +25,11 @@ function sortByPriority(items: readonly Item[]): Item[] {
 }
 
 function itemsMarks(items: readonly Item[], { x, y: top, width, height }: Box): Mark[] {
-  let free = height + GAP;
-  const kept = sortByPriority(items).filter((item) => (free -= drawItem(item, width).height + GAP) >= 0);
+  let remainingHeight = height + GAP;
+  const fitting = sortByPriority(items).filter((item) => (remainingHeight -= drawItem(item, width).height + GAP) >= 0);
   let y = top;
   return items.flatMap((item, i) => {
-    if (!kept.includes(item)) return [];
+    if (!fitting.includes(item)) return [];
     const [at, drawn] = [{ x, y }, drawItem(item, width)];
     y += drawn.height + GAP;
     return group(item.id ?? `place ${i}`, at, drawn.marks);
@@ -39,20 +39,20 @@ function itemsMarks(items: readonly Item[], { x, y: top, width, height }: Box): 
 /** Draws the content inside the phone's frame. */
 function screenMarks({ title, status, items, verdict }: Screen, { x, y, width, height }: Box): Mark[] {
   const [left, room, middle] = [x + PAD, width - 2 * PAD, x + width / 2];
-  const statusType: TextStyle = { ink: 'bad', isBold: true, align: 'end' };
-  const beside = status ? widthOf(status, statusType) + 6 : 0;
+  const statusStyle: TextStyle = { ink: 'bad', isBold: true, align: 'end' };
+  const reservedWidth = status ? widthOf(status, statusStyle) + 6 : 0;
   const textStyle: TextStyle = {
     size: 17,
     isBold: true,
     align: 'middle',
-    ink: VERDICTS[verdict?.stress ?? 'calm'],
+    ink: VERDICT_INKS[verdict?.stress ?? 'calm'],
   };
   const lines = paragraph(verdict?.text ?? '', { x: middle, y: 0 }, room, 2, textStyle);
   const bottom = y + height - 20 * Math.max(1, lines.length) - 6;
   return [
     box(around({ x: middle, y: y + 14 }, 48, 6), 3, { fill: 'line2' }),
-    ...fitText([title], { x: left, y: y + 46 }, room - beside, { size: 16, ink: 'ink', isBold: true }),
-    ...(status ? [text(status, { x: left + room, y: y + 46 }, statusType)] : []),
+    ...fitText([title], { x: left, y: y + 46 }, room - reservedWidth, { size: 16, ink: 'ink', isBold: true }),
+    ...(status ? [text(status, { x: left + room, y: y + 46 }, statusStyle)] : []),
     ...itemsMarks(items, { x: left, y: y + 64, width: room, height: bottom - y - 64 - 6 }),
     ...lines.map((one) => ({ ...one, y: one.y + bottom + 8 })),
   ];
@@ -60,25 +60,25 @@ function screenMarks({ title, status, items, verdict }: Screen, { x, y, width, h
 
 function stripMarks({ title, status, items, verdict }: Screen, { width, height }: Size): Mark[] {
   if (height < 24) return [];
-  const [high, item] = [Math.min(height, 60), sortByPriority(items).at(0)];
-  const [y, left, room] = [high / 2, 36, width - 46];
-  const textStyle: TextStyle = { size: 15, isBold: true, ink: VERDICTS[verdict?.stress ?? 'calm'] };
+  const [stripHeight, item] = [Math.min(height, 60), sortByPriority(items).at(0)];
+  const [y, left, room] = [stripHeight / 2, 36, width - 46];
+  const textStyle: TextStyle = { size: 15, isBold: true, ink: VERDICT_INKS[verdict?.stress ?? 'calm'] };
   const full = [item?.form === 'value' ? item.small : '', item?.text, item?.end].filter(Boolean).join(' · ');
   const wordings = item ? [full, item.text] : [status ?? title];
-  const itemType: TextStyle = { size: 14, ink: item ? inkOf(item) : 'ink' };
-  const beside = verdict ? widthOf(verdict.text, textStyle) + 10 : 0;
+  const itemStyle: TextStyle = { size: 14, ink: item ? inkOf(item) : 'ink' };
+  const reservedWidth = verdict ? widthOf(verdict.text, textStyle) + 10 : 0;
   const words =
-    verdict && high >= 44
+    verdict && stripHeight >= 44
       ? [
-          ...fitText(wordings, { x: left, y: y - 10 }, room, itemType),
+          ...fitText(wordings, { x: left, y: y - 10 }, room, itemStyle),
           ...fitText([verdict.text], { x: left, y: y + 10 }, room, textStyle),
         ]
       : [
-          ...fitText(wordings, { x: left, y }, room - beside, itemType),
+          ...fitText(wordings, { x: left, y }, room - reservedWidth, itemStyle),
           ...fitText([verdict?.text ?? ''], { x: left + room, y }, room, { ...textStyle, align: 'end' }),
         ];
   return [
-    box({ x: 0, y: 0, width, height: high }, 10, { stroke: verdict?.stress === 'hurts' ? 'bad' : 'link' }),
+    box({ x: 0, y: 0, width, height: stripHeight }, 10, { stroke: verdict?.stress === 'hurts' ? 'bad' : 'link' }),
     box(around({ x: 19, y }, 12, 18), 3, { stroke: 'ink' }),
     ...words,
   ];
@@ -98,8 +98,8 @@ function draw(screen: Screen, { signals, ...size }: DrawContext<Screen>): Mark[]
 }
 
 /** Draws the request metrics of all the card's clients, of whom the phone shows one. */
-function signalsLine(signals: ClientSignals, whose: string, x: number, y: number, room: number): Mark[] {
-  const wordings = signalLabels(signals).flatMap((words) => [`${whose}: ${words}`, words]);
+function signalsLine(signals: ClientSignals, owner: string, x: number, y: number, room: number): Mark[] {
+  const wordings = signalLabels(signals).flatMap((words) => [`${owner}: ${words}`, words]);
   return fitText(wordings, { x, y }, room, {
     size: 12,
     align: 'middle',
@@ -110,7 +110,7 @@ function signalsLine(signals: ClientSignals, whose: string, x: number, y: number
 /** Draws the whole card as the phone, with the user's name at the bottom. */
 function asPhone(screen: Screen, { width, height }: Size, { id: name, signals }: SummaryView): Mark[] {
   const y = height - (signals ? 40 : 34);
-  const edge = line(
+  const divider = line(
     [
       [PAD, y],
       [width - PAD, y],
@@ -121,7 +121,7 @@ function asPhone(screen: Screen, { width, height }: Size, { id: name, signals }:
   const wordings = [of ? `${of}: ${who}` : who, who, name];
   return [
     ...screenMarks(screen, { x: 0, y: 0, width, height: y }),
-    edge,
+    divider,
     ...fitText(wordings, { x: width / 2, y: y + (signals ? 11 : 16) }, width - 20, {
       size: 12,
       align: 'middle',

@@ -12,7 +12,7 @@ import {
   type Paint,
   type TextStyle,
 } from '../marks';
-import { tick } from '../signs';
+import { tick } from '../icons';
 import { widthOf } from '../../../../ui/text-width';
 import { fitText, paragraph } from '../text';
 
@@ -30,7 +30,7 @@ const INKS = { harm: 'bad', waits: 'warn', good: 'ok', own: 'ink' } as const;
 
 export const inkOf = ({ state }: Item): Ink => (state ? INKS[state] : 'ink');
 
-function body({ state }: Item, width: number, height: number, x = 0): Mark {
+function backgroundMark({ state }: Item, width: number, height: number, x = 0): Mark {
   const plain: Paint = { fill: state === 'own' ? 'acc2' : 'hover', stroke: 'line', thick: 1 };
   return box({ x, y: 0, width, height }, 10, state === 'harm' ? { fill: 'bad2', stroke: 'bad' } : plain);
 }
@@ -54,37 +54,37 @@ function remarkMarks(item: Item, words: string | undefined, y: number, width: nu
   return isGood && marks.length > 0 ? [tick({ x: PAD + 5, y }, 'ok'), ...marks] : marks;
 }
 
-function row(item: Item, width: number): DrawnItem {
+function drawRow(item: Item, width: number): DrawnItem {
   const height = item.small ? 50 : 34;
-  const both = item.text + (item.end ?? '');
+  const fullText = item.text + (item.end ?? '');
   const size = [15, 13].find(
-    (one) => widthOf(both, { size: one, isBold: true }) <= width - 2 * PAD - (item.end ? 4 : 0),
+    (one) => widthOf(fullText, { size: one, isBold: true }) <= width - 2 * PAD - (item.end ? 4 : 0),
   );
   const textStyle: TextStyle = { size: size ?? 12, ink: 'ink', isBold: true };
   const left = fitText([item.text], { x: PAD, y: 17 }, width - PAD - 2, textStyle);
-  const endType: TextStyle = { ...textStyle, ink: inkOf(item), align: 'end' };
+  const endStyle: TextStyle = { ...textStyle, ink: inkOf(item), align: 'end' };
   const room = width - 2 * PAD - widthOf(item.text, textStyle) - 4;
-  const end = fitText([item.end ?? ''], { x: width - PAD, y: 17 }, room, endType);
+  const end = fitText([item.end ?? ''], { x: width - PAD, y: 17 }, room, endStyle);
   return {
     height,
-    marks: [body(item, width, height), ...left, ...end, ...remarkMarks(item, item.small, 36, width)],
+    marks: [backgroundMark(item, width, height), ...left, ...end, ...remarkMarks(item, item.small, 36, width)],
   };
 }
 
-function timeBar(waited: number, y: number, width: number): Mark[] {
-  const whole = width - 2 * PAD;
-  const before = whole * (1 - waited);
+function timeBar(waitedFraction: number, y: number, width: number): Mark[] {
+  const barWidth = width - 2 * PAD;
+  const workedWidth = barWidth * (1 - waitedFraction);
   return [
-    box({ x: PAD, y, width: Math.max(0, before - 2), height: BAR_HEIGHT - 8 }, 4, { fill: 'acc' }),
-    box({ x: PAD + before, y, width: whole - before, height: BAR_HEIGHT - 8 }, 4, { fill: 'warn' }),
+    box({ x: PAD, y, width: Math.max(0, workedWidth - 2), height: BAR_HEIGHT - 8 }, 4, { fill: 'acc' }),
+    box({ x: PAD + workedWidth, y, width: barWidth - workedWidth, height: BAR_HEIGHT - 8 }, 4, { fill: 'warn' }),
   ];
 }
 
-function value(item: Item, width: number): DrawnItem {
+function drawValue(item: Item, width: number): DrawnItem {
   const bar = item.waited === undefined ? 0 : BAR_HEIGHT;
-  const more = item.isLarge ? 10 : 0;
-  const y = more + (item.small ? 41 : 22);
-  const height = y + more + bar + (item.end ? 38 : 22);
+  const extraPadding = item.isLarge ? 10 : 0;
+  const y = extraPadding + (item.small ? 41 : 22);
+  const height = y + extraPadding + bar + (item.end ? 38 : 22);
   const size = [...(item.isLarge ? [44] : []), item.text.length > SHORT_VALUE_LENGTH ? 22 : 28, 18].find(
     (one) => widthOf(item.text, { size: one, isBold: true }) <= width - 2 * PAD,
   );
@@ -94,32 +94,32 @@ function value(item: Item, width: number): DrawnItem {
     ink: item.state === 'good' ? 'ink' : inkOf(item),
   };
   const marks = [
-    body(item, width, height),
+    backgroundMark(item, width, height),
     ...shrinkToFit(item.small ?? '', { x: PAD, y: 16 }, width - PAD - 4),
     ...fitText([item.text], { x: PAD, y }, width - PAD - 4, textStyle),
-    ...(item.waited === undefined ? [] : timeBar(item.waited, y + more + 19, width)),
-    ...remarkMarks(item, item.end, y + more + bar + 24, width),
+    ...(item.waited === undefined ? [] : timeBar(item.waited, y + extraPadding + 19, width)),
+    ...remarkMarks(item, item.end, y + extraPadding + bar + 24, width),
   ];
   return { height, marks };
 }
 
-function bubble(item: Item, width: number): DrawnItem {
+function drawBubble(item: Item, width: number): DrawnItem {
   const [textStyle, small] = [
     { size: 15, ink: 'ink' } as const,
     [item.small, item.end].filter(Boolean).join(' · '),
   ];
-  const wide = Math.min(
+  const bubbleWidth = Math.min(
     width,
     2 * PAD + 1 + Math.max(widthOf(item.text, textStyle), widthOf(small, { size: 12 })),
   );
-  const [x, y] = [item.state === 'own' ? width - wide : 0, small ? 31 : 16];
-  const lines = paragraph(item.text, { x: x + PAD, y }, wide - 2 * PAD, 3, textStyle);
+  const [x, y] = [item.state === 'own' ? width - bubbleWidth : 0, small ? 31 : 16];
+  const lines = paragraph(item.text, { x: x + PAD, y }, bubbleWidth - 2 * PAD, 3, textStyle);
   const height = y + 18 * Math.max(1, lines.length) - 3;
-  const above = fitText([small], { x: x + PAD, y: 13 }, wide - PAD, { size: 12 });
-  return { height, marks: [body(item, wide, height, x), ...above, ...lines] };
+  const above = fitText([small], { x: x + PAD, y: 13 }, bubbleWidth - PAD, { size: 12 });
+  return { height, marks: [backgroundMark(item, bubbleWidth, height, x), ...above, ...lines] };
 }
 
-function photo(item: Item, width: number): DrawnItem {
+function drawPhoto(item: Item, width: number): DrawnItem {
   const [height, x, y] = [76, width / 2, 50];
   const hills: PathSegment[] = [
     [x - 16, y + 10],
@@ -129,8 +129,8 @@ function photo(item: Item, width: number): DrawnItem {
     [x + 16, y + 10],
   ];
   const marks = [
-    body(item, width, height),
-    ...row({ ...item, small: undefined }, width).marks.slice(1),
+    backgroundMark(item, width, height),
+    ...drawRow({ ...item, small: undefined }, width).marks.slice(1),
     box({ x: PAD, y: 32, width: width - 2 * PAD, height: 36 }, 6, { fill: 'acc2' }),
     line(hills, { stroke: 'acc', thick: 2 }),
     disc({ x: x + 10, y: y - 8 }, 3, { fill: 'acc' }),
@@ -149,8 +149,8 @@ function drawMissingItem(item: Item, width: number): DrawnItem {
   return { height, marks: [frame, ...lines, text(small, { x: width / 2, y }, { align: 'middle' })] };
 }
 
-const FORMS = { row, value, bubble, photo, hole: drawMissingItem };
+const DRAW_BY_FORM = { row: drawRow, value: drawValue, bubble: drawBubble, photo: drawPhoto, hole: drawMissingItem };
 
 export function drawItem(item: Item, width: number): DrawnItem {
-  return FORMS[item.form](item, width);
+  return DRAW_BY_FORM[item.form](item, width);
 }

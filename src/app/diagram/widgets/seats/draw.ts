@@ -9,7 +9,7 @@ import { BOUNCE, bounceMarks } from './bounce';
 import { gridOf, EXHAUSTED_UTILISATION } from './grid';
 import { heapMarks, queueMarks, queueLabelMarks } from './queue';
 
-type Seats = WidgetData<'seats'>;
+type WorkerPool = WidgetData<'seats'>;
 
 /** Below this height the widget is drawn as a single row. */
 const MIN_FULL_HEIGHT = 100;
@@ -19,22 +19,22 @@ const NOTE_HEIGHT = 28;
 const EMPTY_LABEL_WIDTH = 110;
 const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
 
-function titlesOf({ word, count, taken, seats, note }: Seats): string[] {
+function titlesOf({ word, count, taken, seats, note }: WorkerPool): string[] {
   if (count === 1) return [`1 ${word}`];
   const busy = `${formatNumber(taken)} of ${formatNumber(count)}`;
-  const usual = [`${busy} ${word}s busy`, `${busy} busy`, `${formatNumber(taken)} busy`];
-  const callees = seats.flatMap((seat) => seat?.waitsFor ?? []);
-  const waiting = (id: string): number => callees.filter((one) => one === id).length;
-  const mainCallee = callees.find((id) => waiting(id) > Math.max(taken / 2, Math.min(4, count / 8)));
-  if (mainCallee === undefined || taken > seats.length || (note && waiting(mainCallee) < taken)) return usual;
-  const some = `${formatNumber(waiting(mainCallee))} of ${formatNumber(count)}`;
-  const verb = waiting(mainCallee) === 1 ? 'waits' : 'wait';
-  return [`${some} ${word}s ${verb} for ${mainCallee}`, `${some} ${verb} for ${mainCallee}`, ...usual];
+  const busyTitles = [`${busy} ${word}s busy`, `${busy} busy`, `${formatNumber(taken)} busy`];
+  const callees = seats.flatMap((worker) => worker?.waitsFor ?? []);
+  const waitingCount = (id: string): number => callees.filter((one) => one === id).length;
+  const mainCallee = callees.find((id) => waitingCount(id) > Math.max(taken / 2, Math.min(4, count / 8)));
+  if (mainCallee === undefined || taken > seats.length || (note && waitingCount(mainCallee) < taken)) return busyTitles;
+  const waitingText = `${formatNumber(waitingCount(mainCallee))} of ${formatNumber(count)}`;
+  const verb = waitingCount(mainCallee) === 1 ? 'waits' : 'wait';
+  return [`${waitingText} ${word}s ${verb} for ${mainCallee}`, `${waitingText} ${verb} for ${mainCallee}`, ...busyTitles];
 }
 
-const hasQueue = ({ queue, note }: Seats): boolean => queue.limit !== 0 || (queue.length > 0 && !note);
+const hasQueue = ({ queue, note }: WorkerPool): boolean => queue.limit !== 0 || (queue.length > 0 && !note);
 
-function drawRow(data: Seats, { width, height, nowUs }: DrawContext<Seats>): Mark[] {
+function drawRow(data: WorkerPool, { width, height, nowUs }: DrawContext<WorkerPool>): Mark[] {
   const { queue } = data;
   const top = height >= 54 ? 22 : 0;
   const grid = gridOf(
@@ -48,84 +48,84 @@ function drawRow(data: Seats, { width, height, nowUs }: DrawContext<Seats>): Mar
     nowUs,
   );
   const [x, y] = [hasQueue(data) ? width - grid.width : 0, top + (height - top - grid.height) / 2];
-  const isLong =
+  const isBacklogged =
     queue.length > data.count && queue.oldest.some(({ look }) => look === 'wrong' || look === 'gone');
   const isFull = queue.length > 0 && queue.length === queue.limit;
-  const stress = isLong ? 'hurts' : isFull ? 'warns' : 'calm';
+  const stress = isBacklogged ? 'hurts' : isFull ? 'warns' : 'calm';
   const said = {
     value: queue.length,
     says: top > 0 ? `${queue.says ?? 'in the queue'}${isFull ? ': full' : ''}` : 'queued',
     stress,
   } as const;
-  const words = hasQueue(data) ? labelledValueWidth({ ...said, value: '000' }, 17) : 0;
+  const labelWidth = hasQueue(data) ? labelledValueWidth({ ...said, value: '000' }, 17) : 0;
   const title =
     top > 0
-      ? fitText(titlesOf(data), { x: hasQueue(data) ? width : 0, y: 10 }, width - words - 8, {
+      ? fitText(titlesOf(data), { x: hasQueue(data) ? width : 0, y: 10 }, width - labelWidth - 8, {
           align: hasQueue(data) ? 'end' : 'start',
         })
       : [];
-  const left = top > 0 ? 0 : words;
-  if (!hasQueue(data) || x < words) return [...title, ...grid.at(x, y)];
+  const left = top > 0 ? 0 : labelWidth;
+  if (!hasQueue(data) || x < labelWidth) return [...title, ...grid.drawAt(x, y)];
   const room = { x: left + 4, y, width: x - left - 14, height: grid.height };
   const heap = { x: left, y: top, width: x - left - 6, height: height - top };
   const middle = { x: left + heap.width / 2, y: top + heap.height / 2 };
-  const waiting = data.note
+  const queued = data.note
     ? [
-        ...heapMarks(queue, heap, isLong),
+        ...heapMarks(queue, heap, isBacklogged),
         ...(queue.length === 0 ? noteMarks(data.note, middle, heap.width - 8, 1, { align: 'middle' }) : []),
       ]
     : queueMarks(queue, room, x - 20);
   return [
     ...labelledValueMarks(said, { x: 0, y: top > 0 ? 9 : height / 2 }, 17),
-    ...(x - left < 44 ? [] : waiting),
+    ...(x - left < 44 ? [] : queued),
     ...title,
-    ...grid.at(x, y),
+    ...grid.drawAt(x, y),
   ];
 }
 
-function drawPool(data: Seats, place: DrawContext<Seats>): Mark[] {
-  const { width, height, nowUs } = place;
-  if (height < MIN_FULL_HEIGHT) return drawRow(data, place);
+function drawPool(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
+  const { width, height, nowUs } = context;
+  if (height < MIN_FULL_HEIGHT) return drawRow(data, context);
   const { seats, queue } = data;
   const lines = height >= 200 && !data.note ? 2 : 1;
   const top = lines * 24 + 6;
   const share = !hasQueue(data) ? 1 : seats.length > 8 ? 0.56 : 0.3;
   const grid = gridOf(data, { width: width * share - 2, height: height - top }, nowUs);
-  const block = hasQueue(data)
+  const poolWidth = hasQueue(data)
     ? Math.max(grid.width + 2, seats.length > 8 ? width * share : Math.min(width * 0.3, 96))
     : width;
-  const middleX = width - block / 2;
+  const middleX = width - poolWidth / 2;
   const y = top + (height - top - grid.height) / (seats.length === 1 && lines > 1 ? 1.25 : 2);
-  const drawn = grid.at(middleX - grid.width / 2, y);
+  const drawn = grid.drawAt(middleX - grid.width / 2, y);
   const goneAtUs = seats.length === 1 && lines > 1 ? seats[0]?.goneAtUs : undefined;
-  const left = `caller timed out ${formatSince(nowUs - (goneAtUs ?? 0)).replace(' ', NO_BREAK)}${NO_BREAK}ago`;
+  const goneText = `caller timed out ${formatSince(nowUs - (goneAtUs ?? 0)).replace(' ', NO_BREAK)}${NO_BREAK}ago`;
   const note =
     goneAtUs === undefined
       ? []
-      : paragraph(left, { x: middleX, y: y - 26 }, block, 2, { ink: 'bad', align: 'middle' });
+      : paragraph(goneText, { x: middleX, y: y - 26 }, poolWidth, 2, { ink: 'bad', align: 'middle' });
   const titleAt = { x: middleX, y: y - 14 - (note.length > 0 ? 32 : 0) };
   const isExhausted =
     data.count > 1 &&
     data.taken >= EXHAUSTED_UTILISATION * data.count &&
-    seats.some((seat) => seat?.waitsFor);
-  const title = fitText(titlesOf(data), titleAt, block, { ...TITLE, ink: isExhausted ? 'bad' : 'ink' });
+    seats.some((worker) => worker?.waitsFor);
+  const title = fitText(titlesOf(data), titleAt, poolWidth, { ...TITLE, ink: isExhausted ? 'bad' : 'ink' });
   if (!hasQueue(data)) return [...title, ...note, ...drawn];
-  const room = { x: 0, y: top, width: width - block - 8, height: height - top };
-  const [{ wall }, wallX, below] = [data, middleX - grid.width / 2, y + grid.walled];
-  const hasRoom = grid.walled >= BOUNCE.height && wallX >= BOUNCE.width && height - below >= 60;
+  const room = { x: 0, y: top, width: width - poolWidth - 8, height: height - top };
+  const [{ wall }, wallX, below] = [data, middleX - grid.width / 2, y + grid.bulkheadHeight];
+  const hasRoom = grid.bulkheadHeight >= BOUNCE.height && wallX >= BOUNCE.width && height - below >= 60;
   const bounce =
-    hasRoom && typeof wall === 'object' ? bounceMarks(wall, { x: wallX, y: y + grid.walled / 2 }) : [];
+    hasRoom && typeof wall === 'object' ? bounceMarks(wall, { x: wallX, y: y + grid.bulkheadHeight / 2 }) : [];
   const lane = bounce.length > 0 ? { ...room, y: below, height: height - below } : room;
-  const waiting = queueMarks(queue, lane, wallX - 24);
+  const queued = queueMarks(queue, lane, wallX - 24);
   // The count of an empty queue is placed directly above its band.
-  const band = waiting[0]?.is === 'shape' ? waiting[0].legs : [];
+  const band = queued[0]?.is === 'shape' ? queued[0].legs : [];
   const corner = {
     x: Math.max(0, Math.min(room.width - EMPTY_LABEL_WIDTH, ...band.map(([x]) => x - 14))),
     y: Math.max(0, Math.min(...band.map((leg) => leg[1])) - lines * 24 - 22),
   };
   return [
     ...bounce,
-    ...waiting,
+    ...queued,
     ...(data.notesGone
       ? queueLabelMarks({ ...queue, gone: 0, limit: null }, { ...room, ...corner }, lines)
       : queueLabelMarks(queue, { ...room, ...(queue.length === 0 ? corner : { y: 0 }) }, lines)),
@@ -135,12 +135,12 @@ function drawPool(data: Seats, place: DrawContext<Seats>): Mark[] {
   ];
 }
 
-function draw(data: Seats, place: DrawContext<Seats>): Mark[] {
-  const { width, height } = place;
+function draw(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
+  const { width, height } = context;
   if (!data.note || height < (hasQueue(data) ? MIN_FULL_HEIGHT : 54) + NOTE_HEIGHT)
-    return drawPool(data, place);
+    return drawPool(data, context);
   return [
-    ...drawPool(data, { ...place, height: height - NOTE_HEIGHT }),
+    ...drawPool(data, { ...context, height: height - NOTE_HEIGHT }),
     ...noteMarks(data.note, { x: width / 2, y: height - 10 }, width, 1, {
       align: 'middle',
       size: width >= 400 ? 17 : 15,
@@ -148,18 +148,18 @@ function draw(data: Seats, place: DrawContext<Seats>): Mark[] {
   ];
 }
 
-export const drawer: WidgetRenderer<Seats> = {
+export const drawer: WidgetRenderer<WorkerPool> = {
   widthNeeds: (data) => ({ least: hasQueue(data) ? 190 : 140, grows: 1 }),
   draw,
   describe: (data, nowUs) => [
     `${formatNumber(data.taken)} of ${formatNumber(data.count)} ${data.word}s are busy. In the queue: ` +
       `${formatNumber(data.queue.length)}, of which ${formatNumber(data.queue.gone)} have already timed out.`,
     ...(data.note?.words.slice(0, 1) ?? []),
-    ...data.seats.flatMap((seat, i) => {
-      if (!seat) return [];
-      const verb = seat.waitsFor === undefined ? 'has worked' : `has waited for ${seat.waitsFor}`;
-      const whom = seat.look === 'gone' ? ', for a caller that has timed out' : '';
-      return `The ${data.word} ${i + 1} ${verb} for ${formatSince(nowUs - seat.sinceUs)}${whom}.`;
+    ...data.seats.flatMap((worker, i) => {
+      if (!worker) return [];
+      const verb = worker.waitsFor === undefined ? 'has worked' : `has waited for ${worker.waitsFor}`;
+      const whom = worker.look === 'gone' ? ', for a caller that has timed out' : '';
+      return `The ${data.word} ${i + 1} ${verb} for ${formatSince(nowUs - worker.sinceUs)}${whom}.`;
     }),
   ],
 };

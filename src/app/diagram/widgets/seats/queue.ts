@@ -7,7 +7,7 @@ import type { Box, Point } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
 import type { WidgetData } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, text, type PathSegment, type Mark } from '../marks';
-import { inkOf, itemMarks, itemWidth } from '../signs';
+import { inkOf, itemMarks, itemWidth } from '../icons';
 import { widthOf } from '../../../../ui/text-width';
 import { labelledValueMarks, labelledValueWidth } from '../text';
 
@@ -43,8 +43,8 @@ export function queueMarks(
 ): Mark[] {
   const isRow = room.height < 56;
   const hasWords = longest !== '' || oldest.some((item) => item.text.length > 2);
-  const roomy = room.height >= 280 ? 32 : room.height >= 150 ? 28 : 22;
-  const size = isRow ? Math.min(24, room.height - 6) : hasWords ? 22 : roomy;
+  const largeSize = room.height >= 280 ? 32 : room.height >= 150 ? 28 : 22;
+  const size = isRow ? Math.min(24, room.height - 6) : hasWords ? 22 : largeSize;
   const widest = Math.max(
     size,
     ...[...oldest, ...newest, { text: longest, look: 'asks' } as const].map((item) => itemWidth(item, size)),
@@ -53,46 +53,46 @@ export function queueMarks(
     x: Math.min(room.width, widest + (isRow ? 3 : hasWords ? 6 : 14)),
     y: isRow ? room.height : size + (size > 28 ? 14 : longest === '' ? 10 : 8),
   };
-  const down = Math.max(1, Math.min(hasWords ? 10 : 6, Math.floor(room.height / pitch.y), limit ?? Infinity));
-  const wanted = Math.ceil(Math.min(MAX_POSITIONS, Math.max(length, limit ?? Infinity)) / down);
-  const across = Math.max(1, Math.min(wanted, Math.floor(room.width / pitch.x)));
-  const places = Math.min(across * down, Math.max(length, limit ?? Infinity));
-  const bottom = room.y + (room.height + down * pitch.y) / 2;
-  const placeOf = (i: number): Point => {
-    const [column, row] = [Math.floor(i / down), i % down];
-    const up = column % 2 === 0 ? row : down - 1 - row;
+  const rows = Math.max(1, Math.min(hasWords ? 10 : 6, Math.floor(room.height / pitch.y), limit ?? Infinity));
+  const wanted = Math.ceil(Math.min(MAX_POSITIONS, Math.max(length, limit ?? Infinity)) / rows);
+  const columns = Math.max(1, Math.min(wanted, Math.floor(room.width / pitch.x)));
+  const capacity = Math.min(columns * rows, Math.max(length, limit ?? Infinity));
+  const bottom = room.y + (room.height + rows * pitch.y) / 2;
+  const positionOf = (i: number): Point => {
+    const [column, row] = [Math.floor(i / rows), i % rows];
+    const up = column % 2 === 0 ? row : rows - 1 - row;
     return { x: room.x + room.width - (column + 0.5) * pitch.x, y: bottom - (up + 0.5) * pitch.y };
   };
-  const all = Array.from({ length: places }, (_, i) => placeOf(i));
-  const legs: PathSegment[] = [[exitX, placeOf(0).y], ...all.map(({ x, y }): PathSegment => [x, y])];
+  const all = Array.from({ length: capacity }, (_, i) => positionOf(i));
+  const legs: PathSegment[] = [[exitX, positionOf(0).y], ...all.map(({ x, y }): PathSegment => [x, y])];
   const band = line(legs, { stroke: 'hover', thick: size + 6 });
-  const middle = { x: room.x + room.width - (across * pitch.x) / 2, y: bottom - (down * pitch.y) / 2 };
+  const middle = { x: room.x + room.width - (columns * pitch.x) / 2, y: bottom - (rows * pitch.y) / 2 };
   const textStyle = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
-  const sign = around(middle, widthOf(`${formatNumber(length)} more`, textStyle) + 16, 24);
+  const badge = around(middle, widthOf(`${formatNumber(length)} more`, textStyle) + 16, 24);
   const isCovered = ({ x, y }: Point): boolean =>
-    length > places &&
-    Math.abs(x - middle.x) < (sign.width + widest) / 2 &&
-    Math.abs(y - middle.y) < (sign.height + size) / 2;
-  const open = all.filter((place) => !isCovered(place));
-  const front = length > places ? Math.ceil(open.length / 2) : length;
+    length > capacity &&
+    Math.abs(x - middle.x) < (badge.width + widest) / 2 &&
+    Math.abs(y - middle.y) < (badge.height + size) / 2;
+  const uncovered = all.filter((place) => !isCovered(place));
+  const headCount = length > capacity ? Math.ceil(uncovered.length / 2) : length;
   const shown = [
-    ...oldest.slice(0, front),
-    ...(front < open.length && length > places ? newest.slice(front - open.length) : []),
+    ...oldest.slice(0, headCount),
+    ...(headCount < uncovered.length && length > capacity ? newest.slice(headCount - uncovered.length) : []),
   ];
-  const free = open.slice(shown.length).flatMap(({ x, y }) => [x, y]);
+  const free = uncovered.slice(shown.length).flatMap(({ x, y }) => [x, y]);
   const items = shown.map((item, i) =>
     group(
       item.id,
-      open[i] ?? middle,
+      uncovered[i] ?? middle,
       item.look === 'wrong' && item.text === ''
         ? [disc(ORIGIN, size / 2, { fill: 'bad' })]
         : itemMarks(item, size, pitch.x - 2),
     ),
   );
   const more =
-    length > places && sign.width <= room.width + 16
+    length > capacity && badge.width <= room.width + 16
       ? [
-          box(sign, 8, { fill: 'panel' }),
+          box(badge, 8, { fill: 'panel' }),
           text(`${formatNumber(length - shown.length)} more`, middle, textStyle),
         ]
       : [];
@@ -101,14 +101,14 @@ export function queueMarks(
 
 /** Draws a queue in little height as a heap of dots, shrunk to fit. Requests that still do not fit get no dot. */
 export function heapMarks({ length, oldest }: Queue, room: Box, isFailing: boolean): Mark[] {
-  const placesAt = (pitch: number): number =>
+  const capacityAt = (pitch: number): number =>
     Math.floor(room.width / pitch) * Math.floor(room.height / pitch);
-  const pitch = [18, 14, 12, 10].find((one) => placesAt(one) >= length) ?? 8;
-  const down = Math.floor(room.height / pitch);
-  const dots = Array.from({ length: Math.min(length, placesAt(pitch)) }, (_, i) => {
+  const pitch = [18, 14, 12, 10].find((one) => capacityAt(one) >= length) ?? 8;
+  const rows = Math.floor(room.height / pitch);
+  const dots = Array.from({ length: Math.min(length, capacityAt(pitch)) }, (_, i) => {
     const at = {
-      x: room.x + room.width - (Math.floor(i / down) + 0.5) * pitch,
-      y: room.y + room.height / 2 + ((i % down) + 0.5 - down / 2) * pitch,
+      x: room.x + room.width - (Math.floor(i / rows) + 0.5) * pitch,
+      y: room.y + room.height / 2 + ((i % rows) + 0.5 - rows / 2) * pitch,
     };
     return disc(at, pitch * 0.4, { fill: isFailing ? 'bad' : inkOf({ look: 'asks', who: oldest[i]?.who }) });
   });

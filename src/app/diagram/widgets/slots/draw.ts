@@ -18,24 +18,24 @@ const CAPTION = { height: 22, needs: 50 };
 /** From this height on, a load bar is drawn above the columns. */
 const MIN_HEIGHT_FOR_LOAD = 64;
 
-function draw(data: Slots, place: DrawContext<Slots>): Mark[] {
+function draw(data: Slots, context: DrawContext<Slots>): Mark[] {
   const { slots, more, caption, shelf, funnel, lists } = data;
-  const { width, height } = place;
-  if (shelf) return shelfMarks(data, shelf, place);
+  const { width, height } = context;
+  if (shelf) return shelfMarks(data, shelf, context);
   if (data.columns !== undefined) {
-    if (!funnel || height < MIN_HEIGHT_FOR_LOAD) return columnMarks(slots, data.columns, place);
+    if (!funnel || height < MIN_HEIGHT_FOR_LOAD) return columnMarks(slots, data.columns, context);
     const columns = columnMarks(slots, data.columns, { width, height: height - LOAD_HEIGHT });
     return [...loadMarks(funnel, width), group('columns', { x: 0, y: LOAD_HEIGHT }, columns)];
   }
-  if (data.envelopes) return envelopesMarks(slots, data.envelopes, place);
-  if (funnel) return funnelMarks(data, funnel, place);
-  const fill = (room: Box): Mark[] =>
+  if (data.envelopes) return envelopesMarks(slots, data.envelopes, context);
+  if (funnel) return funnelMarks(data, funnel, context);
+  const drawContent = (room: Box): Mark[] =>
     lists ? listsMarks(lists, room) : data.isChain ? chainMarks(slots, room) : gridMarks(slots, more, room);
-  if (!caption || height < CAPTION.needs) return fill({ x: 0, y: 0, width, height });
-  const type = { size: 15, isBold: true, ink: STRESS_INK[caption.stress ?? 'calm'] };
+  if (!caption || height < CAPTION.needs) return drawContent({ x: 0, y: 0, width, height });
+  const textStyle = { size: 15, isBold: true, ink: STRESS_INK[caption.stress ?? 'calm'] };
   return [
-    ...fitText(caption.words, { x: 0, y: 9 }, width, type),
-    ...fill({ x: 0, y: CAPTION.height, width, height: height - CAPTION.height }),
+    ...fitText(caption.words, { x: 0, y: 9 }, width, textStyle),
+    ...drawContent({ x: 0, y: CAPTION.height, width, height: height - CAPTION.height }),
   ];
 }
 

@@ -15,12 +15,12 @@ const NOTE_HEIGHT = 24;
 
 /** Draws an envelope centred on the origin. Its flap points at the content. */
 function envelopeMarks({ outside, inside }: Envelope, { width, height }: Size): Mark[] {
-  const [left, top, part] = [-width / 2, -height / 2, height * 0.3];
+  const [left, top, headerHeight] = [-width / 2, -height / 2, height * 0.3];
   const flap = line(
     [
-      [left, top + part + 10],
+      [left, top + headerHeight + 10],
       [0, height * 0.07],
-      [-left, top + part + 10],
+      [-left, top + headerHeight + 10],
     ],
     { stroke: 'ink3' },
   );
@@ -29,8 +29,8 @@ function envelopeMarks({ outside, inside }: Envelope, { width, height }: Size): 
     flap,
     group(
       'outside',
-      { x: 0, y: top + 6 + part / 2 },
-      slotMarks(outside, { width: width - 12, height: part }),
+      { x: 0, y: top + 6 + headerHeight / 2 },
+      slotMarks(outside, { width: width - 12, height: headerHeight }),
     ),
     group(
       'inside',
@@ -42,35 +42,35 @@ function envelopeMarks({ outside, inside }: Envelope, { width, height }: Size): 
 
 export function envelopesMarks(
   slots: readonly Slot[],
-  all: readonly Envelope[],
+  envelopes: readonly Envelope[],
   { width, height }: Size,
 ): Mark[] {
   const [reader, rule] = slots;
-  const isHigh = height >= 260;
-  const [bar, gap, foot] = isHigh ? [58, 30, 58 + NOTE_HEIGHT] : [height >= 130 ? 40 : 0, 10, 0];
-  const size = { width: 0, height: Math.min(200, height - bar - gap - foot) };
-  const shown = all.slice(-Math.max(1, Math.floor(width / MIN_WIDTH)));
+  const isTall = height >= 260;
+  const [readerHeight, gap, footerHeight] = isTall ? [58, 30, 58 + NOTE_HEIGHT] : [height >= 130 ? 40 : 0, 10, 0];
+  const size = { width: 0, height: Math.min(200, height - readerHeight - gap - footerHeight) };
+  const shown = envelopes.slice(-Math.max(1, Math.floor(width / MIN_WIDTH)));
   size.width = Math.min(240, width / Math.max(1, shown.length) - 12);
-  const y = bar + gap + size.height / 2 - 2;
-  const barOf = (slot: Slot | undefined, middle: number, high: number): Mark[] =>
+  const y = readerHeight + gap + size.height / 2 - 2;
+  const slotBar = (slot: Slot | undefined, middle: number, slotHeight: number): Mark[] =>
     slot
-      ? [group(`slot ${slot.id}`, { x: width / 2, y: middle }, slotMarks(slot, { width, height: high }))]
+      ? [group(`slot ${slot.id}`, { x: width / 2, y: middle }, slotMarks(slot, { width, height: slotHeight }))]
       : [];
   const marks = shown.flatMap((envelope, i) => {
     const [x, paint] = [((i + 0.5) * width) / shown.length, { stroke: 'ink2', thick: 2 } as const];
     const arrow = [
       line(
         [
-          [x, bar + gap - 3],
-          [x, bar + 3],
+          [x, readerHeight + gap - 3],
+          [x, readerHeight + 3],
         ],
         paint,
       ),
       line(
         [
-          [x - 6, bar + 10],
-          [x, bar + 3],
-          [x + 6, bar + 10],
+          [x - 6, readerHeight + 10],
+          [x, readerHeight + 3],
+          [x + 6, readerHeight + 10],
         ],
         paint,
       ),
@@ -83,12 +83,12 @@ export function envelopesMarks(
     });
     return [
       group(`envelope ${i}`, { x, y }, envelopeMarks(envelope, size)),
-      ...(isHigh ? [...arrow, ...note] : []),
+      ...(isTall ? [...arrow, ...note] : []),
     ];
   });
   return [
-    ...(bar > 0 ? barOf(reader, bar / 2, bar) : []),
+    ...(readerHeight > 0 ? slotBar(reader, readerHeight / 2, readerHeight) : []),
     ...marks,
-    ...(isHigh ? barOf(rule, height - 26, 52) : []),
+    ...(isTall ? slotBar(rule, height - 26, 52) : []),
   ];
 }

@@ -14,43 +14,43 @@ const OFF_CENTRE = 61;
 
 export const LOAD_HEIGHT = 28;
 /** The capacity marker is at this fraction of the width, which leaves space to show overload. */
-const LIMIT_AT = 0.6;
+const CAPACITY_FRACTION = 0.6;
 
 /** Draws the request rate as a bar, with a marker at the capacity. */
-export function loadMarks({ reach, limit = reach }: Funnel, width: number): Mark[] {
-  const [x, isOver] = [width * LIMIT_AT, reach > limit];
+export function loadMarks({ reach: incoming, limit = incoming }: Funnel, width: number): Mark[] {
+  const [x, isOverloaded] = [width * CAPACITY_FRACTION, incoming > limit];
   const bar = { x: 2, y: 16, width: width - 4, height: 8 };
-  const filled = Math.min(bar.width, (x * reach) / Math.max(1, limit));
-  const [rate, most] = [reach, limit].map((one) => formatNumber(Math.round(one)));
-  const type: TextStyle = { ...NUMBER, align: 'start', ink: isOver ? 'bad' : 'ink' };
+  const filled = Math.min(bar.width, (x * incoming) / Math.max(1, limit));
+  const [rate, capacity] = [incoming, limit].map((one) => formatNumber(Math.round(one)));
+  const textStyle: TextStyle = { ...NUMBER, align: 'start', ink: isOverloaded ? 'bad' : 'ink' };
   return [
     box(bar, 4, { fill: 'hover' }),
-    ...(filled >= 1 ? [box({ ...bar, width: filled }, 4, { fill: isOver ? 'bad' : 'acc' })] : []),
+    ...(filled >= 1 ? [box({ ...bar, width: filled }, 4, { fill: isOverloaded ? 'bad' : 'acc' })] : []),
     box({ x, y: 0, width: 2, height: 27 }, 1, { fill: 'ink' }),
-    ...fitText([`${rate} req/s`, `${rate}/s`], { x: 2, y: 7 }, x - 8, type),
-    ...fitText([`capacity: ${most}/s`, `${most}/s`], { x: x + 8, y: 7 }, width - x - 8),
+    ...fitText([`${rate} req/s`, `${rate}/s`], { x: 2, y: 7 }, x - 8, textStyle),
+    ...fitText([`capacity: ${capacity}/s`, `${capacity}/s`], { x: x + 8, y: 7 }, width - x - 8),
   ];
 }
 
 export function funnelMarks(
   { slots }: Slots,
-  { reach, passed, limit, isQuiet }: Funnel,
-  place: DrawContext<Slots>,
+  { reach: incoming, passed: forwarded, limit, isQuiet }: Funnel,
+  context: DrawContext<Slots>,
 ): Mark[] {
-  const { width, height, alike } = place;
+  const { width, height, alike } = context;
   const isWide = width >= 520;
   const numberRoom = isWide ? 122 : 54;
   const middle = isWide ? width / 2 - OFF_CENTRE : numberRoom + 38;
-  const widest = Math.min(120, middle - numberRoom - 4);
+  const maxHalfWidth = Math.min(120, middle - numberRoom - 4);
   // The scale includes the last tier's capacity, so that a traffic spike visibly widens the funnel.
-  const most = Math.max(
+  const maxRate = Math.max(
     1,
     ...alike.flatMap(({ funnel }) => [
       funnel?.reach ?? 0,
       Math.min(funnel?.limit ?? 0, 3 * (alike[0]?.funnel?.reach ?? 0)),
     ]),
   );
-  const [top = 0, bottom = 0] = [reach, passed].map((rate) => Math.max(0.5, (widest * rate) / most));
+  const [top = 0, bottom = 0] = [incoming, forwarded].map((rate) => Math.max(0.5, (maxHalfWidth * rate) / maxRate));
   // The shape extends into the card's padding.
   const [from, to, half] = [-4, height + 7, height / 2];
   const shape = outline(
@@ -61,11 +61,11 @@ export function funnelMarks(
       [middle - bottom, to],
       [middle - bottom, half, middle - top, half, middle - top, from],
     ],
-    limit !== undefined && reach > limit ? { fill: 'bad' } : { fill: 'acc', tint: 0.55 },
+    limit !== undefined && incoming > limit ? { fill: 'bad' } : { fill: 'acc', tint: 0.55 },
   );
-  const rate = formatNumber(Math.round(reach));
+  const rate = formatNumber(Math.round(incoming));
   const at = { x: numberRoom - 4, y: half };
   const number = isQuiet ? [] : fitText([`${rate} req/s`, `${rate}/s`], at, numberRoom, NUMBER);
-  const left = middle + widest + 10;
+  const left = middle + maxHalfWidth + 10;
   return [shape, ...number, ...gridMarks(slots, 0, { x: left, y: 0, width: width - left, height }, Infinity)];
 }

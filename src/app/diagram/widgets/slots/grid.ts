@@ -19,51 +19,51 @@ const spanOf = ({ isWide }: Slot): number => (isWide ? 2 : 1);
 
 /** Splits the slots into the rows that make them largest; null if they do not all fit. */
 function rowsOf(slots: readonly Slot[], { width, height }: Box): Slot[][] | null {
-  const least = Math.max(...slots.map((slot) => minSlotWidth(slot, height) / spanOf(slot))) + GAP;
+  const minWidth = Math.max(...slots.map((slot) => minSlotWidth(slot, height) / spanOf(slot))) + GAP;
   let best: { rows: Slot[][]; size: number } | null = null;
-  for (let across = slots.length; across >= 1; across--) {
-    const count = Math.ceil(slots.length / across);
-    const rows = Array.from({ length: count }, (_, i) => slots.slice(i * across, (i + 1) * across));
-    const [wide, high] = [(width + GAP) / spansOf(rows), (height + GAP) / count];
-    const size = Math.min(wide / 1.2, high);
-    if (wide >= least && (count === 1 || high >= CELL.lowest + GAP) && size > (best?.size ?? 0))
+  for (let columns = slots.length; columns >= 1; columns--) {
+    const count = Math.ceil(slots.length / columns);
+    const rows = Array.from({ length: count }, (_, i) => slots.slice(i * columns, (i + 1) * columns));
+    const [cellWidth, cellHeight] = [(width + GAP) / maxRowSpan(rows), (height + GAP) / count];
+    const size = Math.min(cellWidth / 1.2, cellHeight);
+    if (cellWidth >= minWidth && (count === 1 || cellHeight >= CELL.lowest + GAP) && size > (best?.size ?? 0))
       best = { rows, size };
   }
   return best?.rows ?? null;
 }
 
-function spansOf(rows: readonly Slot[][]): number {
+function maxRowSpan(rows: readonly Slot[][]): number {
   return Math.max(...rows.map((row) => row.reduce((sum, slot) => sum + spanOf(slot), 0)));
 }
 
 /**
  * Draws as many slots as fit, and a count of the rest.
- * @param more the number of stored keys that have no slot
- * @param widest the maximum width of a slot
+ * @param unlistedCount the number of stored keys that have no slot
+ * @param maxWidth the maximum width of a slot
  */
-export function gridMarks(slots: readonly Slot[], more: number, room: Box, widest = CELL.width): Mark[] {
+export function gridMarks(slots: readonly Slot[], unlistedCount: number, room: Box, maxWidth = CELL.width): Mark[] {
   for (let count = slots.length; count > 0; count--) {
-    const hidden =
-      more +
+    const hiddenCount =
+      unlistedCount +
       slots.slice(count).filter(({ state }) => !['absent', 'missed', 'off', 'loading'].includes(state))
         .length;
-    const width = room.width - (hidden > 0 ? OVERFLOW_WIDTH : 0);
+    const width = room.width - (hiddenCount > 0 ? OVERFLOW_WIDTH : 0);
     const rows = rowsOf(slots.slice(0, count), { ...room, width });
     if (!rows) continue;
-    const wide = Math.min(widest, (width + GAP) / spansOf(rows));
-    const high = Math.min(CELL.height, (room.height + GAP) / rows.length);
-    const top = room.y + (room.height + GAP - high * rows.length) / 2;
+    const cellWidth = Math.min(maxWidth, (width + GAP) / maxRowSpan(rows));
+    const cellHeight = Math.min(CELL.height, (room.height + GAP) / rows.length);
+    const top = room.y + (room.height + GAP - cellHeight * rows.length) / 2;
     const marks = rows.flatMap((row, i) => {
       let { x } = room;
       return row.map((slot) => {
-        const size = { width: wide * spanOf(slot) - GAP, height: high - GAP };
+        const size = { width: cellWidth * spanOf(slot) - GAP, height: cellHeight - GAP };
         x += size.width + GAP;
-        const at = { x: x - GAP - size.width / 2, y: top + i * high + size.height / 2 };
+        const at = { x: x - GAP - size.width / 2, y: top + i * cellHeight + size.height / 2 };
         return group(`slot ${slot.id}`, at, slotMarks(slot, size));
       });
     });
-    const at = { x: room.x + wide * spansOf(rows) + 2, y: room.y + room.height / 2 };
-    return hidden > 0 ? [...marks, ...fitText([`+ ${formatNumber(hidden)}`], at, OVERFLOW_WIDTH - 8)] : marks;
+    const at = { x: room.x + cellWidth * maxRowSpan(rows) + 2, y: room.y + room.height / 2 };
+    return hiddenCount > 0 ? [...marks, ...fitText([`+ ${formatNumber(hiddenCount)}`], at, OVERFLOW_WIDTH - 8)] : marks;
   }
   return [];
 }

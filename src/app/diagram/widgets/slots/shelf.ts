@@ -5,7 +5,7 @@
 import type { Size } from '../../../../ui/use-size';
 import type { WidgetData } from '../renderers';
 import { group, line, text, type Mark, type TextStyle } from '../marks';
-import { itemMarks, itemWidth } from '../signs';
+import { itemMarks, itemWidth } from '../icons';
 import { widthOf } from '../../../../ui/text-width';
 import { fitText, STRESS_INK } from '../text';
 import { slotMarks, type Slot } from './slot';
@@ -44,10 +44,10 @@ function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[
 }
 
 /** Draws the evicted entries, the newest tilted. Each keeps its group key, so it animates from its slot. */
-function evictedMarks(out: Shelf['out'], width: number, y: number): Mark[] {
+function evictedMarks(evicted: Shelf['out'], width: number, y: number): Mark[] {
   const pitch = width > 800 ? 118 : 78;
   const size = { width: pitch - 8, height: width > 800 ? 48 : 36 };
-  const shown = out.slice(-Math.max(1, Math.floor((width - 80) / pitch)));
+  const shown = evicted.slice(-Math.max(1, Math.floor((width - 80) / pitch)));
   const marks = shown.map((slot, i): Mark => {
     const at = { x: width - (shown.length - i - 0.5) * pitch, y };
     return {
@@ -89,43 +89,43 @@ export function shelfMarks(
   shelf: Shelf,
   { width, height }: Size,
 ): Mark[] {
-  if (!caption || height < 240 + ROWS.caption) return boardMarks(slots, shelf, { width, height });
+  if (!caption || height < 240 + ROWS.caption) return shelfRowMarks(slots, shelf, { width, height });
   const textStyle: TextStyle = {
     ...LABEL,
     size: 20,
     align: 'middle',
     ink: STRESS_INK[caption.stress ?? 'calm'],
   };
-  const boards = boardMarks(slots, shelf, { width, height: height - ROWS.caption });
+  const rows = shelfRowMarks(slots, shelf, { width, height: height - ROWS.caption });
   return [
     ...fitText(caption.words, { x: width / 2, y: 14 }, width, textStyle),
-    group('boards', { x: 0, y: ROWS.caption }, boards),
+    group('boards', { x: 0, y: ROWS.caption }, rows),
   ];
 }
 
-function boardMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Size): Mark[] {
-  const boards = width / shelf.places < MIN_SLOT_WIDTH && height >= 110 ? 2 : 1;
-  const across = Math.ceil(shelf.places / boards);
-  const [ends, out, reads] = [
+function shelfRowMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Size): Mark[] {
+  const rowCount = width / shelf.places < MIN_SLOT_WIDTH && height >= 110 ? 2 : 1;
+  const columns = Math.ceil(shelf.places / rowCount);
+  const [endsHeight, evictedHeight, readsHeight] = [
     height >= 90 ? ROWS.ends : 0,
     height >= 150 ? ROWS.out : 0,
     height >= 240 ? ROWS.reads : 0,
   ];
-  const high = Math.min(140, (height - ends - out - reads) / boards);
-  const spare = (height - ends - out - reads - high * boards) / 3;
-  const [wide, top] = [width / across, ends + spare];
-  const free = Array.from({ length: Math.max(0, shelf.places - slots.length) }, (_, i): Slot => ({
+  const rowHeight = Math.min(140, (height - endsHeight - evictedHeight - readsHeight) / rowCount);
+  const spare = (height - endsHeight - evictedHeight - readsHeight - rowHeight * rowCount) / 3;
+  const [slotWidth, top] = [width / columns, endsHeight + spare];
+  const freeSlots = Array.from({ length: Math.max(0, shelf.places - slots.length) }, (_, i): Slot => ({
     id: `free ${i}`,
     title: 'free',
     state: 'absent',
   }));
-  const places = [...slots, ...free].map((slot, i) => {
-    const at = { x: ((i % across) + 0.5) * wide, y: top + (Math.floor(i / across) + 0.5) * high - 3 };
-    return group(`slot ${slot.id}`, at, slotMarks(slot, { width: wide - GAP / 2, height: high - GAP }));
+  const slotGroups = [...slots, ...freeSlots].map((slot, i) => {
+    const at = { x: ((i % columns) + 0.5) * slotWidth, y: top + (Math.floor(i / columns) + 0.5) * rowHeight - 3 };
+    return group(`slot ${slot.id}`, at, slotMarks(slot, { width: slotWidth - GAP / 2, height: rowHeight - GAP }));
   });
-  const floor = top + high * boards;
+  const floor = top + rowHeight * rowCount;
   return [
-    ...(ends > 0 ? endMarks(shelf.ends, boards > 1 ? width : wide * slots.length, top - 14) : []),
+    ...(endsHeight > 0 ? endMarks(shelf.ends, rowCount > 1 ? width : slotWidth * slots.length, top - 14) : []),
     line(
       [
         [0, floor - 2],
@@ -133,8 +133,8 @@ function boardMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Siz
       ],
       { stroke: 'ink3', thick: 3 },
     ),
-    ...places,
-    ...(out > 0 ? evictedMarks(shelf.out, width, floor + (out + spare) / 2) : []),
-    ...(reads > 0 ? readMarks(shelf.reads, width, height - reads) : []),
+    ...slotGroups,
+    ...(evictedHeight > 0 ? evictedMarks(shelf.out, width, floor + (evictedHeight + spare) / 2) : []),
+    ...(readsHeight > 0 ? readMarks(shelf.reads, width, height - readsHeight) : []),
   ];
 }

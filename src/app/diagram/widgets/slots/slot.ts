@@ -4,7 +4,7 @@ import type { Size } from '../../../../ui/use-size';
 import type { WidgetData } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, text } from '../marks';
 import type { Ink, PathSegment, Mark, Paint, TextStyle } from '../marks';
-import { inkOf } from '../signs';
+import { inkOf } from '../icons';
 import { widthOf } from '../../../../ui/text-width';
 import { wrapText } from '../text';
 
@@ -22,9 +22,9 @@ const SLOT_STYLES: Readonly<Record<Slot['state'], { paint: Paint; ink: Ink; note
   absent: { paint: { stroke: 'link', thick: 1, dash: DASH }, ink: 'ink2' },
   off: { paint: { fill: 'youbg', stroke: 'you', dash: DASH }, ink: 'you' },
 };
-const SIZES = [24, 20, 17, 15, 14, 13, 12];
+const FONT_SIZES = [24, 20, 17, 15, 14, 13, 12];
 const LINE_GAP = 4;
-const PADLOCK = 52;
+const PADLOCK_WIDTH = 52;
 /** From this height on, a long name is wrapped. */
 const TWO_LINES = 46;
 const DOT = { most: 16, least: 3 };
@@ -34,10 +34,10 @@ const EXPIRY_WARNING = 0.2;
 type Line = TextStyle & { words: string; size: number };
 
 /** The first wording that fits, in the largest font up to `maxSize`. */
-function lineOf(wordings: readonly string[], room: number, maxSize: number, type: TextStyle): Line[] {
+function lineOf(wordings: readonly string[], room: number, maxSize: number, textStyle: TextStyle): Line[] {
   for (const words of wordings) {
-    const size = SIZES.find((one) => one <= maxSize && widthOf(words, { ...type, size: one }) <= room);
-    if (size) return [{ ...type, words, size }];
+    const size = FONT_SIZES.find((one) => one <= maxSize && widthOf(words, { ...textStyle, size: one }) <= room);
+    if (size) return [{ ...textStyle, words, size }];
   }
   return [];
 }
@@ -50,19 +50,19 @@ function linesOf(slot: Slot, room: number, height: number): Line[] {
   const { title, short = title, state, value, note = [], isWide } = slot;
   const { ink, note: noteInk = ink } = SLOT_STYLES[state];
   const bold: TextStyle = { ink, isBold: true };
-  const remark = lineOf(note, room, state === 'held' && room < 160 ? 13 : 15, { ink: noteInk });
-  const small = lineOf(note, room, 13, { ink: noteInk });
+  const noteLine = lineOf(note, room, state === 'held' && room < 160 ? 13 : 15, { ink: noteInk });
+  const smallNote = lineOf(note, room, 13, { ink: noteInk });
   const name = (maxSize: number): Line[] => lineOf([title, short], room, maxSize, bold);
   const wrapped = wrapText(title, room, { ...bold, size: 15 }).flatMap((part) =>
     lineOf([part], room, 15, bold),
   );
-  const whole = wrapped.map(({ words }) => words).join(' ') === title ? wrapped : name(15);
+  const fullTitle = wrapped.map(({ words }) => words).join(' ') === title ? wrapped : name(15);
   const first =
     wrapped.length > 1 || (state === 'off' && room < 160)
-      ? whole
+      ? fullTitle
       : name(isWide && height > 50 ? 24 : height <= 50 ? 15 : 20 - (room < 90 ? 3 : 0));
   const sentences = value === undefined ? [] : [`${title}: ${value}`, `${short}: ${value}`];
-  const both = lineOf(
+  const oneLine = lineOf(
     [...sentences, ...(slot.column === undefined ? [title, short] : [value ?? title, short])],
     room,
     15,
@@ -70,36 +70,36 @@ function linesOf(slot: Slot, room: number, height: number): Line[] {
   );
   const choices =
     value === undefined
-      ? [[...first, ...remark], [...whole, ...small], [...both, ...small], both]
+      ? [[...first, ...noteLine], [...fullTitle, ...smallNote], [...oneLine, ...smallNote], oneLine]
       : [
           [
             ...name(15),
             ...lineOf([value], room, /\d$/.test(value) ? (room < 70 ? 20 : 24) : 17, bold),
-            ...remark,
+            ...noteLine,
           ],
-          [...name(13), ...lineOf([value], room, 17, bold), ...small],
-          small.length > 0 ? [...both, ...small] : [...name(13), ...lineOf([value], room, 15, bold)],
-          both,
+          [...name(13), ...lineOf([value], room, 17, bold), ...smallNote],
+          smallNote.length > 0 ? [...oneLine, ...smallNote] : [...name(13), ...lineOf([value], room, 15, bold)],
+          oneLine,
         ];
   return choices.find((lines) => lines.length > 0 && heightOf(lines) <= height) ?? [];
 }
 
 /** Draws rows of dots from `top` down, as large as fit. Draws none if even the smallest do not fit. */
 function dotMarks({ dots = [], dotRoom = 0 }: Slot, { width, height }: Size, top: number): Mark[] {
-  const all = dots.reduce((sum, { count }) => sum + count, 0);
+  const dotCount = dots.reduce((sum, { count }) => sum + count, 0);
   let pitch = DOT.most;
   while (
     pitch >= DOT.least &&
-    Math.floor(width / pitch) * Math.floor(height / pitch) < Math.max(all, dotRoom)
+    Math.floor(width / pitch) * Math.floor(height / pitch) < Math.max(dotCount, dotRoom)
   )
     pitch--;
   if (pitch < DOT.least) return [];
-  const across = Math.min(all, Math.floor(width / pitch));
+  const columns = Math.min(dotCount, Math.floor(width / pitch));
   let next = 0;
   return dots.map(({ look, count }) => {
     const places = Array.from({ length: count }, () => next++).flatMap((i) => [
-      ((i % across) + 0.5 - across / 2) * pitch,
-      top + (Math.floor(i / across) + 0.5) * pitch,
+      ((i % columns) + 0.5 - columns / 2) * pitch,
+      top + (Math.floor(i / columns) + 0.5) * pitch,
     ]);
     return { is: 'dots', places, radius: pitch * 0.38, fill: inkOf({ look }) };
   });
@@ -125,19 +125,19 @@ export function slotMarks(slot: Slot, size: Size): Mark[] {
   if (!slot.hasLock || width < 260 || height < 56) return [body, ...contentOf(slot, size)];
   const content = group(
     'content',
-    { x: PADLOCK / 2, y: 0 },
-    contentOf(slot, { width: width - PADLOCK, height }),
+    { x: PADLOCK_WIDTH / 2, y: 0 },
+    contentOf(slot, { width: width - PADLOCK_WIDTH, height }),
   );
   return [body, ...padlock({ x: 32 - width / 2, y: 0 }, ink), content];
 }
 
 /** Draws the previous value struck through and right-aligned at a point, if it fits into the slot. */
-function struckValueMarks(was: string | undefined, { x, y }: Point, width: number): Mark[] {
-  const type: TextStyle = { size: 15, ink: 'ink2', align: 'end' };
-  const left = x - widthOf(was ?? '', type) - 2;
-  if (was === undefined || left < 4 - width / 2) return [];
+function struckValueMarks(previous: string | undefined, { x, y }: Point, width: number): Mark[] {
+  const textStyle: TextStyle = { size: 15, ink: 'ink2', align: 'end' };
+  const left = x - widthOf(previous ?? '', textStyle) - 2;
+  if (previous === undefined || left < 4 - width / 2) return [];
   return [
-    text(was, { x, y }, type),
+    text(previous, { x, y }, textStyle),
     line(
       [
         [left, y + 3],
@@ -149,27 +149,27 @@ function struckValueMarks(was: string | undefined, { x, y }: Point, width: numbe
 }
 
 function contentOf(slot: Slot, { width, height }: Size): Mark[] {
-  const { life, dots } = slot;
-  const hasBar = life !== undefined && height >= 72;
-  const words = (room: number): Line[] => linesOf(slot, width - (width > 100 ? 16 : 8), room);
+  const { life: ttlFraction, dots } = slot;
+  const hasBar = ttlFraction !== undefined && height >= 72;
+  const linesWithin = (room: number): Line[] => linesOf(slot, width - (width > 100 ? 16 : 8), room);
   const free = height - 6 - (hasBar ? 12 : 0);
-  const lines = words(dots && height >= 64 ? Math.max(36, Math.min(free - 24, free * 0.6)) : free);
-  const under = dots && height >= 64 ? Math.min(64, free - heightOf(lines) - 10) : 0;
-  let y = -(heightOf(lines) + under + (hasBar ? 10 : 0)) / 2;
+  const lines = linesWithin(dots && height >= 64 ? Math.max(36, Math.min(free - 24, free * 0.6)) : free);
+  const dotsHeight = dots && height >= 64 ? Math.min(64, free - heightOf(lines) - 10) : 0;
+  let y = -(heightOf(lines) + dotsHeight + (hasBar ? 10 : 0)) / 2;
   const marks: Mark[] = [];
-  for (const { words: one, ...type } of lines) {
-    marks.push(text(one, { x: 0, y: y + type.size / 2 }, { ...type, align: 'middle' }));
+  for (const { words: one, ...textStyle } of lines) {
+    marks.push(text(one, { x: 0, y: y + textStyle.size / 2 }, { ...textStyle, align: 'middle' }));
     if (one === slot.value)
       marks.push(
-        ...struckValueMarks(slot.was, { x: -widthOf(one, type) / 2 - 8, y: y + type.size / 2 }, width),
+        ...struckValueMarks(slot.was, { x: -widthOf(one, textStyle) / 2 - 8, y: y + textStyle.size / 2 }, width),
       );
-    y += type.size + LINE_GAP;
+    y += textStyle.size + LINE_GAP;
   }
-  if (under > 0) marks.push(...dotMarks(slot, { width: width - 16, height: under }, y));
+  if (dotsHeight > 0) marks.push(...dotMarks(slot, { width: width - 16, height: dotsHeight }, y));
   if (!hasBar) return marks;
   const bar = { x: 10 - width / 2, y: height / 2 - 12, width: width - 20, height: 4 };
-  const fill = slot.state === 'stale' ? 'bad' : life < EXPIRY_WARNING ? 'warn' : 'acc';
-  return [...marks, box(bar, 2, { fill: 'ground' }), box({ ...bar, width: bar.width * life }, 2, { fill })];
+  const fill = slot.state === 'stale' ? 'bad' : ttlFraction < EXPIRY_WARNING ? 'warn' : 'acc';
+  return [...marks, box(bar, 2, { fill: 'ground' }), box({ ...bar, width: bar.width * ttlFraction }, 2, { fill })];
 }
 
 /** The minimum width at which a slot can show its name. */

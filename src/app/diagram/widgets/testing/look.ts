@@ -52,16 +52,16 @@ export async function diagramCheckerOf(lab: Lab, session: Session) {
   const { nodes, links } = describeRun(model, []);
   const details = await detailsAt(session, detailsRequestOf(lab, session, opening.opened ?? []));
   const summaries = sim.world.nodes.map((node) => viewOfSummary(sim, node, playheadUs));
-  const wish = {
+  const options = {
     cards: opening.cards ?? null,
     opening,
     opened: opening.opened ?? [],
     absent: summaries.flatMap(({ id, life }) => (life === 'absent' ? [id] : [])),
   };
   return (room: LayoutSpace) => {
-    const picture = layOutDiagram(lab, diagramNodes(lab, nodes, wish), links, room, opening);
-    const scene = sceneOf(links, picture);
-    const inCards = picture.cards.flatMap((card) => {
+    const diagram = layOutDiagram(lab, diagramNodes(lab, nodes, options), links, room, opening);
+    const scene = sceneOf(links, diagram);
+    const cardFlaws = diagram.cards.flatMap((card) => {
       const summary = cardSummary(
         card.id,
         summaries.filter(({ id }) => card.nodes.includes(id) && card.level === 'opened'),
@@ -72,12 +72,12 @@ export async function diagramCheckerOf(lab: Lab, session: Session) {
           )
         : [];
     });
-    const onWires = flawsOfMarks(drawWires(details, links, scene, picture), picture);
+    const linkFlaws = flawsOfMarks(drawWires(details, links, scene, diagram), diagram);
     return [
-      ...(picture.pans ? ['it pans'] : []),
-      ...flawsOf(picture, room, new Map()),
-      ...inCards,
-      ...onWires,
+      ...(diagram.pans ? ['it pans'] : []),
+      ...flawsOf(diagram, room, new Map()),
+      ...cardFlaws,
+      ...linkFlaws,
     ];
   };
 }
@@ -85,11 +85,11 @@ export async function diagramCheckerOf(lab: Lab, session: Session) {
 /** The nodes that are down and have their own card, row or column in the overview diagram. */
 function visibleDownNodes({ opening = {}, folded = [] }: Lab, { sim, model }: Session): string[] {
   const asOne = (opening.opened ?? []).flatMap((card) => (card.asOne ? card.id : []));
-  const joined = [...folded, ...(opening.folded ?? []), ...asOne];
+  const collapsedGroups = [...folded, ...(opening.folded ?? []), ...asOne];
   return sim.world.nodes.flatMap(({ id, index, present, up }) => {
     const { group } = model.nodes[index];
     const isShown = opening.cards?.some((one) => one === id || one === group) ?? true;
-    return present && !up && isShown && !joined.includes(group) ? id : [];
+    return present && !up && isShown && !collapsedGroups.includes(group) ? id : [];
   });
 }
 
@@ -97,7 +97,7 @@ function visibleDownNodes({ opening = {}, folded = [] }: Lab, { sim, model }: Se
 export async function stillAt(lab: Lab, session: Session, room: keyof typeof ROOMS) {
   const still = await drawRun(lab, session, room);
   const { marks, width, alt } = still;
-  const dead = marks
+  const downBodies = marks
     .filter((mark) => mark.is === 'shape' && mark.fill === 'panel' && mark.stroke === 'you' && mark.dash)
     .map((mark) => boundsOf([mark]));
   const isDrawnDead = (id: string): boolean =>
@@ -105,7 +105,7 @@ export async function stillAt(lab: Lab, session: Session, room: keyof typeof ROO
       (mark) =>
         mark.is === 'text' &&
         mark.text.split(' ').at(-1) === id &&
-        dead.some((body) => containsPoint(body, mark)),
+        downBodies.some((body) => containsPoint(body, mark)),
     );
   const hasFault = session.sim.world.nodes.some(
     (node) => (node.present && !node.up) || viewOfSummary(session.sim, node, session.playheadUs).isolated,
@@ -115,7 +115,7 @@ export async function stillAt(lab: Lab, session: Session, room: keyof typeof ROO
     ...visibleDownNodes(lab, session).flatMap((id) =>
       isDrawnDead(id) ? [] : `${id} is down, and looks alive`,
     ),
-    ...(dead.length > 0 && !hasFault ? ['all nodes run, and one looks dead'] : []),
+    ...(downBodies.length > 0 && !hasFault ? ['all nodes run, and one looks dead'] : []),
     ...(width > ROOMS[room].width ? [`it is ${width} px wide`] : []),
     ...(alt === '' || /NaN|undefined|null/.test(alt) ? [`its words are “${alt}”`] : []),
   ];

@@ -17,14 +17,14 @@ export function stepStartsOf(seed: number): LessonStepStart[] {
 
 /** @param index the zero-based index of the step */
 export async function pausedStep(id: string, index: number, start: LessonStepStart) {
-  const [{ lab: own }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
+  const [{ lab: baseLab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
   if (!lesson) throw new Error(`The lab ${id} has no steps.`);
   const { now, words } = lessonStepsOf(lesson)[index];
-  const like = now.like && playLessonRun(builtIn, own, now.like, start);
+  const referenceRun = now.like && playLessonRun(builtIn, baseLab, now.like, start);
   const toSec = Math.min(words?.atSec ?? Infinity, now.figure.toSec ?? Infinity);
   const figure = toSec < Infinity ? { ...now.figure, toSec } : now.figure;
-  const { session } = playLessonRun(builtIn, own, { ...now, figure }, start, { like });
-  const lab = { ...own, ...lesson.picture, ...words?.picture };
+  const { session } = playLessonRun(builtIn, baseLab, { ...now, figure }, start, { like: referenceRun });
+  const lab = { ...baseLab, ...lesson.picture, ...words?.picture };
   return {
     session,
     lab,

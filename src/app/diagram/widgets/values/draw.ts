@@ -51,7 +51,7 @@ function groupByName<T extends { name: string }>(all: readonly T[], own: readonl
 
 const widest = (all: readonly { text: string }[], textStyle: TextStyle): number =>
   Math.max(...all.map((one) => widthOf(one.text, textStyle)));
-const stressOf = (field?: Field): TextStyle =>
+const highlightStyleOf = (field?: Field): TextStyle =>
   field?.is ? { ink: field.is === 'sought' ? 'acc' : 'bad' } : {};
 const { compare } = new Intl.Collator('en', { numeric: true });
 
@@ -74,16 +74,16 @@ function chipMarks({ all, own }: SharedVariable<List>, left: number, y: number, 
       ),
     ),
   );
-  const marked = chips.find(({ is }) => is && is !== 'sought') ?? chips.find(({ is }) => is);
-  const focus = marked ? keys.indexOf(marked.key) : keys.length - 1;
+  const highlighted = chips.find(({ is }) => is && is !== 'sought') ?? chips.find(({ is }) => is);
+  const focus = highlighted ? keys.indexOf(highlighted.key) : keys.length - 1;
   let [from, to] = [0, keys.length];
-  const upTo = (end: number): number => widths.slice(from, end).reduce((sum, one) => sum + one + CHIP.gap, 0);
-  while (to - from > 1 && upTo(to) - CHIP.gap > room) {
+  const widthUpTo = (end: number): number => widths.slice(from, end).reduce((sum, one) => sum + one + CHIP.gap, 0);
+  while (to - from > 1 && widthUpTo(to) - CHIP.gap > room) {
     if (focus - from >= to - focus) from++;
     else to--;
   }
   return keys.slice(from, to).flatMap((key, i) => {
-    const at = { x: left + upTo(from + i), y, width: widths[from + i] ?? 0, height: CHIP.height };
+    const at = { x: left + widthUpTo(from + i), y, width: widths[from + i] ?? 0, height: CHIP.height };
     const middle = { x: at.x + at.width / 2, y: y + CHIP.height / 2 };
     const chip = own?.chips.find((one) => one.key === key);
     if (own && !chip && isLeftOut(own, key)) return text('…', middle, { align: 'middle' });
@@ -113,8 +113,8 @@ function listMarks(
 ): Mark[] {
   const room = width - reserved;
   if (hasTitle || list.all.every(({ chips }) => chips.length === 0)) {
-    const whole = `${list.name} · ${sizeOf(list.own?.count)}`;
-    const title = widthOf(whole, NAME) > room ? truncate(list.name, room, NAME) : whole;
+    const fullTitle = `${list.name} · ${sizeOf(list.own?.count)}`;
+    const title = widthOf(fullTitle, NAME) > room ? truncate(list.name, room, NAME) : fullTitle;
     return [text(title, { x: 0, y: y + 8 }, NAME), ...chipMarks(list, 0, y + LINE, width)];
   }
   if (room < NAMED_FROM) return chipMarks(list, 0, y, room);
@@ -124,7 +124,7 @@ function listMarks(
 }
 
 /** Draws the fields as large values below their names; null if they do not fit. */
-function figureMarks(fields: readonly SharedVariable<Field>[], width: number, height: number): Mark[] | null {
+function largeValueMarks(fields: readonly SharedVariable<Field>[], width: number, height: number): Mark[] | null {
   for (const size of LARGE.sizes) {
     const widths = fields.map(({ name, all }) =>
       Math.max(widthOf(name, NAME), widest(all, { ...VALUE, size })),
@@ -139,7 +139,7 @@ function figureMarks(fields: readonly SharedVariable<Field>[], width: number, he
       const x = widths.slice(0, i).reduce((sum, one) => sum + one + gap, 0);
       return [
         text(name, { x, y: top + 8 }, NAME),
-        text(own?.text ?? '–', { x, y: top + LINE + size / 2 }, { ...VALUE, size, ...stressOf(own) }),
+        text(own?.text ?? '–', { x, y: top + LINE + size / 2 }, { ...VALUE, size, ...highlightStyleOf(own) }),
       ];
     });
   }
@@ -147,19 +147,19 @@ function figureMarks(fields: readonly SharedVariable<Field>[], width: number, he
 }
 
 /** Lays out the fields from left to right, wrapping as needed. */
-function layoutFields(fields: readonly SharedVariable<Field>[], whole: number, reserved: number) {
+function layoutFields(fields: readonly SharedVariable<Field>[], fullWidth: number, reserved: number) {
   let [x, row] = [0, 0];
-  const room = whole - reserved;
+  const room = fullWidth - reserved;
   return fields.map(({ all, own, ...field }) => {
     const name = truncate(field.name, room * 0.65, NAME);
     const indent = widthOf(name, NAME) + 5;
     const width = Math.min(room, indent + widest(all, VALUE));
-    if (x > 0 && x + width > (row === 0 ? room : whole)) [x, row] = [0, row + 1];
+    if (x > 0 && x + width > (row === 0 ? room : fullWidth)) [x, row] = [0, row + 1];
     const y = row * LINE + 8;
     const value = truncate(own?.text ?? '–', room - indent, VALUE);
     const marks = [
       text(name, { x, y }, NAME),
-      text(value, { x: x + indent, y }, { ...VALUE, ...stressOf(own) }),
+      text(value, { x: x + indent, y }, { ...VALUE, ...highlightStyleOf(own) }),
     ];
     x += width + GAP;
     return { row, marks };
@@ -167,7 +167,7 @@ function layoutFields(fields: readonly SharedVariable<Field>[], whole: number, r
 }
 
 const namesOf = ({ fields, lists }: Values): string[] => [...fields, ...lists].map(({ name }) => name);
-const isMarked = ({ all }: SharedVariable<List>): boolean =>
+const isHighlighted = ({ all }: SharedVariable<List>): boolean =>
   all.some(({ chips }) => chips.some(({ is }) => is));
 
 function draw(own: Values, { width, height, alike }: DrawContext<Values>): Mark[] {
@@ -181,19 +181,19 @@ function draw(own: Values, { width, height, alike }: DrawContext<Values>): Mark[
     cards.flatMap((one) => one.lists),
     own.lists,
   );
-  const figures = lists.length === 0 && fields.length <= LARGE.most && figureMarks(fields, width, height);
-  if (figures) return figures;
+  const largeValues = lists.length === 0 && fields.length <= LARGE.most && largeValueMarks(fields, width, height);
+  if (largeValues) return largeValues;
   // When a failure highlights some collections, the others are omitted.
-  const wanted = lists.some(isMarked) ? lists.filter(isMarked) : lists;
-  const lines = Math.floor((height - (wanted.length > 0 ? CHIP.height : 0)) / LINE);
+  const relevantLists = lists.some(isHighlighted) ? lists.filter(isHighlighted) : lists;
+  const lines = Math.floor((height - (relevantLists.length > 0 ? CHIP.height : 0)) / LINE);
   const plan = (reserved: number) => {
     const placed = layoutFields(fields, width, reserved).filter(({ row }) => row < lines);
     const top = ((placed.at(-1)?.row ?? -1) + 1) * LINE;
-    const shown = wanted.slice(0, Math.max(0, Math.floor((height - top + CHIP.gap) / ROW)));
-    const left = own.more + fields.length + lists.length - placed.length - shown.length;
-    return { spared: reserved, placed, top, shown, left };
+    const shown = relevantLists.slice(0, Math.max(0, Math.floor((height - top + CHIP.gap) / ROW)));
+    const omitted = own.more + fields.length + lists.length - placed.length - shown.length;
+    return { reserved, placed, top, shown, omitted };
   };
-  const { spared: reserved, placed, top, shown, left } = plan(plan(0).left > 0 ? OVERFLOW_WIDTH : 0);
+  const { reserved, placed, top, shown, omitted } = plan(plan(0).omitted > 0 ? OVERFLOW_WIDTH : 0);
   const hasTitles = shown.length * (LINE + ROW) - CHIP.gap <= height - top;
   const pitch = ROW + (hasTitles ? LINE : 0);
   const padding = Math.min(6, (height - top + CHIP.gap - shown.length * pitch) / 2);
@@ -202,10 +202,10 @@ function draw(own: Values, { width, height, alike }: DrawContext<Values>): Mark[
     ...shown.flatMap((list, i) =>
       listMarks(list, top + padding + i * pitch, width, hasTitles, top + i === 0 ? reserved : 0),
     ),
-    ...(left > 0 && height >= LINE
+    ...(omitted > 0 && height >= LINE
       ? [
           text(
-            left < 100 ? `+${left}` : '…',
+            omitted < 100 ? `+${omitted}` : '…',
             { x: width, y: 8 + (top > 0 || shown.length === 0 ? 0 : padding) },
             { ...NAME, align: 'end' },
           ),
@@ -217,14 +217,14 @@ function draw(own: Values, { width, height, alike }: DrawContext<Values>): Mark[
 const MAX_DESCRIBED_CHIPS = 5;
 
 function describe({ fields, lists }: Values): string[] {
-  const some = ({ chips }: List): string[] =>
+  const chipTexts = ({ chips }: List): string[] =>
     chips
       .filter(({ is }, i) => is ?? i >= chips.length - MAX_DESCRIBED_CHIPS)
       .map(({ text: words, is }) => (is === 'missing' ? `${words} is missing` : words));
   return [
     'It has these values.',
     ...fields.map(({ name, text: words }) => `${name}: ${words}`),
-    ...lists.map((list) => [`${list.name}: ${sizeOf(list.count)}`, ...some(list)].join(', ')),
+    ...lists.map((list) => [`${list.name}: ${sizeOf(list.count)}`, ...chipTexts(list)].join(', ')),
   ];
 }
 

@@ -11,47 +11,47 @@ import { noteMarks } from '../note';
 import { widthOf } from '../../../../ui/text-width';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth, labelledValueText } from '../text';
 import { drawPile } from './pile';
-import { disabledVesselMarks, vesselOutline } from './wall';
+import { disabledVesselMarks, vesselOutline } from './outline';
 import { drawBreaker } from './window';
 
 type Vessel = WidgetData<'vessel'>;
 
 /** Above this count, the content is drawn as a fill level instead of as separate tokens. */
 const MAX_TOKENS = 40;
-const EMPTY = { align: 'middle', ink: 'warn', isBold: true, size: 17 } as const;
+const EMPTY_STYLE = { align: 'middle', ink: 'warn', isBold: true, size: 17 } as const;
 const CELL = { least: 13, most: 34 };
 
 /** The centres of `count` cells, from the bottom up, and the cell size; null if they are too many or too small. */
 function cellsIn({ x, y, width, height }: Box, count: number): { middles: Point[]; cell: number } | null {
-  const cellOf = (across: number): number =>
-    Math.min(CELL.most, width / across, height / Math.ceil(count / across));
-  const across = [1, 2, 3, 4, 5, 6, 8, 10].reduce((best, one) => (cellOf(one) > cellOf(best) ? one : best));
-  const cell = cellOf(across);
+  const cellOf = (columns: number): number =>
+    Math.min(CELL.most, width / columns, height / Math.ceil(count / columns));
+  const columns = [1, 2, 3, 4, 5, 6, 8, 10].reduce((best, one) => (cellOf(one) > cellOf(best) ? one : best));
+  const cell = cellOf(columns);
   if (count > MAX_TOKENS || cell < CELL.least) return null;
   const middles = Array.from({ length: count }, (_, i) => ({
-    x: x + ((i % across) + 0.5) * (width / across),
-    y: y + height - (Math.floor(i / across) + 0.5) * cell,
+    x: x + ((i % columns) + 0.5) * (width / columns),
+    y: y + height - (Math.floor(i / columns) + 0.5) * cell,
   }));
   return { middles, cell };
 }
 
-function token(radius: number, share: number): Mark[] {
-  if (share >= 1)
+function token(radius: number, fraction: number): Mark[] {
+  if (fraction >= 1)
     return [disc(ORIGIN, radius, { fill: 'acc' }), disc(ORIGIN, radius * 0.58, { stroke: 'acc2', thick: 1 })];
   return [
     disc(ORIGIN, radius, { stroke: 'acc', thick: 1, dash: [2, 3] }),
-    disc(ORIGIN, radius * Math.sqrt(share), { fill: 'acc', tint: 0.45 }),
+    disc(ORIGIN, radius * Math.sqrt(fraction), { fill: 'acc', tint: 0.45 }),
   ];
 }
 
 function contentMarks({ level, limit }: Vessel, inner: Box): Mark[] {
-  const top = limit ?? Math.max(MAX_TOKENS, level);
-  const places = cellsIn(inner, Math.ceil(Math.max(top, level)));
-  if (!places) {
-    const height = level > 0 ? Math.max(3, (inner.height * Math.min(level, top)) / top) : 0;
+  const capacity = limit ?? Math.max(MAX_TOKENS, level);
+  const cells = cellsIn(inner, Math.ceil(Math.max(capacity, level)));
+  if (!cells) {
+    const height = level > 0 ? Math.max(3, (inner.height * Math.min(level, capacity)) / capacity) : 0;
     return [box({ ...inner, y: inner.y + inner.height - height, height }, 6, { fill: 'acc', tint: 0.8 })];
   }
-  const { middles, cell } = places;
+  const { middles, cell } = cells;
   // Leave space for the label in the middle of an empty bucket.
   const free = middles
     .slice(Math.ceil(level))
@@ -63,7 +63,7 @@ function contentMarks({ level, limit }: Vessel, inner: Box): Mark[] {
   return [{ is: 'dots', places: free, radius: 1.5, fill: 'link' }, ...items];
 }
 
-function tap({ x, y }: Point): Mark {
+function faucet({ x, y }: Point): Mark {
   const legs: PathSegment[] = [
     [x - 22, y],
     [x - 6, y],
@@ -76,8 +76,8 @@ function tap({ x, y }: Point): Mark {
 function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   const { name, isOff, level, limit, refill, drain } = data;
   const middle = width / 2;
-  const isHigh = height >= 250;
-  const [above, below] = [isHigh ? 58 : 0, isHigh ? 62 : 42];
+  const isTall = height >= 250;
+  const [above, below] = [isTall ? 58 : 0, isTall ? 62 : 42];
   const size = { width: Math.min(width - 6, 96), height: Math.min(184, height - above - below) };
   const top = above + (height - above - below - size.height) / 2;
   const body = { x: middle - size.width / 2, y: top, ...size };
@@ -85,7 +85,7 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   if (isOff) return disabledVesselMarks(name, body);
   const isEmpty = level < 1;
   const floor = top + size.height;
-  const said = {
+  const count = {
     value: Math.floor(level),
     says: limit === null ? '' : `of ${formatNumber(limit)}`,
     stress: isEmpty ? 'warns' : 'calm',
@@ -93,16 +93,16 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   const inner = { x: body.x + 6, y: top + 2, width: size.width - 12, height: size.height - 8 };
   const small = { ...centred, size: 12 };
   return [
-    ...(isHigh && refill
-      ? [...paragraph(refill, { x: middle, y: top - 50 }, width, 2, small), tap({ x: middle, y: top - 16 })]
+    ...(isTall && refill
+      ? [...paragraph(refill, { x: middle, y: top - 50 }, width, 2, small), faucet({ x: middle, y: top - 16 })]
       : []),
     vesselOutline(body, { stroke: isEmpty ? 'warn' : 'ink3', thick: 2.5 }),
     ...contentMarks(data, inner),
     ...(isEmpty && size.height >= 40
-      ? fitText(['empty'], { x: middle, y: top + size.height / 2 }, size.width, EMPTY)
+      ? fitText(['empty'], { x: middle, y: top + size.height / 2 }, size.width, EMPTY_STYLE)
       : []),
-    ...(labelledValueWidth(said, 20) <= width
-      ? labelledValueMarks(said, { x: middle, y: floor + 16 }, 20, 'middle')
+    ...(labelledValueWidth(count, 20) <= width
+      ? labelledValueMarks(count, { x: middle, y: floor + 16 }, 20, 'middle')
       : []),
     ...fitText([name], { x: middle, y: floor + 35 }, width, {
       ...centred,
@@ -110,7 +110,7 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
       isBold: true,
       size: widthOf(name, { size: 15, isBold: true }) <= width ? 15 : 13,
     }),
-    ...(isHigh && drain ? fitText([drain], { x: middle, y: floor + 53 }, width, small) : []),
+    ...(isTall && drain ? fitText([drain], { x: middle, y: floor + 53 }, width, small) : []),
   ];
 }
 
@@ -118,26 +118,26 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
 const BUCKET = { least: 84, most: 210, small: 26 };
 
 /** Draws miniature buckets for the clients that do not get a large one. */
-function smallBucketMarks(some: readonly Vessel[], count: number, { width, height }: Size): Mark[] {
-  const across = Math.floor(width / BUCKET.small);
-  const shown = some.slice(0, across * Math.floor((height - 24) / BUCKET.small));
-  const top = height - 24 - Math.ceil(shown.length / across) * BUCKET.small;
+function smallBucketMarks(buckets: readonly Vessel[], count: number, { width, height }: Size): Mark[] {
+  const columns = Math.floor(width / BUCKET.small);
+  const shown = buckets.slice(0, columns * Math.floor((height - 24) / BUCKET.small));
+  const top = height - 24 - Math.ceil(shown.length / columns) * BUCKET.small;
   const marks = shown.flatMap(({ level, limit }, i) => {
     const body = {
-      x: (i % across) * BUCKET.small + 3,
-      y: top + Math.floor(i / across) * BUCKET.small,
+      x: (i % columns) * BUCKET.small + 3,
+      y: top + Math.floor(i / columns) * BUCKET.small,
       width: 20,
       height: 20,
     };
-    const high = (16 * level) / (limit ?? level);
+    const fillHeight = (16 * level) / (limit ?? level);
     return [
       vesselOutline(body, { stroke: level < 1 ? 'warn' : 'ink3' }),
-      box({ x: body.x + 3, y: body.y + 17 - high, width: 14, height: high }, 2, { fill: 'acc' }),
+      box({ x: body.x + 3, y: body.y + 17 - fillHeight, width: 14, height: fillHeight }, 2, { fill: 'acc' }),
     ];
   });
   return [
     ...marks,
-    ...fitText([`${formatNumber(count)} more`], { x: (across * BUCKET.small) / 2, y: height - 10 }, width, {
+    ...fitText([`${formatNumber(count)} more`], { x: (columns * BUCKET.small) / 2, y: height - 10 }, width, {
       align: 'middle',
     }),
   ];
@@ -149,16 +149,16 @@ function drawBuckets(
   { width, height }: Size,
 ): Mark[] {
   const top = data.refill !== undefined && height >= 130 ? 24 : 0;
-  const small = width >= 3 * BUCKET.least && count > 3 ? Math.min(5 * BUCKET.small, width / 4) : 0;
+  const miniWidth = width >= 3 * BUCKET.least && count > 3 ? Math.min(5 * BUCKET.small, width / 4) : 0;
   const large = [data, ...first].slice(
     0,
-    Math.max(1, Math.min(4, Math.floor((width - small) / BUCKET.least))),
+    Math.max(1, Math.min(4, Math.floor((width - miniWidth) / BUCKET.least))),
   );
-  const pitch = Math.min(BUCKET.most, (width - small) / large.length);
+  const pitch = Math.min(BUCKET.most, (width - miniWidth) / large.length);
   const [size, rest] = [{ width: pitch - 8, height: Math.min(249, height - top) }, count + 1 - large.length];
   const others =
-    small > 0 && rest > 0
-      ? smallBucketMarks(first.slice(large.length - 1), rest, { ...size, width: small })
+    miniWidth > 0 && rest > 0
+      ? smallBucketMarks(first.slice(large.length - 1), rest, { ...size, width: miniWidth })
       : [];
   return [
     ...(top > 0
@@ -182,20 +182,20 @@ function drawTwoRows(data: Vessel, others: readonly Vessel[], { width, height }:
   ];
 }
 
-function draw(data: Vessel, place: DrawContext<Vessel>): Mark[] {
-  if (data.holds === 'items') return drawPile(data, place);
-  if (data.holds === 'calls') return drawBreaker(data, place);
-  if (data.isOff && place.width > 180)
-    return disabledVesselMarks(data.name, { x: 2, y: 4, width: place.width - 4, height: place.height - 8 });
+function draw(data: Vessel, context: DrawContext<Vessel>): Mark[] {
+  if (data.holds === 'items') return drawPile(data, context);
+  if (data.holds === 'calls') return drawBreaker(data, context);
+  if (data.isOff && context.width > 180)
+    return disabledVesselMarks(data.name, { x: 2, y: 4, width: context.width - 4, height: context.height - 8 });
   const { count = 0, first = [] } = data.others ?? {};
   if (
     count > 0 &&
-    count * BUCKET.least <= place.width &&
-    place.width < place.height * 1.2 &&
-    place.height >= 220
+    count * BUCKET.least <= context.width &&
+    context.width < context.height * 1.2 &&
+    context.height >= 220
   )
-    return drawTwoRows(data, first, place);
-  return data.others ? drawBuckets(data, data.others, place) : drawTokens(data, place);
+    return drawTwoRows(data, first, context);
+  return data.others ? drawBuckets(data, data.others, context) : drawTokens(data, context);
 }
 
 function describeVessel({

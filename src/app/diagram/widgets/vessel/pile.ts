@@ -5,9 +5,9 @@ import type { Box } from '../../canvas/geometry';
 import type { WidgetData, DrawContext } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, type Mark } from '../marks';
 import { noteMarks } from '../note';
-import { inkOf, itemMarks, itemWidth } from '../signs';
+import { inkOf, itemMarks, itemWidth } from '../icons';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
-import { disabledVesselMarks, vesselOutline } from './wall';
+import { disabledVesselMarks, vesselOutline } from './outline';
 
 type Vessel = WidgetData<'vessel'>;
 
@@ -44,13 +44,13 @@ function drawRow(data: Vessel, { width, height }: DrawContext<Vessel>): Mark[] {
   const size = Math.min(isPlain ? 13 : 24, height - top - 2);
   const pitch = Math.max(size, ...items.map((item) => (isPlain ? 0 : itemWidth(item, size)))) + 3;
   const rows = Math.max(1, Math.floor((height - top) / (size + 3)));
-  const hasWords = items.length <= rows * Math.floor(width / pitch);
-  const [step, small] = hasWords ? [pitch, size] : [Math.min(size, 16) + 3, Math.min(size, 16)];
-  const across = Math.max(1, Math.floor(width / step));
-  const widgetItems = items.slice(-across * rows).map((item, i) => {
+  const showsText = items.length <= rows * Math.floor(width / pitch);
+  const [step, small] = showsText ? [pitch, size] : [Math.min(size, 16) + 3, Math.min(size, 16)];
+  const columns = Math.max(1, Math.floor(width / step));
+  const widgetItems = items.slice(-columns * rows).map((item, i) => {
     const at = {
-      x: ((i % across) + 0.5) * step,
-      y: top + (Math.floor(i / across) + 0.5) * ((height - top) / rows),
+      x: ((i % columns) + 0.5) * step,
+      y: top + (Math.floor(i / columns) + 0.5) * ((height - top) / rows),
     };
     return group(
       item.id,
@@ -62,7 +62,7 @@ function drawRow(data: Vessel, { width, height }: DrawContext<Vessel>): Mark[] {
               ...(item.id === data.ringed && { stroke: 'ink', thick: 3 }),
             }),
           ]
-        : itemMarks(item, small, hasWords ? step : 0),
+        : itemMarks(item, small, showsText ? step : 0),
     );
   });
   return [...(top > 0 && said ? labelledValueMarks(said, { x: 0, y: 9 }, 17) : []), ...widgetItems];
@@ -72,7 +72,7 @@ function workerMarks({ workers }: Vessel, width: number, y: number): Mark[] {
   if (!workers) return [];
   const { states, said } = workers;
   const pitch = Math.min(28, width / states.length);
-  const seats = states.flatMap((state, i) => {
+  const workerBoxes = states.flatMap((state, i) => {
     const at = { x: width / 2 + (i + 0.5 - states.length / 2) * pitch, y };
     const ink = ({ free: 'link', busy: 'acc', blocked: 'warn' } as const)[state];
     const bars = [-3, 3].map((x) => box(around({ x: at.x + x, y }, 3, 10), 1, { fill: ink }));
@@ -81,7 +81,7 @@ function workerMarks({ workers }: Vessel, width: number, y: number): Mark[] {
   });
   const textStyle = said.stress ? ({ ink: 'warn', isBold: true, size: 15 } as const) : {};
   return [
-    ...seats,
+    ...workerBoxes,
     ...fitText([said.says], { x: width / 2, y: y + 25 }, width, { ...textStyle, align: 'middle' }),
   ];
 }
@@ -100,11 +100,11 @@ function headerOf(data: Vessel, width: number, isNarrow: boolean): [Mark[], numb
 }
 
 /** The number of items per row. Prefers one that divides the limit, so that a full vessel has only full rows. */
-function itemsPerRow(most: number, limit: number | null, rows: number): number {
-  const even = [0, 1, 2]
-    .map((less) => most - less)
+function itemsPerRow(maxPerRow: number, limit: number | null, rows: number): number {
+  const divisor = [0, 1, 2]
+    .map((less) => maxPerRow - less)
     .find((one) => one > 0 && (limit ?? 0) % one === 0 && (limit ?? 0) / one <= rows);
-  return even ?? most;
+  return divisor ?? maxPerRow;
 }
 
 /** Draws an item as a dot. A request whose caller is no longer waiting keeps its ghost icon. */
@@ -113,7 +113,7 @@ function smallMarks(item: NonNullable<Vessel['items']>[number], cell: number): M
 }
 
 /** Draws a dashed line at the overflow level, with its label above the first overflowing row. */
-function brimMarks(says: string, { x, y: top, width }: Box, y: number): Mark[] {
+function overflowMarks(says: string, { x, y: top, width }: Box, y: number): Mark[] {
   const textStyle = { ink: 'bad', isBold: true, size: 15, align: 'middle' } as const;
   return [
     line(
@@ -127,12 +127,12 @@ function brimMarks(says: string, { x, y: top, width }: Box, y: number): Mark[] {
   ];
 }
 
-export function drawPile(data: Vessel, place: DrawContext<Vessel>): Mark[] {
-  const { width, height } = place;
+export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
+  const { width, height } = context;
   if (height < MIN_FULL_HEIGHT)
     return data.isOff
       ? disabledVesselMarks(data.name, { x: 1, y: 1, width: width - 2, height: height - 2 })
-      : drawRow(data, place);
+      : drawRow(data, context);
   const { level, limit, mark, brim, items = [], state } = data;
   const [head, below] = headerOf(data, width, width < 150 || labelledValueWidth(countOf(data), 24) > width);
   const note = height >= 200 && !data.isOff ? data.note : undefined;
@@ -184,7 +184,7 @@ export function drawPile(data: Vessel, place: DrawContext<Vessel>): Mark[] {
   ];
   if (brim) {
     const y = Math.max(body.y, placeOf(brim.level).y + cell.height / 2);
-    return [...marks, ...brimMarks(brim.says, body, y)];
+    return [...marks, ...overflowMarks(brim.says, body, y)];
   }
   if (limit !== null || !mark) return marks;
   const textStyle = { ink: 'you', isBold: true, size: 15, align: 'middle' } as const;

@@ -7,9 +7,9 @@ import { arrowMarks } from '../arrows';
 import type { WidgetData } from '../renderers';
 import { box, disc, line, text, type Ink, type Mark } from '../marks';
 import { noteMarks } from '../note';
-import { cross, tick } from '../signs';
+import { cross, tick } from '../icons';
 import { fitText, STRESS_INK } from '../text';
-import { DISABLED_PAINT } from './wall';
+import { DISABLED_PAINT } from './outline';
 
 type Vessel = WidgetData<'vessel'>;
 
@@ -38,10 +38,10 @@ function windowMarks(
   { level, limit, items = [], calls = 0, mark }: Vessel,
   { x, y, width, height }: Box,
 ): Mark[] {
-  const [places, middle] = [limit ?? 0, x + width / 2];
-  const rows = Math.ceil(places / CALLS_PER_ROW);
+  const [windowSize, middle] = [limit ?? 0, x + width / 2];
+  const rows = Math.ceil(windowSize / CALLS_PER_ROW);
   const cell = Math.min(24, width / CALLS_PER_ROW, (height - 40) / rows);
-  const signs = Array.from({ length: cell >= 13 && rows <= 4 ? places : 0 }, (_, i) =>
+  const callIcons = Array.from({ length: cell >= 13 && rows <= 4 ? windowSize : 0 }, (_, i) =>
     callMarks(
       items[i]?.look,
       {
@@ -53,7 +53,7 @@ function windowMarks(
   );
   const [failed, all] = [formatNumber(level), formatNumber(calls)];
   return [
-    ...signs.flat(),
+    ...callIcons.flat(),
     ...fitText(
       [...(calls > 1 ? [`${failed} of the last ${all} calls failed`] : []), `${failed} of ${all} failed`],
       { x: middle, y: y + height - 28 },
@@ -82,7 +82,7 @@ function switchMarks(stress: keyof typeof LEVER_TIPS, width: number, y: number, 
 }
 
 /** Draws rejected calls turning back at the hinge of the open switch. */
-function returnMarks(words: string, { x, y }: Point): Mark[] {
+function rejectionMarks(words: string, { x, y }: Point): Mark[] {
   const top = y - 30;
   return [
     line(
@@ -104,8 +104,8 @@ function returnMarks(words: string, { x, y }: Point): Mark[] {
 
 export function drawBreaker(data: Vessel, { width, height }: Size): Mark[] {
   const { name, state, note, isOff } = data;
-  const isHigh = height >= 250;
-  const [x, y] = [width / 2, isHigh ? height * 0.46 : Math.max(height / 2, Math.min(height - 10, 62))];
+  const isTall = height >= 250;
+  const [x, y] = [width / 2, isTall ? height * 0.46 : Math.max(height / 2, Math.min(height - 10, 62))];
   const frame = { x: 10, y: 1, width: width - 20, height: height - 2 };
   const noteLines = noteMarks(
     note,
@@ -123,7 +123,7 @@ export function drawBreaker(data: Vessel, { width, height }: Size): Mark[] {
     ];
   const [stateLabel, stress] = [String(state?.value ?? ''), state?.stress ?? 'calm'];
   const ink = STRESS_INK[stress === 'calm' ? stress : 'warns'];
-  const titles = isHigh
+  const titles = isTall
     ? [
         ...fitText([name], { x, y: 24 }, frame.width, { ...TITLE, ink: 'ink' }),
         text(stateLabel, { x, y: 52 }, { ...TITLE, size: 24, ink }),
@@ -141,10 +141,10 @@ export function drawBreaker(data: Vessel, { width, height }: Size): Mark[] {
   return [
     box(frame, 14, { stroke: 'ink', thick: 2 }),
     ...titles,
-    ...(isHigh && stress === 'hurts' ? returnMarks(data.returns ?? '', { x: x - 42, y }) : []),
-    ...switchMarks(stress, width, y, isHigh ? 84 : 52),
+    ...(isTall && stress === 'hurts' ? rejectionMarks(data.returns ?? '', { x: x - 42, y }) : []),
+    ...switchMarks(stress, width, y, isTall ? 84 : 52),
     ...noteLines,
-    ...(isHigh
+    ...(isTall
       ? windowMarks(data, {
           x: 18,
           y: Math.max(y + 76, height - 98),

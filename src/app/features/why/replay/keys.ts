@@ -20,8 +20,8 @@ function actionOf(key: string | null, focus: Element | null): (() => unknown) | 
 
 function onKeyDown(event: KeyboardEvent): void {
   const focus = document.activeElement;
-  const isBusy = document.querySelector('[role="dialog"]:not([data-sheet]), [role="menu"]') !== null;
-  if (isBusy || focus?.matches('input, textarea, select, [contenteditable], [role="slider"]')) return;
+  const isOverlayOpen = document.querySelector('[role="dialog"]:not([data-sheet]), [role="menu"]') !== null;
+  if (isOverlayOpen || focus?.matches('input, textarea, select, [contenteditable], [role="slider"]')) return;
   const action = actionOf(keyName(event), focus);
   if (!action) return;
   event.preventDefault();

@@ -13,16 +13,16 @@ const MARK_PX = 40;
 const BOLD = { isBold: true };
 
 /** Moves overlapping marks apart, and keeps all of them on the axis. */
-function spreadMarks(wanted: readonly number[], widths: readonly number[], availableWidth: number): number[] {
-  const places: number[] = [];
-  for (const [i, x] of wanted.entries())
-    places.push(Math.max(x, (places[i - 1] ?? 0) + (widths[i - 1] ?? 0)));
-  for (let i = places.length - 1; i >= 0; i--)
-    places[i] = Math.min(places[i] ?? 0, (places[i + 1] ?? availableWidth) - (widths[i] ?? 0));
-  return places;
+function spreadMarks(idealXs: readonly number[], widths: readonly number[], availableWidth: number): number[] {
+  const positions: number[] = [];
+  for (const [i, x] of idealXs.entries())
+    positions.push(Math.max(x, (positions[i - 1] ?? 0) + (widths[i - 1] ?? 0)));
+  for (let i = positions.length - 1; i >= 0; i--)
+    positions[i] = Math.min(positions[i] ?? 0, (positions[i + 1] ?? availableWidth) - (widths[i] ?? 0));
+  return positions;
 }
 
-export function Rows({ replay: { captions, request, tries, act } }: { replay: Replay }) {
+export function Rows({ replay: { captions, request, tries: attempts, act } }: { replay: Replay }) {
   const { atUs, index } = usePlayer();
   const isOfReport = usePlayer(({ origin: left }) => left?.isOfReport);
   const axis = useRef<HTMLDivElement>(null);
@@ -30,23 +30,23 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
   const fromUs = captions[0]?.atUs ?? 0;
   const toUs = Math.max(fromUs + 1, captions.at(-1)?.atUs ?? 0);
   const xOf = (us: number): number => width * Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
-  const places = spreadMarks(
+  const positions = spreadMarks(
     captions.map((caption) => xOf(caption.atUs) - 12),
     captions.map(({ label }) => MARK_PX + widthOf(label, BOLD)),
     width + 12,
   );
   const bar = (one: TimeBar, i: number) => {
     const [left, right] = [xOf(one.fromUs), xOf(one.toUs)];
-    const done = Math.max(0, xOf(atUs) - left);
-    const style = { left, width: Math.max(3, right - left - 2), ['--done' as string]: `${done}px` };
+    const playedPx = Math.max(0, xOf(atUs) - left);
+    const style = { left, width: Math.max(3, right - left - 2), ['--done' as string]: `${playedPx}px` };
     return (
       <span key={i} className={styles.bar} style={style}>
         {right - left > widthOf(one.says, BOLD) + 20 && one.says}
       </span>
     );
   };
-  const action = act && `${act.says} at ${formatSince(act.fromUs)}`;
-  const isBefore = act && action && xOf(act.toUs) - xOf(act.fromUs) < widthOf(action, BOLD) + 20;
+  const actionLabel = act && `${act.says} at ${formatSince(act.fromUs)}`;
+  const isBarTooNarrow = act && actionLabel && xOf(act.toUs) - xOf(act.fromUs) < widthOf(actionLabel, BOLD) + 20;
   return (
     <div ref={axis} className={styles.rows}>
       <div className={styles.marks}>
@@ -55,7 +55,7 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
             key={i}
             type="button"
             className={classes(styles.mark, i > index && styles.later)}
-            style={{ left: places[i] }}
+            style={{ left: positions[i] }}
             aria-current={i === index ? 'step' : undefined}
             onClick={() => {
               goToCaption(i);
@@ -68,19 +68,19 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
       {request && (
         <div className={styles.row}>
           <b>request #{request.number}</b>
-          {tries.map(bar)}
+          {attempts.map(bar)}
         </div>
       )}
-      {act && action && (
+      {act && actionLabel && (
         <div className={classes(styles.row, styles.act)}>
           <b>{isOfReport ? 'the fault' : 'your action'}</b>
-          {isBefore ? (
+          {isBarTooNarrow ? (
             <span className={styles.before}>
-              {action}
+              {actionLabel}
               {act.toUs > act.fromUs && act.toUs < toUs && `, until ${formatSince(act.toUs)}`}
             </span>
           ) : (
-            bar({ ...act, says: action }, 0)
+            bar({ ...act, says: actionLabel }, 0)
           )}
         </div>
       )}

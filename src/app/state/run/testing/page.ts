@@ -15,14 +15,14 @@ export const lab = {
 
 let animations: (() => void)[] = [];
 /** Messages on their way, and slices of computation to be done. */
-const turns: (() => void)[] = [];
+const pendingTasks: (() => void)[] = [];
 
 /** Completes everything that is in progress. */
 export async function settle(): Promise<void> {
-  for (let quiet = 0; quiet < 12;) {
-    const next = turns.shift();
+  for (let idleTurns = 0; idleTurns < 12;) {
+    const next = pendingTasks.shift();
     next?.();
-    quiet = next ? 0 : quiet + 1;
+    idleTurns = next ? 0 : idleTurns + 1;
     await Promise.resolve();
   }
 }
@@ -43,9 +43,9 @@ export async function openPage() {
   vi.resetModules();
   HostWorker.made = [];
   HostWorker.served = true;
-  HostWorker.soon = (action) => turns.push(action);
+  HostWorker.soon = (action) => pendingTasks.push(action);
   animations = [];
-  turns.length = 0;
+  pendingTasks.length = 0;
   const { controller } = await import('../controller');
   const steps = await import('../steps');
   const { useLab } = await import('../store');
@@ -59,9 +59,9 @@ export async function openPage() {
     return newest;
   };
   /** The result of an action, after everything else has been completed. */
-  const done = async <T>(doing: Promise<T>): Promise<T> => {
+  const done = async <T>(action: Promise<T>): Promise<T> => {
     await settle();
-    return doing;
+    return action;
   };
   const hash = async () => (await done(controller.request('summary', {})))?.traceHash;
   const notices = () => state().notices.map(({ text }) => text);

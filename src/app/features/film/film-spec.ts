@@ -1,0 +1,35 @@
+/** The types shared by the page and the hidden iframe that renders its film. */
+import type { RunSpec, Narration } from '../../../protocol/messages';
+import type { Lab } from '../../../scenario/types';
+import type { Subject } from '../../charts/model/subject';
+import type { DiagramContent } from '../../views/view-layout';
+import type { Theme } from '../../state/storage/prefs';
+import type { Selection } from '../../state/run/store';
+
+/** What to render: the run, and the views that are open. */
+export interface FilmSpec {
+  lab: Lab;
+  spec: RunSpec;
+  /** The views and expanded cards to film. */
+  shown: DiagramContent;
+  /** What the lesson chart shows. It is passed in because the iframe has no lesson state. */
+  subject: Subject;
+  selection: Selection | null;
+  theme: Theme;
+  fromUs: number;
+  speed: number;
+  /**
+   * The caption below the diagram.
+   * @param narration the run's narration at that time
+   */
+  captionAt: (us: number, narration: Narration | null) => Narration['parts'];
+}
+
+/** Draws the frame for a simulated time. It must be called with increasing times. */
+export type DrawFrame = (us: number, pen: CanvasRenderingContext2D) => Promise<void>;
+
+/** The iframe element carries the film's spec (`shot`), and a callback for when its page is ready. */
+export type RenderIframe = HTMLIFrameElement & {
+  shot: FilmSpec;
+  onReady: (drawFrame: Promise<DrawFrame>) => void;
+};

@@ -1,0 +1,30 @@
+/** The button that opens the analysis of what could have prevented an outage, and until when. */
+import { LifeBuoy } from 'lucide-react';
+import type { Narration } from '../../../protocol/messages';
+import { Button } from '../../../ui/button';
+import { openResilienceDialog } from '../../state/dialogs';
+import { useLab } from '../../state/run/store';
+import { WIDE_SCREEN } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import styles from './narration-bar.module.css';
+
+const OUTAGE_RULES: readonly Narration['rule'][] = ['outage', 'loses', 'still', 'leaderless'];
+
+/** Shown while requests fail or an invariant is violated. */
+export function NoReturnButton({ narration, isSmall }: { narration: Narration; isSmall: boolean }) {
+  const isViolated = useLab(({ invariants }) => invariants.some(({ brokenAtUs }) => brokenAtUs >= 0));
+  const isWide = useMedia(WIDE_SCREEN);
+  if (!isViolated && !OUTAGE_RULES.includes(narration.rule)) return null;
+  return (
+    <Button
+      className={styles.small}
+      aria-label="Too late? The point of no return"
+      title="The point of no return: what would have saved it, and until when"
+      onClick={() => {
+        openResilienceDialog('rescue');
+      }}
+    >
+      {isSmall || !isWide ? <LifeBuoy size={18} aria-hidden="true" /> : 'Too late?'}
+    </Button>
+  );
+}

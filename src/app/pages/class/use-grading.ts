@@ -1,0 +1,118 @@
+/** Parses the results that students have submitted, and grades them in a separate worker pool. */
+import { useEffect, useState } from 'react';
+import { challengeTables } from '../../../challenges/class';
+import {
+  CLASS_LIMITS,
+  collectResults,
+  gradeSubmissions,
+  TOO_LARGE,
+  describeUngraded,
+  type ResultSource,
+} from '../../../run/grading/class-results';
+import { tableOf, type ClassTable } from '../../../scenario/class-table';
+import { judgeDesign, createJudgingPool } from '../../state/run/judge-challenge';
+import { jobRunnerOf, type WorkerPool } from '../../state/run/worker-pool';
+
+export interface GradingState {
+  tables: ClassTable[];
+  /** One message for each result that could not be read or graded. */
+  unread: string[];
+  notes: string[];
+  /** The fraction that has been graded, or null if no grading is in progress. */
+  done: number | null;
+}
+
+const EMPTY_STATE: GradingState = { tables: [], unread: [], notes: [], done: null };
+/** Grading starts this long after the last change of the input. */
+const DEBOUNCE_MS = 200;
+
+async function sourceOf(file: File): Promise<ResultSource> {
+  const { name } = file;
+  if (file.size > CLASS_LIMITS.bytes) return { name, problem: TOO_LARGE };
+  try {
+    return { name, bytes: new Uint8Array(await file.arrayBuffer()) };
+  } catch {
+    return { name, problem: 'it cannot be read. If it is a folder, drop the files in it' };
+  }
+}
+
+async function gradeSources(
+  sources: ResultSource[],
+  pool: WorkerPool,
+  onProgress: (done: number) => void,
+  signal: AbortSignal,
+): Promise<GradingState> {
+  const collected = await collectResults(sources);
+  const { piles, unread, notes } = collected;
+  const [client] = pool.clients;
+  const tables: ClassTable[] = [];
+  for (const [i, assignment] of piles.entries()) {
+    const { lab, guide } = assignment;
+    if (!client) break;
+    try {
+      const results = await gradeSubmissions(
+        assignment,
+        {
+          rights: () => jobRunnerOf(client, 'rights', { lab, guide })(null),
+          tryGoal: (index, knobs) => jobRunnerOf(client, 'tryGoal', { lab, guide, index })(knobs),
+        },
+        (fraction) => {
+          onProgress((i + fraction) / piles.length);
+        },
+      );
+      tables.push(tableOf(results));
+    } catch (error) {
+      unread.push(describeUngraded(assignment, error));
+    }
+  }
+  tables.push(
+    ...(await challengeTables(
+      collected,
+      (challenge, design) => judgeDesign(pool, challenge, design),
+      onProgress,
+    )),
+  );
+  if (collected.exercises.length > 0)
+    tables.push(
+      ...(await (await import('../exercise/class')).gradeCodeSubmissions(collected, onProgress, signal)),
+    );
+  return { tables, unread, notes, done: null };
+}
+
+export function useGrading(text: string, files: readonly File[]): GradingState {
+  const [grading, setGrading] = useState(EMPTY_STATE);
+  const isEmpty = text.trim() === '' && files.length === 0;
+  useEffect(() => {
+    if (isEmpty) return undefined;
+    let pool: WorkerPool | null = null;
+    const aborter = new AbortController();
+    const { signal } = aborter;
+    const onProgress = (done: number): void => {
+      if (!signal.aborted) setGrading((state) => ({ ...state, done }));
+    };
+    const grade = async (): Promise<GradingState> => {
+      onProgress(0);
+      const newPool = (pool = createJudgingPool());
+      const sources = [{ name: 'Pasted text', text }, ...(await Promise.all(files.map(sourceOf)))];
+      return gradeSources(sources, newPool, onProgress, signal).finally(() => {
+        newPool.end();
+      });
+    };
+    const timer = setTimeout(() => {
+      void grade()
+        .catch(() => ({
+          ...EMPTY_STATE,
+          unread: ['The lab of these results could not be loaded. Reload the page, and paste them again.'],
+        }))
+        .then((graded) => {
+          if (!signal.aborted) setGrading(graded);
+        });
+    }, DEBOUNCE_MS);
+    return () => {
+      aborter.abort();
+      clearTimeout(timer);
+      pool?.end();
+    };
+  }, [text, files, isEmpty]);
+  return isEmpty ? EMPTY_STATE : grading;
+}

@@ -1,0 +1,103 @@
+/**
+ * The diagram in presentation mode. It is laid out at the smallest usable size and then scaled up to fill the screen.
+ */
+import { useMemo, useRef, type ReactNode } from 'react';
+import type { Stop } from '../../../scenario/guide';
+import { OWN_LAB, type Scenario, type Opening } from '../../../scenario/types';
+import { ActionMenu } from '../../diagram/canvas/action-menu';
+import { Canvas } from '../../diagram/canvas/canvas';
+import { ChosenMessage } from '../../diagram/canvas/letter';
+import { useSize, type Size } from '../../../ui/use-size';
+import { useOpenedCards } from '../../diagram/detail/open-cards';
+import { LoadError } from '../../state/loading/load-error';
+import { NONE, useLab } from '../../state/run/store';
+import styles from './scaled-diagram.module.css';
+import { TOPOLOGY } from '../../state/view-choice';
+import { nodesMentionedBy, onlyCards, rowLayout, withCards } from './slide-cards';
+import { useOpeningCards } from '../../views/use-opening-cards';
+import { ViewLayout } from '../../views/view-layout';
+import { useShownViews } from '../../views/use-shown-views';
+
+/** Up to this many cards are shown in one row. */
+const MAX_SINGLE_ROW_CARDS = 3;
+
+/** The smallest size at which a diagram still shows everything important. */
+function minimumSize(open: readonly string[], cards: number): Size {
+  // In presentation mode, two views side by side show less detail, so that their text can be large.
+  if (open.length > 1) return { width: 780, height: 340 };
+  if (open[0] !== TOPOLOGY) return { width: 760, height: 330 };
+  return cards <= MAX_SINGLE_ROW_CARDS
+    ? { width: 290 * Math.max(2, cards), height: 262 }
+    : { width: 780, height: 330 };
+}
+
+/** A user-built system has no curated selection of cards, so it needs space for all its lanes and components. */
+function minimumSizeOfOwnSystem({ nodes }: Scenario): Size {
+  const lanes = [...new Set(nodes.map(({ at }) => at[0]))].map(
+    (x) => new Set(nodes.filter(({ at }) => at[0] === x).map(({ id, group }) => group ?? id)).size,
+  );
+  return { width: 150 * lanes.length, height: 90 * Math.max(...lanes) };
+}
+
+interface ScaledDiagramProps {
+  /** Replaces the diagram, and is scaled like a diagram with few cards. */
+  replacement?: ReactNode;
+  /** The current slide of a guide. The diagram must include the cards that it mentions. */
+  slide?: Stop;
+}
+
+/** The open views and their layout, plus a row of cards to show above views that have none. */
+function useSlideDiagram(slide: Stop | undefined, hasChart: boolean) {
+  const { open, opening: defaultLayout } = useShownViews();
+  const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
+  const hasCanvas = !hasChart && open.includes(TOPOLOGY);
+  const layouts = useMemo((): { opening: Opening | null; row?: Opening } => {
+    if (!slide) return { opening: defaultLayout };
+    const { cards, nodes: highlighted = [] } = slide.look ?? {};
+    if (hasCanvas && cards) return { opening: { ...onlyCards(defaultLayout, cards), view: defaultLayout?.view } };
+    if (hasCanvas) return { opening: defaultLayout && withCards(defaultLayout, highlighted, nodes) };
+    const ids = cards ?? (hasChart ? nodesMentionedBy(slide, nodes) : []);
+    return { opening: defaultLayout, row: ids.length > 0 ? rowLayout(ids, nodes) : undefined };
+  }, [slide, defaultLayout, nodes, hasCanvas, hasChart]);
+  return { open, ...layouts };
+}
+
+/** The open views, without controls, scaled to the available space. */
+export function ScaledDiagram({ replacement, slide }: ScaledDiagramProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const { open, opening, row } = useSlideDiagram(slide, Boolean(replacement));
+  const cards = useOpeningCards(opening);
+  const missing = useLab((state) => state.missing);
+  const nodes = useLab((state) => state.opened?.nodes);
+  const shownNodes = nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group));
+  // Expanded cards need as much space as many collapsed ones.
+  const cardCount = useOpenedCards(opening).length > 0 ? Infinity : (shownNodes?.length ?? 0);
+  const minSize = replacement ? minimumSize([TOPOLOGY], row ? Infinity : 0) : minimumSize(open, cardCount);
+  const ownScenario = useLab(({ labId, lab }) => (labId === OWN_LAB && !lab?.opening ? lab?.scenario : undefined));
+  const minimumSizes = ownScenario ? [minSize, minimumSizeOfOwnSystem(ownScenario)] : [minSize];
+  const scale = size
+    ? Math.min(...minimumSizes.flatMap(({ width, height }) => [size.width / width, size.height / height]))
+    : 0;
+  return (
+    <div ref={box} className={styles.viewport}>
+      {missing && <LoadError {...missing} />}
+      {size && nodes && scale > 0 && (
+        <div
+          className={styles.scaled}
+          data-scale={scale}
+          style={{ width: size.width / scale, height: size.height / scale, scale }}
+        >
+          {row && (
+            <div className={styles.row}>
+              <Canvas cards={row.cards} opens={{ opening: row }} />
+            </div>
+          )}
+          {replacement ?? <ViewLayout open={open} opening={opening} cards={cards} />}
+        </div>
+      )}
+      <ActionMenu />
+      <ChosenMessage />
+    </div>
+  );
+}

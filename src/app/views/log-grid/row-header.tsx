@@ -1,0 +1,32 @@
+/** The header of a row in the log grid. */
+import { menuPosition } from '../../diagram/canvas/hit';
+import { openActionMenu } from '../../diagram/canvas/open-menu';
+import { useIsHighlighted } from '../../state/hovered-link';
+import { select, useLab } from '../../state/run/store';
+import styles from './log-grid.module.css';
+
+/** The server's name, as a button that selects it. It is highlighted whenever the server is. */
+export function RowHeader({ id, says }: { id: string; says: string | undefined }) {
+  const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
+  const isLit = useIsHighlighted(id);
+  return (
+    <button
+      type="button"
+      className={styles.head}
+      aria-pressed={isSelected}
+      aria-label={says}
+      title={says}
+      data-lit={isLit || undefined}
+      onClick={() => {
+        select({ kind: 'node', id });
+      }}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        const { x, y } = menuPosition(event);
+        openActionMenu({ kind: 'node', id }, x, y);
+      }}
+    >
+      {id}
+    </button>
+  );
+}

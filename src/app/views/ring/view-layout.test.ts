@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+import type { Member } from '../cluster/members';
+import { placeVotes } from './votes';
+import { LINK_GAP } from './layout';
+import { actionBarBox, layoutRingView, overlap, touchesCircle } from './view-layout';
+
+const named = (count: number): string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
+const CLIENTS = ['c1', 'c2'];
+const COUNTS = [3, 4, 5, 6, 7, 8, 9];
+/** Beside the logs at 1440×900 and at 1280×720, on a phone, on the stage, and alone. */
+const ROOMS = [
+  [525, 460],
+  [496, 336],
+  [343, 340],
+  [1216, 460],
+  [780, 340],
+];
+
+/** The first servers stand, and each has an answer from everybody. */
+function election(count: number, candidates: number): Member[] {
+  const ids = named(count);
+  return ids.map((id, i) => ({
+    id,
+    mode: null,
+    epoch: 1,
+    elects: true,
+    votes:
+      i < candidates
+        ? ids.map((voter, j) => ({ voter, vote: j % candidates === i ? 'granted' : 'refused' }))
+        : [],
+  }));
+}
+
+describe.each(ROOMS)('the stage of a ring at %i × %i', (width, height) => {
+  it.each(COUNTS)('keeps %i servers in sight, apart, and off the clients and the note', (count) => {
+    const { centres, nodeR, card, note } = layoutRingView(named(count), CLIENTS, width, height);
+    const [places, r] = [[...centres.values()], nodeR + LINK_GAP];
+    expect(nodeR).toBeGreaterThanOrEqual(count <= 5 ? 33 : 24);
+    expect(overlap(card, note)).toBe(false);
+    for (const [i, place] of places.entries()) {
+      const { x, y } = place;
+      expect(touchesCircle(card, place, r) || touchesCircle(note, place, r)).toBe(false);
+      expect(Math.min(x, y, width - x, height - y)).toBeGreaterThanOrEqual(r);
+      for (const other of places.slice(i + 1))
+        expect(Math.hypot(x - other.x, y - other.y)).toBeGreaterThan(2 * r);
+    }
+  });
+
+  it('has no answer on another, however many stand', () => {
+    for (const count of COUNTS) {
+      const stage = layoutRingView(named(count), CLIENTS, width, height);
+      for (let candidates = 1; candidates <= count; candidates++) {
+        const boxes = placeVotes(election(count, candidates), stage).map(({ box }) => box);
+        expect(boxes.filter((box, i) => boxes.slice(i + 1).some((other) => overlap(box, other)))).toEqual([]);
+        if (count <= 5 && candidates === 1) expect(boxes).toHaveLength(count - 1);
+      }
+    }
+  });
+});
+
+it('the action bar has a place at every node on a laptop, and none on a phone', () => {
+  const stage = layoutRingView(named(5), CLIENTS, 1216, 460);
+  for (const id of stage.boxes.keys()) expect(actionBarBox(stage, id), id).not.toBeNull();
+  for (const [width, height] of ROOMS.slice(0, 2)) {
+    const beside = layoutRingView(named(5), CLIENTS, width, height);
+    for (const id of named(5)) expect(actionBarBox(beside, id), `${id} at ${width}`).not.toBeNull();
+  }
+  expect(actionBarBox(layoutRingView(named(5), CLIENTS, 343, 380), 's1')).toBeNull();
+});
+
+it('clients that a partition parts stand on their own sides', () => {
+  const sides = new Map([
+    ['c1', ['s4', 's5']],
+    ['c2', ['s1', 's2', 's3']],
+  ]);
+  for (const [width, height] of ROOMS.slice(0, 3)) {
+    const { apart, centres, nodeR } = layoutRingView(named(5), CLIENTS, width, height, sides);
+    const [left, right] = [...(apart?.values() ?? [])];
+    expect([left.x, right.x + right.width]).toEqual([2, width - 2]);
+    for (const centre of centres.values())
+      expect([left, right].some((box) => touchesCircle(box, centre, nodeR + LINK_GAP))).toBe(false);
+  }
+});

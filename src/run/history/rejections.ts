@@ -1,0 +1,30 @@
+/** Collects the inputs that the simulation rejected, with the reasons, so that they can be reported to the user. */
+import type { Input } from '../../kernel/input';
+
+/** A rejected input, and the reason. */
+interface Rejection {
+  input: Input;
+  sentence: string;
+}
+
+/** A replay rejects the same inputs again, so each is reported only once. */
+export class Refusals {
+  private unreported: Rejection[] = [];
+  private readonly seenIds = new Set<string>();
+
+  record(input: Input, sentence: string): void {
+    if (this.seenIds.has(input.id)) return;
+    this.seenIds.add(input.id);
+    this.unreported.push({ input, sentence });
+  }
+
+  /** Returns and clears the rejections since the last call. */
+  take(): Rejection[] {
+    return this.unreported.splice(0);
+  }
+
+  /** Called when an input has been edited, so that a new rejection of it is reported. */
+  forget(id: string): void {
+    this.seenIds.delete(id);
+  }
+}
