@@ -100,7 +100,12 @@ export class NodeContext implements Context {
     this.node = node;
   }
 
-  reply(message: Message, status: Status, body: Plain = null, bytes = defaultResponseBytes(message, status)): void {
+  reply(
+    message: Message,
+    status: Status,
+    body: Plain = null,
+    bytes = defaultResponseBytes(message, status),
+  ): void {
     if (message.role === 'request') countEnd(this.sim, this.node, status);
     const { link, type, call, callSlot, attempt, request } = message;
     const to = this.sim.world.links[link].from;

@@ -6,7 +6,9 @@ import { isMoment } from './slider/range';
 
 /** The clips that get a shaded band. An input that only ends another is omitted, as that band's end shows it. */
 export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
-  const earlyEndTimes = new Set(clips.filter(({ closedEarly }) => closedEarly).map(({ endsAtUs }) => endsAtUs));
+  const earlyEndTimes = new Set(
+    clips.filter(({ closedEarly }) => closedEarly).map(({ endsAtUs }) => endsAtUs),
+  );
   return clips.filter(
     (clip) => !isMoment(clip) || clip.input.action === 'set' || !earlyEndTimes.has(clip.input.atUs),
   );

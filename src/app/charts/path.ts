@@ -13,7 +13,8 @@ export function pathOf(points: readonly OptionalPoint[]): string {
   let path = '';
   let pen: { x: number; y: number; drawn: boolean } | null = null;
   const liftPen = (): void => {
-    if (pen && !pen.drawn) path += `M${round(pen.x - DOT_HALF_LENGTH)} ${round(pen.y)}h${2 * DOT_HALF_LENGTH}`;
+    if (pen && !pen.drawn)
+      path += `M${round(pen.x - DOT_HALF_LENGTH)} ${round(pen.y)}h${2 * DOT_HALF_LENGTH}`;
     pen = null;
   };
   for (const { x, y } of points) {

@@ -33,7 +33,11 @@ function linearScale({ top, min, max }: ValueExtent, previous: ValueScale | null
   if (top > 0 && high <= top && min >= 0) return { log: false, low: 0, high: top, ticks: [0, top / 2, top] };
   const low = Math.min(0, min);
   const fits =
-    previous && !previous.log && previous.low <= low && previous.high >= high && !isDefaultScale(previous, top);
+    previous &&
+    !previous.log &&
+    previous.low <= low &&
+    previous.high >= high &&
+    !isDefaultScale(previous, top);
   if (fits && high - low > SHRINK_THRESHOLD * (previous.high - previous.low)) return previous;
   const step = roundStep((high - low) / 3);
   const [first, last] = [Math.floor(low / step), Math.max(1, Math.ceil(high / step))];
@@ -76,7 +80,8 @@ function logScale({ min, max }: ValueExtent, previous: ValueScale | null): Value
   const all: number[] = [];
   for (let i = low; i <= high; i++) all.push(logStepValue(i));
   const powersOfTen = all.filter((_, i) => (low + i) % 3 === 0);
-  const ticks = all.length <= MAX_LOG_TICKS ? all : powersOfTen.length > 1 ? thinTicks(powersOfTen) : endsAndMiddle(all);
+  const ticks =
+    all.length <= MAX_LOG_TICKS ? all : powersOfTen.length > 1 ? thinTicks(powersOfTen) : endsAndMiddle(all);
   return { log: true, low: logStepValue(low), high: logStepValue(high), ticks };
 }
 

@@ -99,8 +99,7 @@ function useRequiredSpace(contentKey: string | null) {
       setRequired((before) => {
         const previous = before.contentKey === contentKey ? before : { contentKey, height: 0, asRows: false };
         const inColumns = contentKey !== null && available.width >= COLUMNS_MIN_PX;
-        if (inColumns && content.width > available.width + 1)
-          return { contentKey, height: 0, asRows: true };
+        if (inColumns && content.width > available.width + 1) return { contentKey, height: 0, asRows: true };
         if (inColumns && content.height <= available.height + 1) return previous;
         // When columns overflow, the cards are already at their minimum height, which shows too little.
         const height = Math.max(Math.ceil(content.height), inColumns ? FULL_DIAGRAM_HEIGHT : 0);

@@ -97,12 +97,24 @@ function targetsOf({ failures, calm: baseline, load }: Report): FixTarget[] {
         all.findIndex((other) => other.part === one.part && isSlow(other) === isSlow(one)) === i,
     )
     .sort((a, b) => weight(b) - weight(a))
-    .map((row): FixTarget => ({ part: row.part, title: row.title, fault: faultOf(row), row, capacityFactor: null }));
+    .map((row): FixTarget => ({
+      part: row.part,
+      title: row.title,
+      fault: faultOf(row),
+      row,
+      capacityFactor: null,
+    }));
   const bottleneck = load?.full.at(0);
   if (!load || bottleneck === undefined || load.times[1] >= 1) return rows;
   const title = `${bottleneck} ${load.fallsBehind ? 'falls behind' : 'is overloaded'}`;
   return [
-    { part: bottleneck, title, fault: { action: 'spike', factor: 1 }, row: null, capacityFactor: 1 / load.times[0] },
+    {
+      part: bottleneck,
+      title,
+      fault: { action: 'spike', factor: 1 },
+      row: null,
+      capacityFactor: 1 / load.times[0],
+    },
     ...rows,
   ];
 }
@@ -126,7 +138,9 @@ async function fixOne(
   const card = cardOf(scenario, target.part);
   const isComponentLost = fault.action === 'crash' || fault.action === 'kill';
   const allowed = (
-    card ? candidatesFor({ kinds, scenario, card, isLost: isComponentLost, needs, p99Ms: report.calm.p99Ms }) : []
+    card
+      ? candidatesFor({ kinds, scenario, card, isLost: isComponentLost, needs, p99Ms: report.calm.p99Ms })
+      : []
   ).filter((one) => !limits || breachOf(kinds, limits, scenario, one.scenario) === null);
   if (allowed.length === 0) return `The report knows no fix for when ${title}.`;
   const budget = Math.max(limits?.budget ?? Infinity, costOf(scenario));

@@ -49,7 +49,11 @@ export class TrialRunner {
     fault: Trial['fault'],
     seedIndex: number,
   ): Promise<TrialComparison> {
-    const trial = { ...this.trials[seedIndex], fault, ...(modifiedScenario && { changed: modifiedScenario }) };
+    const trial = {
+      ...this.trials[seedIndex],
+      fault,
+      ...(modifiedScenario && { changed: modifiedScenario }),
+    };
     return compare(trial, await this.runTrial(trial), this.baselines[seedIndex]);
   }
 

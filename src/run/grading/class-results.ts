@@ -95,7 +95,10 @@ export async function collectResults(sources: readonly ResultSource[]): Promise<
     if (!guides.has(key)) guides.set(key, await guideOf(link));
     link.known = guides.get(key) ?? null;
   }
-  const resolvedGuides = [...[...guides.values()].flatMap((one) => (one?.ok ? [one.value] : [])), ...fileGuides];
+  const resolvedGuides = [
+    ...[...guides.values()].flatMap((one) => (one?.ok ? [one.value] : [])),
+    ...fileGuides,
+  ];
   const grouper = new SubmissionGrouper(all, resolvedGuides);
   const problems: [LocatedLink, string | null][] = [];
   for (const link of links) problems.push([link, await grouper.add(link)]);
@@ -103,7 +106,8 @@ export async function collectResults(sources: readonly ResultSource[]): Promise<
   for (const [link, problem] of problems)
     if (problem !== null) all.unread.push(describeUnreadLink(link, problem, names));
   const quotedCount = links.filter((link) => isBareGuide(link) && link.isQuoted).length;
-  if (quotedCount > 0) all.notes.push(`The link to the guide itself is quoted ${counted(quotedCount, 'time')}.`);
+  if (quotedCount > 0)
+    all.notes.push(`The link to the guide itself is quoted ${counted(quotedCount, 'time')}.`);
   all.piles.sort((a, b) => b.handed.length - a.handed.length);
   return all;
 }
@@ -249,7 +253,12 @@ class SubmissionGrouper {
     // Text that follows the link may look like more answers, so cut the code to the guide's length.
     const answerCode = (code ?? '').slice(0, 2 * guide.stops.length);
     const path = 'id' in guide ? `${answerCode}.${mark}` : answerCode;
-    return this.addSubmission(link, known.value, { name: '', atSec: null, answers: answerCode, tries: {} }, path);
+    return this.addSubmission(
+      link,
+      known.value,
+      { name: '', atSec: null, answers: answerCode, tries: {} },
+      path,
+    );
   }
 
   private async addNamedResult(link: LocatedLink, { version, packed }: Packed): Promise<string | null> {
@@ -258,7 +267,8 @@ class SubmissionGrouper {
     const { known } = link;
     const hasSameFingerprint = ({ mark }: ResolvedGuide): boolean => mark === read.value.mark;
     // If the guide in this link is damaged, look for it among the guides from other links and files.
-    const guide = known?.ok && hasSameFingerprint(known.value) ? known.value : this.known.find(hasSameFingerprint);
+    const guide =
+      known?.ok && hasSameFingerprint(known.value) ? known.value : this.known.find(hasSameFingerprint);
     if (guide) return this.addSubmission(link, guide, read.value, `${version}.${packed}.e`);
     const who = `the result of “${read.value.name}”`;
     if (known?.ok && 'id' in known.value.guide) return `${who}: ${OLDER_VERSION}`;
@@ -280,7 +290,8 @@ class SubmissionGrouper {
     this.seen.set(key, link);
     // Anonymous results with the same answers have the same link, so a repeat is not always a duplicate.
     const isAdjacent = before?.source === link.source && link.line <= before.lastLine;
-    if (before && (atSec !== null || link.isQuoted || before.isQuoted || isAdjacent)) submissions.copies.push(name);
+    if (before && (atSec !== null || link.isQuoted || before.isQuoted || isAdjacent))
+      submissions.copies.push(name);
     else
       submissions.handed.push({
         name,

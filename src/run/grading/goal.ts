@@ -82,7 +82,8 @@ export class GoalJudge {
       const isMet = refusal === null && this.goal.aims.every((aim, i) => isWithin(aim, figures[i]));
       return { isMet, figures, hung, refusal };
     } catch (error) {
-      if (error instanceof ScenarioProblem || error instanceof RunStopped) return rejectAttempt(error.message);
+      if (error instanceof ScenarioProblem || error instanceof RunStopped)
+        return rejectAttempt(error.message);
       throw error;
     }
   }
@@ -114,7 +115,10 @@ export class GoalJudge {
     const pendingTrackers = aims.map((aim) =>
       aim.stat === 'failed' ? trackPendingRequests(session, aim.metric) : null,
     );
-    for (let us = this.untilUs; us < this.untilUs + GRACE_PERIOD_US && pendingTrackers.some((one) => one?.().open);) {
+    for (
+      let us = this.untilUs;
+      us < this.untilUs + GRACE_PERIOD_US && pendingTrackers.some((one) => one?.().open);
+    ) {
       us += GRACE_PERIOD_US / 20;
       if (!(yield* advanceInSlices(session, us, maxEvents))) return null;
     }
@@ -188,9 +192,17 @@ function findDodgedFault(
   inputs: readonly Input[],
 ): string | null {
   for (const [i, input] of inputs.entries()) {
-    const [inputText, baselineStatuses, attemptStatuses] = [inputWords(input), baseline.targetStatuses[i].split(','), attempt.targetStatuses[i].split(',')];
-    const isNewlyRejected = attempt.rejectedInputIds.includes(input.id) && !baseline.rejectedInputIds.includes(input.id);
-    if (isNewlyRejected || baselineStatuses.some((one, k) => (one === 'absent') !== (attemptStatuses[k] === 'absent')))
+    const [inputText, baselineStatuses, attemptStatuses] = [
+      inputWords(input),
+      baseline.targetStatuses[i].split(','),
+      attempt.targetStatuses[i].split(','),
+    ];
+    const isNewlyRejected =
+      attempt.rejectedInputIds.includes(input.id) && !baseline.rejectedInputIds.includes(input.id);
+    if (
+      isNewlyRejected ||
+      baselineStatuses.some((one, k) => (one === 'absent') !== (attemptStatuses[k] === 'absent'))
+    )
       return `With these settings, “${inputText}” does not happen as in the task.`;
     if (baselineStatuses.some((one, k) => one === 'leads' && attemptStatuses[k] !== one))
       return `With these settings another node is leader, so “${inputText}” misses the leader.`;

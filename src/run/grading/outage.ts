@@ -42,7 +42,8 @@ function claimedRunsOf({ stops }: Guide): ClaimedRun[] {
     const correctTexts = new Set<string>();
     // Exactly one answer must be correct, and it must be the same one for every seed.
     const extraCheck = (session: Session): boolean => {
-      const correctAnswers = answers?.filter(({ when }) => when.every((fact) => factHolds(session, fact))) ?? [];
+      const correctAnswers =
+        answers?.filter(({ when }) => when.every((fact) => factHolds(session, fact))) ?? [];
       return !answers || (correctAnswers.length === 1 && correctTexts.add(correctAnswers[0].text).size === 1);
     };
     return { id: `stop-${i + 1}`, title: caption, atSec, facts: shows, extraCheck };

@@ -75,7 +75,8 @@ function questionsBetween(before: RunSnapshot, now: RunSnapshot, session: Sessio
     const correctIndices = answers.flatMap(({ when }, i) =>
       when.every((fact) => factHolds(session, fact)) ? [i] : [],
     );
-    const isUnambiguous = correctIndices.length === 1 && answers.length > 1 && answers.length <= GUIDE_LIMITS.answers;
+    const isUnambiguous =
+      correctIndices.length === 1 && answers.length > 1 && answers.length <= GUIDE_LIMITS.answers;
     return isUnambiguous ? [{ ...question, right: correctIndices[0] }] : [];
   };
   const errors = { metric: 'errorsPerSec', stat: 'count', fromSec: before.atSec } as const;
@@ -87,14 +88,19 @@ function questionsBetween(before: RunSnapshot, now: RunSnapshot, session: Sessio
       { text: 'Yes', when: [{ ...errors, atLeast: 1 }] },
       { text: 'No', when: [{ ...errors, atMost: 0 }] },
     ],
-  }).filter(({ right }) => (right === 0) === now.failedCount > before.failedCount && now.failedCount + now.successCount > 0);
+  }).filter(
+    ({ right }) =>
+      (right === 0) === now.failedCount > before.failedCount && now.failedCount + now.successCount > 0,
+  );
   const invariantQuestions = before.held.map(({ id, title }) => ({
     asks: `Will “${title}” hold?`,
     answers: [true, false].map((held) => ({ text: held ? 'Yes' : 'No', when: [{ promise: id, held }] })),
   }));
   return [
     ...failureQuestions,
-    ...[...roleQuestions(now), ...stateQuestions(before, now), ...invariantQuestions].flatMap(keepIfUnambiguous),
+    ...[...roleQuestions(now), ...stateQuestions(before, now), ...invariantQuestions].flatMap(
+      keepIfUnambiguous,
+    ),
   ];
 }
 

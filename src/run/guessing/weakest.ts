@@ -47,7 +47,8 @@ function worstComponents(failures: readonly Failure[]): string[] {
 export const weakestComponents = ({ load, failures }: Report): string[] =>
   lagsAtBaseline(load) ? load.full.slice(0, 1) : worstComponents(failures);
 
-const worstOf = (rows: readonly Row[]): string[] => worstComponents(rankFailures(rows.map(summarizeFailure), []));
+const worstOf = (rows: readonly Row[]): string[] =>
+  worstComponents(rankFailures(rows.map(summarizeFailure), []));
 
 export class WeakestComponentSearch {
   private readonly rows: Row[];
@@ -138,13 +139,16 @@ export class WeakestComponentSearch {
         return [];
       }),
     );
-    return [...lostComponents.map(({ part }) => part), ...fatalComponents.flat()].map(({ name }) => name).sort();
+    return [...lostComponents.map(({ part }) => part), ...fatalComponents.flat()]
+      .map(({ name }) => name)
+      .sort();
   }
 
   /** Whether a prefix of the row's run has so many good responses that the whole run's impact is below `share`. */
   private async isMild(row: Row, share: number): Promise<boolean> {
     const neededGoodShare = REQUEST_MARGIN * (1 - share);
-    if (row.runs.length > 0 || neededGoodShare > PREFIX_FRACTION * (1 - (row.originalRow?.harmed[0] ?? 0))) return false;
+    if (row.runs.length > 0 || neededGoodShare > PREFIX_FRACTION * (1 - (row.originalRow?.harmed[0] ?? 0)))
+      return false;
     const { run, baseline } = await this.runPrefix(row);
     return run.asked - run.harmed > neededGoodShare * baseline.asked;
   }
@@ -162,7 +166,8 @@ export class WeakestComponentSearch {
         const { harms: hasImpact, harmed: impacted } = summarizeFailure(row);
         const [low, high] = row.originalRow?.harmed ?? [0, 1];
         const upperBound = NOISE.factor * impacted[1] + NOISE.share + high - low;
-        const mayHaveImpact = hasImpact || row.originalRow?.harms !== false || row.runs.some(({ added }) => added > 0);
+        const mayHaveImpact =
+          hasImpact || row.originalRow?.harms !== false || row.runs.some(({ added }) => added > 0);
         return mayHaveImpact && upperBound >= (first.harms ? first.harmed[0] - IMPACT_THRESHOLD : 0);
       });
       const undecided = contenders.filter(({ runs }) => runs.length < this.setup.size.seeds);

@@ -57,14 +57,16 @@ function describeWeakest(parts: readonly string[]): string {
 function describeWhatHolds({ weakest, tried, untried }: SensitivityFindings): string {
   const holdingCount = tried.filter(({ holds }) => holds).length;
   const changingCount = tried.length - holdingCount;
-  const untriedNote = untried.length > 0 ? `${untried.length} ${untried.length > 1 ? 'were' : 'was'} not tried` : '';
+  const untriedNote =
+    untried.length > 0 ? `${untried.length} ${untried.length > 1 ? 'were' : 'was'} not tried` : '';
   if (tried.length === 0) return 'No guess could be tried.';
   const conclusion =
     weakest.length === 0
       ? 'No single failure has much impact'
       : `${joinWithConjunction(weakest, 'and')} ${weakest.length > 1 ? 'stay the weakest components' : 'stays the weakest component'}`;
   if (holdingCount === 0) {
-    const each = changingCount > 1 ? `Each of the ${changingCount} guesses that were tried` : 'The guess that was tried';
+    const each =
+      changingCount > 1 ? `Each of the ${changingCount} guesses that were tried` : 'The guess that was tried';
     return `${each} changes which component is the weakest${untriedNote && `; ${untriedNote}`}.`;
   }
   const which =
@@ -72,9 +74,10 @@ function describeWhatHolds({ weakest, tried, untried }: SensitivityFindings): st
       ? tried.find(({ holds }) => holds)?.title
       : `any one of ${changingCount === 0 ? 'these ' : ''}${holdingCount} guesses`;
   const when = holdingCount === 1 ? `with ${which ?? ''}` : `when ${which ?? ''} is`;
-  const rest = [changingCount > 0 ? `${counted(changingCount, 'other changes', 'others change')} that` : '', untriedNote].filter(
-    Boolean,
-  );
+  const rest = [
+    changingCount > 0 ? `${counted(changingCount, 'other changes', 'others change')} that` : '',
+    untriedNote,
+  ].filter(Boolean);
   return `${conclusion} ${when} halved or doubled${rest.length > 0 ? `; ${rest.join(', and ')}` : ''}.`;
 }
 

@@ -266,5 +266,7 @@ export function thinCheckpoints(
     remaining.splice(victim, 1);
   }
   // When worlds hold much data, even the protected checkpoints can exceed the budget. Then fewer are protected.
-  return bytes > budget && protectedPerSide > 0 ? thinCheckpoints(remaining, playheadEvents, budget, protectedPerSide >> 1) : remaining;
+  return bytes > budget && protectedPerSide > 0
+    ? thinCheckpoints(remaining, playheadEvents, budget, protectedPerSide >> 1)
+    : remaining;
 }

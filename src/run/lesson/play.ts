@@ -65,7 +65,8 @@ export function playLessonRun(
   while (!session.advance(Math.min(pressUs, session.playheadUs + US_PER_S)) || session.playheadUs < pressUs)
     watch?.(session, null);
   if (!referenceRun && play.inputs.some((text) => text.includes('$'))) waitForLeader(session);
-  for (const [target, value] of Object.entries(changedKnobs)) session.act({ action: 'set', target, args: [value] });
+  for (const [target, value] of Object.entries(changedKnobs))
+    session.act({ action: 'set', target, args: [value] });
   if (when && !referenceRun) waitForGauge(session, when);
   const [atUs, violatedBefore] = [session.playheadUs, violatedInvariants(session)];
   const inputs = referenceRun?.inputs ?? play.inputs.map((text) => resolveRoles(session, text));
@@ -82,7 +83,15 @@ export function playLessonRun(
     for (const input of scheduledInputs) if (input.atUs === us) injectInput(session, input);
   }
   const refusals = session.refusals.take().map(({ sentence }) => sentence);
-  return { value, atUs, inputs, brokenBefore: violatedBefore, broken: violatedInvariants(session), refusals, session };
+  return {
+    value,
+    atUs,
+    inputs,
+    brokenBefore: violatedBefore,
+    broken: violatedInvariants(session),
+    refusals,
+    session,
+  };
 }
 
 /** Fast-forwards to another session's last checkpoint before both `us` and that session's first input. */

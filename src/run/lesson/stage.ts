@@ -79,7 +79,14 @@ export function createStepRunner(
     const key = JSON.stringify([shownSession.spec.scenario, play, press, figures]);
     const run =
       runCache.get(key) ??
-      playAndSample(shownSession, play, press, figures, play.like && cachedRun(play.like, 'break'), heartbeat);
+      playAndSample(
+        shownSession,
+        play,
+        press,
+        figures,
+        play.like && cachedRun(play.like, 'break'),
+        heartbeat,
+      );
     runCache.delete(key);
     runCache.set(key, run);
     for (const old of [...runCache.keys()].slice(0, -CACHED_RUNS)) runCache.delete(old);

@@ -115,7 +115,11 @@ function measureWindow(
 ): Omit<Signals, 'inFlight' | 'waitingMs'> {
   const countEnded = (...statuses: Status[]): number => countIn(windows, endCounters(sources, statuses));
   const rate = (count: number): number => (count * US_PER_S) / (toUs - fromUs);
-  const [completed, degraded, errors] = [countEnded('completed'), countEnded('degraded'), countEnded(...ERROR_REASONS)];
+  const [completed, degraded, errors] = [
+    countEnded('completed'),
+    countEnded('degraded'),
+    countEnded(...ERROR_REASONS),
+  ];
   const latencies = sources.isServer
     ? serverLatencies(run, sources, fromUs, toUs)
     : latenciesIn(windows, sources);
@@ -184,9 +188,12 @@ export function windowsOf(run: MeasuredRun, grid: Grid, range: Span, maxCount = 
   const oldest = fast.at(firstWindowAfter(fast, windowStart(grid, range.fromUs)));
   const storedUs = oldest ? oldest.toUs - oldest.fromUs : COUNTED_US;
   const fits = ({ windowUs, originUs }: Grid): boolean =>
-    windowUs % storedUs === 0 && originUs % storedUs === 0 && range.toUs - range.fromUs <= maxCount * windowUs;
+    windowUs % storedUs === 0 &&
+    originUs % storedUs === 0 &&
+    range.toUs - range.fromUs <= maxCount * windowUs;
   const merged = MERGED_SEC.map((sec): Grid => ({ windowUs: sec * US_PER_S, originUs: 0 }));
-  const chosenGrid = [grid, { ...grid, windowUs: US_PER_S }, ...merged].find(fits) ?? merged[merged.length - 1];
+  const chosenGrid =
+    [grid, { ...grid, windowUs: US_PER_S }, ...merged].find(fits) ?? merged[merged.length - 1];
   const spans: Span[] = [];
   // A lesson step may end just after a window has begun. Rounding down leaves out that sliver.
   const endUs = Math.min(range.toUs - (range.toUs % COUNTED_US), run.playheadUs);

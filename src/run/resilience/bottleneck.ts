@@ -71,7 +71,9 @@ function backlogBottleneck(
   const consumers = componentOfNode(components, consumer);
   const saturated = nodeLoads
     .flatMap(({ node, busy, refused }) =>
-      busy >= HIGH_UTILISATION || refused > IMPACT_THRESHOLD / 2 ? (componentOfNode(components, node) ?? []) : [],
+      busy >= HIGH_UTILISATION || refused > IMPACT_THRESHOLD / 2
+        ? (componentOfNode(components, node) ?? [])
+        : [],
     )
     .filter(({ name }) => consumers?.calls.includes(name));
   return deepestOf(saturated) ?? consumers;

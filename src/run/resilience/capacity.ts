@@ -53,7 +53,8 @@ function createLoadRunner(
   run: RunTrial,
   waitUs = 0,
 ): RunAtLoad {
-  const holdUs = Math.min(LOAD_HOLD.mostSec, Math.floor((LOAD_HOLD.p99s * (p99Us ?? 0)) / US_PER_S)) * US_PER_S;
+  const holdUs =
+    Math.min(LOAD_HOLD.mostSec, Math.floor((LOAD_HOLD.p99s * (p99Us ?? 0)) / US_PER_S)) * US_PER_S;
   const fromUs =
     baseline.fromUs + Math.max(waitUs, !waitUs && isOverloadedAtBaseline(baseline) ? 0 : cacheWarmUpUs);
   const change = { fromUs, toUs: fromUs + Math.max(holdUs, baseline.toUs - baseline.fromUs) };
@@ -82,7 +83,11 @@ export async function findCapacity(
     );
   const [stepBrackets, rampBrackets] = await Promise.all([bracketsAfter(0), bracketsAfter(scalingUs)]);
   const isCut = [...stepBrackets, ...rampBrackets].some((bracket) => bracket.isCut && !bracket.tipped);
-  return { load: summarizeCapacity(stepBrackets, parts), slowRise: summarizeCapacity(rampBrackets, parts), isCut };
+  return {
+    load: summarizeCapacity(stepBrackets, parts),
+    slowRise: summarizeCapacity(rampBrackets, parts),
+    isCut,
+  };
 }
 
 /** `held`: sustained. `tipped`: saturated. `behind`: consumers lag. Null for a run that ended too soon to tell. */
@@ -191,7 +196,8 @@ function capacityIn(loadRun: LoadRun, parts: readonly Part[]): number {
   const limit =
     requestRate(tried) *
     (1 -
-      (tried.backlog?.share ?? Math.min(maxRejectedShare, Math.max(added, IMPACT_THRESHOLD), 2 * IMPACT_THRESHOLD)));
+      (tried.backlog?.share ??
+        Math.min(maxRejectedShare, Math.max(added, IMPACT_THRESHOLD), 2 * IMPACT_THRESHOLD)));
   return tried.backlog?.isFailing ? Math.max(limit, heldPerSec) : limit;
 }
 

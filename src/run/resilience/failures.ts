@@ -52,7 +52,9 @@ export async function injectFailures(
   run: RunTrial,
 ): Promise<Pick<Report, 'failures' | 'slowness'>> {
   const runAllSeeds = async (part: Part, fault: Fault): Promise<FaultRuns> => {
-    const runs = await Promise.all(Array.from({ length: size.seeds }, (_, seedIndex) => run(fault, seedIndex)));
+    const runs = await Promise.all(
+      Array.from({ length: size.seeds }, (_, seedIndex) => run(fault, seedIndex)),
+    );
     return { part, fault, runs };
   };
   const all = await Promise.all(
@@ -85,7 +87,10 @@ const bySensitivity = (a: SlowdownThreshold, b: SlowdownThreshold): number =>
   a.factor - b.factor || b.run.share - a.run.share;
 
 /** Finds each component's smallest harmful slowdown with its worst seed. The most sensitive one gets all seeds. */
-async function findSlowdownThresholds(slowdownRuns: readonly FaultRuns[], run: RunTrial): Promise<Slowness[]> {
+async function findSlowdownThresholds(
+  slowdownRuns: readonly FaultRuns[],
+  run: RunTrial,
+): Promise<Slowness[]> {
   const perComponent = await Promise.all(
     slowdownRuns.map(async (one) => {
       const threshold = await findSlowdownThreshold(one, one.runs.indexOf(worstRun(one.runs)), run);
@@ -112,7 +117,10 @@ async function findSlowdownThreshold(
   seedIndex: number,
   run: RunTrial,
 ): Promise<SlowdownThreshold | null> {
-  let threshold = runs[seedIndex].added > IMPACT_THRESHOLD ? { factor: SLOW_FACTOR, nth: seedIndex, ...runs[seedIndex] } : null;
+  let threshold =
+    runs[seedIndex].added > IMPACT_THRESHOLD
+      ? { factor: SLOW_FACTOR, nth: seedIndex, ...runs[seedIndex] }
+      : null;
   for (let factors = threshold ? MILDER_FACTORS : HARSHER_FACTORS; factors.length > 0;) {
     const middle = factors.length >> 1;
     const factor = factors[middle];
@@ -135,7 +143,8 @@ export function rankFailures(failures: Failure[], slowness: readonly Slowness[])
     hasImpact ? wholePercent(low) + wholePercent(high) : 0;
   const toleratedSlowdown = (one: Failure): number =>
     slowness.find(({ part }) => part === one.part)?.factor ?? Number.MAX_VALUE;
-  const hasOnlySideEffect = ({ harms: hasImpact, also }: Failure): number => Number(!hasImpact && also !== null);
+  const hasOnlySideEffect = ({ harms: hasImpact, also }: Failure): number =>
+    Number(!hasImpact && also !== null);
   return failures.sort(
     (a, b) =>
       spreads(b) - spreads(a) ||

@@ -73,7 +73,11 @@ class NodeMonitor {
       queuedAtEnd: 1 - this.lastEmptySample / samples,
       // Little's law.
       residenceUs: (this.inFlightSum * SAMPLE_INTERVAL_US) / arrived,
-      busy: Math.max(used(this.workers, 'workers'), used(this.cores, 'cores'), this.diskBusySamples / samples),
+      busy: Math.max(
+        used(this.workers, 'workers'),
+        used(this.cores, 'cores'),
+        this.diskBusySamples / samples,
+      ),
       busyAtFirst: this.initialUtilisation,
     };
   }
@@ -130,7 +134,12 @@ class ConsumerMonitor {
       consumer.count('failed') + consumer.count('rejected') > LAG_THRESHOLD.share * consumer.count('arrived');
     const size = Number(this.node.params.window);
     const window = size <= Number(params.workers) ? { topic: this.node.id, size } : null;
-    return { consumer: id, share: unprocessed / Math.max(1, unprocessed + this.processed()), isFailing, window };
+    return {
+      consumer: id,
+      share: unprocessed / Math.max(1, unprocessed + this.processed()),
+      isFailing,
+      window,
+    };
   }
 }
 

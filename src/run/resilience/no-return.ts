@@ -62,15 +62,26 @@ export async function findNoReturn(
     ...new Set([...evenTimesUs(fromUs, toUs, TIME_COUNT - 1), ...justAfterInputs.slice(-MAX_MITIGATIONS)]),
   ];
   const jobCount = (timesUs.length + EDGE_STEPS) * (mitigations.length + 1);
-  const affordableFutures = budgetEvents / ((jobCount * eventsPerSec * (endUs - (fromUs + toUs) / 2)) / US_PER_S);
+  const affordableFutures =
+    budgetEvents / ((jobCount * eventsPerSec * (endUs - (fromUs + toUs) / 2)) / US_PER_S);
   if (affordableFutures < 1 / 2)
     return 'This run has too much traffic to try it again so often, so lower its load and ask again.';
-  const futureCount = Math.max(CONTINUATIONS.least, Math.min(CONTINUATIONS.most, Math.floor(affordableFutures)));
+  const futureCount = Math.max(
+    CONTINUATIONS.least,
+    Math.min(CONTINUATIONS.most, Math.floor(affordableFutures)),
+  );
   let doneCount = 0;
   const tryAt = (mitigation: Mitigation | null) => async (atUs: number) => {
     const mitigatedInputs = mitigation ? applyMitigation(inputs, mitigation, atUs) : inputs;
     const futures =
-      mitigatedInputs && (await runJob({ does: 'futures', trouble: incident, atUs, inputs: mitigatedInputs, count: futureCount }));
+      mitigatedInputs &&
+      (await runJob({
+        does: 'futures',
+        trouble: incident,
+        atUs,
+        inputs: mitigatedInputs,
+        count: futureCount,
+      }));
     onProgress?.(
       Math.min(0.99, ++doneCount / jobCount),
       mitigation ? `Trying ${mitigation.title}` : 'Trying without any mitigation',
@@ -122,7 +133,9 @@ async function scanTimes(
     tried.sort((a, b) => a.atUs - b.atUs);
     const [first, last] = trueIndexRange(tried.map(({ futures }) => futures !== null && isGood(futures)));
     const gaps = [first - 1, last].filter((index) => index >= 0 && index < tried.length - 1);
-    const finerTimesUs = gaps.flatMap((index) => evenTimesUs(tried[index].atUs, tried[index + 1].atUs, EDGE_STEPS));
+    const finerTimesUs = gaps.flatMap((index) =>
+      evenTimesUs(tried[index].atUs, tried[index + 1].atUs, EDGE_STEPS),
+    );
     next = [...new Set(finerTimesUs)].filter((us) => !tried.some(({ atUs }) => atUs === us));
   }
   return tried.flatMap(({ futures }) => futures ?? []);
@@ -133,7 +146,10 @@ function trueIndexRange(values: readonly boolean[]): [first: number, last: numbe
   return [values.indexOf(true), values.lastIndexOf(true)];
 }
 
-function workingInterval(points: readonly Futures[], unmitigated: readonly Futures[]): MitigationCurve['saving'] {
+function workingInterval(
+  points: readonly Futures[],
+  unmitigated: readonly Futures[],
+): MitigationCurve['saving'] {
   const [first, last] = trueIndexRange(points.map(mostlyEndsWell));
   const helps = (point: Futures): boolean =>
     mostlyEndsWell(point) && !mostlyEndsWell(unmitigated.find(({ atUs }) => atUs >= point.atUs) ?? point);

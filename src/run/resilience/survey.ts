@@ -99,7 +99,10 @@ export function membersOf({ model, plan }: SimulationFactory, name: string): num
 }
 
 /** A card is one component, unless its members have different roles: different kinds, or different callees. */
-function componentNameOf({ model: { nodes, groups }, plan }: SimulationFactory, { id, group }: ModelNode): string {
+function componentNameOf(
+  { model: { nodes, groups }, plan }: SimulationFactory,
+  { id, group }: ModelNode,
+): string {
   const card = cardOf(plan.scenario, id);
   if (card && hasHelpers(card)) return card.name;
   const roleOf = ({ kind, params }: ModelNode): string =>
@@ -111,7 +114,11 @@ function componentNameOf({ model: { nodes, groups }, plan }: SimulationFactory, 
   return new Set(groups.get(group)?.map((index) => roleOf(nodes[index]))).size > 1 ? id : group;
 }
 
-function componentsOf(factory: SimulationFactory, visits: readonly Visits[], requestClasses: readonly string[]): Part[] {
+function componentsOf(
+  factory: SimulationFactory,
+  visits: readonly Visits[],
+  requestClasses: readonly string[],
+): Part[] {
   const { nodes, groups } = factory.model;
   const zones = factory.plan.scenario.nodes.flatMap(({ zone }) => zone ?? []);
   const names = nodes.map((node) => componentNameOf(factory, node));
@@ -120,7 +127,9 @@ function componentsOf(factory: SimulationFactory, visits: readonly Visits[], req
     const members = membersOf(factory, name).filter((index) => nodes[index].present);
     if (members.length === 0) return [];
     const memberVisits = members.map((index) => visits[index]);
-    const absentClasses = requestClasses.filter((requestClass) => memberVisits.every((one) => !one.sorts.has(requestClass)));
+    const absentClasses = requestClasses.filter((requestClass) =>
+      memberVisits.every((one) => !one.sorts.has(requestClass)),
+    );
     const { kind, params } = nodes[members[0]];
     const card = cardOf(factory.plan.scenario, name);
     const part: Part = {

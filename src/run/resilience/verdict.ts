@@ -45,7 +45,9 @@ export function concludeReport(findings: ReportFindings, parts: readonly Part[])
   const hasLargerFailure =
     first.spreads !== null && failures.some(({ harmed: impacted }) => impacted[0] > first.harmed[0]);
   const adds = [
-    ...(hasLargerFailure ? ['A cascading failure like this is listed first, even above larger numbers.'] : []),
+    ...(hasLargerFailure
+      ? ['A cascading failure like this is listed first, even above larger numbers.']
+      : []),
     ...describeSinglePoints(others, rows),
   ];
   return { ...headline(findings), adds };
@@ -92,7 +94,10 @@ function headline(findings: ReportFindings): Pick<Report, 'says' | 'weakest'> {
   const noImpactText = 'No single failure has much impact';
   const [bottleneck, slow] = [load?.full.at(0), slowness.at(0)];
   if (bottleneck !== undefined)
-    return { says: `${noImpactText}, and under load the weakest component is ${bottleneck}.`, weakest: bottleneck };
+    return {
+      says: `${noImpactText}, and under load the weakest component is ${bottleneck}.`,
+      weakest: bottleneck,
+    };
   return slow
     ? { says: `${noImpactText}, until ${slow.title}.`, weakest: slow.part }
     : { says: `${noImpactText}.`, weakest: null };

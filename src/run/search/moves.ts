@@ -34,10 +34,15 @@ export function drawMoves(aim: Aim, seed: number): Move[] {
   const schedules = aim.hasStorms && seed % 2 === 0 ? STORMS : schedulesOf(aim);
   // Schedules are drawn without replacement, so that a few consecutive seeds cover all of them.
   const drawIndex = Math.abs(aim.hasStorms ? (seed - 1) >> 1 : seed - 1);
-  const shuffledSchedules = new MoveGenerator(aim, Math.floor(drawIndex / schedules.length), 'search/schedules').shuffled(
-    schedules,
+  const shuffledSchedules = new MoveGenerator(
+    aim,
+    Math.floor(drawIndex / schedules.length),
+    'search/schedules',
+  ).shuffled(schedules);
+  return keepAllowedMoves(
+    aim,
+    shuffledSchedules[drawIndex % shuffledSchedules.length](new MoveGenerator(aim, seed)),
   );
-  return keepAllowedMoves(aim, shuffledSchedules[drawIndex % shuffledSchedules.length](new MoveGenerator(aim, seed)));
 }
 
 /** The applicable schedules for a seed without a storm. One that is listed twice is drawn twice as often. */
@@ -160,7 +165,12 @@ function faultsAtCriticalMoments(random: MoveGenerator): Move[] {
     const [action, when] = [random.pick(possible), { restMs, cue: random.pick(CRITICAL_CUES) }];
     if (action !== 'crash')
       return [
-        random.move(action, action === 'pause' ? '$0' : random.minorityPartition(), random.ms(200, 2_500), when),
+        random.move(
+          action,
+          action === 'pause' ? '$0' : random.minorityPartition(),
+          random.ms(200, 2_500),
+          when,
+        ),
       ];
     const crash = random.move(
       action,
@@ -218,7 +228,11 @@ function wrongClocks(random: MoveGenerator): Move[] {
 /** Makes a clock repeat a timestamp: for two requests, or at two starts, as on a machine without a clock battery. */
 function sameClockAgain(random: MoveGenerator): Move[] {
   const skew = (overrides: Partial<Move>): Move =>
-    random.move('skew', '$0', faultPeriodMs(random), { at: 'same', args: [-random.aim.untilUs], ...overrides });
+    random.move('skew', '$0', faultPeriodMs(random), {
+      at: 'same',
+      args: [-random.aim.untilUs],
+      ...overrides,
+    });
   const restart = (overrides: Partial<Move>): Move[] => [
     random.move('crash', '$0', BRIEF_CRASH_MS, { cue: 'confirmation', ...overrides }),
     skew({ afterMs: BRIEF_CRASH_MS - 1 }),
@@ -229,7 +243,12 @@ function sameClockAgain(random: MoveGenerator): Move[] {
   return randomRounds(random, 4, (restMs) =>
     random.below(3) === 0 || !random.aim.actions.includes('crash')
       ? [skew({ ...sameTimestamp, restMs, at: 'cued' }), skew(sameTimestamp)]
-      : [...restart({ restMs }), pause, ...restart({ at: 'same' }), random.pick([pause, pause, skew(sameTimestamp)])],
+      : [
+          ...restart({ restMs }),
+          pause,
+          ...restart({ at: 'same' }),
+          random.pick([pause, pause, skew(sameTimestamp)]),
+        ],
   );
 }
 

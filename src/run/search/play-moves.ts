@@ -23,7 +23,9 @@ export function playMoves(sim: Simulation, aim: Aim, moves: readonly Move[]): In
   for (const move of moves) {
     const { cue, at, action } = move;
     observer.advanceBy((move.restMs ?? 0) * US_PER_MS);
-    const cuedNodes = cue ? observer.waitFor(cue, at === 'same' && cue !== 'leader' ? order[0] : undefined) : [];
+    const cuedNodes = cue
+      ? observer.waitFor(cue, at === 'same' && cue !== 'leader' ? order[0] : undefined)
+      : [];
     observer.advanceBy(move.afterMs * US_PER_MS);
     const atUs = observer.nowUs;
     if (observer.isOver) break;

@@ -134,7 +134,8 @@ function drawFault(menu: FaultMenu, { untilUs, healed }: ScheduleRules, below: R
 function drawSides(ids: readonly string[], below: RandomBelow): string {
   const isOnRightSide = ids.map(() => below(2) === 1);
   const flippedIndex = below(ids.length);
-  if (isOnRightSide.every((one) => one === isOnRightSide[0])) isOnRightSide[flippedIndex] = !isOnRightSide[flippedIndex];
+  if (isOnRightSide.every((one) => one === isOnRightSide[0]))
+    isOnRightSide[flippedIndex] = !isOnRightSide[flippedIndex];
   const side = (which: boolean): string => ids.filter((_, index) => isOnRightSide[index] === which).join(',');
   return `${side(false)} | ${side(true)}`;
 }

@@ -135,7 +135,9 @@ function* narrowFault({ inputs }: SearchHit): Generator<readonly Input[]> {
     for (const [which, side] of sides.entries()) {
       if (side.length < 2) continue;
       for (const removedId of side) {
-        const remainingSides = sides.map((ids, i) => (i === which ? ids.filter((id) => id !== removedId) : ids));
+        const remainingSides = sides.map((ids, i) =>
+          i === which ? ids.filter((id) => id !== removedId) : ids,
+        );
         yield withInput(inputs, index, { target: remainingSides.map((ids) => ids.join(',')).join(' | ') });
       }
     }

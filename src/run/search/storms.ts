@@ -24,7 +24,9 @@ function partitionChurn(random: MoveGenerator): Move[] {
   return [
     ...slow,
     ...repeatRounds(() => {
-      const partition = random.move('partition', random.minorityPartition(), random.ms(300, 850), { afterMs });
+      const partition = random.move('partition', random.minorityPartition(), random.ms(300, 850), {
+        afterMs,
+      });
       afterMs = partition.forMs;
       return random.below(3) === 0
         ? [partition, random.move('crash', '$0', BRIEF_CRASH_MS, { at: 'any' })]
@@ -195,7 +197,9 @@ export function missedElection(random: MoveGenerator): Move[] {
     const sameNodes = (action: string, target: string, forMs: number, afterMs = 0): Move =>
       random.move(action, target, forMs, { at: 'same', afterMs });
     return [
-      random.move('partition', random.partitionTarget(1), awayMs + helpsMs + BRIEF_CRASH_MS, { afterMs: 1_100 }),
+      random.move('partition', random.partitionTarget(1), awayMs + helpsMs + BRIEF_CRASH_MS, {
+        afterMs: 1_100,
+      }),
       sameNodes('crash', '$1', awayMs),
       sameNodes('crash', last, helpsMs + meetsMs, awayMs),
       sameNodes('crash', '$1', BRIEF_CRASH_MS, helpsMs),
@@ -221,7 +225,9 @@ export function leaderWithSlowClock(random: MoveGenerator): Move[] {
   const slots = random.aim.nodes.map((_, slot) => `$${slot}`);
   return repeatRounds(() => {
     const forMs = random.ms(1_000, 1_800);
-    const cut = random.move('partition', random.minorityPartition(), forMs, { afterMs: random.ms(1_200, 2_000) });
+    const cut = random.move('partition', random.minorityPartition(), forMs, {
+      afterMs: random.ms(1_200, 2_000),
+    });
     const setClockBack = (slot: string): Move =>
       random.move('skew', slot, forMs, { at: 'same', args: [-4_000 * US_PER_MS] });
     const isolations = slots

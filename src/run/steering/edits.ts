@@ -161,6 +161,8 @@ function bookmark(log: InputLog, mark: Bookmark): InputLog {
   const exists = bookmarks.some(({ id }) => id === mark.id);
   return {
     ...log,
-    bookmarks: exists ? bookmarks.map((one) => (one.id === mark.id ? cleaned : one)) : [...bookmarks, cleaned],
+    bookmarks: exists
+      ? bookmarks.map((one) => (one.id === mark.id ? cleaned : one))
+      : [...bookmarks, cleaned],
   };
 }

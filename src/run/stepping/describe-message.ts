@@ -41,7 +41,10 @@ export function describeMessage(model: Model, message: Message): MessageDescript
 /** The name of a message in a sentence, without an article: `read`, `health probe`. */
 function nameOf(model: Model, message: Message): string {
   const { type } = message;
-  const nameTables = [...endpointWordings(model, message).map(({ messages = {} }) => messages), MESSAGE_NAMES];
+  const nameTables = [
+    ...endpointWordings(model, message).map(({ messages = {} }) => messages),
+    MESSAGE_NAMES,
+  ];
   return nameTables.find((names) => Object.hasOwn(names, type))?.[type] ?? spell(type);
 }
 

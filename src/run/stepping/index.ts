@@ -110,7 +110,12 @@ function trailStep(
  * @param handledEvents the session does not rewind to before these events, and the next step comes after them
  * @param keepsPosition if true, the session does not advance either
  */
-function positionForStop(session: Session, stop: StepStop | null, handledEvents = 0, keepsPosition = false): StepPosition {
+function positionForStop(
+  session: Session,
+  stop: StepStop | null,
+  handledEvents = 0,
+  keepsPosition = false,
+): StepPosition {
   const { model } = session;
   const [event, follows, operation] = [stop?.event ?? 0, stop?.follows ?? null, operationOf(stop)];
   const after = stopAfter(session, Math.max(event, handledEvents), follows);
@@ -119,7 +124,9 @@ function positionForStop(session: Session, stop: StepStop | null, handledEvents 
   const hasEnded = operation !== undefined && follows === null;
   const events = keepsPosition ? handledEvents : Math.max(handledEvents, hasEnded ? event : sentEvent);
   const next = previewNextStep(model, trigger);
-  const prefix = hasEnded ? `${operation} is over. Then ` : describeOperationSwitch(follows, operationOf(after));
+  const prefix = hasEnded
+    ? `${operation} is over. Then `
+    : describeOperationSwitch(follows, operationOf(after));
   // A message that has not been sent yet cannot be drawn on its link.
   const preview = next && {
     ...next,
@@ -128,7 +135,10 @@ function positionForStop(session: Session, stop: StepStop | null, handledEvents 
     letter: sentEvent > events ? null : next.letter,
   };
   const [parts, nodes] = [narrationPartsOf(model, stop), nodesInvolved(model, stop)];
-  return { events, narration: { size: 'protocol', event, parts, nodes, of: operation, follows, next: preview } };
+  return {
+    events,
+    narration: { size: 'protocol', event, parts, nodes, of: operation, follows, next: preview },
+  };
 }
 
 function operationOf(stop: StepStop | null): string | undefined {

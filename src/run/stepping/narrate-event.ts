@@ -31,10 +31,14 @@ const EFFECTS: readonly TraceEntry['kind'][] = ['mode', 'node', 'drop', 'log', '
 /** The sentences for an event: its protocol steps, or else its trigger and its most important effect. */
 export function narrateEvent(model: Model, observed: ObservedEvent): string[] {
   const { trigger, steps, entries } = observed;
-  const violations = entries.filter(({ kind }) => kind === 'invariant').map((one) => narrateEntry(model, one));
+  const violations = entries
+    .filter(({ kind }) => kind === 'invariant')
+    .map((one) => narrateEntry(model, one));
   // A restart reports steps for many operations. Only those of the first one are narrated.
   const firstOperation = steps.find(({ of }) => of !== undefined)?.of;
-  const stepTexts = steps.flatMap(({ says, of }) => (of === undefined || of === firstOperation ? [says] : []));
+  const stepTexts = steps.flatMap(({ says, of }) =>
+    of === undefined || of === firstOperation ? [says] : [],
+  );
   // The protocol step of a `do` action already says what was done.
   if (trigger.kind === 'input' && (trigger.input.action !== 'do' || stepTexts.length === 0))
     return [describeAction(model, trigger), ...stepTexts, ...violations];

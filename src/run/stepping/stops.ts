@@ -89,7 +89,8 @@ export function stopAtReaction(traced: TraceSource, events: number): StepStop | 
 
 /** The last stop at or before an event: of the followed operation if it has one, or else of any. */
 export function stopUpTo(traced: TraceSource, event: number, follows: string | null): StepStop | null {
-  const followedStop = follows === null ? null : lastStop(traced, event, (observed) => stopFor(observed, follows));
+  const followedStop =
+    follows === null ? null : lastStop(traced, event, (observed) => stopFor(observed, follows));
   return followedStop ?? lastStop(traced, event, anyStop);
 }
 

@@ -92,7 +92,8 @@ export class ShardMerger<P extends { name: string }> {
     if (missing === 0) return null;
     const shardCount = Number(shard.split('/')[1]);
     const missingShards = new Set<number>();
-    for (let run = 1; run <= runs; run++) if (!this.locationByRun.has(run)) missingShards.add(((run - 1) % shardCount) + 1);
+    for (let run = 1; run <= runs; run++)
+      if (!this.locationByRun.has(run)) missingShards.add(((run - 1) % shardCount) + 1);
     const named = [...missingShards]
       .sort((a, b) => a - b)
       .slice(0, 5)

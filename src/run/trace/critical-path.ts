@@ -60,7 +60,10 @@ function markHop(hops: readonly Hop[], hop: Hop, endedUs: number): void {
   const index = hops.indexOf(hop);
   const calls = hops.filter(({ parent }) => parent === index);
   const ownPeriods = followBack(hops, calls, arrivedUs, answeredUs);
-  critical.push({ fromUs: hop.sentUs, toUs: arrivedUs }, ...ownPeriods, { fromUs: answeredUs, toUs: endedUs });
+  critical.push({ fromUs: hop.sentUs, toUs: arrivedUs }, ...ownPeriods, {
+    fromUs: answeredUs,
+    toUs: endedUs,
+  });
 }
 
 /**

@@ -125,7 +125,9 @@ function sessionsOf(
   return histories.flatMap(({ node, history }) => {
     const nodeSessions = shown.filter((one) => one.node === node).map(({ client }) => client);
     const pendingSessions = history.open.flatMap((one) => (one === null ? [] : [one.session]));
-    const ids = [...new Set([...nodeSessions, ...pendingSessions])].sort((a, b) => sessionNumber(a) - sessionNumber(b));
+    const ids = [...new Set([...nodeSessions, ...pendingSessions])].sort(
+      (a, b) => sessionNumber(a) - sessionNumber(b),
+    );
     return ids.map((id) => ({ id, node }));
   });
 }

@@ -59,8 +59,14 @@ export class ShivizWriter {
       return;
     }
     if (row.node === null) return;
-    const receivedClock = kind === 'deliver' ? (this.messageClocks.get(keyOf(subject as Message)) ?? null) : null;
-    const clock = this.write(row.node, row.text, entry.atUs, receivedClock ?? this.actionFor(event, row.node));
+    const receivedClock =
+      kind === 'deliver' ? (this.messageClocks.get(keyOf(subject as Message)) ?? null) : null;
+    const clock = this.write(
+      row.node,
+      row.text,
+      entry.atUs,
+      receivedClock ?? this.actionFor(event, row.node),
+    );
     if (kind === 'send') this.messageClocks.set(keyOf(subject as Message), clock);
   }
 
@@ -79,7 +85,8 @@ export class ShivizWriter {
     receivedClock: ReadonlyMap<string, number> | null,
   ): ReadonlyMap<string, number> {
     const clock = new Map(this.clocks.get(host));
-    for (const [other, count] of receivedClock ?? []) clock.set(other, Math.max(count, clock.get(other) ?? 0));
+    for (const [other, count] of receivedClock ?? [])
+      clock.set(other, Math.max(count, clock.get(other) ?? 0));
     clock.set(host, (clock.get(host) ?? 0) + 1);
     this.clocks.set(host, clock);
     if (this.events >= this.mostEvents) {

@@ -72,7 +72,9 @@ export function explainWhy(traced: TraceSource, query: WhyQuery): CausalChain | 
   if (query.about === 'lost') return explainFailedRequest(past, query);
   const { parts: helpers } = forCases;
   const story =
-    helpers && query.about === 'event' && !query.entry && !query.node ? helpers.caseStory(past, query.event) : [];
+    helpers && query.about === 'event' && !query.entry && !query.node
+      ? helpers.caseStory(past, query.event)
+      : [];
   const steps = story.flatMap(({ entry, part, said }) => {
     const row = rowOf(traced.model, entry);
     // Only lost messages are highlighted, so that their links stand out.

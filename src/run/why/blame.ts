@@ -78,7 +78,8 @@ function captionForBlame(facts: RequestFacts, blame: Blame): Caption {
   }
   const { from, to, role } = loss.message;
   const atReceiver = { ...loss, node: to };
-  if (loss.why === 'down') return caption(atReceiver, 'down', `{${to}} is down and gets nothing: ${youDid(to)}.`);
+  if (loss.why === 'down')
+    return caption(atReceiver, 'down', `{${to}} is down and gets nothing: ${youDid(to)}.`);
   const what = role === 'reply' ? 'The response' : 'It';
   const named = parseLinkTarget(input.target) ? 'link' : '';
   return caption(
@@ -130,7 +131,10 @@ function captionForContention(facts: RequestFacts): CauseCaption | null {
       arrivals.filter((each) => each.node === node && each.atUs < (act?.input.atUs ?? 0)),
     )
     .map(({ ahead }) => ahead);
-  const hasGrown = act !== null && earlierQueueLengths.length > 0 && earlierQueueLengths.every((ahead) => ahead < arrival.ahead / 2);
+  const hasGrown =
+    act !== null &&
+    earlierQueueLengths.length > 0 &&
+    earlierQueueLengths.every((ahead) => ahead < arrival.ahead / 2);
   const growthText = hasGrown && `The queue grew after ${youDid(act)}.`;
   const backlogText =
     retries > arrival.ahead / 3

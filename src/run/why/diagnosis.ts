@@ -197,6 +197,8 @@ function blameLostMessages(
   const loss = lost.at(-1);
   const act = loss && actionBehindLoss(actions, loss);
   if (!loss || !act) return undefined;
-  const sameActionLosses = lost.filter((each) => actionBehindLoss(actions, each)?.input.action === act.input.action);
+  const sameActionLosses = lost.filter(
+    (each) => actionBehindLoss(actions, each)?.input.action === act.input.action,
+  );
   return { how: 'apart', act, loss, others: [...new Set(sameActionLosses.map(peerOf))].sort() };
 }

@@ -33,18 +33,23 @@ export class RequestSelector {
     this.requests = [...scan.requests.values()].filter((one) => one.entries.length + one.refusals.length > 0);
     this.firstActionUs = actions.find(({ input }) => input.atUs >= scan.fromUs)?.input.atUs ?? scan.fromUs;
     this.hasBaseline =
-      this.firstActionUs === scan.fromUs || this.requests.some(({ end }) => end && end.atUs < this.firstActionUs);
+      this.firstActionUs === scan.fromUs ||
+      this.requests.some(({ end }) => end && end.atUs < this.firstActionUs);
   }
 
   /** The latency of a request's source before the first action, or over the whole scan if nothing ended before it. */
   baselineLatency({ start: { node } }: ScannedRequest): BaselineLatency | null {
     if (!this.latencyBySource.has(node)) {
-      const good = this.requests.filter(({ start, end }) => start.node === node && end?.status === 'completed');
+      const good = this.requests.filter(
+        ({ start, end }) => start.node === node && end?.status === 'completed',
+      );
       const baseline = good.filter(({ end }) => (end?.atUs ?? 0) < this.firstActionUs);
       const latenciesUs = (baseline.length > 0 ? baseline : good)
         .map((one) => this.latencyUs(one))
         .sort((a, b) => a - b);
-      const [medianUs, highUs] = [0.5, SLOW.share].map((share) => latenciesUs[Math.floor(latenciesUs.length * share)]);
+      const [medianUs, highUs] = [0.5, SLOW.share].map(
+        (share) => latenciesUs[Math.floor(latenciesUs.length * share)],
+      );
       const slowUs = Math.max(SLOW.medians * medianUs, highUs, SLOW.leastUs);
       this.latencyBySource.set(node, latenciesUs.length > 0 ? { medianUs, slowUs } : null);
     }
@@ -87,12 +92,17 @@ export class RequestSelector {
     );
     if (isAnswered) return matching.find((one) => this.outcomeOf(one) === 'answered');
     if (about?.about === 'event' && this.scan.broken.some(({ event }) => event === about.event))
-      return candidates.find(({ wrong }) => wrong?.event === about.event) ?? this.groupBySeverity(candidates)[0].at(0);
+      return (
+        candidates.find(({ wrong }) => wrong?.event === about.event) ??
+        this.groupBySeverity(candidates)[0].at(0)
+      );
     const bySeverity = this.groupBySeverity(matching);
     // The user clicked on a count of failed requests, so a failed one is preferred.
     if (about?.about === 'lost' && bySeverity[1].length > 0) return this.pickBest([bySeverity[1]]);
     const victim = victimOf(impact?.metric);
-    return this.pickBest([bySeverity[1].filter(({ start }) => start.node === victim)]) ?? this.pickBest(bySeverity);
+    return (
+      this.pickBest([bySeverity[1].filter(({ start }) => start.node === victim)]) ?? this.pickBest(bySeverity)
+    );
   }
 
   /**

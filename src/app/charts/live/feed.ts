@@ -82,7 +82,10 @@ export class RowReader {
     this.isUnfinished ||= forecast !== null && forecast.atUs < range.toUs;
     const { clips, marks, summaries } = useLab.getState();
     const isContinuation =
-      !previewed && this.lastRow && this.lastRow.frame.forecast === undefined && this.lastRow.atUs <= data.atUs;
+      !previewed &&
+      this.lastRow &&
+      this.lastRow.frame.forecast === undefined &&
+      this.lastRow.atUs <= data.atUs;
     const row = rowOf({
       ...{ ...config, range, data, marks, other },
       clips: script ? namedClips(clips, script.names) : titledClips(clips, config.opened),
@@ -90,7 +93,8 @@ export class RowReader {
       forecast: previewed && forecast ? { words: previewed.words, data: forecast } : undefined,
       earlier: isContinuation && stepAt(config.subject, us) ? this.lastRow?.first : undefined,
     });
-    const addSpreads = (chart: Chart): Chart => withSpreads(chart, previewed ? [] : spreadsOf(chart.id, data.stepUs));
+    const addSpreads = (chart: Chart): Chart =>
+      withSpreads(chart, previewed ? [] : spreadsOf(chart.id, data.stepUs));
     return (this.lastRow = { ...row, first: row.first.map(addSpreads), more: row.more.map(addSpreads) });
   }
 
@@ -127,8 +131,13 @@ export class RowReader {
         : undefined;
     }
     if (!unfixedRun || us > unfixedRun.toUs) return undefined;
-    this.cachedComparison ??= await controller.tryRequest('ghost', { ...unfixedRun, row: requestFor(0, unfixedRun.toUs) });
-    return this.cachedComparison ? { name: 'without the fix', data: this.cachedComparison, isFirstRun: false } : undefined;
+    this.cachedComparison ??= await controller.tryRequest('ghost', {
+      ...unfixedRun,
+      row: requestFor(0, unfixedRun.toUs),
+    });
+    return this.cachedComparison
+      ? { name: 'without the fix', data: this.cachedComparison, isFirstRun: false }
+      : undefined;
   }
 }
 
@@ -157,7 +166,8 @@ export function subscribeToRow(reader: RowReader, show: (row: Row) => void): () 
       timer = undefined;
     }
     // While a run is being opened, the page and the worker may be on different labs.
-    if (life === 'loading' || life === 'failed' || document.hidden || timer !== undefined || isUnsubscribed) return;
+    if (life === 'loading' || life === 'failed' || document.hidden || timer !== undefined || isUnsubscribed)
+      return;
     if (!reader.isUnfinished && dependencies().every((one, i) => one === lastDependencies[i])) return;
     const dueMs =
       requestedAtMs +

@@ -123,7 +123,12 @@ function handleKey({ key }: KeyboardEvent, { frame, signals }: Row, chart: strin
   const { cursor, zoom } = useChartView.getState();
   const { windows } = signals;
   const cursorIndex = cursor ? windows.findIndex(({ toUs }) => toUs > cursor.us) : windows.length;
-  const targetIndex = { Home: 0, End: windows.length, ArrowLeft: cursorIndex - 1, ArrowRight: cursorIndex + 1 }[key];
+  const targetIndex = {
+    Home: 0,
+    End: windows.length,
+    ArrowLeft: cursorIndex - 1,
+    ArrowRight: cursorIndex + 1,
+  }[key];
   const window =
     targetIndex === undefined ? undefined : windows[Math.max(0, Math.min(windows.length - 1, targetIndex))];
   const zoomAround = (factor: number): void => {

@@ -45,7 +45,12 @@ export function useChartLayout(
     };
   }, [chart, frame, chartIndex, dueMs, isDrawn, isPlaying]);
   return useMemo(
-    () => chartStyle && { ...deferred, look: chartStyle, layout: layoutChart(deferred.chart, deferred.frame, chartStyle) },
+    () =>
+      chartStyle && {
+        ...deferred,
+        look: chartStyle,
+        layout: layoutChart(deferred.chart, deferred.frame, chartStyle),
+      },
     [deferred, chartStyle],
   );
 }

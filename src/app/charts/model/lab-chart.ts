@@ -80,7 +80,9 @@ function selectLines(lines: readonly PlottedLine[], maxLines: number): readonly 
   const magnitude = ({ points }: PlottedLine): number =>
     isGroup ? points.reduce((sum, { value }) => sum + (value || 0), 0) : highest(points);
   const sorted = lines.toSorted((a, b) => magnitude(b) - magnitude(a));
-  const selected = isGroup ? [...sorted.slice(0, maxLines - 1), ...sorted.slice(-1)] : sorted.slice(0, maxLines);
+  const selected = isGroup
+    ? [...sorted.slice(0, maxLines - 1), ...sorted.slice(-1)]
+    : sorted.slice(0, maxLines);
   return lines.filter((line) => selected.includes(line));
 }
 
@@ -115,7 +117,14 @@ export function labChart(input: LabChartInput): Chart {
     const name = i === 0 ? labelled(`dashed: ${other.name}`, compared) : undefined;
     return [
       current,
-      { id: `${label} other`, ink, points: linePoints(compared, line), stroke: 1.5, dash: '4 4', label: name },
+      {
+        id: `${label} other`,
+        ink,
+        points: linePoints(compared, line),
+        stroke: 1.5,
+        dash: '4 4',
+        label: name,
+      },
     ];
   });
   const latestValue = ({ points }: PlottedLine): number => valueAt(points, Infinity);

@@ -46,7 +46,8 @@ export class Labels {
 
   shortened(text: string, width: number): string {
     let truncated = text;
-    while (truncated.length > 1 && this.widthOf(truncated) > width) truncated = `${truncated.slice(0, -2).trimEnd()}…`;
+    while (truncated.length > 1 && this.widthOf(truncated) > width)
+      truncated = `${truncated.slice(0, -2).trimEnd()}…`;
     return truncated;
   }
 
@@ -96,7 +97,9 @@ export class Labels {
       const text = this.shortened(label.text, plot.width);
       const half = this.widthOf(text) / 2;
       const visibleAnchors = label.anchors.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
-      const anchors = visibleAnchors.filter((_, i) => i % Math.ceil(visibleAnchors.length / MAX_ANCHORS) === 0);
+      const anchors = visibleAnchors.filter(
+        (_, i) => i % Math.ceil(visibleAnchors.length / MAX_ANCHORS) === 0,
+      );
       const placements = anchors.flatMap((anchor, i) => {
         const { x, y } = toPixels(anchor, anchor.value);
         // Shifting a label sideways may keep it off the vertical line of a fault.

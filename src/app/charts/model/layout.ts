@@ -68,7 +68,8 @@ function addAxisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, fo
     labels.putIfFree({ text: 'now', x: xOf(playheadUs), y, anchor: 'middle', ink: 'ink2' });
   const rowPx = plot.height / chart.top;
   for (const { text, value, ink, us, withinUs = 0 } of chart.notes ?? []) {
-    const fits = widthOf(text, { size: fontSize, isBold: true }) + 4 < xOf(withinUs) - xOf(0) && rowPx >= fontSize;
+    const fits =
+      widthOf(text, { size: fontSize, isBold: true }) + 4 < xOf(withinUs) - xOf(0) && rowPx >= fontSize;
     if (us === undefined) labels.putIfFree({ text, x: plot.x - 6, y: yOf(value), anchor: 'end', ink });
     else if (fits) labels.put({ text, x: xOf(us), y: yOf(value), anchor: 'middle', ink, isBold: true });
   }

@@ -52,7 +52,9 @@ function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, metric: Co
   const { staged, firstRun } = step;
   const recovery = atUs >= staged.toldUs ? step.recovery : undefined;
   const isCount = metric.stat === 'count';
-  const pointsBeforeStep = isCount ? [] : pointsFromPairs(data.points).filter(({ us }) => us < staged.now.atUs);
+  const pointsBeforeStep = isCount
+    ? []
+    : pointsFromPairs(data.points).filter(({ us }) => us < staged.now.atUs);
   const curveOf = (track: LessonRunSeries, words: string, before: Point[]): Curve => {
     const points = [...before, ...trackPoints(staged, track, atUs, recovery !== undefined)];
     return { points, value: points.at(-1)?.value ?? (isCount ? 0 : NaN), words };

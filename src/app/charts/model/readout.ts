@@ -73,7 +73,10 @@ export function readoutAt(row: Row, lab: LabSignals, hovered: Chart, us: number)
   return {
     window: one,
     title: `${one.fromUs / 1e6} to ${formatTime(one.toUs)}${one.toUs > atUs ? ', so far' : ''}`,
-    rows: [...otherCharts.flatMap((chart) => tableRows(chart, endUs)), ...(first.some(isSignal) ? signalRows : [])],
+    rows: [
+      ...otherCharts.flatMap((chart) => tableRows(chart, endUs)),
+      ...(first.some(isSignal) ? signalRows : []),
+    ],
   };
 }
 

@@ -55,7 +55,8 @@ function faultsOf({ clips, subject, data }: RowInput): Fault[] {
   const startedClips = bandsFor(clips).filter(({ input }) => input.atUs <= data.atUs + 1);
   return startedClips.map((clip, i) => {
     const { atUs, action, target } = clip.input;
-    const isReplaced = action === 'set' && startedClips.slice(i + 1).some(({ input }) => input.target === target);
+    const isReplaced =
+      action === 'set' && startedClips.slice(i + 1).some(({ input }) => input.target === target);
     return {
       fromUs: atUs,
       toUs: isMoment(clip) ? atUs : Math.min(data.atUs, clip.endsAtUs ?? Infinity),

@@ -63,7 +63,9 @@ export function windowSubtitle(
   const forecastText = isMean
     ? `mean of ${(futureWindows[0]?.fromUs ?? 0) / 1e6}–${formatTime(now.toUs)}`
     : `at ${formatTime(now.toUs)}`;
-  return [countedLabel, present ? `${windowText} → ${forecastText}` : windowText, resolutionText].filter(Boolean).join(', ');
+  return [countedLabel, present ? `${windowText} → ${forecastText}` : windowText, resolutionText]
+    .filter(Boolean)
+    .join(', ');
 }
 
 function forecastWindows(
@@ -118,12 +120,19 @@ function outcomeBars({ data }: SignalInput): Series[] {
   return STACK.flatMap(({ id, ink, base }): Series | [] => {
     const nonEmpty = data.windows.filter((window) => window[id] > 0);
     if (nonEmpty.length === 0) return [];
-    const points = bars(nonEmpty, (window) => ({ base: base(window), value: base(window) + window[id] }), block);
+    const points = bars(
+      nonEmpty,
+      (window) => ({ base: base(window), value: base(window) + window[id] }),
+      block,
+    );
     // A label above a stacked bar should name its top segment.
     const onTop = nonEmpty.filter(
       (window) => base(window) + window[id] >= window.throughput + window.errors - 1e-9,
     );
-    const anchors = anchorsOf(onTop.length > 0 ? onTop : nonEmpty, (window) => window.throughput + window.errors);
+    const anchors = anchorsOf(
+      onTop.length > 0 ? onTop : nonEmpty,
+      (window) => window.throughput + window.errors,
+    );
     return { id, ink, points, fill: 'solid', label: { text: id, anchors } };
   });
 }

@@ -56,7 +56,8 @@ export function subjectOf(
 ): Subject {
   const isProtocol = lesson !== null && !('impact' in lesson);
   const fix = lesson && 'impact' in lesson ? lesson.cure : null;
-  const lessonStep = lesson && lessonStepsOf(lesson)[staged?.index ?? (isProtocol || fix?.rival ? exitedStepIndex : 0)];
+  const lessonStep =
+    lesson && lessonStepsOf(lesson)[staged?.index ?? (isProtocol || fix?.rival ? exitedStepIndex : 0)];
   if (!lessonStep) return { figure: null, showsRoles: false, step: null };
   const figure = countedOf(lesson, lessonStep.id, lessonStep.now.figure);
   const showsRoles = isProtocol && figure === null;

@@ -28,7 +28,8 @@ export function ActionBar({ diagram, cables }: { diagram: Diagram; cables: reado
     (state) => showsMainValues(state) && (state.step !== null || diagram.width < MIN_WIDTH),
   );
   const isNarrow = diagram.width < BAR.widths[0];
-  const barBox = useMedia(TOUCH_SCREEN) || lacksRoom || isNarrow ? null : findBarBox(selection, diagram, cables);
+  const barBox =
+    useMedia(TOUCH_SCREEN) || lacksRoom || isNarrow ? null : findBarBox(selection, diagram, cables);
   const isAtSelection = barBox !== null;
   useEffect(() => {
     useBarPlacement.setState({ isAtSelection });

@@ -139,7 +139,12 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
   if (submenu === 'slow') {
     const choices = [50, 200, 1000].map((ms) => choose(`+${ms} ms`, 'latency', ms * 1000));
     return (
-      <ButtonBar about="How much latency is added?" question="Add latency" choices={choices} onBack={closeSubmenu} />
+      <ButtonBar
+        about="How much latency is added?"
+        question="Add latency"
+        choices={choices}
+        onBack={closeSubmenu}
+      />
     );
   }
   if (submenu === 'lose') {

@@ -232,11 +232,7 @@ function useMenus(
   const openMenu = (target: Element, at: Point, message: ReturnType<typeof messageAt>): void => {
     const hit = selectionAt(target, paused ? message : null) ?? message;
     if (hit)
-      openActionMenu(
-        hit.kind === 'node' ? { ...hit, id: nodeToSelect(diagram, hit.id) } : hit,
-        at.x,
-        at.y,
-      );
+      openActionMenu(hit.kind === 'node' ? { ...hit, id: nodeToSelect(diagram, hit.id) } : hit, at.x, at.y);
   };
   const longPress = useLongPress((target, at) => {
     openMenu(target, at, messageAt(at));

@@ -96,7 +96,8 @@ export function slotsPlacement(
   if ((level !== 'full' && level !== 'plain') || !slots) return null;
   const label = smallWidth(slots.label.replaceAll(/\d{1,2}/g, '00'));
   const innerWidth = width - PX.edges;
-  if (headlineWidth(formatReading(value, unit), unit) + Math.max(PX.places, label) <= innerWidth) return 'beside';
+  if (headlineWidth(formatReading(value, unit), unit) + Math.max(PX.places, label) <= innerWidth)
+    return 'beside';
   return label + PX.places <= innerWidth ? 'below' : null;
 }
 

@@ -79,7 +79,11 @@ export function drawLinks(context: Pen, scene: Scene, frame: Traffic, options: D
     if (opacity === 0) continue;
     context.globalAlpha =
       lit === true ? 1 : Math.min(lit === false ? 0.3 : opacity, meshOpacity(cable, state, frame));
-    drawCable(context, cable, state, options.palette, { flowing: isFlow, lit: lit === true, isDead: isEndDown });
+    drawCable(context, cable, state, options.palette, {
+      flowing: isFlow,
+      lit: lit === true,
+      isDead: isEndDown,
+    });
     const text = labelOf(state, isFlow);
     if (text === '') continue;
     const at = curvePoint(middleCurveOf(cable), 0.5);

@@ -55,7 +55,8 @@ export function drawLabels(
     const reservedWidth = Math.max(width, minWidth);
     const candidates = boxesBeside(label, reservedWidth);
     const labelBox =
-      candidates.find((one) => !occupied.some((other) => boxesOverlap(one, other))) ?? (isFault && candidates[0]);
+      candidates.find((one) => !occupied.some((other) => boxesOverlap(one, other))) ??
+      (isFault && candidates[0]);
     if (!labelBox) continue;
     occupied.push(labelBox);
     const middle = labelBox.x + reservedWidth / 2;

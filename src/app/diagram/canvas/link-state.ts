@@ -34,7 +34,8 @@ export function linkStateOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates
     bundle.reduce((most, { there, back }) => Math.max(most, read(there, field), read(back, field)), 0);
   const total = (counter: number): number =>
     bundle.reduce(
-      (sum, { there, back }) => sum + Math.max(rates[2 * there + counter] ?? 0, rates[2 * back + counter] ?? 0),
+      (sum, { there, back }) =>
+        sum + Math.max(rates[2 * there + counter] ?? 0, rates[2 * back + counter] ?? 0),
       0,
     );
   const isCut = (link: number): boolean => read(link, FIELD.cut) > 0;

@@ -287,7 +287,10 @@ function Body({ summary, space }: CardContentProps) {
   return (
     <div className={classes(styles.row, placement === 'below' && styles.stacked)}>
       <p
-        className={classes(styles.headline, needsSmallerFont(space, value, headline.unit) && styles.longValue)}
+        className={classes(
+          styles.headline,
+          needsSmallerFont(space, value, headline.unit) && styles.longValue,
+        )}
       >
         {value}
         {headline.unit !== '' && <small> {afterNumber(value, headline.unit)}</small>}

@@ -30,7 +30,11 @@ export function partitionLineOf(target: string, boxes: ReadonlyMap<string, Box>)
   const [left, right] = one.x < other.x ? [one, other] : [other, one];
   if (upper.y + upper.height > lower.y && left.x + left.width < right.x) {
     const x = (left.x + left.width + right.x) / 2;
-    return { line: { x1: x, y1: bounds.y, x2: x, y2: bounds.y + bounds.height }, tinted: [], isHorizontal: false };
+    return {
+      line: { x1: x, y1: bounds.y, x2: x, y2: bounds.y + bounds.height },
+      tinted: [],
+      isHorizontal: false,
+    };
   }
   if (upper.y + upper.height > lower.y)
     return {

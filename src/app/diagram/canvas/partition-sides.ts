@@ -47,7 +47,9 @@ export function assignHiddenNodes(
   // Sides propagate from the visible nodes, one hop per round.
   for (let assignedCount = 0; assignedCount < sideOf.size;) {
     assignedCount = sideOf.size;
-    const assignments = hidden.filter(({ id }) => !sideOf.has(id)).map((one) => [one.id, chooseSide(one)] as const);
+    const assignments = hidden
+      .filter(({ id }) => !sideOf.has(id))
+      .map((one) => [one.id, chooseSide(one)] as const);
     for (const [id, side] of assignments) if (side !== null) sideOf.set(id, side);
   }
   const hiddenOn = (side: Side): string[] =>

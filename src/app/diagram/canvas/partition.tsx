@@ -100,7 +100,9 @@ export function PartitionLines({ boxes, isNamed }: Omit<PartitionLineProps, 'tar
   const transform = useStore((store) => store.transform);
   const clips = useLab((state) => state.clips);
   const position = useLab((state) => state.position);
-  const activePartitions = activeClips({ clips, position }).filter(({ input }) => input.action === 'partition');
+  const activePartitions = activeClips({ clips, position }).filter(
+    ({ input }) => input.action === 'partition',
+  );
   const previewedTarget = usePreviewedTarget(({ target }) => target ?? '');
   const preview = partitionLineOf(previewedTarget, boxes);
   const [x, y, zoom] = transform;

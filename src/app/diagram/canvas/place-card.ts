@@ -88,7 +88,9 @@ export function placeCard(
       let cost = distance(centreOf(card), middle) + COST.tie * gap(middle);
       if (cost >= lowestCost) continue;
       if (keepsTips)
-        cost += COST.tip * (Math.max(0, 1 - gap(tail) / VISIBLE_TAIL) / 2 + Math.max(0, 1 - gap(head) / VISIBLE_HEAD));
+        cost +=
+          COST.tip *
+          (Math.max(0, 1 - gap(tail) / VISIBLE_TAIL) / 2 + Math.max(0, 1 - gap(head) / VISIBLE_HEAD));
       cost += COST.end * coveredArea(card, ends) + COST.other * coveredArea(card, others);
       if (cost < lowestCost) [best, lowestCost] = [card, cost];
     }

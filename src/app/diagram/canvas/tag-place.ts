@@ -37,7 +37,10 @@ export function placeTag(
   const linkBoxes = lines.flatMap(({ curves }) => curves.flatMap(boxesAlong));
   const obstacles = [...cards.filter((one) => one !== card), ...headings, ...linkBoxes];
   const spareWidth = card.width - width;
-  const lefts = spareWidth > 2 * CORNER_CLEARANCE ? [spareWidth / 2, spareWidth - CORNER_CLEARANCE, CORNER_CLEARANCE] : [spareWidth / 2];
+  const lefts =
+    spareWidth > 2 * CORNER_CLEARANCE
+      ? [spareWidth / 2, spareWidth - CORNER_CLEARANCE, CORNER_CLEARANCE]
+      : [spareWidth / 2];
   const tagBox = [CARD_OVERLAP - HEIGHT, card.height - CARD_OVERLAP]
     .flatMap((top) =>
       lefts.map((left) => {

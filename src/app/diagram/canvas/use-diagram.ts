@@ -34,7 +34,11 @@ function layoutSpaceFor(size: Size, corner: Size | null, lane?: readonly string[
   // A narrow canvas takes its height from the layout, so the layout must not depend on that height.
   if (size.width < NARROW_WIDTH) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
   if (!corner) return { ...size, isPhone: false };
-  return { ...size, isPhone: false, corner: { width: corner.width + CORNER_CLEARANCE, height: corner.height + CORNER_CLEARANCE } };
+  return {
+    ...size,
+    isPhone: false,
+    corner: { width: corner.width + CORNER_CLEARANCE, height: corner.height + CORNER_CLEARANCE },
+  };
 }
 
 function selectedNodes(selection: Selection | null): string[] {
@@ -56,7 +60,13 @@ export function useDiagram(
   const [dragged, setDragged] = useState<({ id: string } & Point) | null>(null);
   if (positions.labId !== labId) setPositions({ labId, byNode: loadPositions(labId) });
   const nodes = useMemo(() => {
-    const options = { cards, opening, opened: openedCards, absent: absent.split(' '), moved: positions.byNode };
+    const options = {
+      cards,
+      opening,
+      opened: openedCards,
+      absent: absent.split(' '),
+      moved: positions.byNode,
+    };
     return diagramNodes(lab, opened?.nodes ?? [], options);
   }, [lab, opened, absent, positions, cards, opening, openedCards]);
   const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;

@@ -39,7 +39,8 @@ function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: Floa
   const view = isInView ? elements[0]?.closest('section') : null;
   const room = view ? boxOf(view) : { x: 0, y: 0, width: innerWidth, height: innerHeight };
   const toLocal = <P extends Point>(one: P): P => ({ ...one, x: one.x - room.x, y: one.y - room.y });
-  const boxesMatching = (selector: string): Box[] => [...document.querySelectorAll(selector)].map(boxOf).map(toLocal);
+  const boxesMatching = (selector: string): Box[] =>
+    [...document.querySelectorAll(selector)].map(boxOf).map(toLocal);
   const ends = elements.map(boxOf).map(toLocal);
   const mean = (axis: 'x' | 'y'): number =>
     ends.reduce((sum, end) => sum + centreOf(end)[axis], 0) / ends.length;

@@ -46,7 +46,9 @@ export function Drawing({ marks }: { marks: readonly Mark[] }) {
       );
     }
     if (mark.is === 'dots') {
-      const d = mark.places.map((value, i) => (i % 2 === 0 ? `M${fixed(value)}` : ` ${fixed(value)}h0`)).join('');
+      const d = mark.places
+        .map((value, i) => (i % 2 === 0 ? `M${fixed(value)}` : ` ${fixed(value)}h0`))
+        .join('');
       return <path key={nextKey++} d={d} stroke={colour(mark.fill)} strokeWidth={2 * mark.radius} />;
     }
     const { fill, tint, stroke, thick = 1.5, dash } = mark;

@@ -36,7 +36,9 @@ export function withCardToggled(
 ): OpenedCard[] {
   const matches = (card: OpenedCard): boolean => card.id === id || card.id === group;
   if (expanded.some(matches)) return expanded.filter((card) => !matches(card));
-  return [...expanded, labDefaults.find(matches) ?? { id }].slice(-Math.max(MAX_EXPANDED, labDefaults.length));
+  return [...expanded, labDefaults.find(matches) ?? { id }].slice(
+    -Math.max(MAX_EXPANDED, labDefaults.length),
+  );
 }
 
 /** Expands or collapses the card of a node, if its kind has a detail view. */

@@ -40,7 +40,10 @@ function shortText(name: string, value: Plain): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (value === '' || value === null || value === undefined) return 'none';
   if (typeof value !== 'object')
-    return formatLeaf(name, value).replace(/(?<=[a-z])[A-Z](?=[a-z])/g, (capital) => ` ${capital.toLowerCase()}`);
+    return formatLeaf(name, value).replace(
+      /(?<=[a-z])[A-Z](?=[a-z])/g,
+      (capital) => ` ${capital.toLowerCase()}`,
+    );
   const [first, ...others] = entriesOf(value);
   if (!first) return 'none';
   const text = Array.isArray(value) ? shortText('', first[1]) : `${first[0]}: ${shortText(...first)}`;

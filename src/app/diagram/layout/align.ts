@@ -39,7 +39,12 @@ function packLane(lane: Lane, preferred: readonly number[], centres: Map<Slot, n
   const lengths = lengthsOf(lane);
   const half = (i: number): number => (lengths[i] ?? 0) / 2;
   const minDistances = lane.gaps.map((gap, i) => half(i) + gap + half(i + 1));
-  const positions = spread(preferred, minDistances, lane.low + half(0), lane.high - half(lane.slots.length - 1));
+  const positions = spread(
+    preferred,
+    minDistances,
+    lane.low + half(0),
+    lane.high - half(lane.slots.length - 1),
+  );
   for (const [i, slot] of lane.slots.entries()) centres.set(slot, positions[i] ?? 0);
 }
 

@@ -19,7 +19,8 @@ export function placeActionBar(card: Box, others: readonly Box[], room: LayoutSp
       for (const x of lefts) {
         // Leave the same gap to the next card as to the bar's own.
         const paddedBox = { x, y: y - BAR.gap, width, height: BAR.height + 2 * BAR.gap };
-        if (!obstacles.some((other) => boxesOverlap(paddedBox, other))) return { x, y, width, height: BAR.height };
+        if (!obstacles.some((other) => boxesOverlap(paddedBox, other)))
+          return { x, y, width, height: BAR.height };
       }
     }
   }

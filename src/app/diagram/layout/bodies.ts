@@ -69,17 +69,28 @@ export function gridBody(members: readonly DiagramNode[], room: { width: number 
 }
 
 /** The members of an expanded group below its name. They show their status too, unless all cards are tiles. */
-export function expandedGroupBody(members: readonly DiagramNode[], room: LayoutSpace, sizeClass: SizeClass): Body {
+export function expandedGroupBody(
+  members: readonly DiagramNode[],
+  room: LayoutSpace,
+  sizeClass: SizeClass,
+): Body {
   const width = Math.max(...members.map((node) => cardSize(node, 'line', 0, false).width));
   const cells = { ...smallCells(members), heading: EXPANDED_GROUP.heading };
   if (room.isPhone) return framedGrid(members, room, cells);
   const columns = members.length > EXPANDED_GROUP.mostInColumn ? 2 : 1;
-  return framedGrid(members, room, { ...cells, across: columns, ...(sizeClass !== 'tile' && { width, level: 'line' }) });
+  return framedGrid(members, room, {
+    ...cells,
+    across: columns,
+    ...(sizeClass !== 'tile' && { width, level: 'line' }),
+  });
 }
 
 /** One card for the whole group, with room for the edges of two more stacked behind it. */
 export function groupCardBody(group: string, members: readonly DiagramNode[], isPhone: boolean): Body {
-  const width = Math.max(isPhone ? GROUP_CARD.phoneWidth : GROUP_CARD.width, nameWidth(group) + GROUP_CARD.beside);
+  const width = Math.max(
+    isPhone ? GROUP_CARD.phoneWidth : GROUP_CARD.width,
+    nameWidth(group) + GROUP_CARD.beside,
+  );
   const nodes = members.map(({ id }) => id);
   const card: CardBox = { id: group, level: 'team', nodes, x: 0, y: 0, width, height: GROUP_CARD.height };
   return { parts: [card], width: width + GROUP_CARD.behind, height: GROUP_CARD.height + GROUP_CARD.behind };

@@ -92,9 +92,13 @@ function columnOf(
   const gaps = minGaps(attempt, slots);
   const rings = slots.filter(({ fold }) => fold === 'ring').length;
   const measure = (sourceHeight: number): { bodies: Body[]; minHeight: number } => {
-    const fixedBodies = slots.map((slot) => (slot.fold === 'ring' ? null : bodyOf(attempt, slot, sourceHeight, 0)));
+    const fixedBodies = slots.map((slot) =>
+      slot.fold === 'ring' ? null : bodyOf(attempt, slot, sourceHeight, 0),
+    );
     const free = high - low - sum(gaps) - sum(fixedBodies.map((body) => body?.height ?? 0));
-    const bodies = slots.map((slot, i) => fixedBodies[i] ?? bodyOf(attempt, slot, sourceHeight, free / rings));
+    const bodies = slots.map(
+      (slot, i) => fixedBodies[i] ?? bodyOf(attempt, slot, sourceHeight, free / rings),
+    );
     return { bodies, minHeight: sum(bodies.map(({ height }) => height)) + sum(gaps) };
   };
   const sources = slots.filter(({ fold, members: [node] }) => !fold && node?.isSource).length;
@@ -163,7 +167,10 @@ function widenedGaps({ gaps, slots, minHeight, low, high }: Column): number[] {
   const extra = Math.max(0, high - low - minHeight) / Math.max(1, gaps.length);
   return gaps.map((gap, i) => {
     const isAtEmptySlot = [slots[i], slots[i + 1]].some((slot) => slot && isEmptySlot(slot));
-    return Math.max(gap, Math.min(isAtEmptySlot ? (GAPS.most - EMPTY_SLOT_HEIGHT) / 2 : GAPS.most, gap + extra));
+    return Math.max(
+      gap,
+      Math.min(isAtEmptySlot ? (GAPS.most - EMPTY_SLOT_HEIGHT) / 2 : GAPS.most, gap + extra),
+    );
   });
 }
 
@@ -183,7 +190,8 @@ function placeColumns(
       if (!measured) continue;
       const [node] = slot.members;
       const width = Math.min(end - begin, column.widestCard);
-      const body = slot.fold || !node ? measured : cardBody(node, sizeClassOf(step, node), width, measured.height);
+      const body =
+        slot.fold || !node ? measured : cardBody(node, sizeClassOf(step, node), width, measured.height);
       const spare = end - begin - body.width;
       const x = begin + (lane === 0 ? 0 : lane === columns.length - 1 ? spare : spare / 2);
       placed.set(slot, { ...body, body, x, y: (middles.get(slot) ?? 0) - body.height / 2 });

@@ -41,8 +41,17 @@ export function placeCrowd(
       return { id, level: 'grid', nodes: [id], x, y, width, height: CELL.height };
     }
     const x = isPhone ? (room.width - sideWidth) / 2 : 0;
-    const y = INSET + k * (SIDE_CARD.height + SIDE_CARD.gap) + (isPhone ? 0 : Math.max(0, free - sideHeight) / 2);
-    return { id, level: opened ? 'opened' : 'tile', nodes: [id], x, y, width: sideWidth, height: SIDE_CARD.height };
+    const y =
+      INSET + k * (SIDE_CARD.height + SIDE_CARD.gap) + (isPhone ? 0 : Math.max(0, free - sideHeight) / 2);
+    return {
+      id,
+      level: opened ? 'opened' : 'tile',
+      nodes: [id],
+      x,
+      y,
+      width: sideWidth,
+      height: SIDE_CARD.height,
+    };
   });
   const lines: Diagram['lines'][number][] = [];
   const paths = links.map(({ from, to }) => {

@@ -50,7 +50,12 @@ export const reverseCurves = (curves: readonly Curve[]): Curve[] =>
 /** Swaps x and y, to convert between the column and row layouts. */
 export const transposeCurve = ({ from, controlA, controlB, to }: Curve): Curve => {
   const transpose = ({ x, y }: Point): Point => ({ x: y, y: x });
-  return { from: transpose(from), controlA: transpose(controlA), controlB: transpose(controlB), to: transpose(to) };
+  return {
+    from: transpose(from),
+    controlA: transpose(controlA),
+    controlB: transpose(controlB),
+    to: transpose(to),
+  };
 };
 
 export const transposeBox = ({ x, y, width, height }: Box): Box => ({

@@ -53,7 +53,9 @@ export function placeFacing(
 ): Diagram | null {
   const ids = requestedRows.flat();
   if (ids.length === 0 || nodes.some(({ id, present }) => present !== ids.includes(id))) return null;
-  const rows = room.isPhone ? ids.flatMap((_, i) => (i % 2 === 0 ? [ids.slice(i, i + 2)] : [])) : requestedRows;
+  const rows = room.isPhone
+    ? ids.flatMap((_, i) => (i % 2 === 0 ? [ids.slice(i, i + 2)] : []))
+    : requestedRows;
   const free = room.height - INSET - (room.corner?.height ?? INSET);
   const rowHeight = room.isPhone
     ? EXPANDED.phone
@@ -73,7 +75,9 @@ export function placeFacing(
       const x = share * (room.width - cardWidth) + (cardWidth - width) / 2;
       // A small card is aligned with the outer edge of its row, so that links can pass it.
       const y =
-        top + r * (rowHeight + rowGap) + (rowHeight - height) * (rows.length > 1 ? r / (rows.length - 1) : 0.5);
+        top +
+        r * (rowHeight + rowGap) +
+        (rowHeight - height) * (rows.length > 1 ? r / (rows.length - 1) : 0.5);
       return { id, level: isOpened ? 'opened' : 'tile', nodes: [id], x, y, width, height };
     }),
   );

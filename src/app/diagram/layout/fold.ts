@@ -20,7 +20,10 @@ export function placeFolded(
     if (!present) return [node];
     return node === present[0] ? [{ ...node, id: group, at: middleOf(present) }] : [];
   });
-  const cardLinks = links.map(({ from, to }) => ({ from: cardOf.get(from) ?? from, to: cardOf.get(to) ?? to }));
+  const cardLinks = links.map(({ from, to }) => ({
+    from: cardOf.get(from) ?? from,
+    to: cardOf.get(to) ?? to,
+  }));
   const joinsTwoCards = ({ from, to }: DiagramLink): boolean => from !== to;
   const diagram = layOut(remaining, cardLinks.filter(joinsTwoCards));
   let nextPathIndex = 0;

@@ -24,7 +24,11 @@ export function neighboursOf(nodes: readonly DiagramNode[], links: readonly Diag
   return neighbours;
 }
 
-export function findGroups(nodes: readonly DiagramNode[], neighbours: Neighbours, expanded: readonly string[]): Groups {
+export function findGroups(
+  nodes: readonly DiagramNode[],
+  neighbours: Neighbours,
+  expanded: readonly string[],
+): Groups {
   const members = new Map<string, string[]>();
   for (const { id, group } of nodes) if (group) members.set(group, [...(members.get(group) ?? []), id]);
   const rings = new Set<string>();

@@ -140,7 +140,8 @@ function costOf(
     (team) => new Set(units.filter(({ group }) => group === team).map(laneOf)).size - 1,
   );
   const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
-  const crowdingCost = Math.max(0, Math.max(...sizes) - MAX_UNCROWDED) + Math.max(0, sizes.length - FEW_LANES);
+  const crowdingCost =
+    Math.max(0, Math.max(...sizes) - MAX_UNCROWDED) + Math.max(0, sizes.length - FEW_LANES);
   return sum([...linkCosts.values()]) + sum(splits) + crowdingCost;
 }
 
@@ -196,7 +197,10 @@ export function givenLanes(nodes: readonly DiagramNode[], idsByLane: readonly (r
       idsByLane.findIndex((ids) => ids.includes(id) || ids.includes(group)),
     );
     const order = idsByLane[lane] ?? [];
-    return [id, { lane, order: Math.max(order.indexOf(id), order.indexOf(group)) + at[1] * TIE_BREAK_WEIGHT }];
+    return [
+      id,
+      { lane, order: Math.max(order.indexOf(id), order.indexOf(group)) + at[1] * TIE_BREAK_WEIGHT },
+    ];
   });
   return { positions: new Map(positions), isTransposed: false };
 }

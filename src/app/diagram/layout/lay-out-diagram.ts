@@ -91,7 +91,8 @@ export function layOutDiagram(
   expandedGroups: readonly string[] = [],
 ): Diagram {
   const facing = opening?.rows && forPrograms.placeFacing?.(opening.rows, nodes, links, room);
-  const specialLayout = facing ?? (opening?.crowd && forPrograms.placeCrowd?.(opening.crowd, nodes, links, room));
+  const specialLayout =
+    facing ?? (opening?.crowd && forPrograms.placeCrowd?.(opening.crowd, nodes, links, room));
   if (specialLayout) return specialLayout;
   const { cards = [], columns: counts } = opening ?? {};
   const unassigned = [...cards];
@@ -103,11 +104,21 @@ export function layOutDiagram(
   const isUnused = (from: string, to: string): boolean =>
     opening?.unused?.some((ends) => ends.includes(from) && ends.includes(to)) ?? false;
   // An unused link keeps its index, but gets ends that match no card and so has no path.
-  const drawnLinks = links.map((link) => (isUnused(link.from, link.to) ? { ...link, from: '', to: '' } : link));
+  const drawnLinks = links.map((link) =>
+    isUnused(link.from, link.to) ? { ...link, from: '', to: '' } : link,
+  );
   const isLargeGroup = (group = ''): boolean =>
     expandedGroups.includes(group) &&
     nodes.filter((one) => one.group === group && one.present).length > MAX_OPENED_MEMBERS;
-  const shownNodes = nodes.map((one) => (one.opened && isLargeGroup(one.group) ? { ...one, opened: undefined } : one));
+  const shownNodes = nodes.map((one) =>
+    one.opened && isLargeGroup(one.group) ? { ...one, opened: undefined } : one,
+  );
   const lanes = shownNodes.some((one, i) => one !== nodes[i]) ? undefined : columns;
-  return placeDiagram(shownNodes, drawnLinks, { ...room, columns: lanes }, { stacks: lab?.stacks, folded }, expandedGroups);
+  return placeDiagram(
+    shownNodes,
+    drawnLinks,
+    { ...room, columns: lanes },
+    { stacks: lab?.stacks, folded },
+    expandedGroups,
+  );
 }

@@ -78,7 +78,8 @@ function portOf(context: RoutingContext, slot: Slot, side: Side, member: string 
     return { at, curves: Math.abs(from.x - edge) > 0.5 ? [straight(from, at)] : [] };
   };
   const card = member ? ring?.cards.get(member) : undefined;
-  if (!ring || !card) return portFrom({ ...sideOf(boxOf(context, slot)), y: attachmentY(context, slot, next) });
+  if (!ring || !card)
+    return portFrom({ ...sideOf(boxOf(context, slot)), y: attachmentY(context, slot, next) });
   const direct = portFrom(sideOf(card));
   const others = [...ring.cards.values()].filter((box) => box !== card);
   if (direct.curves.every((curve) => isClear(curve, others))) return direct;
@@ -89,7 +90,12 @@ function portOf(context: RoutingContext, slot: Slot, side: Side, member: string 
 }
 
 /** The curves from lane to lane. They are horizontal where they cross an intermediate lane. */
-function acrossLanes(context: RoutingContext, from: Point, crossedSlots: readonly Slot[], to: Point): Curve[] {
+function acrossLanes(
+  context: RoutingContext,
+  from: Point,
+  crossedSlots: readonly Slot[],
+  to: Point,
+): Curve[] {
   const curves: Curve[] = [];
   let at = from;
   for (const slot of crossedSlots) {
@@ -142,7 +148,10 @@ function alongRoute(context: RoutingContext, { slots, pairs }: Route): RoutedLin
     const members: Members = [context.rings.has(first) ? a : null, context.rings.has(last) ? b : null];
     const ends = [members[0] ?? first.key, members[1] ?? last.key] as const;
     const key = ends.join('|');
-    const existing = routed.get(key) ?? { line: { ends, curves: curvesOf(context, slots, members) }, ways: [] };
+    const existing = routed.get(key) ?? {
+      line: { ends, curves: curvesOf(context, slots, members) },
+      ways: [],
+    };
     routed.set(key, existing);
     existing.ways.push({ from: a, to: b, curves: existing.line.curves });
   }

@@ -42,7 +42,10 @@ const isList = (slots: readonly Slot[], smallLevel: SmallLevel): boolean =>
   smallLevel === 'tile' && slots.filter(({ members }) => members.length > 0).length >= LIST.from;
 
 function smallWidth({ id, isSource }: DiagramNode, smallLevel: SmallLevel): number {
-  return Math.max(smallLevel === 'name' ? 84 : isSource ? 128 : 108, nameWidth(id) + (smallLevel === 'name' ? 40 : 16));
+  return Math.max(
+    smallLevel === 'name' ? 84 : isSource ? 128 : 108,
+    nameWidth(id) + (smallLevel === 'name' ? 40 : 16),
+  );
 }
 
 function bodyOf({ members: [node] }: Slot, level: Level, width: number, height: number): Body {
@@ -120,7 +123,8 @@ function columnOf(
 ): Lane {
   const shares = sum(slots.map((slot) => openedIn(slot)?.high ?? 0));
   const level = shares > 0 || isList(slots, smallLevel) ? 'line' : smallLevel;
-  const collapsedHeight = level === 'tile' && bottom >= slots.length * ROOMY_TILE * 1.2 ? ROOMY_TILE : HEIGHTS[level];
+  const collapsedHeight =
+    level === 'tile' && bottom >= slots.length * ROOMY_TILE * 1.2 ? ROOMY_TILE : HEIGHTS[level];
   const fixed = slots.map((slot) =>
     openedIn(slot) ? 0 : slot.members.length > 0 ? collapsedHeight : EMPTY_SLOT_SIZE,
   );
@@ -139,7 +143,14 @@ function columnOf(
     return bodyOf(slot, level, Math.min(width, 280), fixed[i] ?? 0);
   });
   const extraGap = shares > 0 ? 0 : Math.max(0, Math.min(56, free / Math.max(1, minGaps.length)));
-  return { slots, bodies, gaps: minGaps.map((gap) => gap + extraGap), low: INSET, high: bottom, isRow: false };
+  return {
+    slots,
+    bodies,
+    gaps: minGaps.map((gap) => gap + extraGap),
+    low: INSET,
+    high: bottom,
+    isRow: false,
+  };
 }
 
 /** The margin right of the last lane, for a line that must curve around one of its cards. */
@@ -182,7 +193,10 @@ export function openedColumns(slots: Slots, room: LayoutSpace, smallLevel: Small
       if (slot) placed.set(slot, { ...body, body, x, y: (centres.get(slot) ?? 0) - body.height / 2 });
     }
   const neededHeights = lanes.map(({ bodies, gaps }) => sum(bodies.map(({ height }) => height)) + sum(gaps));
-  const [overflow, width] = [Math.max(0, Math.max(...neededHeights) - bottom + INSET), sum(widths) + sum(links)];
+  const [overflow, width] = [
+    Math.max(0, Math.max(...neededHeights) - bottom + INSET),
+    sum(widths) + sum(links),
+  ];
   const arrangement = { placed, edges, width: Math.max(width, room.width), height: room.height + overflow };
   return { arrangement, excess: overflow + Math.max(0, width - room.width) };
 }
@@ -207,7 +221,9 @@ export function openedRows(slots: Slots, room: LayoutSpace): OpenedFit {
   const isMany = slots.lanes.flat().filter(openedIn).length > MANY.cards;
   // Two cards that ask for extra distance get it, so that their messages keep clear of a fault's label.
   const isApart =
-    slots.lanes.length === 2 && collapsedRows === 0 && slots.lanes.flat().some((slot) => openedIn(slot)?.apart);
+    slots.lanes.length === 2 &&
+    collapsedRows === 0 &&
+    slots.lanes.flat().some((slot) => openedIn(slot)?.apart);
   const gap = isMany ? MANY.gap : isApart ? PHONE.apart : PHONE.gap;
   const free = PHONE.share - collapsedRows * HEIGHTS.name - (slots.lanes.length - 1) * gap;
   const heightOf = (share: number): number =>

@@ -44,7 +44,8 @@ export function placeDiagram(
   expandedGroups: readonly string[] = [],
 ): Diagram {
   const collapsedGroups = folded.filter((group) => !expandedGroups.includes(group));
-  if (nodes.some(({ opened, present }) => opened && present)) return placeOpened(nodes, links, room, collapsedGroups);
+  if (nodes.some(({ opened, present }) => opened && present))
+    return placeOpened(nodes, links, room, collapsedGroups);
   return placeFolded(nodes, links, collapsedGroups, (remaining, ends) => {
     const present = remaining.filter((node) => node.present);
     return placeStacks(stacks, present, ends, room) ?? placeLanes(remaining, ends, room, expandedGroups);
@@ -97,7 +98,9 @@ function placeWithOptional(
   if (!room.isPhone) {
     const all = nodes.map((node) => ({ ...node, opened: node.opened && { ...node.opened, isSpare: false } }));
     const allExpanded = placeOpened(all, links, room, folded);
-    const hasShortCard = allExpanded.cards.some(({ level, height }) => level === 'opened' && height < MIN_EXPANDED_HEIGHT);
+    const hasShortCard = allExpanded.cards.some(
+      ({ level, height }) => level === 'opened' && height < MIN_EXPANDED_HEIGHT,
+    );
     if (!allExpanded.pans && !hasShortCard) return allExpanded;
   }
   const withoutSpare = nodes.map((node) => (node.opened?.isSpare ? { ...node, opened: undefined } : node));
@@ -120,7 +123,9 @@ function fitOpened(
   const lanes = lanesOf(nodes, links, room, findGroups(nodes, neighboursOf(nodes, links), []));
   const step = { folds: new Map(), breaksRows: room.isPhone };
   const slots = findSlots(present, links, lanes, NO_GROUPS, step, room.width);
-  const { arrangement, excess } = room.isPhone ? openedRows(slots, room) : openedColumns(slots, room, smallLevel);
+  const { arrangement, excess } = room.isPhone
+    ? openedRows(slots, room)
+    : openedColumns(slots, room, smallLevel);
   return diagramOf(arrangement, slots, links, room, excess);
 }
 
@@ -178,7 +183,10 @@ function cardsOf({ placed }: Arrangement, room: LayoutSpace): Pick<Diagram, 'car
   const cards = cardBoxes.map((part): Card => {
     // A member's action bar goes beside its expanded group, so that it hides neither the name nor other members.
     const frame = expandedFrames.find(({ nodes }) => nodes.includes(part.id));
-    const others = [...cardBoxes.filter((one) => one !== part), ...expandedFrames.filter((one) => one !== frame)];
+    const others = [
+      ...cardBoxes.filter((one) => one !== part),
+      ...expandedFrames.filter((one) => one !== frame),
+    ];
     return { ...part, bar: placeActionBar(frame ?? part, others, room) };
   });
   return { cards, frames };

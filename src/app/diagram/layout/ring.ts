@@ -107,7 +107,10 @@ export function ringOf(
   // On a phone lines come from above, so the top is left free.
   const cardAngles = evenAnglesFor(angles, space.isPhone ? [isNarrow ? Math.PI / 2 : halfStep] : offsets);
   const [radiusX, radiusY] = radiiOf(cardAngles, card, space);
-  const centres = cardAngles.map((cardAngle) => ({ x: radiusX * Math.sin(cardAngle), y: -radiusY * Math.cos(cardAngle) }));
+  const centres = cardAngles.map((cardAngle) => ({
+    x: radiusX * Math.sin(cardAngle),
+    y: -radiusY * Math.cos(cardAngle),
+  }));
   const left = Math.min(-radiusX, ...centres.map(({ x }) => x - card.width / 2));
   const top = Math.min(-radiusY, ...centres.map(({ y }) => y - card.height / 2));
   const right = Math.max(radiusX, ...centres.map(({ x }) => x + card.width / 2));

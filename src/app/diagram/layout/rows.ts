@@ -48,7 +48,12 @@ function bodyOf(attempt: LayoutAttempt, slot: Slot, rowSlots: readonly Slot[]): 
   if (isAlone && first.isSource) return cardBody(first, 'plain', room.width, SOURCE_HEIGHT);
   const sizeClass = isAlone ? 'line' : 'tile';
   const { width, preferredWidth: preferred, height } = cardSize(first, sizeClass, 0, false);
-  return cardBody(first, sizeClass, isAlone ? Math.max(width, Math.min(preferred, room.width)) : width, height);
+  return cardBody(
+    first,
+    sizeClass,
+    isAlone ? Math.max(width, Math.min(preferred, room.width)) : width,
+    height,
+  );
 }
 
 interface Row {
@@ -78,7 +83,12 @@ function rowOf(attempt: LayoutAttempt, slots: readonly Slot[]): Row {
     const [node] = slot?.members ?? [];
     if (slots.length === 1 || !node || slot?.fold) return body;
     const maxWidth = node.isSource ? WIDEST_TILE.source : WIDEST_TILE.other;
-    return cardBody(node, 'tile', Math.max(body.width, Math.min(maxWidth, body.width + extraWidth)), body.height);
+    return cardBody(
+      node,
+      'tile',
+      Math.max(body.width, Math.min(maxWidth, body.width + extraWidth)),
+      body.height,
+    );
   });
   return { slots, bodies: grown, gaps: gaps.map((gap, i) => gap + (isLinked[i] ? extraGap : 0)), minWidth };
 }

@@ -85,7 +85,8 @@ function groupIntoSlots(
 
 /** Wraps rows that are too long into rows of similar length. An expanded group or card gets its own row. */
 function breakRows(rows: readonly Slot[][], width: number): Slot[][] {
-  const isExpanded = ({ fold, members }: Slot): boolean => fold === 'open' || members[0]?.opened !== undefined;
+  const isExpanded = ({ fold, members }: Slot): boolean =>
+    fold === 'open' || members[0]?.opened !== undefined;
   const separated = rows.flatMap((row) => [
     row.filter((slot) => !isExpanded(slot)),
     ...row.filter(isExpanded).map((slot) => [slot]),
@@ -122,7 +123,11 @@ function emptySlotsBetween(first: Slot, last: Slot, lanes: Slot[][]): Slot[] {
   return emptySlots;
 }
 
-function routesOf(links: readonly DiagramLink[], slotOf: ReadonlyMap<string, Slot>, lanes: Slot[][]): Route[] {
+function routesOf(
+  links: readonly DiagramLink[],
+  slotOf: ReadonlyMap<string, Slot>,
+  lanes: Slot[][],
+): Route[] {
   const routes = new Map<string, { slots: Slot[]; pairs: [string, string][] }>();
   for (const { from, to } of links) {
     const [a, b] = [slotOf.get(from), slotOf.get(to)];

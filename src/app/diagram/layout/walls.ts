@@ -41,7 +41,8 @@ export function wallsAround(ids: readonly string[], { cards, height }: Diagram):
     const mergeable =
       boxes.includes(card) &&
       boxes.find((one) => one !== card && isFree(inflateBox(unionOfBoxes(one, card), 2), one, card));
-    if (mergeable) boxes = [unionOfBoxes(mergeable, card), ...boxes.filter((one) => one !== mergeable && one !== card)];
+    if (mergeable)
+      boxes = [unionOfBoxes(mergeable, card), ...boxes.filter((one) => one !== mergeable && one !== card)];
   }
   return boxes.map((box) => {
     const wall = inflateBox(box, MARGINS.find((by) => isFree(inflateBox(box, 2 * by), box)) ?? 1.5);

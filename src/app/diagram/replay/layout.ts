@@ -27,7 +27,10 @@ export function placeCaptions(
 ): Box[] | null {
   const namedCards = [...new Set(captions.flatMap(nodesNamedBy).flatMap((id) => boxes.get(id) ?? []))];
   // Leave room for the request's label on the top edge of a card.
-  const keepVisible = [...namedCards.map((box) => ({ ...box, y: box.y - 14, height: box.height + 14 })), ...keepClear];
+  const keepVisible = [
+    ...namedCards.map((box) => ({ ...box, y: box.y - 14, height: box.height + 14 })),
+    ...keepClear,
+  ];
   const trailBoxes = trail.map(({ x, y }) => ({ x: x - 24, y: y - 24, width: 48, height: 48 }));
   const placed: Box[] = [];
   for (const [i, { node }] of captions.entries()) {
@@ -41,7 +44,10 @@ export function placeCaptions(
       keepsTips: false,
     };
     const box = placeCard({ width: CAPTION_PX, height: heights[i] ?? 0 }, surroundings);
-    if (room.width < CAPTION_PX || [...namedCards, ...keepClear, ...placed].some((other) => boxesOverlap(box, other)))
+    if (
+      room.width < CAPTION_PX ||
+      [...namedCards, ...keepClear, ...placed].some((other) => boxesOverlap(box, other))
+    )
       return null;
     placed.push({ x: box.x, y: box.y, width: box.width, height: box.height });
   }

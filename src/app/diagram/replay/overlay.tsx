@@ -85,7 +85,11 @@ export function Overlay({
           const from = captionBox && anchor && nearestPointIn(anchor, centreOf(captionBox));
           return (
             from && (
-              <path key={i} className={styles.leaderLine} d={pathOf([from, nearestPointIn(captionBox, from)])} />
+              <path
+                key={i}
+                className={styles.leaderLine}
+                d={pathOf([from, nearestPointIn(captionBox, from)])}
+              />
             )
           );
         })}
@@ -130,7 +134,9 @@ function Request({
   const isOnWire = currentLeg !== undefined && !isFinished && (atUs < currentLeg.toUs || currentLeg.isLost);
   const card = boxes.get((isFinished ? captions[index]?.node : currentLeg?.to) ?? captions[0]?.node ?? '');
   const at = isOnWire ? travelled(currentLeg).at(-1) : card && { x: card.x + card.width / 2, y: card.y - 3 };
-  const lossPoints = startedLegs.flatMap(({ isLost, toUs, points }) => (isLost && toUs <= atUs ? points.slice(-1) : []));
+  const lossPoints = startedLegs.flatMap(({ isLost, toUs, points }) =>
+    isLost && toUs <= atUs ? points.slice(-1) : [],
+  );
   // A link that is travelled again keeps the trail of the first time.
   const trail = new Map(startedLegs.toReversed().map((one) => [one.link, travelled(one)]));
   return (

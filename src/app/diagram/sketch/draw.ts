@@ -120,7 +120,9 @@ function drawArrows(
     if (!a || !b || a === b) continue;
     const isUnlabelled = arrows.length > MAX_LABELLED_ARROWS && i > 0;
     const route = (one: Arrow) =>
-      router.route(a, b, one.label && !isUnlabelled ? sizeOf(one) : null, (path) => endOf(arrow, path, walls));
+      router.route(a, b, one.label && !isUnlabelled ? sizeOf(one) : null, (path) =>
+        endOf(arrow, path, walls),
+      );
     const withNote = isSparse && arrows.length > MAX_LABELLED_ARROWS ? undefined : route(arrow);
     const routed = withNote && !withNote.box && arrow.note ? route({ ...arrow, note: '' }) : withNote;
     const path = routed?.path ?? directPath(a, b);
@@ -175,7 +177,10 @@ export function drawSketch(diagram: Diagram, sketch: Sketch | null, faults: read
     const { lines, words, cost } = earlyArrows ?? drawArrows(order, diagram, router, wallBoxes);
     return {
       marks: [...lines, ...faultLabels.flat(), ...tagMarks.flat(), ...words],
-      cost: cost + (earlyArrows ? 50 : 0) + 5_000 * [...faultLabels, ...tagMarks].filter((one) => one.length === 0).length,
+      cost:
+        cost +
+        (earlyArrows ? 50 : 0) +
+        5_000 * [...faultLabels, ...tagMarks].filter((one) => one.length === 0).length,
     };
   };
   // The first arrow gets the best route, so with few arrows each is tried first.

@@ -14,7 +14,10 @@ export type Path = readonly Point[];
 const SAMPLE_STEP = 4;
 const BENDS = [0, 50, -50, 100, -100, 150, -150, 210, -210, 280, -280, 360, -360];
 /** Candidate label positions as fractions of a path, from its middle outwards. */
-const LABEL_FRACTIONS = Array.from({ length: 17 }, (_, i) => 0.5 + 0.04 * Math.ceil(i / 2) * (i % 2 === 0 ? 1 : -1));
+const LABEL_FRACTIONS = Array.from(
+  { length: 17 },
+  (_, i) => 0.5 + 0.04 * Math.ceil(i / 2) * (i % 2 === 0 ? 1 : -1),
+);
 /** Two paths closer than this look like one. */
 const MIN_PATH_DISTANCE = 14;
 /** The number of a path's points that should stay visible beside its label. */
@@ -74,7 +77,9 @@ export class SketchRouter {
       (!containsPoint(this.bounds, point) || others.some((card) => containsPoint(card, point)) ? 300 : 0) +
       (this.labels.some((one) => containsPoint(one, point)) ? 40 : 0) +
       (unrelatedWalls.some((one) => containsPoint(one, point)) ? 6 : 0) +
-      (this.points.some(({ x, y }) => Math.abs(x - point.x) + Math.abs(y - point.y) < MIN_PATH_DISTANCE) ? 5 : 0);
+      (this.points.some(({ x, y }) => Math.abs(x - point.x) + Math.abs(y - point.y) < MIN_PATH_DISTANCE)
+        ? 5
+        : 0);
     return cheapest(
       this.candidatePaths(a, b).map((path, i) => {
         const labelSpot = label && this.placeOnPath(path, label, endOf(path));
@@ -166,7 +171,8 @@ export class SketchRouter {
 
   private costOf(box: Box): number {
     const padded = inflateBox(box, 3);
-    if (!containsBox(this.bounds, box) || this.cards.some((card) => boxesOverlap(padded, card))) return Infinity;
+    if (!containsBox(this.bounds, box) || this.cards.some((card) => boxesOverlap(padded, card)))
+      return Infinity;
     if (this.labels.some((one) => boxesOverlap(box, one))) return Infinity;
     const isOnWall = this.walls.some((wall) => boxesOverlap(padded, wall) && !containsBox(wall, padded));
     return (this.points.some((point) => containsPoint(padded, point)) ? 200 : 0) + (isOnWall ? 60 : 0);

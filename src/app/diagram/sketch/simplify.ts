@@ -26,7 +26,10 @@ function ringPoints(count: number, middle: Point): Point[] {
   let length = 0;
   const points = Array.from({ length: SAMPLES }, (_, i) => {
     const [cos, sin] = [Math.cos((2 * Math.PI * i) / SAMPLES), Math.sin((2 * Math.PI * i) / SAMPLES)];
-    length += Math.max(Math.abs(radiusX * sin) / SMALL_CARD.width, Math.abs(radiusY * cos) / SMALL_CARD.height);
+    length += Math.max(
+      Math.abs(radiusX * sin) / SMALL_CARD.width,
+      Math.abs(radiusY * cos) / SMALL_CARD.height,
+    );
     return { x: middle.x - radiusX * cos, y: middle.y - radiusY * sin, length };
   });
   return Array.from({ length: count }, (_, i) =>
@@ -61,7 +64,11 @@ export function simplifyDiagram(
   return {
     ...withoutLinks,
     cards: cards.map((card) =>
-      asNameCard(card, centres[outer.indexOf(card)] ?? middle, outer.indexOf(card) > 0 ? SMALL_CARD : LARGE_CARD),
+      asNameCard(
+        card,
+        centres[outer.indexOf(card)] ?? middle,
+        outer.indexOf(card) > 0 ? SMALL_CARD : LARGE_CARD,
+      ),
     ),
   };
 }

@@ -101,7 +101,11 @@ function drawStacked(card: CollapsedCard): Mark[] {
     !showsStatus && !metric && card.summary.signals && card.summary.life === 'up'
       ? signalLabels(card.summary.signals)
       : [];
-  const small = { ...statusStyle, align: 'middle', ...(!showsStatus && { ink: first?.ink, isBold: true }) } as const;
+  const small = {
+    ...statusStyle,
+    align: 'middle',
+    ...(!showsStatus && { ink: first?.ink, isBold: true }),
+  } as const;
   const status = fitText(showsStatus ? wordings : signalTexts, at, room, small);
   const unit = unitsOf(card, metric).find((one) => widthOf(one, SMALL) <= room) ?? metric?.unit ?? '';
   const units = unit === '' ? [] : wrapText(unit, room, SMALL);
@@ -143,7 +147,8 @@ function drawOneLine(card: CollapsedCard): Mark[] {
   const unit = fitText(unitsOf(card, metric), { x: right, y: y + 11 }, room, { ...SMALL, align: 'end' });
   const beside = fitText(wordings, below, room - widthOf(unit[0]?.text ?? '', SMALL), statusStyle);
   // A fault matters more than a number.
-  const status = beside.length === 0 && statusStyle.isBold ? fitText(wordings, below, room, statusStyle) : beside;
+  const status =
+    beside.length === 0 && statusStyle.isBold ? fitText(wordings, below, room, statusStyle) : beside;
   const hasNumber = metric && status.length === beside.length && (unit.length > 0 || metric.unit === '');
   const number = hasNumber ? numberMarks(metric, { x: right, y: y - 7 }, free, 20, 'end') : [];
   const numberWidth = number[0] ? widthOf(number[0].text, number[0]) : 0;

@@ -183,7 +183,8 @@ export function drawColumn(snapshot: DiagramSnapshot, wideLayout: Diagram, width
       return gapOf(arrow) === i ? [{ ...arrow, ...lane, isDown: rowOf(rows, arrow.to) > i }] : [];
     });
     // Requests that have passed the token buckets stay on their sender's side.
-    if (swapped >= 0 && i === swapped + 1) gapArrows.sort((a, b) => Math.round(b.at ?? 0) - Math.round(a.at ?? 0));
+    if (swapped >= 0 && i === swapped + 1)
+      gapArrows.sort((a, b) => Math.round(b.at ?? 0) - Math.round(a.at ?? 0));
     const isLinked = drawn.some((ends) => !skipsRows(rows, ends) && gapOf(ends) === i);
     const spans = row.length > 1 ? row : below;
     const parts = spans.map((span) => {

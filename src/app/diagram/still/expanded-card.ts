@@ -43,12 +43,19 @@ function withFullHeader(baseMarks: Mark[], card: CardInput): Mark[] {
     const shorterCard = { ...card, height: height - lines.length * LINE_HEIGHT };
     const marks = drawDetail(shorterCard);
     // Do not add the setting if that would change any text in a widget.
-    const changesWidgets = texts.some(([, textStyle]) => !textStyle.isBold) && textIn(marks) !== textIn(baseMarks);
-    if (changesWidgets || headY(shorterCard) !== y || missingHeaderTexts(marks, card).length !== missing.length)
+    const changesWidgets =
+      texts.some(([, textStyle]) => !textStyle.isBold) && textIn(marks) !== textIn(baseMarks);
+    if (
+      changesWidgets ||
+      headY(shorterCard) !== y ||
+      missingHeaderTexts(marks, card).length !== missing.length
+    )
       return baseMarks;
     return [
       ...marks.filter(isHead),
-      ...lines.map(({ one, type: textStyle }, i) => text(one, { x: PAD, y: y + 21 + i * LINE_HEIGHT }, textStyle)),
+      ...lines.map(({ one, type: textStyle }, i) =>
+        text(one, { x: PAD, y: y + 21 + i * LINE_HEIGHT }, textStyle),
+      ),
       ...flattenMarks(
         marks.filter((mark) => !isHead(mark)),
         { x: 0, y: lines.length * LINE_HEIGHT },

@@ -67,12 +67,19 @@ export function flattenMarks(marks: readonly Mark[], at: Point = ORIGIN, turn = 
   const transformSegment = (segment: PathSegment): PathSegment =>
     segment.length === 2
       ? transform(...segment)
-      : [...transform(segment[0], segment[1]), ...transform(segment[2], segment[3]), ...transform(segment[4], segment[5])];
+      : [
+          ...transform(segment[0], segment[1]),
+          ...transform(segment[2], segment[3]),
+          ...transform(segment[4], segment[5]),
+        ];
   return marks.flatMap((mark): FlatMark | FlatMark[] => {
     if (mark.is === 'shape') return { ...mark, legs: mark.legs.map(transformSegment) };
     if (mark.is === 'dots') {
       const { places } = mark;
-      return { ...mark, places: places.flatMap((x, i) => (i % 2 === 0 ? transform(x, places[i + 1] ?? 0) : [])) };
+      return {
+        ...mark,
+        places: places.flatMap((x, i) => (i % 2 === 0 ? transform(x, places[i + 1] ?? 0) : [])),
+      };
     }
     const [x, y] = transform(mark.x, mark.y);
     return mark.is === 'text'
@@ -185,5 +192,8 @@ export function sentenceMarks(
   const textStyle = { size: 15, ink: 'ink', isBold: true, ...overrides } as const;
   const pitch = textStyle.size + 4;
   const lines = words === '' ? [] : wrapText(words, maxWidth, textStyle);
-  return [lines.map((one, i) => text(one, { x, y: y + (i + 0.5) * pitch }, textStyle)), y + lines.length * pitch];
+  return [
+    lines.map((one, i) => text(one, { x, y: y + (i + 0.5) * pitch }, textStyle)),
+    y + lines.length * pitch,
+  ];
 }

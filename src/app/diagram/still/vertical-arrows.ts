@@ -53,10 +53,13 @@ function widthsOf(arrows: readonly ColumnArrow[], totalWidth: number): number[] 
       LABEL_GAP.next +
       Math.max(...wordingsOf(arrow).map(([[one = ''], textStyle]) => widthOf(one, textStyle))),
   );
-  const sumUpTo = (maxWidth: number): number => neededWidths.reduce((sum, one) => sum + Math.min(one, maxWidth), 0);
+  const sumUpTo = (maxWidth: number): number =>
+    neededWidths.reduce((sum, one) => sum + Math.min(one, maxWidth), 0);
   let maxWidth = totalWidth;
   while (sumUpTo(maxWidth) > totalWidth) maxWidth--;
-  return neededWidths.map((one) => Math.min(one, maxWidth) + (totalWidth - sumUpTo(maxWidth)) / neededWidths.length);
+  return neededWidths.map(
+    (one) => Math.min(one, maxWidth) + (totalWidth - sumUpTo(maxWidth)) / neededWidths.length,
+  );
 }
 
 /** The x of each arrow, and the width up to the next. Arrows that point at items in a card keep their positions. */
@@ -105,7 +108,9 @@ export function layOutVerticalArrows(all: readonly ColumnArrow[], left: number, 
     arrows.flatMap((arrow, i) => {
       const [{ x = 0 } = {}, ownLines = [], direction] = [positions[i], lines[i], arrow.isDown ? 1 : -1];
       const turns = fromLanes.slice(i).filter(({ isDown }) => isDown === arrow.isDown).length;
-      const [from, to] = arrow.isDown ? [top + turns * TURN_SPACING, bottom] : [bottom - turns * TURN_SPACING, top];
+      const [from, to] = arrow.isDown
+        ? [top + turns * TURN_SPACING, bottom]
+        : [bottom - turns * TURN_SPACING, top];
       const [middle, badge] = [(top + above + bottom - below) / 2, { x, y: from + 13 * direction }];
       const number = { size: 12, isBold: true, ink: 'ground', align: 'middle' } as const;
       return [
@@ -115,7 +120,11 @@ export function layOutVerticalArrows(all: readonly ColumnArrow[], left: number, 
           ? []
           : [disc(badge, 9, { fill: 'ink' }), text(String(arrow.order), badge, number)]),
         ...ownLines.map(([words, textStyle], k) =>
-          text(words, { x: x + LABEL_GAP.own, y: middle + LINE_HEIGHT * (k - (ownLines.length - 1) / 2) }, textStyle),
+          text(
+            words,
+            { x: x + LABEL_GAP.own, y: middle + LINE_HEIGHT * (k - (ownLines.length - 1) / 2) },
+            textStyle,
+          ),
         ),
       ];
     });

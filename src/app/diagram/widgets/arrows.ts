@@ -71,12 +71,16 @@ function thickArrow(from: Point, to: Point, ink: Ink): Mark[] {
 }
 
 const strokeOf = (arrow: Label): Ink => (arrow.look === 'dim' ? 'ink3' : inkOf(arrow));
-const travelledFraction = ({ fate, isCut }: Label): number => (isCut ? 0.5 : fate ? TRAVELLED_FRACTION[fate] : 1);
+const travelledFraction = ({ fate, isCut }: Label): number =>
+  isCut ? 0.5 : fate ? TRAVELLED_FRACTION[fate] : 1;
 
 function shaft(from: Point, to: Point, arrow: Label): Mark[] {
   const { fate, isHeavy } = arrow;
   const stroke = strokeOf(arrow);
-  const [end, heading] = [along(from, to, travelledFraction(arrow)), Math.atan2(to.y - from.y, to.x - from.x)];
+  const [end, heading] = [
+    along(from, to, travelledFraction(arrow)),
+    Math.atan2(to.y - from.y, to.x - from.x),
+  ];
   if (isHeavy && !fate) return thickArrow(from, to, stroke);
   const drawn = line([segmentTo(from), segmentTo(end)], { stroke, thick: 2 });
   if (!fate) return [drawn, arrowhead(end, heading, stroke)];
@@ -130,7 +134,8 @@ export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.note
     const x = middle.x + 22 + widthOf(words[0]?.text ?? '', textStyle);
     return [...marks, ...words, ...noteOf(arrow, { x, y: middle.y }, middle.x + room - x - 8, 'start')];
   }
-  const endClearance = arrow.fate === 'turned-back' ? 28 : length * (1 - travelledFraction(arrow)) + HEAD_LENGTH + 3;
+  const endClearance =
+    arrow.fate === 'turned-back' ? 28 : length * (1 - travelledFraction(arrow)) + HEAD_LENGTH + 3;
   const label = (first: number): Mark[] =>
     pill(arrow, along(from, to, (first + length - endClearance) / 2 / length), length - first - endClearance);
   const numbered = arrow.order === undefined ? [] : label(2 * BADGE_RADIUS + 8);

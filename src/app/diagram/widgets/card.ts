@@ -91,7 +91,11 @@ function headerOnTop({ id, state, stateStyle, said, chip }: Header, size: Size):
     );
   marks.push(...stateMarks);
   // A fault is always shown. Settings get a line of their own only in a tall card.
-  if (stateMarks.length === 0 && state !== '' && (stateStyle.isBold || size.height >= 2.5 * SHORT_CARD.height)) {
+  if (
+    stateMarks.length === 0 &&
+    state !== '' &&
+    (stateStyle.isBold || size.height >= 2.5 * SHORT_CARD.height)
+  ) {
     marks.push(...fitText([state], { x: PAD, y: contentTop + 5 }, size.width - 2 * PAD, stateStyle));
     contentTop += 20;
   }
@@ -100,7 +104,10 @@ function headerOnTop({ id, state, stateStyle, said, chip }: Header, size: Size):
     contentTop += 30;
   }
   const bottom = size.height < SHORT_CARD.height ? 8 : 12;
-  return [marks, { x: PAD, y: contentTop, width: size.width - 2 * PAD, height: size.height - contentTop - bottom }];
+  return [
+    marks,
+    { x: PAD, y: contentTop, width: size.width - 2 * PAD, height: size.height - contentTop - bottom },
+  ];
 }
 
 function headerAtLeft({ id, state, stateStyle, said }: Header, size: Size): [Mark[], Box] {

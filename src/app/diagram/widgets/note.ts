@@ -23,7 +23,9 @@ export function noteMarks(
 ): Text[] {
   const mergedStyle = { ...BOLD, ink: STRESS_INK[note?.stress ?? 'calm'], ...textStyle };
   return (
-    note?.words.map((words) => paragraph(words, at, maxWidth, maxLines, mergedStyle)).find(({ length }) => length > 0) ?? []
+    note?.words
+      .map((words) => paragraph(words, at, maxWidth, maxLines, mergedStyle))
+      .find(({ length }) => length > 0) ?? []
   );
 }
 

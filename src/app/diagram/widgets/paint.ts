@@ -12,7 +12,14 @@ function drawShape(pen: Pen, shape: Shape, { x, y }: Point, tokens: Tokens): voi
   pen.beginPath();
   for (const [i, segment] of legs.entries()) {
     if (segment.length === 6)
-      pen.bezierCurveTo(x + segment[0], y + segment[1], x + segment[2], y + segment[3], x + segment[4], y + segment[5]);
+      pen.bezierCurveTo(
+        x + segment[0],
+        y + segment[1],
+        x + segment[2],
+        y + segment[3],
+        x + segment[4],
+        y + segment[5],
+      );
     else pen[i === 0 ? 'moveTo' : 'lineTo'](x + segment[0], y + segment[1]);
   }
   if (isClosed) pen.closePath();

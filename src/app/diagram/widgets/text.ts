@@ -57,7 +57,14 @@ function partsOf({ value, says, stress = 'calm' }: LabelledValue, size: number) 
       : { ink: STRESS_INK[stress], isBold: number === '', size: number === '' ? 15 : 13 };
   const labelOffset = number === '' ? 0 : widthOf(number, numberStyle) + 5;
   const words = afterNumber(number, says);
-  return { number, words, numberStyle, labelStyle, labelOffset, width: labelOffset + widthOf(words, labelStyle) };
+  return {
+    number,
+    words,
+    numberStyle,
+    labelStyle,
+    labelOffset,
+    width: labelOffset + widthOf(words, labelStyle),
+  };
 }
 
 export function labelledValueWidth(labelled: LabelledValue, size: number): number {
@@ -74,9 +81,10 @@ export function labelledValueMarks(
   const { number, words, numberStyle, labelStyle, labelOffset, width } = partsOf(labelled, size);
   const x = at.x - { start: 0, middle: width / 2, end: width }[align];
   const y = at.y + (number === '' ? 0 : (size - USUAL_SIZE) * 0.35);
-  return [text(number, { x, y: at.y }, numberStyle), text(words, { x: x + labelOffset, y }, labelStyle)].filter(
-    (mark) => mark.text !== '',
-  );
+  return [
+    text(number, { x, y: at.y }, numberStyle),
+    text(words, { x: x + labelOffset, y }, labelStyle),
+  ].filter((mark) => mark.text !== '');
 }
 
 /** A labelled value as plain text. */

@@ -33,7 +33,10 @@ const VALUE_FONT_SIZE = 20;
 /** The centre of a box placed `gap` pixels to the side of the point at `length` along a track. */
 function pointBeside(track: Track, length: number, { width, height }: Size, gap: number): Point {
   const fraction = length / track.length;
-  const [{ x, y }, heading] = [pointOnTrack(track, fraction, { x: 0, y: 0 }), headingOnTrack(track, fraction)];
+  const [{ x, y }, heading] = [
+    pointOnTrack(track, fraction, { x: 0, y: 0 }),
+    headingOnTrack(track, fraction),
+  ];
   const [right, down] = [-Math.sin(heading), Math.cos(heading)];
   const distance = gap + (Math.abs(right) * width + Math.abs(down) * height) / 2;
   return { x: x + right * distance, y: y + down * distance };

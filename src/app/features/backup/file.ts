@@ -40,7 +40,8 @@ export function readBackup(bytes: Uint8Array): Checked<Backup> {
   const parsed = v.safeParse(fileSchema, content, { abortEarly: true });
   if (!parsed.success) return reject(describeIssue(parsed.issues[0], 'backup', describeLocation));
   const problem =
-    outlawProblem({ progress }, 'backup', describeLocation) ?? findInvalidEntry(parsed.output, describeLocation);
+    outlawProblem({ progress }, 'backup', describeLocation) ??
+    findInvalidEntry(parsed.output, describeLocation);
   return problem === null ? { ok: true, value: parsed.output } : reject(problem);
 }
 

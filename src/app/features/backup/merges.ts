@@ -121,8 +121,12 @@ export const mergeGuideProgress: Merge = (plan, name, theirs) => {
   const ours = plan.read(name);
   const progressByGuide = unionBy(ours.walks, theirs.walks, 'mark').map((guideProgress) => {
     const own = checkResult(guideProgress.result);
-    const other = checkResult(toFieldsList(theirs.walks).find(({ mark }) => mark === guideProgress.mark)?.result);
-    return own.ok && other.ok ? { ...guideProgress, result: writeResult(mergeResults(own.value, other.value)) } : guideProgress;
+    const other = checkResult(
+      toFieldsList(theirs.walks).find(({ mark }) => mark === guideProgress.mark)?.result,
+    );
+    return own.ok && other.ok
+      ? { ...guideProgress, result: writeResult(mergeResults(own.value, other.value)) }
+      : guideProgress;
   });
   plan.write(name, {
     name: typeof ours.name === 'string' && ours.name !== '' ? ours.name : theirs.name,

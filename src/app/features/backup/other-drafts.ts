@@ -4,6 +4,7 @@ import { keysWithPrefix } from '../../state/storage/storage';
 
 const OTHER_VERSION_INFIX = '.other.';
 
-export const otherDraftKeys = (draftKey: string): string[] => keysWithPrefix(draftKey + OTHER_VERSION_INFIX).sort();
+export const otherDraftKeys = (draftKey: string): string[] =>
+  keysWithPrefix(draftKey + OTHER_VERSION_INFIX).sort();
 
 export const newOtherDraftKey = (draftKey: string): string => draftKey + OTHER_VERSION_INFIX + randomId();

@@ -33,7 +33,10 @@ export class RestorePlan {
   }
 
   keysStartingWith(prefix: string): string[] {
-    return [...keysWithPrefix(prefix), ...[...this.pendingWrites.keys()].filter((name) => name.startsWith(prefix))];
+    return [
+      ...keysWithPrefix(prefix),
+      ...[...this.pendingWrites.keys()].filter((name) => name.startsWith(prefix)),
+    ];
   }
 
   /** Skips the write if it changes nothing, or if a newer version of the page has written the entry. */

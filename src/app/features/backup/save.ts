@@ -60,7 +60,9 @@ export async function saveBackup(): Promise<void> {
   if (contents !== '') saveBlob(blobOf(backup), name);
   const emptyMessage = hasDatabase ? 'This browser has no work to save yet.' : 'Nothing was saved.';
   const says =
-    contents === '' ? emptyMessage : `Saved ${contents} in ${name}. Drop that file on the page to restore it.`;
+    contents === ''
+      ? emptyMessage
+      : `Saved ${contents} in ${name}. Drop that file on the page to restore it.`;
   const warnings = [
     ...(leftOut > 0 ? [`Left out as unreadable or too large: ${counted(leftOut, 'item')}.`] : []),
     ...(hasDatabase ? [] : [NO_DATABASE_WARNING]),

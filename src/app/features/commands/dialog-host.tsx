@@ -28,7 +28,10 @@ const ShareDialog = lazyDialog(
   'Share this moment',
   async () => (await import('../share/share-dialog')).ShareDialog,
 );
-const RecentRuns = lazyDialog('Recent runs', async () => (await import('../share/kept-runs')).SavedRunsDialog);
+const RecentRuns = lazyDialog(
+  'Recent runs',
+  async () => (await import('../share/kept-runs')).SavedRunsDialog,
+);
 const Film = lazyDialog('Save a video', async () => (await import('../film/film-dialog')).FilmDialog);
 const Report = lazyDialog(
   'Break it for me',

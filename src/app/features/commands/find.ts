@@ -40,7 +40,10 @@ export function findCommands(commands: readonly Command[], text: string): Comman
     ({ command, score }) =>
       score >= MIN_SCORE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb),
   );
-  const labScoreById = labScores(query, Math.min(MAX_LAB_SCORE, ...verbMatches.map(({ score }) => score * 0.9)));
+  const labScoreById = labScores(
+    query,
+    Math.min(MAX_LAB_SCORE, ...verbMatches.map(({ score }) => score * 0.9)),
+  );
   const scored = textScores
     .map(({ command, score }) => ({ command, score: Math.max(score, labScoreById.get(command.id) ?? 0) }))
     .sort((a, b) => b.score - a.score);

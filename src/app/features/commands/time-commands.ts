@@ -72,8 +72,11 @@ function toolCommand(id: 'bookmarks' | 'branches', title: string, keywords: read
 function untilCommands({ selection, opened }: LabState): Command[] {
   const node = selection?.kind === 'node' ? selection.id : null;
   const hasInvariants = (opened?.invariants.length ?? 0) > 0;
-  const until = (id: string, description: string, ...[condition]: [Parameters<typeof runUntil>[0]]): Command =>
-    make(`until ${id}`, `Run until ${description}`, () => void runUntil(condition, description));
+  const until = (
+    id: string,
+    description: string,
+    ...[condition]: [Parameters<typeof runUntil>[0]]
+  ): Command => make(`until ${id}`, `Run until ${description}`, () => void runUntil(condition, description));
   return [
     until('mode', 'the next state transition', { kind: 'event', what: 'mode' }),
     until('loss', 'a message is lost', { kind: 'event', what: 'loss' }),

@@ -86,7 +86,9 @@ export function FailureSearchDialog() {
           <div className={styles.buttons}>
             <Button onClick={closeDialogs}>Close</Button>
             {noMatchResult && noMatchResult.outcome === outcome?.id && (
-              <Button onClick={() => void start(noMatchResult.next)}>Continue from seed {noMatchResult.next}</Button>
+              <Button onClick={() => void start(noMatchResult.next)}>
+                Continue from seed {noMatchResult.next}
+              </Button>
             )}
             <Button
               type="submit"

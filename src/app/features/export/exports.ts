@@ -31,9 +31,19 @@ interface SvgImage {
   height: number;
 }
 
-function exportFileName(contentName: string, extension: string, span: Pick<NameParts, 'atUs' | 'toUs'>): string {
+function exportFileName(
+  contentName: string,
+  extension: string,
+  span: Pick<NameParts, 'atUs' | 'toUs'>,
+): string {
   const { labId, lab, spec } = useLab.getState();
-  return fileName({ labId: fileStem(labId, lab?.scenario), seed: spec?.seed ?? 0, what: contentName, extension, ...span });
+  return fileName({
+    labId: fileStem(labId, lab?.scenario),
+    seed: spec?.seed ?? 0,
+    what: contentName,
+    extension,
+    ...span,
+  });
 }
 
 function nowUs(): number {

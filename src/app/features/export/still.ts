@@ -71,11 +71,16 @@ async function drawCards(snapshot: RunSnapshot, space: LayoutSpace): Promise<Sti
   const layouts = spaces.map((one) => layOutDiagram(lab, requestedNodes, links, one, opening));
   const isShown = ({ id }: OpenedCard): boolean =>
     layouts.some((one) => one.cards.some((card) => card.id === id));
-  const withDetails = { ...snapshot, details: await snapshot.detailsOf(openedNodes(nodes, opened).filter(isShown)) };
+  const withDetails = {
+    ...snapshot,
+    details: await snapshot.detailsOf(openedNodes(nodes, opened).filter(isShown)),
+  };
   await loadRenderers(withDetails.details);
   const fittingLayouts = layouts.filter(({ pans }, i) => !pans || i === layouts.length - 1);
   const draw = (diagram: Diagram) => {
-    const part = space.isPhone ? drawColumn(withDetails, diagram, space.width) : drawTopology(withDetails, diagram);
+    const part = space.isPhone
+      ? drawColumn(withDetails, diagram, space.width)
+      : drawTopology(withDetails, diagram);
     return { ...part, cost: drawingCost(part, diagram.height) };
   };
   const candidates = fittingLayouts.slice(0, 2).map(draw);
@@ -109,9 +114,13 @@ async function drawOverview(snapshot: RunSnapshot, space: LayoutSpace): Promise<
     width: isPhone ? width : width - GAP - viewWidth,
     lane: isColumn ? cards : undefined,
   };
-  const sidePart = VIEWS[beside]?.(snapshot, remainingSpace.width) ?? (await drawCards(snapshot, remainingSpace));
+  const sidePart =
+    VIEWS[beside]?.(snapshot, remainingSpace.width) ?? (await drawCards(snapshot, remainingSpace));
   const overview = joinParts(view.isLeft ? [mainView, sidePart] : [sidePart, mainView], isPhone);
-  return { ...overview, says: beside === '' ? [...mainView.says, ...sidePart.says] : [...sidePart.says, ...mainView.says] };
+  return {
+    ...overview,
+    says: beside === '' ? [...mainView.says, ...sidePart.says] : [...sidePart.says, ...mainView.says],
+  };
 }
 
 /** Joins whole sentences, as many as fit in `MAX_ALT_LENGTH`. */

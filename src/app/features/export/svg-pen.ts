@@ -113,11 +113,14 @@ export class SvgPen implements Pen {
           ? 'end'
           : 'start';
     // Some readers know only the alphabetic baseline.
-    const baselineShift = this.textBaseline === 'middle' ? size * 0.35 : this.textBaseline === 'top' ? size * 0.8 : 0;
+    const baselineShift =
+      this.textBaseline === 'middle' ? size * 0.35 : this.textBaseline === 'top' ? size * 0.8 : 0;
     const font = `font-family="${escapeXml(family)}" font-size="${num(size)}" font-weight="${weight}"`;
     const length = width === undefined ? '' : ` textLength="${num(width)}" lengthAdjust="spacingAndGlyphs"`;
     const position = `x="${num(x)}" y="${num(y + baselineShift)}" text-anchor="${anchor}"${length}`;
-    this.elements.push(`<text ${position} ${font} ${this.paint('fill', this.fillStyle)}>${escapeXml(text)}</text>`);
+    this.elements.push(
+      `<text ${position} ${font} ${this.paint('fill', this.fillStyle)}>${escapeXml(text)}</text>`,
+    );
   }
 
   measureText(text: string): { width: number } {

@@ -31,7 +31,9 @@ function buildPalette(pen: CanvasRenderingContext2D): number[][] {
       .map(rgb)
       .flatMap((to) =>
         Array.from({ length: count }, (_, step) =>
-          rgb(background).map((channel, i) => Math.round(channel + (((to[i] ?? 0) - channel) * (step + 1)) / count)),
+          rgb(background).map((channel, i) =>
+            Math.round(channel + (((to[i] ?? 0) - channel) * (step + 1)) / count),
+          ),
         ),
       );
   return [
@@ -52,7 +54,9 @@ export function gifEncoder(pen: CanvasRenderingContext2D): Encoder {
     addFrame: () => {
       const { data } = pen.getImageData(0, 0, width, height);
       const [frame, pixels] = [new Uint32Array(data.buffer), applyPalette(data, colours)];
-      if (previousFrame) for (let i = 0; i < frame.length; i++) if (frame[i] === previousFrame[i]) pixels[i] = TRANSPARENT_INDEX;
+      if (previousFrame)
+        for (let i = 0; i < frame.length; i++)
+          if (frame[i] === previousFrame[i]) pixels[i] = TRANSPARENT_INDEX;
       gif.writeFrame(pixels, width, height, {
         palette: previousFrame ? undefined : colours,
         delay: FRAME_MS,

@@ -53,7 +53,8 @@ async function waitUntilSettled(root: HTMLElement, idleFramesNeeded: number): Pr
       await new Promise(requestAnimationFrame);
       await sleep(0);
       const isLoading = document.fonts.status === 'loading' || root.querySelector('[data-loading]') !== null;
-      if (requestsBefore === null || requestsBefore !== controller.settledRequests || isLoading) idleFrames = 0;
+      if (requestsBefore === null || requestsBefore !== controller.settledRequests || isLoading)
+        idleFrames = 0;
     }
   } finally {
     observer.disconnect();

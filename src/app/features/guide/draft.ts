@@ -34,7 +34,12 @@ const choiceSchema = v.object({
   right: optionalNumber,
   question: v.optional(v.object({ asks: v.string(), answers: v.array(answerSchema) })),
   goal: v.optional(
-    v.object({ says: v.string(), aims: v.array(aimSchema), knobs: v.optional(v.array(v.string())), most: optionalNumber }),
+    v.object({
+      says: v.string(),
+      aims: v.array(aimSchema),
+      knobs: v.optional(v.array(v.string())),
+      most: optionalNumber,
+    }),
   ),
 });
 const storedDraftSchema = v.object({
@@ -83,7 +88,11 @@ export function saveGuideDraft({ title, choices }: Draft, moment: Moment): void 
   const storedChoices = { ...choices };
   for (const { us, note } of moment.log.bookmarks ?? [])
     if (storedChoices[us]?.caption === note) storedChoices[us] = { ...storedChoices[us], caption: undefined };
-  saveFields(storageKeyOf(moment.lab), DRAFT_FORMAT, { title, choices: storedChoices, moment: writeMoment(moment) });
+  saveFields(storageKeyOf(moment.lab), DRAFT_FORMAT, {
+    title,
+    choices: storedChoices,
+    moment: writeMoment(moment),
+  });
   requestPersistence();
 }
 

@@ -46,7 +46,11 @@ function KnobList({
   const changes = useGuide((state) => state.turned[index] ?? NO_KNOBS);
   const [search, setSearch] = useState('');
   const [rejection, setRejection] = useState<{ target: string; why: string | null } | null>(null);
-  const { own: base, trouble: faultContext, knobs } = useMemo(() => {
+  const {
+    own: base,
+    trouble: faultContext,
+    knobs,
+  } = useMemo(() => {
     const { knobs: base, inputs } = stopSetup(lab, guide, index);
     const faultContext = faultContextOf(lab, inputs, guide.stops[index]?.atSec ?? 0);
     return { own: base, trouble: faultContext, knobs: withSpecs(allowedKnobs(faultContext, goal)) };
@@ -91,7 +95,10 @@ function KnobList({
           );
           setRejection({ target, why });
           if (why === null)
-            setChanges({ ...Object.fromEntries(rest), ...(to !== knobValue(initial, target) && { [target]: to }) });
+            setChanges({
+              ...Object.fromEntries(rest),
+              ...(to !== knobValue(initial, target) && { [target]: to }),
+            });
         };
         return (
           <div key={target} data-knob={target}>

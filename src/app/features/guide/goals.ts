@@ -98,7 +98,9 @@ export function describeGoal(aims: readonly Aim[]): string {
       return `At most ${figureWords(aim, atMost).replace(/failed$/, 'may fail or hang')}.`;
     const hungSuffix = stat === 'failed' ? ' or hung' : '';
     if (atMost > 0) return `At most ${figureWords(aim, atMost)}${hungSuffix}.`;
-    return stat === 'failed' && metric === '*' ? 'No request may fail or hang.' : `Zero ${says}${hungSuffix}.`;
+    return stat === 'failed' && metric === '*'
+      ? 'No request may fail or hang.'
+      : `Zero ${says}${hungSuffix}.`;
   });
   return sentences.join(' ');
 }

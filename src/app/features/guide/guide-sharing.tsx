@@ -28,7 +28,10 @@ export function GuideSharing({ own: guide }: { own: OwnGuide }) {
   }, [guide]);
   const save = (): void => {
     const text = `${JSON.stringify(writeGuide(guide), null, 2)}\n`;
-    saveBlob(new Blob([text], { type: 'application/json' }), `${nameFor(guide.title) || guide.lab}.guide.json`);
+    saveBlob(
+      new Blob([text], { type: 'application/json' }),
+      `${nameFor(guide.title) || guide.lab}.guide.json`,
+    );
   };
   const tryIt = (): void => {
     if (link !== null) window.open(link, '_blank', 'noopener');

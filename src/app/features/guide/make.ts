@@ -190,6 +190,10 @@ export function slideProblem(
   if ([question.asks, ...question.answers.map(({ text }) => text)].some((text) => text.trim() === ''))
     return `Write the question of ${slideName}, and each of its answers.`;
   const hasClearAnswer =
-    isAuthorGraded(question) || !suggestions || suggestions.some((one) => questionKey(one) === questionKey(question));
-  return hasClearAnswer ? undefined : `The question of ${slideName} has no clear answer any more. Choose another.`;
+    isAuthorGraded(question) ||
+    !suggestions ||
+    suggestions.some((one) => questionKey(one) === questionKey(question));
+  return hasClearAnswer
+    ? undefined
+    : `The question of ${slideName} has no clear answer any more. Choose another.`;
 }

@@ -308,9 +308,7 @@ function SolvabilityCheck({ at: context, goal, set }: GoalSectionProps) {
     );
   const aims = goal.aims.map((aim, i) => {
     const value = best.judged.figures[i] ?? 0;
-    return isWithin(aim, value)
-      ? aim
-      : { ...aim, [aim.atLeast === undefined ? 'atMost' : 'atLeast']: value };
+    return isWithin(aim, value) ? aim : { ...aim, [aim.atLeast === undefined ? 'atMost' : 'atLeast']: value };
   });
   return (
     <>

@@ -60,7 +60,9 @@ export function SlideRow(props: SlideRowProps) {
         />
       )}
       {canHaveQuestion && !hasGoal && <Prediction {...props} />}
-      {index >= 0 && !hasPrompt && fromUs < us && (index > 0 || !canHaveQuestion || hasGoal) && <GoalForm {...props} />}
+      {index >= 0 && !hasPrompt && fromUs < us && (index > 0 || !canHaveQuestion || hasGoal) && (
+        <GoalForm {...props} />
+      )}
       {index >= 0 && (
         <details>
           <summary>Notes for a speaker{choice.notes ? ' (written)' : ''}</summary>
@@ -82,9 +84,15 @@ export function SlideRow(props: SlideRowProps) {
 const blankAnswer = (isRight: boolean): GuideAnswer => ({ text: '', when: [{ isRight }] });
 const BLANK_QUESTION: Question = { asks: '', answers: [blankAnswer(true), blankAnswer(false)] };
 
-function Prediction({ index, offered: suggestions, choice: { question, right: originalAnswer }, choose }: SlideRowProps) {
+function Prediction({
+  index,
+  offered: suggestions,
+  choice: { question, right: originalAnswer },
+  choose,
+}: SlideRowProps) {
   const isOwn = question !== undefined && isAuthorGraded(question);
-  const chosenIndex = suggestions?.findIndex((one) => question && questionKey(one) === questionKey(question)) ?? -1;
+  const chosenIndex =
+    suggestions?.findIndex((one) => question && questionKey(one) === questionKey(question)) ?? -1;
   const currentAnswer = suggestions?.[chosenIndex]?.right;
   const textOf = (answer: number): string => question?.answers[answer]?.text ?? '';
   return (
@@ -128,11 +136,14 @@ function Prediction({ index, offered: suggestions, choice: { question, right: or
             The answer of the run at the next slide:{' '}
             <b>{currentAnswer === undefined ? (suggestions ? 'none' : '…') : textOf(currentAnswer)}</b>
           </p>
-          {currentAnswer !== undefined && originalAnswer !== undefined && currentAnswer !== originalAnswer && (
-            <p className={styles.error} role="alert">
-              The answer was “{textOf(originalAnswer)}” when you chose this question. The slides have changed since.
-            </p>
-          )}
+          {currentAnswer !== undefined &&
+            originalAnswer !== undefined &&
+            currentAnswer !== originalAnswer && (
+              <p className={styles.error} role="alert">
+                The answer was “{textOf(originalAnswer)}” when you chose this question. The slides have
+                changed since.
+              </p>
+            )}
           <details>
             <summary>The answers in your words</summary>
             <Answers question={question} isOwn={false} choose={choose} />

@@ -59,7 +59,9 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   const nowUs = useLab(({ position }) => position.us);
   const labId = useLab((state) => state.labId);
   const [stored, setStored] = useState(() => loadGuideDraft(labId));
-  const [draft, setDraft] = useState<Draft>(stored && isDraftOfRun(stored.moment, log) ? stored : EMPTY_DRAFT);
+  const [draft, setDraft] = useState<Draft>(
+    stored && isDraftOfRun(stored.moment, log) ? stored : EMPTY_DRAFT,
+  );
   useEffect(
     () =>
       watchDrafts(labId, () => {

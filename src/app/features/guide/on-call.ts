@@ -28,5 +28,7 @@ export async function evaluateResponse(slide: Stop): Promise<ActOutcome | null> 
     claims: slide.onCall.over.map((condition) => [condition]),
   });
   const chartValues = await valuesBeforeAndAfter(slide.look?.chart, stopUs(slide), untilUs);
-  return conditionsMet && { hasEnded: conditionsMet.every(Boolean), met: conditionsMet, figures: chartValues };
+  return (
+    conditionsMet && { hasEnded: conditionsMet.every(Boolean), met: conditionsMet, figures: chartValues }
+  );
 }

@@ -109,7 +109,9 @@ export async function openGuidePath(path: string): Promise<void> {
     guide.id === 'own' ? guideFingerprint(guide) : null,
     `${lab}/${guide.id}`,
   );
-  const submittedWork = read.ok ? readWork(guide, read.value.answers, read.value.tries, read.value.acts) : null;
+  const submittedWork = read.ok
+    ? readWork(guide, read.value.answers, read.value.tries, read.value.acts)
+    : null;
   if (!read.ok) notify(`The result in the link was not opened: ${read.problem}`, 'bad');
   else if (read.value.mark !== guideFingerprint(guide) && kind === 'guide')
     notify(

@@ -178,7 +178,15 @@ describe('a guide', () => {
 
 describe('on call', () => {
   it('stays at the stop when the cause is named or skipped', async () => {
-    const { done, guess, nextSlide: nextStop, restartGuide, goToSlide: goToStop, standsAt, now } = await openGuide(1, outage);
+    const {
+      done,
+      guess,
+      nextSlide: nextStop,
+      restartGuide,
+      goToSlide: goToStop,
+      standsAt,
+      now,
+    } = await openGuide(1, outage);
     await done(guess(0));
     await standsAt(1);
     await done(restartGuide());

@@ -75,7 +75,9 @@ export function scoreOf(guide: Guide, work: GradedWork): string {
   const correctSlides = stops.filter((_, i) => verdictOf(guide, i, work)?.outcome === 'good');
   const onCallSlides = stops.flatMap(({ onCall }) => onCall ?? []);
   const causesFound = correctSlides.filter(({ onCall }) => onCall).length;
-  const outagesEnded = onCallSlides.filter((onCall) => responsesVerdict(onCall, work).outcome === 'good').length;
+  const outagesEnded = onCallSlides.filter(
+    (onCall) => responsesVerdict(onCall, work).outcome === 'good',
+  ).length;
   const predictions = stops.filter(({ question, onCall }) => question && !onCall).length;
   return [
     ...scorePhrase(correctSlides.length - causesFound, predictions, 'prediction', 'right'),

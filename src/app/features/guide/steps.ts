@@ -14,6 +14,7 @@ export function offersStep(
   { next, follows }: Pick<NarratedStep, 'next' | 'follows'>,
 ): boolean {
   const [slide, nextSlide] = [stops[index], stops[index + 1]];
-  if (!slide || !next || !allowsStepping(slide) || (slide.step !== true && slide.step !== follows)) return false;
+  if (!slide || !next || !allowsStepping(slide) || (slide.step !== true && slide.step !== follows))
+    return false;
   return !nextSlide || nextSlide.run !== undefined || next.atUs <= stopUs(nextSlide);
 }

@@ -38,7 +38,9 @@ function isNormalDisplayMode(): boolean {
 }
 
 function loadGuideProgress(guide: Guide, fingerprint: string): { index: number; work: Work } | null {
-  const { stop: slideIndex, result } = fieldsOf(loadStored().walks.find((entry) => fieldsOf(entry).mark === fingerprint));
+  const { stop: slideIndex, result } = fieldsOf(
+    loadStored().walks.find((entry) => fieldsOf(entry).mark === fingerprint),
+  );
   const read = checkResult(result);
   const work = read.ok ? readWork(guide, read.value.answers, read.value.tries, read.value.acts) : null;
   return work && Number.isInteger(slideIndex) ? { index: Number(slideIndex), work } : null;

@@ -57,7 +57,11 @@ function Rounds({ labId }: { labId: string }) {
   const multiLabRound = roundOf(MULTI_LAB_ROUND_ID);
   const isQuestionOfThisLab = multiLabRound?.steps[multiLabRound.at]?.lab === labId;
   const [isMultiLabRound] = useState(() => isQuestionOfThisLab && experimentIdInUrl() !== undefined);
-  return isMultiLabRound ? <MultiLabRound round={isQuestionOfThisLab ? multiLabRound : null} /> : <LabRound labId={labId} />;
+  return isMultiLabRound ? (
+    <MultiLabRound round={isQuestionOfThisLab ? multiLabRound : null} />
+  ) : (
+    <LabRound labId={labId} />
+  );
 }
 
 /**

@@ -39,7 +39,10 @@ export function isRepeat({ steps }: Round, index: number): boolean {
 }
 
 export function withAnswerShown(round: Round, isShown: boolean): Round {
-  return { ...round, steps: round.steps.map((step, index) => (index === round.at ? { ...step, isShown } : step)) };
+  return {
+    ...round,
+    steps: round.steps.map((step, index) => (index === round.at ? { ...step, isShown } : step)),
+  };
 }
 
 /** Marks the question on screen, and goes on. With *Ask again* it comes back once, at the end of the round. */

@@ -14,7 +14,13 @@ export function LessonSteps() {
       {stepTitles(lesson).map((title, index) => {
         const isNext = isOffered && index === next;
         const state =
-          index === currentStep?.index ? 'now' : isNext ? 'next' : seenSteps.includes(index) ? 'done' : 'later';
+          index === currentStep?.index
+            ? 'now'
+            : isNext
+              ? 'next'
+              : seenSteps.includes(index)
+                ? 'done'
+                : 'later';
         return (
           <button
             key={title}

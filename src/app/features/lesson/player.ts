@@ -147,7 +147,8 @@ export async function restoreLessonStep(stepNumber: number, pressUs?: number): P
   const press = { seed: spec.seed, atSec: atUs / US_PER_S };
   if (press.atSec > LATEST_START_SEC) return;
   const [index, formerVersion] = [stepNumber - 1, formerLesson(lesson)];
-  const formerStep = formerVersion && (await controller.tryRequest('lessonStep', { lesson: formerVersion, index, press }));
+  const formerStep =
+    formerVersion && (await controller.tryRequest('lessonStep', { lesson: formerVersion, index, press }));
   const staged =
     formerStep && isRunOf(formerStep, useLab.getState())
       ? formerStep

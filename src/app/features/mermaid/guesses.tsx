@@ -70,7 +70,11 @@ export function Guesses({ text, guessed, onBack, onDrawn }: Props) {
           </tbody>
         </table>
         <footer>
-          {errorMessage === null ? <p role="status">{imported.notes.join(' ')}</p> : <p role="alert">{errorMessage}</p>}
+          {errorMessage === null ? (
+            <p role="status">{imported.notes.join(' ')}</p>
+          ) : (
+            <p role="alert">{errorMessage}</p>
+          )}
           <Button look="primary" type="submit" disabled={errorMessage !== null} autoFocus>
             Draw it
           </Button>

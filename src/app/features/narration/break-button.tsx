@@ -35,7 +35,9 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
       : Object.values(summaries).find(({ life, chip }) => life === 'up' && chip?.text === role)?.id,
   );
   const customTitle = useLab(({ opened }) => {
-    const actions = opened?.nodes.find(({ id }) => nextFault?.action === 'do' && id === nextFault.target)?.actions;
+    const actions = opened?.nodes.find(
+      ({ id }) => nextFault?.action === 'do' && id === nextFault.target,
+    )?.actions;
     return actions?.find(({ name }) => name === nextFault?.args[0])?.title;
   });
   // Only the first target is outlined: after a heal, an outline would look like another fault.
@@ -48,7 +50,10 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
       refusal={target === undefined ? `There is no ${role ?? 'target'} yet.` : null}
       onClick={() => {
         if (target !== undefined)
-          void injectFault({ ...nextFault, target }, nextFault === faults[0] ? lab?.firstBreakWhen : undefined);
+          void injectFault(
+            { ...nextFault, target },
+            nextFault === faults[0] ? lab?.firstBreakWhen : undefined,
+          );
       }}
     >
       <Zap size={18} aria-hidden="true" />{' '}

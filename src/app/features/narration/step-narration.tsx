@@ -17,7 +17,10 @@ export function StepNarration({ step }: { step: CurrentStep }) {
       <StepText step={step} />
       <div className={barStyles.buttons}>
         {step.event > 0 && (
-          <Button className={barStyles.why} onClick={() => void askWhy({ about: 'event', event: step.event })}>
+          <Button
+            className={barStyles.why}
+            onClick={() => void askWhy({ about: 'event', event: step.event })}
+          >
             Why?
           </Button>
         )}

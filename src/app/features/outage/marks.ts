@@ -37,7 +37,10 @@ export function markerLabelsOf(
   const first = inputsBetween(baselineUs, triggerUs).at(0);
   const labelled = [
     [first, 'Trigger'],
-    [inputsBetween(first ? first.atUs + 1 : triggerUs, triggerEndUs).at(-1), stops.at(1)?.mark ?? 'Trigger ends'],
+    [
+      inputsBetween(first ? first.atUs + 1 : triggerUs, triggerEndUs).at(-1),
+      stops.at(1)?.mark ?? 'Trigger ends',
+    ],
     [inputsBetween(onCallUs, Infinity).at(0), isUserResponse ? 'Your action' : 'What they did'],
     ...steps.map(({ atUs, name }) => [inputsBetween(atUs, atUs + 1).at(0), name] as const),
   ] as const;

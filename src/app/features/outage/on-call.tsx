@@ -66,7 +66,11 @@ function causeVerdict({ question }: Stop, guessIndex: number | undefined): Guide
   return { about, outcome: 'bad', says: `That is not it. The cause: ${cause}` };
 }
 
-function Outcome({ act, over: conditions, outcome }: Pick<OnCall, 'over'> & { act: Act; outcome: ActOutcome }) {
+function Outcome({
+  act,
+  over: conditions,
+  outcome,
+}: Pick<OnCall, 'over'> & { act: Act; outcome: ActOutcome }) {
   const { hasEnded, met } = outcome;
   return (
     <>
@@ -162,7 +166,11 @@ function ResponseButtons({ acts, over: conditions }: OnCall) {
   const { acts: tried = [], right: correctAnswers, act: currentAct } = useGuide();
   const effectiveActs = correctAnswers[ENDING];
   return (
-    <div className={classes('outage-column', currentAct && 'outage-playing')} role="group" aria-label="Actions">
+    <div
+      className={classes('outage-column', currentAct && 'outage-playing')}
+      role="group"
+      aria-label="Actions"
+    >
       <h3 className="outage-question">
         Your goal: <span>{conditions.map(({ says }) => says).join(', ')}.</span>
       </h3>

@@ -57,7 +57,10 @@ export function ChallengeMaker() {
     captured?.scenario ?? null,
     QUICK_CHECK_SEEDS,
   );
-  const initial = useMemo(() => draft && verdict && isDone && fitted(draft, verdict), [draft, verdict, isDone]);
+  const initial = useMemo(
+    () => draft && verdict && isDone && fitted(draft, verdict),
+    [draft, verdict, isDone],
+  );
   const problem =
     hasClients === false
       ? 'A challenge needs the Clients of the builder, and this system has none. Start from a system that you have drawn.'
@@ -213,7 +216,15 @@ function Form({ made: captured, first: initial }: { made: Made; first: Challenge
  * @param task the challenge without its edited texts, so that typing does not rerun the checks
  * @param challenge the complete challenge
  */
-function ChallengeSharing({ task, whole: challenge, design }: { task: Challenge; whole: Challenge; design: Scenario }) {
+function ChallengeSharing({
+  task,
+  whole: challenge,
+  design,
+}: {
+  task: Challenge;
+  whole: Challenge;
+  design: Scenario;
+}) {
   const checked = useMemo(() => checkChallenge(writeChallenge(challenge)), [challenge]);
   const link = useLink(useMemo(() => (checked.ok ? challengePath(checked.value) : null), [checked]));
   const { verdict, isDone, failure } = useVerdict(task, design, SEEDS);

@@ -96,13 +96,17 @@ function trafficFactorSetting(state: LabState, group: string): MainSetting | nul
 export function trafficSetting(state: LabState): MainSetting | null {
   const { lab, opened } = state;
   const sources = (opened?.nodes ?? []).filter(({ isSource, present }) => isSource && present);
-  const measuredSources = sources.filter(({ id, group }) => lab?.victims?.some((name) => [id, group].includes(name)));
+  const measuredSources = sources.filter(({ id, group }) =>
+    lab?.victims?.some((name) => [id, group].includes(name)),
+  );
   for (const { group } of [...measuredSources, ...sources]) {
     const memberCount = sources.filter((source) => source.group === group).length;
     const setting = rateSetting(state, group, memberCount) ?? trafficFactorSetting(state, group);
     if (!setting) continue;
     // The charts then include traffic that this slider does not control, so its title names the group.
-    const hasOthers = (measuredSources.length > 0 ? measuredSources : sources).some((source) => source.group !== group);
+    const hasOthers = (measuredSources.length > 0 ? measuredSources : sources).some(
+      (source) => source.group !== group,
+    );
     const title = hasOthers ? `Traffic of ${group}` : setting.spec.title;
     return { ...setting, clients: group, spec: { ...setting.spec, title } };
   }

@@ -14,8 +14,7 @@ export function recordingCommand({ lab, untilUs }: Pick<RunSummary, 'lab' | 'unt
 /** The command that repeats exactly this run. */
 export function commandLine({ lab, seed, untilUs, knobs, inputs }: RunSummary): string {
   const args = [COMMAND, 'run', lab, `--seed ${seed}`, `--until ${untilUs}us`];
-  for (const [knob, value] of Object.entries(knobs))
-    args.push(`--set ${quoted(`${knob}=${String(value)}`)}`);
+  for (const [knob, value] of Object.entries(knobs)) args.push(`--set ${quoted(`${knob}=${String(value)}`)}`);
   for (const input of inputs) args.push(`--input ${quoted(input)}`);
   return args.join(' ');
 }

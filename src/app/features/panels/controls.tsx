@@ -59,7 +59,9 @@ function LabKnobs() {
           {showsAll ? 'Only the main settings' : `All ${lab.knobs.length + 1} settings`}
         </Button>
       )}
-      {hasChanges && <Button onClick={() => void restartWithKnobs({})}>Back to the lab’s own settings</Button>}
+      {hasChanges && (
+        <Button onClick={() => void restartWithKnobs({})}>Back to the lab’s own settings</Button>
+      )}
     </div>
   );
 }

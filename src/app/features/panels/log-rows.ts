@@ -36,10 +36,20 @@ export function firstRows(rows: readonly TraceRow[], upTo: number): LogRows {
  * Adds newly fetched rows, which cover the events up to `upTo`.
  * @param isReading buffers the rows instead of showing them, because the user is reading
  */
-export function withNewer(log: LogRows, rows: readonly TraceRow[], upTo: number, isReading: boolean): LogRows {
+export function withNewer(
+  log: LogRows,
+  rows: readonly TraceRow[],
+  upTo: number,
+  isReading: boolean,
+): LogRows {
   const overflow = rows.length >= PAGE_SIZE;
   const bufferedRows = overflow ? rows : [...rows, ...log.buffered];
-  const updated = { ...log, buffered: bufferedRows, hasGap: log.hasGap || overflow, upToEvent: newestEvent(rows, upTo) };
+  const updated = {
+    ...log,
+    buffered: bufferedRows,
+    hasGap: log.hasGap || overflow,
+    upToEvent: newestEvent(rows, upTo),
+  };
   return isReading ? updated : flushBuffer(updated);
 }
 

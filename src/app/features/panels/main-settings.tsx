@@ -28,7 +28,8 @@ interface SettingView {
 
 function toSettingView(main: MainSetting): SettingView {
   const { spec, value, problem: validate } = main;
-  const sliderValues = spec.type === 'number' ? sliderStops(spec).filter((stop) => validate(stop) === null) : [];
+  const sliderValues =
+    spec.type === 'number' ? sliderStops(spec).filter((stop) => validate(stop) === null) : [];
   const widths = [value, ...sliderValues].map((one) => widthOf(valueText(spec, one), { isBold: true }));
   const valuePx = Math.ceil(Math.max(...widths));
   const controlPx =

@@ -33,7 +33,8 @@ export function RunFacts() {
       isCancelled = true;
     };
   }, [paused, position]);
-  if (!paused || !loaded) return <p className={styles.empty}>Pause to see this run’s hash and its command.</p>;
+  if (!paused || !loaded)
+    return <p className={styles.empty}>Pause to see this run’s hash and its command.</p>;
   const { summary } = loaded;
   const revision = scenario && releasedRevision(scenario);
   const isOwn = home?.id === OWN_LAB || (scenario !== home?.lab.scenario && !revision);

@@ -101,7 +101,12 @@ export function answersOf(lab: string, imported: Fields = {}): Map<string, strin
 
 /** @param imported imported marks; the later mark of a question wins */
 export function marksOf(lab: string, imported: Fields = {}): Map<string, Mark> {
-  return mergeByQuestion(lab, [loadFields(MARKS_PREFIX + lab, PROGRESS_FORMAT), imported], markSchema, laterOf);
+  return mergeByQuestion(
+    lab,
+    [loadFields(MARKS_PREFIX + lab, PROGRESS_FORMAT), imported],
+    markSchema,
+    laterOf,
+  );
 }
 
 function saveAndNotify(name: string, fields: Fields): void {

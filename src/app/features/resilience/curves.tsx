@@ -58,7 +58,9 @@ export function Curves({ analysis, onPlay }: Props) {
         <div
           className={styles.plot}
           role="img"
-          aria-label={endPoints.map((point) => describePoint(NO_MITIGATION_LABEL, point, sampleCount)).join('. ')}
+          aria-label={endPoints
+            .map((point) => describePoint(NO_MITIGATION_LABEL, point, sampleCount))
+            .join('. ')}
         >
           <Plot analysis={analysis} points={noActionPoints} />
         </div>
@@ -157,7 +159,9 @@ function Plot({
   chosen?: Futures;
 }) {
   const xs = points.map(({ atUs }) => axisPosition(analysis, atUs));
-  const line = points.map(({ atUs, well: recoveryRate }) => `${axisPosition(analysis, atUs)},${1 - recoveryRate}`).join(' ');
+  const line = points
+    .map(({ atUs, well: recoveryRate }) => `${axisPosition(analysis, atUs)},${1 - recoveryRate}`)
+    .join(' ');
   return (
     <>
       <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">

@@ -76,9 +76,7 @@ export function GuessRows({ plan, report }: { plan: ResiliencePlan; report: Repo
       <div aria-live="polite" aria-busy={status.is === 'working'} className={styles.resultList}>
         {status.is === 'stopped' && <p className={styles.note}>{status.says}</p>}
         <Progress status={status} toggle={toggle} />
-        {result?.guesses && (
-          <p className={styles.sensitivitySummary}>{sensitivitySummary(result.guesses)}</p>
-        )}
+        {result?.guesses && <p className={styles.sensitivitySummary}>{sensitivitySummary(result.guesses)}</p>}
       </div>
       {result?.guesses && <Rows work={result.guesses} />}
     </section>
@@ -98,7 +96,9 @@ function Rows({ work: sensitivity }: { work: Guesswork }) {
           <em>now {formatGuessValue(guess.value, guess)}</em>
           {[guess.halved, guess.doubled].map(
             (variation) =>
-              variation && <small key={variation.value}>{describeVariation(sensitivity, guess, variation)}</small>,
+              variation && (
+                <small key={variation.value}>{describeVariation(sensitivity, guess, variation)}</small>
+              ),
           )}
         </div>
       ))}

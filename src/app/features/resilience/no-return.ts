@@ -57,7 +57,8 @@ export async function playMitigation(
   point: Futures,
 ): Promise<void> {
   const currentLog = controller.resumePoint()?.spec.log;
-  const inputs = currentLog && applyMitigation(query.plan.inputs, mitigation, point.atUs, freshInputId(currentLog));
+  const inputs =
+    currentLog && applyMitigation(query.plan.inputs, mitigation, point.atUs, freshInputId(currentLog));
   if (!inputs) return;
   const parent = currentLog.branches.find(({ id }) => id === query.branch) ?? currentBranch(currentLog);
   const title = `${mitigation.title.slice(0, 40)} at ${formatTenthsOfSec(point.atUs)}`;

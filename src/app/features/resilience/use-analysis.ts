@@ -9,7 +9,10 @@ const MAX_WORKERS = 8;
 export interface Analysis<T> {
   plan: ResiliencePlan;
   /** Dispatches the jobs and combines their results. Resolves to a string with the reason if there is no result. */
-  coordinate: (runJob: RunJob, onProgress: (progress: number, activity: string) => void) => Promise<T | string>;
+  coordinate: (
+    runJob: RunJob,
+    onProgress: (progress: number, activity: string) => void,
+  ) => Promise<T | string>;
 }
 
 /** `done` is the progress from 0 to 1, and `doing` names the current phase. `refused`: there is no result. */

@@ -21,7 +21,9 @@ const matchesTerm = (terms: readonly string[], typed: string): boolean =>
 function scoreOf({ id, title, summary, words }: Outage, typed: readonly string[]): number {
   const nameTerms = termsIn([id, title, ...words.products].join(' '));
   const otherTerms = termsIn([summary, ...words.keywords, ...words.symptoms].join(' '));
-  const scores = typed.map((term): number => (matchesTerm(nameTerms, term) ? 2 : matchesTerm(otherTerms, term) ? 1 : 0));
+  const scores = typed.map((term): number =>
+    matchesTerm(nameTerms, term) ? 2 : matchesTerm(otherTerms, term) ? 1 : 0,
+  );
   const matchCount = scores.filter((score) => score > 0).length;
   const isNamed = typed.some((term) => matchesTerm(termsIn(title.replace(/,.*/, '')), term));
   return isNamed || matchCount > typed.length / 2 ? scores.reduce((sum, score) => sum + score) : 0;

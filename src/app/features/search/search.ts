@@ -139,7 +139,12 @@ function scoreLab(lab: LabEntry, phrases: readonly Phrase[], queryTerms: readonl
     if (score > best.score) best = { score, by: matchedText };
   }
   const matchedFraction = wordScores.filter((value) => value > 0).length / queryTerms.length;
-  return { lab, score: (sum(wordScores) + best.score) * Math.sqrt(matchedFraction), share: matchedFraction, by: best.by };
+  return {
+    lab,
+    score: (sum(wordScores) + best.score) * Math.sqrt(matchedFraction),
+    share: matchedFraction,
+    by: best.by,
+  };
 }
 
 function sum(values: readonly number[]): number {

@@ -122,7 +122,8 @@ function snapshotRun(state: LabState, latest: Frame | null): RunSnapshot | null 
   // A guide can reproduce its own run.
   if (isGuideLeading(useGuide.getState()) && useGuide.getState().run === runIdentity(state.spec)) return null;
   // The same holds for a lab's initial run and its lesson steps.
-  if ((isHealthy(state) || currentLessonStep(state)) && hasDefaultSetup(current, home.lab.scenario.seed)) return null;
+  if ((isHealthy(state) || currentLessonStep(state)) && hasDefaultSetup(current, home.lab.scenario.seed))
+    return null;
   const moment = writeMoment(current);
   const fingerprint = writtenWorkFingerprint(moment);
   const run = autosaveStates.get(runIdentity(state.spec)) ?? trackRun(state.spec, current);

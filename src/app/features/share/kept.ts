@@ -29,7 +29,9 @@ export async function listSavedRuns(lab: string): Promise<ListedDraft[]> {
   await whenDraftsSaved();
   const unmoved = await moveLocalDrafts(lab);
   const all = [...(await storedDrafts(lab).catch(() => [])), ...unmoved];
-  return all.sort((a, b) => b.savedAtMs - a.savedAtMs).map((stored) => ({ ...stored, draft: readDraft(stored) }));
+  return all
+    .sort((a, b) => b.savedAtMs - a.savedAtMs)
+    .map((stored) => ({ ...stored, draft: readDraft(stored) }));
 }
 
 /**
@@ -55,7 +57,9 @@ async function moveToDatabase(stored: StoredDraft, knownSaveTimes: readonly numb
     const duplicate = draft.ok
       ? await findDraftByFingerprint(workFingerprint(draft.value.moment), stored.lab)
       : undefined;
-    await (duplicate ? putDraft({ ...stored, id: duplicate.id }, [duplicate.savedAtMs]) : putDraft(stored, knownSaveTimes));
+    await (duplicate
+      ? putDraft({ ...stored, id: duplicate.id }, [duplicate.savedAtMs])
+      : putDraft(stored, knownSaveTimes));
     return true;
   } catch {
     return false;
@@ -74,7 +78,9 @@ export async function offerRestore(lab: string): Promise<void> {
   if (!last?.draft.ok || last.declined || current?.lab !== lab || useGuide.getState().guide) return;
   const { draft, ...stored } = last;
   if (workFingerprint(draft.value.moment) === workFingerprint(current)) return;
-  useShare.setState({ offer: { ...draft.value, kept: stored, line: describeDraft(draft.value, Date.now()) } });
+  useShare.setState({
+    offer: { ...draft.value, kept: stored, line: describeDraft(draft.value, Date.now()) },
+  });
 }
 
 /** Closes the offer. The run stays in the list of stored runs. */

@@ -37,7 +37,9 @@ export function MomentBar() {
         </Banner>
       )}
       {parentSystem && (
-        <Banner text={`This lab runs with the settings that ${parentSystem.part} has in “${parentSystem.title}”.`}>
+        <Banner
+          text={`This lab runs with the settings that ${parentSystem.part} has in “${parentSystem.title}”.`}
+        >
           <Button size="small" onClick={() => void openMoment(parentSystem.moment, 'Your run')}>
             Back to {parentSystem.title}
           </Button>

@@ -73,7 +73,9 @@ export async function enterLab(
 ): Promise<void> {
   const encoded = ownSystem.start ? null : encodedMomentIn(location.hash, id);
   const linked =
-    encoded === null ? null : await (await loadWithRetry(LINK_READER_LABEL, loadReader, isMounted)).readLink(id, encoded);
+    encoded === null
+      ? null
+      : await (await loadWithRetry(LINK_READER_LABEL, loadReader, isMounted)).readLink(id, encoded);
   if (!isMounted()) return;
   const incoming = pendingMoment?.moment.lab === id ? pendingMoment : ownSystem.brought;
   pendingMoment = null;
@@ -134,7 +136,9 @@ async function openGuideFromUrl(lab: string): Promise<void> {
   const path = currentPath(lab);
   if (urlNamesGuide(lab)) await withGuides((code) => code.openGuidePath(path));
   else if (path.startsWith(`/${lab}/experiment/`))
-    await (await loadOrNotify(LINK_READER_LABEL, loadExperiments, () => void openGuideFromUrl(lab)))?.openExperiment(path);
+    await (
+      await loadOrNotify(LINK_READER_LABEL, loadExperiments, () => void openGuideFromUrl(lab))
+    )?.openExperiment(path);
   else if (path.startsWith(`/${lab}/r/`))
     notify(
       'This result belongs to a guide in a file. Give the link and that file to “Read the results of a class”.',
@@ -217,7 +221,11 @@ async function withReplayBanner(us: number | undefined, open: () => Promise<bool
 }
 
 /** Restores the state of the page for an opened moment, and shows what was opened. */
-async function restoreViewState(moment: Moment, { lab, known: isKnownRevision }: MomentStart, name: string): Promise<void> {
+async function restoreViewState(
+  moment: Moment,
+  { lab, known: isKnownRevision }: MomentStart,
+  name: string,
+): Promise<void> {
   useLab.setState({ lab, speed: moment.speed });
   select(validSelection(moment));
   setOpenViews(moment.lab, moment.views);

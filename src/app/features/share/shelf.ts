@@ -60,7 +60,10 @@ export async function putDraft(draft: StoredDraft, knownSaveTimes: readonly numb
   const isOwn = !existing || [...knownSaveTimes, draft.savedAtMs].includes(existing.savedAtMs);
   const id = isOwn ? draft.id : randomId();
   await transaction.store.put({ ...draft, id, ...(isOwn && existing?.changed === 1 ? { changed: 1 } : {}) });
-  const labRange = IDBKeyRange.bound([DRAFT_FORMAT.version, draft.lab], [DRAFT_FORMAT.version, draft.lab, []]);
+  const labRange = IDBKeyRange.bound(
+    [DRAFT_FORMAT.version, draft.lab],
+    [DRAFT_FORMAT.version, draft.lab, []],
+  );
   const ids = await transaction.store.index('age').getAllKeys(labRange);
   await Promise.all(ids.slice(0, -MAX_DRAFTS_PER_LAB).map((old) => transaction.store.delete(old)));
   await transaction.done;

@@ -63,7 +63,12 @@ export async function captureMoment(retry: () => void): Promise<Checked<Moment> 
   const { log, position, hash } = workerState;
   const moment = momentAt({ ...resumePoint, spec: { ...resumePoint.spec, log }, position }, hash);
   if (!moment) return null;
-  const written = writeMoment({ ...moment, why: replayedRequest ?? undefined, step, chart: rangeForLink(position.us) });
+  const written = writeMoment({
+    ...moment,
+    why: replayedRequest ?? undefined,
+    step,
+    chart: rangeForLink(position.us),
+  });
   // The moment is read again as a check, so that only a valid moment is shared.
   const code = await loadOrNotify(
     'The code that checks runs',

@@ -57,7 +57,9 @@ export function useOpenLab(
         entry.onOpen?.();
       })
       .catch((error: unknown) => {
-        setErrorMessage(`The lab could not be loaded: ${error instanceof Error ? error.message : String(error)}`);
+        setErrorMessage(
+          `The lab could not be loaded: ${error instanceof Error ? error.message : String(error)}`,
+        );
       });
     return () => {
       isUnmounted = true;

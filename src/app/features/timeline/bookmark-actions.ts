@@ -11,7 +11,9 @@ export async function addBookmark(note = ''): Promise<void> {
   const { log } = useLab.getState();
   const { branch, us, events } = controller.frames.latest?.position ?? useLab.getState().position;
   const bookmarks = log?.bookmarks ?? [];
-  const existing = bookmarks.find((mark) => mark.branch === branch && mark.us === us && mark.events === events);
+  const existing = bookmarks.find(
+    (mark) => mark.branch === branch && mark.us === us && mark.events === events,
+  );
   if (existing) {
     notify(`${formatMoment(us)} is bookmarked already.`, 'calm', addNoteAction(existing.id));
     return;

@@ -185,7 +185,9 @@ function DivergenceNote() {
   return (
     <div className={styles.divergenceNote} role="status">
       {divergence ? (
-        describeDivergence(divergence, `“${currentTitle}”`, `“${title}”`).map((line) => <p key={line}>{line}</p>)
+        describeDivergence(divergence, `“${currentTitle}”`, `“${title}”`).map((line) => (
+          <p key={line}>{line}</p>
+        ))
       ) : (
         <p>
           “{title}” is dashed on the charts. Looking for the first difference after {formatMoment(sharedUs)}…

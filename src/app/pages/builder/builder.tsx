@@ -102,7 +102,9 @@ export function Builder({
 
 function SidePanel({ panel }: { panel: ReactNode }) {
   const { scenario } = useBuilder();
-  const cards = useInteraction((interaction) => interaction.cards).flatMap((name) => cardOf(scenario, name) ?? []);
+  const cards = useInteraction((interaction) => interaction.cards).flatMap(
+    (name) => cardOf(scenario, name) ?? [],
+  );
   return (
     <div className={styles.side}>
       <div className={styles.overviewPanel} data-cramped={cards.length > 0 || undefined}>

@@ -47,7 +47,9 @@ export function Canvas({ empty }: { empty: ReactNode }) {
   const fitScale = Math.min(1, width / layout.width, isPhone && !showsAll ? 1 : height / layout.height);
   const scale = showsAll ? fitScale : Math.max(MIN_READABLE_SCALE, fitScale);
   const usedNames = usedCards(kinds, scenario);
-  const autoscaledNames = layout.links.filter(({ link }) => link.type === 'members').map(({ link }) => link.to);
+  const autoscaledNames = layout.links
+    .filter(({ link }) => link.type === 'members')
+    .map(({ link }) => link.to);
   return (
     <div ref={frame} className={styles.frame}>
       <section

@@ -57,7 +57,9 @@ interface TextProps extends Pick<RowProps, 'title' | 'help' | 'note' | 'confirm'
 
 export function TextField({ value, set, unit, placeholder, ...row }: TextProps) {
   const id = useId();
-  const [draft, setDraft] = useState<{ text: string; baseValue: string; problem: string | null } | null>(null);
+  const [draft, setDraft] = useState<{ text: string; baseValue: string; problem: string | null } | null>(
+    null,
+  );
   const activeDraft = draft?.baseValue === value ? draft : null;
   const commit = (): void => {
     if (!activeDraft) return;
@@ -104,7 +106,15 @@ interface NumberProps extends Pick<TextProps, 'note' | 'placeholder' | 'confirm'
   clear?: () => string | null;
 }
 
-export function NumberField({ spec: partialSpec, value, set, clear, note, placeholder, confirm }: NumberProps) {
+export function NumberField({
+  spec: partialSpec,
+  value,
+  set,
+  clear,
+  note,
+  placeholder,
+  confirm,
+}: NumberProps) {
   const [parseNote, setParseNote] = useState<string | null>(null);
   const spec: NumberSpec = { type: 'number', integer: false, default: 0, ...partialSpec };
   const parseAndSet = (text: string): string | null => {

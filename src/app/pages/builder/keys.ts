@@ -35,7 +35,12 @@ function resolveTargetCards(): readonly string[] {
  * An arrow key focuses the neighbouring card. With Shift it moves the card: first out of a shared lane, then into the
  * next lane.
  */
-function onArrow(builder: BuilderApi, name: string, [x, y]: readonly [number, number], shouldMove: boolean): void {
+function onArrow(
+  builder: BuilderApi,
+  name: string,
+  [x, y]: readonly [number, number],
+  shouldMove: boolean,
+): void {
   const [along, across] = builder.isPhone ? [y, x] : [x, y];
   const lanes = lanesOf(builder.scenario);
   const lane = lanes.findIndex((names) => names.includes(name));

@@ -115,7 +115,9 @@ function measureCard(
     Math.max(isSlim ? MIN_CARD_SIZE.slim : MIN_CARD_SIZE.width, nameWidth(card.name) + 48, portsWidth),
   );
   const height =
-    (isTurned ? MIN_CARD_SIZE.height - 8 : MIN_CARD_SIZE.height + Math.max(0, outPorts.length - 1) * PORT_STEP) +
+    (isTurned
+      ? MIN_CARD_SIZE.height - 8
+      : MIN_CARD_SIZE.height + Math.max(0, outPorts.length - 1) * PORT_STEP) +
     (isSlim && !isTurned ? STEPPER_HEIGHT : 0) +
     remarks.length * REMARK_HEIGHT;
   const ports = outPorts.map((port, i) => ({
@@ -266,11 +268,15 @@ export function updateLayoutInPlace(kinds: Kinds, scenario: Scenario, before: La
   const removedCards = before.cards.filter(({ card }) => cardOf(scenario, card.name)?.name !== card.name);
   const remainingCards = before.cards.filter((one) => !removedCards.includes(one));
   const lanes = [...new Set(remainingCards.map(({ lane }) => lane))];
-  const names = lanes.map((lane) => remainingCards.filter((one) => one.lane === lane).map(({ card }) => card.name));
+  const names = lanes.map((lane) =>
+    remainingCards.filter((one) => one.lane === lane).map(({ card }) => card.name),
+  );
   if (names.join(' ') !== lanesOf(scenario).join(' ')) return null;
   const cards = remainingCards.flatMap(({ card, x, y, width, height, lane }) => {
     const measured = measureCard(kinds, scenario, cardOf(scenario, card.name) ?? card, isTurned, isSlim);
-    return measured.width === width && measured.height === height ? { ...measured, x, y, lane: lanes.indexOf(lane) } : [];
+    return measured.width === width && measured.height === height
+      ? { ...measured, x, y, lane: lanes.indexOf(lane) }
+      : [];
   });
   const vacatedBoxes = removedCards.flatMap(({ card: merged, ...box }) => {
     const host = remainingCards.find(

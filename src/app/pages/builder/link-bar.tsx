@@ -24,7 +24,11 @@ import styles from './settings.module.css';
 
 const DURATION_SPEC = { unit: 'ms', min: 0, max: 600_000 };
 const COUNT_SPEC = { unit: '', min: 1, integer: true };
-const LATENCY_SPEC = { ...DURATION_SPEC, title: 'Network latency', help: 'The time that a message takes, one way.' };
+const LATENCY_SPEC = {
+  ...DURATION_SPEC,
+  title: 'Network latency',
+  help: 'The time that a message takes, one way.',
+};
 const FRACTION_SPEC = {
   title: 'Fraction',
   help: 'The fraction of requests that make this call.',
@@ -159,7 +163,8 @@ function RequestTypeButtons({ link }: { link: DrawnLink }) {
 
 function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; facts: CallFacts }) {
   const { scenario, limits, apply } = useBuilder();
-  const set = (changes: CallFacts['settings']): string | null => apply(setCall(kinds, scenario, link, changes));
+  const set = (changes: CallFacts['settings']): string | null =>
+    apply(setCall(kinds, scenario, link, changes));
   const caller = cardOf(scenario, link.from)?.front;
   const callerParams = caller ? valuesOf(kinds, caller) : {};
   const defaults = {

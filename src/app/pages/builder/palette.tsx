@@ -12,17 +12,23 @@ export function Palette() {
   const availableParts = PALETTE.filter(({ id }) => limits?.offers.includes(id) ?? true);
   return (
     <section className={styles.palette} aria-label="Components">
-      <p>{availableParts.length > 0 ? 'Click a component, or drag it in.' : 'No more components are available.'}</p>
-      {PART_FAMILIES.filter((family) => availableParts.some((part) => part.family === family)).map((family) => (
-        <div key={family}>
-          <h2>{family}</h2>
-          {availableParts
-            .filter((part) => part.family === family)
-            .map((part) => (
-              <PaletteItem key={part.id} part={part} />
-            ))}
-        </div>
-      ))}
+      <p>
+        {availableParts.length > 0
+          ? 'Click a component, or drag it in.'
+          : 'No more components are available.'}
+      </p>
+      {PART_FAMILIES.filter((family) => availableParts.some((part) => part.family === family)).map(
+        (family) => (
+          <div key={family}>
+            <h2>{family}</h2>
+            {availableParts
+              .filter((part) => part.family === family)
+              .map((part) => (
+                <PaletteItem key={part.id} part={part} />
+              ))}
+          </div>
+        ),
+      )}
     </section>
   );
 }

@@ -45,7 +45,9 @@ function settingsOf(node: ScenarioNode, limits: Limits | undefined, heading: str
       const group =
         heading ??
         declaredGroup ??
-        (controllingSpec?.type === 'switch' && mainParams.some((one) => params[one] === controllingSpec) ? controllingSpec.title : 'General');
+        (controllingSpec?.type === 'switch' && mainParams.some((one) => params[one] === controllingSpec)
+          ? controllingSpec.title
+          : 'General');
       // Next to the number of servers, "Workers" alone could be mistaken for that number.
       const title = param === 'workers' ? `${spec.title} per ${unitOf(partOf(node))[0]}` : spec.title;
       return { node, param, spec: { ...spec, title }, rank: mainParams.indexOf(param), group };
@@ -150,9 +152,12 @@ function Param({ node, param, spec, showsHelp }: Setting & { showsHelp?: boolean
     (one) => one.kind === node.kind && valuesOf(kinds, one)[param] !== value,
   );
   const differenceNote =
-    differingNode && `${differingNode.id} has ${String(valuesOf(kinds, differingNode)[param]) || 'none'}. A new value holds for all.`;
+    differingNode &&
+    `${differingNode.id} has ${String(valuesOf(kinds, differingNode)[param]) || 'none'}. A new value holds for all.`;
   const note =
-    differenceNote ?? adviceOn(spec, value, values)[0] ?? (showsHelp || param === 'keys' ? spec.help : undefined);
+    differenceNote ??
+    adviceOn(spec, value, values)[0] ??
+    (showsHelp || param === 'keys' ? spec.help : undefined);
   const isGuess = nodesCalled(scenario, groupOf(node)).some((one) => isGuessed(one, param));
   return (
     <Field

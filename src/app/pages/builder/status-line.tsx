@@ -80,7 +80,8 @@ export function StatusLine({ outcome }: { outcome: RunOutcome | undefined }) {
   return (
     <section className={styles.statusLine} aria-label="What the drawing needs">
       <p role="status">
-        <span data-rejected={editMessage?.isRejection}>{mainText}</span> <span className={narrationStyles.try}>{hintText}</span>
+        <span data-rejected={editMessage?.isRejection}>{mainText}</span>{' '}
+        <span className={narrationStyles.try}>{hintText}</span>
       </p>
       <div className={narrationStyles.buttons}>
         {linking || editMessage?.isRejection ? (

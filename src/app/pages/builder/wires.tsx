@@ -85,7 +85,11 @@ export function Preview({ layout }: { layout: Layout }) {
     return (
       <div
         className={styles.dropIndicator}
-        style={{ translate: `${dropIndicator.x}px ${dropIndicator.y}px`, width: dropIndicator.width, height: dropIndicator.height }}
+        style={{
+          translate: `${dropIndicator.x}px ${dropIndicator.y}px`,
+          width: dropIndicator.width,
+          height: dropIndicator.height,
+        }}
       />
     );
   const card = layout.cards.find((one) => one.card.name === linking?.card);

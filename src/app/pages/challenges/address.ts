@@ -31,10 +31,12 @@ export async function parseChallengeRoute(path: string): Promise<Checked<Challen
   if (submitted?.ok === false) return reject(submitted.problem);
   const challengeId = submitted?.value.mark ?? /^\/challenges\/([\w-]*)/.exec(path)?.[1] ?? '';
   const challenge =
-    linkedChallenge?.value ?? CHALLENGES.find(({ id }, i) => id === challengeId || String(i + 1) === challengeId);
+    linkedChallenge?.value ??
+    CHALLENGES.find(({ id }, i) => id === challengeId || String(i + 1) === challengeId);
   if (!challenge)
     return reject(`there is no challenge called “${challengeId.slice(0, 40)}”. Pick one from the list.`);
-  if (submitted && challengeId !== markOf(challenge)) return reject('its design belongs to another challenge.');
+  if (submitted && challengeId !== markOf(challenge))
+    return reject('its design belongs to another challenge.');
   const guest = submitted?.value ?? (path.endsWith('/reference') && challenge.reference ? 'reference' : null);
   return { ok: true, value: { challenge, home: await challengePath(challenge), guest } };
 }

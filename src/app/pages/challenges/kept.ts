@@ -56,6 +56,7 @@ export function watchChallengeProgress(
     return read.ok ? JSON.stringify(read.value[field]) : undefined;
   };
   return watchStorage(storageKey, ({ key, oldValue, newValue }) => {
-    if (key === storageKey && fieldIn(oldValue) !== fieldIn(newValue)) onChange(loadChallengeProgress(challenge));
+    if (key === storageKey && fieldIn(oldValue) !== fieldIn(newValue))
+      onChange(loadChallengeProgress(challenge));
   });
 }

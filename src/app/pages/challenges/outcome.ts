@@ -35,5 +35,8 @@ export function outcomeOf(
     );
   const missesOnlyTargets = reasonsOf(challenge, { ...verdict, targets: [] }).length === 0;
   const cause = verdict.targets.map(({ worst }) => worst?.miss?.cause).find(Boolean);
-  return toOutcome(reason, missesOnlyTargets ? (cause ?? 'Press “Watch it go wrong” to see why.') : nextReason);
+  return toOutcome(
+    reason,
+    missesOnlyTargets ? (cause ?? 'Press “Watch it go wrong” to see why.') : nextReason,
+  );
 }

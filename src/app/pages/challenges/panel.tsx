@@ -122,8 +122,13 @@ function PanelFooter({ judging: { verdict, isDone }, isWhole, button, children }
   const finalVerdict = isWhole && isDone ? verdict : null;
   return (
     <footer>
-      <p role="status" className={finalVerdict ? (finalVerdict.passes ? styles.good : styles.bad) : undefined}>
-        {finalVerdict ? [verdictWords(finalVerdict), ...finalVerdict.problems.slice(0, 3)].join(' ') : CHECK_DESCRIPTION}
+      <p
+        role="status"
+        className={finalVerdict ? (finalVerdict.passes ? styles.good : styles.bad) : undefined}
+      >
+        {finalVerdict
+          ? [verdictWords(finalVerdict), ...finalVerdict.problems.slice(0, 3)].join(' ')
+          : CHECK_DESCRIPTION}
       </p>
       {isWhole && !isDone && (
         <progress aria-label="Rounds that were played" max={SEEDS} value={verdict?.seeds ?? 0} />

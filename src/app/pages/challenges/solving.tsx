@@ -129,7 +129,11 @@ function ChallengeBuilder({ challenge, home, guest, start }: ChallengeRoute & { 
     };
     // A submitted or reference design is not saved, so it accepts no fixes.
     const isHinted = !guest && loadChallengeProgress(challenge).hints >= challenge.hints.length;
-    openDesignRun(verdict?.scenario ?? design, run, atSec, path, { limits: challenge, isHinted, take: acceptFix });
+    openDesignRun(verdict?.scenario ?? design, run, atSec, path, {
+      limits: challenge,
+      isHinted,
+      take: acceptFix,
+    });
   };
   const stop = (): void => {
     setCheckedDesign(null);

@@ -16,7 +16,8 @@ interface Props {
   verdict: ChallengeVerdict | null;
 }
 
-const statusClassOf = (isMet: boolean | null) => (isMet === null ? undefined : isMet ? styles.good : styles.bad);
+const statusClassOf = (isMet: boolean | null) =>
+  isMet === null ? undefined : isMet ? styles.good : styles.bad;
 
 function StatusIcon({ isMet }: { isMet: boolean | null }) {
   const [Icon, label] = isMet === null ? [Minus, 'Not measured'] : isMet ? [Check, 'Met'] : [X, 'Missed'];

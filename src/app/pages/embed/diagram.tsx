@@ -87,6 +87,10 @@ function reportRequiredHeight(viewport: HTMLElement, diagram: HTMLElement, chart
   const minHeight = diagram.offsetHeight;
   diagram.style.flexGrow = '';
   const fillsSpace = diagram.querySelector('[data-fit="fills"]') !== null;
-  const diagramHeight = Math.max(minHeight, fillsSpace ? FULL_DIAGRAM_HEIGHT : 0, chartsHeight > 0 ? MIN_DIAGRAM_HEIGHT : 0);
+  const diagramHeight = Math.max(
+    minHeight,
+    fillsSpace ? FULL_DIAGRAM_HEIGHT : 0,
+    chartsHeight > 0 ? MIN_DIAGRAM_HEIGHT : 0,
+  );
   requestEmbedHeight(window.innerWidth, diagramHeight + chartsHeight + footerHeight + 1);
 }

@@ -18,12 +18,17 @@ export async function applyTextInput(inputText: string): Promise<string | null> 
   const [startPoint, wasPlaying] = [controller.resumePoint(), controller.playing];
   let parsed = await controller.request('typedAct', { text });
   let waitCount = 0;
-  for (; waitCount < ROLE_WAIT.times && parsed?.ok === false && parsed.isVacant && hasLeaderRole(); waitCount++) {
+  for (
+    ;
+    waitCount < ROLE_WAIT.times && parsed?.ok === false && parsed.isVacant && hasLeaderRole();
+    waitCount++
+  ) {
     await controller.runUntil((controller.resumePoint()?.position.us ?? 0) + ROLE_WAIT.us);
     parsed = await controller.request('typedAct', { text });
   }
   if (parsed?.ok) await controller.act(parsed.value);
-  else if (startPoint && waitCount > 0) await controller.seek(startPoint.position.us, startPoint.position.events);
+  else if (startPoint && waitCount > 0)
+    await controller.seek(startPoint.position.us, startPoint.position.events);
   if (wasPlaying && waitCount > 0) controller.play();
   if (!parsed) return 'The simulator did not take the input. Send it again.';
   return parsed.ok ? null : parsed.problem;

@@ -35,7 +35,8 @@ export function forwardKeys(post: (message: unknown) => void): () => void {
     const focused = document.activeElement;
     if (key === 'Tab') wasFocusedByTab = true;
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const isKeyInUse = (wasFocusedByTab && focused !== document.body) || document.querySelector('[role="menu"]') !== null;
+    const isKeyInUse =
+      (wasFocusedByTab && focused !== document.body) || document.querySelector('[role="menu"]') !== null;
     const isTyping = focused?.matches(FORM_FIELDS) === true && !key.startsWith('Page');
     const code = ALWAYS_FORWARDED.get(key) ?? (isKeyInUse ? undefined : FORWARDED_IF_UNUSED.get(key));
     if (code === undefined || isTyping) return;

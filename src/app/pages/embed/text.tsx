@@ -49,7 +49,9 @@ function SlideText({ isLocked, ...slideProps }: AtStop & { isLocked: boolean }) 
     return (
       <div>
         <h1>{question?.asks ?? stop.task?.says ?? stop.caption}</h1>
-        <p className={styles.text}>{guessedAnswer ? `Your guess: ${guessedAnswer.text}` : 'Watch what follows.'}</p>
+        <p className={styles.text}>
+          {guessedAnswer ? `Your guess: ${guessedAnswer.text}` : 'Watch what follows.'}
+        </p>
       </div>
     );
   }
@@ -66,7 +68,9 @@ function SlideText({ isLocked, ...slideProps }: AtStop & { isLocked: boolean }) 
         {stop.text !== undefined && <p className={styles.text}>{stop.text}</p>}
         {hasTried && index === guide.stops.length - 1 && <p>Your result: {scoreOf(guide, state)}.</p>}
       </div>
-      {(question ?? task ?? goal) !== undefined && <SlidePrompt {...slideProps} stop={{ ...stop, task, goal }} />}
+      {(question ?? task ?? goal) !== undefined && (
+        <SlidePrompt {...slideProps} stop={{ ...stop, task, goal }} />
+      )}
     </>
   );
 }

@@ -26,7 +26,9 @@ import { watchForFailure, leaveRun, openRun } from './watching';
 /** The code to open when the URL contains none. An embed never shows the visitor's draft. */
 function initialCode(exercise: Exercise): Program {
   if (displayModeOf(location.hash)[0] !== 'embed') return loadCode(exercise.id) ?? starterFor(exercise);
-  const videoFrame = window.frameElement?.hasAttribute('data-film') ? (window.frameElement as RenderIframe) : null;
+  const videoFrame = window.frameElement?.hasAttribute('data-film')
+    ? (window.frameElement as RenderIframe)
+    : null;
   return videoFrame?.shot.lab.scenario.programs?.main ?? { language: 'js', source: exercise.starter };
 }
 

@@ -23,7 +23,11 @@ export function editProgram(change: Partial<Program>): void {
 }
 
 /** Replaces all of the code. The old one can be brought back, also after a reload. */
-export function replaceCode(program: Program, noticeText: string, before = useExercise.getState().program): void {
+export function replaceCode(
+  program: Program,
+  noticeText: string,
+  before = useExercise.getState().program,
+): void {
   const { exercise, linked, visit } = useExercise.getState();
   if (exercise && !linked && !isSameCode(before, program)) saveCode(exercise.id, before, 'replaced');
   editProgram(program);

@@ -93,7 +93,10 @@ export function watchSeed(seed: number): void {
   if (!generatedTrial) return;
   const seedFailure = check.failures.get(seed) ?? null;
   const failure = seedFailure && check.now?.failure?.seed === seed ? check.now.failure : seedFailure;
-  void openRun({ program: check.program, trial: failure ?? generatedTrial, failure }, failure ? 'paused' : 'playing');
+  void openRun(
+    { program: check.program, trial: failure ?? generatedTrial, failure },
+    failure ? 'paused' : 'playing',
+  );
 }
 
 /** Plays the code of the editor without faults, and without a check. */

@@ -9,7 +9,13 @@ const STATUS_LABELS = { waits: 'not run', held: 'no failure', failed: 'fails', u
 const MAX_EMPHASIZED_FAILURES = 15;
 
 /** The grid is a single tab stop, and arrow keys move within it. */
-export function SeedStrip({ now: { seeds, firstSeed }, shownSeed }: { now: Checking; shownSeed: number | null }) {
+export function SeedStrip({
+  now: { seeds, firstSeed },
+  shownSeed,
+}: {
+  now: Checking;
+  shownSeed: number | null;
+}) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const columns = width > 640 && seeds.length > 25 ? 50 : width > 400 ? 25 : 20;
@@ -32,7 +38,9 @@ export function SeedStrip({ now: { seeds, firstSeed }, shownSeed }: { now: Check
     }[event.key];
     if (offset === undefined) return;
     event.preventDefault();
-    box.current?.querySelectorAll('button')[Math.max(0, Math.min(seeds.length - 1, focused + offset))]?.focus();
+    box.current
+      ?.querySelectorAll('button')
+      [Math.max(0, Math.min(seeds.length - 1, focused + offset))]?.focus();
   };
   return (
     <div

@@ -252,7 +252,8 @@ function OtherRunButton({ check: { now, program, isRunning } }: { check: Check }
   if (!failure || failure === shownFailure || (isRunning && now.phase === 'shrinking')) return null;
   return (
     <Button onClick={() => void openRun({ program, trial: failure, failure })}>
-      {shownFailure?.seed === failure.seed ? 'Simpler run' : `Seed ${failure.seed}`}, with {faultCountText(failure)}
+      {shownFailure?.seed === failure.seed ? 'Simpler run' : `Seed ${failure.seed}`}, with{' '}
+      {faultCountText(failure)}
     </Button>
   );
 }

@@ -43,7 +43,8 @@ export async function openRun(
   const lab = labOf(exercise, program);
   const log = createLog(trial.inputs);
   const spec = { ...defaultStartOf(lab, {}).spec, seed: trial.seed, log };
-  const pausePoint = startMode === 'ended' ? { atUs: endUsOf(program), events: Number.MAX_SAFE_INTEGER } : failure;
+  const pausePoint =
+    startMode === 'ended' ? { atUs: endUsOf(program), events: Number.MAX_SAFE_INTEGER } : failure;
   const at = pausePoint && { branch: log.current, us: pausePoint.atUs, events: pausePoint.events };
   const start = startMode === 'linked' ? undefined : { spec, at, playing: startMode === 'playing' };
   await enterLab(CODE_LAB + exercise.id, lab, isCurrent, null, { start });

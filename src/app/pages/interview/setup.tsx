@@ -80,7 +80,9 @@ export function Setup({ lastTopic }: { lastTopic?: string }) {
                 }}
               />
               <span>
-                <b>{one < Infinity ? `${one} questions` : `All ${questions ? String(availableCount) : ''}`}</b>{' '}
+                <b>
+                  {one < Infinity ? `${one} questions` : `All ${questions ? String(availableCount) : ''}`}
+                </b>{' '}
                 {count < Infinity && `about ${count * MINUTES_PER_QUESTION} min`}
               </span>
             </label>

@@ -18,7 +18,10 @@ export function Editor() {
     left,
   } = useOwnSystem();
   const [scenarioAtOpen] = useState(scenario);
-  const resumePlan = useMemo(() => left && planResume(left, scenarioAtOpen, scenario), [left, scenarioAtOpen, scenario]);
+  const resumePlan = useMemo(
+    () => left && planResume(left, scenarioAtOpen, scenario),
+    [left, scenarioAtOpen, scenario],
+  );
   const banner = resumePlan && scenario.nodes.length > 0 && (
     <>
       <p role="status">{resumePlan.says}</p>

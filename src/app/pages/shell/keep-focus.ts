@@ -79,7 +79,11 @@ export function keepFocus(root: Element): void {
   let usesKeyboard = false;
   const onKey = ({ target }: KeyboardEvent): void => {
     usesKeyboard = true;
-    if (target instanceof Element && root.contains(target) && (awaitsMainButton || target !== record?.element))
+    if (
+      target instanceof Element &&
+      root.contains(target) &&
+      (awaitsMainButton || target !== record?.element)
+    )
       trackFocus(target);
   };
   const onPointer = (): void => {

@@ -93,7 +93,8 @@ export function RunPage({ labId, own, title: givenTitle, line, problem, drop, ch
               </ErrorGuard>
             </div>
             <ErrorGuard what="The lab">
-              {children ?? (failure !== null ? <Failure text={failure} /> : isWide ? <Workbench /> : <Phone />)}
+              {children ??
+                (failure !== null ? <Failure text={failure} /> : isWide ? <Workbench /> : <Phone />)}
             </ErrorGuard>
           </>
         )}

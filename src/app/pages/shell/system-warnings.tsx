@@ -12,7 +12,9 @@ import styles from './shell.module.css';
 
 /** Shows one warning at a time, until the user dismisses them. */
 export function SystemWarnings() {
-  const originalScenario = useShare((state) => (state.home?.id === OWN_LAB ? null : state.home?.lab.scenario));
+  const originalScenario = useShare((state) =>
+    state.home?.id === OWN_LAB ? null : state.home?.lab.scenario,
+  );
   const spec = useLab(({ spec }) =>
     spec && spec.scenario !== originalScenario && releasedRevision(spec.scenario) === null ? spec : null,
   );

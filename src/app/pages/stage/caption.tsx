@@ -89,7 +89,8 @@ const MAX_CHARS = { short: 56, large: 88, middle: 118 };
 /** Keeps the old text during a transition between runs. */
 const CaptionView = memo(
   function CaptionView({ main, mainLength, below }: CaptionText & { isMoving: boolean }) {
-    const size = below || mainLength > MAX_CHARS.middle ? styles.long : mainLength > MAX_CHARS.large && styles.middle;
+    const size =
+      below || mainLength > MAX_CHARS.middle ? styles.long : mainLength > MAX_CHARS.large && styles.middle;
     return (
       <div className={styles.caption}>
         <h1 className={classes(size, !below && mainLength <= MAX_CHARS.short && styles.short)}>{main}</h1>
@@ -135,7 +136,9 @@ export function ClosingScreen() {
           ))}
         </dl>
       )}
-      {secondPartStart && <Button onClick={() => void beginSecondPart()}>{secondPartTitle(talk, secondPartStart)}</Button>}
+      {secondPartStart && (
+        <Button onClick={() => void beginSecondPart()}>{secondPartTitle(talk, secondPartStart)}</Button>
+      )}
     </div>
   );
 }

@@ -54,7 +54,8 @@ function useSlideDiagram(slide: Stop | undefined, hasChart: boolean) {
   const layouts = useMemo((): { opening: Opening | null; row?: Opening } => {
     if (!slide) return { opening: defaultLayout };
     const { cards, nodes: highlighted = [] } = slide.look ?? {};
-    if (hasCanvas && cards) return { opening: { ...onlyCards(defaultLayout, cards), view: defaultLayout?.view } };
+    if (hasCanvas && cards)
+      return { opening: { ...onlyCards(defaultLayout, cards), view: defaultLayout?.view } };
     if (hasCanvas) return { opening: defaultLayout && withCards(defaultLayout, highlighted, nodes) };
     const ids = cards ?? (hasChart ? nodesMentionedBy(slide, nodes) : []);
     return { opening: defaultLayout, row: ids.length > 0 ? rowLayout(ids, nodes) : undefined };
@@ -74,7 +75,9 @@ export function ScaledDiagram({ replacement, slide }: ScaledDiagramProps) {
   // Expanded cards need as much space as many collapsed ones.
   const cardCount = useOpenedCards(opening).length > 0 ? Infinity : (shownNodes?.length ?? 0);
   const minSize = replacement ? minimumSize([TOPOLOGY], row ? Infinity : 0) : minimumSize(open, cardCount);
-  const ownScenario = useLab(({ labId, lab }) => (labId === OWN_LAB && !lab?.opening ? lab?.scenario : undefined));
+  const ownScenario = useLab(({ labId, lab }) =>
+    labId === OWN_LAB && !lab?.opening ? lab?.scenario : undefined,
+  );
   const minimumSizes = ownScenario ? [minSize, minimumSizeOfOwnSystem(ownScenario)] : [minSize];
   const scale = size
     ? Math.min(...minimumSizes.flatMap(({ width, height }) => [size.width / width, size.height / height]))

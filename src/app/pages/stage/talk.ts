@@ -175,7 +175,8 @@ export function rewindTalk(): Promise<void> {
     // While a lesson step plays, `at` is already that step. While a guide plays, `at` is the slide that it left.
     const hasLeftSlide = phase === 'astray' || (phase === 'playing' && currentSlide(talk)?.part === 'guide');
     const hasAct = useGuide.getState().act !== null;
-    if (talk.at !== BEFORE_START) await openSlide(Math.max(0, hasLeftSlide || hasAct ? talk.at : talk.at - 1));
+    if (talk.at !== BEFORE_START)
+      await openSlide(Math.max(0, hasLeftSlide || hasAct ? talk.at : talk.at - 1));
   });
 }
 

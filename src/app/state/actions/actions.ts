@@ -56,8 +56,18 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
       refusal: summary.isolated ? `${id} is already isolated.` : null,
       run: inputHandler('isolate', id),
     },
-    { id: `skew ${id}`, title: 'Skew clock +0.5 s', refusal: downReason, run: inputHandler('skew', id, 500_000) },
-    { id: `drift ${id}`, title: 'Drift clock ×1.1', refusal: downReason, run: inputHandler('drift', id, 1.1) },
+    {
+      id: `skew ${id}`,
+      title: 'Skew clock +0.5 s',
+      refusal: downReason,
+      run: inputHandler('skew', id, 500_000),
+    },
+    {
+      id: `drift ${id}`,
+      title: 'Drift clock ×1.1',
+      refusal: downReason,
+      run: inputHandler('drift', id, 1.1),
+    },
   ];
   const hasFault =
     summary.life === 'down' || activeFaults(useLab.getState()).some(({ input }) => input.target === id);
@@ -68,7 +78,8 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
     run: inputHandler('heal', id),
   });
   const declaredActions = useLab.getState().opened?.nodes.find((node) => node.id === id)?.actions ?? [];
-  const kindActions = details?.actions ?? declaredActions.map((action) => ({ ...action, refusal: downReason }));
+  const kindActions =
+    details?.actions ?? declaredActions.map((action) => ({ ...action, refusal: downReason }));
   const customActions = kindActions.map(({ name, title, help, refusal }): Action => ({
     id: `do ${id} ${name}`,
     title,
@@ -123,7 +134,12 @@ export function trafficActions(id: string): Action[] {
       title: `Spike ×${SPIKE_FACTOR} for 5 s`,
       shortcut: 'S',
       run: () =>
-        void controller.act({ action: 'spike', target: id, args: [SPIKE_FACTOR], lastsUs: SPIKE_DURATION_US }),
+        void controller.act({
+          action: 'spike',
+          target: id,
+          args: [SPIKE_FACTOR],
+          lastsUs: SPIKE_DURATION_US,
+        }),
     },
     {
       id: `double ${id}`,
@@ -180,7 +196,12 @@ export function linkActions(from: string, to: string): ActionGroup[] {
 /** The actions on a message in flight. */
 export function messageActions(from: string, to: string, number: number): ActionGroup[] {
   const target = `${from}->${to}#${number}`;
-  const messageAction = (action: string, title: string, help: string, ...args: ActionRequest['args']): Action => ({
+  const messageAction = (
+    action: string,
+    title: string,
+    help: string,
+    ...args: ActionRequest['args']
+  ): Action => ({
     id: `${action} ${target}`,
     title,
     help,

@@ -22,7 +22,10 @@ export function runLabelsOf(lesson: Lesson, lessonStep: LessonStep): { before: s
   const isPitfall = 'impact' in lesson && lessonStep.id === 'price' && lesson.price.pitfall !== undefined;
   const [before, now] = isPitfall
     ? ['done right', 'done this way']
-    : (RUN_LABELS[lessonStep.claim] ?? [fixWords?.before ?? `without ${fixName}`, fixWords?.now ?? 'with it']);
+    : (RUN_LABELS[lessonStep.claim] ?? [
+        fixWords?.before ?? `without ${fixName}`,
+        fixWords?.now ?? 'with it',
+      ]);
   return { before: lessonStep.words?.before ?? before, now: lessonStep.words?.now ?? now };
 }
 
@@ -106,7 +109,9 @@ function templateOf(
   const isProtocol = !('impact' in lesson);
   if (phase === 'during') {
     if (words?.during !== undefined) return words.during;
-    const [beforeFigure, nowFigure] = [lessonStep.before, lessonStep.now].map(({ figure }) => countedOf(lesson, id, figure));
+    const [beforeFigure, nowFigure] = [lessonStep.before, lessonStep.now].map(({ figure }) =>
+      countedOf(lesson, id, figure),
+    );
     return isProtocol
       ? null
       : beforeFigure && nowFigure
@@ -121,7 +126,8 @@ function templateOf(
     figure.stat === 'broken'
       ? ''
       : comparisonTemplate(lesson, lessonStep, 'figure', lessonStep.before.figure, figure);
-  if (phase === 'after' && comparison) return `${firstSentence} Until ${formatSince(endUs)}: ${uncapitalize(comparison)}`;
+  if (phase === 'after' && comparison)
+    return `${firstSentence} Until ${formatSince(endUs)}: ${uncapitalize(comparison)}`;
   if (comparison) return `${firstSentence} ${comparison} ${verdict}`.trim();
   return `${firstSentence} ${isProtocol || !held ? verdict : 'An invariant is violated that holds when it is done right.'}`;
 }
@@ -162,9 +168,12 @@ function comparisonTemplate(
   nowFigure: Figure,
 ): string {
   const { before, now } = runLabelsOf(lesson, lessonStep);
-  if (beforeFigure.says !== nowFigure.says) return `{#${name}.before ${beforeFigure.says}}, {#${name} ${nowFigure.says}}.`;
+  if (beforeFigure.says !== nowFigure.says)
+    return `{#${name}.before ${beforeFigure.says}}, {#${name} ${nowFigure.says}}.`;
   // Words such as "ms at p95" cannot stand before their number.
-  const [label, unit] = /^(ms|s|of) /.test(nowFigure.says) ? ['', ` ${nowFigure.says}`] : [`${capitalize(nowFigure.says)}: `, ''];
+  const [label, unit] = /^(ms|s|of) /.test(nowFigure.says)
+    ? ['', ` ${nowFigure.says}`]
+    : [`${capitalize(nowFigure.says)}: `, ''];
   if (lessonStep.id === 'break') return `${label}{#${name}${unit}}.`;
   return `${label}{#${name}.before${unit} ${before}}, {#${name} ${now}}.`;
 }

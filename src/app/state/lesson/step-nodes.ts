@@ -26,7 +26,11 @@ export function useLessonStepFault(ids: readonly string[], separateIds: readonly
     const { inputs } = staged.now;
     const targetIds = inputs.map(({ target }) => target.split('.')[0] ?? '');
     const isHit = targetIds.length > 0 && targetIds.every((id) => ids.includes(id));
-    if (targetIds.every((id) => separateIds.includes(id)) && separateIds.some((id) => !targetIds.includes(id))) return '';
+    if (
+      targetIds.every((id) => separateIds.includes(id)) &&
+      separateIds.some((id) => !targetIds.includes(id))
+    )
+      return '';
     // A knob of the clients changes the whole workload, and is not a fault of any one node.
     if (inputs.some(({ action }) => action === 'set') && ids.some((id) => state.summaries[id]?.signals))
       return '';

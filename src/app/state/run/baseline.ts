@@ -58,7 +58,10 @@ async function copyInputsToBaseline(): Promise<void> {
   if (!baseline || !log) return;
   const baselineKnobInputs = currentBranch(baseline.spec.log).inputs.filter(isKnobChange);
   const shared = currentBranch(log).inputs.filter((input) => !isKnobChange(input));
-  const spec = { ...baseline.spec, log: createLog([...baselineKnobInputs, ...shared].sort((a, b) => a.atUs - b.atUs)) };
+  const spec = {
+    ...baseline.spec,
+    log: createLog([...baselineKnobInputs, ...shared].sort((a, b) => a.atUs - b.atUs)),
+  };
   useLab.setState({ baseline: { ...baseline, spec } });
   await controller.tryRequest('setLog', { log: spec.log }, baseline.run);
   controller.refresh();
@@ -91,7 +94,10 @@ export async function restartWithKnobs(knobs: RunSpec['knobs'], changed?: readon
     isKnobChange(input) &&
     (!changed || changed.some((target) => knobAliases(state, target).has(input.target)));
   const log = changeBranch(resumePoint.spec.log, { inputs: inputs.filter((input) => !isReplaced(input)) });
-  await openAtCurrentTime(markSameRun({ ...resumePoint.spec, knobs, log }, resumePoint.spec), 'other settings');
+  await openAtCurrentTime(
+    markSameRun({ ...resumePoint.spec, knobs, log }, resumePoint.spec),
+    'other settings',
+  );
 }
 
 /** Opens another run at the time of the current run. */

@@ -24,7 +24,11 @@ export function divergenceUs({ overlay, baseline }: LabState): number | undefine
 }
 
 /** The first divergence of two runs in sentences. */
-export function describeDivergence({ first, effect }: Divergence, ownName: string, otherName: string): string[] {
+export function describeDivergence(
+  { first, effect }: Divergence,
+  ownName: string,
+  otherName: string,
+): string[] {
   if (!first) return [capitalize(`${ownName} and ${otherName} are the same as far as both have been run.`)];
   const isSameEvent = first.here === first.there;
   const lines = [

@@ -54,7 +54,11 @@ export const useFailureSearch = create<FailureSearchState>(() => ({
 const BEFORE_US = 1_000_000;
 const AFTER_US = 500_000;
 
-async function search(workers: WorkerPool, plan: SearchPlan, scheduler: SeedScheduler<SearchHit>): Promise<void> {
+async function search(
+  workers: WorkerPool,
+  plan: SearchPlan,
+  scheduler: SeedScheduler<SearchHit>,
+): Promise<void> {
   const threads = await workers.open('search', plan);
   await Promise.all(
     threads.map((thread) =>

@@ -67,7 +67,8 @@ function previewOf({
     const change = value === from ? `${spec.title} stays ${before}` : `${spec.title} cannot be ${after}`;
     return { act: null, words: 'forecast, unchanged', change };
   }
-  const startText = spec.type === 'number' && spec.unit !== '×' ? valueText({ ...spec, unit: '' }, from) : before;
+  const startText =
+    spec.type === 'number' && spec.unit !== '×' ? valueText({ ...spec, unit: '' }, from) : before;
   const gesture = spec.type === 'choice' ? 'select' : 'release';
   return {
     act,

@@ -47,7 +47,12 @@ export function recordLeavingLab(resumePoint: ResumePoint | null): void {
   if (!resumePoint || pendingNavigation) return;
   const last = useHistory.getState().past.at(-1);
   const hasChanges = last && (last.place?.labId ?? resumePoint.labId) === resumePoint.labId;
-  if (hasChanges) recordUndoStep({ words: `leave ${resumePoint.lab.scenario.title}`, log: resumePoint.spec.log, place: resumePoint });
+  if (hasChanges)
+    recordUndoStep({
+      words: `leave ${resumePoint.lab.scenario.title}`,
+      log: resumePoint.spec.log,
+      place: resumePoint,
+    });
   else useHistory.setState({ future: [], joins: null });
 }
 

@@ -59,7 +59,8 @@ function onLogChange({ overlay, log }: LabState, before: LabState): void {
   if (current === overlay.branch) {
     // The compared branch has become the current one, and the other way round.
     const previousBranch = before.log.current;
-    if (previousBranch !== current && log.branches.some(({ id }) => id === previousBranch)) void compareWith(previousBranch);
+    if (previousBranch !== current && log.branches.some(({ id }) => id === previousBranch))
+      void compareWith(previousBranch);
     else stopComparing();
     return;
   }

@@ -17,7 +17,12 @@ export function reportRejection(error: unknown, prefix = '', locateError?: Error
   if (isPageEmpty) useLab.setState({ failure: error.message });
   else {
     const reason = locateError?.(error.message, error.path) ?? error.message;
-    notify(`${prefix}${reason}`, 'bad', error.missing ? RELOAD_ACTION : undefined, prefix === '' ? reason : prefix);
+    notify(
+      `${prefix}${reason}`,
+      'bad',
+      error.missing ? RELOAD_ACTION : undefined,
+      prefix === '' ? reason : prefix,
+    );
   }
 }
 

@@ -65,7 +65,8 @@ function storeChangesOf(frame: Frame, state: LabState): Partial<LabState> {
 /** Copies a frame into the store. The caller throttles how often the position is stored. */
 export function storeFrame(frame: Frame, shouldStorePosition: boolean): void {
   const change = storeChangesOf(frame, useLab.getState());
-  if (shouldStorePosition) Object.assign(change, positionOf(frame), { invariants: frame.invariants, nextUs: frame.nextUs });
+  if (shouldStorePosition)
+    Object.assign(change, positionOf(frame), { invariants: frame.invariants, nextUs: frame.nextUs });
   if (Object.keys(change).length > 0) useLab.setState(change);
   for (const sentence of frame.refusals) notify(sentence, 'warn');
 }

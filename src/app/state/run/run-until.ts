@@ -37,6 +37,9 @@ export async function runUntil(
     notify(`Stopped at ${formatMoment(position.us)}${what}.`);
   } else if (outcome === 'missed') {
     const span = limitMin === 1 ? 'the next minute' : `the next ${limitMin} minutes`;
-    notify(`Not reached in ${span} of simulated time: ${conditionText}. The run is back where it was.`, 'warn');
+    notify(
+      `Not reached in ${span} of simulated time: ${conditionText}. The run is back where it was.`,
+      'warn',
+    );
   } else notify(`Stopped at ${formatMoment(position.us)}, before ${conditionText}.`);
 }

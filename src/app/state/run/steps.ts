@@ -109,5 +109,6 @@ function truncateSteps(step: CurrentStep | null, remaining = MAX_RETRACED_STEPS)
 
 // An action between two steps is an event too, and may change the next step.
 useLab.subscribe(({ step, position }) => {
-  if (step && pendingSteps === 0 && position.events !== step.at.events) void showStep(step.size, step.follows);
+  if (step && pendingSteps === 0 && position.events !== step.at.events)
+    void showStep(step.size, step.follows);
 });

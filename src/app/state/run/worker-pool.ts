@@ -25,7 +25,8 @@ export class WorkerPool {
       if (!this.ended) onBroken(problem);
       this.end();
     };
-    const createClient = (): WorkerClient => new WorkerClient({ onFrame: () => undefined, onBroken: handleFailure });
+    const createClient = (): WorkerClient =>
+      new WorkerClient({ onFrame: () => undefined, onBroken: handleFailure });
     this.clients = Array.from({ length: size }, createClient);
   }
 

@@ -56,5 +56,13 @@ export function workFingerprint(moment: Moment): string {
 export function writtenWorkFingerprint(moment: WrittenMoment): string {
   const { revision, scenario, knobs, seed, inputs, branches, bookmarks } = moment;
   const branchesWithoutHead = branches.map(({ headUs: _, ...branch }) => branch);
-  return JSON.stringify([revisionName(revision), scenario, knobs, seed, inputs, branchesWithoutHead, bookmarks]);
+  return JSON.stringify([
+    revisionName(revision),
+    scenario,
+    knobs,
+    seed,
+    inputs,
+    branchesWithoutHead,
+    bookmarks,
+  ]);
 }

@@ -45,7 +45,9 @@ function storedPrefs(): Prefs {
     singleKeys: flag('singleKeys'),
     timeTools: flag('timeTools'),
     moreCharts: moreChartsFrom(stored),
-    views: Object.fromEntries(Object.entries(fieldsOf(stored.views)).map(([lab, ids]) => [lab, stringsIn(ids)])),
+    views: Object.fromEntries(
+      Object.entries(fieldsOf(stored.views)).map(([lab, ids]) => [lab, stringsIn(ids)]),
+    ),
   };
 }
 
@@ -75,7 +77,9 @@ export function overrideTheme(theme: Theme): void {
 
 /** The theme in force. */
 export function currentTheme(): Theme {
-  return themeOverride ?? usePrefs.getState().theme ?? (matchMedia(LIGHT_THEME_QUERY).matches ? 'light' : 'dark');
+  return (
+    themeOverride ?? usePrefs.getState().theme ?? (matchMedia(LIGHT_THEME_QUERY).matches ? 'light' : 'dark')
+  );
 }
 
 /** Keeps the document's theme in step with the preference and the system. */

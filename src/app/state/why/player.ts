@@ -100,7 +100,11 @@ function impactAt(us: number): ReplayQuery['impact'] {
   const lessonStep = staged && lesson && lessonStepsOf(lesson)[staged.index];
   const countedMetric = lessonStep && countedOf(lesson, lessonStep.id, lessonStep.now.figure);
   if (!countedMetric) return undefined;
-  return { metric: countedMetric.metric, says: countedMetric.says, total: numberAt(staged, staged.now, 'total', us) };
+  return {
+    metric: countedMetric.metric,
+    says: countedMetric.says,
+    total: numberAt(staged, staged.now, 'total', us),
+  };
 }
 
 function showReplay(replay: Replay): void {

@@ -41,9 +41,17 @@ export function View() {
 }
 
 /** The decision matrix: a row for each question, with its weight and the score of each database. */
-function ScoreTable({ advice: { criteria, ranking }, selectedAnswers }: { advice: Advice; selectedAnswers: readonly number[] }) {
+function ScoreTable({
+  advice: { criteria, ranking },
+  selectedAnswers,
+}: {
+  advice: Advice;
+  selectedAnswers: readonly number[];
+}) {
   const selectAnswer = (question: number, index: number): void => {
-    useAnswers.setState({ answers: criteria.map((_, i) => (i === question ? index : (selectedAnswers[i] ?? 0))) });
+    useAnswers.setState({
+      answers: criteria.map((_, i) => (i === question ? index : (selectedAnswers[i] ?? 0))),
+    });
   };
   return (
     <table className={styles.table}>

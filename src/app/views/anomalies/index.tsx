@@ -37,7 +37,10 @@ export function View() {
   const [chosenRange, setChosenRange] = useState<ChosenRange | null>(null);
   const [request, setRequest] = useState(0);
   const selection = lastSelection?.opened === opened ? lastSelection : null;
-  const timeRange = (selection && chosenRange) ?? { widthUs: initialWidthUs(pace) / INITIAL_ZOOM, fromUs: null };
+  const timeRange = (selection && chosenRange) ?? {
+    widthUs: initialWidthUs(pace) / INITIAL_ZOOM,
+    fromUs: null,
+  };
   const window = windowOf(timeRange, us);
   const snapshots = useViewData<Anomalies>('anomalies', null, clients);
   const response = useWorkerQuery('operations', clients.length > 0 ? { ...window, key: null } : null);
@@ -77,7 +80,9 @@ export function View() {
           />
         )}
         <Lanes
-          lanes={lanesOf(response, bars).filter(({ id }) => !selection || involvesSession(selection.anomaly, id))}
+          lanes={lanesOf(response, bars).filter(
+            ({ id }) => !selection || involvesSession(selection.anomaly, id),
+          )}
           operations={bars}
           window={window}
           chosen={selectedOperation}

@@ -42,14 +42,23 @@ export function View() {
     invariantView ? [{ id: '', up: true, picture: invariantView }] : (snapshots ?? []),
   );
   return table ? (
-    <BoardView fullTable={withInstanceRows(table, invariantView?.older ?? [], followedInstance)} followedInstance={followedInstance} />
+    <BoardView
+      fullTable={withInstanceRows(table, invariantView?.older ?? [], followedInstance)}
+      followedInstance={followedInstance}
+    />
   ) : (
     <Empty label="Board">No running node has marks to show.</Empty>
   );
 }
 
 /** @param followedInstance the protocol instance that the user is stepping through */
-function BoardView({ fullTable, followedInstance }: { fullTable: BoardTable; followedInstance: string | null }) {
+function BoardView({
+  fullTable,
+  followedInstance,
+}: {
+  fullTable: BoardTable;
+  followedInstance: string | null;
+}) {
   const gridBox = useRef<HTMLDivElement>(null);
   const size = useSize(gridBox);
   const isStepping = useLab(({ step }) => step !== null);
@@ -62,7 +71,9 @@ function BoardView({ fullTable, followedInstance }: { fullTable: BoardTable; fol
       ?.split(',')
       .map((id) => id.trim()) ?? NONE;
   const fittedTable =
-    isStepping && size && fullTable.rows.some((row) => row.of) ? fitRowsToHeight(fullTable, size.height, followedInstance) : fullTable;
+    isStepping && size && fullTable.rows.some((row) => row.of)
+      ? fitRowsToHeight(fullTable, size.height, followedInstance)
+      : fullTable;
   const layout = size && size.width > 0 ? layOutBoard(fittedTable, size.width, size.height) : null;
   const hasPills = layout?.hasPills === true;
   const table = hasPills ? reorderTable(fittedTable, firstSide) : fittedTable;

@@ -40,7 +40,9 @@ export function withInstanceRows(
   if (instanceRows.length === 0 || table.rows.some((row) => row.of === instance)) return table;
   const rest = table.rows
     .slice(instanceRows.length)
-    .map((row) => (row.boundBy && row.boundBy.row < instanceRows.length ? { ...row, boundBy: undefined } : row));
+    .map((row) =>
+      row.boundBy && row.boundBy.row < instanceRows.length ? { ...row, boundBy: undefined } : row,
+    );
   return { ...table, rows: [...instanceRows, ...rest] };
 }
 
@@ -59,7 +61,10 @@ export function fitRowsToHeight(table: BoardTable, height: number, instance: str
     const boundByIndex = (row.boundBy?.row ?? -1) - first;
     return {
       ...row,
-      boundBy: row.boundBy && boundByIndex >= 0 && boundByIndex < count ? { ...row.boundBy, row: boundByIndex } : undefined,
+      boundBy:
+        row.boundBy && boundByIndex >= 0 && boundByIndex < count
+          ? { ...row.boundBy, row: boundByIndex }
+          : undefined,
     };
   });
   return { frame: { ...table.frame, leastRows: count }, rows };
@@ -127,7 +132,8 @@ const VOTE_COUNT_PX = 84;
 function pillLayout({ frame, rows }: BoardTable, width: number, height: number): BoardLayout | null {
   const [nameW, valueW, statusW] = [Math.max(112, 0.12 * width), Math.max(110, 0.15 * width), 0.19 * width];
   const [cellsWidth, count] = [width - nameW - valueW - statusW, Math.max(1, frame.columns.length)];
-  const tallyW = rows.some(({ rounds }) => rounds) && cellsWidth - VOTE_COUNT_PX >= count * PILL_PX ? VOTE_COUNT_PX : 0;
+  const tallyW =
+    rows.some(({ rounds }) => rounds) && cellsWidth - VOTE_COUNT_PX >= count * PILL_PX ? VOTE_COUNT_PX : 0;
   const cellW = (cellsWidth - tallyW) / count;
   if (cellW < PILL_PX || !Object.values(frame.looks).some(({ word }) => word)) return null;
   const top = HEAD_PX + 6;
@@ -193,7 +199,10 @@ export function layOutBoard(table: BoardTable, width: number, height: number): B
   const top = dense ? 22 : HEAD_PX;
   const footerH = frame.counts ? 20 : 0;
   const cellW = Math.min(MAX_CELL.cellW, (width - left - statusW) / Math.max(1, frame.columns.length));
-  const cellH = Math.min(MAX_CELL.cellH, (height - top - footerH) / Math.max(rows.length, frame.leastRows ?? 1));
+  const cellH = Math.min(
+    MAX_CELL.cellH,
+    (height - top - footerH) / Math.max(rows.length, frame.leastRows ?? 1),
+  );
   return {
     nameW,
     valueW,

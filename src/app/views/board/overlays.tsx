@@ -25,7 +25,9 @@ export function Faults({ table: { frame, rows }, layout, side }: OverlayProps & 
   // A node also counts as down if it reports a fault of its own and has no mark in the newest row.
   const countsAsDown = (summary: SummaryView | undefined, i: number): boolean =>
     summary?.life === 'down' || (summary?.chip?.tone === 'bad' && rows.at(-1)?.marks.at(-1)?.[i] === ' ');
-  const isColumnDown = useLab(useShallow(({ summaries }) => frame.columns.map((id, i) => countsAsDown(summaries[id], i))));
+  const isColumnDown = useLab(
+    useShallow(({ summaries }) => frame.columns.map((id, i) => countsAsDown(summaries[id], i))),
+  );
   const height = top + rows.length * cellH;
   const firstSideCount = frame.columns.filter((id) => side.includes(id)).length;
   const violatingRowNames = rows.flatMap(({ edge, inFull }) => (edge?.tone === 'bad' ? [inFull?.name] : []));

@@ -19,7 +19,8 @@ export function QuorumProgress({ instance, isNarrow }: { instance: string | null
   if (!step || !snapshots?.length) return null;
   const { node, letter: message } = step.next ?? {};
   const collectors = snapshots.flatMap(({ id, picture }) => (picture ? [{ id, ...picture }] : []));
-  const collector = collectors.find(({ id }) => id === node) ?? collectors.toSorted((a, b) => b.rank - a.rank).at(0);
+  const collector =
+    collectors.find(({ id }) => id === node) ?? collectors.toSorted((a, b) => b.rank - a.rank).at(0);
   if (!collector) return <footer className={styles.quorumProgress} />;
   const { id, title, noun, from, needs, voters } = collector;
   const isAwaited = message?.to === id && message.title === collector.letter && !from.includes(message.from);
@@ -37,7 +38,9 @@ export function QuorumProgress({ instance, isNarrow }: { instance: string | null
           {from.length < needs ? ` of ${needs} ${noun[1]}` : ` ${noun[from.length === 1 ? 0 : 1]}: enough`}
         </span>
       </p>
-      {size >= 22 && <VoteRow seats={responders} voters={voters} needs={needs} colour="var(--acc)" size={size} />}
+      {size >= 22 && (
+        <VoteRow seats={responders} voters={voters} needs={needs} colour="var(--acc)" size={size} />
+      )}
     </footer>
   );
 }

@@ -92,7 +92,10 @@ function faultMarks(
       ? bodyMarks({ x: left + i * cellW + 2, y, width: cellW - 4, height }, 10, summary, {})
       : [];
   });
-  return [...down, ...(partitionX > left ? [polyline([partitionX, y, partitionX, y + height], PARTITION_PAINT)] : [])];
+  return [
+    ...down,
+    ...(partitionX > left ? [polyline([partitionX, y, partitionX, y + height], PARTITION_PAINT)] : []),
+  ];
 }
 
 function nameMarks({ sight, table }: DrawContext, { left, cellW }: BoardLayout): Mark[] {

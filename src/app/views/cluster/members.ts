@@ -51,8 +51,11 @@ export function largestGroup(nodes: readonly NodeDescription[], snapshots: reado
 /** The leaders in words. Two leaders of different terms are both named. */
 export function describeLeaders(members: readonly Member[], epochLabel = 'term', leader = 'leader'): string {
   const leaders = members.filter(({ mode }) => mode?.id === 'leader');
-  const leaderLabels = leaders.map(({ id, epoch }) => (epoch === null ? id : `${id} in ${epochLabel} ${epoch}`));
-  if (leaderLabels.length === 0) return members.some(({ mode }) => mode?.id === 'follower') ? `No ${leader}` : '';
+  const leaderLabels = leaders.map(({ id, epoch }) =>
+    epoch === null ? id : `${id} in ${epochLabel} ${epoch}`,
+  );
+  if (leaderLabels.length === 0)
+    return members.some(({ mode }) => mode?.id === 'follower') ? `No ${leader}` : '';
   if (leaderLabels.length === 1) return leaderLabels.join('').replace(/^\S+/, `$& is ${leader}`);
   return `${leaderLabels.length} ${leader.replace(/y$/, 'ie')}s: ${leaderLabels.join(', ')}`;
 }

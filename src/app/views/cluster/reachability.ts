@@ -14,7 +14,8 @@ export function unreachableNodes(
   const isCallerIsolated = nodes.some(({ id, isolated }) => id === from && isolated);
   return nodes
     .filter(
-      ({ id, life, paused, isolated }) => isCallerIsolated || life !== 'up' || paused || isolated || partitionedIds.has(id),
+      ({ id, life, paused, isolated }) =>
+        isCallerIsolated || life !== 'up' || paused || isolated || partitionedIds.has(id),
     )
     .map(({ id }) => id);
 }

@@ -7,7 +7,13 @@ import styles from './event-stream.module.css';
 import { describeReplay, type Reader } from './text';
 
 /** The state of the aggregate at the selected version, and the event that led to it. */
-export function FoldedState({ streamData, readers }: { streamData: StreamPicture; readers: readonly Reader[] }) {
+export function FoldedState({
+  streamData,
+  readers,
+}: {
+  streamData: StreamPicture;
+  readers: readonly Reader[];
+}) {
   const { state, stream, lastVersion, newestSchema } = streamData;
   const event = streamData.events.find(({ version }) => version === state.version);
   const atUs = state.atUs ?? -1;

@@ -63,7 +63,11 @@ export function View() {
             onWindow={setWindow}
           />
         </div>
-        {isDetailed ? <FoldedState streamData={streamData} readers={readers} /> : <BalancePanel streamData={streamData} readers={readers} />}
+        {isDetailed ? (
+          <FoldedState streamData={streamData} readers={readers} />
+        ) : (
+          <BalancePanel streamData={streamData} readers={readers} />
+        )}
       </div>
       {isDetailed && <Legend streamData={streamData} />}
     </section>

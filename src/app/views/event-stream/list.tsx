@@ -42,7 +42,8 @@ export function EventList({
   }, [stream, followsEnd, lastVersion, height]);
   useEffect(() => {
     const box = scroller.current;
-    const to = box && hasSelection ? scrollTopToReveal(selectedVersion, box.scrollTop, box.clientHeight) : null;
+    const to =
+      box && hasSelection ? scrollTopToReveal(selectedVersion, box.scrollTop, box.clientHeight) : null;
     if (box && to !== null) box.scrollTop = to;
   }, [stream, hasSelection, selectedVersion]);
   const onScroll = (): void => {

@@ -18,7 +18,9 @@ export function View() {
   const picture = snapshots.find((snapshot) => snapshot.picture)?.picture;
   if (!picture) return <Empty label="Follow plane">No node of this lab knows who follows whom.</Empty>;
   const { way: fanOutStrategy, follows, pullCost } = picture;
-  const costlierCount = follows.filter(({ posts, looks, isPushed }) => isPushed !== looks * pullCost > posts).length;
+  const costlierCount = follows.filter(
+    ({ posts, looks, isPushed }) => isPushed !== looks * pullCost > posts,
+  ).length;
   return (
     <section className={styles.view} aria-label="Follow plane">
       <p>

@@ -71,7 +71,13 @@ function RingDetails({ picture, nodeStyles }: { picture: RingPicture; nodeStyles
       </p>
       <div className={styles.panels}>
         <div className={styles.ringArea}>
-          <Ring picture={picture} nodeStyles={nodeStyles} chosen={selectedKey} step={steps[at] ?? null} onChoose={choose} />
+          <Ring
+            picture={picture}
+            nodeStyles={nodeStyles}
+            chosen={selectedKey}
+            step={steps[at] ?? null}
+            onChoose={choose}
+          />
           <Legend />
         </div>
         <div className={styles.sidePanel} tabIndex={0} role="region" aria-label="Shares and lookup">

@@ -30,7 +30,9 @@ export function lookupSteps(picture: RingPicture, key: number): LookupStep[] {
   const binarySearchSteps = searchSteps(points, position).map(({ low, high, middle, before }): LookupStep => {
     next = before ? middle + 1 : middle;
     const at = `${hex(points[middle] ?? 0)} of ${ids[pointOwners[middle] ?? -1] ?? ''}`;
-    const answer = before ? 'is before the key: search after it' : 'does: search before it for an earlier one';
+    const answer = before
+      ? 'is before the key: search after it'
+      : 'does: search before it for an earlier one';
     const words = `${counted(high - low, 'point')} left. Does point ${middle} come at or after the key? ${at} ${answer}.`;
     return { words, point: middle, low, high };
   });

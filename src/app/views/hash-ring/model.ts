@@ -108,8 +108,14 @@ export function pickHighlight(
   const ofAllKeysText = `of ${formatNumber(keys)} keys`;
   if (unreachableOwners.length > 0) {
     const count = unreachableOwners.reduce((sum, id) => sum + (shares.counts[ids.indexOf(id)] ?? 0), 0);
-    const ownersText = unreachableOwners.length === 1 ? unreachableOwners.join() : counted(unreachableOwners.length, 'node');
-    return { nodes: unreachableOwners, tone: 'bad', count, lines: [ofAllKeysText, `are on ${ownersText},`, 'unreachable'] };
+    const ownersText =
+      unreachableOwners.length === 1 ? unreachableOwners.join() : counted(unreachableOwners.length, 'node');
+    return {
+      nodes: unreachableOwners,
+      tone: 'bad',
+      count,
+      lines: [ofAllKeysText, `are on ${ownersText},`, 'unreachable'],
+    };
   }
   if (shares.maxByMean > OVERLOAD_FACTOR) {
     const count = Math.max(...shares.counts);

@@ -37,7 +37,13 @@ export function Ring({
       />
       <Arcs picture={picture} nodeStyles={nodeStyles} />
       <SearchOverlay picture={picture} chosen={chosen} step={step} />
-      <KeyDots key={last?.atUs ?? -1} picture={picture} nodeStyles={nodeStyles} chosen={chosen} onChoose={onChoose} />
+      <KeyDots
+        key={last?.atUs ?? -1}
+        picture={picture}
+        nodeStyles={nodeStyles}
+        chosen={chosen}
+        onChoose={onChoose}
+      />
       <text className={styles.title} y={-14}>
         {title}
       </text>
@@ -61,7 +67,13 @@ function describeRing({ title, ids, keys, shares }: RingPicture): string {
 }
 
 /** The hash ranges, as one SVG path per node. */
-export const Arcs = memo(function Arcs({ picture, nodeStyles }: { picture: RingPicture; nodeStyles: NodeStyles }) {
+export const Arcs = memo(function Arcs({
+  picture,
+  nodeStyles,
+}: {
+  picture: RingPicture;
+  nodeStyles: NodeStyles;
+}) {
   // Each poll returns new arrays. Joined into strings they compare by value, so the paths are rebuilt only on a change.
   const points = picture.points?.join() ?? '';
   const owners = picture.pointOwners?.join() ?? '';

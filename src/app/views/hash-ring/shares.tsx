@@ -30,7 +30,11 @@ export function Shares({ picture, nodeStyles }: { picture: RingPicture; nodeStyl
           const count = nodeIndex < 0 ? 0 : (shares.counts[nodeIndex] ?? 0);
           const nodeStyle = nodeStyles.get(id);
           return (
-            <tr key={id} data-ejected={nodeIndex < 0 || undefined} data-selected={id === selected || undefined}>
+            <tr
+              key={id}
+              data-ejected={nodeIndex < 0 || undefined}
+              data-selected={id === selected || undefined}
+            >
               <th scope="row">
                 <button
                   type="button"
@@ -50,7 +54,10 @@ export function Shares({ picture, nodeStyles }: { picture: RingPicture; nodeStyl
               <td>{nodeIndex < 0 ? '' : (count / mean).toFixed(2)}</td>
               <td className={styles.bars} aria-hidden="true">
                 <span
-                  style={{ width: `${((100 * count) / maxCount).toFixed(1)}%`, background: nodeStyle?.colour }}
+                  style={{
+                    width: `${((100 * count) / maxCount).toFixed(1)}%`,
+                    background: nodeStyle?.colour,
+                  }}
                   className={styles.bar}
                 />
                 {nodeIndex >= 0 && (

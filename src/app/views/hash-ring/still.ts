@@ -13,7 +13,15 @@ import {
 } from '../../diagram/still/part';
 import { activeClips } from '../../state/run/active-faults';
 import { unreachableNodes } from '../cluster/reachability';
-import { angleOf, arcsOf, INNER_RADIUS, keyCoordinates, OUTER_RADIUS, coordinatesAt, type Point } from './geometry';
+import {
+  angleOf,
+  arcsOf,
+  INNER_RADIUS,
+  keyCoordinates,
+  OUTER_RADIUS,
+  coordinatesAt,
+  type Point,
+} from './geometry';
 import { movedFrom, ownerOf, describeFormula, describeScheme, pickHighlight, type Highlight } from './model';
 
 /** The radius of the whole drawing in the units of its geometry. */

@@ -27,7 +27,9 @@ export function conflictSides(
       const own = entryOf(log, at);
       return log.id !== id && own !== undefined && !entriesDiffer(own, entry);
     });
-    const seats = [id, ...otherHolders.map((log) => log.id)].map((one) => ({ id: one, state: 'counted' }) as const);
+    const seats = [id, ...otherHolders.map((log) => log.id)].map(
+      (one) => ({ id: one, state: 'counted' }) as const,
+    );
     const says = [`committed ${entry.short}`, ''] as const;
     return [{ candidate: id, says, seats, voters: logs.length, needs, epoch: entry.epoch }];
   });

@@ -221,7 +221,13 @@ function LogCard({
         }}
       />
       {election && (
-        <VoteCounts election={election} sizes={sizes} width={size.width} sides={conflictCounts} hasVotes={hasVotes} />
+        <VoteCounts
+          election={election}
+          sizes={sizes}
+          width={size.width}
+          sides={conflictCounts}
+          hasVotes={hasVotes}
+        />
       )}
     </section>
   );

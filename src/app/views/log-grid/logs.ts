@@ -9,10 +9,15 @@ export type NodeLog = LogPicture & { id: string; isUp: boolean };
 type LogSnapshots = readonly NodeSnapshot<ReplicatedLog>[];
 
 /** The logs that the nodes report, merged with the entries from further requested ranges (`parts`). */
-export function logsOf(snapshots: LogSnapshots, extraRanges: readonly (LogSnapshots | null)[] = []): NodeLog[] {
+export function logsOf(
+  snapshots: LogSnapshots,
+  extraRanges: readonly (LogSnapshots | null)[] = [],
+): NodeLog[] {
   return snapshots.flatMap(({ id, up, picture }) => {
     if (picture === null) return [];
-    const extraEntries = extraRanges.flatMap((part) => part?.find((one) => one.id === id)?.picture?.entries ?? []);
+    const extraEntries = extraRanges.flatMap(
+      (part) => part?.find((one) => one.id === id)?.picture?.entries ?? [],
+    );
     const entries = new Map([...extraEntries, ...picture.entries].map((entry) => [entry.index, entry]));
     const own = [...entries.values()].filter(({ index }) => index <= picture.lastIndex);
     return [{ ...picture, id, isUp: up, entries: own }];

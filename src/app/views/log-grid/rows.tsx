@@ -56,7 +56,10 @@ export function Logs({ label, epochLabel, rows, columns, sizes, highlighted, onU
     <div className={styles.logs} style={style}>
       <div className={styles.indices} aria-hidden="true">
         {columns.map((column) => (
-          <span key={column.from} data-lit={[highlightedIndex, markedIndex].includes(column.from) || undefined}>
+          <span
+            key={column.from}
+            data-lit={[highlightedIndex, markedIndex].includes(column.from) || undefined}
+          >
             {!isFold(column) && column.from}
           </span>
         ))}
@@ -210,7 +213,9 @@ function RowAnnotations({ row, columns, sizes }: { row: LogRow } & Pick<LogsProp
         const pinColumn = columnIndexOf(at);
         const isPastEnd = at === (columns.at(-1)?.to ?? 0) + 1;
         const left = isPastEnd ? columns.length * (cellW + gap) : pinColumn * (cellW + gap) + cellW / 2 - 5;
-        return (isPastEnd || pinColumn >= 0) && <Pin key={String(isHollow)} isHollow={isHollow} left={left} />;
+        return (
+          (isPastEnd || pinColumn >= 0) && <Pin key={String(isHollow)} isHollow={isHollow} left={left} />
+        );
       })}
     </>
   );

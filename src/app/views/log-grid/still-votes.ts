@@ -15,7 +15,10 @@ const QUORUM_GAP = 8;
 
 function voterMarks({ seats, voters, needs, epoch }: QuorumCount, left: number, y: number): Mark[] {
   return Array.from({ length: voters }, (_, i): Mark[] => {
-    const at = { x: left + (i + 0.5) * VOTER_DISC.pitch + (needs !== null && i >= needs ? QUORUM_GAP : 0), y };
+    const at = {
+      x: left + (i + 0.5) * VOTER_DISC.pitch + (needs !== null && i >= needs ? QUORUM_GAP : 0),
+      y,
+    };
     const voter = seats.filter(({ state }) => state === 'counted').at(i);
     const x = at.x + (VOTER_DISC.pitch + QUORUM_GAP) / 2;
     return [

@@ -43,7 +43,10 @@ function gatherLogs(snapshot: RunSnapshot) {
   const ends = fetchLogs(null, 1).map(({ lastIndex }) => lastIndex);
   const [conflict] = conflicts;
   const [focusIndex, last] = [conflict?.at ?? Math.min(...ends), Math.max(0, ...ends)];
-  const [first, end] = [Math.max(1, focusIndex - CONTEXT_ENTRIES), conflict ? focusIndex + CONTEXT_ENTRIES : last];
+  const [first, end] = [
+    Math.max(1, focusIndex - CONTEXT_ENTRIES),
+    conflict ? focusIndex + CONTEXT_ENTRIES : last,
+  ];
   const indices = Array.from({ length: Math.max(0, end - first + 1) }, (_, i) => first + i);
   const [logs, epochLabel] = [fetchLogs(first, indices.length + CONTEXT_ENTRIES), epochLabelOf(snapshot)];
   const rows = logs.map((log) => {
@@ -61,12 +64,18 @@ function columnsOf({ rows, conflicts, focusIndex, last }: GatheredLogs, count: n
   // No collapsed first column is needed: the indices show that the logs begin earlier.
   if (conflicts.length === 0) {
     const [first, ...rest] = columnsFor({ last, end: last, keep: [focusIndex] }, count + 1);
-    return first && isFold(first) ? rest : columnsFor({ last, end: last, keep: [focusIndex, focusIndex - 1] }, count);
+    return first && isFold(first)
+      ? rest
+      : columnsFor({ last, end: last, keep: [focusIndex, focusIndex - 1] }, count);
   }
   const conflictIndices = rows.flatMap(({ entries }) =>
     entries.flatMap(({ at, state }) => (state === 'rival' ? at : [])),
   );
-  const from = Math.max(1, focusIndex - count + 2, Math.min(focusIndex - 1, ...conflictIndices, last - count + 1));
+  const from = Math.max(
+    1,
+    focusIndex - count + 2,
+    Math.min(focusIndex - 1, ...conflictIndices, last - count + 1),
+  );
   return Array.from({ length: Math.min(count, last - from + 1) }, (_, i) => ({
     from: from + i,
     to: i === count - 1 ? last : from + i,
@@ -155,8 +164,14 @@ function gridMarks(
   const { rows, conflicts, focusIndex, epochLabel } = gathered;
   const cellsWidth = width - 2 * PAD - NAME_WIDTH + CELL.gap;
   const minCellWidth = cellWidthFor(rows.flatMap(({ entries }) => entries.map((entry) => entry.text ?? '')));
-  const count = Math.floor(cellsWidth / (minCellWidth + CELL.gap + (width > 400 || conflicts.length === 0 ? 7 : 0)));
-  const [columns, pitch, [side = []]] = [columnsOf(gathered, count), cellsWidth / count, partitionSides(snapshot)];
+  const count = Math.floor(
+    cellsWidth / (minCellWidth + CELL.gap + (width > 400 || conflicts.length === 0 ? 7 : 0)),
+  );
+  const [columns, pitch, [side = []]] = [
+    columnsOf(gathered, count),
+    cellsWidth / count,
+    partitionSides(snapshot),
+  ];
   const xOf = (i: number): number => PAD + NAME_WIDTH + i * pitch;
   const marks = columns.flatMap((column, i): Mark[] => {
     const isConflictIndex = conflicts.length > 0 && column.from === focusIndex;
@@ -192,7 +207,11 @@ function gridMarks(
   const visibleEntries = rows
     .flatMap(({ entries }) => entries)
     .filter(({ at }) => columns.some((column) => column.from === at && !isFold(column)));
-  const [legend, bottom] = legendMarks(legendItems(visibleEntries, epochLabel), { x: PAD, y: y + 4 }, width - 2 * PAD);
+  const [legend, bottom] = legendMarks(
+    legendItems(visibleEntries, epochLabel),
+    { x: PAD, y: y + 4 },
+    width - 2 * PAD,
+  );
   return [[...marks, ...legend], bottom];
 }
 
@@ -208,7 +227,8 @@ export const logsStill: ViewStill = (snapshot, width) => {
   const [title, top] = sentenceMarks(says, { x: PAD, y: PAD }, width - 2 * PAD, { ink });
   const [grid, y] = gridMarks(snapshot, gathered, top + 6, width);
   // A gap in a log has nothing to do with the election.
-  const votes = election && !conflicts[0]?.skipped ? votesPart(election, logs, conflicts, width - 2 * PAD) : null;
+  const votes =
+    election && !conflicts[0]?.skipped ? votesPart(election, logs, conflicts, width - 2 * PAD) : null;
   const height = y + (votes ? votes.height + 12 : 0) + 10;
   const leader = leaderOf(logs);
   return {

@@ -36,7 +36,11 @@ export function useLogs(scrolledTo: number | null): LogsView | null {
   const end = Math.min(last, scrolledTo ?? (conflictIndex ?? last) + COLUMNS_AFTER_CONFLICT);
   const shortest = Math.max(1, Math.min(last, ...lastIndices));
   const keep =
-    conflictIndex !== undefined ? [conflictIndex] : end < last ? [] : [...(referenced ? [referenced.at] : []), shortest];
+    conflictIndex !== undefined
+      ? [conflictIndex]
+      : end < last
+        ? []
+        : [...(referenced ? [referenced.at] : []), shortest];
   const extraRangeStarts = keep.map((at) =>
     at - MAX_NEIGHBOURS > last - FETCH_COUNT || last <= FETCH_COUNT ? null : at - MAX_NEIGHBOURS,
   );
@@ -45,10 +49,16 @@ export function useLogs(scrolledTo: number | null): LogsView | null {
     useLogRange(extraRangeStarts.at(0) ?? null, 2 * MAX_NEIGHBOURS + 1),
     useLogRange(extraRangeStarts.at(1) ?? null, 2 * MAX_NEIGHBOURS + 1),
   ];
-  return snapshots && { logs: logsOf(snapshots, extraRanges), window: { last, end, keep }, referenced, conflicts };
+  return (
+    snapshots && { logs: logsOf(snapshots, extraRanges), window: { last, end, keep }, referenced, conflicts }
+  );
 }
 
 function useLogRange(from: number | null, count: number) {
-  const snapshots = useViewData<ReplicatedLog>('replicated-log', { from, count }, from === null ? NONE : null);
+  const snapshots = useViewData<ReplicatedLog>(
+    'replicated-log',
+    { from, count },
+    from === null ? NONE : null,
+  );
   return from === null ? null : snapshots;
 }

@@ -27,7 +27,8 @@ function describeViolation(logs: readonly NodeLog[], visibleIndices: readonly nu
     const conflictingLog = findConflictingLog(log, entry, sorted);
     if (conflictingLog && leaderRank(log) + leaderRank(conflictingLog) === 2)
       return `Two leaders committed different entries. Index ${index} has ${short} and ${entryOf(conflictingLog, index)?.short ?? ''}.`;
-    if (conflictingLog) return `${log.id} and ${conflictingLog.id} have committed different entries at index ${index}.`;
+    if (conflictingLog)
+      return `${log.id} and ${conflictingLog.id} have committed different entries at index ${index}.`;
     const leaderEntry = entryOf(leader, index);
     if (leader && leaderEntry?.epoch === epoch && leaderEntry.short !== short)
       return `${log.id} did not check for gaps: it has ${short} where the leader ${leader.id} has ${leaderEntry.short}.`;
@@ -51,7 +52,10 @@ export function logVerdict(
     const after = counted(count, 'entry', 'entries');
     return { text: `No check for gaps: ${conflict.id} stored ${after} after a gap at ${late}.`, tone: 'bad' };
   }
-  const violation = describeViolation(logs, conflict && visibleIndices.includes(conflict.at) ? [conflict.at] : visibleIndices);
+  const violation = describeViolation(
+    logs,
+    conflict && visibleIndices.includes(conflict.at) ? [conflict.at] : visibleIndices,
+  );
   if (violation) return { text: violation, tone: 'bad' };
   const upCount = logs.filter(({ isUp }) => isUp).length;
   const quorumSize = election.counts.at(0)?.needs ?? 0;

@@ -18,13 +18,17 @@ const MAX_NAMES = 2;
  */
 export function voteLines(answers: readonly VoteAnswer[], lines: number, candidates: number): VoteLine[] {
   const firstLineCount = Math.max(1, answers.length - lines + 1);
-  const groups = [answers.slice(0, firstLineCount), ...answers.slice(firstLineCount).map((answer) => [answer])];
+  const groups = [
+    answers.slice(0, firstLineCount),
+    ...answers.slice(firstLineCount).map((answer) => [answer]),
+  ];
   const markOf = (isYes: boolean, to: readonly string[]): VoteLine['marks'] => {
     const names = to.length > MAX_NAMES ? `${to.length} ${isYes ? 'servers' : 'others'}` : to.join(' ');
     return to.length === 0 ? [] : [{ isYes, text: isYes ? names : candidates === 1 ? 'no' : `not ${names}` }];
   };
   return groups.map((group) => {
-    const candidatesWith = (isYes: boolean): string[] => group.flatMap((one) => (one.isYes === isYes ? one.to : []));
+    const candidatesWith = (isYes: boolean): string[] =>
+      group.flatMap((one) => (one.isYes === isYes ? one.to : []));
     const last = group.at(-1);
     // A reason that does not apply to all names is prefixed with the one that it applies to.
     const isReasonForAll = last !== undefined && candidatesWith(last.isYes).length === last.to.length;

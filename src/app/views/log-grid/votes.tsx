@@ -4,7 +4,13 @@ import type { ElectionPicture, VoterView } from '../../../nodes/serving/view';
 import { VoteRow } from '../../diagram/widgets/votes/index';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
-import { voteLines, describeVoteResponses, expandVoteLine, splitVoteCounts, countedVotes } from './vote-lines';
+import {
+  voteLines,
+  describeVoteResponses,
+  expandVoteLine,
+  splitVoteCounts,
+  countedVotes,
+} from './vote-lines';
 import type { QuorumCount } from './conflicts';
 import styles from './log-grid.module.css';
 import type { GridSizes } from './measure';

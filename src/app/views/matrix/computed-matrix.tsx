@@ -67,7 +67,9 @@ function lastInputTime({ log, position }: LabState, inputPrefix: string): number
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
   const last = inputs.findLast(
     ({ action, target, args, atUs, muted }) =>
-      !muted && atUs <= position.us + 1 && `${[action, target, ...args].join(' ')} `.startsWith(`${inputPrefix} `),
+      !muted &&
+      atUs <= position.us + 1 &&
+      `${[action, target, ...args].join(' ')} `.startsWith(`${inputPrefix} `),
   );
   return last?.atUs ?? null;
 }
@@ -92,7 +94,8 @@ function CurrentRunCell({ row, labels }: { row: LabMatrix['rows'][number]; label
     void controller.act({ action, target, args });
     offerToPlay();
   };
-  const outcome = bad > 0 ? `${bad} ${row.badWords ?? labels.bad}` : good > 0 ? `${good} ${labels.good}` : null;
+  const outcome =
+    bad > 0 ? `${bad} ${row.badWords ?? labels.bad}` : good > 0 ? `${good} ${labels.good}` : null;
   return (
     <button
       type="button"

@@ -69,7 +69,8 @@ export function adjacentOperation(
     operations.filter(({ client }) => client === lane);
   if (arrowKey === 'ArrowLeft')
     return inLane(from.client).findLast((one) => one.invokedUs < from.invokedUs) ?? null;
-  if (arrowKey === 'ArrowRight') return inLane(from.client).find((one) => one.invokedUs > from.invokedUs) ?? null;
+  if (arrowKey === 'ArrowRight')
+    return inLane(from.client).find((one) => one.invokedUs > from.invokedUs) ?? null;
   const direction = arrowKey === 'ArrowUp' ? -1 : 1;
   for (
     let lane = lanes.indexOf(from.client) + direction;

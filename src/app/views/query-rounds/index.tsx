@@ -22,7 +22,9 @@ export function View() {
   if (!server?.picture)
     return (
       <Empty label="Query rounds">
-        {downServerId !== undefined ? `${downServerId} is down: it runs no query.` : 'This lab has no GraphQL server.'}
+        {downServerId !== undefined
+          ? `${downServerId} is down: it runs no query.`
+          : 'This lab has no GraphQL server.'}
       </Empty>
     );
   const { last, own } = server.picture;

@@ -73,7 +73,12 @@ export function lineStyleOf(index: number, role: RaceRow['role']): LineStyle {
  * The positions of labels at the ends of lines, moved apart where they would overlap.
  * @param preferredYs the preferred heights, in any order
  */
-export function spreadLabels(preferredYs: readonly number[], gap: number, low: number, high: number): number[] {
+export function spreadLabels(
+  preferredYs: readonly number[],
+  gap: number,
+  low: number,
+  high: number,
+): number[] {
   const order = preferredYs.map((y, index) => ({ y, index })).sort((a, b) => a.y - b.y);
   let above = low - gap;
   for (const one of order) above = one.y = Math.max(one.y, above + gap);

@@ -158,7 +158,8 @@ async function runRace(
 ): Promise<FinishedRace | null> {
   if (!client) return null;
   const { title, from, rules } = list;
-  const [inlineSource, file] = typeof from === 'object' && 'arrayBuffer' in from ? [null, from] : [from, null];
+  const [inlineSource, file] =
+    typeof from === 'object' && 'arrayBuffer' in from ? [null, from] : [from, null];
   const opened = await requestStep(client, 'open', { from: inlineSource, column, rules }, file);
   const { problems, columns } = opened;
   useKeyRace.setState({ problems, tabularList: columns ? { ...list, columns } : null });

@@ -23,9 +23,12 @@ export function ListForm({ runCapacity }: { runCapacity: number }) {
   const [capacity, setCapacity] = useState<number | null>(null);
   const [ttlReads, setTtlReads] = useState<number | null>(null);
   const [isDragOver, setDragOver] = useState(false);
-  const isValidCount = (value: number): boolean => Number.isInteger(value) && value >= 1 && value <= MAX_CAPACITY;
+  const isValidCount = (value: number): boolean =>
+    Number.isInteger(value) && value >= 1 && value <= MAX_CAPACITY;
   const errorMessage =
-    isValidCount(capacity ?? 1) && isValidCount(ttlReads ?? 1) ? null : 'Capacity and TTL are whole numbers from 1.';
+    isValidCount(capacity ?? 1) && isValidCount(ttlReads ?? 1)
+      ? null
+      : 'Capacity and TTL are whole numbers from 1.';
   const listCapacity = capacity ?? (text === BELADY_ANOMALY ? ANOMALY_CAPACITY : null);
   const race = (title: string, from: KeySource): void => {
     const chosen = from === text ? listCapacity : capacity;

@@ -19,7 +19,12 @@ export function LiveRaceView({ live }: { live: LiveRace }) {
   return (
     <>
       {!hasSlots && <LiveLines live={live} hoveredId={hoveredId} onHover={setHoveredId} />}
-      <Table race={race} coloured={!hasSlots} hoveredId={hoveredId} onHover={hasSlots ? undefined : setHoveredId} />
+      <Table
+        race={race}
+        coloured={!hasSlots}
+        hoveredId={hoveredId}
+        onHover={hasSlots ? undefined : setHoveredId}
+      />
       {hasSlots && <RaceLegend />}
     </>
   );

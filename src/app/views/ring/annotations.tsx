@@ -20,18 +20,20 @@ import { useReachableServers } from './use-reachable-servers';
 
 /** The vote responses of a running election, on their links. */
 export function VoteBadges({ answers }: { answers: readonly PlacedVote[] }) {
-  return answers.map(({ candidate, voter, isYes, epoch, hasLabel: hasWord, box: { x, y, width, height } }) => (
-    <span
-      key={`${candidate} ${voter}`}
-      className={styles.voteBadge}
-      style={{ left: x, top: y, width, height, color: isYes ? epochColour(epoch) : undefined }}
-      data-answer={`${voter} ${candidate}`}
-      aria-hidden="true"
-    >
-      {isYes ? <Check size={13} /> : <X size={13} />}
-      {hasWord && (isYes ? 'yes' : 'no')}
-    </span>
-  ));
+  return answers.map(
+    ({ candidate, voter, isYes, epoch, hasLabel: hasWord, box: { x, y, width, height } }) => (
+      <span
+        key={`${candidate} ${voter}`}
+        className={styles.voteBadge}
+        style={{ left: x, top: y, width, height, color: isYes ? epochColour(epoch) : undefined }}
+        data-answer={`${voter} ${candidate}`}
+        aria-hidden="true"
+      >
+        {isYes ? <Check size={13} /> : <X size={13} />}
+        {hasWord && (isYes ? 'yes' : 'no')}
+      </span>
+    ),
+  );
 }
 
 /** The distance of two arrows from the link that they replace. */
@@ -115,7 +117,9 @@ export function ReplicationArrows({ stage: { centres, nodeR, apart } }: { stage:
 /** Explains the timer arc around a server. It is hidden during a partition, to leave space for the partition line. */
 export function ArcNote({ id, box: { x, y, width } }: { id: string | undefined; box: Box }) {
   const { title, text } = useClusterLabels(id).arc;
-  const isPartitioned = useLab((state) => activeClips(state).some(({ input }) => input.action === 'partition'));
+  const isPartitioned = useLab((state) =>
+    activeClips(state).some(({ input }) => input.action === 'partition'),
+  );
   if (isPartitioned) return null;
   return (
     <p className={styles.note} style={{ left: x, top: y, width }} title={text}>

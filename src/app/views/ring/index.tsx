@@ -71,7 +71,8 @@ function useGroup(nodes: readonly NodeDescription[], snapshots: readonly NodeSna
     group: '',
   });
   const largest = largestGroup(nodes, snapshots ?? NONE);
-  if (largest !== '' && (remembered.group !== largest || remembered.of !== nodes)) setRemembered({ of: nodes, group: largest });
+  if (largest !== '' && (remembered.group !== largest || remembered.of !== nodes))
+    setRemembered({ of: nodes, group: largest });
   return remembered.of === nodes ? remembered.group : largest;
 }
 
@@ -172,7 +173,9 @@ function useRingDrawing(
   const leaders = members.flatMap(({ id, mode }) => (sides && mode?.id === 'leader' ? id : [])).join(' ');
   const layout = useMemo(() => {
     const clients = (opened?.nodes ?? NONE).filter(({ isSource }) => isSource).map(({ id }) => id);
-    return width > 0 ? layoutRingView(ids.split(' '), clients, width, height, sides, leaders.split(' ')) : null;
+    return width > 0
+      ? layoutRingView(ids.split(' '), clients, width, height, sides, leaders.split(' '))
+      : null;
   }, [ids, opened, width, height, sides, leaders]);
   const scene = useMemo(
     () =>
@@ -196,7 +199,8 @@ function useRingDrawing(
       const at = all.findIndex((node) => node.id === id);
       return [[at, { centre, token: epochToken(Number(epoch)), leads: mode === 'leader' }]];
     });
-    const idsInState = (mode: string) => new Set(ids.split(' ').filter((_, i) => termAndStatePairs[i]?.[1] === mode));
+    const idsInState = (mode: string) =>
+      new Set(ids.split(' ').filter((_, i) => termAndStatePairs[i]?.[1] === mode));
     const servers = new Map(clientServerPairs.split('\n').map((pair) => pair.split(' ') as [string, string]));
     const roles = {
       leaders: idsInState('leader'),

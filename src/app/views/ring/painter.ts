@@ -131,7 +131,9 @@ export class RingPainter {
       // At speeds at which single messages cannot be followed, the timer is always drawn full, because it would
       // flicker.
       const isFlowOnly = frame.detail === 'flow';
-      const fractionLeft = isFlowOnly ? 1 : timerFractionLeft(dueUs, frame.dials[at + 2] ?? 0, frame.position.us);
+      const fractionLeft = isFlowOnly
+        ? 1
+        : timerFractionLeft(dueUs, frame.dials[at + 2] ?? 0, frame.position.us);
       const { x, y } = node.centre;
       const radius = nodeR + 7;
       context.lineWidth = 5;

@@ -19,5 +19,8 @@ export function useReachableServers(servers: readonly string[]): ReachableServer
     const distinctSides = new Set(sides.map(([, reachable]) => reachable.join()));
     return distinctSides.size > 1 && !distinctSides.has('') ? JSON.stringify(sides) : '';
   });
-  return useMemo(() => (sidesJson === '' ? null : new Map(JSON.parse(sidesJson) as [string, string[]][])), [sidesJson]);
+  return useMemo(
+    () => (sidesJson === '' ? null : new Map(JSON.parse(sidesJson) as [string, string[]][])),
+    [sidesJson],
+  );
 }

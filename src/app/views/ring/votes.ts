@@ -42,7 +42,9 @@ export function placeVotes(members: readonly Member[], { centres, nodeR }: RingV
         y: from.y + (to.y - from.y) * fraction - size.height / 2,
         ...size,
       });
-      const box = sizes.flatMap((size) => linkFractions.map((fraction) => boxAt(size, fraction))).find(isFree);
+      const box = sizes
+        .flatMap((size) => linkFractions.map((fraction) => boxAt(size, fraction)))
+        .find(isFree);
       if (!box) continue;
       const hasLabel = box.width > ICON_SIZE.width;
       placed.push({ candidate: id, voter, isYes: vote === 'granted', epoch: epoch ?? 0, box, hasLabel });

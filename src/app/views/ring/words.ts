@@ -30,7 +30,9 @@ export function describeClients(
 ): { says: string; tone: 'calm' | 'warn' | 'bad' } {
   const sum = (valueOf: (summary: SummaryView) => number | undefined): number =>
     summaries.reduce((all, summary) => all + (valueOf(summary) ?? 0), 0);
-  const inFlightCount = sum(({ meters }) => Number(meters.find(({ label }) => label === IN_FLIGHT_METER)?.text ?? 0));
+  const inFlightCount = sum(({ meters }) =>
+    Number(meters.find(({ label }) => label === IN_FLIGHT_METER)?.text ?? 0),
+  );
   const signals = combineSignals(summaries);
   const pendingCount = hasLeader && !isStepping ? inFlightWhileStuck(signals) : inFlightCount;
   if (pendingCount > 0) return { says: `${formatNumber(pendingCount)} pending`, tone: 'warn' };

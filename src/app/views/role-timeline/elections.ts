@@ -24,7 +24,10 @@ const OWN_MACHINE = '';
 
 /** All elections with a candidate, by term. */
 export function electionsOf(marks: readonly Mark[]): Election[] {
-  const electionByTerm = new Map<number, { atUs: number; event: number; candidates: string[]; winner: string }>();
+  const electionByTerm = new Map<
+    number,
+    { atUs: number; event: number; candidates: string[]; winner: string }
+  >();
   const states = new Map<string, string>();
   for (const { node, moved, kind, epoch, atUs, event } of marks) {
     if (moved?.machine === OWN_MACHINE) states.set(node, moved.change.to);

@@ -9,7 +9,9 @@ import { electionPath } from './elections';
 export function RoleLegend({ lanes }: { lanes: readonly Lane[] }) {
   const families = new Set(lanes.map(familyOf).filter((family) => family !== null));
   const spans = lanes.flatMap((lane) => lane.spans);
-  const usedStyles = new Set(lanes.flatMap((lane) => lane.spans.map((span) => roleStyleOf(span, familyOf(lane)))));
+  const usedStyles = new Set(
+    lanes.flatMap((lane) => lane.spans.map((span) => roleStyleOf(span, familyOf(lane)))),
+  );
   if (families.size === 0) return null;
   return (
     <KeyList>

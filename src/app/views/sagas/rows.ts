@@ -96,7 +96,10 @@ function markStalled(row: SagaRow, participants: readonly ParticipantPicture[]):
   return {
     ...row,
     cells: row.cells.map((cell, i) => (i === next ? { state: 'still', atUs: sinceUs } : cell)),
-    still: { sinceUs, holds: heldResources.length > 0 ? `${heldResources.includes('money') ? 'money' : 'goods'} held` : '' },
+    still: {
+      sinceUs,
+      holds: heldResources.length > 0 ? `${heldResources.includes('money') ? 'money' : 'goods'} held` : '',
+    },
   };
 }
 
@@ -127,7 +130,9 @@ function choreographedRows(
   const unsentBySaga = groupBySaga(participants.flatMap(({ outbox }) => outbox));
   const parked = groupBySaga(participants.flatMap((participant) => participant.parked));
   return [...firstHoldings.values()].map((firstHolding) => {
-    const cells = plan.map((step): Cell => cellOf(step, holdingsByService.get(step.at)?.get(firstHolding.saga)));
+    const cells = plan.map((step): Cell =>
+      cellOf(step, holdingsByService.get(step.at)?.get(firstHolding.saga)),
+    );
     for (const { step, undo } of unsentBySaga.get(firstHolding.saga) ?? [])
       markPending(cells, step, undo ? 'undoing' : 'running');
     // A participant may list a saga as parked although it has continued, because only the response was lost.
@@ -140,7 +145,9 @@ function choreographedRows(
       choreographed: true,
       state,
       beganAtUs: firstHolding.reservedAtUs,
-      endedAtUs: ended ? Math.max(firstHolding.settledAtUs, firstHolding.undoneAtUs, firstHolding.reservedAtUs) : -1,
+      endedAtUs: ended
+        ? Math.max(firstHolding.settledAtUs, firstHolding.undoneAtUs, firstHolding.reservedAtUs)
+        : -1,
       cells,
       left: parkedSteps.flatMap(({ left }) => left),
     };

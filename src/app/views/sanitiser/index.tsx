@@ -17,7 +17,13 @@ export function View() {
   const [text, setText] = useState(SCRIPTS[1]?.text ?? '');
   const sanitised = purify.sanitize(text);
   return (
-    <Bench label="Sanitiser" inputLabel="Somebody posts the comment" samples={SAMPLES} text={text} onText={setText}>
+    <Bench
+      label="Sanitiser"
+      inputLabel="Somebody posts the comment"
+      samples={SAMPLES}
+      text={text}
+      onText={setText}
+    >
       <ResultPanel title="Encoded">
         <code>{encodeHtml(text)}</code>
         <p>The reader sees the comment as it was typed. Nothing in it is HTML any more.</p>

@@ -14,7 +14,10 @@ const STEP_US = 100_000;
 export function jobsOf({ systems, rows, seeds }: SideBySide): Omit<SweepJob, 'take'>[] {
   return rows.flatMap(({ leader, knobs, inputs: trialInputs, fromSec, untilSec, metric }) =>
     systems.map(({ scenario, leadAction }) => {
-      const inputWords = [...(leadAction === undefined ? [] : [`1ms do ${leader} ${leadAction}`]), ...trialInputs];
+      const inputWords = [
+        ...(leadAction === undefined ? [] : [`1ms do ${leader} ${leadAction}`]),
+        ...trialInputs,
+      ];
       const { inputs, invariants } = experimentSetup(
         { scenario, invariants: [] },
         { inputs: inputWords },

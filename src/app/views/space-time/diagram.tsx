@@ -149,7 +149,8 @@ function EventTooltip() {
       aria-hidden="true"
       style={{
         [isOnRight ? 'right' : 'left']: `${Math.round(isOnRight ? viewport.width - x + 14 : x + 14)}px`,
-        [isNearBottom ? 'bottom' : 'top']: `${Math.round(isNearBottom ? viewport.height - y + 10 : y + 10)}px`,
+        [isNearBottom ? 'bottom' : 'top']:
+          `${Math.round(isNearBottom ? viewport.height - y + 10 : y + 10)}px`,
       }}
     >
       <p>{hover.text}</p>

@@ -95,11 +95,7 @@ function drawLifelines(
 }
 
 /** Draws a bar on the lifeline while a node is not in its initial state. Each further state has a stronger fill. */
-function drawStates(
-  pen: Pen,
-  viewport: Viewport,
-  { stateSpans, palette, nowUs }: SpaceTimeScene,
-): void {
+function drawStates(pen: Pen, viewport: Viewport, { stateSpans, palette, nowUs }: SpaceTimeScene): void {
   const { fromUs, toUs } = visibleRange(viewport);
   for (const [node, spans] of stateSpans.entries()) {
     const x = viewport.xs[node] ?? NaN;
@@ -218,7 +214,13 @@ function drawEventRing(
   const atEnd = segment && data && flightAt(data, target.row, 'endEvent') === target.event;
   const isLostHere = atEnd && flightAt(data, target.row, 'fate') === FATE.lost;
   pen.beginPath();
-  pen.arc(isLostHere ? segment[2] : x, isLostHere ? segment[3] : timeToY(viewport, target.atUs), 8, 0, 2 * Math.PI);
+  pen.arc(
+    isLostHere ? segment[2] : x,
+    isLostHere ? segment[3] : timeToY(viewport, target.atUs),
+    8,
+    0,
+    2 * Math.PI,
+  );
   pen.stroke();
 }
 
@@ -238,7 +240,9 @@ function drawNames(
   for (const [i, { id }] of nodes.entries()) {
     const x = viewport.xs[i] ?? NaN;
     if (Number.isNaN(x) || x < GUTTER_PX - 20) continue;
-    const down = downtimes[i]?.some((span) => span.state === 'down' && span.fromUs <= nowUs && span.toUs > nowUs);
+    const down = downtimes[i]?.some(
+      (span) => span.state === 'down' && span.fromUs <= nowUs && span.toUs > nowUs,
+    );
     const dim = lit && !lit.nodes.has(id);
     pen.fillStyle =
       lit?.nodes.has(id) || i === focus ? palette.you : dim ? palette.ink3 : down ? palette.bad : palette.ink;

@@ -30,7 +30,13 @@ export function segmentOf(
     inFlight && endUs > sentUs && Number.isFinite(endUs)
       ? (drawnUntilUs - sentUs) / (endUs - sentUs)
       : flightAt(data, row, 'share');
-  return clipLine(viewport, x0, timeToY(viewport, sentUs), x0 + (x1 - x0) * share, timeToY(viewport, drawnUntilUs));
+  return clipLine(
+    viewport,
+    x0,
+    timeToY(viewport, sentUs),
+    x0 + (x1 - x0) * share,
+    timeToY(viewport, drawnUntilUs),
+  );
 }
 
 export function flightColour(data: SpaceTimeData, row: number, palette: Palette): string {

@@ -99,7 +99,10 @@ export function fitTimes(
   if (first >= topUs && last <= topUs + availablePx * usPerPx) return null;
   const zoomedUsPerPx = clampZoom(Math.max(usPerPx, (last - first) / (availablePx * (1 - 2 * FIT_MARGIN))));
   const middle = (first + last) / 2;
-  return { usPerPx: zoomedUsPerPx, topUs: Math.max(-EDGE_PX * zoomedUsPerPx, middle - (availablePx * zoomedUsPerPx) / 2) };
+  return {
+    usPerPx: zoomedUsPerPx,
+    topUs: Math.max(-EDGE_PX * zoomedUsPerPx, middle - (availablePx * zoomedUsPerPx) / 2),
+  };
 }
 
 const TICK_STEPS = [1, 2, 5] as const;

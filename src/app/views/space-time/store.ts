@@ -116,9 +116,17 @@ let spanCache: {
 function currentNodeSpans({ marks, opened }: LabState): typeof spanCache {
   if (spanCache.marks === marks && spanCache.opened === opened) return spanCache;
   const lifecycleMarks = marks.filter(({ kind }) => kind === 'life');
-  const downtimes = (opened?.nodes ?? []).map(({ id, present }) => downtimeSpansOf(lifecycleMarks, id, present));
+  const downtimes = (opened?.nodes ?? []).map(({ id, present }) =>
+    downtimeSpansOf(lifecycleMarks, id, present),
+  );
   const stateSpans = (opened?.nodes ?? []).map(({ id }) => stateSpansOf(marks, id));
-  spanCache = { marks, opened, downtimes, stateSpans, everPresent: new Set(lifecycleMarks.map(({ node }) => node)) };
+  spanCache = {
+    marks,
+    opened,
+    downtimes,
+    stateSpans,
+    everPresent: new Set(lifecycleMarks.map(({ node }) => node)),
+  };
   return spanCache;
 }
 

@@ -14,7 +14,13 @@ import { useSpaceTime, zoomBy } from './store';
 const ZOOM_FACTOR = 1.6;
 
 /** The buttons for zoom, following, filters, the text version, and *Why?*. */
-export function Tools({ showsText, onShowsText }: { showsText: boolean; onShowsText: (showsText: boolean) => void }) {
+export function Tools({
+  showsText,
+  onShowsText,
+}: {
+  showsText: boolean;
+  onShowsText: (showsText: boolean) => void;
+}) {
   const follows = useSpaceTime((spaceTime) => spaceTime.follows);
   const spanUs = useSpaceTime((spaceTime) => (spaceTime.height - HEADER_PX) * spaceTime.usPerPx);
   return (

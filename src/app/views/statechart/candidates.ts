@@ -147,7 +147,10 @@ function positionsAlong({ points }: Route, w: number, h: number): ScoredLabel[] 
     const clearance = 4 + (Math.abs(normal.x) * w + Math.abs(normal.y) * h) / 2;
     const offCentreCost = COST.awayFromMiddle * Math.abs(t - 0.5);
     for (const direction of [1, -1, 0]) {
-      const centre = { x: here.x + normal.x * clearance * direction, y: here.y + normal.y * clearance * direction };
+      const centre = {
+        x: here.x + normal.x * clearance * direction,
+        y: here.y + normal.y * clearance * direction,
+      };
       positions.push({
         label: boxAround(centre, w, h),
         align: centre.x < here.x - w / 4 ? 'end' : 'start',

@@ -106,7 +106,15 @@ function toneOf({ edges }: DrawnArrow, { taken, refused }: EdgeHighlights): 'tak
   return keys.some((key) => refused.has(key)) ? 'refused' : null;
 }
 
-function Arrow({ arrow, chart, highlights }: { arrow: DrawnArrow; chart: StateChart; highlights: EdgeHighlights }) {
+function Arrow({
+  arrow,
+  chart,
+  highlights,
+}: {
+  arrow: DrawnArrow;
+  chart: StateChart;
+  highlights: EdgeHighlights;
+}) {
   const tone = toneOf(arrow, highlights);
   const { route, kind } = arrow;
   const [from] = route.points;
@@ -136,7 +144,9 @@ function Arrowhead({ route: { tip, angle } }: { route: Route }) {
 /** After a transition along a "from any state" arrow, draws the route from the actual source state. */
 function ActualSourceRoute({ arrow, highlights }: { arrow: DrawnArrow; highlights: EdgeHighlights }) {
   const isTaken = toneOf(arrow, highlights) === 'taken';
-  const sourceRoute = isTaken ? arrow.sourceRoutes.find(({ from }) => from === highlights.taken?.from) : undefined;
+  const sourceRoute = isTaken
+    ? arrow.sourceRoutes.find(({ from }) => from === highlights.taken?.from)
+    : undefined;
   return sourceRoute ? <path d={sourceRoute.route.d} className={styles.sourceRoute} /> : null;
 }
 
@@ -145,14 +155,28 @@ function tooltipOf(arrow: DrawnArrow, chart: StateChart): string {
   return says.join('\n');
 }
 
-function Label({ arrow, chart, highlights }: { arrow: DrawnArrow; chart: StateChart; highlights: EdgeHighlights }) {
+function Label({
+  arrow,
+  chart,
+  highlights,
+}: {
+  arrow: DrawnArrow;
+  chart: StateChart;
+  highlights: EdgeHighlights;
+}) {
   const { label, form } = arrow;
   return (
     <g className={styles.label}>
       <title>{tooltipOf(arrow, chart)}</title>
       <rect x={label.x} y={label.y} width={label.w} height={label.h} rx="3" />
       {form.rows.map((row, index) => (
-        <Row key={index} row={row} x={rowXOf(arrow, row)} y={label.y + 1 + ROW_PX * index} highlights={highlights} />
+        <Row
+          key={index}
+          row={row}
+          x={rowXOf(arrow, row)}
+          y={label.y + 1 + ROW_PX * index}
+          highlights={highlights}
+        />
       ))}
     </g>
   );
@@ -191,7 +215,13 @@ function Row({ row, x, y, highlights }: { row: LabelRow; x: number; y: number; h
 const REJECTED_ICON_PATH = 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0M-2.8-2.8 2.8 2.8';
 
 /** Highlights the last transition for a moment. */
-function TransitionFlash({ flash: { from, to }, parts: arrows }: { flash: Flash; parts: readonly DrawnArrow[] }) {
+function TransitionFlash({
+  flash: { from, to },
+  parts: arrows,
+}: {
+  flash: Flash;
+  parts: readonly DrawnArrow[];
+}) {
   const arrow =
     arrows.find((one) => one.kind !== 'anywhere' && one.from === from && one.to === to) ??
     arrows.find((one) => one.kind === 'anywhere' && one.to === to);

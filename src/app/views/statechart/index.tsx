@@ -67,7 +67,9 @@ function MachineSelect({
   shown: MachineOfNode;
   onChoose: (choice: MachineRef) => void;
 }) {
-  const at = machines.findIndex(({ node, machine }) => node === shown.node && machine.id === shown.machine.id);
+  const at = machines.findIndex(
+    ({ node, machine }) => node === shown.node && machine.id === shown.machine.id,
+  );
   return (
     <div className={styles.head}>
       <select

@@ -46,7 +46,10 @@ export function MachineBody({
     () => historyOf(marks, { node, machine: machine.id, chart: fullChart }),
     [marks, node, machine.id, fullChart],
   );
-  const options = [...all.flatMap((one) => one.machine.options ?? []), ...useUsedOptions(fullChart, liveMachine)];
+  const options = [
+    ...all.flatMap((one) => one.machine.options ?? []),
+    ...useUsedOptions(fullChart, liveMachine),
+  ];
   const { chart, layout } = useLayout(
     filterChart(fullChart, options, changes[0]?.change),
     useDebouncedSize(chartSpaceIn(size)),

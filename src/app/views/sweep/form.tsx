@@ -51,7 +51,13 @@ export function SweepForm() {
         else if (errorMessage === null) void startSweep(settings);
       }}
     >
-      <KnobField label="Vary" field={firstField} knobs={knobs} onChange={setFirst} errorMessage={errorMessageOf(parsed[0])} />
+      <KnobField
+        label="Vary"
+        field={firstField}
+        knobs={knobs}
+        onChange={setFirst}
+        errorMessage={errorMessageOf(parsed[0])}
+      />
       <KnobField
         label="and"
         field={second}

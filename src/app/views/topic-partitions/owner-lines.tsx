@@ -44,7 +44,11 @@ export function OwnerLines({
     };
   }, []);
   return (
-    <div ref={box} className={styles.ownerLines} data-wired={Object.keys(cardCentres).length > 0 || undefined}>
+    <div
+      ref={box}
+      className={styles.ownerLines}
+      data-wired={Object.keys(cardCentres).length > 0 || undefined}
+    >
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         {strips.map(({ partition, owner, readers }) => {
           const card = cardCentres[owner];

@@ -164,7 +164,9 @@ function LaggingReplicas({
   );
   const replicasByLeft = new Map<string, Follower[]>();
   for (const replica of laggingReplicas) {
-    const cssLeft = cssPercent(positionOnStrip(replica.end, strip, span) ?? (replica.end > strip.end ? 1 : 0));
+    const cssLeft = cssPercent(
+      positionOnStrip(replica.end, strip, span) ?? (replica.end > strip.end ? 1 : 0),
+    );
     replicasByLeft.set(cssLeft, [...(replicasByLeft.get(cssLeft) ?? []), replica]);
   }
   return [...replicasByLeft].map(([left, replicas]) => (
@@ -188,7 +190,8 @@ function describePartition({
   readers,
   followers: replicas,
 }: StripData): string {
-  const readersText = readers.map(({ id, position }) => `${id} reads at ${position}`).join(', ') || 'no consumer';
+  const readersText =
+    readers.map(({ id, position }) => `${id} reads at ${position}`).join(', ') || 'no consumer';
   const inSync = replicas.filter((replica) => replica.inSync).map(({ id }) => id);
   const leaderText = leader === '' ? 'no leader' : `led by ${leader}`;
   return `Partition ${partition}: ${leaderText}, in sync ${inSync.join(', ') || 'no other'}; ends at ${end}, readable up to ${highWatermark}, committed up to ${committed}; ${readersText}.`;

@@ -201,7 +201,10 @@ function locksOf(participants: readonly NodeData<ParticipantPicture>[]): LockRow
           standing: standing ?? cells[i]?.get(transactionId)?.standing ?? 'calm',
         });
         if (lock === undefined || lock.holder === 0) return [];
-        return [claimant(lock.holder), ...groupGuests(lock.waiting.map((transactionId) => claimant(transactionId, 'waits')))];
+        return [
+          claimant(lock.holder),
+          ...groupGuests(lock.waiting.map((transactionId) => claimant(transactionId, 'waits'))),
+        ];
       }),
     }));
 }

@@ -49,7 +49,8 @@ function TransactionBoard({ board, followed }: { board: Board; followed: Followe
   const diagramBox = useRef<HTMLDivElement>(null);
   const size = useSize(diagramBox);
   const isSlowMotion = useLab(({ speed }) => speed <= MAX_WATCHABLE_SPEED);
-  const trip = board.transactions.find(({ id }) => id === followed.id) ?? chooseTransaction(board, isSlowMotion);
+  const trip =
+    board.transactions.find(({ id }) => id === followed.id) ?? chooseTransaction(board, isSlowMotion);
   const { nodes, participants, hasPreCommit } = board;
   const width = size?.width ?? 0;
   const gutterWidth = width > 860 ? 170 : width > 500 ? 100 : 52;

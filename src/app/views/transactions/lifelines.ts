@@ -163,7 +163,9 @@ function lifelineMarks(column: number, layout: DiagramLayout): Mark[] {
   if (!crash) return marks;
   const sentNoDecision = column === 0 && !own.some(({ hop }) => hop && isDecision(hop));
   const hasDecided = says === 'decided, not sent' || standing === 'committed';
-  const crashLabels = sentNoDecision ? [hasDecided ? 'decides, then crashes' : 'crashes before it decides'] : [];
+  const crashLabels = sentNoDecision
+    ? [hasDecided ? 'decides, then crashes' : 'crashes before it decides']
+    : [];
   const direction = column === 0 ? 1 : -1;
   const textStyle = {
     size: gap > 190 ? 15 : 12,
@@ -205,7 +207,15 @@ export function drawLifelines(board: Board, trip: TransactionRow, size: Size, gu
   while (rounds.length > 1 && pitchOf(itemsOf(board, rounds)) < ROW_HEIGHT.least) rounds.shift();
   const items = itemsOf(board, rounds);
   const pitch = Math.min(ROW_HEIGHT.most, Math.max(ROW_HEIGHT.least, pitchOf(items)));
-  const layout = { ...size, board, trip, items, gutter, pitch, gap: (size.width - gutter) / board.nodes.length };
+  const layout = {
+    ...size,
+    board,
+    trip,
+    items,
+    gutter,
+    pitch,
+    gap: (size.width - gutter) / board.nodes.length,
+  };
   return [
     ...rounds.flatMap((round) => roundBandMarks(round, layout)),
     ...board.nodes.flatMap((_, column) => lifelineMarks(column, layout)),

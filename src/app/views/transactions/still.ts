@@ -48,12 +48,17 @@ function cellMarks({ standing, says }: Cell, x: number, y: number, width: number
 function legendOf(board: Board, trip: TransactionRow, isNarrow: boolean): LegendEntry[] {
   const bar = box(around(ORIGIN, 8, 14), 3, { fill: trip.blockedSinceUs === undefined ? 'warn' : 'bad' });
   const terminationRound = roundsOf(board, trip).find(({ id }) => id === 'ask');
-  const terminationText = isNarrow && terminationRound ? terminationOutcomeOf(terminationRound, board.hasPreCommit).says : '';
+  const terminationText =
+    isNarrow && terminationRound ? terminationOutcomeOf(terminationRound, board.hasPreCommit).says : '';
   const preCommitNote = `Pre-commit${isNarrow ? ' (pre)' : ''} is the added phase, before the decision.`;
   const blockedNote = 'A lock counts as blocked if its database has to ask for the decision.';
   return [
     { sign: [bar], says: 'It has voted yes, and must keep its lock.' },
-    ...[board.hasPreCommit ? preCommitNote : '', terminationText && `${terminationText}.`, terminationRound ? blockedNote : '']
+    ...[
+      board.hasPreCommit ? preCommitNote : '',
+      terminationText && `${terminationText}.`,
+      terminationRound ? blockedNote : '',
+    ]
       .filter(Boolean)
       .map((says) => ({ sign: [], says })),
   ];

@@ -36,7 +36,8 @@ export function chooseTransaction(board: Board, isSlowMotion = false): Transacti
   const inProgress = isSlowMotion ? trips.findLast((trip) => !isOver(trip)) : undefined;
   const recent = trips.filter(isOver).slice(0, RECENT_COUNT);
   const committed = recent.filter((trip) => outcomeOf(trip) === 'all booked');
-  const typical = 2 * committed.length >= recent.length ? committed : recent.filter((trip) => !committed.includes(trip));
+  const typical =
+    2 * committed.length >= recent.length ? committed : recent.filter((trip) => !committed.includes(trip));
   return inProgress ?? typical.at(0) ?? trips.at(-1);
 }
 

@@ -284,8 +284,14 @@ describe('many seeds', () => {
 describe('a sweep', () => {
   it('makes every point with every seed, shows what they say, and opens any of them', async () => {
     const { controller, state, summaryOf, end } = await openPage();
-    const { pointsOf, openPoint, parseAxisField: readAxis, startSweep, sweepRows, useSweep } =
-      await import('../sweep/sweeps');
+    const {
+      pointsOf,
+      openPoint,
+      parseAxisField: readAxis,
+      startSweep,
+      sweepRows,
+      useSweep,
+    } = await import('../sweep/sweeps');
     const { undo } = await import('../../state/run/log-changes');
     const before = await summaryOf();
     const axis = readAxis('back.workers', '1..3:2');
@@ -340,7 +346,11 @@ describe('a sweep', () => {
 
   it('that makes no sense is refused in a sentence', async () => {
     const { state, end } = await openPage();
-    const { parseAxisField: readAxis, sizeErrorOf: sizeProblem, startSweep } = await import('../sweep/sweeps');
+    const {
+      parseAxisField: readAxis,
+      sizeErrorOf: sizeProblem,
+      startSweep,
+    } = await import('../sweep/sweeps');
     expect(readAxis('back.workers', '4..2')).toEqual({
       problem: 'The range 4..2 of back.workers is empty: it begins above its end.',
     });

@@ -32,7 +32,9 @@ function FirstViolation({ isCurrentRun }: { isCurrentRun: boolean }) {
   const currentInvariants = useLab((state) => state.invariants);
   const baselineInvariants = usePinnedRun((state) => state.invariants);
   const definitions = useLab((state) => state.opened?.invariants);
-  const violated = (isCurrentRun ? currentInvariants : baselineInvariants).filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  const violated = (isCurrentRun ? currentInvariants : baselineInvariants).filter(
+    ({ brokenAtUs }) => brokenAtUs >= 0,
+  );
   const first = violated.toSorted((a, b) => a.brokenAtUs - b.brokenAtUs)[0];
   if (!first) return null;
   const title = definitions?.find(({ id }) => id === first.id)?.title ?? first.id;

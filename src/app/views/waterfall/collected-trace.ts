@@ -14,7 +14,9 @@ export function traceNearDuration(
 ): number | null {
   const distance = ({ fromUs, toUs }: TraceHead): number => Math.abs(toUs - fromUs - us);
   const minDistance = Math.min(...summaries.map(distance));
-  const stillClose = summaries.find((summary) => summary.number === shown && distance(summary) <= minDistance + HYSTERESIS * us);
+  const stillClose = summaries.find(
+    (summary) => summary.number === shown && distance(summary) <= minDistance + HYSTERESIS * us,
+  );
   return (stillClose ?? summaries.findLast((summary) => distance(summary) === minDistance))?.number ?? null;
 }
 

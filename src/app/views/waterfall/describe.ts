@@ -46,7 +46,8 @@ function queuedUs({ critical, spans }: Hop): number {
     (sum, { fromUs, toUs }) =>
       sum +
       waits.reduce(
-        (overlapUs, wait) => overlapUs + Math.max(0, Math.min(toUs, wait.toUs) - Math.max(fromUs, wait.fromUs)),
+        (overlapUs, wait) =>
+          overlapUs + Math.max(0, Math.min(toUs, wait.toUs) - Math.max(fromUs, wait.fromUs)),
         0,
       ),
     0,
@@ -131,7 +132,10 @@ const MAX_ROWS = 16;
 /**
  * The calls to draw, and how many are `omittedCount` out. Root calls have priority, then the critical path, then long calls.
  */
-export function drawnHops(hops: readonly Hop[], maxRows = MAX_ROWS): { hops: readonly Hop[]; omittedCount: number } {
+export function drawnHops(
+  hops: readonly Hop[],
+  maxRows = MAX_ROWS,
+): { hops: readonly Hop[]; omittedCount: number } {
   if (hops.length <= maxRows) return { hops, omittedCount: 0 };
   const weight = (hop: Hop): number =>
     (hop.depth === 0 ? 1e15 : 0) + 1e6 * criticalPathUs(hop) + ((hop.endedUs ?? Infinity) - hop.sentUs);

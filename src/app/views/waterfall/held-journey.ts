@@ -41,7 +41,9 @@ export function updateHeldJourney(
   const responseCount = held.responseCount + 1;
   const isSameRequest = journey === null || journey.request === shownJourney.request;
   const isMidJourney =
-    shownJourney.endedUs !== null && response.atUs < shownJourney.endedUs && response.atUs >= shownJourney.startedUs;
+    shownJourney.endedUs !== null &&
+    response.atUs < shownJourney.endedUs &&
+    response.atUs >= shownJourney.startedUs;
   if (isSameRequest && isMidJourney) return { ...held, choice, response, responseCount };
   if (isSameRequest) return { ...next, responseCount };
   return isPlaying && held.choice === choice && responseCount < HOLD_RESPONSES

@@ -40,7 +40,8 @@ export function findFailureCause(evidence: Evidence, request: ScannedRequest): F
   if (misconfiguration) return misconfiguration;
   const timedOutHop = path.find(callerGaveUp);
   if (!hop || !timedOutHop) return { part, ...findRejectionReason(evidence, node, request, hop) };
-  const limitUs = (timedOutHop.deadlineUs || (timedOutHop.endedUs ?? request.end?.atUs ?? 0)) - timedOutHop.sentUs;
+  const limitUs =
+    (timedOutHop.deadlineUs || (timedOutHop.endedUs ?? request.end?.atUs ?? 0)) - timedOutHop.sentUs;
   const timeout = {
     part,
     others: [evidence.node(timedOutHop.from).group],

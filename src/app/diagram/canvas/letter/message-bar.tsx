@@ -50,7 +50,12 @@ function MessagePopover({
   const getAnchor = useCallback(() => {
     const element = isNextMessage && !at ? document.querySelector(NEXT_MESSAGE_CARD) : null;
     const keepVisible = `[aria-label="What happens"]${isNextMessage ? '' : `, ${NEXT_MESSAGE_CARD}`}`;
-    return { nodes: [from, to], at: element ? centreOf(boxOf(element)) : at, keeps: keepVisible, liesOn: element !== null };
+    return {
+      nodes: [from, to],
+      at: element ? centreOf(boxOf(element)) : at,
+      keeps: keepVisible,
+      liesOn: element !== null,
+    };
   }, [from, to, at, isNextMessage]);
   const placed = useFloating(card, getAnchor);
   useEffect(() => {

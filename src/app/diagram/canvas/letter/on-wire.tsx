@@ -23,10 +23,16 @@ export function OnWire({ letter: message, ...overlay }: DiagramOverlayProps & { 
   const { wire, placed } = useMemo(() => {
     const [dx, dy, zoom] = transform;
     const toScreen = ({ x, y }: Point): Point => ({ x: dx + x * zoom, y: dy + y * zoom });
-    const boxToScreen = (one: Box): Box => ({ ...toScreen(one), width: one.width * zoom, height: one.height * zoom });
+    const boxToScreen = (one: Box): Box => ({
+      ...toScreen(one),
+      width: one.width * zoom,
+      height: one.height * zoom,
+    });
     const ends = [to, from].flatMap((id) => boxes.get(id) ?? []).map(boxToScreen);
     const track = scene.tracks[link];
-    const points = track ? SAMPLE_FRACTIONS.map((share) => toScreen(pointOnTrack(track, share, { x: 0, y: 0 }))) : [];
+    const points = track
+      ? SAMPLE_FRACTIONS.map((share) => toScreen(pointOnTrack(track, share, { x: 0, y: 0 })))
+      : [];
     if (!layerSize || !size || ends.length === 0) return { wire: points, placed: null };
     const others = [...new Set(boxes.values()), ...avoid].map(boxToScreen);
     const at = track ? points : ends.slice(0, 1).map(centreOf);

@@ -71,7 +71,10 @@ function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
   const { action, signs } = row;
   const badgeWidth = widthOf(action?.says ?? '', BADGE_STYLE) + 12;
   const at = {
-    x: Math.max(left + badgeWidth / 2, Math.min(right - badgeWidth / 2, xOf(action?.atUs ?? 0) + badgeWidth / 2)),
+    x: Math.max(
+      left + badgeWidth / 2,
+      Math.min(right - badgeWidth / 2, xOf(action?.atUs ?? 0) + badgeWidth / 2),
+    ),
     y,
   };
   const gap =
@@ -84,11 +87,17 @@ function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
     return word === 'probe' ? tick(point) : heart(point, iconRadius);
   });
   return [
-    box({ x: left, y: y - bandHeight / 2, width: right - left, height: bandHeight }, 8, { fill: 'hover', tint: 0.7 }),
+    box({ x: left, y: y - bandHeight / 2, width: right - left, height: bandHeight }, 8, {
+      fill: 'hover',
+      tint: 0.7,
+    }),
     ...leaseMarks(row, band),
     ...drawn,
     ...(action
-      ? [box(around(at, badgeWidth, Math.min(24, bandHeight)), 6, { fill: 'warn' }), text(action.says, at, BADGE_STYLE)]
+      ? [
+          box(around(at, badgeWidth, Math.min(24, bandHeight)), 6, { fill: 'warn' }),
+          text(action.says, at, BADGE_STYLE),
+        ]
       : []),
   ];
 }
@@ -97,7 +106,9 @@ function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
 function layoutRows({ rows, defence }: Lanes, height: number) {
   const sharedRows = rowSpacingInWidgets(rows.length, height);
   const footerHeight =
-    defence && (sharedRows !== null || height >= rows.length * TWO_LINE_HEIGHT + DEFENCE_HEIGHT) ? DEFENCE_HEIGHT : 0;
+    defence && (sharedRows !== null || height >= rows.length * TWO_LINE_HEIGHT + DEFENCE_HEIGHT)
+      ? DEFENCE_HEIGHT
+      : 0;
   const hasAxis = sharedRows !== null || height - footerHeight >= rows.length * TWO_LINE_HEIGHT + AXIS_HEIGHT;
   const room = height - footerHeight - (hasAxis ? AXIS_HEIGHT : 0);
   const shown = rows.slice(0, Math.max(1, Math.floor(room / MIN_ROW_HEIGHT)));
@@ -130,7 +141,13 @@ export function drawLanes(data: Lanes, { width, height }: Size, nowUs: number): 
   const drawn = shown.map((row, i) => {
     const mutedStyle = row.note.stress === 'calm' ? ({ ink: 'ink2', isBold: false } as const) : {};
     const words = [
-      ...noteMarks(row.note, { x: nameEnd, y: wordsY }, (isSplit ? nowX - 6 : width) - nameEnd, 1, mutedStyle),
+      ...noteMarks(
+        row.note,
+        { x: nameEnd, y: wordsY },
+        (isSplit ? nowX - 6 : width) - nameEnd,
+        1,
+        mutedStyle,
+      ),
       ...(isSplit
         ? fitText(leaseWordings(row, nowUs), { x: nowX + 10, y: wordsY }, width - nowX - 10, { size: 15 })
         : []),

@@ -117,7 +117,9 @@ function hedgeMarks({ lanes, fromUs }: Row, { xOf, left, lane }: Scale, bottom: 
   const words = ['late: call a second server', 'late: send again', 'late'];
   const textStyle = { ink: 'warn', isBold: true, align: 'end' } as const;
   return [
-    box({ x: x - 2, y: HEADING_HEIGHT - 2, width: 2, height: bottom - HEADING_HEIGHT + 4 }, 1, { fill: 'warn' }),
+    box({ x: x - 2, y: HEADING_HEIGHT - 2, width: 2, height: bottom - HEADING_HEIGHT + 4 }, 1, {
+      fill: 'warn',
+    }),
     ...(lane >= 15
       ? fitText(words, { x: x - 8, y: HEADING_HEIGHT + (hedgeIndex + 0.5) * lane }, x - left - 8, textStyle)
       : []),
@@ -129,7 +131,9 @@ function responseMarks(row: Row, { xOf, lane }: Scale, limitX: number): Mark[] {
   if (row.hasFailed || row.untilUs === undefined || lane < 15) return [];
   const x = xOf(row.untilUs - row.fromUs);
   // Skip lanes with a labelled bar, since the label may extend past the bar's end.
-  const unlabelledYs = row.lanes.flatMap(({ bars }, i) => (bars.some(({ says }) => says) ? [] : HEADING_HEIGHT + i * lane));
+  const unlabelledYs = row.lanes.flatMap(({ bars }, i) =>
+    bars.some(({ says }) => says) ? [] : HEADING_HEIGHT + i * lane,
+  );
   const words = ['the user gets the response', 'succeeded'];
   return unlabelledYs.flatMap((y, i) => [
     box({ x: x - 1, y, width: 2, height: lane }, 0, { fill: 'acc' }),
@@ -187,7 +191,11 @@ function sidecarMarks(
   const { width, height } = size;
   if (height < 24) return [];
   const top = proxy.isFront && height >= 60 ? HEADING_HEIGHT - 2 : 0;
-  const [high, left, right] = [Math.min(58, height - top - 2), SIDECAR_WIDTHS.proxy + 4, width - SIDECAR_WIDTHS.said - 8];
+  const [high, left, right] = [
+    Math.min(58, height - top - 2),
+    SIDECAR_WIDTHS.proxy + 4,
+    width - SIDECAR_WIDTHS.said - 8,
+  ];
   const [x, y, showsPolicy] = [SIDECAR_WIDTHS.proxy / 2 + 2, (top + height) / 2, high >= 38];
   const textStyle = { ...BOLD, ink: 'ink', align: 'middle' } as const;
   const sidecar = [
@@ -197,7 +205,10 @@ function sidecarMarks(
     }),
     text('sidecar', { x, y: showsPolicy ? y - 9 : y }, textStyle),
     ...(showsPolicy
-      ? fitText(proxy.says, { x, y: y + 9 }, SIDECAR_WIDTHS.proxy - 6, { ...textStyle, ink: proxy.isOff ? 'you' : 'ok' })
+      ? fitText(proxy.says, { x, y: y + 9 }, SIDECAR_WIDTHS.proxy - 6, {
+          ...textStyle,
+          ink: proxy.isOff ? 'you' : 'ok',
+        })
       : []),
   ];
   const [row, one] = [rows.at(0), rows.at(0)?.lanes.at(0)];

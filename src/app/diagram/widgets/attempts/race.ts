@@ -79,7 +79,11 @@ function arrow(x: number, from: number, to: number, ink: Ink, hasFailed: boolean
   ];
 }
 
-function stepMarks(step: PlacedStep, laterSteps: readonly PlacedStep[], { ys, high, right, size }: LaneGeometry): Mark[] {
+function stepMarks(
+  step: PlacedStep,
+  laterSteps: readonly PlacedStep[],
+  { ys, high, right, size }: LaneGeometry,
+): Mark[] {
   const { does, x, width, says, note, leaves } = step;
   const { lane, ink } = STEP_STYLES[does];
   const [middle, direction] = [x + width / 2, lane === 0 ? 1 : -1];
@@ -153,7 +157,8 @@ export function drawRace({ lanes, steps }: Race, { width, height }: Size): Mark[
       ...below,
     ];
   });
-  const axis = edge > 0 ? [text('time →', { x: width, y: ys[2] + laneHeight / 2 + 13 }, { align: 'end' })] : [];
+  const axis =
+    edge > 0 ? [text('time →', { x: width, y: ys[2] + laneHeight / 2 + 13 }, { align: 'end' })] : [];
   return [...names, ...axis, ...placed.flatMap((step, i) => stepMarks(step, placed.slice(i + 1), frame))];
 }
 

@@ -147,7 +147,8 @@ function legendMarks(lines: Circle['lines'], { x, width, height }: Box): Mark[] 
     const ink = INKS[tone];
     const number: TextStyle = { size: countSize, ink, isBold: true };
     const hasSymbol = isArrow === true || remaining !== undefined;
-    const left = x + (count !== undefined ? widthOf(String(count), number) + 8 : hasSymbol ? 2 * size + 8 : 0);
+    const left =
+      x + (count !== undefined ? widthOf(String(count), number) + 8 : hasSymbol ? 2 * size + 8 : 0);
     const textStyle: TextStyle = {
       size: i === 0 && isLarge ? 28 : size,
       ink: hasSymbol ? 'ink2' : ink,

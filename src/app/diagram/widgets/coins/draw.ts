@@ -67,7 +67,9 @@ function accountMarks({ amount, purses, are }: Coins, { width, height }: Size): 
         { x: middle, y: floor + (showsLocations ? 14 : 10) },
         { ...BOLD, size: nameSize, align: 'middle' },
       ),
-      ...(showsLocations ? fitText(locationWordings, { x: middle, y: floor + 33 }, width * 0.4, textStyle) : []),
+      ...(showsLocations
+        ? fitText(locationWordings, { x: middle, y: floor + 33 }, width * 0.4, textStyle)
+        : []),
     ];
   });
   const [from, to] = [left + size.width / 2 + 10, right - size.width / 2 - 10];
@@ -119,7 +121,9 @@ function frameMarks(data: Coins, room: Box): Mark[] {
   return [
     box(room, 12, frame.isOn ? { stroke: 'ink', thick: 2 } : { stroke: 'you', dash: [5, 4] }),
     ...fitText([frame.name], { x, y: room.y + 16 }, width + 6, frameStyle(data)),
-    ...steps.flatMap((step, i) => stepMarks(step, { x, y: room.y + 27 + i * stepHeight, width, height: stepHeight })),
+    ...steps.flatMap((step, i) =>
+      stepMarks(step, { x, y: room.y + 27 + i * stepHeight, width, height: stepHeight }),
+    ),
     ...fitText(verdict.words, { x, y: room.y + room.height - 15 }, width + 6, verdictStyle(data)),
   ];
 }

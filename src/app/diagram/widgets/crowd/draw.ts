@@ -127,7 +127,9 @@ function admissionMarks(
     inPerSec > 0 ? 'acc' : 'ink2',
   );
   const capacityText = mostPerSec === undefined || isLow ? '' : `capacity: ${formatCount(mostPerSec)}/s`;
-  const limit = capacityText ? paragraph(capacityText, { x: left, y: middle + 24 }, room, 2, { size: 15 }) : [];
+  const limit = capacityText
+    ? paragraph(capacityText, { x: left, y: middle + 24 }, room, 2, { size: 15 })
+    : [];
   return [...posts, ...arrow, ...(height >= 36 ? admittedMarks : []), ...limit];
 }
 

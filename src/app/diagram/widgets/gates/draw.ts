@@ -77,7 +77,11 @@ function headerMarks({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid,
 
 /** The name of the sender. Where there is room, it stands above a pill with what the sender carries. */
 function senderMarks(senderLane: Lane, ink: Ink, grid: Grid): Mark[] {
-  const [{ who, small = '', carries }, { names, lane }, thick] = [senderLane, grid, thicknessOf(senderLane, grid)];
+  const [{ who, small = '', carries }, { names, lane }, thick] = [
+    senderLane,
+    grid,
+    thicknessOf(senderLane, grid),
+  ];
   const [textWidth, name] = [widthOf(carries ?? '', PILL) + 16, widthOf(who, SENDER_STYLE) + 6];
   if (carries && lane < LANE.withPill && NAME_BESIDE + textWidth <= names)
     return [
@@ -142,7 +146,10 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
     ...senderMarks(lane, ink, grid),
     ...ticks,
     ...endCap,
-    ...exceptions.flatMap((words) => [box(backing, 3, { fill: 'panel' }), text(words, exceptionAt, exceptionStyle)]),
+    ...exceptions.flatMap((words) => [
+      box(backing, 3, { fill: 'panel' }),
+      text(words, exceptionAt, exceptionStyle),
+    ]),
     ...endMarks(ends, end + (isStopped ? 14 : 7), isBad ? 'bad' : isHarmful ? 'ok' : 'ink', grid),
   ];
 }
@@ -189,7 +196,11 @@ function drawLanes(data: Gates, { width, height }: Size): Mark[] {
   const senderWidths = data.lanes.map(({ who, carries = '' }) =>
     width < WIDE_FROM
       ? widthOf(who, SENDER_STYLE)
-      : Math.max(width >= LARGE_FROM + 200 ? 236 : 132, widthOf(who, SENDER_STYLE), widthOf(carries, PILL) + 16),
+      : Math.max(
+          width >= LARGE_FROM + 200 ? 236 : 132,
+          widthOf(who, SENDER_STYLE),
+          widthOf(carries, PILL) + 16,
+        ),
   );
   const names = Math.min(width / 4, Math.max(48, ...senderWidths));
   const outcomeWidth = width < WIDE_FROM ? Math.max(44, width / 7) : width / 5;

@@ -63,7 +63,12 @@ function windowOf(lease: Lease, { alike, nowUs }: DrawContext<Lease>) {
         first.untilUs + WINDOW.afterIncident * lastsUs - lengthUs,
       )
     : Infinity;
-  return { fromUs: Math.min(nowUs - WINDOW.past * lastsUs, incidentStartUs), lengthUs, lastsUs, incidentUs: first?.atUs };
+  return {
+    fromUs: Math.min(nowUs - WINDOW.past * lastsUs, incidentStartUs),
+    lengthUs,
+    lastsUs,
+    incidentUs: first?.atUs,
+  };
 }
 
 /** Draws the token, the label and the reason for the end on the elapsed part of a bar. */

@@ -32,7 +32,8 @@ export function columnsFor({ last, end, keep }: LogWindow, maxColumns: number): 
   const add = (position: number, foldsStart = true): void => {
     if (position < 1 || position > last || shown.includes(position)) return;
     const candidate = [...shown, position].sort((a, b) => a - b);
-    if (withFolds(candidate, foldsStart ? 1 : Math.min(...candidate), last).length <= maxColumns) shown = candidate;
+    if (withFolds(candidate, foldsStart ? 1 : Math.min(...candidate), last).length <= maxColumns)
+      shown = candidate;
   };
   // If space is short, omit the leading fold: the column numbers already show that the logs start earlier.
   for (const position of [end, ...keep]) add(position, false);

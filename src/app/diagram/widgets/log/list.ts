@@ -52,10 +52,15 @@ function selectEntries({ entries, shows, most = Infinity }: List, room: number, 
   const distance = ({ at }: Entry): number => Math.min(...followed.map((one) => Math.abs(one.at - at)));
   const byProximity = followed.length > 0 ? fromEnd.toSorted((a, b) => distance(a) - distance(b)) : fromEnd;
   let shown: Entry[] = [];
-  for (const entry of new Set([...followed, ...fromEnd.slice(0, 1), ...byProximity.slice(0, room / pitch + 2)])) {
+  for (const entry of new Set([
+    ...followed,
+    ...fromEnd.slice(0, 1),
+    ...byProximity.slice(0, room / pitch + 2),
+  ])) {
     const candidate = [...shown, entry].sort((a, b) => a.at - b.at);
     const folds = candidate.filter((one, i) => one.at - (candidate[i - 1]?.at ?? Infinity) > 1).length;
-    if (candidate.length <= most && candidate.length * pitch + folds * FOLD_HEIGHT - GAP <= room) shown = candidate;
+    if (candidate.length <= most && candidate.length * pitch + folds * FOLD_HEIGHT - GAP <= room)
+      shown = candidate;
   }
   return shown;
 }
@@ -146,7 +151,8 @@ export function drawList(list: List, size: Size): Mark[] {
     free.y = first.y + step + 2 * GAP;
     free.height = last.y - 2 * GAP - free.y;
   }
-  if (list.off && list.entries.length === 0 && !list.empty) return [...marks, ...disabledMarks(list.off, free)];
+  if (list.off && list.entries.length === 0 && !list.empty)
+    return [...marks, ...disabledMarks(list.off, free)];
   const off = list.off && reserve(PLACEHOLDER_HEIGHT + GAP, 'bottom');
   if (list.off && off) marks.push(...disabledMarks(list.off, off));
   const name = list.name && reserve(NAME_HEIGHT + GAP / 2, 'top');
@@ -154,7 +160,9 @@ export function drawList(list: List, size: Size): Mark[] {
     marks.push(
       ...fitText([list.name], { x: RING_OFFSET, y: name.y + 10 }, free.width, { size: 15, ink: 'ink' }),
     );
-  const stretchedRow = list.most ? (free.height + GAP - (list.most > 2 ? FOLD_HEIGHT : 0)) / list.most - GAP : 0;
+  const stretchedRow = list.most
+    ? (free.height + GAP - (list.most > 2 ? FOLD_HEIGHT : 0)) / list.most - GAP
+    : 0;
   return [
     ...marks,
     ...entriesMarks(

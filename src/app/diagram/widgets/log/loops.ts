@@ -20,7 +20,12 @@ export function drawLoops({ entries, loops = {}, note }: Rows['rows'][number], s
   const drawn = [loops.left, loops.right].flatMap((loop, isRight) => {
     if (!loop) return [];
     const [ink, sideWidth] = [INKS[loop.state] ?? 'acc', middle.x - reach];
-    const bounds = { x: isRight ? sideWidth : 1, y: middle.y - height / 2, width: middle.x + reach - 1, height };
+    const bounds = {
+      x: isRight ? sideWidth : 1,
+      y: middle.y - height / 2,
+      width: middle.x + reach - 1,
+      height,
+    };
     const at = { x: isRight ? size.width - sideWidth / 2 - 2 : sideWidth / 2 + 2, y: middle.y };
     return [
       box(bounds, height / 2, { fill: ink, tint: 0.16, stroke: ink, thick: 2.5 }),

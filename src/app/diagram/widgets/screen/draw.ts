@@ -26,7 +26,9 @@ function sortByPriority(items: readonly Item[]): Item[] {
 
 function itemsMarks(items: readonly Item[], { x, y: top, width, height }: Box): Mark[] {
   let remainingHeight = height + GAP;
-  const fitting = sortByPriority(items).filter((item) => (remainingHeight -= drawItem(item, width).height + GAP) >= 0);
+  const fitting = sortByPriority(items).filter(
+    (item) => (remainingHeight -= drawItem(item, width).height + GAP) >= 0,
+  );
   let y = top;
   return items.flatMap((item, i) => {
     if (!fitting.includes(item)) return [];
@@ -78,7 +80,9 @@ function stripMarks({ title, status, items, verdict }: Screen, { width, height }
           ...fitText([verdict?.text ?? ''], { x: left + room, y }, room, { ...textStyle, align: 'end' }),
         ];
   return [
-    box({ x: 0, y: 0, width, height: stripHeight }, 10, { stroke: verdict?.stress === 'hurts' ? 'bad' : 'link' }),
+    box({ x: 0, y: 0, width, height: stripHeight }, 10, {
+      stroke: verdict?.stress === 'hurts' ? 'bad' : 'link',
+    }),
     box(around({ x: 19, y }, 12, 18), 3, { stroke: 'ink' }),
     ...words,
   ];

@@ -67,7 +67,12 @@ function drawRow(item: Item, width: number): DrawnItem {
   const end = fitText([item.end ?? ''], { x: width - PAD, y: 17 }, room, endStyle);
   return {
     height,
-    marks: [backgroundMark(item, width, height), ...left, ...end, ...remarkMarks(item, item.small, 36, width)],
+    marks: [
+      backgroundMark(item, width, height),
+      ...left,
+      ...end,
+      ...remarkMarks(item, item.small, 36, width),
+    ],
   };
 }
 
@@ -76,7 +81,9 @@ function timeBar(waitedFraction: number, y: number, width: number): Mark[] {
   const workedWidth = barWidth * (1 - waitedFraction);
   return [
     box({ x: PAD, y, width: Math.max(0, workedWidth - 2), height: BAR_HEIGHT - 8 }, 4, { fill: 'acc' }),
-    box({ x: PAD + workedWidth, y, width: barWidth - workedWidth, height: BAR_HEIGHT - 8 }, 4, { fill: 'warn' }),
+    box({ x: PAD + workedWidth, y, width: barWidth - workedWidth, height: BAR_HEIGHT - 8 }, 4, {
+      fill: 'warn',
+    }),
   ];
 }
 
@@ -149,7 +156,13 @@ function drawMissingItem(item: Item, width: number): DrawnItem {
   return { height, marks: [frame, ...lines, text(small, { x: width / 2, y }, { align: 'middle' })] };
 }
 
-const DRAW_BY_FORM = { row: drawRow, value: drawValue, bubble: drawBubble, photo: drawPhoto, hole: drawMissingItem };
+const DRAW_BY_FORM = {
+  row: drawRow,
+  value: drawValue,
+  bubble: drawBubble,
+  photo: drawPhoto,
+  hole: drawMissingItem,
+};
 
 export function drawItem(item: Item, width: number): DrawnItem {
   return DRAW_BY_FORM[item.form](item, width);

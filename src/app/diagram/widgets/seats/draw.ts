@@ -26,10 +26,15 @@ function titlesOf({ word, count, taken, seats, note }: WorkerPool): string[] {
   const callees = seats.flatMap((worker) => worker?.waitsFor ?? []);
   const waitingCount = (id: string): number => callees.filter((one) => one === id).length;
   const mainCallee = callees.find((id) => waitingCount(id) > Math.max(taken / 2, Math.min(4, count / 8)));
-  if (mainCallee === undefined || taken > seats.length || (note && waitingCount(mainCallee) < taken)) return busyTitles;
+  if (mainCallee === undefined || taken > seats.length || (note && waitingCount(mainCallee) < taken))
+    return busyTitles;
   const waitingText = `${formatNumber(waitingCount(mainCallee))} of ${formatNumber(count)}`;
   const verb = waitingCount(mainCallee) === 1 ? 'waits' : 'wait';
-  return [`${waitingText} ${word}s ${verb} for ${mainCallee}`, `${waitingText} ${verb} for ${mainCallee}`, ...busyTitles];
+  return [
+    `${waitingText} ${word}s ${verb} for ${mainCallee}`,
+    `${waitingText} ${verb} for ${mainCallee}`,
+    ...busyTitles,
+  ];
 }
 
 const hasQueue = ({ queue, note }: WorkerPool): boolean => queue.limit !== 0 || (queue.length > 0 && !note);
@@ -114,7 +119,9 @@ function drawPool(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
   const [{ wall }, wallX, below] = [data, middleX - grid.width / 2, y + grid.bulkheadHeight];
   const hasRoom = grid.bulkheadHeight >= BOUNCE.height && wallX >= BOUNCE.width && height - below >= 60;
   const bounce =
-    hasRoom && typeof wall === 'object' ? bounceMarks(wall, { x: wallX, y: y + grid.bulkheadHeight / 2 }) : [];
+    hasRoom && typeof wall === 'object'
+      ? bounceMarks(wall, { x: wallX, y: y + grid.bulkheadHeight / 2 })
+      : [];
   const lane = bounce.length > 0 ? { ...room, y: below, height: height - below } : room;
   const queued = queueMarks(queue, lane, wallX - 24);
   // The count of an empty queue is placed directly above its band.

@@ -149,5 +149,10 @@ export function gridOf(data: WorkerPool, room: Size, nowUs: number): Grid {
       }),
     ),
   ];
-  return { width, height: rowsOf(columns) * pitch + extra, bulkheadHeight: hasBulkhead ? firstHeight : 0, drawAt: at };
+  return {
+    width,
+    height: rowsOf(columns) * pitch + extra,
+    bulkheadHeight: hasBulkhead ? firstHeight : 0,
+    drawAt: at,
+  };
 }

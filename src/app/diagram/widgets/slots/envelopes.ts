@@ -47,14 +47,22 @@ export function envelopesMarks(
 ): Mark[] {
   const [reader, rule] = slots;
   const isTall = height >= 260;
-  const [readerHeight, gap, footerHeight] = isTall ? [58, 30, 58 + NOTE_HEIGHT] : [height >= 130 ? 40 : 0, 10, 0];
+  const [readerHeight, gap, footerHeight] = isTall
+    ? [58, 30, 58 + NOTE_HEIGHT]
+    : [height >= 130 ? 40 : 0, 10, 0];
   const size = { width: 0, height: Math.min(200, height - readerHeight - gap - footerHeight) };
   const shown = envelopes.slice(-Math.max(1, Math.floor(width / MIN_WIDTH)));
   size.width = Math.min(240, width / Math.max(1, shown.length) - 12);
   const y = readerHeight + gap + size.height / 2 - 2;
   const slotBar = (slot: Slot | undefined, middle: number, slotHeight: number): Mark[] =>
     slot
-      ? [group(`slot ${slot.id}`, { x: width / 2, y: middle }, slotMarks(slot, { width, height: slotHeight }))]
+      ? [
+          group(
+            `slot ${slot.id}`,
+            { x: width / 2, y: middle },
+            slotMarks(slot, { width, height: slotHeight }),
+          ),
+        ]
       : [];
   const marks = shown.flatMap((envelope, i) => {
     const [x, paint] = [((i + 0.5) * width) / shown.length, { stroke: 'ink2', thick: 2 } as const];

@@ -50,7 +50,9 @@ export function funnelMarks(
       Math.min(funnel?.limit ?? 0, 3 * (alike[0]?.funnel?.reach ?? 0)),
     ]),
   );
-  const [top = 0, bottom = 0] = [incoming, forwarded].map((rate) => Math.max(0.5, (maxHalfWidth * rate) / maxRate));
+  const [top = 0, bottom = 0] = [incoming, forwarded].map((rate) =>
+    Math.max(0.5, (maxHalfWidth * rate) / maxRate),
+  );
   // The shape extends into the card's padding.
   const [from, to, half] = [-4, height + 7, height / 2];
   const shape = outline(

@@ -41,7 +41,12 @@ function maxRowSpan(rows: readonly Slot[][]): number {
  * @param unlistedCount the number of stored keys that have no slot
  * @param maxWidth the maximum width of a slot
  */
-export function gridMarks(slots: readonly Slot[], unlistedCount: number, room: Box, maxWidth = CELL.width): Mark[] {
+export function gridMarks(
+  slots: readonly Slot[],
+  unlistedCount: number,
+  room: Box,
+  maxWidth = CELL.width,
+): Mark[] {
   for (let count = slots.length; count > 0; count--) {
     const hiddenCount =
       unlistedCount +
@@ -63,7 +68,9 @@ export function gridMarks(slots: readonly Slot[], unlistedCount: number, room: B
       });
     });
     const at = { x: room.x + cellWidth * maxRowSpan(rows) + 2, y: room.y + room.height / 2 };
-    return hiddenCount > 0 ? [...marks, ...fitText([`+ ${formatNumber(hiddenCount)}`], at, OVERFLOW_WIDTH - 8)] : marks;
+    return hiddenCount > 0
+      ? [...marks, ...fitText([`+ ${formatNumber(hiddenCount)}`], at, OVERFLOW_WIDTH - 8)]
+      : marks;
   }
   return [];
 }

@@ -35,7 +35,9 @@ function listMarks(list: List, size: number, rows: number, { x, y, width }: Box)
   const { title, note = '', stress = 'calm', items } = list;
   const textStyle: TextStyle = { size: width > 360 ? 17 : 15, isBold: true, ink: STRESS_INK[stress] };
   const fits = wrapItems(list, size, width).every(({ row }) => row < rows);
-  const positions = wrapItems(list, size, fits ? width : width - OVERFLOW_WIDTH).filter(({ row }) => row < rows);
+  const positions = wrapItems(list, size, fits ? width : width - OVERFLOW_WIDTH).filter(
+    ({ row }) => row < rows,
+  );
   const middleOf = (row: number): number => y + HEADING_HEIGHT + row * (size + GAP) + size / 2;
   const noteOffset = widthOf(title, textStyle) + 8;
   const overflowAt = { x: x + width - OVERFLOW_WIDTH + 4, y: middleOf(rows - 1) };

@@ -120,12 +120,21 @@ function shelfRowMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: 
     state: 'absent',
   }));
   const slotGroups = [...slots, ...freeSlots].map((slot, i) => {
-    const at = { x: ((i % columns) + 0.5) * slotWidth, y: top + (Math.floor(i / columns) + 0.5) * rowHeight - 3 };
-    return group(`slot ${slot.id}`, at, slotMarks(slot, { width: slotWidth - GAP / 2, height: rowHeight - GAP }));
+    const at = {
+      x: ((i % columns) + 0.5) * slotWidth,
+      y: top + (Math.floor(i / columns) + 0.5) * rowHeight - 3,
+    };
+    return group(
+      `slot ${slot.id}`,
+      at,
+      slotMarks(slot, { width: slotWidth - GAP / 2, height: rowHeight - GAP }),
+    );
   });
   const floor = top + rowHeight * rowCount;
   return [
-    ...(endsHeight > 0 ? endMarks(shelf.ends, rowCount > 1 ? width : slotWidth * slots.length, top - 14) : []),
+    ...(endsHeight > 0
+      ? endMarks(shelf.ends, rowCount > 1 ? width : slotWidth * slots.length, top - 14)
+      : []),
     line(
       [
         [0, floor - 2],

@@ -36,7 +36,9 @@ type Line = TextStyle & { words: string; size: number };
 /** The first wording that fits, in the largest font up to `maxSize`. */
 function lineOf(wordings: readonly string[], room: number, maxSize: number, textStyle: TextStyle): Line[] {
   for (const words of wordings) {
-    const size = FONT_SIZES.find((one) => one <= maxSize && widthOf(words, { ...textStyle, size: one }) <= room);
+    const size = FONT_SIZES.find(
+      (one) => one <= maxSize && widthOf(words, { ...textStyle, size: one }) <= room,
+    );
     if (size) return [{ ...textStyle, words, size }];
   }
   return [];
@@ -78,7 +80,9 @@ function linesOf(slot: Slot, room: number, height: number): Line[] {
             ...noteLine,
           ],
           [...name(13), ...lineOf([value], room, 17, bold), ...smallNote],
-          smallNote.length > 0 ? [...oneLine, ...smallNote] : [...name(13), ...lineOf([value], room, 15, bold)],
+          smallNote.length > 0
+            ? [...oneLine, ...smallNote]
+            : [...name(13), ...lineOf([value], room, 15, bold)],
           oneLine,
         ];
   return choices.find((lines) => lines.length > 0 && heightOf(lines) <= height) ?? [];
@@ -161,7 +165,11 @@ function contentOf(slot: Slot, { width, height }: Size): Mark[] {
     marks.push(text(one, { x: 0, y: y + textStyle.size / 2 }, { ...textStyle, align: 'middle' }));
     if (one === slot.value)
       marks.push(
-        ...struckValueMarks(slot.was, { x: -widthOf(one, textStyle) / 2 - 8, y: y + textStyle.size / 2 }, width),
+        ...struckValueMarks(
+          slot.was,
+          { x: -widthOf(one, textStyle) / 2 - 8, y: y + textStyle.size / 2 },
+          width,
+        ),
       );
     y += textStyle.size + LINE_GAP;
   }
@@ -169,7 +177,11 @@ function contentOf(slot: Slot, { width, height }: Size): Mark[] {
   if (!hasBar) return marks;
   const bar = { x: 10 - width / 2, y: height / 2 - 12, width: width - 20, height: 4 };
   const fill = slot.state === 'stale' ? 'bad' : ttlFraction < EXPIRY_WARNING ? 'warn' : 'acc';
-  return [...marks, box(bar, 2, { fill: 'ground' }), box({ ...bar, width: bar.width * ttlFraction }, 2, { fill })];
+  return [
+    ...marks,
+    box(bar, 2, { fill: 'ground' }),
+    box({ ...bar, width: bar.width * ttlFraction }, 2, { fill }),
+  ];
 }
 
 /** The minimum width at which a slot can show its name. */

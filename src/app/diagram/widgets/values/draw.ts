@@ -77,7 +77,8 @@ function chipMarks({ all, own }: SharedVariable<List>, left: number, y: number, 
   const highlighted = chips.find(({ is }) => is && is !== 'sought') ?? chips.find(({ is }) => is);
   const focus = highlighted ? keys.indexOf(highlighted.key) : keys.length - 1;
   let [from, to] = [0, keys.length];
-  const widthUpTo = (end: number): number => widths.slice(from, end).reduce((sum, one) => sum + one + CHIP.gap, 0);
+  const widthUpTo = (end: number): number =>
+    widths.slice(from, end).reduce((sum, one) => sum + one + CHIP.gap, 0);
   while (to - from > 1 && widthUpTo(to) - CHIP.gap > room) {
     if (focus - from >= to - focus) from++;
     else to--;
@@ -124,7 +125,11 @@ function listMarks(
 }
 
 /** Draws the fields as large values below their names; null if they do not fit. */
-function largeValueMarks(fields: readonly SharedVariable<Field>[], width: number, height: number): Mark[] | null {
+function largeValueMarks(
+  fields: readonly SharedVariable<Field>[],
+  width: number,
+  height: number,
+): Mark[] | null {
   for (const size of LARGE.sizes) {
     const widths = fields.map(({ name, all }) =>
       Math.max(widthOf(name, NAME), widest(all, { ...VALUE, size })),
@@ -181,7 +186,8 @@ function draw(own: Values, { width, height, alike }: DrawContext<Values>): Mark[
     cards.flatMap((one) => one.lists),
     own.lists,
   );
-  const largeValues = lists.length === 0 && fields.length <= LARGE.most && largeValueMarks(fields, width, height);
+  const largeValues =
+    lists.length === 0 && fields.length <= LARGE.most && largeValueMarks(fields, width, height);
   if (largeValues) return largeValues;
   // When a failure highlights some collections, the others are omitted.
   const relevantLists = lists.some(isHighlighted) ? lists.filter(isHighlighted) : lists;

@@ -94,7 +94,10 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   const small = { ...centred, size: 12 };
   return [
     ...(isTall && refill
-      ? [...paragraph(refill, { x: middle, y: top - 50 }, width, 2, small), faucet({ x: middle, y: top - 16 })]
+      ? [
+          ...paragraph(refill, { x: middle, y: top - 50 }, width, 2, small),
+          faucet({ x: middle, y: top - 16 }),
+        ]
       : []),
     vesselOutline(body, { stroke: isEmpty ? 'warn' : 'ink3', thick: 2.5 }),
     ...contentMarks(data, inner),
@@ -186,7 +189,12 @@ function draw(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   if (data.holds === 'items') return drawPile(data, context);
   if (data.holds === 'calls') return drawBreaker(data, context);
   if (data.isOff && context.width > 180)
-    return disabledVesselMarks(data.name, { x: 2, y: 4, width: context.width - 4, height: context.height - 8 });
+    return disabledVesselMarks(data.name, {
+      x: 2,
+      y: 4,
+      width: context.width - 4,
+      height: context.height - 8,
+    });
   const { count = 0, first = [] } = data.others ?? {};
   if (
     count > 0 &&

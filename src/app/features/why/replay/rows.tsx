@@ -13,7 +13,11 @@ const MARK_PX = 40;
 const BOLD = { isBold: true };
 
 /** Moves overlapping marks apart, and keeps all of them on the axis. */
-function spreadMarks(idealXs: readonly number[], widths: readonly number[], availableWidth: number): number[] {
+function spreadMarks(
+  idealXs: readonly number[],
+  widths: readonly number[],
+  availableWidth: number,
+): number[] {
   const positions: number[] = [];
   for (const [i, x] of idealXs.entries())
     positions.push(Math.max(x, (positions[i - 1] ?? 0) + (widths[i - 1] ?? 0)));
@@ -46,7 +50,8 @@ export function Rows({ replay: { captions, request, tries: attempts, act } }: { 
     );
   };
   const actionLabel = act && `${act.says} at ${formatSince(act.fromUs)}`;
-  const isBarTooNarrow = act && actionLabel && xOf(act.toUs) - xOf(act.fromUs) < widthOf(actionLabel, BOLD) + 20;
+  const isBarTooNarrow =
+    act && actionLabel && xOf(act.toUs) - xOf(act.fromUs) < widthOf(actionLabel, BOLD) + 20;
   return (
     <div ref={axis} className={styles.rows}>
       <div className={styles.marks}>
