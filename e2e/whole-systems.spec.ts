@@ -15,7 +15,7 @@ test('a group opens where one looks, and folds with the fault of its member', as
 
   await node(page, 'writers').click();
   await node(page, 'w2').click();
-  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await page.getByRole('button', { name: 'Crash host', exact: true }).click();
   await expect(node(page, 'w2')).toContainText('s down');
   await expect(node(page, 'readers')).toContainText('old answers');
   await expect(node(page, 'authors')).not.toContainText('old answers');

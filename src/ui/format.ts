@@ -51,10 +51,10 @@ export function formatSpan(us: number): string {
   return `${trim(us / 1_000_000, 2)} s`;
 }
 
-/** A speed as a ratio: `1:20` for slow motion, `4×` for fast. */
+/** A speed as a factor: `0.05×` for slow motion, `4×` for fast. */
 export function formatSpeed(speed: number): string {
   if (speed >= 1) return `${trim(speed, speed < 10 ? 1 : 0)}×`;
-  return `1:${trim(1 / speed, 1 / speed < 10 ? 1 : 0)}`;
+  return `${Number(speed.toPrecision(2))}×`;
 }
 
 /** A share of 0 … 1 in words: `42 %`. */

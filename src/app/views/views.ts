@@ -14,6 +14,14 @@ const TITLES: Readonly<Record<string, string>> = {
   twin: 'Side by side',
   'side-by-side': 'Compare systems',
   'sql-bench': 'SQL bench',
+  beliefs: 'Local views',
+  board: 'State grid',
+  exchange: 'HTTP console',
+  'follow-plane': 'Push or pull',
+  matrix: 'Table',
+  race: 'Compare algorithms',
+  recovery: 'Failover time',
+  ring: 'Cluster',
 };
 
 /** The title of a view, made from the name of its folder. */

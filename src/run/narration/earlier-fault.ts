@@ -56,7 +56,7 @@ export function impactOfEarlierFault(facts: Facts): Sentence | null {
   // Until the run without the action is available, the narration blames no single fault.
   const open = describeOpenFaults(context.action.alsoOpen);
   const addition = counterfactual
-    ? say`it would be so without this ${actionNoun(context.action)} too: ${open}`
+    ? say`it also happens without this ${actionNoun(context.action)}: ${open}`
     : open;
   return { ...(describeEarlierImpact(earlier, []) ?? sentence), addition };
 }

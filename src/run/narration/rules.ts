@@ -77,7 +77,7 @@ export function violationRule(facts: Facts): Sentence | null {
   const counterfactual = healedUs === null ? facts.counterfactual() : null;
   const open = describeOpenFaults(alsoOpen);
   return counterfactual && latestViolation(counterfactual)?.id === broken.id
-    ? { ...base, addition: say`it would be so without this ${actionNoun(context.action)} too: ${open}` }
+    ? { ...base, addition: say`it also happens without this ${actionNoun(context.action)}: ${open}` }
     : { ...base, addition: open };
 }
 

@@ -36,7 +36,7 @@ export function concludeReport(findings: ReportFindings, parts: readonly Part[])
     };
   if (!first.spreads && singlePoints.length > 1 && singlePoints[0].name === first.part)
     return {
-      says: `The weakest components are ${joinWithConjunction(singlePoints.map(nameOf), 'and')}: losing any one of them affects ${formatCombinedShare(fatalFailures)} requests.`,
+      says: `The single points of failure are ${joinWithConjunction(singlePoints.map(nameOf), 'and')}: losing one of them affects ${formatCombinedShare(fatalFailures)} requests.`,
       weakest: first.part,
       adds: [],
     };

@@ -65,7 +65,7 @@ function p99Series(input: SignalInput): Series[] {
   const isPeak = peak > 2 * (data.now.p99Ms || Infinity);
   const label = isPeak
     ? { text: `peak ${latencyFormat(lab)(peak)}`, anchors: all.filter(({ value }) => value === peak) }
-    : { text: perRequest ? 'one request' : 'p99', anchors: all };
+    : { text: perRequest ? 'per request' : 'p99', anchors: all };
   if (perRequest) return [{ id: 'requests', ink: 'acc', points: dots(perRequest), stroke: 6, label }];
   const points = steps(data.windows, ({ p99Ms }) => p99Ms, atUs);
   return [{ id: 'p99', ink: 'acc', points, fill: 'tint', stroke: 2, label }];

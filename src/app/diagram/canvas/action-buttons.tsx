@@ -34,8 +34,8 @@ interface Choice {
   title: string;
   /** Shown on a phone, where the buttons are sized for touch. */
   Icon: LucideIcon;
-  /** A word appended to the title on a phone, as in "Kill process". */
-  of?: string;
+  /** What the action hits, as in "Kill process". */
+  object?: string;
   help?: string;
   /** Why the action is unavailable now. */
   refusal?: string | null;
@@ -92,10 +92,10 @@ function NodeButtons({ id }: { id: string }) {
           help: 'The node restarts from the state on its disk.',
           run: inputHandler('restart', id),
         }
-      : { title: 'Crash', Icon: Zap, help: CRASH_HELP, run: inputHandler('crash', id) },
+      : { title: 'Crash', object: 'host', Icon: Zap, help: CRASH_HELP, run: inputHandler('crash', id) },
     {
       title: 'Kill',
-      of: 'process',
+      object: 'process',
       Icon: OctagonX,
       help: KILL_HELP,
       refusal: downReason,
@@ -171,7 +171,7 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
           },
         },
         {
-          title: 'Drop some',
+          title: 'Packet loss',
           Icon: MailX,
           run: () => {
             setSubmenu('lose');
@@ -211,9 +211,8 @@ export function ButtonBar({ about, label = about, choices, question, onMore, onB
         </button>
       )}
       {question !== undefined && <span className={styles.question}>{question}</span>}
-      {choices.map(({ title, Icon, of, help, refusal, run }, i) => {
+      {choices.map(({ title, Icon, object, help, refusal, run }, i) => {
         const isFirst = i === 0 && !onBack;
-        const suffix = isFirst ? about : of;
         const tip = refusal ?? help;
         const isDisabled = typeof refusal === 'string';
         const button = (
@@ -228,7 +227,8 @@ export function ButtonBar({ about, label = about, choices, question, onMore, onB
             <Icon size={20} aria-hidden="true" />
             <span>
               {title}
-              {suffix !== undefined && <span className={styles.touchLabel}> {suffix}</span>}
+              {object !== undefined && <span className={styles.object}> {object}</span>}
+              {isFirst && <span className={styles.touchLabel}> {about}</span>}
             </span>
           </button>
         );

@@ -143,7 +143,7 @@ function ActionNarration({ narration }: { narration: Narration }) {
             Why?
           </Button>
         )}
-        {runNarration && <NoReturnButton narration={runNarration} isSmall={isOffered || isSelecting} />}
+        {runNarration && <NoReturnButton narration={runNarration} isSmall={isSelecting} />}
         {runNarration && <StepThroughButton input={runNarration.aboutInput} />}
         {isOffered ? <LessonButton /> : isHealed ? <BreakButton /> : <HealButton />}
       </Buttons>

@@ -107,7 +107,7 @@ export function trafficSetting(state: LabState): MainSetting | null {
     const hasOthers = (measuredSources.length > 0 ? measuredSources : sources).some(
       (source) => source.group !== group,
     );
-    const title = hasOthers ? `Traffic of ${group}` : setting.spec.title;
+    const title = hasOthers ? `Traffic from ${group}` : setting.spec.title;
     return { ...setting, clients: group, spec: { ...setting.spec, title } };
   }
   return null;

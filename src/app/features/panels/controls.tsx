@@ -60,7 +60,7 @@ function LabKnobs() {
         </Button>
       )}
       {hasChanges && (
-        <Button onClick={() => void restartWithKnobs({})}>Back to the lab’s own settings</Button>
+        <Button onClick={() => void restartWithKnobs({})}>Reset to defaults</Button>
       )}
     </div>
   );

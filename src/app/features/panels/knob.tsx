@@ -67,7 +67,7 @@ export function KnobControl(setting: Setting) {
         {spec.breaks !== undefined && (
           <p className={styles.help}>
             {value === spec.default ? (
-              <Chip>{value ? 'bug when off' : 'bug when on'}</Chip>
+              <Chip>{value ? 'unsafe when off' : 'unsafe when on'}</Chip>
             ) : (
               <Chip tone="warn">deliberate bug</Chip>
             )}{' '}

@@ -25,7 +25,7 @@ export function FixRows(props: Props) {
   return (
     <section>
       <h3 className={styles.heading}>
-        {FIXES_HEADING} {!isLocked && <span>each fix was tried</span>}
+        {FIXES_HEADING} {!isLocked && <span>each fix is simulated</span>}
       </h3>
       {isLocked ? (
         <p className={styles.note}>In a challenge, fixes come after the last hint.</p>

@@ -70,7 +70,7 @@ export function ReportRows({
               setShowsAll(!showsAll);
             }}
           >
-            {showsAll ? 'Show only the worst' : `Show all ${failures.length}`}
+            {showsAll ? 'Show only the worst' : 'Show all failures and slowdowns'}
           </Button>
         )}
       </section>

@@ -150,13 +150,13 @@ function firstSentenceOf(lesson: Lesson, { id, button, now }: LessonStep, staged
 export function stepTitles(lesson: Lesson): readonly string[] {
   if (!('impact' in lesson)) return [lesson.holds, lesson.limit, lesson.rule].map(({ title }) => title);
   const { pitfall, isLimit } = lesson.price;
-  return ['Break', 'Fix', pitfall ? 'Pitfall' : isLimit ? 'Limit' : 'Trade-off'];
+  return ['Break', 'Fix', pitfall ? 'Pitfall' : isLimit ? 'Limitation' : 'Trade-off'];
 }
 
 /** The label of the button that applies the fix. */
 export function fixTitle({ button, setting, rival }: Extract<Lesson, { impact: unknown }>['cure']): string {
   if (rival) return button;
-  return setting === undefined ? `Same moment: ${uncapitalize(button)}` : `Same moment, with ${setting}`;
+  return setting === undefined ? `Replay: ${uncapitalize(button)}` : `Replay with ${setting}`;
 }
 
 /** A template that compares a number in both runs, with the comparison run first. */

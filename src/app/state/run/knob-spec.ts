@@ -47,7 +47,7 @@ function groupSizeSpec(state: LabState, group: string): NumberSpec | undefined {
     type: 'number',
     integer: true,
     title: 'Nodes',
-    help: `How many nodes of ${group} there are.`,
+    help: `The number of nodes in the group ${group}.`,
     unit: '',
     min: 1,
     max: members.length,
