@@ -37,13 +37,15 @@ export const lesson: FixLesson = {
   impact: { says: 'hidden failures', metric: 'shoppers.hiddenFailures', stat: 'count' },
   cure: {
     button: 'Return 503',
-    setting: 'an error status',
+    setting: 'a 503',
     knobs: { 'api.errors': 'problem' },
     words: {
+      before: 'with always 200',
+      now: 'with 503',
       during:
-        'Same crash, but {api} sends 503. Hidden failures: {#total.before without an error status}, {#total with it}.',
+        'Same crash, but {api} returns 503. Hidden failures: {#total.before with always 200}, {#total with 503}.',
       outcome:
-        'Requests still fail, but with 503 the monitor sees it. Hidden: {#total.before without an error status}, {#total with it}.',
+        'Requests still fail, but now the monitor sees it. Hidden failures: {#total.before with always 200}, {#total with 503}.',
     },
   },
   price: {
@@ -54,10 +56,12 @@ export const lesson: FixLesson = {
     chart: { beside: undefined },
     words: {
       trouble: 'db is down',
+      before: 'with always 200',
+      now: 'with 503',
       during:
-        'A client that sees an error retries. Retries: {#total.before without an error status}, {#total with it}.',
+        'A client that sees an error retries. Retries: {#total.before with always 200}, {#total with 503}.',
       outcome:
-        'Trade-off: a 503 makes clients retry, in vain while {db} is down. Retries: {#total.before without an error status}, {#total with it}.',
+        'Trade-off: a 503 triggers retries, which fail while {db} is down. Retries: {#total.before with always 200}, {#total with 503}.',
     },
   },
 };

@@ -73,7 +73,7 @@ export const guide: Guide = {
     {
       atSec: 13,
       caption: 'Each mistake gets its own status, so the client knows what to change.',
-      text: '401 asks for a valid token. 403 says that this user lacks permission. In the Exchange view you can write your own request.',
+      text: '401 asks for a valid token. 403 says that this user lacks permission. In the HTTP console you can write your own request.',
       look: { views: ['matrix'] },
       shows: [answered(401, 2), ...[403, 404, 405, 413].map((status) => answered(status, 1))],
     },

@@ -1,7 +1,7 @@
 import type { FixLesson } from '../../scenario/lesson';
 
 const FAILED = {
-  says: 'user requests failed',
+  says: 'failed user requests',
   metric: 'users.requests.{failed,rejected,timedOut,dropped}',
   stat: 'count',
 } as const;
@@ -18,7 +18,7 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'bot floods',
       during:
-        '{bot} floods {gateway} with forged tokens, and each one goes to {auth}. Requests of {users} failed: {#total}.',
+        '{bot} floods {gateway} with forged tokens, and each one goes to {auth}. Failed requests of {users}: {#total}.',
       outcome:
         'The flood overloads {auth} before any limit sees it. The tokens of {users} cannot be checked: {#total requests} failed.',
     },
@@ -26,30 +26,30 @@ export const lesson: FixLesson = {
   impact: FAILED,
   cure: {
     button: 'Rate-limit by IP first',
-    setting: 'the limit first',
+    setting: 'the IP limit first',
     knobs: { 'gateway.order': 'addressFirst' },
     words: {
-      before: 'with the token first',
-      now: 'with the limit first',
+      before: 'with auth first',
+      now: 'with the IP limit first',
       during:
-        'Same flood, other order. Requests of {users} failed: {#total.before with the token first}, {#total with the limit first}.',
+        'Same flood, other order. Failed requests of {users}: {#total.before with auth first}, {#total with the IP limit first}.',
       outcome:
-        'The cheap limit stops the flood before {auth}. Failed: {#total.before with the token first}, {#total with the limit first}.',
+        'The rate limit stops the flood before {auth}. Failed: {#total.before with auth first}, {#total with the IP limit first}.',
     },
   },
   price: {
-    button: 'Move the user limit up too',
+    button: 'Limit per user before auth',
     inputs: ['0s do bot flood'],
     pitfall: { 'gateway.order': 'nginx' },
     figure: FAILED,
     words: {
       trouble: 'bot floods',
-      before: 'with the user limit last',
-      now: 'with it earlier',
+      before: 'with the limit after auth',
+      now: 'with it before auth',
       during:
         'Now the per-user limit comes before the token check. The forged tokens of {bot} carry the name ann.',
       outcome:
-        '{bot} uses up ann’s rate limit, so she is rejected. Failed: {#total.before with the user limit last}, {#total with it earlier}.',
+        '{bot} uses up ann’s rate limit. Failed: {#total.before with the limit after auth}, {#total with it before auth}.',
     },
   },
 };

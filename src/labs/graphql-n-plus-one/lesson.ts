@@ -13,36 +13,36 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'db is 5 times slower',
       during:
-        '{db} is five times slower, and each page sends it 41 queries. So far {#total page|pages} failed.',
+        '{db} is five times slower, and each page sends it 41 queries (N+1). So far {#total page|pages} failed.',
       outcome:
-        'Each row of the page has a query of its own, and the slow {db} cannot keep up with them: {#total pages} failed.',
+        'The N+1 problem: each row needs its own query, and the slow {db} cannot keep up. {#total pages} failed.',
     },
   },
-  impact: { says: 'pages failed', metric: 'errorsPerSec', stat: 'count' },
+  impact: { says: 'failed page loads', metric: 'errorsPerSec', stat: 'count' },
   cure: {
     button: 'Batch the queries',
     knobs: { 'api.batches': true },
     setting: 'batching',
     words: {
-      now: 'with it',
+      now: 'with batching',
       during:
-        'Same slow {db}, but one query loads all rows of a level. Pages failed: {#total.before without batching}, {#total with it}.',
+        'Same slow {db}, but one query loads all rows of a level. Failed pages: {#total.before without batching}, {#total with batching}.',
       outcome:
-        'One query now loads all rows of a level, so {db} keeps up. Pages failed: {#total.before without batching}, {#total with it}.',
+        'A DataLoader loads each level in one query, so {db} keeps up. Failed: {#total.before without batching}, {#total with batching}.',
     },
   },
   price: {
     isDamage: true,
-    button: 'Trust the row order',
+    button: 'Match rows by position',
     inputs: ['0s set api.trustsOrder true'],
-    figure: { says: 'wrong pages', metric: 'api.wrongAnswers', stat: 'count' },
+    figure: { says: 'pages with wrong rows', metric: 'api.wrongAnswers', stat: 'count' },
     words: {
       breaks: 'each-gets-its-own',
-      trouble: 'api trusts the order',
-      now: 'with it',
-      during: '{api} now matches the rows of a batch by their order. Wrong pages so far: {#total}.',
+      trouble: 'api matches by position',
+      now: 'with batching',
+      during: '{api} now matches the rows of a batch by position, not by key. Wrong pages so far: {#total}.',
       outcome:
-        'The pitfall: rows come in any order, and {api} mixes them up. Wrong pages: {#total.before without batching}, {#total with it}.',
+        'The pitfall: rows come in any order, and {api} mixes them up. Wrong pages: {#total.before without batching}, {#total with batching}.',
     },
   },
 };

@@ -14,9 +14,10 @@ export const lesson: FixLesson = {
       breaks: 'errors-are-kept',
       trouble: 'pay fails',
       during:
-        '{pay} fails. {front} chooses what to trace before it knows that: {#total error has|errors have} no trace so far.',
+        '{pay} fails, but {front} samples when a request starts (head sampling). {#total error has|errors have} no trace so far.',
       outcome:
-        '{front} chooses what to trace before it knows what will fail. So {#total errors} have no trace.',
+        'With head sampling, {front} chooses what to trace before it knows what will fail. So {#total ' +
+'errors} have no trace.',
     },
   },
   impact: { says: 'errors without a trace', metric: '{front,collector}.untracedErrors', stat: 'count' },
@@ -28,9 +29,9 @@ export const lesson: FixLesson = {
       before: 'with head sampling',
       now: 'with tail sampling',
       during:
-        'Now {collector} decides at the end of a trace. Errors without a trace: {#total.before with head sampling}, {#total now}.',
+        'Now {collector} decides at the end of a trace. Untraced errors: {#total.before with head sampling}, {#total with tail sampling}.',
       outcome:
-        '{collector} samples at the end, and keeps every error. Without a trace: {#total.before with head sampling}, {#total now}.',
+        '{collector} decides last, and keeps every error. Untraced errors: {#total.before with head sampling}, {#total with tail sampling}.',
     },
   },
   price: {
@@ -42,7 +43,7 @@ export const lesson: FixLesson = {
       during:
         'Nothing fails, but traffic grows. Traces in memory: {#total.before with head sampling}, {#total with tail sampling}.',
       outcome:
-        'Trade-off: {collector} must buffer every trace until it ends. In memory: {#total.before with head sampling}, {#total now}.',
+        'Trade-off: {collector} buffers each trace until it ends. In memory: {#total.before with head sampling}, {#total with tail sampling}.',
     },
   },
 };

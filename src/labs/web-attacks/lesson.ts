@@ -27,7 +27,7 @@ export const lesson: FixLesson = {
   },
   broken: {
     'injection-stopped': 'The attacker read the orders of others',
-    'script-stopped': 'The attacker’s script ran in a browser',
+    'script-stopped': 'XSS: the attacker’s script ran',
   },
   break: {
     button: 'Inject SQL',
@@ -37,12 +37,12 @@ export const lesson: FixLesson = {
       picture: { opening: attacked },
       trouble: 'SQL injection',
       atSec: 4,
-      during: '{attacker} types SQL into the search box of {shop}. Attempts that got through: {#total}.',
+      during: '{attacker} types SQL into the search box of {shop}. Successful injections: {#total}.',
       outcome:
         '{shop} concatenated it into its query, and ran it as SQL. {#total searches} showed the orders of other people.',
     },
   },
-  impact: { says: 'injections got through', metric: 'injection.through', stat: 'count' },
+  impact: { says: 'successful injections', metric: 'injection.through', stat: 'count' },
   cure: {
     button: 'Use bound parameters',
     setting: 'bound parameters',
@@ -50,21 +50,22 @@ export const lesson: FixLesson = {
     words: {
       atSec: 4,
       picture: { opening: attacked },
-      now: 'with them',
+      before: 'with concatenation',
+      now: 'with binding',
       during:
-        'Same input, but {shop} binds it as a value. Got through: {#total.before without bound parameters}, {#total with them}.',
+        'Same input, but {shop} binds it as a value. Successful injections: {#total.before with concatenation}, {#total with binding}.',
       outcome:
-        'The text is now only a value, and finds no order. Got through: {#total.before without bound parameters}, {#total with them}.',
+        'The text is now only a value, not SQL. Successful injections: {#total.before with concatenation}, {#total with binding}.',
     },
   },
   price: {
-    button: 'Plant a script',
+    button: 'Try stored XSS',
     inputs: ['0s do attacker script'],
     isLimit: true,
-    figure: { says: 'scripts got through', metric: 'script.through', stat: 'count' },
+    figure: { says: 'XSS scripts executed', metric: 'script.through', stat: 'count' },
     words: {
       breaks: 'script-stopped',
-      trouble: 'scripts in comments',
+      trouble: 'stored XSS',
       atSec: 5,
       picture: {
         opening: {
@@ -79,7 +80,8 @@ export const lesson: FixLesson = {
         },
       },
       during:
-        'Now {attacker} posts comments with scripts. Scripts that ran in the browsers of readers: {#total}.',
+        'Now {attacker} posts comments with scripts (stored XSS). Scripts that ran in the browsers of ' +
+'readers: {#total}.',
       outcome:
         'The limit: bound parameters protect only SQL, so {#total scripts} ran in browsers. Each attack needs its own defence.',
     },

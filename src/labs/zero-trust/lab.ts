@@ -95,7 +95,7 @@ export const lab: Lab = {
         { label: 'served', metric: 'gateway.served', stat: 'rate', colour: 'good' },
         { label: '401 invalid token', metric: 'gateway.status401', stat: 'rate', colour: 'warn' },
         { label: '403 forbidden', metric: 'gateway.status403', stat: 'rate', colour: 'muted' },
-        { label: '503 cannot decide', metric: 'gateway.status503', stat: 'rate', colour: 'bad' },
+        { label: '503 fail closed', metric: 'gateway.status503', stat: 'rate', colour: 'bad' },
       ],
     },
     {
@@ -106,7 +106,7 @@ export const lab: Lab = {
       series: [
         { label: 'by policy', metric: ['policy.allowed', 'policy.denied'], stat: 'rate', colour: 'calm' },
         { label: 'cached', metric: 'gateway.oldDecisions', stat: 'rate', colour: 'warn' },
-        { label: 'none', metric: 'gateway.undecided', stat: 'rate', colour: 'bad' },
+        { label: 'none (fail open)', metric: 'gateway.undecided', stat: 'rate', colour: 'bad' },
       ],
     },
     {

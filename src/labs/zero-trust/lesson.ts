@@ -30,25 +30,28 @@ export const lesson: FixLesson = {
   },
   cure: {
     button: 'Use short-lived tokens',
-    setting: 'short tokens',
+    setting: 'short-lived tokens',
     knobs: { 'auth.tokenSec': 3, 'gateway.leewaySec': 0 },
     words: {
-      now: 'with them',
+      before: 'with 1 h tokens',
+      now: 'with 3 s tokens',
       during:
-        'Same theft, but a token lasts 3 s. Served to the thief: {#total.before without short tokens}, {#total with them}.',
+        'Same theft, but a token lasts 3 s. Served to the thief: {#total.before with 1 h tokens}, {#total with 3 s tokens}.',
       outcome:
-        'The token expired, and the thief cannot log in. Served to him: {#total.before without short tokens}, {#total with them}.',
+        'The token expired, and the thief cannot log in. Served to him: {#total.before with 1 h tokens}, {#total with 3 s tokens}.',
     },
   },
   price: {
     button: 'Show the trade-off',
     inputs: [],
-    figure: { says: 'new logins', metric: 'auth.logins', stat: 'count' },
+    figure: { says: 'token refreshes', metric: 'auth.logins', stat: 'count' },
     words: {
+      before: 'with 1 h tokens',
+      now: 'with 3 s tokens',
       during:
-        'Now there is no thief. Logins at {auth} so far: {#total.before without short tokens}, {#total with them}.',
+        'Now there is no thief. Token refreshes at {auth}: {#total.before with 1 h tokens}, {#total with 3 s tokens}.',
       outcome:
-        'Trade-off: every user must renew tokens often. New logins: {#total.before without short tokens}, {#total with them}.',
+        'Trade-off: users must refresh often, here by logging in. Refreshes: {#total.before with 1 h tokens}, {#total with 3 s tokens}.',
     },
   },
 };

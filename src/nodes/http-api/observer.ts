@@ -26,7 +26,7 @@ export function faultsOf(
 const JOBS: Readonly<Record<string, string>> = {
   pages: 'lists all products',
   reads: 'read via a cache',
-  stock: '2 requests an edit',
+  stock: 'read-modify-write',
   range: 'adds and removes',
 };
 
@@ -71,7 +71,7 @@ export function drawResponses(world: SeenWorld): MatrixPicture {
       { title: '304', help: 'same' },
       { title: '4xx', help: 'rejected' },
       { title: '5xx', help: 'or none' },
-      { title: 'Wrong', help: 'of the 2xx' },
+      { title: 'Incorrect', help: 'of the 2xx' },
     ],
     rows: world.nodes
       .filter(({ kind, present }) => kind === API_CLIENT && present)

@@ -132,7 +132,7 @@ export const lab: Lab = {
       help: 'Provisioned servers, and requests per second that find no free thread.',
       top: 10,
       series: [
-        { label: 'working servers', metric: 'autoscaler.consumers', stat: 'last', colour: 'calm' },
+        { label: 'provisioned servers', metric: 'autoscaler.consumers', stat: 'last', colour: 'calm' },
         { label: 'rejected/s', metric: 'users.requests.rejected', stat: 'rate', colour: 'bad' },
       ],
     },

@@ -103,7 +103,7 @@ export const lab: Lab = {
     ],
   },
   names: {
-    words: { read: 'cache miss', booting: 'clients that start up', online: 'users who already chat' },
+    words: { read: 'cache miss', booting: 'clients that boot', online: 'users already online' },
   },
   knobs: [
     { target: 'throttle.limiter', title: 'Throttle boots' },

@@ -75,7 +75,7 @@ export const lab: Lab = {
       help: 'SMS that are paid from a balance, and charges of customers who had paid enough already.',
       series: [
         { label: 'SMS billed/s', metric: 'billing.usesBilled', stat: 'rate', colour: 'calm' },
-        { label: 'wrong charges/s', metric: 'billing.wrongCharges', stat: 'rate', colour: 'bad' },
+        { label: 'overcharges/s', metric: 'billing.wrongCharges', stat: 'rate', colour: 'bad' },
       ],
     },
   ],

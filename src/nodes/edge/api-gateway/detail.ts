@@ -147,13 +147,13 @@ function orderOf(params: GatewayParams): Strip | undefined {
     return {
       is: 'costs',
       says: [
-        'The per-user limit comes before the token check: anybody can claim a name',
-        'Names are not checked yet',
+        'The per-user limit comes before the token check: anybody can spoof a user',
+        'User not verified yet',
       ],
     };
   return has('addressOverLimit')
-    ? { is: 'on', says: ['The cheap per-IP limit comes first', 'Limit first'] }
-    : { is: 'off', says: ['No limit before the token check: every request costs a call', 'No limit first'] };
+    ? { is: 'on', says: ['The cheap per-IP limit comes first', 'IP limit first'] }
+    : { is: 'off', says: ['No rate limit before the token check: every request costs a call', 'Auth first'] };
 }
 
 const asksAuth = ({ tokens }: GatewayParams): boolean => tokens !== 'verifies' && tokens !== 'none';
@@ -179,7 +179,7 @@ function arrows(seen: Watched<GatewayParams>): Arrow[] {
     state && asksAuth(params) ? gates({ ...seen, state }).gates.find((one) => one.calls)?.calls : undefined;
   if (!calls) return [];
   const perSec = Math.round(rate(`${params.auth}.requests.arrived`));
-  const text = `${calls.isFlood ? 'a flood: ' : ''}${perSec} tokens to check a second|${perSec}/s`;
+  const text = `${calls.isFlood ? 'a flood: ' : ''}${perSec} token checks/s|${perSec}/s`;
   return [
     {
       from: node.id,

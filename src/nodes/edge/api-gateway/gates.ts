@@ -19,7 +19,7 @@ function tokenChecks(params: GatewayParams): Check[] {
   }
   const isOurs = params.checksIssuer && params.checksAudience;
   return [
-    { name: 'Signed?', hint: `by ${params.auth}`, isOff: !params.checksSignature, causes: SIGNED },
+    { name: 'Signature', hint: `by ${params.auth}`, isOff: !params.checksSignature, causes: SIGNED },
     {
       name: 'Audience',
       hint: 'issuer, API',
@@ -27,17 +27,17 @@ function tokenChecks(params: GatewayParams): Check[] {
       causes: OURS,
       isMinor: isOurs,
     },
-    { name: 'Not expired?|In time?', hint: 'the token', isOff: !params.checksExpiry, causes: IN_TIME },
-    { name: 'Valid?', hint: 'not revoked', causes: ['revoked'], isMinor: true },
+    { name: 'Expiry', hint: 'exp claim', isOff: !params.checksExpiry, causes: IN_TIME },
+    { name: 'Revocation|Revoked', hint: 'of the token', causes: ['revoked'], isMinor: true },
   ];
 }
 
 function rightChecks({ policy }: GatewayParams, isOff: boolean): Check[] {
-  if (policy === '') return [{ name: 'Access', hint: 'own data', causes: ['notOwner'], isMinor: true }];
+  if (policy === '') return [{ name: 'Ownership|Owner', hint: 'own data', causes: ['notOwner'], isMinor: true }];
   return [
-    { name: 'Low risk?|Risk?', hint: 'of this user', isOff, causes: ['highRisk', 'policyFailed'] },
-    { name: 'Allowed?|Role?', hint: 'for this role', isOff, causes: ['noRight'] },
-    { name: 'Managed?|Device?', hint: 'for writes', isOff, causes: ['unknownDevice'], isMinor: true },
+    { name: 'Risk score|Risk', hint: 'of this user', isOff, causes: ['highRisk', 'policyFailed'] },
+    { name: 'Permission|Role', hint: 'for this role', isOff, causes: ['noRight'] },
+    { name: 'Managed device|Device', hint: 'for writes', isOff, causes: ['unknownDevice'], isMinor: true },
   ];
 }
 
@@ -57,7 +57,7 @@ export function checksOf(params: GatewayParams, failsOpen: boolean): Check[] {
       params.addressPerSec,
       'addressOverLimit',
     ),
-    size: [{ name: 'Size', hint: 'of the body', causes: ['tooLarge'], isMinor: true }],
+    size: [{ name: 'Body size|Size', hint: 'max bytes', causes: ['tooLarge'], isMinor: true }],
     authenticate: tokenChecks(params),
     'per-user limit': limit('Per-user limit|User', params.userLimit, params.userPerSec, 'userOverLimit'),
     authorise: rightChecks(params, failsOpen),

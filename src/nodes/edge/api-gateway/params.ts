@@ -17,7 +17,7 @@ function rate(title: string, help: string, perSec: number, when: string) {
 }
 
 function check(what: string, breaks: string) {
-  const help = `The gateway checks the ${what} of each token.`;
+  const help = `When on, the gateway checks the ${what} of each token.`;
   return onOff({ title: `Check the ${what}`, help, default: true, breaks, when: verifying });
 }
 
@@ -50,7 +50,7 @@ const routing = {
     options: [
       {
         value: 'addressFirst',
-        title: 'IP, token, user',
+        title: 'IP limit, token, user limit',
         help: 'rate-limit by IP address, check the token, then rate-limit by the verified user',
       },
       {
@@ -61,7 +61,7 @@ const routing = {
       {
         value: 'kong',
         title: 'token first (Kong)',
-        help: 'every request costs a token check, also in a flood',
+        help: 'every request costs a token check, even in a flood',
       },
     ],
     default: 'addressFirst',
@@ -133,12 +133,12 @@ const tokens = {
   authTimeoutMs: time('Auth timeout', 'How long the gateway waits for the auth service.', 1000, withTokens),
   blamesToken: onOff({
     title: '401 when auth fails',
-    help: 'When a token cannot be checked, the gateway returns 401 instead of 503.',
+    help: 'When on, the gateway returns 401 instead of 503 if it cannot check a token.',
     default: false,
     breaks: 'clients discard valid tokens, and all log in again',
     when: withTokens,
   }),
-  fetchMs: time('Fetch revocations every', 'A revoked token works until the next fetch.', 2000, verifying),
+  fetchMs: time('Revocation polling', 'Time between two fetches of the revocation list. A revoked token works until the next fetch.', 2000, verifying),
   leewaySec: int({
     title: 'Allowed clock skew',
     help: 'A token is accepted for this long after its expiry. With 0, a clock that is ahead rejects valid tokens.',
@@ -149,7 +149,7 @@ const tokens = {
     when: verifying,
   }),
   checksAlgorithm: check('algorithm', 'a token with alg: none needs no signature'),
-  checksSignature: check('signature', 'anybody can write another user into a token'),
+  checksSignature: check('signature', 'anybody can forge a token for another user'),
   checksIssuer: check('issuer', 'a token of the test system is accepted by this API'),
   checksAudience: check('audience', 'a token for the mail service is accepted by this API'),
   checksExpiry: check('expiry', 'a stolen token works for ever'),
@@ -165,14 +165,14 @@ const deciding = {
   ),
   failsOpen: onOff({
     title: 'Fail open',
-    help: 'Without a decision the gateway lets a request pass, instead of returning 503.',
+    help: 'When on, the gateway allows a request that has no policy decision, instead of returning 503.',
     default: false,
     breaks: 'while the policy engine is down, every user may do everything',
   }),
   audit: ref({ title: 'Audit log', help: 'It gets a record of each decision. May be empty.' }),
   auditsRefusals: onOff({
     title: 'Audit rejections',
-    help: 'Rejected requests get an audit record too.',
+    help: 'When on, rejected requests get an audit record too.',
     default: true,
     breaks: 'the log does not show who has tried what',
   }),
@@ -208,7 +208,7 @@ const forwarding = {
   ),
   keysByUser: onOff({
     title: 'User in the cache key',
-    help: 'Reads are identical only when they are from the same user.',
+    help: 'When on, reads count as identical only if they are from the same user.',
     default: true,
     breaks: 'users get the pages of other users',
     when: caching,

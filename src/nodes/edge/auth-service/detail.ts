@@ -87,7 +87,7 @@ function token(seen: Auth): Lease {
     .map((one, i): LeaseSpan => {
       const nextUs = all.at(i + 1)?.fromUs ?? Infinity;
       return nextUs < one.untilUs
-        ? { ...one, untilUs: nextUs, says: ['new login', 'login'], end: undefined }
+        ? { ...one, untilUs: nextUs, says: ['token refresh', 'refresh'], end: undefined }
         : one;
     });
   const theft = {
@@ -98,7 +98,7 @@ function token(seen: Auth): Lease {
   } as const;
   const lastsUs = SCALE_SEC * seen.secondUs;
   const logins = spans.filter(({ fromUs }) => fromUs > nowUs - 1.5 * lastsUs);
-  const says = [`${user} must log in again and again`, 'many logins'];
+  const says = [`${user} must refresh the token often`, 'many refreshes'];
   const again =
     logins.length > 2 ? ({ fromUs: logins[0].fromUs, untilUs: nowUs, says, is: 'cost' } as const) : undefined;
   const idle = robbed ? 'no longer valid: the thief gets no new one' : 'no valid token';
@@ -115,13 +115,13 @@ function head({ params, shows, rate, world }: Auth): Omit<CardDetail, 'widgets'>
   const lasts = `a token lasts ${roughly(params.tokenSec * US_PER_S)}`;
   return {
     setting: world.nodes.some((one) => stateOf(one, TOKEN_CLIENT)?.theft)
-      ? 'the life of the stolen token'
+      ? 'lifetime of the stolen token'
       : 'issues a token for each login',
     said: NO_NUMBER,
     strip:
       params.tokenSec <= SHORT_SEC
         ? { is: 'on', says: [`Short-lived tokens: ${lasts}`, lasts] }
-        : { is: 'off', says: [`No short-lived tokens: ${lasts}`, lasts] },
+        : { is: 'off', says: [`Long-lived tokens: ${lasts}`, lasts] },
   };
 }
 

@@ -124,7 +124,7 @@ const actions: Record<string, NodeAction<ClientState, typeof clientParams, HttpM
 function troubleOf({ theft, flood, sessions, sinceForeignPage }: ClientState): NodeSummary['chip'] {
   if (theft) return { text: 'stolen token', tone: 'bad' };
   if (flood) return { text: 'flooding', tone: 'bad' };
-  if (sinceForeignPage < PAGES_TOLD) return { text: 'pages of others', tone: 'bad' };
+  if (sinceForeignPage < PAGES_TOLD) return { text: 'others’ data', tone: 'bad' };
   const out = [...sessions.values()].filter(({ isLoggedOut }) => isLoggedOut).length;
   return out > 0 ? { text: `${out} logged out`, tone: 'warn' } : undefined;
 }

@@ -70,7 +70,7 @@ export function wrongRequests(
   return [
     noToken,
     ...withToken('Malformed token', token.slice(0, 40)),
-    ...withToken('Changed user', read && forgeToken(read, other, 'HS256'), '/payroll'),
+    ...withToken('Tampered token', read && forgeToken(read, other, 'HS256'), '/payroll'),
     ...withToken('alg: none', read && forgeToken(read, other, 'none'), '/payroll'),
     ...withToken('Other issuer', spares.test),
     ...withToken('Other audience', spares.mail),

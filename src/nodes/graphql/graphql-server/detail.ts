@@ -90,9 +90,9 @@ function levels({ state: { last }, params }: Server): Slots {
   });
   const words = params.batches
     ? params.trustsOrder
-      ? ['Batched, matched by order', 'Batched']
+      ? ['Batched, matched by position', 'Batched']
       : ['Batched, matched by key', 'Batched']
-    : ['No batching: a query for each row', 'No batching'];
+    : ['No batching: N+1 queries', 'No batching'];
   return {
     is: 'slots',
     slots,
@@ -201,7 +201,7 @@ export const detail = defineDetail<ServerState, ServerParams>({
   kind: GRAPHQL_SERVER,
   head: ({ state: { last } }) => ({
     setting: 'a GraphQL server',
-    said: last ? { value: last.plan.rounds.flat().length, says: 'queries for one page' } : NO_NUMBER,
+    said: last ? { value: last.plan.rounds.flat().length, says: 'queries per page' } : NO_NUMBER,
   }),
   parts: { levels },
   lends: { line, phone },

@@ -17,7 +17,7 @@ export const serverParams = {
     default: 'comments',
   }),
   users: int({
-    title: 'Users in the query',
+    title: 'Users per query (N)',
     help: 'The N of N + 1: the number of users that the query lists.',
     unit: 'users',
     min: 1,
@@ -28,24 +28,24 @@ export const serverParams = {
   }),
   batches: onOff({
     title: 'Batching',
-    help: 'A loader collects the keys of a round, and fetches them all in one SQL query.',
+    help: 'When on, a DataLoader collects the keys of a round, and fetches them all in one SQL query.',
     default: false,
   }),
   caches: onOff({
     title: 'Per-request cache',
-    help: 'A loader fetches each key only once in a request.',
+    help: 'When on, a loader fetches each key only once in a request.',
     default: true,
   }),
   trustsOrder: onOff({
-    title: 'Trust the row order',
-    help: 'A loader gives the first rows of a batch to its first key, and so on.',
+    title: 'Match rows by position',
+    help: 'When on, a loader gives the first rows of a batch to its first key, and so on.',
     default: false,
     breaks: 'the database has its own order, so comments go to the wrong posts',
     when: { param: 'batches', is: [true] },
   }),
   keepsLoaders: onOff({
     title: 'Share loaders across requests',
-    help: 'All requests share the cache of the loaders.',
+    help: 'When on, all requests share the cache of the loaders.',
     default: false,
     breaks: 'a user gets rows that were loaded with the permissions of another user',
     when: { param: 'caches', is: [true] },

@@ -62,7 +62,7 @@ function shown(replies: readonly Message[]): Pick<Screen, 'items' | 'verdict'> {
   if (hidesFailure(response))
     return {
       items: [{ form: 'hole', text: 'An empty page', small: `after ${statusWords(response.status)}` }],
-      verdict: { text: 'Gets nothing, and nobody knows.', stress: 'hurts' },
+      verdict: { text: 'A silent failure.', stress: 'hurts' },
     };
   if (response.status < 400)
     return {
@@ -87,7 +87,7 @@ function shown(replies: readonly Message[]): Pick<Screen, 'items' | 'verdict'> {
     end: String(httpResponseIn(body)?.status),
     state: 'waits',
   }));
-  return { items, verdict: { text: 'Retries, in vain.', stress: 'warns' } };
+  return { items, verdict: { text: 'Retries fail too.', stress: 'warns' } };
 }
 
 function page(seen: Watched): Screen {

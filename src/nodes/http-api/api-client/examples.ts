@@ -25,8 +25,8 @@ export function examplesOf(links: Links): Example[] {
   const one = addressOf(links, PRODUCT);
   return [
     example('Read a product', 'GET', one),
-    example('Read it only if it has changed', 'GET', one, { 'If-None-Match': TAG }),
-    example('Change it only if it has not', 'PATCH', one, { ...PATCH, 'If-Match': TAG }, '{"stock":7}'),
+    example('Read it with If-None-Match', 'GET', one, { 'If-None-Match': TAG }),
+    example('Update it with If-Match', 'PATCH', one, { ...PATCH, 'If-Match': TAG }, '{"stock":7}'),
     example('Remove one field', 'PATCH', one, PATCH, '{"category":null}'),
     example('Replace all fields', 'PUT', one, JSON_BODY, '{"name":"Red kite"}'),
     example('Delete it', 'DELETE', one),

@@ -19,7 +19,7 @@ function envelopeOf({ body, attempt }: Message): Envelope | [] {
   if (!response) return [];
   const { status } = response;
   const hasFailed = hidesFailure(response) || status >= 400;
-  const title = hasFailed ? 'body: it failed' : response.body === '' ? 'no body' : 'body: the data';
+  const title = hasFailed ? 'body: error' : response.body === '' ? 'no body' : 'body: data';
   return {
     outside: {
       id: status,
@@ -28,7 +28,7 @@ function envelopeOf({ body, attempt }: Message): Envelope | [] {
       state: status >= 400 ? 'warns' : 'held',
     },
     inside: { id: 'body', title, state: hasFailed ? 'stale' : 'dim' },
-    ...(attempt > 1 && { note: 'reply to a retry' }),
+    ...(attempt > 1 && { note: 'retry response' }),
   };
 }
 
@@ -51,7 +51,7 @@ function responses({ node, params, recent, nowUs, secondUs }: Watched<ApiParams>
   };
   const rule: Slot =
     params.errors === 'always200'
-      ? { id: 'rule', title: 'No error status', note: ['a failure is sent as 200 OK'], state: 'off' }
+      ? { id: 'rule', title: 'Always 200 OK', note: ['a failure is sent as 200 OK'], state: 'off' }
       : {
           id: 'rule',
           title: 'Error status',

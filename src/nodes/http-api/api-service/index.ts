@@ -137,7 +137,7 @@ function summary({ durable, isFailing }: ApiState, { errors }: ApiParams): NodeS
       help: 'requests per second',
     },
     chip: isFailing ? { text: failing, tone: 'bad' } : { text: counted(products, 'product'), tone: 'muted' },
-    meters: [{ label: 'rows for lists', text: { metric: 'rowsListed', stat: 'rate' }, unit: '/s' }],
+    meters: [{ label: 'rows scanned', text: { metric: 'rowsListed', stat: 'rate' }, unit: '/s' }],
   };
 }
 

@@ -31,10 +31,10 @@ export const apiParams = {
     help: 'How a response reports an error.',
     options: [
       { value: 'problem', title: 'problem details', help: 'an error status, and a body as in RFC 9457' },
-      { value: 'envelope', title: 'envelope', help: 'an error status, and success: false in the body' },
+      { value: 'envelope', title: 'error envelope', help: 'an error status, and success: false in the body' },
       {
         value: 'always200',
-        title: '200 for failures',
+        title: 'always 200',
         help: 'anti-pattern: only the body says success: false',
       },
     ],

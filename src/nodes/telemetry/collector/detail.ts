@@ -58,7 +58,7 @@ function rowOf(spans: readonly Span[], root: Span): Parts['rows'][number] {
   const cause = origin?.name;
   const marked = lanes.map((lane) =>
     lane === origin
-      ? { ...lane, isLate: true, bars: [{ ...lane.bars[0], says: 'the error began here' }] }
+      ? { ...lane, isLate: true, bars: [{ ...lane.bars[0], says: 'origin of the error' }] }
       : lane,
   );
   const hasFailed = root.error !== '';
@@ -109,7 +109,7 @@ function stripOf({ params }: Collector): Strip {
     ? { is: 'on', says: ['Tail sampling: it keeps the errors, and drops most other traces', 'Tail sampling'] }
     : {
         is: 'off',
-        says: ['No tail sampling: a trace is kept at random, not because it failed', 'No tail sampling'],
+        says: ['Head sampling: a trace is kept at random, not because it failed', 'Head sampling'],
       };
 }
 

@@ -132,10 +132,10 @@ export const kind = defineNode({
   timers: { decision: decide },
   summary: ({ undecided }, { samplesTail }) => ({
     headline: { value: { metric: 'kept', stat: 'rate' }, unit: 'traces/s', help: 'traces kept per second' },
-    chip: { text: samplesTail ? 'tail sampling' : 'keeps all it gets', tone: 'muted' },
+    chip: { text: samplesTail ? 'tail sampling' : 'keeps all traces', tone: 'muted' },
     meters: [
       { label: 'with an error', text: { metric: 'errorsKept', stat: 'rate' }, unit: '/s' },
-      { label: 'undecided', text: String(undecided.size) },
+      { label: 'buffered', text: String(undecided.size) },
     ],
   }),
   inspect: ({ undecided, kept }) => ({

@@ -5,7 +5,7 @@ const atTail = { param: 'samplesTail', is: [true] };
 export const collectorParams = {
   samplesTail: onOff({
     title: 'Tail sampling',
-    help: 'The collector buffers the spans of a trace for a while. Then it keeps traces with an error, slow ones, and a fraction of the others.',
+    help: 'When on, the collector buffers the spans of a trace for a while. Then it keeps traces with an error, slow ones, and a fraction of the others.',
     default: false,
   }),
   waitMs: real({
@@ -37,7 +37,7 @@ export const collectorParams = {
     when: atTail,
   }),
   capacity: int({
-    title: 'Traces in memory',
+    title: 'Max stored traces',
     help: 'Number of kept traces. The oldest one makes room for a new one.',
     unit: 'traces',
     min: 1,

@@ -21,7 +21,7 @@ export function summary(state: StoreState): NodeSummary {
     ({ silentSinceUs }) => silentSinceUs === Infinity,
   ).length;
   const quiet: NodeSummary['chip'] = isBlind(state)
-    ? { text: 'sees nothing', tone: 'warn' }
+    ? { text: 'no targets', tone: 'warn' }
     : { text: 'no alert', tone: 'muted' };
   return {
     headline: {

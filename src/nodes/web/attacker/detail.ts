@@ -44,7 +44,7 @@ function arrows(seen: Watched): Arrow[] {
   const text =
     request.attack === 'injection'
       ? 'search text|search'
-      : request.attack === 'script'
+      : request.attack === 'XSS'
         ? 'comment'
         : 'request';
   const orders = ordersIn(response);

@@ -106,7 +106,7 @@ export const kind = defineNode({
   actions: Object.fromEntries(ATTACKS.map((attack) => [attack, actionOf(attack)])),
   summary: ({ left, tries }) => ({
     headline: { value: tries, unit: 'attempts', help: 'attempts of all attacks so far' },
-    chip: left.size > 0 ? { text: 'attacks', tone: 'bad' } : { text: 'waits', tone: 'muted' },
+    chip: left.size > 0 ? { text: 'attacking', tone: 'bad' } : { text: 'idle', tone: 'muted' },
     meters: [],
   }),
   inspect: ({ left, tries }) => ({ tries, triesLeft: Object.fromEntries(left) }),

@@ -11,7 +11,7 @@ export const WORDS: Readonly<Record<Attack, { title: string; help: string; does:
     does: 'read other people’s orders',
   },
   script: {
-    title: 'Post scripts (XSS)',
+    title: 'Post scripts (stored XSS)',
     help: 'Posts comments with a script for the next reader. STRIDE: T, tampering.',
     does: 'ran in a reader’s browser',
   },
@@ -26,8 +26,8 @@ export const WORDS: Readonly<Record<Attack, { title: string; help: string; does:
     does: 'reached the password check',
   },
   object: {
-    title: 'Try order numbers',
-    help: 'Requests other users’ orders by their numbers (IDOR). STRIDE: E, elevation of privilege.',
+    title: 'Try order ids (IDOR)',
+    help: 'Requests other users’ orders by id: an insecure direct object reference. STRIDE: E, elevation of privilege.',
     does: 'read another person’s order',
   },
 };

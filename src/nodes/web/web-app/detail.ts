@@ -50,7 +50,7 @@ function layersOf({ params, node, world }: Shop): [Layer, Gate][] {
     ['filter', gate('WAF', 'signatures', edge?.params.filters === true)],
     ['sameSite', gate('SameSite', 'cookie', params.sameSite !== 'None')],
     ['postOnly', gate('POST only|POST', 'to pay', params.postOnly)],
-    ['validation', gate('Validation', 'of letters', params.validates)],
+    ['validation', gate('Validation', 'of input', params.validates)],
     ['binding', gate('Bound params|Binding', 'protects only SQL', params.binds)],
     ['ownership', gate('Owner check|Owner', 'of an order', params.checksOwner)],
     ['loginLimit', gate('Lockout', 'per account', params.limitsLogins)],

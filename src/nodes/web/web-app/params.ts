@@ -8,18 +8,18 @@ export const webAppParams = {
   }),
   validates: onOff({
     title: 'Input validation',
-    help: 'Input may have only letters, digits and some punctuation. Some legitimate names have others.',
+    help: 'When on, input may have only letters, digits and some punctuation. Some legitimate names have others.',
     default: false,
   }),
   binds: onOff({
     title: 'Bound parameters',
-    help: 'A parameterised query: the database gets the search text as a value, separately from the SQL statement.',
+    help: 'When on, the query is parameterised: the database gets the search text as a value, separately from the SQL.',
     default: true,
     breaks: 'The search text is concatenated into the statement, and can change it.',
   }),
   output: choice({
     title: 'Output encoding',
-    help: 'How the text of a comment gets into the page.',
+    help: 'How the text of a comment gets into the page. This defends against XSS.',
     options: [
       { value: 'raw', title: 'none', help: 'a script in a comment runs in the reader’s browser' },
       { value: 'encoded', title: 'encoded', help: 'HTML characters are shown as text' },
@@ -39,27 +39,27 @@ export const webAppParams = {
   }),
   sameSite: choice({
     title: 'SameSite cookie',
-    help: 'When a browser sends the session cookie with a request that another site has caused.',
+    help: 'Whether a browser sends the session cookie with a cross-site request. This defends against CSRF.',
     options: [
-      { value: 'None', title: 'None', help: 'always' },
-      { value: 'Lax', title: 'Lax', help: 'only on top-level GET navigation, such as a link' },
+      { value: 'None', title: 'None', help: 'the cookie is sent with every cross-site request' },
+      { value: 'Lax', title: 'Lax', help: 'the cookie is sent only on top-level GET navigation, such as a link' },
       {
         value: 'Strict',
         title: 'Strict',
-        help: 'never; after a link from elsewhere the user seems logged out',
+        help: 'the cookie is never sent cross-site; after a link from elsewhere the user seems logged out',
       },
     ],
     default: 'Lax',
   }),
   postOnly: onOff({
     title: 'Payments need POST',
-    help: 'A GET request changes nothing.',
+    help: 'When on, a GET request cannot make a payment.',
     default: true,
     breaks: 'A link can make a payment, and SameSite=Lax sends the cookie with it.',
   }),
   checksOwner: onOff({
     title: 'Owner check',
-    help: 'An order is shown only to its customer.',
+    help: 'When on, an order is shown only to its customer. This prevents IDOR.',
     default: true,
     breaks: 'Every user can read every order by its number.',
   }),
