@@ -63,7 +63,7 @@ it('a paused client believes in its lock after it ran out, and the list marks th
 
 it.each([
   [0, 'ann.stolenAnswers', undefined],
-  [1, 'gateway.expired', 'Not expired?|In time?'],
+  [1, 'gateway.expired', 'Expiry'],
 ])('the lane of the thief ends where the metrics say, in beat %i', async (lessonStep, metric, gate) => {
   const { session, of } = await after('zero-trust', lessonStep, 'gateway');
   const [{ gates, lanes }] = of('gates');

@@ -81,7 +81,7 @@ describe('rows of the log', () => {
   });
 
   it('tell of every moment between the oldest and the newest', () => {
-    const log = { ...firstRows(rows(90, 11), 95), ended: false };
+    const log = { ...firstRows(rows(90, 11), 95), isComplete: false };
     expect(coversPosition(log, 95)).toBe(true);
     expect(coversPosition(log, 11)).toBe(true);
     expect(coversPosition(log, 96)).toBe(false);

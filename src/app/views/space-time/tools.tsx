@@ -134,7 +134,7 @@ function FilterMenu() {
           ),
         )}
       </fieldset>
-      <label className={styles.collapse}>
+      <label>
         <input
           type="checkbox"
           checked={collapsed}
