@@ -10,7 +10,7 @@ function ofClients(store: string, says: string, metric: string): Counted {
   return { says, metric: `*-${store}.${metric}`, stat: 'count', opposite };
 }
 
-const impact = ofClients('ap', 'stale prices shown', 'outdatedReads');
+const impact = ofClients('ap', 'stale reads', 'outdatedReads');
 const refused = ofClients('ap', 'requests rejected', '{failed,unknown}');
 
 export const lesson: FixLesson = {
@@ -27,7 +27,7 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'network partition',
       during:
-        'The network is partitioned, and each side serves from its own replica. Stale prices shown so far: {#total}.',
+        'The network is partitioned, and each side serves from its own replica. Stale reads so far: {#total}.',
       outcome:
         'Both sides stay available, but no write crosses the partition. Users saw {#total stale price|stale prices}.',
     },
@@ -44,9 +44,9 @@ export const lesson: FixLesson = {
       before: 'with AP',
       now: 'with CP',
       during:
-        'This store responds only with a majority. Stale prices shown: {#total.before with AP}, {#total with CP}.',
+        'This store responds only with a majority. Stale reads: {#total.before with AP}, {#total with CP}.',
       outcome:
-        'The minority side rejects requests. Stale prices shown: {#total.before with AP}, {#total with CP}.',
+        'The minority side rejects requests. Stale reads: {#total.before with AP}, {#total with CP}.',
     },
   },
   price: {

@@ -87,10 +87,10 @@ export const lab: Lab = {
       unit: '/s',
       help: 'Sessions that missed their own write, went back in time, saw writes out of order, or saw a reply without its question.',
       series: [
-        anomaly('own write', 'readYourWrites', 'bad'),
-        anomaly('older read', 'monotonicReads', 'warn'),
-        anomaly('write order', 'monotonicWrites', 'calm'),
-        anomaly('reply first', 'writesFollowReads', 'muted'),
+        anomaly('read-your-writes', 'readYourWrites', 'bad'),
+        anomaly('monotonic reads', 'monotonicReads', 'warn'),
+        anomaly('monotonic writes', 'monotonicWrites', 'calm'),
+        anomaly('writes-follow-reads', 'writesFollowReads', 'muted'),
       ],
     },
     {

@@ -3,7 +3,7 @@ import type { FixLesson } from '../../scenario/lesson';
 export const lesson: FixLesson = {
   opening: { 'c.model': 'eventual', 'c.moveRatio': 0, 'replicas.pullEveryMs': 1500 },
   invitation: {
-    is: 'Each user bids at one replica. The other replicas get the bid later.',
+    is: 'Each user bids at one replica. The others get the bid after a replication lag.',
     try: 'Move the users. Do they see their own bids?',
   },
   break: {
@@ -14,29 +14,29 @@ export const lesson: FixLesson = {
       during:
         'Each request now goes to another replica. So far {#total read has|reads have} missed the user’s own bid.',
       outcome:
-        'Users bid at one replica, and reloaded from another. {#total reads} missed the user’s own bid.',
+        'Users bid at one replica, and reloaded from a lagging one. {#total reads} missed the user’s own bid.',
     },
   },
   impact: { says: 'read-your-writes violations', metric: 'c.readYourWrites', stat: 'count' },
-  chart: { says: 'own bids not seen' },
+  chart: { says: 'read-your-writes violations' },
   cure: {
-    button: 'Read your own writes',
+    button: 'Guarantee read-your-writes',
     setting: 'read-your-writes',
     knobs: { 'c.model': 'readYourWrites' },
     words: {
-      before: 'if no replica waits',
-      now: 'if they wait',
+      before: 'without a token',
+      now: 'with a token',
       during:
-        'Now a replica waits for the user’s own bids. Own bids not seen: {#total.before if no replica waits}, {#total if they wait}.',
+        'A session token names the user’s last bid. Read-your-writes violations: {#total.before without a token}, {#total with one}.',
       outcome:
-        'The replica waits for the user’s last bid. Own bids not seen: {#total.before if no replica waits}, {#total if they wait}.',
+        'The replica waits for the token’s bid. Read-your-writes violations: {#total.before without a token}, {#total with one}.',
     },
   },
   price: {
     button: 'Show the trade-off',
-    figure: { says: 'requests had to wait', metric: 's*.waited', stat: 'count' },
+    figure: { says: 'blocked requests', metric: 's*.waited', stat: 'count' },
     words: {
-      before: 'before the fix',
+      before: 'without a token',
       picture: {
         opening: {
           cards: ['c', 'replicas'],

@@ -22,7 +22,7 @@ export const lesson: FixLesson = {
   },
   impact: { says: 'of 200 keys moved', metric: 'router.keysMoved', stat: 'count' },
   cure: {
-    button: 'Use a hash ring',
+    button: 'Use consistent hashing',
     setting: 'a ring',
     knobs: { 'router.scheme': 'ring' },
     words: {
@@ -44,11 +44,11 @@ export const lesson: FixLesson = {
     figure: { says: 'keys on the fullest node', metric: 'router.mostKeys', stat: 'last' },
     words: {
       trouble: 'node-5 joins',
-      before: 'with 20 each',
-      now: 'with one',
+      before: 'with 20 vnodes each',
+      now: 'with 1 vnode',
       during: 'The same ring, but each node has only one virtual node.',
       outcome:
-        'The pitfall: few virtual nodes skew load. Keys on the fullest node: {#figure.before with 20 each}, {#figure with one}.',
+        'The pitfall: few virtual nodes skew load. Keys on the fullest node: {#figure.before with 20 vnodes}, {#figure with 1 vnode}.',
       atSec: 3,
     },
   },

@@ -27,7 +27,7 @@ export const lesson: FixLesson = {
     words: {
       during: 'The same crash, but all four databases commit both writes or neither.',
       outcome:
-        'A transfer that cannot commit is rolled back. Partial transfers: {#total.before without transactions}, {#total with them}.',
+        'A failed transfer is rolled back. Partial transfers: {#total.before without transactions}, {#total with transactions}.',
     },
   },
   price: {
@@ -42,7 +42,7 @@ export const lesson: FixLesson = {
     words: {
       during: 'No crash this time. A transaction first asks each shard to prepare, and then to commit.',
       outcome:
-        'Trade-off: each shard must first prepare. Calls to shards: {#total.before without transactions}, {#total with them}.',
+        'Trade-off: a prepare round. Calls to shards: {#total.before without transactions}, {#total with transactions}.',
     },
   },
 };

@@ -23,7 +23,7 @@ export const lesson: FixLesson = {
         '{c1} paused until after its lock expired. It woke up, and overwrote {#total newer write|newer writes}.',
     },
   },
-  impact: { says: 'writes overwritten', metric: 'storage.updatesLost', stat: 'count', atLeast: 1 },
+  impact: { says: 'lost updates', metric: 'storage.updatesLost', stat: 'count', atLeast: 1 },
   cure: {
     button: 'Check fencing tokens',
     setting: 'fencing',
@@ -32,7 +32,7 @@ export const lesson: FixLesson = {
       during:
         'Same pause. Each holder gets a higher token, and {storage} now rejects a write with a stale one.',
       outcome:
-        '{storage} rejected the stale token of {c1}. Overwritten: {#total.before without fencing}, {#total with it}.',
+        '{storage} rejected the stale token of {c1}. Lost updates: {#total.before without fencing}, {#total with fencing}.',
     },
   },
   price: {

@@ -30,7 +30,7 @@ export const lesson: FixLesson = {
   chart: { title: 'False positives' },
   impact: { says: 'members declared m7 dead', metric: 'turnedDead', stat: 'count' },
   cure: {
-    button: 'Suspect first',
+    button: 'Add a suspicion timeout',
     knobs: { 'members.suspectsFirst': true },
     setting: 'suspicion',
     words: {
@@ -40,7 +40,7 @@ export const lesson: FixLesson = {
       during:
         'Same pause, but m7 is first only suspected. So far {#total member has|members have} declared it dead.',
       outcome:
-        'm7 is only suspected, and has time to wake up and refute it. Declared dead by: {#total.before without suspicion}, {#total with it}.',
+        'm7 is only suspected, and wakes up in time to refute it. False positives: {#total.before without suspicion}, {#total with suspicion}.',
     },
   },
   price: {

@@ -23,15 +23,15 @@ export const lesson: FixLesson = {
         'The lease of {$leader} expired, but it keeps writing. Split brain: two leaders overwrote each other {#total time|times}.',
     },
   },
-  impact: { says: 'writes overwritten', metric: 'storage.updatesLost', stat: 'count' },
+  impact: { says: 'lost updates', metric: 'storage.updatesLost', stat: 'count' },
   cure: {
     button: 'Step down on lease expiry',
-    setting: 'a clock check',
+    setting: 'an expiry check',
     knobs: { 'nodes.ignoresClock': false },
     words: {
       during: 'Same partition. Now {$leader} checks its own clock, and steps down before its lease expires.',
       outcome:
-        '{$leader} stepped down before its lease expired. Overwritten: {#total.before without a clock check}, {#total with it}.',
+        '{$leader} stepped down before its lease expired. Lost updates: {#total.before without an expiry check}, {#total with one}.',
     },
   },
   price: {

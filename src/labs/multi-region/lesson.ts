@@ -32,17 +32,17 @@ export const lesson: FixLesson = {
     words: {
       breaks: 'primary-has-acknowledged-writes',
       before: 'with slow failover',
-      now: 'with fast',
+      now: 'with fast failover',
       during:
-        'Same loss, but {dns} checks often and {west} is active. Failed: {#total.before with slow failover}, {#total with fast}.',
+        'Now {dns} checks often and {west} is active. Failed: {#total.before with slow failover}, {#total with fast failover}.',
       outcome:
-        '{west} is active and takes over sooner, with {#lost acked write|acked writes} lost. Requests failed: {#total.before with slow failover}, {#total with fast}.',
+        '{west} takes over sooner, with {#lost acked write|acked writes} lost. Requests failed: {#total.before with slow failover}, {#total with fast failover}.',
     },
   },
   price: {
     button: 'Show the trade-off',
     inputs: [],
-    figure: { says: 'servers run in west', metric: 'west.runningServers', stat: 'last' },
+    figure: { says: 'servers running in west', metric: 'west.runningServers', stat: 'last' },
     chart: { says: 'busy and spare servers in west' },
     words: {
       before: 'as a standby',

@@ -30,7 +30,7 @@ export const lesson: ProtocolLesson = {
     },
   },
   limit: {
-    title: 'No majority',
+    title: 'No quorum',
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
     figure: { says: 'responses', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 3 },

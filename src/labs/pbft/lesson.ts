@@ -21,7 +21,7 @@ export const lesson: ProtocolLesson = {
     },
   },
   limit: {
-    title: 'Two silent',
+    title: 'No quorum',
     button: 'Silence two of four',
     inputs: ['0s set r3.behaviour silent', '0s set r4.behaviour silent'],
     figure: { says: 'responses', metric: 'c*.answered', stat: 'count', fromSec: 0.5, toSec: 2 },

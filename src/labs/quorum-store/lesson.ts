@@ -14,7 +14,7 @@ export const lesson: FixLesson = {
     is: 'Three servers replicate a price. A read or a write needs only one.',
     try: 'Isolate s3, and change the price.',
   },
-  chart: { says: 'stale prices read' },
+  chart: { says: 'stale reads' },
   broken: {
     'no-stale-quorum-read': 'A read returned a stale price',
     linearizable: 'Users got prices that contradict each other',
@@ -26,7 +26,7 @@ export const lesson: FixLesson = {
       breaks: 'no-stale-quorum-read',
       trouble: 's3 is isolated',
       during:
-        '{s3} is partitioned from {s1} and {s5}, and both sides respond. Stale prices read so far: {#total}.',
+        '{s3} is partitioned from {s1} and {s5}, and both sides respond. Stale reads so far: {#total}.',
       outcome:
         'The write went to one side, and the read to the other. {#total reads} returned a stale price.',
     },
@@ -37,12 +37,12 @@ export const lesson: FixLesson = {
     setting: 'quorums',
     knobs: { 'nodes.readLevel': 'quorum', 'nodes.writeLevel': 'quorum' },
     words: {
-      before: 'with one of three',
-      now: 'with two of three',
+      before: 'with R = W = 1',
+      now: 'with R = W = 2',
       during:
-        'Reads and writes now need a quorum: two replicas. Stale reads: {#total.before with one of three}, {#total with two of three}.',
+        'Reads and writes now need a quorum: two replicas. Stale reads: {#total.before with R = W = 1}, {#total with R = W = 2}.',
       outcome:
-        'Two quorums overlap, so a read sees the write. Stale reads: {#total.before with one of three}, {#total with two of three}.',
+        'Two quorums overlap, so a read sees the write. Stale reads: {#total.before with R = W = 1}, {#total with R = W = 2}.',
     },
   },
   price: {
@@ -52,9 +52,9 @@ export const lesson: FixLesson = {
     words: {
       picture: { opening: openingOf(['refusal']) },
       during:
-        'Without a quorum, a server cannot respond. Requests rejected: {#total.before with one of three}, {#total with two of three}.',
+        'Without a quorum, a server cannot respond. Requests rejected: {#total.before with R = W = 1}, {#total with R = W = 2}.',
       outcome:
-        'Trade-off: the minority side is unavailable. Requests rejected: {#total.before with one of three}, {#total with two of three}.',
+        'Trade-off: the minority side is unavailable. Requests rejected: {#total.before with R = W = 1}, {#total with R = W = 2}.',
     },
   },
 };

@@ -34,7 +34,7 @@ export const lesson: ProtocolLesson = {
     },
   },
   limit: {
-    title: 'No majority',
+    title: 'No quorum',
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
     figure: { says: 'responses', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 3 },
@@ -47,7 +47,7 @@ export const lesson: ProtocolLesson = {
     },
   },
   rule: {
-    title: 'Two leaders',
+    title: 'Split brain',
     button: 'Partition, with a quorum of two',
     inputs: ['0s partition $leader,$1,c1 | $2,$3,$4,c2', '0s do c1 write'],
     knobs: { 'servers.halfIsEnough': true },

@@ -29,16 +29,16 @@ export const lesson: FixLesson = {
   },
   impact: { says: 'acknowledged writes lost', metric: 'lostWrites', stat: 'count' },
   cure: {
-    button: 'Wait for one replica',
+    button: 'Replicate semi-synchronously',
     setting: 'a replica’s ack',
     knobs: { 'dbs.waitsFor': 'some', 'dbs.shipEveryMs': 0, 'witness.answers': 2 },
     words: {
-      before: 'without waiting',
-      now: 'with waiting',
+      before: 'with async',
+      now: 'with semi-sync',
       during:
-        'Same crash, but {db1} acknowledged only writes that a replica had. Lost: {#total.before without waiting}, {#total with it}.',
+        'Same crash, but {db1} acknowledged only writes that a replica had. Lost: {#total.before with async}, {#total with semi-sync}.',
       outcome:
-        'Same crash, but semi-synchronous: {db1} waited for a replica. Writes lost: {#total.before without waiting}, {#total with it}.',
+        'Same crash, but {db1} waited for one replica’s ack. Writes lost: {#total.before with async}, {#total with semi-sync}.',
       atSec: 3.5,
     },
   },
@@ -49,9 +49,9 @@ export const lesson: FixLesson = {
     chart: { title: 'Latency, p95', says: 'ms p95 latency' },
     words: {
       during:
-        'Now every write waits for a replica. p95 latency: {#figure.before ms without waiting}, {#figure ms with it}.',
+        'Now every write waits for a replica. p95 latency: {#figure.before ms with async}, {#figure ms with semi-sync}.',
       outcome:
-        'Trade-off: every write waits for a replica. p95 latency: {#figure.before ms without waiting}, {#figure ms with it}.',
+        'Trade-off: every write waits for a replica. p95 latency: {#figure.before ms with async}, {#figure ms with semi-sync}.',
       atSec: 5,
     },
   },

@@ -25,16 +25,16 @@ export const lesson: FixLesson = {
   },
   impact: { says: 'locks blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
   cure: {
-    button: 'Add a third phase',
+    button: 'Use three-phase commit',
     knobs: { 'coordinator.protocol': 'threePhase' },
     setting: 'a third phase',
     words: {
       during:
-        'Same crash, with one more phase between vote and decision: pre-commit. Locks blocked: {#figure.before with two phases}, {#figure with three}.',
+        'Same crash, but three-phase commit (3PC) adds a pre-commit phase after the vote. Locks blocked: {#figure.before with 2PC}, {#figure with 3PC}.',
       outcome:
-        'With a third phase the others can decide without {coordinator}. Locks blocked: {#figure.before with two phases}, {#figure with three}.',
-      before: 'with two phases',
-      now: 'with three',
+        'With a third phase the others can decide without {coordinator}. Locks blocked: {#figure.before with 2PC}, {#figure with 3PC}.',
+      before: 'with 2PC',
+      now: 'with 3PC',
     },
   },
   price: {
@@ -42,9 +42,9 @@ export const lesson: FixLesson = {
     inputs: [],
     figure: { says: 'messages', metric: '*.messages', stat: 'count' },
     words: {
-      during: 'Nothing is broken now. Messages so far: {#total.before with two phases}, {#total with three}.',
+      during: 'Nothing is broken now. Messages so far: {#total.before with 2PC}, {#total with 3PC}.',
       outcome:
-        'Trade-off: every trip needs one more round, even without faults. Messages: {#total.before with two phases}, {#total with three}.',
+        'Trade-off: every trip needs one more round, even without faults. Messages: {#total.before with 2PC}, {#total with 3PC}.',
     },
   },
 };

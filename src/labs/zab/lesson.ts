@@ -24,7 +24,7 @@ export const lesson: ProtocolLesson = {
     },
   },
   limit: {
-    title: 'No majority',
+    title: 'No quorum',
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
     figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count', toSec: 3 },

@@ -102,8 +102,8 @@ export type CrashPoint = {
   readonly nth?: number;
 };
 
-/** Crash points by their names in parameters. */
-export type CrashPoints = Readonly<Record<string, CrashPoint>>;
+/** Crash points by their names in parameters. `says` is shown as the reason of the crash. */
+export type CrashPoints = Readonly<Record<string, CrashPoint & { readonly says: string }>>;
 
 export function crashParam<const O extends readonly { value: string; title: string; help: string }[]>(
   options: O,
@@ -181,7 +181,7 @@ function springs(
   const point = points[crashAt];
   if (point.when !== when || point.what !== what || (point.nth ?? 0) !== nth) return false;
   durable.sprung = crashAt;
-  ctx.die(`crash point: ${when} ${what}`);
+  ctx.die(`crash point: ${point.says}`);
   return true;
 }
 

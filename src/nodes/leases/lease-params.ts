@@ -9,7 +9,7 @@ export const leaseParams = {
     restarts: true,
   }),
   ttlMs: real({
-    title: 'Time to live (TTL)',
+    title: 'Lock TTL',
     help: 'After this time without a renewal, the lock is free again. If too short, a slow holder loses the lock; if too long, other clients wait long after a crash.',
     unit: 'ms',
     min: 10,
@@ -30,7 +30,7 @@ export const leaseParams = {
   }),
   renews: onOff({
     title: 'Renew the lock',
-    help: 'The holder extends its lock while it works, so that the lock does not expire during long work.',
+    help: 'On: the holder extends its lock while it works, so that the lock does not expire during long work.',
     default: true,
   }),
   renewMs: real({

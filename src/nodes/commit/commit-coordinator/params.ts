@@ -3,13 +3,13 @@ import { committingParams, crashParam, type CrashPoints } from '../committing';
 
 /** Crash points before and after every message and write for a transaction that commits. */
 export const crashPoints: CrashPoints = {
-  beforePrepare: { when: 'before', what: 'prepare' },
-  amidPrepare: { when: 'before', what: 'prepare', nth: 1 },
-  afterPrepare: { when: 'after', what: 'prepare' },
-  beforeRecord: { when: 'before', what: 'committed' },
-  afterRecord: { when: 'before', what: 'commit' },
-  amidCommit: { when: 'before', what: 'commit', nth: 1 },
-  afterCommit: { when: 'after', what: 'commit' },
+  beforePrepare: { when: 'before', what: 'prepare', says: 'before sending prepare' },
+  amidPrepare: { when: 'before', what: 'prepare', nth: 1, says: 'after one prepare' },
+  afterPrepare: { when: 'after', what: 'prepare', says: 'after all prepares' },
+  beforeRecord: { when: 'before', what: 'committed', says: 'before logging the decision' },
+  afterRecord: { when: 'before', what: 'commit', says: 'before sending the decision' },
+  amidCommit: { when: 'before', what: 'commit', nth: 1, says: 'after notifying one' },
+  afterCommit: { when: 'after', what: 'commit', says: 'after notifying all' },
 };
 
 export const coordinatorParams = {
@@ -48,7 +48,7 @@ export const coordinatorParams = {
   }),
   logsFirst: onOff({
     title: 'Log before sending',
-    help: 'The decision is on disk before the coordinator sends it. Without this, a crash can make the coordinator forget a decision that some participants know.',
+    help: 'On: the decision is on disk before the coordinator sends it. Off: a crash can make the coordinator forget a decision that some participants know.',
     default: true,
     breaks: 'The coordinator sends the decision before it is on disk.',
   }),

@@ -3,12 +3,12 @@ import { committingParams, crashParam, type CrashPoints } from '../committing';
 
 /** Crash points before and after every message and write for a transaction that commits. */
 export const crashPoints: CrashPoints = {
-  beforePrepared: { when: 'before', what: 'prepared' },
-  beforeVote: { when: 'before', what: 'yes' },
-  afterVote: { when: 'after', what: 'yes' },
-  beforeRecord: { when: 'before', what: 'committed' },
-  beforeDone: { when: 'before', what: 'done' },
-  afterDone: { when: 'after', what: 'done' },
+  beforePrepared: { when: 'before', what: 'prepared', says: 'before logging its vote' },
+  beforeVote: { when: 'before', what: 'yes', says: 'before its vote' },
+  afterVote: { when: 'after', what: 'yes', says: 'after its vote' },
+  beforeRecord: { when: 'before', what: 'committed', says: 'before it commits' },
+  beforeDone: { when: 'before', what: 'done', says: 'after it commits' },
+  afterDone: { when: 'after', what: 'done', says: 'after its last message' },
 };
 
 export const participantParams = {
@@ -76,27 +76,27 @@ export const participantParams = {
     logScale: true,
   }),
   cooperative: onOff({
-    title: 'Ask other participants',
+    title: 'Cooperative termination',
     help:
-      'When in doubt, the participant also asks the other participants (cooperative termination). One that ' +
-      'knows the decision, or has not voted, can resolve the doubt.',
+      'On: a participant in doubt also asks the other participants. One that knows the decision, or has not ' +
+'voted, can resolve the doubt.',
     default: true,
   }),
   logsFirst: onOff({
     title: 'Log before voting',
-    help: 'The yes vote is on disk before it is sent. Without this, a participant that crashes can forget its vote.',
+    help: 'On: the yes vote is on disk before it is sent. Off: a participant that crashes can forget its vote.',
     default: true,
     breaks: 'The participant votes yes before the vote is on disk.',
   }),
   keepsLocks: onOff({
     title: 'Keep locks in doubt',
-    help: 'Locks are released only when the decision is known. Without this, other transactions can use data that is rolled back later.',
+    help: 'On: locks are released only when the decision is known. Off: other transactions can use data that is rolled back later.',
     default: true,
     breaks: 'The participant releases its locks as soon as it has voted.',
   }),
   decidesAlone: onOff({
     title: 'Heuristic abort',
-    help: 'After some time in doubt, the participant aborts without the decision to release its locks. Databases call this a heuristic decision.',
+    help: 'On: after some time in doubt, the participant aborts without the decision to release its locks. Databases call this a heuristic decision.',
     default: false,
     breaks: 'The participant aborts a transaction that may be committed elsewhere.',
   }),

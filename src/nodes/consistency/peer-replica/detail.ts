@@ -60,7 +60,7 @@ function log(seen: Watched<Params>): LogRows {
     return { at, text: valueWords(names, at), state, isFollowed };
   });
   const note =
-    (visit && noteOf(seen, visit, had, got)) ?? noteOver(entries.slice(-1), 'due', ['not here yet']);
+    (visit && noteOf(seen, visit, had, got)) ?? noteOver(entries.slice(-1), 'due', ['replication lag']);
   return { is: 'log', form: 'row', group: params.group, rows: [{ entries, note }], most: COLUMNS };
 }
 

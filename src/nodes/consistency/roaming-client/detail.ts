@@ -54,7 +54,7 @@ function screen(seen: Clients): Screen {
     ],
     verdict:
       isImpacted || isSlow
-        ? { text: isImpacted ? bad : 'Right, but slow.', stress: isImpacted ? 'hurts' : 'warns' }
+        ? { text: isImpacted ? bad : 'Correct, but slow.', stress: isImpacted ? 'hurts' : 'warns' }
         : { text: good, stress: 'calm' },
   };
 }
@@ -65,7 +65,7 @@ function arrows(seen: Clients): Arrow[] {
   const { client, first, then, isHarmed: isImpacted, waitedUs, had, got, noun } = shown;
   const [reload, note] =
     waitedUs > 0
-      ? [`reload: at least ${had}|at least ${had}|reload`, `after ${lasting(waitedUs)}`]
+      ? [`reload, session token ${had}|token ${had}|reload`, `after ${lasting(waitedUs)}`]
       : ['reload'];
   const before: Arrow =
     first.kind === 'write'
@@ -74,12 +74,12 @@ function arrows(seen: Clients): Arrow[] {
   const copy: Arrow = {
     from: first.replica,
     to: then.replica,
-    text: `sync of ${had}`,
+    text: `replication of ${had}|replicate ${had}`,
     look: 'asks',
     across: 0.6,
     ...(isImpacted
-      ? { fate: 'on-its-way', note: 'was still in flight|in flight' }
-      : { note: waitedUs > 0 ? `came after ${lasting(waitedUs)}|came late` : 'came in time' }),
+      ? { fate: 'on-its-way', note: 'replication lag|lag' }
+      : { note: waitedUs > 0 ? `lag: waited ${lasting(waitedUs)}|came late` : 'came in time' }),
   };
   return [
     before,

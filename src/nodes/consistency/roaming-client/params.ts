@@ -17,7 +17,7 @@ export const roamingClientParams = {
     restarts: true,
   }),
   model: choice({
-    title: 'Model',
+    title: 'Consistency model',
     help: 'What is guaranteed to each session, whichever replica it uses.',
     restarts: true,
     options: [
@@ -58,7 +58,7 @@ export const roamingClientParams = {
     default: 'causal',
   }),
   means: choice({
-    title: 'Method',
+    title: 'Enforced by',
     help: 'How the guarantees of a session are ensured.',
     restarts: true,
     options: [
@@ -108,7 +108,7 @@ export const roamingClientParams = {
     default: 0.5,
   }),
   timeoutMs: int({
-    title: 'Timeout',
+    title: 'Request timeout',
     help: 'How long a session waits for a response. A write that times out may still have been applied.',
     unit: 'ms',
     min: 1,
@@ -117,7 +117,7 @@ export const roamingClientParams = {
     logScale: true,
   }),
   avoidMs: int({
-    title: 'Avoid replica for',
+    title: 'Replica ejection time',
     help: 'After a timeout, a session does not use the replica for this time if another one is possible.',
     unit: 'ms',
     min: 0,

@@ -54,7 +54,7 @@ export const memberParams = {
   }),
   exchangeMs: real({
     title: 'Full state sync',
-    help: 'Anti-entropy: how often each member exchanges its whole list with another one. 0 turns this off.',
+    help: 'Anti-entropy: the interval at which each member exchanges its whole list with another one. 0 turns this off.',
     unit: 'ms',
     min: 0,
     max: 600_000,
@@ -116,7 +116,7 @@ export const memberParams = {
     logScale: true,
   }),
   rumourStyle: choice({
-    title: 'A rumour spreads by',
+    title: 'Gossip style',
     help: 'Who contacts a random member in each period.',
     default: 'push',
     options: [
@@ -139,8 +139,8 @@ export const memberParams = {
     high: 'an old rumour is spread for minutes.',
   }),
   suspectsFirst: onOff({
-    title: 'Suspect first',
-    help: 'After a failed probe a member is only suspected, and has time to refute.',
+    title: 'Suspicion mechanism',
+    help: 'On: after a failed probe a member is only suspected, and has time to refute.',
     default: true,
     breaks: 'One failed probe declares a member dead, also after a short pause.',
   }),

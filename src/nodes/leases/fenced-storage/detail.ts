@@ -127,12 +127,7 @@ function troubleOf(seen: Storage, last: Write | undefined): LabelledValue | unde
   const [lost, refused] = [objectOf(seen)?.lost ?? 0, count('fencedOff', nowUs)];
   if (hasLeaders(seen) && last && last.atUs < nowUs - secondUs)
     return { value: '', says: 'No leader: nobody writes', stress: 'warns' };
-  if (lost > 0)
-    return {
-      value: lost,
-      says: hasLeaders(seen) ? 'times overwritten' : 'writes overwritten',
-      stress: 'hurts',
-    };
+  if (lost > 0) return { value: lost, says: lost === 1 ? 'lost update' : 'lost updates', stress: 'hurts' };
   return refused > 0 ? { value: refused, says: 'rejected: work to redo', stress: 'warns' } : undefined;
 }
 

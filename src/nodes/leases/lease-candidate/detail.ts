@@ -90,8 +90,8 @@ export const detail = defineDetail<CandidateState, Candidate['params']>({
     setting: `what ${members.length > 1 ? 'each' : 'it'} believes`,
     said: NO_NUMBER,
     strip: params.ignoresClock
-      ? { is: 'off', says: ['No clock check: a leader never steps down by itself', 'No clock check'] }
-      : { is: 'on', says: ['Clock check: a leader steps down before its lease expires', 'Clock check'] },
+      ? { is: 'off', says: ['No expiry check: a leader never steps down by itself', 'No expiry check'] }
+      : { is: 'on', says: ['Expiry check: a leader steps down before its lease expires', 'Expiry check'] },
   }),
   lasting: { lease: leases },
   arrows,

@@ -7,7 +7,7 @@ export const candidateParams = {
   locks: { ...locks, title: 'Lease store', help: 'The node that stores the lease.' },
   ttlMs: {
     ...ttlMs,
-    title: 'Lease duration',
+    title: 'Lease TTL',
     help: 'After this time without a renewal, another node can become leader. If too short, a slow leader loses its lease; if too long, there is no leader for long after a crash.',
     default: 5000,
   },
@@ -58,8 +58,8 @@ export const candidateParams = {
   ignoresClock: onOff({
     title: 'Ignore lease expiry',
     help:
-      'The leader ignores its clock, and does not step down when it cannot renew its lease. It waits until the ' +
-      'store says that another node is leader.',
+      'On: the leader ignores its clock, and does not step down when it cannot renew its lease. It waits ' +
+'until the store says that another node is leader.',
     default: false,
     breaks: 'two nodes are leader while the old leader cannot reach the store',
   }),

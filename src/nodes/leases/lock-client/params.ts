@@ -41,12 +41,12 @@ export const lockClientParams = {
     logScale: true,
   }),
   minds: onOff({
-    title: 'Check the clock',
-    help: 'The client does not write when its lock has expired by its own clock. The lock can still expire after this check.',
+    title: 'Check lock expiry',
+    help: 'On: the client does not write when its lock has expired by its own clock. The lock can still expire after this check.',
     default: false,
   }),
   stallRatio: real({
-    title: 'Long pauses',
+    title: 'GC pause rate',
     help: 'Fraction of updates in which the process pauses just before it writes, as in a garbage collection.',
     unit: '',
     min: 0,
@@ -54,7 +54,7 @@ export const lockClientParams = {
     default: 0,
   }),
   stallMs: real({
-    title: 'Length of a long pause',
+    title: 'GC pause duration',
     help: 'How long the process pauses. A pause shorter than the TTL is harmless.',
     unit: 'ms',
     min: 0,

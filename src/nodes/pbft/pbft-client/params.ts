@@ -16,7 +16,7 @@ export const params = {
   }),
   giveUpAfterMs: real({
     ...time,
-    title: 'Give up after',
+    title: 'Operation deadline',
     help: 'At the first timeout after this time, the client gives up on the request. It may still be executed.',
     default: 6000,
   }),

@@ -27,12 +27,12 @@ const schemeParams = {
     logScale: true,
   }),
   scheme: choice({
-    title: 'Scheme',
+    title: 'Hashing scheme',
     help: 'How the router finds the owner of a key.',
     options: [
       {
         value: 'ring',
-        title: 'ring',
+        title: 'hash ring',
         help: 'the owner of the next virtual node clockwise from the hash of the key',
       },
       { value: 'rendezvous', title: 'rendezvous', help: 'the node with the highest score for the key' },
@@ -146,7 +146,7 @@ const loadParams = {
       {
         value: 'keys',
         title: 'of keys (wrong)',
-        help: 'counts keys instead of requests, so a popular key counts like any other',
+        help: 'counts keys instead of requests, so a hot key counts like any other',
       },
     ],
     default: 'none',

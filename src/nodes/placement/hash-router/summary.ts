@@ -35,7 +35,7 @@ export function summary({ nodes, layout, last }: HashRouterState, params: Params
       },
       { label: 'fullest', text: maxByMean.toFixed(2), unit: '× mean' },
       {
-        label: 'last move',
+        label: 'keys moved',
         text: last === null ? 'none' : percent(last.moved, layout.owners.length),
         ratio: last === null ? 0 : last.moved / layout.owners.length,
         tone: last !== null && last.moved > last.needed ? 'warn' : 'calm',

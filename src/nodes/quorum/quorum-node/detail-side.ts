@@ -26,11 +26,11 @@ function actionOf({ node, params }: Node, isMinority: boolean): LogStep {
   const taken = takenBy(node);
   if (taken === 'markedReads') return { text: 'Read-only', state: 'waits' };
   if (taken === 'nothing')
-    return { text: isMinority ? 'Minority: rejects|It rejects' : 'It rejects', state: 'waits' };
-  if (!isSplit(node)) return { text: 'It serves', state: 'settled' };
+    return { text: isMinority ? 'No quorum: rejects|Rejects' : 'Rejects', state: 'waits' };
+  if (!isSplit(node)) return { text: 'Serves', state: 'settled' };
   return params.whenSplit === 'goOn'
-    ? { text: 'Serves anyway|It serves', state: 'settled' }
-    : { text: 'Majority: serves|It serves', state: 'good' };
+    ? { text: 'Serves anyway|Serves', state: 'settled' }
+    : { text: 'Quorum: serves|Serves', state: 'good' };
 }
 
 function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
@@ -44,7 +44,7 @@ function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
   const held: LogEntry = {
     at: 1,
     text: sharedWordsFor(seen, own),
-    end: isBehind ? 'stale' : 'its value',
+    end: isBehind ? 'stale' : 'local value',
     state,
   };
   if (writer?.server === node.id && writer.wrote?.outcome !== 'ok') {
@@ -73,7 +73,7 @@ export function side(seen: Node): LogList | null {
   const { length } = named(params.group);
   return {
     ...list,
-    name: `Reaches ${reached} of ${length}`,
+    name: `${2 * reached <= length ? 'Minority' : 'Majority'}: ${reached} of ${length}`,
     above: { text: RULES[params.whenSplit], state: 'late' },
     below: actionOf(seen, 2 * reached <= length),
   };

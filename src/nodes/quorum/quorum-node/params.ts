@@ -231,7 +231,7 @@ const timeParams = {
     logScale: true,
   }),
   suspectForMs: int({
-    title: 'Marked down for',
+    title: 'Mark-down duration',
     help: 'How long a replica that did not respond gets no requests, unless it sends a message earlier. 0 switches this off.',
     unit: 'ms',
     min: 0,

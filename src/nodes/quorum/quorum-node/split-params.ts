@@ -5,7 +5,7 @@ const looksForSplits = { param: 'whenSplit', is: ['goOn', 'majority', 'readOnly'
 /** Parameters for the behaviour during a network partition, and for the settlement of conflicts. */
 export const splitParams = {
   whenSplit: choice({
-    title: 'During a partition',
+    title: 'Partition policy',
     help: 'What each side does when it has detected a network partition.',
     options: [
       { value: 'unaware', title: 'no detection', help: 'requests fail one by one' },
@@ -73,8 +73,8 @@ export const splitParams = {
     when: { param: 'settlesConflicts', is: [true] },
   }),
   countsReached: onOff({
-    title: 'Count reachable nodes only',
-    help: 'Each side treats the nodes it can reach as the whole cluster and needs a majority of only those.',
+    title: 'Allow split brain',
+    help: 'On: each side treats the nodes it can reach as the whole cluster and needs a majority of only those.',
     default: false,
     when: looksForSplits,
     breaks: 'every side has a majority of its own nodes, so all sides accept writes',

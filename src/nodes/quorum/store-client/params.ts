@@ -9,7 +9,7 @@ export const storeClientParams = {
   }),
   ...sessionParams,
   deleteRatio: real({
-    title: 'Deletes',
+    title: 'Delete ratio',
     help: 'Fraction of operations that delete their key. Operations that neither write nor delete are reads.',
     unit: '',
     min: 0,
@@ -18,7 +18,7 @@ export const storeClientParams = {
   }),
   keys: keysParam,
   timeoutMs: int({
-    title: 'Timeout',
+    title: 'Request timeout',
     help: 'How long a session waits for a response. A write that times out may still have been applied.',
     unit: 'ms',
     min: 1,
@@ -27,7 +27,7 @@ export const storeClientParams = {
     logScale: true,
   }),
   avoidMs: int({
-    title: 'Avoid node for',
+    title: 'Node ejection time',
     help: 'After a timeout, the client does not use the node for this time. 0 switches this off.',
     unit: 'ms',
     min: 0,
@@ -50,7 +50,7 @@ export const storeClientParams = {
     default: 'byChance',
   }),
   pinMs: int({
-    title: 'Sticky for',
+    title: 'Sticky duration',
     help: 'How long after a write a session uses the node that coordinated it.',
     unit: 'ms',
     min: 0,

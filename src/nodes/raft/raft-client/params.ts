@@ -39,7 +39,7 @@ export const raftClientParams = {
     logScale: true,
   }),
   giveUpAfterMs: real({
-    title: 'Give up after',
+    title: 'Operation deadline',
     help: 'After this time without a response, the client starts a new session and never learns the result. 0 sets no limit.',
     unit: 'ms',
     min: 0,

@@ -9,7 +9,7 @@ const timeParams = {
     restarts: true,
   }),
   electionTimeoutMinMs: int({
-    title: 'Shortest election timeout',
+    title: 'Min election timeout',
     help: 'A follower that hears from no leader becomes a candidate after a random time. This is the lower limit.',
     unit: 'ms',
     min: 1,
@@ -21,7 +21,7 @@ const timeParams = {
     atMost: { param: 'electionTimeoutMaxMs', why: 'the range of timeouts would be empty' },
   }),
   electionTimeoutMaxMs: int({
-    title: 'Longest election timeout',
+    title: 'Max election timeout',
     help: 'The upper limit of the random time. With a wider range, two servers rarely become candidates at the same time.',
     unit: 'ms',
     min: 1,
@@ -67,7 +67,7 @@ const optionParams = {
     default: true,
   }),
   reads: choice({
-    title: 'Reads',
+    title: 'Read mode',
     help: 'What a leader does before it serves a read.',
     options: [
       {
@@ -104,7 +104,7 @@ const optionParams = {
     when: { param: 'reads', is: ['lease'] },
   }),
   snapshotEntries: int({
-    title: 'Snapshot after',
+    title: 'Snapshot threshold',
     help: 'After this number of committed entries, a snapshot replaces them. 0 keeps the whole log.',
     unit: 'entries',
     min: 0,
@@ -197,8 +197,8 @@ const breakingParams = {
     breaks: 'even single changes can create two majorities that do not overlap',
   }),
   forgetsSessions: onOff({
-    title: 'Forget sessions',
-    help: 'A command that a client retries is executed again.',
+    title: 'No deduplication',
+    help: 'On: servers forget client sessions, so a command that a client retries is executed again.',
     default: false,
     breaks: 'a retried command can be executed twice',
   }),

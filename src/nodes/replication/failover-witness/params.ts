@@ -3,7 +3,7 @@ import { choice, int, onOff, ref } from '../../../kernel/index';
 export const witnessParams = {
   replicas: ref({ title: 'Replicas', help: 'The group whose primary the witness chooses.', restarts: true }),
   leaseMs: int({
-    title: 'Lease',
+    title: 'Lease TTL',
     help: 'How long a primary can work without a response from the witness. Then another primary can be chosen.',
     unit: 'ms',
     min: 500,
@@ -14,7 +14,7 @@ export const witnessParams = {
     logScale: true,
   }),
   failover: choice({
-    title: 'Failover',
+    title: 'Failover mode',
     help: 'What happens when the lease of the primary expires.',
     options: [
       { value: 'automatic', title: 'automatic', help: 'the witness chooses a new primary at once' },
@@ -23,7 +23,7 @@ export const witnessParams = {
     default: 'automatic',
   }),
   answers: int({
-    title: 'Responses needed',
+    title: 'Failover quorum',
     help: 'Number of replicas that must report their log position before the witness chooses one.',
     unit: '',
     min: 1,

@@ -30,7 +30,7 @@ function keptFor({ named, params }: Users): Strip | undefined {
   const ttlMs = Number(named(params.names).at(0)?.params.ttlMs);
   if (Number.isNaN(ttlMs)) return undefined;
   const time = lasting(ttlMs * US_PER_MS);
-  return { is: ttlMs <= SHORT_MS ? 'on' : 'off', says: [`Cache an address for ${time}`, `TTL ${time}`] };
+  return { is: ttlMs <= SHORT_MS ? 'on' : 'off', says: [`DNS cache TTL: ${time}`, `TTL ${time}`] };
 }
 
 /** While a region is down: the calls that still go there, or else the address that has replaced it. */

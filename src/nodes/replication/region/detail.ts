@@ -60,8 +60,8 @@ function stranded({ node, world, params }: Watched<RegionContext['params']>): Lo
 function roleOf(seen: Region): string {
   if (seen.node.mode === 'warmingUp') return 'is only now taking over';
   if (leads(seen) || seen.node.mode === 'writer')
-    return `${seen.params.readiness === 'activeActive' ? 'is live' : 'the primary'}: it accepts writes`;
-  return `${seen.params.readiness === 'activeActive' ? 'is live' : 'a standby'}: it replicates writes`;
+    return `${seen.params.readiness === 'activeActive' ? 'is active' : 'the primary'}: it accepts writes`;
+  return `${seen.params.readiness === 'activeActive' ? 'is active' : 'a standby'}: it replicates writes`;
 }
 
 export const detail = defineDetail<RegionState, RegionContext['params']>({

@@ -6,7 +6,7 @@ const MS = { unit: 'ms', min: 0, max: 600_000, logScale: true } as const;
 export const regionParams = {
   ...replicaParams,
   names: ref({
-    title: 'Name service',
+    title: 'DNS',
     help: 'The node to which the region reports whether it is the primary.',
     restarts: true,
   }),
@@ -22,16 +22,16 @@ export const regionParams = {
     when: { param: 'writesAt', is: ['primary'] },
   }),
   writesAt: choice({
-    title: 'Writes go to',
+    title: 'Write routing',
     help: 'Which region accepts a write. Without a primary, both regions are active and the witness is not used.',
     options: [
-      { value: 'primary', title: 'the primary', help: 'one region accepts all writes' },
+      { value: 'primary', title: 'single primary', help: 'one region accepts all writes' },
       {
         value: 'nearest',
-        title: 'any region',
+        title: 'multi-primary',
         help: 'last write wins: of two writes of a key, the later timestamp wins',
       },
-      { value: 'home', title: 'the key’s home', help: 'each key has one region that accepts its writes' },
+      { value: 'home', title: 'key’s home region', help: 'each key has one region that accepts its writes' },
     ],
     default: 'primary',
     restarts: true,
@@ -44,7 +44,7 @@ export const regionParams = {
     when: { param: 'writesAt', is: ['nearest', 'home'] },
   }),
   waitsFor: choice({
-    title: 'Replication',
+    title: 'Replication mode',
     help: 'Whether the other region must have a write before it is acknowledged.',
     options: [
       { value: 'none', title: 'asynchronous', help: 'acknowledged at once, replicated later' },
@@ -90,7 +90,7 @@ export const regionParams = {
   }),
   hasWitness: onOff({
     title: 'Use a witness',
-    help: 'A third site decides which region is the primary. Without it, a standby takes over when the other region is silent.',
+    help: 'On: a third site decides which region is the primary. Off: a standby takes over when the other region is silent.',
     default: true,
     restarts: true,
     when: { param: 'writesAt', is: ['primary'] },

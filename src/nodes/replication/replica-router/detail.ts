@@ -19,7 +19,7 @@ function outcomeOf(seen: Router, copies: Copies, saved: Saved): Pick<Screen, 'it
   if (entry.index > copy.kept) {
     const old = entriesOf(copy, copy.kept - SEARCHED, copy.kept).findLast(({ key }) => key === entry.key);
     const shown: ScreenItem = old
-      ? { form: 'value', small, text: words(old), end: 'the old one', state: 'harm' }
+      ? { form: 'value', small, text: words(old), end: 'the old value', state: 'harm' }
       : { form: 'value', small, text: 'no such change', state: 'harm' };
     return { items: [first, shown], verdict: { text: 'Your change is gone.', stress: 'hurts' } };
   }

@@ -6,7 +6,7 @@ const MS = { unit: 'ms', max: 600_000, logScale: true } as const;
 export const replicaRouterParams = {
   replicas: ref({ title: 'Replicas', help: 'The group of databases that the server uses.', restarts: true }),
   readsFrom: choice({
-    title: 'Reads from',
+    title: 'Read preference',
     help: 'Which databases serve reads.',
     options: [
       {
@@ -44,7 +44,7 @@ export const replicaRouterParams = {
   }),
   pinMs: int({
     ...MS,
-    title: 'Reads from primary for',
+    title: 'Primary read window',
     help: 'How long after a write a client reads from the primary.',
     min: 0,
     default: 2000,
@@ -53,14 +53,14 @@ export const replicaRouterParams = {
   }),
   timeoutMs: int({
     ...MS,
-    title: 'Timeout',
+    title: 'Query timeout',
     help: 'How long the server waits for a database.',
     min: 1,
     default: 1000,
   }),
   avoidMs: int({
     ...MS,
-    title: 'Avoid replica for',
+    title: 'Replica ejection time',
     help: 'After a timeout, the replica gets no reads for this time.',
     min: 0,
     default: 2000,

@@ -49,7 +49,7 @@ function captionOf({ node, nowUs }: Replica, own: Copy, { primary, fork: old }: 
   if (tailOf(own) > 0)
     return { words: [`${primary.id} took over without some writes`, 'was replaced'], stress: 'hurts' };
   const isBehind = (entryAt(primary.disk.store, store.applied + 1)?.version ?? nowUs) < nowUs - TRAVEL_US;
-  return isBehind ? { words: ['is lagging'], stress: 'warns' } : { words: [`follows ${primary.id}`] };
+  return isBehind ? { words: ['is lagging'], stress: 'warns' } : { words: [`replica of ${primary.id}`] };
 }
 
 function pairOf({ world, params, node }: Replica): { copies: Copies; own: Copy; other: Copy } | null {

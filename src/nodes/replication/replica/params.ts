@@ -18,17 +18,17 @@ export const replicaParams = {
     restarts: true,
   }),
   waitsFor: choice({
-    title: 'A write waits for',
+    title: 'Replication mode',
     help: 'Number of replicas that must have a write before it is acknowledged.',
     options: [
-      { value: 'none', title: 'none', help: 'asynchronous: acknowledged at once, replicated later' },
-      { value: 'some', title: 'some', help: 'semi-synchronous: the fastest replicas, as many as set below' },
-      { value: 'all', title: 'all', help: 'synchronous: all replicas, including the slowest one' },
+      { value: 'none', title: 'async', help: 'asynchronous: acknowledged at once, replicated later' },
+      { value: 'some', title: 'semi-sync', help: 'semi-synchronous: the fastest replicas, as many as set below' },
+      { value: 'all', title: 'sync', help: 'synchronous: all replicas, including the slowest one' },
     ],
     default: 'none',
   }),
   waitsForCount: int({
-    title: 'Replicas waited for',
+    title: 'Required acks',
     help: 'Number of replicas that must have a write.',
     unit: '',
     min: 1,
@@ -38,7 +38,7 @@ export const replicaParams = {
     when: { param: 'waitsFor', is: ['some'] },
   }),
   confirms: choice({
-    title: 'Replicas acknowledge',
+    title: 'Replicas ack on',
     help: 'What a replica has done when it acknowledges a write.',
     options: [
       {
@@ -52,7 +52,7 @@ export const replicaParams = {
   }),
   hidesWaiting: onOff({
     title: 'Hide unacknowledged writes',
-    help: 'Readers at the primary see a write only when it is acknowledged, as in PostgreSQL. Otherwise they can read a write that a failover loses.',
+    help: 'On: readers at the primary see a write only when it is acknowledged, as in PostgreSQL. Off: they can read a write that a failover loses.',
     default: false,
     when: { param: 'waitsFor', is: ['some', 'all'] },
   }),
@@ -108,7 +108,7 @@ export const replicaParams = {
   }),
   keepsDiverged: onOff({
     title: 'Keep diverged writes',
-    help: 'A replica with writes that the new primary lacks keeps them, and stops replicating until it is rebuilt. Otherwise it deletes them.',
+    help: 'On: a replica with writes that the new primary lacks keeps them, and stops replicating until it is rebuilt. Off: it deletes them.',
     default: false,
   }),
   ignoresLease: onOff({

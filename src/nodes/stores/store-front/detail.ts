@@ -86,10 +86,10 @@ function itemsOf(seen: Watched<Params>, transfer: Transfer, step: number): Items
 function verdictOf(seen: Watched<Params>, transfer: Transfer): Coins['verdict'] {
   const { status, trips, isTransaction } = transfer;
   if (status !== 'completed' && trips > 0)
-    return { words: ['The first write stays', 'Partial'], stress: 'hurts' };
+    return { words: ['No rollback: partial', 'Partial'], stress: 'hurts' };
   if (status !== 'completed')
     return {
-      words: isTransaction ? ['Both writes or neither', 'Both or neither'] : ['It has failed'],
+      words: isTransaction ? ['Atomic: both or neither', 'Atomic'] : ['It has failed'],
       stress: 'calm',
     };
   const calls = `${isTransaction ? 2 * new Set(shardsOf(seen, transfer)).size : 2} calls`;

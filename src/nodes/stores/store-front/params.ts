@@ -3,7 +3,7 @@ import { choice, onOff, real, ref } from '../../../kernel/index';
 export const frontParams = {
   shards: ref({ title: 'Shards', help: 'The group of machines that keep the data.', restarts: true }),
   family: choice({
-    title: 'Family',
+    title: 'Data model',
     help: 'How the database lays out its data.',
     options: [
       { value: 'relational', title: 'relational', help: 'tables; a record is split into several rows' },
@@ -25,12 +25,12 @@ export const frontParams = {
   }),
   multiGet: onOff({
     title: 'Multi-get',
-    help: 'One query can read many keys. Otherwise each key takes a round trip.',
+    help: 'On: one query can read many keys. Off: each key takes a round trip.',
     default: true,
   }),
   transactions: onOff({
     title: 'Transactions',
-    help: 'The two writes of a transfer are atomic: they commit together or not at all.',
+    help: 'On: the two writes of a transfer are atomic: they commit together or not at all.',
     default: true,
     breaks: 'A crash between the two writes of a transfer loses its money.',
   }),

@@ -9,7 +9,7 @@ export const zabServerParams = {
     meet: true,
   }),
   tickMs: int({
-    title: 'Tick',
+    title: 'Tick time',
     help: 'The unit of the time limits. The leader pings each follower at least this often.',
     unit: 'ms',
     min: 1,
@@ -21,7 +21,7 @@ export const zabServerParams = {
   }),
   pingsPerTick: int({
     title: 'Pings per tick',
-    help: 'How often the leader pings each follower in one tick. ZooKeeper does it twice.',
+    help: 'How many times the leader pings each follower in one tick. ZooKeeper does it twice.',
     unit: 'pings',
     min: 1,
     max: 10,
@@ -39,7 +39,7 @@ export const zabServerParams = {
     high: 'a dead leader would be detected only after minutes.',
   }),
   settleMs: int({
-    title: 'Wait for a better vote',
+    title: 'Election finalize wait',
     help: 'When a majority agrees on a leader, a server waits this long before it decides.',
     unit: 'ms',
     min: 1,
@@ -51,7 +51,7 @@ export const zabServerParams = {
   }),
   keepsEpoch: onOff({
     title: 'The leader keeps its epoch',
-    help: 'A server that has accepted a later epoch cannot join, as in ZooKeeper. Otherwise the leader steps down for it.',
+    help: 'On: a server that has accepted a later epoch cannot join, as in ZooKeeper. Off: the leader steps down for it.',
     default: false,
   }),
   diskMs: real({
