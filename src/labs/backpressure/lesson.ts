@@ -40,7 +40,7 @@ export const lesson: FixLesson = {
     setting: 'backpressure',
     words: {
       during:
-        'Now a stage sends only what the next requests. Lost: {#total.before without backpressure}, {#total with it}.',
+        'Now a stage sends only when it has credits. Items lost: {#total.before without backpressure}, {#total with it}.',
       outcome:
         'A stage takes only what fits, so its sender waits. Items lost: {#total.before without backpressure}, {#total with it}.',
     },

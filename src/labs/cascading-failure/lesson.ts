@@ -15,7 +15,7 @@ export const lesson: FixLesson = {
       during:
         '{reviews} is slow, and each reader holds a thread of {shop} while it waits. Failed so far: {#total buyer|buyers}.',
       outcome:
-        'Readers wait for {reviews} and hold the threads of {shop}. {#total buyers} failed, who need only {stock}.',
+        'Readers wait for {reviews} and exhaust the thread pool of {shop}. {#total buyers} failed, who need only {stock}.',
     },
   },
   impact: {
@@ -29,10 +29,10 @@ export const lesson: FixLesson = {
     setting: 'bulkheads',
     words: {
       during:
-        'Now at most eight threads may wait for {reviews}. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
+        'At most eight threads may wait for {reviews}. Buyers failed: {#total.before without bulkheads}, {#total with bulkheads}.',
       outcome:
-        'Readers fill their eight threads, and eight stay for buyers. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
-      now: 'with them',
+        'Readers fill eight threads, and eight stay for buyers. Buyers failed: {#total.before without bulkheads}, {#total with bulkheads}.',
+      now: 'with bulkheads',
       atSec: 6,
     },
   },
@@ -47,9 +47,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'three times the readers',
       during:
-        'Now {reviews} is healthy, and three times as many readers come. Failed: {#total.before without bulkheads}, {#total with them}.',
+        'Now {reviews} is healthy, and reader traffic triples. Failed: {#total.before without bulkheads}, {#total with bulkheads}.',
       outcome:
-        'Trade-off: the full bulkhead rejects readers while other threads are free. Failed: {#total.before without bulkheads}, {#total with them}.',
+        'Trade-off: the full bulkhead rejects readers while threads are free. Failed: {#total.before without bulkheads}, {#total with bulkheads}.',
     },
   },
 };

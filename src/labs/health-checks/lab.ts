@@ -127,7 +127,7 @@ export const lab: Lab = {
       top: 4,
       series: [
         { label: 'ready', metric: 'ops.readyServers', stat: 'lowest', colour: 'good' },
-        { label: 'get requests', metric: 'lb.healthyServers', stat: 'lowest', colour: 'calm' },
+        { label: 'in rotation', metric: 'lb.healthyServers', stat: 'lowest', colour: 'calm' },
       ],
     },
     {

@@ -27,15 +27,15 @@ export const lesson: FixLesson = {
     toSec: 8,
   },
   cure: {
-    button: 'Act on the probes',
+    button: 'Remove unready servers',
     knobs: { 'ops.keepsUnready': false },
     words: {
-      before: 'when nobody acts',
-      now: 'when ops acts',
+      before: 'with probes ignored',
+      now: 'with removal',
       during:
-        'Now {ops} removes a server that fails its probes. Failed: {#total.before when nobody acts}, {#total now}.',
+        'Now {ops} removes a server that fails its probes. Failed: {#total.before with probes ignored}, {#total now}.',
       outcome:
-        '{s2} is still stuck, but {ops} removed it, and {lb} avoids it. Failed: {#total.before when nobody acts}, {#total now}.',
+        '{s2} is still stuck, but {ops} removed it, and {lb} avoids it. Failed: {#total.before with probes ignored}, {#total now}.',
     },
   },
   price: {
@@ -45,9 +45,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'probes are blocked',
       during:
-        'Now all servers are healthy, but no probe reaches them. Failed: {#total.before when nobody acts}, {#total when ops acts}.',
+        'All servers are healthy, but no probe reaches them. Failed: {#total.before with probes ignored}, {#total with removal}.',
       outcome:
-        'Trade-off: when probes are lost, {ops} removes healthy servers. Failed: {#total.before when nobody acts}, {#total now}.',
+        'Trade-off: when probes are lost, {ops} removes healthy servers. Failed: {#total.before with probes ignored}, {#total now}.',
     },
   },
 };

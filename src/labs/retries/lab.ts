@@ -166,7 +166,7 @@ export const lab: Lab = {
       help: 'Requests that the service serves per second, and how many of these finish after the client has timed out.',
       series: [
         { label: 'served', metric: 'api.requests.completed', stat: 'rate', colour: 'calm' },
-        { label: 'too late', metric: 'api.servedLate', stat: 'rate', colour: 'warn' },
+        { label: 'wasted', metric: 'api.servedLate', stat: 'rate', colour: 'warn' },
       ],
     },
     {

@@ -25,7 +25,7 @@ export const lesson: FixLesson = {
       during:
         '{api} stalls for 2 s, and {clients} retry after each timeout. So far: {#tries attempt|attempts} at {api}, {#total request|requests} failed.',
       outcome:
-        '{api} has recovered, but retries keep it overloaded. It serves timed-out requests: {#total requests} failed.',
+        '{api} has recovered, but a retry storm keeps it busy with timed-out requests: {#total requests} failed.',
     },
   },
   impact: {

@@ -8,7 +8,7 @@ export const lesson: FixLesson = {
     'autoscaler.on': false,
   },
   invitation: {
-    is: 'A load balancer sends each user to one of four servers, which keeps the session in its memory.',
+    is: 'Sticky sessions: each user goes to one of four servers, which keeps the session in memory.',
     try: 'Add a fifth server. What can go wrong?',
   },
   broken: { 'sessions-kept': 'A user was logged out' },

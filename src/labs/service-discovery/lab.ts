@@ -115,7 +115,7 @@ export const lab: Lab = {
       top: 4,
       series: [
         { label: 'registry', metric: 'registry.listed', stat: 'last' },
-        { label: 'its cache', metric: 'registry.answered', stat: 'last' },
+        { label: 'response cache', metric: 'registry.answered', stat: 'last' },
         { label: 'balancer', metric: 'balancer.listed', stat: 'last' },
         { label: 'app', metric: 'app.listed', stat: 'last' },
       ],

@@ -31,11 +31,11 @@ export const lesson: FixLesson = {
     setting: 'short leases',
     words: {
       before: 'with long leases',
-      now: 'with short ones',
+      now: 'with short leases',
       during:
-        'Same crash, with short leases and fresh lists. Requests failed: {#total.before with long leases}, {#total with short ones}.',
+        'Same crash, with short leases and fresh lists. Requests failed: {#total.before with long leases}, {#total with short leases}.',
       outcome:
-        'The short lease of {s2} expired, and it left the list. Failed: {#total.before with long leases}, {#total with short ones}.',
+        'The short lease of {s2} expired, and it left the list. Failed: {#total.before with long leases}, {#total with short leases}.',
     },
   },
   price: {
@@ -46,9 +46,9 @@ export const lesson: FixLesson = {
       breaks: 'healthy-stay-listed',
       trouble: 'heartbeats are lost',
       during:
-        'All servers are healthy, but {registry} misses their heartbeats. Failed: {#total.before with long leases}, {#total with short ones}.',
+        'Servers are healthy, but {registry} misses their heartbeats. Failed: {#total.before with long leases}, {#total with short leases}.',
       outcome:
-        'Trade-off: lost heartbeats soon evict healthy servers. Failed: {#total.before with long leases}, {#total with short ones}.',
+        'Trade-off: lost heartbeats soon evict healthy servers. Failed: {#total.before with long leases}, {#total with short leases}.',
     },
   },
 };

@@ -85,7 +85,7 @@ export const lab: Lab = {
     ],
   },
   knobs: [
-    { target: 'canary.failureRatio', title: 'canary error rate', section: 'Canary' },
+    { target: 'canary.failureRatio', title: 'Canary error rate', section: 'Canary' },
     { target: 'control.canaryRatio', section: 'Canary' },
     { target: 'control.judges', section: 'Canary' },
     { target: 'control.errorLimitRatio', section: 'Canary' },

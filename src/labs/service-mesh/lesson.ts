@@ -27,11 +27,11 @@ export const lesson: FixLesson = {
     knobs: { 'control.retry': true },
     setting: 'retries',
     words: {
-      now: 'with them',
+      now: 'with retries',
       during:
-        'Now all sidecars retry, and no code has changed. Failed: {#total.before without retries}, {#total with them}.',
+        'Now all sidecars retry, and no code has changed. Failed: {#total.before without retries}, {#total with retries}.',
       outcome:
-        'When {bank1} fails, a sidecar retries on another server. Failed: {#total.before without retries}, {#total with them}.',
+        'When {bank1} fails, a sidecar retries on another server. Failed: {#total.before without retries}, {#total with retries}.',
     },
   },
   price: {
@@ -41,9 +41,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'all banks fail',
       during:
-        'Now the whole bank fails, and each of three hops makes three attempts. Calls to it: {#total.before without retries}, {#total with them}.',
+        'Now the whole bank fails, and three hops make three attempts each. Its calls: {#total.before without retries}, {#total with retries}.',
       outcome:
-        'Trade-off: retries multiply, up to 3 × 3 × 3 times. Calls to the bank: {#total.before without retries}, {#total with them}.',
+        'Trade-off: retry amplification, up to 3 × 3 × 3. Calls to the bank: {#total.before without retries}, {#total with retries}.',
     },
   },
 };

@@ -85,13 +85,13 @@ export const lab: Lab = {
     { target: 'root.cancels', section: 'Hedging' },
     { target: 'root.hedgeLimit', section: 'Hedging' },
     { target: 'root.hedgeLimitRatio', section: 'Hedging' },
-    { target: 'leaves.slowRatio', range: [0, 0.2], section: 'Leaves' },
-    { target: 'leaves.slowMs', range: [1, 5000], section: 'Leaves' },
-    { target: 'leaves.serviceTimeMs', range: [1, 1000], section: 'Leaves' },
-    { target: 'leaves.serviceShape', section: 'Leaves' },
-    { target: 'leaves.serviceCv', section: 'Leaves' },
-    { target: 'leaves.workers', range: [1, 200], section: 'Leaves' },
-    { target: 'root.workShape', section: 'Leaves' },
+    { target: 'leaves.slowRatio', range: [0, 0.2], section: 'Shard replicas' },
+    { target: 'leaves.slowMs', range: [1, 5000], section: 'Shard replicas' },
+    { target: 'leaves.serviceTimeMs', range: [1, 1000], section: 'Shard replicas' },
+    { target: 'leaves.serviceShape', section: 'Shard replicas' },
+    { target: 'leaves.serviceCv', section: 'Shard replicas' },
+    { target: 'leaves.workers', range: [1, 200], section: 'Shard replicas' },
+    { target: 'root.workShape', section: 'Shard replicas' },
     { target: 'clients.ratePerSec', range: [0, 100], section: 'Traffic' },
     { target: 'clients.timeoutMs', range: [0, 60_000], section: 'Traffic' },
     { target: 'leaves.ignoresCancel', section: 'Deliberate bugs' },
@@ -119,7 +119,7 @@ export const lab: Lab = {
     {
       id: 'search',
       title: 'A search engine',
-      help: 'A hundred shards, each on its own leaf, and 99 of them are enough for a response. A leaf pauses once in a hundred requests.',
+      help: 'A hundred shards, each on its own server, and 99 of them are enough for a response. A server pauses once in a hundred requests.',
       knobs: {
         'root.parts': 100,
         'root.goodEnough': true,
@@ -133,9 +133,9 @@ export const lab: Lab = {
   charts: [
     {
       id: 'whole',
-      title: 'Root and shard latency',
+      title: 'Aggregator and shard latency',
       unit: 'ms',
-      help: 'Time until the root sends its response, and until one leaf has served its shard.',
+      help: 'Time until the aggregator (root) sends its response, and until one replica has served its shard.',
       series: [
         { label: 'root p99', metric: 'root.responseTimeMs', stat: 'p99', colour: 'bad' },
         { label: 'shard p99', metric: 'root.partTimeMs', stat: 'p99', colour: 'warn' },
@@ -146,7 +146,7 @@ export const lab: Lab = {
       id: 'twice',
       title: 'Hedged requests',
       unit: '/s',
-      help: 'Shard requests per second, and hedged requests that are sent to a second leaf.',
+      help: 'Shard requests per second, and hedged requests that are sent to a second replica.',
       series: [
         { label: 'requests', metric: 'root.asked', stat: 'rate', colour: 'calm' },
         { label: 'hedged', metric: 'root.copies', stat: 'rate', colour: 'warn' },
@@ -154,9 +154,9 @@ export const lab: Lab = {
     },
     {
       id: 'leaves',
-      title: 'Load on the leaves',
+      title: 'Load on the replicas',
       unit: 'requests',
-      help: 'Requests in progress and queued, summed over all leaves.',
+      help: 'Requests in progress and queued, summed over all replicas.',
       series: [
         { label: 'in progress', metric: ofAll('busyWorkers'), stat: 'mean', colour: 'calm' },
         { label: 'queued', metric: ofAll('queueLength'), stat: 'mean', colour: 'warn' },
@@ -170,7 +170,7 @@ export const lab: Lab = {
     {
       id: 'no-answer',
       title: 'A timeout because of one shard',
-      help: 'A leaf does not respond in time, and the client does not get the other shards either.',
+      help: 'A replica does not respond in time, and the client does not get the other shards either.',
       when: { metric: 'requests.timedOut', above: 0 },
     },
   ],

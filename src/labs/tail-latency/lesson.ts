@@ -3,7 +3,7 @@ import type { FixLesson } from '../../scenario/lesson';
 export const lesson: FixLesson = {
   opening: { 'leaves.slowRatio': 0, 'leaves.workers': 16, 'clients.timeoutMs': 600 },
   invitation: {
-    is: 'For each request root queries four shards, a to d. Each shard has two replicas.',
+    is: 'The aggregator root queries four shards, a to d. Each shard has two replicas.',
     try: 'Slow one server of eight. How many requests fail?',
   },
   break: {
@@ -34,9 +34,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'all are 5 times slower',
       during:
-        'Now all servers are slow, so most shards are late. Hedges: {#total.before without hedging}, {#total with it}.',
+        'Now all servers are slow, so most shards are late. {root} has sent {#total hedge|hedges} so far.',
       outcome:
-        'Trade-off: when all are slow, most hedges are wasted. Hedges sent: {#total.before without hedging}, {#total with it}.',
+        'Trade-off: when all are slow, most hedges are wasted work. {root} sent {#total hedges} as extra load.',
     },
   },
 };

@@ -7,7 +7,7 @@ const growing = ['exponential', 'fullJitter', 'equalJitter', 'decorrelatedJitter
 /** Parameters for the wait between attempts, for all nodes that repeat requests. */
 export const backoffParams = {
   backoff: choice({
-    title: 'Backoff',
+    title: 'Retry backoff',
     help: 'How long to wait before the next attempt.',
     options: [
       { value: 'immediate', title: 'none', help: 'no delay' },

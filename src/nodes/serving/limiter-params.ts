@@ -4,7 +4,7 @@ import type { LimiterSettings } from '../../patterns/rate-limiting/index';
 
 export const limiterParams = {
   algorithm: choice({
-    title: 'Algorithm',
+    title: 'Limiter algorithm',
     help: 'How the limiter decides whether a request is within the limit.',
     options: [
       {
@@ -37,7 +37,7 @@ export const limiterParams = {
     default: 'tokenBucket',
   }),
   limit: int({
-    title: 'Limit',
+    title: 'Request limit',
     help: 'Number of requests allowed per window. A token bucket gets this number of tokens per window.',
     unit: 'requests',
     min: 1,
@@ -56,7 +56,7 @@ export const limiterParams = {
     logScale: true,
   }),
   burst: int({
-    title: 'Burst',
+    title: 'Burst size',
     help: 'Number of requests that can arrive at once. In a leaky bucket they wait: the last one for burst ÷ limit windows, which should be shorter than the client timeout.',
     unit: 'requests',
     min: 1,

@@ -5,7 +5,7 @@ const when = { param: 'standby', is: [true] };
 export const standbyParams = {
   standby: onOff({
     title: 'Standby',
-    help: 'The primary does all the work. The standbys replicate its data, and one takes over when it fails. Without this, each server has its own data.',
+    help: 'When on, the primary does all the work. The standbys replicate its data, and one takes over when it fails. When off, each server has its own data.',
     default: false,
     restarts: true,
   }),

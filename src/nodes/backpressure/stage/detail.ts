@@ -17,7 +17,7 @@ const SETTINGS: Readonly<Record<StageContext['params']['policy'], string>> = {
   dropNewest: 'drops the newest when full',
   dropOldest: 'drops the oldest when full',
   shed: 'rejects when full',
-  credits: 'requests only what fits',
+  credits: 'credit-based flow control',
   unbounded: 'unbounded queue',
 };
 
@@ -74,7 +74,7 @@ function buffer(seen: Stage): Vessel {
   const said: LabelledValue = isHeld
     ? {
         value: '',
-        says: `${counted(blocked, 'worker')} ${isNextDown ? 'cannot send' : 'held back'}`,
+        says: `${counted(blocked, 'worker')} ${isNextDown ? 'cannot send' : 'blocked'}`,
         stress: 'warns',
       }
     : { value: '', says: `${busy} of ${counted(params.workers, 'worker')} busy` };

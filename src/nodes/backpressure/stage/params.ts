@@ -18,10 +18,10 @@ export const stageParams = {
       { value: 'block', title: 'block', help: 'the item waits, and its sender waits too' },
       { value: 'dropNewest', title: 'drop newest', help: 'the new item is lost; its sender is not told' },
       { value: 'dropOldest', title: 'drop oldest', help: 'the oldest item in the buffer is lost' },
-      { value: 'shed', title: 'shed', help: 'the item is rejected, and its sender is told' },
+      { value: 'shed', title: 'shed load', help: 'the item is rejected, and its sender is told' },
       {
         value: 'credits',
-        title: 'credits',
+        title: 'credit-based',
         help: 'only requested items arrive; clients that do not support credits are rejected',
       },
       {

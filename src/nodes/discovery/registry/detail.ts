@@ -15,6 +15,7 @@ type Registry = Seen<RegistryState, RegistryParams>;
 
 const PAST_SEC = 11;
 const AHEAD_SEC = 12;
+const EXPIRED = remark('warns', 'lease expired: evicted from the list', 'lease expired: evicted', 'evicted');
 
 /** @param leftUs of its lease; null when it is not listed */
 function noteOf(instance: SeenNode, leftUs: number | null): Remark {
@@ -53,7 +54,7 @@ function leases({ node, state: { listing }, params, world, nowUs, secondUs, rece
     return {
       name: id,
       signs,
-      note: noteOf(instance, null),
+      note: hasRunOut && conditionOf(instance) !== 'runs' ? EXPIRED : noteOf(instance, null),
       ...(hasRunOut && { lease: { fromUs, untilUs } }),
     };
   });
@@ -63,7 +64,7 @@ function leases({ node, state: { listing }, params, world, nowUs, secondUs, rece
 export const detail = defineDetail<RegistryState, RegistryParams>({
   kind: REGISTRY,
   head: ({ params }) => ({
-    setting: `a heartbeat renews the lease for ${lasting(params.leaseMs * US_PER_MS)}`,
+    setting: `bar: lease, ${lasting(params.leaseMs * US_PER_MS)} from last heartbeat`,
     said: NO_NUMBER,
   }),
   parts: { leases },

@@ -8,7 +8,7 @@ export const registryParams = {
     talks: false,
   }),
   leaseMs: real({
-    title: 'Lease',
+    title: 'Lease TTL',
     help: 'How long an instance stays listed without a heartbeat. A short lease evicts healthy instances when a heartbeat is lost; a long one keeps dead instances.',
     unit: 'ms',
     min: 1,
@@ -25,7 +25,7 @@ export const registryParams = {
     default: 6000,
   }),
   cacheMs: real({
-    title: 'Response cache',
+    title: 'Cache refresh interval',
     help: 'Refresh interval of the cached response that callers get. With 0 every response is built from the list.',
     unit: 'ms',
     min: 0,

@@ -56,7 +56,7 @@ export const checkedServiceParams = {
   }),
   allCritical: onOff({
     title: 'All checks are critical',
-    help: 'Health checks treat an optional dependency like a critical one.',
+    help: 'When on, health checks treat an optional dependency like a critical one.',
     default: false,
     breaks: 'servers that could still serve get no requests',
   }),

@@ -20,11 +20,11 @@ function noteOf(
   isKept: boolean,
 ): Remark {
   if (mode === 'ready') return remark('calm', 'passes its probes', 'ready');
-  if (isKept) return remark('hurts', 'fails its probes, but stays in use', 'stays in use');
+  if (isKept) return remark('hurts', 'fails probes, but stays in rotation', 'in rotation');
   const server = world.nodes.find((one) => one.id === id);
   if (server?.up && hasFaultyLink(world, node, server))
     return remark('hurts', 'works, but its probes are lost', 'probes are lost');
-  const words = { unready: 'fails its probes', doomed: 'not alive', starting: 'starting' }[mode];
+  const words = { unready: 'fails readiness', doomed: 'fails liveness', starting: 'starting' }[mode];
   return remark('warns', `${words}: gets no requests`, words);
 }
 

@@ -37,7 +37,7 @@ export const orchestratorParams = {
   }),
   keepsUnready: onOff({
     title: 'Keep unready servers',
-    help: 'The balancer sends requests to all servers, even to those that are not ready.',
+    help: 'When on, the balancer sends requests to all servers, even to those that are not ready.',
     default: false,
     breaks: 'servers that report that they are not ready get requests',
   }),

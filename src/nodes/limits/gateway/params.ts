@@ -27,7 +27,7 @@ export const gatewayParams = {
   }),
   ...policyParams('limiter', limiterParams, {
     type: 'switch',
-    title: 'Rate limit',
+    title: 'Rate limiting',
     help: 'Rejects requests above the limit.',
     default: true,
   }),
@@ -47,7 +47,7 @@ export const gatewayParams = {
     when: limiting,
   }),
   scope: choice({
-    title: 'Counters',
+    title: 'Counter location',
     help: 'Where the number of requests of each client is stored.',
     options: [
       {

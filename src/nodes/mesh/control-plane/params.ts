@@ -18,13 +18,13 @@ const canaryParams = {
     default: 0.1,
   }),
   judges: choice({
-    title: 'Canary is judged by',
+    title: 'Canary metric',
     help: 'Whose errors a check counts.',
     options: [
-      { value: 'own', title: 'its own errors', help: 'only the requests of the canary' },
+      { value: 'own', title: 'canary error rate', help: 'only the requests of the canary' },
       {
         value: 'total',
-        title: 'all errors',
+        title: 'overall error rate',
         help: 'anti-pattern: the other instances of the service hide its errors',
       },
     ],
@@ -67,8 +67,8 @@ const canaryParams = {
 
 const fileParams = {
   staged: onOff({
-    title: 'Staged rollout of files',
-    help: 'A new rule file goes to all sidecars only after a check has passed. A failed check rolls it back.',
+    title: 'Staged config rollout',
+    help: 'When on, a new rule file goes to all sidecars only after a check has passed. A failed check rolls it back.',
     default: false,
   }),
   loadsUnchecked: onOff({
@@ -126,7 +126,7 @@ export const controlParams = {
   }),
   ...policyParams('retry', retryParams, {
     type: 'switch',
-    title: 'Retry',
+    title: 'Sidecar retries',
     help: 'Every sidecar retries a failed call on another instance.',
     default: false,
   }),

@@ -4,7 +4,7 @@ export const deskParams = {
   queue: ref({ title: 'Queue', help: 'The queue that gets the orders.' }),
   outbox: onOff({
     title: 'Outbox',
-    help: 'The desk accepts an order when it is on its own disk, and hands it to the queue later. Without an outbox it waits for the queue.',
+    help: 'When on, the desk accepts an order when it is on its own disk, and hands it to the queue later. When off, it waits for the queue.',
     default: false,
   }),
   outboxCapacity: int({

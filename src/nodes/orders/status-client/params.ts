@@ -5,7 +5,7 @@ const { ratePerSec, arrivals, timeoutMs } = sourceParams;
 
 export const statusClientParams = {
   to: ref({ title: 'Sends to', help: 'The node that gets the orders, and is polled for their status.' }),
-  ratePerSec: { ...ratePerSec, title: 'Orders', help: 'Number of orders per second.', when: undefined },
+  ratePerSec: { ...ratePerSec, title: 'Order rate', help: 'Number of orders per second.', when: undefined },
   arrivals: { ...arrivals, when: undefined },
   timeoutMs: {
     ...timeoutMs,

@@ -102,7 +102,7 @@ function serverSlot(node: SeenNode): Slot {
     id: node.id,
     title: node.id,
     state: !node.up ? 'missed' : waiting >= all ? 'warns' : 'held',
-    note: waiting > 0 ? [`${waiting} of ${all} wait`] : [node.up ? 'serves' : 'down'],
+    note: waiting > 0 ? [`${waiting} of ${all} wait`] : [node.up ? 'serving' : 'down'],
     dots: [
       { look: 'repeat', count: waiting },
       { look: 'asks', count: busy - waiting },
@@ -122,7 +122,7 @@ function servers(seen: Watched): Lent {
     ...[...coming].map((id): Slot =>
       broken.includes(id)
         ? { id, title: id, state: 'stale', note: ['setup failed', 'broken'] }
-        : { id, title: id, state: 'loading', note: ['starts'] },
+        : { id, title: id, state: 'loading', note: ['starting'] },
     ),
   ];
   const isRefusing = rate('requests.rejected') > MANY * rate('requests.arrived');
@@ -133,8 +133,8 @@ function servers(seen: Watched): Lent {
       : remark('calm', 'each request holds one thread');
   return {
     said: isRefusing
-      ? { value: members.length, says: 'servers work: too few', stress: 'hurts' }
-      : { value: members.length, says: 'servers work' },
+      ? { value: members.length, says: 'servers up: too few', stress: 'hurts' }
+      : { value: members.length, says: 'servers up' },
     widgets: [{ is: 'slots', slots, more: 0, caption }],
   };
 }

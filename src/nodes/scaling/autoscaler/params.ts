@@ -98,7 +98,7 @@ export const autoscalerParams = {
   }),
   lookEveryMs: real({
     title: 'Measurement interval',
-    help: 'How often the autoscaler measures the load.',
+    help: 'Time between two measurements of the load.',
     unit: 'ms',
     min: 10,
     max: 600_000,

@@ -16,7 +16,7 @@ export const sessionServerParams = {
   }),
   inMemory: onOff({
     title: 'Sessions in server memory',
-    help: 'Each server stores the sessions of its clients in its own memory. Otherwise all servers use one session store.',
+    help: 'When on, each server stores the sessions of its clients in its own memory. When off, all servers use one session store.',
     default: false,
     breaks: 'when a server stops, its sessions are lost',
   }),

@@ -5,6 +5,11 @@ import { stationParams } from '../station-params';
 
 export const databaseParams = {
   ...stationParams,
+  serviceTimeMs: {
+    ...stationParams.serviceTimeMs,
+    title: 'Read time',
+    help: 'Mean time that a worker needs for one read.',
+  },
   writeTimeMs: real({
     title: 'Write time',
     help: 'Mean time that a worker needs for one write, also within a batch.',

@@ -64,7 +64,7 @@ export const sourceParams = {
     when: { param: 'mode', is: ['open'] },
   }),
   arrivals: choice({
-    title: 'Arrivals',
+    title: 'Arrival process',
     help: 'How the time between two requests varies.',
     options: [
       { value: 'poisson', title: 'Poisson', help: 'random times, as with many independent clients' },
@@ -193,7 +193,7 @@ export const sourceParams = {
     logScale: true,
   }),
   keyOrder: choice({
-    title: 'Key order',
+    title: 'Access pattern',
     help: 'How the keys of successive requests are chosen.',
     options: [
       { value: 'popularity', title: 'by popularity', help: 'each key always has the same share of requests' },
@@ -241,7 +241,7 @@ export const sourceParams = {
     restarts: true,
   }),
   hotRatio: real({
-    title: 'Hot key',
+    title: 'Hot key ratio',
     help: 'Fraction of requests that always use key 0.',
     unit: '',
     min: 0,
@@ -249,7 +249,7 @@ export const sourceParams = {
     default: 0,
   }),
   writeRatio: real({
-    title: 'Writes',
+    title: 'Write ratio',
     help: 'Fraction of requests that are writes.',
     unit: '',
     min: 0,

@@ -109,8 +109,8 @@ export const detail = defineDetail<FanOutState, FanOutContext['params']>({
   head: ({ params: { parts, goodEnough, enough } }) => ({
     setting:
       goodEnough && enough < parts
-        ? `a response needs ${enough} of ${parts} shards`
-        : `a response needs ${parts > 1 ? 'all ' : ''}${counted(parts, 'shard')}`,
+        ? `aggregator: needs ${enough} of ${parts} shards`
+        : `aggregator: needs ${parts > 1 ? 'all ' : ''}${counted(parts, 'shard')}`,
     said: NO_NUMBER,
   }),
   parts: { requests },

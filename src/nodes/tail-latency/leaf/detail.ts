@@ -25,6 +25,6 @@ function servers({ members, recent, nowUs, secondUs }: Watched): Slots {
 
 export const detail = defineDetail({
   kind: LEAF,
-  head: ({ members }) => (members.length > 1 ? { setting: 'servers', said: NO_NUMBER } : {}),
+  head: ({ members }) => (members.length > 1 ? { setting: 'shard replicas', said: NO_NUMBER } : {}),
   lasting: { servers },
 });

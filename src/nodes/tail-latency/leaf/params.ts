@@ -4,7 +4,7 @@ import { stationParams } from '../../serving/station-params';
 export const leafParams = {
   ...stationParams,
   slowRatio: real({
-    title: 'Slow requests',
+    title: 'Slow request ratio',
     help: 'Fraction of requests that take much longer, for example because of a garbage collection or a noisy neighbour.',
     unit: '',
     min: 0,

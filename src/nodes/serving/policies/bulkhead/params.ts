@@ -2,7 +2,7 @@ import { int, onOff, real } from '../../../../kernel/index';
 
 export const bulkheadParams = {
   permits: int({
-    title: 'Permits',
+    title: 'Bulkhead size',
     help: 'Number of calls to one dependency that can run concurrently.',
     unit: 'calls',
     min: 1,

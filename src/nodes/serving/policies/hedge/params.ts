@@ -5,7 +5,7 @@ const limited = { param: 'limit', is: [true] };
 
 export const hedgeParams = {
   by: choice({
-    title: 'Hedging delay',
+    title: 'Hedge trigger',
     help: 'How long to wait for a response before a hedged request is sent.',
     options: [
       { value: 'delay', title: 'a fixed delay', help: 'always the same delay' },
@@ -18,7 +18,7 @@ export const hedgeParams = {
     default: 'delay',
   }),
   delayMs: real({
-    title: 'Delay',
+    title: 'Hedge delay',
     help: 'A hedged request is sent when there is no response after this time. A usual value is near the 95th percentile.',
     unit: 'ms',
     min: 0,
@@ -28,7 +28,7 @@ export const hedgeParams = {
     when: { param: 'by', is: ['delay'] },
   }),
   percentile: real({
-    title: 'Percentile',
+    title: 'Hedge percentile',
     help: 'Fraction of the responses that arrive before a hedged request is sent. The other requests are sent twice.',
     unit: '%',
     min: 1,
@@ -45,7 +45,7 @@ export const hedgeParams = {
     default: false,
   }),
   limitRatio: real({
-    title: 'Hedging limit',
+    title: 'Hedge budget',
     help: 'Highest number of hedged requests per request, averaged over time.',
     unit: '',
     min: 0,

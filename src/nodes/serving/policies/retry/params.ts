@@ -46,7 +46,7 @@ export const retryParams = {
     advice: [{ above: 0.5, says: 'Such a large budget does not prevent a retry storm.' }],
   }),
   budgetTokens: int({
-    title: 'Max tokens',
+    title: 'Max retry tokens',
     help: 'Maximum number of tokens that can be saved, and so the largest burst of retries.',
     unit: '',
     min: 1,
