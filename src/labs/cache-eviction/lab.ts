@@ -55,7 +55,6 @@ export const lab: Lab = {
   },
   names: {
     keys: [...PAGES.slice(0, 6), 'skis', 'gloves', 'coats', 'sleds', 'boots', 'socks'],
-    words: { thing: 'page' },
   },
   scenario: {
     version: 1,
@@ -107,7 +106,7 @@ export const lab: Lab = {
     { target: 'readers.keySkew', section: 'Reads' },
     { target: 'readers.ratePerSec', range: [1, 1000], section: 'Reads' },
     { target: 'readers.arrivals', section: 'Reads' },
-    { target: 'readers.firstKey', range: [0, 10_000], section: 'Reads' },
+    { target: 'readers.firstKey', range: [0, 10_000], section: 'Reads', title: 'Working-set shift' },
     { target: 'shadows.ttlMs', range: [10, 120_000], section: 'Shadow caches' },
     { target: 'shadows.breaks', section: 'Shadow caches' },
     { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read latency' },
@@ -147,7 +146,7 @@ export const lab: Lab = {
   charts,
   mainKnobs: ['cache.policy', 'cache.capacity', 'readers.keyOrder', 'readers.keySkew'],
   victims: ['readers'],
-  hits: { of: 'popular pages', over: 'cache.{hits,missedAgain}' },
+  hits: { of: 'hot keys', over: 'cache.{hits,missedAgain}' },
   views: ['race', 'space-time'],
   invariants: ['cache-within-capacity', 'hits-were-stored', 'optimum-unbeaten'],
   outcomes: [

@@ -11,8 +11,8 @@ export const lesson: FixLesson = {
     'links.latencyMs': 15,
   },
   invitation: {
-    is: 'Readers request six popular pages, and the cache has eight slots.',
-    try: 'Start scans, which read other pages only once.',
+    is: 'Clients read six hot keys, and the cache has eight slots.',
+    try: 'Start scans, which read cold keys only once.',
   },
   chart: { opposite: { says: 'hits', metric: 'cache.hits' } },
   break: {
@@ -22,10 +22,10 @@ export const lesson: FixLesson = {
       trouble: 'scans begin',
       during: 'Scans read keys that nobody will read again. Each of them takes a slot in {cache}.',
       outcome:
-        'The scans evict the popular pages from the {cache}. {#total reads} of evicted pages had to wait for the database.',
+        'The scans evict the hot keys from the {cache}. {#total reads} of evicted keys had to wait for the database.',
     },
   },
-  impact: { says: 'popular pages missed', metric: 'cache.missedAgain', stat: 'count' },
+  impact: { says: 'hot-key misses', metric: 'cache.missedAgain', stat: 'count' },
   cure: {
     button: 'Switch to LFU eviction',
     setting: 'LFU',
@@ -35,19 +35,19 @@ export const lesson: FixLesson = {
       now: 'with LFU',
       during: 'The same scans, but {cache} counts uses, and evicts the least frequently used key: LFU.',
       outcome:
-        'LFU counts uses, so scans only evict each other. Misses of popular pages: {#total.before with LRU}, {#total with LFU}.',
+        'LFU counts uses, so scans only evict each other. Hot-key misses: {#total.before with LRU}, {#total with LFU}.',
     },
   },
   price: {
     isDamage: true,
-    button: 'Make other pages popular',
+    button: 'Shift the working set',
     inputs: ['0s set readers.firstKey 6'],
     figure: { says: 'misses', metric: 'db.reads', stat: 'count' },
     words: {
-      trouble: 'other pages become popular',
-      during: 'Now six other pages are popular. The old ones still have their high counts.',
+      trouble: 'the working set shifts',
+      during: 'Now six other keys are hot. The old ones still have their high counts.',
       outcome:
-        'Trade-off: old favourites keep their slots, and new ones evict each other. Misses: {#total.before with LRU}, {#total with LFU}.',
+        'Trade-off: the old hot keys keep their slots, new ones evict each other. Misses: {#total.before with LRU}, {#total with LFU}.',
     },
   },
 };

@@ -43,7 +43,7 @@ export const lesson: FixLesson = {
       picture: facing('bus'),
       during: 'The same changes. Now {bus} tells the other servers to delete their entry.',
       outcome:
-        'The {bus} tells the other servers to delete a changed price. Stale reads: {#total.before without invalidation}, {#total with it}.',
+        'The {bus} tells the other servers to delete the entry. Stale reads: {#total.before without invalidation}, {#total with invalidation}.',
     },
   },
   price: {

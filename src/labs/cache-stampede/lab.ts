@@ -146,7 +146,7 @@ export const lab: Lab = {
       series: [
         { label: 'hits', metric: 'cache.hits', stat: 'rate', colour: 'calm' },
         { label: 'stale hits', metric: 'cache.staleServed', stat: 'rate', colour: 'warn' },
-        { label: 'had to wait', metric: 'cache.heldUp', stat: 'rate', colour: 'bad' },
+        { label: 'blocked', metric: 'cache.heldUp', stat: 'rate', colour: 'bad' },
       ],
     },
   ],

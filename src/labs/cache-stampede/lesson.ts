@@ -17,7 +17,7 @@ export const lesson: FixLesson = {
     is: 'Readers request the page “home”, a hot key. It is cached, so db is idle.',
     try: 'Let that cache entry expire.',
   },
-  broken: { 'one-load-at-a-time': 'One page was loaded several times at once' },
+  broken: { 'one-load-at-a-time': 'One key was loaded several times at once' },
   break: {
     button: 'Expire the hot key',
     inputs: ['0s do cache expire'],
@@ -26,11 +26,11 @@ export const lesson: FixLesson = {
       trouble: 'home expires',
       during: 'The entry for home has expired. Every reader misses, and queries {db}.',
       outcome:
-        'A stampede: “home” expired, and every reader missed. {#total loads} of one page went to {db}, where one would do.',
+        'A stampede: “home” expired, and every reader missed. {#total loads} of one key went to {db}, where one would do.',
       atSec: 1,
     },
   },
-  impact: { says: 'loads at db', metric: 'db.requests.arrived', stat: 'count' },
+  impact: { says: 'db queries', metric: 'db.requests.arrived', stat: 'count' },
   cure: {
     button: 'Lock the key while it loads',
     setting: 'a lock',
@@ -38,20 +38,20 @@ export const lesson: FixLesson = {
     words: {
       during: 'The same key expires. Now only the reader who gets its lock loads it, and the others wait.',
       outcome:
-        'One reader locks “home” and loads it, and the others wait. Loads at {db}: {#total.before without a lock}, {#total with it}.',
+        'One reader locks “home” and loads it; the others wait. Queries to {db}: {#total.before without a lock}, {#total with a lock}.',
       atSec: 1,
     },
   },
   price: {
-    chart: { title: 'Readers waiting' },
+    chart: { title: 'Readers blocked' },
     button: 'Drop that one load',
     inputs: ['0s do cache expire', '0s..0.3s cut app1->db', '0s..0.3s cut app2->db', '0s..0.3s cut app3->db'],
-    figure: { says: 'readers wait', metric: 'app*.inProgress', stat: 'last', toSec: 2.4 },
+    figure: { says: 'readers blocked', metric: 'app*.inProgress', stat: 'last', toSec: 2.4 },
     words: {
       trouble: 'the load is lost',
       during: 'The key expires again, and for 0.3 s all loads are lost on their way to {db}.',
       outcome:
-        'Trade-off: when the one load is lost, all readers block. Readers waiting: {#figure.before without a lock}, {#figure with it}.',
+        'Trade-off: when the one load is lost, all readers block. Blocked: {#figure.before without a lock}, {#figure with a lock}.',
     },
   },
 };

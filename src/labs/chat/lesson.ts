@@ -24,7 +24,7 @@ export const lesson: FixLesson = {
       during:
         '{gateway1} stopped, and all its clients reconnect to {gateway2} at once. So far it has rejected {#total attempt|attempts}.',
       outcome:
-        '{gateway1} stopped, and all its clients reconnect at once, wave after wave. {gateway2} has rejected {#total attempts}.',
+        '{gateway1} stopped, and all its clients reconnect at once: a thundering herd. {gateway2} has rejected {#total attempts}.',
     },
   },
   impact: { says: 'attempts rejected', metric: 'gateway*.refused', stat: 'count' },
@@ -35,9 +35,9 @@ export const lesson: FixLesson = {
     words: {
       atSec: 1.8,
       during:
-        'Same stop, but each client waits a random time first. Attempts rejected: {#total.before without jitter}, {#total with it}.',
+        'Same stop, but each client waits a random time first. Rejected: {#total.before without jitter}, {#total with jitter}.',
       outcome:
-        'Each client waits a random time, so they come one by one. Attempts rejected: {#total.before without jitter}, {#total with it}.',
+        'Each client waits a random time, so they come one by one. Rejected: {#total.before without jitter}, {#total with jitter}.',
     },
   },
   price: {
@@ -45,9 +45,9 @@ export const lesson: FixLesson = {
     figure: { says: 'clients still offline after 15 s', metric: 'crowd*.offline', stat: 'last', toSec: 15 },
     words: {
       during:
-        'Clients wait out their jitter, though {gateway2} has capacity. Offline: {#figure.before without jitter}, {#figure with it}.',
+        'Clients wait out their jitter, though {gateway2} has capacity. Offline: {#figure.before without jitter}, {#figure with jitter}.',
       outcome:
-        'Trade-off: clients stay offline though {gateway2} has capacity. Still offline: {#figure.before without jitter}, {#figure with it}.',
+        'Trade-off: clients stay offline though {gateway2} has capacity. Offline: {#figure.before without jitter}, {#figure with jitter}.',
     },
   },
 };

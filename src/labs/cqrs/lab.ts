@@ -141,8 +141,8 @@ export const lab: Lab = {
       help: 'Fraction of the reads that lack the reader’s own last change, or any earlier change.',
       top: 1,
       series: [
-        { label: 'own', metric: 'users.ownMissing', over: 'users.ownReads', stat: 'ratio', colour: 'warn' },
-        { label: 'any', metric: 'users.oldLooks', over: 'users.looks', stat: 'ratio', colour: 'muted' },
+        { label: 'own writes', metric: 'users.ownMissing', over: 'users.ownReads', stat: 'ratio', colour: 'warn' },
+        { label: 'any writes', metric: 'users.oldLooks', over: 'users.looks', stat: 'ratio', colour: 'muted' },
       ],
     },
     {
@@ -172,7 +172,7 @@ export const lab: Lab = {
       help: 'Events that a read model already had, and events that it buffered until earlier ones arrived.',
       series: [
         { label: 'duplicate', metric: REPEATS, stat: 'rate', colour: 'muted' },
-        { label: 'early', metric: EARLY, stat: 'rate', colour: 'warn' },
+        { label: 'out of order', metric: EARLY, stat: 'rate', colour: 'warn' },
       ],
     },
   ],

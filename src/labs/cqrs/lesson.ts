@@ -12,7 +12,7 @@ export const lesson: FixLesson = {
     is: 'Writes go to the store. Users query a read model, which the bus updates.',
     try: 'Delay the events. Do users see their changes?',
   },
-  chart: { says: 'own writes not seen' },
+  chart: { says: 'read-your-writes violations' },
   break: {
     button: 'Delay the events',
     inputs: ['0s latency bus->balances 1s'],
@@ -20,22 +20,22 @@ export const lesson: FixLesson = {
       trouble: 'events are late',
       during:
         'Events now need 1 s from {bus} to {balances}. So far {#total read has|reads have} missed the user’s own write.',
-      outcome: 'The read side responded before the events came. {#total reads} missed the user’s own write.',
+      outcome: 'Read-your-writes is violated: the events came late. {#total reads} missed the user’s own write.',
       atSec: 3.5,
     },
   },
-  impact: { says: 'users miss their own write', metric: 'users.ownMissing', stat: 'count' },
+  impact: { says: 'read-your-writes violations', metric: 'users.ownMissing', stat: 'count' },
   cure: {
-    button: 'Wait for my version',
+    button: 'Enforce read-your-writes',
     setting: 'reads that wait',
     knobs: { 'users.ownReads': 'waitForVersion' },
     words: {
       before: 'without waiting',
       now: 'with waiting',
       during:
-        'Same delay, but a read waits for the user’s own write. Not seen: {#total.before without waiting}, {#total with it}.',
+        'Same delay, but a read waits for the user’s own write. Violations: {#total.before without waiting}, {#total with waiting}.',
       outcome:
-        'Each read waited until the user’s own write arrived. Not seen: {#total.before without waiting}, {#total with it}.',
+        'Each read waited until the user’s own write arrived. Violations: {#total.before without waiting}, {#total with waiting}.',
       atSec: 3.5,
     },
   },

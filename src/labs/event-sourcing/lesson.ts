@@ -43,12 +43,12 @@ export const lesson: FixLesson = {
     words: {
       during: 'Same restart, but a snapshot keeps the sum of the old events. Only newer ones are replayed.',
       outcome:
-        'The replay begins at a snapshot. Max latency: {#figure.before ms without snapshots}, {#figure ms with them}.',
+        'The replay begins at a snapshot. Max latency: {#figure.before ms without snapshots}, {#figure ms with snapshots}.',
       atSec: TOLD_SEC,
     },
   },
   price: {
-    button: 'Save them without a version',
+    button: 'Drop the snapshot version',
     inputs: RESTART,
     pitfall: { 'services.snapshotsWithoutVersion': true },
     figure: { says: 'wrong balances', metric: 'service-*.wrongLoads', stat: 'count' },

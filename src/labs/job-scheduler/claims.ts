@@ -26,7 +26,7 @@ function invoices(run: RunView, other: RunView, times: number, broken: string) {
   const [byClock, byRule] = [run, other].map((view) => total(view, 'ran', 'invoices'));
   return {
     held: byClock === times && !run.held(broken) && byRule === 1 && isSound(other),
-    says: `Invoice runs: ${byClock} by the wall clock, ${byRule} by the calendar day.`,
+    says: `Invoice runs: ${byClock} by local time, ${byRule} by the calendar day.`,
   };
 }
 
@@ -50,11 +50,11 @@ export const claims: Claims = {
   },
   'after-launch': (run, other) => ({
     held: !run.held(ONCE) && isSound(other),
-    says: `With random names ${counted(run, 'results.doubles')} runs were committed twice; with deterministic names, ${counted(other, 'results.doubles')}.`,
+    says: `With random IDs ${counted(run, 'results.doubles')} runs were committed twice; with deterministic IDs, ${counted(other, 'results.doubles')}.`,
   }),
   'before-launch': (run, other) => ({
     held: !run.held(ACCOUNTED) && isSound(other),
-    says: `With random names ${total(run, 'lost')} runs were lost; with deterministic names, ${total(other, 'lost')}.`,
+    says: `With random IDs ${total(run, 'lost')} runs were lost; with deterministic IDs, ${total(other, 'lost')}.`,
   }),
   pause: (run, other) => ({
     held: run.count('results.fencedOff') > 0 && isSound(run) && !other.held(ONCE),

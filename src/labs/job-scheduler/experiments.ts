@@ -1,7 +1,7 @@
 import type { Experiment } from '../../scenario/types';
 
 const BY_RULE = { title: 'once a calendar day', knobs: { 'schedulers.byWallClock': false } };
-const MADE_NAMES = { title: 'deterministic names', knobs: { 'schedulers.randomNames': false } };
+const MADE_NAMES = { title: 'deterministic IDs', knobs: { 'schedulers.randomNames': false } };
 const LONG_RUNS = { 'workers.serviceTimeMs': 1200 };
 
 export const experiments: readonly Experiment[] = [
@@ -19,7 +19,7 @@ export const experiments: readonly Experiment[] = [
     id: 'spring',
     title: 'The clock changes in spring',
     expect:
-      'The clock jumps from 02:00 to 03:00. A scheduler that matches the wall clock never runs the invoices of 02:30. With one due time in each calendar day, they run once, at 03:00.',
+      'The clock jumps from 02:00 to 03:00. A scheduler that matches local time never runs the invoices of 02:30. With one due time in each calendar day, they run once, at 03:00.',
     knobs: { 'job-store.night': 'spring', 'schedulers.byWallClock': true },
     beside: BY_RULE,
     pace: 2,
@@ -30,7 +30,7 @@ export const experiments: readonly Experiment[] = [
     id: 'autumn',
     title: 'The clock changes in autumn',
     expect:
-      'The clock shows 02:30 twice. A scheduler that matches the wall clock runs the invoices twice. With one due time in each calendar day, they run once.',
+      'The clock shows 02:30 twice. A scheduler that matches local time runs the invoices twice. With one due time in each calendar day, they run once.',
     knobs: { 'job-store.night': 'autumn', 'schedulers.byWallClock': true },
     beside: BY_RULE,
     pace: 8,
@@ -53,8 +53,8 @@ export const experiments: readonly Experiment[] = [
     id: 'after-launch',
     title: 'A crash just after a launch',
     expect:
-      'The leader crashes before it has recorded its launches. With random names the next leader launches ' +
-      'them again, and runs are committed twice. With deterministic names (job and due time) it finds the ' +
+      'The leader crashes before it has recorded its launches. With random IDs the next leader launches ' +
+      'them again, and runs are committed twice. With deterministic IDs (job and due time) it finds the ' +
       'results.',
     knobs: { 'schedulers.randomNames': true },
     inputs: ['10.3s crash s1'],
@@ -66,8 +66,8 @@ export const experiments: readonly Experiment[] = [
     id: 'before-launch',
     title: 'A crash just before a launch',
     expect:
-      'The leader crashes when it is about to launch. With random names the next leader assumes that the ' +
-      'runs were launched, and they are lost. With deterministic names (job and due time) it finds no ' +
+      'The leader crashes when it is about to launch. With random IDs the next leader assumes that the ' +
+      'runs were launched, and they are lost. With deterministic IDs (job and due time) it finds no ' +
       'results, and launches them.',
     knobs: { 'schedulers.randomNames': true, 'schedulers.guess': 'done' },
     inputs: ['10.2s crash s1'],

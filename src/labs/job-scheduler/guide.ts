@@ -29,7 +29,7 @@ export const guide: Guide = {
       run: { knobs: { 'job-store.night': 'autumn', 'schedulers.byWallClock': true } },
       atSec: 46.9,
       caption: 'We start again, in the night when daylight saving ends. The invoices have run.',
-      text: 'This scheduler launches a job whenever the wall clock shows its time. At 03:00 the clock goes back one hour.',
+      text: 'This scheduler launches a job whenever the local clock shows its time. At 03:00 the clock goes back one hour.',
       pace: 8,
       question: {
         asks: 'No machine fails. How often do customers get their invoice tonight?',

@@ -91,10 +91,10 @@ export const lab: Lab = {
     { target: 'job-store.reports', section: 'Schedule' },
     { target: 'job-store.spreads', section: 'Schedule' },
     { target: 'schedulers.prepareMs', range: [0, 800], section: 'Schedule' },
-    { target: 'schedulers.ttlMs', range: [500, 60_000], section: 'Lease' },
-    { target: 'schedulers.trustMs', range: [400, 60_000], section: 'Lease' },
-    { target: 'schedulers.renewMs', range: [100, 30_000], section: 'Lease' },
-    { target: 'schedulers.retryMs', range: [100, 30_000], section: 'Lease' },
+    { target: 'schedulers.ttlMs', range: [500, 60_000], section: 'Leader lease' },
+    { target: 'schedulers.trustMs', range: [400, 60_000], section: 'Leader lease' },
+    { target: 'schedulers.renewMs', range: [100, 30_000], section: 'Leader lease' },
+    { target: 'schedulers.retryMs', range: [100, 30_000], section: 'Leader lease' },
     { target: 'schedulers.byWallClock', section: 'Deliberate bugs' },
     { target: 'schedulers.randomNames', section: 'Deliberate bugs' },
     { target: 'schedulers.guess', section: 'Deliberate bugs' },
@@ -138,7 +138,7 @@ export const lab: Lab = {
     },
     {
       id: 'delay',
-      title: 'Run delay',
+      title: 'Completion delay',
       unit: 'min',
       help: 'Minutes of the schedule from the due time to completion. From one minute on, a run is late.',
       series: [

@@ -16,19 +16,19 @@ export const lesson: FixLesson = {
       trouble: 'leader crashes',
       during: 'The leader {$leader} crashes. Nobody launches a job until its lease expires.',
       outcome:
-        'After {$leader} crashed, there was no leader for a while. The next one dropped the older runs: {#total runs} were missed.',
+        'After {$leader} crashed, there was no leader for a while. The new leader dropped the older runs: {#total runs} were missed.',
     },
   },
   impact: { says: 'runs missed', metric: 'job-store.missed', stat: 'count', toSec: 10.9 },
   cure: {
-    button: 'Catch up on all runs',
+    button: 'Catch up on missed runs',
     knobs: { 'schedulers.catchUp': 'all' },
     setting: 'catch-up',
     words: {
       during:
-        'Same crash, but the next leader catches up. Runs missed: {#total.before without catch-up}, {#total with it}.',
+        'Same crash, but the next leader catches up. Runs missed: {#total.before without catch-up}, {#total with catch-up}.',
       outcome:
-        'The next leader launched all runs that were pending. Runs missed: {#total.before without catch-up}, {#total with it}.',
+        'The next leader launched all runs that were pending. Runs missed: {#total.before without catch-up}, {#total with catch-up}.',
     },
   },
   price: {
@@ -39,9 +39,9 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'all three are down',
       during:
-        'Runs that are caught up come late. So far: {#total.before late without catch-up}, {#total with it}.',
+        'Runs that are caught up come late. So far: {#total.before late without catch-up}, {#total with catch-up}.',
       outcome:
-        'Trade-off: pending runs come late, and new runs queue behind them. Late runs: {#total.before without catch-up}, {#total with it}.',
+        'Trade-off: missed runs come late, and delay new runs. Late runs: {#total.before without catch-up}, {#total with catch-up}.',
     },
   },
 };

@@ -22,8 +22,8 @@ export const lab: Lab = {
     { target: 'tallies.snapshotMs', range: [500, 10_000], section: 'Counting' },
     { target: 'tallies.savesApart', section: 'Counting' },
     { target: 'tallies.closesAtSec', range: [0, 120], section: 'Counting' },
-    { target: 'cheats.present', title: 'Cheats', section: 'Cheating' },
-    { target: 'cheats.clients', title: 'Identities per cheat', range: [1, 10_000], section: 'Cheating' },
+    { target: 'cheats.present', title: 'Fraudsters', section: 'Cheating' },
+    { target: 'cheats.clients', title: 'IDs per fraudster', range: [1, 10_000], section: 'Cheating' },
     { target: 'gateways.limiter', title: 'Rate limit per voter', section: 'Cheating' },
   ],
   mainKnobs: [

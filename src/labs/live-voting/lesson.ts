@@ -59,7 +59,7 @@ export const lesson: FixLesson = {
       during:
         'Now the option chooses the partition. Votes queued: {#figure.before keyed by voter}, {#figure keyed by option}.',
       outcome:
-        'The pitfall: one tally falls behind, and some voters count twice. Queued: {#figure.before keyed by voter}, {#figure by option}.',
+        'The pitfall: a hot partition lags, and some voters count twice. Queued: {#figure.before keyed by voter}, {#figure by option}.',
     },
   },
 };

@@ -42,14 +42,14 @@ export const lesson: FixLesson = {
         'No level serves a read, so the whole crowd reaches {disk}. It cannot keep up: {#total reads} failed.',
     },
   },
-  impact: { says: 'reads failed', metric: 'errorsPerSec', stat: 'count' },
+  impact: { says: 'failed reads', metric: 'errorsPerSec', stat: 'count' },
   cure: {
     button: 'Switch the levels on',
-    setting: 'the caches',
+    setting: 'caches',
     words: {
       during: 'The same crowd. Each level serves the keys that it holds, and passes only the rest on.',
       outcome:
-        'Each level serves some reads, and little is left for {disk}. Reads failed: {#total.before without the caches}, {#total with them}.',
+        'Each level serves some reads, and little is left for {disk}. Failed reads: {#total.before without caches}, {#total with caches}.',
     },
     knobs: {
       'browser.on': true,
@@ -71,7 +71,7 @@ export const lesson: FixLesson = {
       picture: { opening: versions },
       during: 'Now some requests change a page. A change does not reach every cache.',
       outcome:
-        'Trade-off: a change does not reach every cache. Stale reads: {#total.before without the caches}, {#total with them}.',
+        'Trade-off: a change does not reach every cache. Stale reads: {#total.before without caches}, {#total with caches}.',
     },
   },
 };

@@ -69,7 +69,7 @@ export const lab: Lab = {
     { target: 'relay.batch', range: [1, 1000], section: 'Relay' },
     { target: 'relay.ticksOffFirst', section: 'Relay' },
     { target: 'relay.goesByNumber', section: 'Relay' },
-    { target: 'shipping.idempotent', title: 'Inbox', section: 'Shipping' },
+    { target: 'shipping.idempotent', title: 'Inbox (deduplication)', section: 'Shipping' },
     { target: 'shipping.marksFirst', section: 'Shipping' },
     { target: 'shipping.failureRatio', section: 'Shipping' },
     { target: 'shipping.workers', range: [1, 100], section: 'Shipping' },
@@ -118,7 +118,7 @@ export const lab: Lab = {
       help: 'Events that arrived again: those that the inbox ignored, and those that caused a second parcel.',
       series: [
         { label: 'ignored', metric: 'shipments.repeatsKeptOut', stat: 'rate', colour: 'good' },
-        { label: 'sent twice', metric: 'shipments.duplicateEffects', stat: 'rate', colour: 'bad' },
+        { label: 'shipped twice', metric: 'shipments.duplicateEffects', stat: 'rate', colour: 'bad' },
       ],
     },
     {

@@ -5,7 +5,7 @@ export const lesson: FixLesson = {
   opening: { 'orders.events': 'after', 'orders.attempts': 1, 'clients.ratePerSec': 6 },
   picture: { opening: withoutOutbox },
   invitation: {
-    is: 'A service stores an order, and then publishes its event for shipping.',
+    is: 'A service stores an order, then publishes its event for shipping: a dual write.',
     try: 'Crash broker. Is every order shipped?',
   },
   chart: { says: 'orders never shipped' },
@@ -25,15 +25,15 @@ export const lesson: FixLesson = {
   },
   impact: { says: 'orders saved without an event', metric: 'orders.halfDone', stat: 'count' },
   cure: {
-    button: 'Write the event with the order',
+    button: 'Use a transactional outbox',
     setting: 'an outbox',
     knobs: { 'orders.events': 'outbox' },
     words: {
       picture: { opening: withOutbox() },
       during:
-        'Now each event is stored with its order. Never shipped: {#total.before without an outbox}, {#total with it}.',
+        'Now each event is stored with its order. Never shipped: {#total.before without an outbox}, {#total with an outbox}.',
       outcome:
-        'The outbox kept the events, and {relay} sent them later. Never shipped: {#total.before without an outbox}, {#total with it}.',
+        'The outbox kept the events for {relay} to send. Never shipped: {#total.before without an outbox}, {#total with an outbox}.',
       atSec: 5,
     },
   },

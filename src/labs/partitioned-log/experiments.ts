@@ -72,7 +72,7 @@ const reading: readonly Experiment[] = [
     title: 'A consumer crashes',
     expect:
       'After the session timeout the other consumers get its partitions. They reprocess what c1 had processed but not committed. With a commit before processing no record is processed twice, but some never are.',
-    beside: { title: 'commit first', knobs: { 'consumers.commits': 'before' } },
+    beside: { title: 'at-most-once', knobs: { 'consumers.commits': 'before' } },
     inputs: ['5s spike producers 5x 2s', '7.2s crash c1', stop(16, 26)],
     untilSec: 26,
     nodes: ['c1', 'group'],

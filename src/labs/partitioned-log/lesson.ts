@@ -20,7 +20,7 @@ export const lesson: FixLesson = {
     },
   },
   invitation: {
-    is: 'Consumer c2 reads orders from a log. It commits a batch, marking it done, before processing it.',
+    is: 'Consumer c2 reads orders from a log. It commits their offsets before processing: at-most-once.',
     try: 'Crash it in between.',
   },
   chart: { opposite: { says: 'processed', metric: 'results.effects' } },
@@ -34,7 +34,7 @@ export const lesson: FixLesson = {
       during:
         '{c2} crashed with records that it has committed, but not processed. Another consumer will resume after the commit.',
       outcome:
-        '{c2} committed, and crashed before processing. The next one resumed after the commit: {#total records} were skipped.',
+        '{c2} committed, and crashed before processing. The new owner resumed after the commit: {#total records} were skipped.',
     },
   },
   impact: { says: 'records skipped', metric: 'results.skipped', stat: 'count' },
@@ -43,12 +43,12 @@ export const lesson: FixLesson = {
     knobs: { 'consumers.commits': 'after' },
     words: {
       atSec: 5.5,
-      before: 'with commit first',
-      now: 'with work first',
+      before: 'with at-most-once',
+      now: 'with at-least-once',
       during:
-        'Same crash, but {c2} commits after processing. Records skipped: {#total.before with commit first}, {#total with work first}.',
+        'Same crash, but {c2} commits after processing. Skipped: {#total.before with at-most-once}, {#total with at-least-once}.',
       outcome:
-        'Now only finished work is committed. Skipped: {#total.before with commit first}, {#total with work first}.',
+        'Now only finished work is committed. Skipped: {#total.before with at-most-once}, {#total with at-least-once}.',
     },
   },
   price: {
@@ -60,9 +60,9 @@ export const lesson: FixLesson = {
       atSec: 5.5,
       trouble: 'commits lost; crash',
       during:
-        '{c2} works, but crashes before it can commit. Processed twice: {#total.before with commit first}, {#total with work first}.',
+        '{c2} works, but crashes before it can commit. Duplicates: {#total.before with at-most-once}, {#total with at-least-once}.',
       outcome:
-        'Trade-off: uncommitted records are processed again. Processed twice: {#total.before with commit first}, {#total with work first}.',
+        'Trade-off: uncommitted records are processed again. Duplicates: {#total.before with at-most-once}, {#total with at-least-once}.',
     },
   },
 };

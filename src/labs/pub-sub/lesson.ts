@@ -25,12 +25,12 @@ export const lesson: FixLesson = {
     setting: 'a durable subscription',
     knobs: { 'screen.subscription': 'durable' },
     words: {
-      before: 'when nothing is kept',
-      now: 'when messages are kept',
+      before: 'when ephemeral',
+      now: 'when durable',
       during:
-        'Now {broker} keeps messages while {screen} is down. Messages missed: {#total.before when nothing is kept}, {#total now}.',
+        'Now {broker} keeps messages while {screen} is down. Missed: {#total.before when ephemeral}, {#total when durable}.',
       outcome:
-        '{broker} kept messages until {screen} was back. Missed: {#total.before when nothing is kept}, {#total now}.',
+        '{broker} kept messages until {screen} was back. Missed: {#total.before when ephemeral}, {#total when durable}.',
       atSec: 6.5,
     },
   },
@@ -39,7 +39,7 @@ export const lesson: FixLesson = {
     figure: { says: 'messages in the backlog', metric: 'broker.waiting', stat: 'last', toSec: 3.9 },
     // broker sends copies until it notices the crash, and keeps these too.
     words: {
-      before: 'when not durable',
+      before: 'when ephemeral',
       during: 'The backlog for {screen} grows. {broker} holds {#figure message|messages} so far.',
       outcome: 'Trade-off: the backlog for {screen} grows in {broker}. It holds {#figure messages} already.',
       atSec: 3.9,

@@ -39,8 +39,8 @@ export const lesson: FixLesson = {
       outcome: 'Nobody undoes the earlier steps. {#total orders} are stuck, with their money held.',
     },
   },
-  chart: { says: 'orders that got stuck' },
-  impact: { says: 'orders stuck', metric: '*.{abandoned,sagasToPerson}', stat: 'count' },
+  chart: { says: 'stuck orders' },
+  impact: { says: 'stuck orders', metric: '*.{abandoned,sagasToPerson}', stat: 'count' },
   cure: {
     button: 'Compensate earlier steps',
     knobs: { 'orchestrator.compensates': true, 'participants.compensates': true },
@@ -48,9 +48,9 @@ export const lesson: FixLesson = {
     words: {
       atSec: 6,
       during:
-        'Now a compensation undoes each step. Stuck: {#total.before without compensation}, {#total with it}.',
+        'Now a compensation undoes each step. Stuck: {#total.before without compensation}, {#total with compensation}.',
       outcome:
-        'Compensations undid each step. Stuck: {#total.before without compensation}, {#total with it}.',
+        'Compensations undid each step. Stuck: {#total.before without compensation}, {#total with compensation}.',
     },
   },
   price: {

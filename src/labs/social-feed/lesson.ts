@@ -17,18 +17,18 @@ export const lesson: FixLesson = {
         '{w4} fans nova’s photo out to 100,000 feeds, and other posts are stuck behind it. {#total reads} got a stale feed.',
     },
   },
-  impact: { says: 'stale feeds read', metric: 'oldLooks', stat: 'count' },
+  impact: { says: 'stale feed reads', metric: 'oldLooks', stat: 'count' },
   cure: {
-    button: 'Pull her posts on read',
+    button: 'Use fan-out on read for her',
     knobs: { 'posts.way': 'hybrid' },
     words: {
       atSec: 6,
       before: 'with push',
       now: 'with pull',
       during:
-        'Same photo, but each read pulls it. Stale feeds read: {#total.before with push}, {#total with pull}.',
+        'Same photo, but each read pulls it. Stale feed reads: {#total.before with push}, {#total with pull}.',
       outcome:
-        'Each read now pulls nova’s photo, so no post waits. Stale feeds read: {#total.before with push}, {#total with pull}.',
+        'Each read now pulls nova’s photo, so no post waits. Stale feed reads: {#total.before with push}, {#total with pull}.',
     },
   },
   price: {

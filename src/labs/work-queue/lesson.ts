@@ -3,7 +3,7 @@ import type { FixLesson } from '../../scenario/lesson';
 export const lesson: FixLesson = {
   opening: { 'queue.delivery': 'atMostOnce', 'consumers.prefetch': 20 },
   invitation: {
-    is: 'A queue hands jobs to three consumers, and deletes each job on delivery.',
+    is: 'A queue hands jobs to three consumers, and deletes each on delivery: at-most-once.',
     try: 'Crash a consumer as soon as it is busy.',
   },
   chart: { opposite: { says: 'jobs processed', metric: 'ledger.effects' } },
@@ -24,14 +24,14 @@ export const lesson: FixLesson = {
   cure: {
     button: 'Acknowledge after processing',
     knobs: { 'queue.delivery': 'atLeastOnce' },
-    setting: 'acknowledgements',
+    setting: 'acks',
     words: {
       atSec: 5.8,
-      now: 'with them',
+      now: 'with acks',
       during:
-        'Now {queue} keeps each job until a consumer acknowledges it. Lost: {#total.before without acks}, {#total with them}.',
+        'Now {queue} keeps each job until a consumer acknowledges it. Lost: {#total.before without acks}, {#total with acks}.',
       outcome:
-        '{c1} never sent an ack, so {queue} redelivered its jobs. Lost: {#total.before without acknowledgements}, {#total with them}.',
+        '{c1} never sent an ack, so {queue} redelivered its jobs. Lost: {#total.before without acks}, {#total with acks}.',
     },
   },
   price: {

@@ -58,22 +58,22 @@ export const applicationParams = {
     logScale: true,
   }),
   fillRule: choice({
-    title: 'Accepted writes',
+    title: 'Stale-set protection',
     help: 'How the cache rejects a stale value from a slow reader or writer.',
     options: [
       {
         value: 'always',
-        title: 'everything',
+        title: 'none',
         help: 'a late write can put a stale value back into the cache',
       },
       {
         value: 'ifNewer',
-        title: 'newer versions',
+        title: 'version check',
         help: 'an older version is rejected; after a delete there is no version to compare',
       },
       {
         value: 'lease',
-        title: 'fills with a lease',
+        title: 'leases',
         help: 'a delete revokes the lease, the right to write the loaded value',
       },
     ],
@@ -130,14 +130,14 @@ export const applicationParams = {
   }),
   updatesInsteadOfDeleting: onOff({
     title: 'Update instead of delete',
-    help: 'After a write, the new value is put into the cache. Otherwise the old value is deleted.',
+    help: 'On: after a write, the new value is put into the cache. Off: the old value is deleted.',
     default: false,
     breaks: 'two writers may update the cache in the wrong order',
     when: deleting,
   }),
   bypassesCache: onOff({
     title: 'Writes bypass the cache',
-    help: 'Write-around goes straight to the database, and a stale entry stays in the cache. Otherwise the cache forwards the write and deletes its entry.',
+    help: 'On: a write-around write goes straight to the database, and a stale entry stays in the cache. Off: the cache forwards the write and deletes its entry.',
     default: false,
     when: { param: 'strategy', is: ['writeAround'] },
   }),

@@ -13,7 +13,7 @@ export const cacheLevelParams = {
     title: 'Routing',
     help: 'Which instance of the next level gets a request.',
     options: [
-      { value: 'first', title: 'the first', help: 'one node gets all requests; the others are on standby' },
+      { value: 'first', title: 'first instance', help: 'one node gets all requests; the others are on standby' },
       {
         value: 'inTurn',
         title: 'round robin',
@@ -32,8 +32,8 @@ export const cacheLevelParams = {
     help: 'The node that gets the request when the next level does not respond. Empty means none.',
   }),
   on: onOff({
-    title: 'Level is on',
-    help: 'The level caches responses. When switched off, it only forwards requests, and does not retry a rejected one.',
+    title: 'Level enabled',
+    help: 'On: the level caches responses. Off: it only forwards requests, and does not retry a rejected one.',
     default: true,
   }),
   capacity,
@@ -91,10 +91,10 @@ export const cacheLevelParams = {
     restarts: true,
   }),
   onNews: choice({
-    title: 'After a write elsewhere',
+    title: 'On a remote write',
     help: 'What this level does when another node has written a key.',
     options: [
-      { value: 'ignore', title: 'nothing', help: 'stale values stay until they expire' },
+      { value: 'ignore', title: 'do nothing', help: 'stale values stay until they expire' },
       {
         value: 'invalidate',
         title: 'delete the entry',

@@ -31,7 +31,7 @@ export const cacheParams = {
     logScale: true,
   }),
   ttlMode: choice({
-    title: 'TTL counts from',
+    title: 'TTL starts at',
     help: 'Whether a hit extends an entry’s TTL (sliding expiry).',
     options: [
       { value: 'absolute', title: 'the write', help: 'an entry expires even if it is used often' },
@@ -64,7 +64,7 @@ export const cacheParams = {
     restarts: true,
   }),
   queueCapacity: int({
-    title: 'Queue',
+    title: 'Queue size',
     help: 'Requests that can queue for a lookup. Further requests are rejected. This matters only when parallel lookups are limited.',
     unit: 'requests',
     min: 0,
@@ -104,7 +104,7 @@ export const cacheParams = {
     logScale: true,
   }),
   flushBatch: int({
-    title: 'Flush batch',
+    title: 'Flush batch size',
     help: 'Write-behind: largest number of writes in one flush.',
     unit: 'writes',
     min: 1,
@@ -119,7 +119,7 @@ export const cacheParams = {
     default: true,
   }),
   refreshAtRatio: real({
-    title: 'Refresh at',
+    title: 'Refresh threshold',
     help: 'Refresh-ahead: a hit refreshes an entry whose age is above this fraction of its TTL.',
     unit: '× TTL',
     min: 0.05,

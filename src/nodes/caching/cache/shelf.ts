@@ -65,7 +65,7 @@ function captionOf({ names }: Cache, slots: readonly Slot[], out: readonly Slot[
   const has = (state: Slot['state']): boolean => slots.some((slot) => slot.state === state);
   if (out.length === 0) return { words: [`All ${things} that were read have a slot`] };
   if (out.every(({ state }) => state === 'absent'))
-    return { words: [`Scans evict only each other: the popular ${things} stay`, 'Scans evict each other'] };
+    return { words: [`Scans evict only each other: the hot ${things} stay`, 'Scans evict each other'] };
   if (has('warns'))
     return {
       words: [

@@ -29,7 +29,7 @@ export const accountClientParams = {
     high: 'all users would use the same account.',
   }),
   withdrawRatio: real({
-    title: 'Withdrawals',
+    title: 'Withdrawal ratio',
     help: 'Fraction of commands that withdraw money. Most other commands deposit money. Above 50 %, accounts become empty.',
     unit: '',
     min: 0,
@@ -46,7 +46,7 @@ export const accountClientParams = {
     logScale: true,
   }),
   readRatio: real({
-    title: 'Reads',
+    title: 'Read ratio',
     help: 'Fraction of queries that read a balance from the read model.',
     unit: '',
     min: 0,

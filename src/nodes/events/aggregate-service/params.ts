@@ -8,12 +8,12 @@ export const aggregateServiceParams = {
   }),
   keepsInMemory: onOff({
     title: 'Keep accounts in memory',
-    help: 'After its first replay, an account stays in memory. When switched off, every command replays the account.',
+    help: 'On: after its first replay, an account stays in memory. Off: every command replays the account.',
     default: true,
   }),
   snapshotEvery: int({
     title: 'Snapshot interval',
-    help: 'After this number of events a snapshot of the account is stored, so that a replay can start there. 0 stores no snapshots.',
+    help: 'After this number of events a snapshot of the account is stored, so that a replay can start there. With 0, no snapshot is stored.',
     unit: 'events',
     min: 0,
     max: 100_000,
@@ -42,7 +42,7 @@ export const aggregateServiceParams = {
     logScale: true,
   }),
   decideTimeMs: real({
-    title: 'Decision time',
+    title: 'Validation time',
     help: 'Time to validate one command.',
     unit: 'ms',
     min: 0,
@@ -51,7 +51,7 @@ export const aggregateServiceParams = {
     logScale: true,
   }),
   maxAttempts: int({
-    title: 'Attempts',
+    title: 'Max attempts',
     help: 'Maximum attempts per command. It is retried after a version conflict or a timeout.',
     unit: '',
     min: 1,

@@ -23,7 +23,7 @@ export const memberClientParams = {
     logScale: true,
   }),
   readRatio: real({
-    title: 'Reads',
+    title: 'Read ratio',
     help: 'Fraction of actions in which a user only reads an account and changes nothing.',
     unit: '',
     min: 0,
@@ -31,10 +31,10 @@ export const memberClientParams = {
     default: 0.5,
   }),
   ownReads: choice({
-    title: 'After a change',
+    title: 'Read-your-writes',
     help: 'Where users read an account that they have just changed.',
     options: [
-      { value: 'readModel', title: 'read at once', help: 'the read model may not have the change yet' },
+      { value: 'readModel', title: 'off: read at once', help: 'the read model may not have the change yet' },
       {
         value: 'waitForVersion',
         title: 'wait for the version',

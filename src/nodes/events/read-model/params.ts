@@ -39,7 +39,7 @@ export const readModelParams = {
     logScale: true,
   }),
   intake: choice({
-    title: 'Event order',
+    title: 'Events to apply',
     help: 'How the read model treats duplicate and out-of-order events.',
     options: [
       {
@@ -62,7 +62,7 @@ export const readModelParams = {
   }),
   keepsOld: onOff({
     title: 'Serve reads during a rebuild',
-    help: 'During a rebuild, readers get the stale data. When switched off, they find no data.',
+    help: 'On: during a rebuild, readers get the stale data. Off: they find no data.',
     default: true,
   }),
   acknowledgesFirst: onOff({

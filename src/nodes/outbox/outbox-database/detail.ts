@@ -120,7 +120,7 @@ function fateOf({ trouble, parcels: count }: Order): [ScreenItem, Screen['verdic
   if (count > 1)
     return [
       { ...item, state: 'harm' },
-      { text: 'Shipped too often.', stress: 'hurts' },
+      { text: 'Duplicate shipment.', stress: 'hurts' },
     ];
   const text = trouble === 'kept' ? 'Late, but shipped.' : trouble ? 'Shipped only once.' : 'Shipped.';
   return [item, { text, stress: 'calm' }];

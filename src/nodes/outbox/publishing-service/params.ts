@@ -11,27 +11,27 @@ export const publishingParams = {
     restarts: true,
   }),
   events: choice({
-    title: 'Events',
+    title: 'Publishing mode',
     help: 'How other services learn about a change.',
     options: [
       {
         value: 'outbox',
-        title: 'with an outbox',
+        title: 'outbox',
         help: 'one transaction stores the change and the event; a relay publishes the event',
       },
       {
         value: 'after',
-        title: 'after the change',
+        title: 'dual write: DB first',
         help: 'the change is stored, then the event is published: after a crash in between, the event is lost',
       },
       {
         value: 'before',
-        title: 'before the change',
+        title: 'dual write: event first',
         help: 'the event is published, then the change is stored: after a crash in between, the event describes a change that does not exist',
       },
       {
         value: 'together',
-        title: 'both at once',
+        title: 'dual write: parallel',
         help: 'each of the two can succeed without the other',
       },
     ],

@@ -10,7 +10,7 @@ export const relayParams = {
   }),
   broker: ref({ title: 'Broker', help: 'The broker that receives the events.', restarts: true }),
   reads: choice({
-    title: 'Event source',
+    title: 'Relay mode',
     help: 'How the relay finds new events.',
     options: [
       {
@@ -20,7 +20,7 @@ export const relayParams = {
       },
       {
         value: 'log',
-        title: 'log tailing',
+        title: 'log tailing (CDC)',
         help: 'the relay reads the transaction log of the database and sees every commit: change data capture',
       },
     ],
@@ -48,8 +48,9 @@ export const relayParams = {
     logScale: true,
   }),
   ticksOffFirst: onOff({
-    title: 'Mark events first',
-    help: 'The relay marks events as published before it publishes them. After a crash in between, the events are lost.',
+    title: 'Mark sent before publish',
+    help: 'On: the relay marks events as sent before it publishes them, so a crash in between loses them ' +
+'(at-most-once). Off: it marks them after the broker’s ack.',
     default: false,
     breaks: 'events are marked as published before they are published',
   }),

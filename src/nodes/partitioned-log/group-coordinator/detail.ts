@@ -12,7 +12,7 @@ function committedRow(one: SeenPartition): LogRow[] {
       ? { state: at < done ? 'fresh' : early }
       : at < done && isRepeating(one) && { state: 'due' },
   );
-  const words = [`${reader} committed these before processing`, 'before the work'];
+  const words = [`${reader} committed these before processing`, 'committed early'];
   const note =
     noteOver(entries, early, words, early === 'harm' ? 'hurts' : 'calm') ??
     noteOver(
@@ -30,6 +30,6 @@ function committedRow(one: SeenPartition): LogRow[] {
 
 export const detail = defineDetail({
   kind: GROUP_COORDINATOR,
-  head: () => ({ setting: 'stores the committed offsets', said: NO_NUMBER }),
+  head: () => ({ setting: 'group coordinator: stores the offsets', said: NO_NUMBER }),
   lasting: { committed: (seen: Watched) => logOf(partitionSeen(seen), committedRow) },
 });

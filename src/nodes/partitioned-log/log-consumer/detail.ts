@@ -14,19 +14,19 @@ function readerRow(one: SeenPartition): LogRow {
   const entries = entriesOf(one, (at) => {
     if (at < done) return { state: 'settled' };
     if (!isGone) return { state: 'due' };
-    return at < committed ? { state: 'gap' } : at === done && { state: 'gap', text: `${left}|gone` };
+    return at < committed ? { state: 'gap' } : at === done && { state: 'gap', text: `${reader} ${left}|${left}|down` };
   });
   const skipped = counted(committed - done, 'record');
   const words = [`${reader} ${left} before processing: ${skipped} skipped`, `${skipped} skipped`];
   const note = committed > done ? noteOver(entries, 'gap', words, 'hurts') : undefined;
-  return { name: `${reader} did`, entries, note };
+  return { name: `done by ${reader}`, entries, note };
 }
 
 function nextRow(one: SeenPartition): LogRow {
   const { done, committed, next } = one;
   if (!next)
     return {
-      name: 'next one',
+      name: 'new owner',
       entries: [],
       empty: 'after a crash, another consumer resumes after the commit|resumes after the commit',
     };
@@ -39,18 +39,18 @@ function nextRow(one: SeenPartition): LogRow {
   const began = `${next.reader} resumed after the commit`;
   const twice = counted(done - committed, 'record');
   const words = isSafe ? [`${began}: none is skipped`, 'none is skipped'] : [began];
-  const note = noteOver(entries, 'harm', [`${began}: ${twice} duplicated`, `${twice} twice`], 'hurts') ?? {
+  const note = noteOver(entries, 'harm', [`${began}: ${twice} duplicated`, `${twice} duplicated`], 'hurts') ?? {
     from: committed,
     to: next.done - 1,
     words,
   };
-  return { name: `${next.reader} did`, entries, note };
+  return { name: `done by ${next.reader}`, entries, note };
 }
 
 export const detail = defineDetail({
   kind: LOG_CONSUMER,
   head: ({ params }: Watched<{ commits: string }>) => ({
-    said: { value: params.commits === 'before' ? 'Commit, then work' : 'Work, then commit', says: '' },
+    said: { value: params.commits === 'before' ? 'At-most-once' : 'At-least-once', says: '' },
   }),
   lasting: {
     handled: (seen: Watched) => logOf(partitionSeen(seen), (one) => [readerRow(one), nextRow(one)]),

@@ -24,24 +24,24 @@ export const logConsumerParams = {
   serviceCv,
   commits: choice({
     title: 'Offset commit',
-    help: 'When the consumer commits the offsets of records.',
+    help: 'Whether the consumer commits the offsets of records before or after it processes them.',
     options: [
       {
         value: 'after',
-        title: 'after processing',
-        help: 'at least once: after a crash, uncommitted records are processed again',
+        title: 'after: at-least-once',
+        help: 'after a crash, uncommitted records are processed again',
       },
       {
         value: 'before',
-        title: 'before processing',
-        help: 'at most once: after a crash, records that were not processed yet are lost',
+        title: 'before: at-most-once',
+        help: 'after a crash, records that were not processed yet are lost',
       },
     ],
     default: 'after',
   }),
   commitEveryMs: real({
     title: 'Commit interval',
-    help: 'How often the consumer commits the offsets of processed records. 0 commits after every poll.',
+    help: 'How often the consumer commits the offsets of processed records. With 0, it commits after every poll.',
     unit: 'ms',
     min: 0,
     max: 600_000,

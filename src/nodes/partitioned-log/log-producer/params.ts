@@ -38,7 +38,7 @@ export const producerParams = {
   }),
   byKey: onOff({
     title: 'Partition by key',
-    help: 'Records with the same key go to the same partition. When switched off, the partitions get records in turn.',
+    help: 'On: records with the same key go to the same partition. Off: the partitions get records in turn.',
     default: true,
     breaks: 'Records with one key go to different partitions, so their order is lost.',
   }),

@@ -26,10 +26,11 @@ function screen(seen: Watched): Screen {
     end: `by ${id}`,
     ...(i > 0 && { state: 'harm' }),
   }));
+  // The new owner starts at the commit, so it will process this record again.
+  const isUncommitted = (one.isDown || next !== undefined) && at >= committed && at < done;
+  const once = isUncommitted ? 'Uncommitted: may repeat.' : 'You get it once.';
   const verdict: Screen['verdict'] =
-    by.length > 1
-      ? { text: 'You get it twice.', stress: 'hurts' }
-      : { text: 'You get it once.', stress: 'calm' };
+    by.length > 1 ? { text: 'You get it twice.', stress: 'hurts' } : { text: once, stress: 'calm' };
   return { ...empty, items: [order, ...handled], verdict };
 }
 

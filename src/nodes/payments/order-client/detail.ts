@@ -59,7 +59,7 @@ function arrows(seen: Clients): Arrow[] {
   const { payment, client, service, legs } = one;
   const all = legs.map(({ key, fate, attempt }): Arrow => {
     if (key === null) {
-      const note = fate === 'lost' ? 'reply lost|lost' : undefined;
+      const note = fate === 'lost' ? 'response lost|lost' : undefined;
       return { from: service, to: client, text: 'paid', look: 'answers', fate, note };
     }
     const [pay, isAgain] = [`pay ${euros(payment.cents)}`, attempt > 1];

@@ -39,7 +39,7 @@ export const orderClientParams = {
     advice: [{ below: 200, says: 'The client retries while the service still works on the first attempt.' }],
   }),
   attempts: int({
-    title: 'Attempts',
+    title: 'Max attempts',
     help: 'Largest number of attempts per payment, including the first one.',
     unit: '',
     min: 1,

@@ -35,7 +35,7 @@ export const paymentServiceParams = {
     when: kept,
   }),
   doubt: choice({
-    title: 'In doubt',
+    title: 'On unknown outcome',
     help: 'What happens to a key when the service does not know whether the payment was charged, after a crash or a ledger timeout.',
     options: [
       {

@@ -30,7 +30,7 @@ export const subscriberParams = {
   }),
   subject: int({
     title: 'Subject',
-    help: 'The only subject that the subscriber receives; 0 receives all subjects.',
+    help: 'The only subject that the subscriber receives. With 0, it receives all subjects.',
     unit: '',
     min: 0,
     max: 1000,

@@ -14,7 +14,7 @@ export const orchestratorParams = {
     logScale: true,
   }),
   attempts: int({
-    title: 'Attempts',
+    title: 'Max attempts',
     help: 'Maximum attempts at a step before the saga is compensated. If too few, short faults cancel orders; if too many, orders wait a long time.',
     unit: '',
     min: 1,

@@ -72,20 +72,20 @@ export const participantParams = {
   compensates,
   idempotent: onOff({
     title: 'Idempotency keys',
-    help: 'A duplicate command changes nothing. Without keys, a lost response causes the command to be applied twice.',
+    help: 'On: a duplicate command changes nothing. Off: a lost response causes the command to be applied twice.',
     default: true,
     breaks: 'A duplicate command is applied twice.',
   }),
   remembersUndo: onOff({
     title: 'Remember early compensations',
-    help: 'A step that arrives after its compensation is rejected. Without this, the step is applied for a saga that has already ended.',
+    help: 'On: a step that arrives after its compensation is rejected. Off: the step is applied for a saga that has already ended.',
     default: true,
     breaks: 'A compensation that arrives before its step is forgotten.',
     when: { param: 'idempotent', is: [true] },
   }),
   semanticLock: onOff({
     title: 'Semantic lock',
-    help: 'Readers see an open order as pending. Without this, they see data that may be cancelled later.',
+    help: 'On: readers see an open order as pending. Off: they see data that may be cancelled later.',
     default: true,
     breaks: 'An open order is shown as if it were confirmed.',
     when: { param: 'role', is: ['orders'] },

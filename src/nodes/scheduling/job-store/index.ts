@@ -43,12 +43,12 @@ const storeParams = {
   queueCapacity: { ...stationParams.queueCapacity, default: 100 },
   serviceTimeMs: { ...stationParams.serviceTimeMs, default: 5 },
   night: choice({
-    title: 'Night',
-    help: 'The run starts at 01:45 of this night in Berlin, in 2026. A minute passes in a second.',
+    title: 'DST change',
+    help: 'Whether daylight saving time (DST) starts or ends tonight. The run starts at 01:45 in Berlin, in 2026. A minute passes in a second.',
     options: [
-      { value: 'ordinary', title: 'ordinary', help: '28 March: the clock does not change' },
-      { value: 'spring', title: 'spring', help: '29 March: the clock jumps from 02:00 to 03:00' },
-      { value: 'autumn', title: 'autumn', help: '25 October: the clock goes back from 03:00 to 02:00' },
+      { value: 'ordinary', title: 'none', help: '28 March: the clock does not change' },
+      { value: 'spring', title: 'spring forward', help: '29 March: the clock jumps from 02:00 to 03:00' },
+      { value: 'autumn', title: 'autumn back', help: '25 October: the clock goes back from 03:00 to 02:00' },
     ],
     default: 'ordinary',
     restarts: true,

@@ -35,12 +35,13 @@ export const schedulerParams = {
     default: 150,
   }),
   catchUp: choice({
-    title: 'Catch up on',
-    help: 'Which due times still run when they have passed without a launch. The others are counted as missed.',
+    title: 'Misfire policy',
+    help: 'Which misfires still run. A misfire is a due time that passed without a launch. The others are counted ' +
+'as missed.',
     options: [
-      { value: 'none', title: 'none', help: 'a job waits for its next due time' },
-      { value: 'latest', title: 'the latest', help: 'one run covers all that have passed' },
-      { value: 'all', title: 'all', help: `each gets its run, up to ${MOST_CAUGHT_UP} for a job` },
+      { value: 'none', title: 'skip all', help: 'a job waits for its next due time' },
+      { value: 'latest', title: 'run the latest', help: 'one run covers all of a job’s misfires' },
+      { value: 'all', title: 'run all', help: `one run for each misfire, at most ${MOST_CAUGHT_UP} per job` },
     ],
     default: 'latest',
   }),
@@ -61,20 +62,21 @@ export const schedulerParams = {
     when: { param: 'randomNames', is: [false] },
   }),
   byWallClock: onOff({
-    title: 'Match the wall clock',
-    help: 'Each minute, the scheduler launches the jobs whose time the local clock shows.',
+    title: 'Match local time',
+    help: 'On: each minute, the scheduler launches the jobs whose time equals the local time, ignoring daylight ' +
+'saving time (DST). Off: a daily job has one due time per calendar day.',
     default: false,
-    breaks: 'when the clock changes, a daily job runs twice or not at all',
+    breaks: 'at a DST change, a daily job runs twice or not at all',
   }),
   randomNames: onOff({
-    title: 'Random run names',
-    help: 'A run gets a random name at its launch, and not a deterministic one made of job and due time.',
+    title: 'Random run IDs',
+    help: 'On: a run gets a random ID at its launch. Off: its ID is deterministic, made of job and due time.',
     default: false,
     breaks: 'a new leader cannot find out whether a run was launched, and must guess',
   }),
   guess: choice({
-    title: 'New leader’s guess',
-    help: 'What a new leader does with a run that was about to be launched, when it does not know the name.',
+    title: 'On an in-doubt launch',
+    help: 'What a new leader does with a run that was about to be launched, when it does not know the run ID.',
     options: [
       { value: 'again', title: 'launch again', help: 'the job may run twice' },
       { value: 'done', title: 'assume launched', help: 'the run may be lost' },

@@ -73,7 +73,7 @@ function unfinished(seen: Watched<Params>): Slots | null {
           items: [...itemsOf(open, 'repeat'), ...itemsOf(finished, 'asks')],
         }
       : {
-          title: isForgotten ? 'Its jobs have no copy' : 'The queue has its jobs',
+          title: isForgotten ? 'Unfinished, no redelivery' : 'Unacked, kept in queue',
           items: itemsOf(kept, isForgotten ? 'wrong' : 'answers'),
         };
   const list: List =

@@ -32,7 +32,7 @@ export const consumerParams = {
     default: true,
   }),
   marksFirst: onOff({
-    title: 'Mark first',
+    title: 'Mark seen before apply',
     help: 'The consumer marks a message as seen in the ledger before it applies the message. After a crash in between, the message is never applied.',
     default: false,
     breaks: 'a message is marked as seen before it is applied',

@@ -82,8 +82,8 @@ export const detail = defineDetail<QueueState, QueueContext['params']>({
     setting: shows.includes('waiting')
       ? ''
       : params.delivery === 'atMostOnce'
-        ? 'no acknowledgements'
-        : `waits ${lasting(params.visibilityTimeoutMs * US_PER_MS)} for an acknowledgement`,
+        ? 'at-most-once: no acks'
+        : `waits ${lasting(params.visibilityTimeoutMs * US_PER_MS)} for an ack`,
   }),
   parts: {
     messages: (seen) => [...[waiting(seen)].filter(({ level }) => level > 0), kept(seen), ...impact(seen)],

@@ -49,7 +49,7 @@ export const queueParams = {
     when: repeats,
   }),
   backoffMs: real({
-    title: 'Backoff',
+    title: 'Retry backoff',
     help: 'Base of the wait after a rejection: twice this time after the first attempt, four times after the second.',
     unit: 'ms',
     min: 0,
