@@ -45,8 +45,7 @@ export const lesson: FixLesson = {
       now: 'with CP',
       during:
         'This store responds only with a majority. Stale reads: {#total.before with AP}, {#total with CP}.',
-      outcome:
-        'The minority side rejects requests. Stale reads: {#total.before with AP}, {#total with CP}.',
+      outcome: 'The minority side rejects requests. Stale reads: {#total.before with AP}, {#total with CP}.',
     },
   },
   price: {

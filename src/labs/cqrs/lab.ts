@@ -141,8 +141,20 @@ export const lab: Lab = {
       help: 'Fraction of the reads that lack the reader’s own last change, or any earlier change.',
       top: 1,
       series: [
-        { label: 'own writes', metric: 'users.ownMissing', over: 'users.ownReads', stat: 'ratio', colour: 'warn' },
-        { label: 'any writes', metric: 'users.oldLooks', over: 'users.looks', stat: 'ratio', colour: 'muted' },
+        {
+          label: 'own writes',
+          metric: 'users.ownMissing',
+          over: 'users.ownReads',
+          stat: 'ratio',
+          colour: 'warn',
+        },
+        {
+          label: 'any writes',
+          metric: 'users.oldLooks',
+          over: 'users.looks',
+          stat: 'ratio',
+          colour: 'muted',
+        },
       ],
     },
     {

@@ -20,7 +20,8 @@ export const lesson: FixLesson = {
       trouble: 'events are late',
       during:
         'Events now need 1 s from {bus} to {balances}. So far {#total read has|reads have} missed the user’s own write.',
-      outcome: 'Read-your-writes is violated: the events came late. {#total reads} missed the user’s own write.',
+      outcome:
+        'Read-your-writes is violated: the events came late. {#total reads} missed the user’s own write.',
       atSec: 3.5,
     },
   },

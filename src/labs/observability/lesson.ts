@@ -17,7 +17,7 @@ export const lesson: FixLesson = {
         '{pay} fails, but {front} samples when a request starts (head sampling). {#total error has|errors have} no trace so far.',
       outcome:
         'With head sampling, {front} chooses what to trace before it knows what will fail. So {#total ' +
-'errors} have no trace.',
+        'errors} have no trace.',
     },
   },
   impact: { says: 'errors without a trace', metric: '{front,collector}.untracedErrors', stat: 'count' },

@@ -25,8 +25,7 @@ export const lesson: FixLesson = {
     words: {
       breaks: 'no-stale-quorum-read',
       trouble: 's3 is isolated',
-      during:
-        '{s3} is partitioned from {s1} and {s5}, and both sides respond. Stale reads so far: {#total}.',
+      during: '{s3} is partitioned from {s1} and {s5}, and both sides respond. Stale reads so far: {#total}.',
       outcome:
         'The write went to one side, and the read to the other. {#total reads} returned a stale price.',
     },

@@ -81,7 +81,7 @@ export const lesson: FixLesson = {
       },
       during:
         'Now {attacker} posts comments with scripts (stored XSS). Scripts that ran in the browsers of ' +
-'readers: {#total}.',
+        'readers: {#total}.',
       outcome:
         'The limit: bound parameters protect only SQL, so {#total scripts} ran in browsers. Each attack needs its own defence.',
     },

@@ -59,9 +59,7 @@ function LabKnobs() {
           {showsAll ? 'Only the main settings' : `All ${lab.knobs.length + 1} settings`}
         </Button>
       )}
-      {hasChanges && (
-        <Button onClick={() => void restartWithKnobs({})}>Reset to defaults</Button>
-      )}
+      {hasChanges && <Button onClick={() => void restartWithKnobs({})}>Reset to defaults</Button>}
     </div>
   );
 }

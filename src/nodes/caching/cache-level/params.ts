@@ -13,7 +13,11 @@ export const cacheLevelParams = {
     title: 'Routing',
     help: 'Which instance of the next level gets a request.',
     options: [
-      { value: 'first', title: 'first instance', help: 'one node gets all requests; the others are on standby' },
+      {
+        value: 'first',
+        title: 'first instance',
+        help: 'one node gets all requests; the others are on standby',
+      },
       {
         value: 'inTurn',
         title: 'round robin',

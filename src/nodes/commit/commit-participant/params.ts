@@ -79,7 +79,7 @@ export const participantParams = {
     title: 'Cooperative termination',
     help:
       'On: a participant in doubt also asks the other participants. One that knows the decision, or has not ' +
-'voted, can resolve the doubt.',
+      'voted, can resolve the doubt.',
     default: true,
   }),
   logsFirst: onOff({

@@ -33,7 +33,8 @@ function tokenChecks(params: GatewayParams): Check[] {
 }
 
 function rightChecks({ policy }: GatewayParams, isOff: boolean): Check[] {
-  if (policy === '') return [{ name: 'Ownership|Owner', hint: 'own data', causes: ['notOwner'], isMinor: true }];
+  if (policy === '')
+    return [{ name: 'Ownership|Owner', hint: 'own data', causes: ['notOwner'], isMinor: true }];
   return [
     { name: 'Risk score|Risk', hint: 'of this user', isOff, causes: ['highRisk', 'policyFailed'] },
     { name: 'Permission|Role', hint: 'for this role', isOff, causes: ['noRight'] },

@@ -138,7 +138,12 @@ const tokens = {
     breaks: 'clients discard valid tokens, and all log in again',
     when: withTokens,
   }),
-  fetchMs: time('Revocation polling', 'Time between two fetches of the revocation list. A revoked token works until the next fetch.', 2000, verifying),
+  fetchMs: time(
+    'Revocation polling',
+    'Time between two fetches of the revocation list. A revoked token works until the next fetch.',
+    2000,
+    verifying,
+  ),
   leewaySec: int({
     title: 'Allowed clock skew',
     help: 'A token is accepted for this long after its expiry. With 0, a clock that is ahead rejects valid tokens.',

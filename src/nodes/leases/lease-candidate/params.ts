@@ -59,7 +59,7 @@ export const candidateParams = {
     title: 'Ignore lease expiry',
     help:
       'On: the leader ignores its clock, and does not step down when it cannot renew its lease. It waits ' +
-'until the store says that another node is leader.',
+      'until the store says that another node is leader.',
     default: false,
     breaks: 'two nodes are leader while the old leader cannot reach the store',
   }),

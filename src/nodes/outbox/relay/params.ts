@@ -49,8 +49,9 @@ export const relayParams = {
   }),
   ticksOffFirst: onOff({
     title: 'Mark sent before publish',
-    help: 'On: the relay marks events as sent before it publishes them, so a crash in between loses them ' +
-'(at-most-once). Off: it marks them after the broker’s ack.',
+    help:
+      'On: the relay marks events as sent before it publishes them, so a crash in between loses them ' +
+      '(at-most-once). Off: it marks them after the broker’s ack.',
     default: false,
     breaks: 'events are marked as published before they are published',
   }),

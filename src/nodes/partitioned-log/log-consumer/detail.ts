@@ -14,7 +14,9 @@ function readerRow(one: SeenPartition): LogRow {
   const entries = entriesOf(one, (at) => {
     if (at < done) return { state: 'settled' };
     if (!isGone) return { state: 'due' };
-    return at < committed ? { state: 'gap' } : at === done && { state: 'gap', text: `${reader} ${left}|${left}|down` };
+    return at < committed
+      ? { state: 'gap' }
+      : at === done && { state: 'gap', text: `${reader} ${left}|${left}|down` };
   });
   const skipped = counted(committed - done, 'record');
   const words = [`${reader} ${left} before processing: ${skipped} skipped`, `${skipped} skipped`];
@@ -39,7 +41,12 @@ function nextRow(one: SeenPartition): LogRow {
   const began = `${next.reader} resumed after the commit`;
   const twice = counted(done - committed, 'record');
   const words = isSafe ? [`${began}: none is skipped`, 'none is skipped'] : [began];
-  const note = noteOver(entries, 'harm', [`${began}: ${twice} duplicated`, `${twice} duplicated`], 'hurts') ?? {
+  const note = noteOver(
+    entries,
+    'harm',
+    [`${began}: ${twice} duplicated`, `${twice} duplicated`],
+    'hurts',
+  ) ?? {
     from: committed,
     to: next.done - 1,
     words,

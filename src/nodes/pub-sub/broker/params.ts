@@ -75,8 +75,9 @@ export const brokerParams = {
   }),
   filtersHere: onOff({
     title: 'Filter at the broker',
-    help: 'On: a subscriber gets only its subjects. Off: every subscriber gets all messages and discards the ones ' +
-'it did not subscribe to.',
+    help:
+      'On: a subscriber gets only its subjects. Off: every subscriber gets all messages and discards the ones ' +
+      'it did not subscribe to.',
     default: true,
     restarts: true,
   }),

@@ -22,7 +22,11 @@ export const replicaParams = {
     help: 'Number of replicas that must have a write before it is acknowledged.',
     options: [
       { value: 'none', title: 'async', help: 'asynchronous: acknowledged at once, replicated later' },
-      { value: 'some', title: 'semi-sync', help: 'semi-synchronous: the fastest replicas, as many as set below' },
+      {
+        value: 'some',
+        title: 'semi-sync',
+        help: 'semi-synchronous: the fastest replicas, as many as set below',
+      },
       { value: 'all', title: 'sync', help: 'synchronous: all replicas, including the slowest one' },
     ],
     default: 'none',

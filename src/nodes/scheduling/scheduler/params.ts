@@ -36,8 +36,9 @@ export const schedulerParams = {
   }),
   catchUp: choice({
     title: 'Misfire policy',
-    help: 'Which misfires still run. A misfire is a due time that passed without a launch. The others are counted ' +
-'as missed.',
+    help:
+      'Which misfires still run. A misfire is a due time that passed without a launch. The others are counted ' +
+      'as missed.',
     options: [
       { value: 'none', title: 'skip all', help: 'a job waits for its next due time' },
       { value: 'latest', title: 'run the latest', help: 'one run covers all of a job’s misfires' },
@@ -63,8 +64,9 @@ export const schedulerParams = {
   }),
   byWallClock: onOff({
     title: 'Match local time',
-    help: 'On: each minute, the scheduler launches the jobs whose time equals the local time, ignoring daylight ' +
-'saving time (DST). Off: a daily job has one due time per calendar day.',
+    help:
+      'On: each minute, the scheduler launches the jobs whose time equals the local time, ignoring daylight ' +
+      'saving time (DST). Off: a daily job has one due time per calendar day.',
     default: false,
     breaks: 'at a DST change, a daily job runs twice or not at all',
   }),

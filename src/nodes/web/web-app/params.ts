@@ -42,7 +42,11 @@ export const webAppParams = {
     help: 'Whether a browser sends the session cookie with a cross-site request. This defends against CSRF.',
     options: [
       { value: 'None', title: 'None', help: 'the cookie is sent with every cross-site request' },
-      { value: 'Lax', title: 'Lax', help: 'the cookie is sent only on top-level GET navigation, such as a link' },
+      {
+        value: 'Lax',
+        title: 'Lax',
+        help: 'the cookie is sent only on top-level GET navigation, such as a link',
+      },
       {
         value: 'Strict',
         title: 'Strict',
