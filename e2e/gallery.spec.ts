@@ -17,7 +17,7 @@ plain(
       await route.continue();
     });
     await page.goto('/', { waitUntil: 'commit' });
-    await expect(page.getByText('Take a server away')).toBeVisible();
+    await expect(page.getByText('Take a server down')).toBeVisible();
     await expect(page.getByRole('img', { name: /four servers/ })).toBeVisible();
     for (const more of await index(page).getByRole('button').all()) await more.click();
     await expect(index(page).getByRole('listitem').getByRole('link')).toHaveCount(labs.length);
@@ -69,7 +69,7 @@ test('a run of the gallery is not kept, and undo still leads to the own run @slo
   await line(page).getByRole('button', { name: 'Crash s2' }).click();
   await line(page).getByRole('link', { name: 'Open this lab' }).click();
   await isAlive(page);
-  await command(page, 'your kept runs');
+  await command(page, 'recent runs');
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/s3 crash/]);
   await page.keyboard.press('Escape');
   await press(page, 'ControlOrMeta+z');

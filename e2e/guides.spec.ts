@@ -50,11 +50,11 @@ test('a teacher sends a task, and gets the result back @slow', async ({ page }) 
   await button(page, 'Crash s2').click();
   await goTo(page, 30);
   await command(page, 'Make a guide');
-  await page.getByRole('button', { name: /^Add a stop/ }).click();
+  await page.getByRole('button', { name: /^Add a slide/ }).click();
   await page.getByLabel('Make “Crash s2” a task').check();
-  await page.getByLabel(/^Stop 1/).fill('<b>Four</b> servers.');
-  await page.getByLabel('Prediction at stop 1').selectOption({ label: 'Will any request fail?' });
-  await expect(page.getByRole('dialog')).toContainText('at the next stop: Yes');
+  await page.getByLabel(/^Slide 1/).fill('<b>Four</b> servers.');
+  await page.getByLabel('Prediction at slide 1').selectOption({ label: 'Will any request fail?' });
+  await expect(page.getByRole('dialog')).toContainText('at the next slide: Yes');
   expect(await barriers(page, '[role="dialog"]')).toEqual([]);
   const saving = page.waitForEvent('download');
   await button(page, 'Save as a file').click();

@@ -5,7 +5,7 @@ import { clock, command, expect, fact, isAlive, node, openAt, openLab, openTool,
 
 /** The line that offers a run that was kept. */
 function offer(page: Page) {
-  return page.getByRole('status').filter({ hasText: /^Your run of \d+:\d\d.* is kept/ });
+  return page.getByRole('status').filter({ hasText: /^Your run of \d+:\d\d.* is saved/ });
 }
 
 async function crash(page: Page, id: string): Promise<void> {
@@ -30,8 +30,8 @@ test('a run is offered after a reload, opens where it was, and can be deleted', 
   expect(await fact(page, 'trace hash')).toBe(made);
   await expect(offer(page)).toBeHidden();
   await page.reload();
-  await offer(page).getByRole('button', { name: 'All kept runs…' }).click();
-  const run = page.getByRole('dialog', { name: 'Your kept runs' }).getByRole('listitem');
+  await offer(page).getByRole('button', { name: 'All recent runs…' }).click();
+  const run = page.getByRole('dialog', { name: 'Recent runs' }).getByRole('listitem');
   await expect(run).toContainText('s2 crash');
   await run.getByRole('button', { name: /^Delete the run of/ }).click();
   await run.getByRole('button', { name: 'Undo' }).click();
@@ -40,8 +40,8 @@ test('a run is offered after a reload, opens where it was, and can be deleted', 
   await expect(run).toContainText('is deleted');
   await page.reload();
   await isAlive(page);
-  await command(page, 'your kept runs');
-  await expect(page.getByText('There is no kept run yet')).toBeVisible();
+  await command(page, 'recent runs');
+  await expect(page.getByText('There are no recent runs yet')).toBeVisible();
   await expect(offer(page)).toBeHidden();
 });
 
@@ -52,8 +52,8 @@ test('two tabs of a lab keep a run each, and opening one keeps the run on screen
   await openAt(other, 'load-balancing', 1);
   await crash(other, 's3');
   await other.close({ runBeforeUnload: true });
-  await command(page, 'your kept runs');
-  const runs = page.getByRole('dialog', { name: 'Your kept runs' }).getByRole('listitem');
+  await command(page, 'recent runs');
+  const runs = page.getByRole('dialog', { name: 'Recent runs' }).getByRole('listitem');
   await expect(runs).toHaveCount(2);
   await expect(runs.filter({ hasText: 's1 crash' })).toContainText('on screen');
   await runs
@@ -62,7 +62,7 @@ test('two tabs of a lab keep a run each, and opening one keeps the run on screen
     .click();
   await expect(node(page, 's3')).toContainText('crash');
   await expect(page.getByRole('status').filter({ hasText: 'Play from here' })).toBeVisible();
-  await command(page, 'your kept runs');
+  await command(page, 'recent runs');
   await expect(runs.filter({ hasText: 's3 crash' })).toContainText('on screen');
   await expect(runs.filter({ hasText: 's1 crash' }).getByRole('button', { name: 'Open' })).toBeVisible();
 });
@@ -74,8 +74,8 @@ test('a draft that cannot be read is kept as it is, and can be saved as a file @
     localStorage.setItem('faultline.draft.load-balancing', draft);
   }, text);
   await openLab(page, 'load-balancing');
-  await command(page, 'your kept runs');
-  const run = page.getByRole('dialog', { name: 'Your kept runs' }).getByRole('listitem');
+  await command(page, 'recent runs');
+  const run = page.getByRole('dialog', { name: 'Recent runs' }).getByRole('listitem');
   await expect(run).toContainText('__proto__, which is not allowed.');
   await expect(offer(page)).toBeHidden();
   const saving = page.waitForEvent('download');
@@ -145,7 +145,7 @@ test('with storage that is damaged a lab runs @slow', async ({ browser }) => {
       localStorage.setItem(name, '{"middle":');
   });
   await openLab(page, 'raft');
-  await expect(page.getByRole('button', { name: 'Knobs' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Settings' })).toBeVisible();
   expect(errors).toEqual([]);
   await page.context().close();
 });

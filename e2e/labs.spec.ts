@@ -98,8 +98,8 @@ async function expectHashOfNode(page: Page, id: string, seed: number): Promise<v
 
 async function runExperimentByKeys(page: Page): Promise<void> {
   await command(page, 'experiment');
-  await expect(page.getByRole('status').filter({ hasText: ': under way' })).toBeVisible();
-  await command(page, 'skip to the verdict');
+  await expect(page.getByRole('status').filter({ hasText: ': running, with a result' })).toBeVisible();
+  await command(page, 'skip to the result');
   await expect(page.getByRole('status').filter({ hasText: /: (held|did not hold)\./ })).toContainText(
     ': held.',
   );
@@ -136,7 +136,7 @@ for (const id of testedLabs) {
     await goTo(page, 30);
     const first = page
       .locator('.react-flow__node, [aria-label="Ring"] button:has(small)')
-      .filter({ hasText: /req\/s|errors|records a second|launches|trips\/s/ })
+      .filter({ hasText: /req\/s|errors|records\/s|launches|queries\/s/ })
       .or(page.locator('[data-inside], [data-node]'))
       .first();
     await expect(first).not.toContainText('–');

@@ -30,16 +30,16 @@ test(
     await goTo(page, 11);
     await setSpeed(page, '5×');
     await button(page, 'Stall the API for 2 s').click();
-    await expect(line(page)).toContainText('the retries keep it down');
+    await expect(line(page)).toContainText('a retry storm keeps it busy');
     await clock(page).toBe(18.5);
     await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
     const impact = chart(page, 'lesson').locator("[data-numbers] p:not([data-ink='ink2'])");
     const failed = Number(await impact.locator('b').innerText());
     await expect(line(page)).toContainText(`${failed} requests failed`);
 
-    await button(page, 'Same moment, with a budget').click();
+    await button(page, 'Replay with a budget').click();
     await expect(line(page)).toContainText(/has caught up.*last second: \d+ without a budget, \d+ with it/);
-    await expect(step(page)).toHaveText('2Cure');
+    await expect(step(page)).toHaveText('2Fix');
     await expect.poll(async () => Number(await impact.locator('b').innerText())).toBeLessThan(failed);
     expect(await barriers(page)).toEqual([]);
     const cured = await line(page).locator('p').innerText();
@@ -47,8 +47,8 @@ test(
     const link = await page.getByLabel('Link to this moment').inputValue();
     await page.keyboard.press('Escape');
 
-    await button(page, 'What does it cost?').click();
-    await expect(line(page)).toContainText('The price:');
+    await button(page, 'Show the trade-off').click();
+    await expect(line(page)).toContainText('Trade-off:');
     await button(page, 'Next lab: Cache stampede').click();
     await expect(page).toHaveTitle(/^Cache stampede/);
     await page.goto(link);
@@ -65,15 +65,15 @@ test('a protocol holds, stops and loses a rule; another act leaves the lesson st
   await button(page, 'Crash the leader').click();
   await expect(line(page)).toContainText('a new leader was elected');
   await button(page, 'Crash three of five').click();
-  await expect(line(page)).toContainText('nobody can lead');
+  await expect(line(page)).toContainText('there is no leader');
   await page.getByRole('button', { name: 'Heal everything' }).click();
   await expect(step(page)).toHaveCount(0);
-  await button(page, 'Back to “No majority”').click();
-  await expect(step(page)).toHaveText('2No majority');
-  await button(page, 'Step 3: Two leaders').click();
-  await expect(page.getByRole('button', { name: /^Promise broken: Two servers committed/ })).toBeVisible();
+  await button(page, 'Reset to “No quorum”').click();
+  await expect(step(page)).toHaveText('2No quorum');
+  await button(page, 'Step 3: Split brain').click();
+  await expect(page.getByRole('button', { name: /^Invariant violated: Two servers committed/ })).toBeVisible();
   await press(page, 'ControlOrMeta+z');
-  await expect(step(page)).toHaveText('2No majority');
+  await expect(step(page)).toHaveText('2No quorum');
 });
 
 test('a link keeps the lesson step and the request that Why? replays, also in a frame @slow', async ({
@@ -106,10 +106,10 @@ test('an embedded lab plays its lesson steps when its address asks for them @slo
   const words = page.getByRole('heading', { level: 1 });
   await expect(words).toContainText('no retry budget');
   for (const [name, says] of [
-    ['Stall the API for 2 s', 'the retries keep it down'],
-    ['Same moment, with a budget', 'has caught up'],
-    ['What does it cost?', 'The price:'],
-    ['From the start', 'the retries keep it down'],
+    ['Stall the API for 2 s', 'a retry storm keeps it busy'],
+    ['Replay with a budget', 'has caught up'],
+    ['Show the trade-off', 'Trade-off:'],
+    ['From the start', 'a retry storm keeps it busy'],
   ] as const) {
     await page.getByRole('button', { name }).click();
     await expect(words).toContainText(says);
@@ -129,7 +129,7 @@ test('links, embedded labs, the stage and experiments keep the released knobs @s
     await page.goto('about:blank');
     await open(page, 'retries');
     await command(page, 'experiment');
-    await expect(page.getByRole('status').filter({ hasText: ': under way' })).toBeVisible();
+    await expect(page.getByRole('status').filter({ hasText: ': running, with a result' })).toBeVisible();
     await goTo(page, 1);
     hashes.push(await fact(page, 'trace hash'));
   }
@@ -142,7 +142,7 @@ test('on a phone the steps, the line, the button and the impact are in sight tog
   await button(page, 'Stall the API for 2 s').click();
   const parts = [
     step(page),
-    button(page, 'Same moment, with a budget'),
+    button(page, 'Replay with a budget'),
     chart(page, 'lesson'),
     page.getByRole('slider', { name: 'Timeline' }),
   ];

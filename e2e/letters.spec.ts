@@ -74,15 +74,15 @@ test('a click on a server shows its state, and Crash stays one click away @slow'
   await expect.poll(() => touches(values, crash)).toBe(false);
   expect(await touches(values, node(page, 's2').first())).toBe(false);
   const panel = await openTool(page, 'Inspect');
-  await expect(panel).toContainText(/role.+voted for.+The whole state of s2.+Faults/s);
+  await expect(panel).toContainText(/role.+voted for.+The full state of s2.+Faults/s);
   await crash.click();
   await expect(values).toBeHidden();
 });
 
 test('the statechart of Raft has three states, in plain words', async ({ page }) => {
   await openAt(page, 'raft', 2);
-  const view = await openView(page, 'Statechart');
-  await expect(view.getByRole('list', { name: 'Modes' }).getByRole('listitem')).toHaveText([
+  const view = await openView(page, 'State machine');
+  await expect(view.getByRole('list', { name: 'States' }).getByRole('listitem')).toHaveText([
     /^Follower/,
     /^Candidate/,
     /^Leader/,

@@ -40,9 +40,9 @@ test('parts of the page that fail or do not come say so, and the run goes on', a
   await page.route(/\/statechart-[\w-]+\.js$/, (route) =>
     route.fulfill({ contentType: 'text/javascript', body }),
   );
-  await page.getByRole('button', { name: 'Statechart' }).click();
-  await expect(view).toContainText('The view “Statechart” cannot be shown: The ink is dry.');
-  await page.getByRole('button', { name: 'Statechart' }).click();
+  await page.getByRole('button', { name: 'State machine' }).click();
+  await expect(view).toContainText('The view “State machine” cannot be shown: The ink is dry.');
+  await page.getByRole('button', { name: 'State machine' }).click();
 
   const log = (await openTool(page, 'More')).getByRole('button', { name: 'Log' });
   await expect(log).toBeVisible();
@@ -51,14 +51,14 @@ test('parts of the page that fail or do not come say so, and the run goes on', a
   await log.click();
   const panel = page.getByRole('region', { name: 'Log', exact: true });
   await expect(panel).toContainText('The log could not be loaded.');
-  await page.getByRole('button', { name: 'Space-time' }).click();
-  await expect(view).toContainText('The view “Space-time” could not be loaded.');
+  await page.getByRole('button', { name: 'Sequence diagram' }).click();
+  await expect(view).toContainText('The view “Sequence diagram” could not be loaded.');
   await press(page, '?');
-  const keys = page.getByRole('dialog', { name: 'Keys' });
-  await expect(keys).toContainText('The dialog “Keys” could not be loaded.');
+  const keys = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
+  await expect(keys).toContainText('The dialog “Keyboard shortcuts” could not be loaded.');
   await page.unroute(scripts);
   await tryAgain(keys).click();
-  await expect(keys.getByRole('switch', { name: 'Single keys' })).toBeVisible();
+  await expect(keys.getByRole('switch', { name: 'Single-key shortcuts' })).toBeVisible();
   await page.keyboard.press('Escape');
   await tryAgain(view).click();
   await expect(view).toBeHidden();
@@ -77,7 +77,7 @@ for (const form of ['', '/embed/light'])
     await page.route(view, (route) => route.fulfill({ contentType: 'text/javascript', body: 'const;' }));
     const moment = { i: [[1e6, 'crash', 's1']], b: [[[0, 1], 2e6]], t: [2e6, 9e9], w: ['statechart'] };
     await page.goto(momentLink('load-balancing', moment).replace('/m/', `${form}/m/`));
-    const says = page.getByRole('alert').filter({ hasText: 'The view “Statechart” could not be loaded.' });
+    const says = page.getByRole('alert').filter({ hasText: 'The view “State machine” could not be loaded.' });
     await expect(says).toBeVisible();
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     const run = () => page.evaluate(() => window.faultline?.run());
@@ -87,7 +87,7 @@ for (const form of ['', '/embed/light'])
     await page.unroute(view);
     await Promise.all([page.waitForEvent('load'), tryAgain(says).click()]);
     await expect.poll(run).toEqual(before);
-    await expect(page.getByRole('region', { name: 'Statechart' })).toBeVisible();
+    await expect(page.getByRole('region', { name: 'State machine' })).toBeVisible();
     expect(page.url()).toContain(`#/load-balancing${form}/m/`);
   });
 
@@ -153,7 +153,7 @@ test.describe('a page that cannot even start', () => {
     const says = page.getByRole('alert');
     const unknown = { contentType: 'application/octet-stream', body: '' };
     for (const [serve, sentence] of [
-      [abort, 'the server does not answer'],
+      [abort, 'the server does not respond'],
       [asPage, /the server does not have the file index-[\w-]+\.js/],
       [(route: Route) => route.fulfill(unknown), /as application\/octet-stream/],
       [(route: Route) => route.fulfill({ contentType: 'text/javascript', body: 'const;' }), /SyntaxError/],

@@ -46,7 +46,7 @@ test('a dropped flowchart shows its guesses first, and a bad one leaves the draw
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('Lower the count');
   await page.getByRole('combobox', { name: 'What Acme becomes' }).selectOption('Left out');
   await count.fill('3');
-  await expect(page.getByRole('dialog').getByRole('status')).toContainText('Requests a second');
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('Load in req/s');
   await count.press('Enter');
   await expect(link).toBeAttached();
   await expect(page.getByRole('button', { name: 'Link from api to Acme' })).not.toBeAttached();
@@ -78,8 +78,8 @@ test('guesses are shown until they are settled, and the report halves and double
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: /^api, .*1 guess\b/ })).toBeVisible();
   await page.getByRole('button', { name: 'Break it for me' }).click();
-  await expect(page.getByRole('region', { name: 'What rests on guesses' })).toContainText(
-    /api stays the weakest part with the service time of api halved or doubled\..*Measure first: the service time of api/,
+  await expect(page.getByRole('region', { name: 'Sensitivity to guessed values' })).toContainText(
+    /api stays the weakest component with the service time of api halved or doubled\..*Measure first: the service time of api/,
     { timeout: 60_000 },
   );
 });

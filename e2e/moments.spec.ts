@@ -70,7 +70,7 @@ test(
     const other = await elsewhere.newPage();
     await other.goto(link);
     const line = other.getByRole('status').filter({ hasText: 'Play from here' });
-    await expect(line).toContainText('Load balancing at 1.000 s, seed 7, 2 inputs, 2 branches');
+    await expect(line).toContainText('Load balancing at 1.000 s, seed 7, 2 faults or changes, 2 branches');
     await expect(line).not.toContainText('another version');
     await clock(other).toBe(1);
     await expect(node(other, 's3')).toContainText('crashed');
@@ -104,7 +104,7 @@ test('hostile and broken links leave the lab as it is, with one sentence', async
     [`7.${packed('{}')}`, 'is of version 7, and this page knows versions up to 1.'],
     [
       `1.${packed('{"e":1,"r":"","k":{"lb.wings":2},"s":7,"b":[[[],1]],"t":[0,0],"p":1}')}`,
-      'lb.wings is no knob of this scenario',
+      'lb.wings is no setting of this scenario',
     ],
   ];
   for (const [code, sentence] of rows) {
@@ -117,7 +117,7 @@ test('hostile and broken links leave the lab as it is, with one sentence', async
     expect(await seconds(page)).toBe(2);
   }
   await page.reload();
-  await expect(page.getByRole('alert')).toContainText('lb.wings is no knob of this scenario');
+  await expect(page.getByRole('alert')).toContainText('lb.wings is no setting of this scenario');
   await isAlive(page);
 });
 
@@ -163,7 +163,7 @@ test('a scenario is saved with its knobs, opened by a drop, and then travels as 
   page,
 }) => {
   await openAt(page, 'load-balancing', 2);
-  await openTool(page, 'Knobs');
+  await openTool(page, 'Settings');
   const rate = page.getByRole('textbox', { name: 'Arrival rate' });
   await rate.fill('25');
   await rate.press('Enter');
@@ -191,7 +191,7 @@ test('a run of many inputs is offered as a file, with the reason @slow', async (
     `s${1 + (i % 4)}`,
   ]);
   await page.goto(momentLink('load-balancing', { i: inputs, b: [[[0, 400], 0]], t: [0, 0] }));
-  await expect(page.getByText('400 inputs')).toBeVisible();
+  await expect(page.getByText('400 faults or changes')).toBeVisible();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Share this moment' });
   await expect(dialog).toContainText(

@@ -29,7 +29,7 @@ const FAULTS: Record<string, { cause: (page: Page) => Promise<unknown>; says: Re
   },
   'starts twice': { cause: serve(READY + READY), says: /started the simulator twice\): open it again/ },
   'never starts': { cause: serve(''), says: /has not arrived yet: check the network/ },
-  'never answers': { cause: serve(READY), says: /does not answer\): open it again/ },
+  'never answers': { cause: serve(READY), says: /does not respond\): open it again/ },
 };
 
 for (const [fault, { cause, says }] of Object.entries(FAULTS)) {

@@ -24,7 +24,7 @@ test('after a visit every lab opens without a network', async ({ browser, baseUR
   await expect(await openView(page, 'SQL bench')).toContainText('SQLite finds 5 rows');
   await page.goto('/#/code/ids');
   await page.getByRole('textbox', { name: 'Code of your node' }).press('Control+Enter');
-  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('gave the id');
+  await expect(page.getByRole('region', { name: 'Result' })).toContainText('gave the id');
   expect(failed).toEqual([]);
   await context.close();
 });

@@ -33,7 +33,7 @@ async function open(page: Page, address: string): Promise<void> {
   await page.goto(address);
   await expect(page.getByRole('heading', { name: guide.stops[0].caption })).toBeVisible();
   await expect(page.getByText('A model of the mechanism')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'The report' })).toHaveAttribute('href', facts.source);
+  await expect(page.getByRole('link', { name: 'The postmortem' })).toHaveAttribute('href', facts.source);
 }
 
 async function tryAct(page: Page, title: string, verdict: string): Promise<void> {
@@ -59,19 +59,19 @@ test('a student is on call, and the table of the class has the result @slow', as
   await open(page, await copied('Copy its link'));
   await expect(page).toHaveTitle(`${outage.title} · Faultline`);
   await walk(page, [2, 3, 4]);
-  await expect(page.getByRole('group', { name: 'Acts' })).toBeHidden();
+  await expect(page.getByRole('group', { name: 'Actions' })).toBeHidden();
   await button(page, cause.text).click();
   await expect(card).toContainText('You found the cause');
   await expect(card).toContainText(`Your goal: ${conditions.join(', ')}.`);
   await tryAct(page, vain.title, 'goes on');
-  await expect(page.getByRole('list', { name: 'Before and after the act' })).toContainText(/\d → \d/);
+  await expect(page.getByRole('list', { name: 'Before and after the action' })).toContainText(/\d → \d/);
   expect(await barriers(page, '[aria-label="Guide"]')).toEqual([]);
   await button(page, 'Rewind and try another').click();
   await expect(button(page, `${vain.title} did not end it`)).toBeVisible();
   await page.reload();
   await expect(button(page, `${vain.title} did not end it`)).toBeVisible();
   await tryAct(page, cure.title, 'is over');
-  await expect(card).toContainText(`From the report ${cure.inReport ?? ''}`);
+  await expect(card).toContainText(`From the postmortem ${cure.inReport ?? ''}`);
   await walk(page, [5]);
   await expect(card).toContainText(facts.leftOut[0]);
   await button(page, 'Leave the guide').click();

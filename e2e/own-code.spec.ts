@@ -4,7 +4,7 @@ import { barriers, clock, drop, expect, momentLink, node, openLab, seconds, test
 
 const button = (page: Page, name: string) => page.getByRole('button', { name }).first();
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Code of your node' });
-const verdict = (page: Page) => page.getByRole('region', { name: 'Verdict' });
+const verdict = (page: Page) => page.getByRole('region', { name: 'Result' });
 
 async function write(page: Page, source: string): Promise<void> {
   await editor(page).press('ControlOrMeta+a');
@@ -67,7 +67,7 @@ test('the starter fails, is watched, shared, fixed and passed', async ({ page })
   await expect(verdict(page)).toContainText('older code');
   await button(page, 'Check').click();
   await expect(verdict(page)).toContainText('That failure is gone. No failure in 100 runs.');
-  await expect(page.getByText(/^Faults tried: \d+ crashes, .* wrong clocks\.$/)).toBeVisible();
+  await expect(page.getByText(/^Faults tried: \d+ crashes, .* skewed clocks\.$/)).toBeVisible();
   await expect(verdict(page)).toContainText('0 (limit 0)');
   await expect(page.getByRole('link', { name: 'Unique ids, passed' })).toBeVisible();
   await button(page, '1,000 more').click();
@@ -217,7 +217,7 @@ test('a low window shows the longest tasks with all their messages @slow', async
     await page.goto('about:blank');
     await page.goto(`/#/code/${id}`);
     await expect(editor(page)).toBeVisible();
-    if (id === 'raft') await page.getByText('Messages and answers').click();
+    if (id === 'raft') await page.getByText('Messages and responses').click();
     await expect(page.getByText(/Error 22 if/)).toBeInViewport({ ratio: 0.9 });
   }
 });

@@ -38,7 +38,7 @@ test('a panel is dragged to a size, moved by keys within its limits, and is so a
 
 test('a knob is turned by its slider, with the mouse and with keys', async ({ page }) => {
   await openLab(page, 'load-balancing');
-  await openTool(page, 'Knobs');
+  await openTool(page, 'Settings');
   const slider = page.getByRole('slider', { name: 'Arrival rate' }).first();
   const typed = page.getByRole('textbox', { name: 'Arrival rate' }).first();
   const before = Number(await typed.inputValue());
@@ -90,7 +90,7 @@ test('a drag of Traffic forecasts the capacity; Esc cancels it, and release give
 
 test('a knob reads what people type, or names it @slow', async ({ page }) => {
   await openLab(page, 'load-balancing');
-  const knobs = await openTool(page, 'Knobs');
+  const knobs = await openTool(page, 'Settings');
   const field = knobs.getByRole('textbox', { name: 'Arrival rate' }).first();
   for (const [typed, value] of [
     ['1,5', '1.5'],

@@ -10,7 +10,7 @@ test('graphql-n-plus-one runs a typed query, and says why it refuses another', a
   await editor.fill('{ me { drafts { title } } }');
   await editor.press('Enter');
   await expect(view).toContainText('Your query: 2 SQL queries');
-  await expect(view.getByRole('list', { name: 'Answer' })).toContainText('Secret plan of Ada');
+  await expect(view.getByRole('list', { name: 'Response' })).toContainText('Secret plan of Ada');
   expect(await barriers(page)).toEqual([]);
 
   await editor.fill('{ users(first: "<b>x</b>") { id } }');
