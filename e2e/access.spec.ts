@@ -88,7 +88,7 @@ test('three keys lead to an action bar, Esc leads back, and digits select by nam
   await openAt(page, 'load-balancing', 2);
   for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);
   const bar = page.getByRole('toolbar', { name: 'clients' });
-  await expect(button(bar, 'Crash')).toBeFocused();
+  await expect(button(bar, 'Crash host')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(button(bar, 'Restart')).toBeFocused();
   await page.keyboard.press('Escape');
@@ -186,8 +186,8 @@ test('old preferences lead to new tools, and a tool that was left open opens aga
   await page.reload();
   await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeVisible();
   await expect(node(page, 'lb')).toBeVisible();
-  const knobs = await openTool(page, 'Knobs');
-  await knobs.getByRole('searchbox').fill('probe interval');
+  const knobs = await openTool(page, 'Settings');
+  await knobs.getByRole('searchbox').fill('health check interval');
   await expect(knobs.getByRole('slider')).toHaveCount(1);
   await page.reload();
   await expect(knobs.getByRole('slider', { name: 'Arrival rate' })).toBeVisible();
@@ -200,7 +200,7 @@ test('a shared link shows the same picture, line and selection in a fresh browse
   await openReleased(page, 'load-balancing');
   await button(page, 'Crash s2').click();
   await node(page, 's2').click();
-  await expect(line(page)).toContainText('got no answer');
+  await expect(line(page)).toContainText('timed out');
   await button(page, 'Pause').click();
   await button(page, 'Share').click();
   const link = await page.getByLabel('Link to this moment').inputValue();
@@ -233,7 +233,7 @@ test('an own scenario says what its parts lack, one after the other @slow', asyn
   ];
   const scenario = { version: 1, title: 'Half a system', seed: 1, pace: 1, nodes, links: [] };
   await openFile(page, 'half.scenario.json', JSON.stringify(scenario));
-  await expect(page.getByText('Nobody takes the messages of jobs.')).toBeVisible();
+  await expect(page.getByText('No consumer reads from jobs.')).toBeVisible();
   await page.getByRole('button', { name: '1 more' }).click();
   await expect(page.getByText('db gets no requests')).toBeVisible();
 });

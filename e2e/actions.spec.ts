@@ -34,8 +34,8 @@ test('on a node, by its menu', async ({ page }) => {
     ['Heal s3', /^(?!.*slow)/, 's3 heal'],
     ['Pause', 'paused', 's3 pause'],
     ['Resume', /^(?!.*paused)/, 's3 resume'],
-    ['Cut off', 'cut off', 's3 isolate'],
-    ['Heal s3', /^(?!.*cut off)/, 's3 heal'],
+    ['Isolate', 'isolated', 's3 isolate'],
+    ['Heal s3', /^(?!.*isolated)/, 's3 heal'],
     ['Drift clock ×1.1', 'drift ×1.1', 's3 drift ×1.1'],
     ['Crash', 'crashed', 's3 crash'],
     ['Restart', /^(?!.*crashed)/, 's3 restart'],
@@ -63,7 +63,7 @@ test('on a link, by its menu @slow', async ({ page }) => {
   const cable = link(page, 'clients', 'lb');
   const element = await cable.elementHandle();
   const rows: [title: string, words: string][] = [
-    ['Add 200 ms', 'clients ↔ lb latency +200 ms'],
+    ['Add 200 ms latency', 'clients ↔ lb latency +200 ms'],
     ['Lose 20 %', 'clients ↔ lb loss 20 %'],
     ['Duplicate 20 %', 'clients ↔ lb duplicate 20 %'],
     ['Reorder 30 %', 'clients ↔ lb reorder 30 %'],
@@ -161,7 +161,7 @@ test('by the buttons below the canvas, by keys, by the palette, and by a knob @s
   await sides.getByRole('button', { name: 'Partition' }).click();
   await expect(clip(page, 'partition')).toBeAttached();
 
-  await openTool(page, 'Knobs');
+  await openTool(page, 'Settings');
   await choose(page, 'Strategy', 'least connections');
   await marks(page, 'lb.strategy = leastConnections', 'lb: Strategy → least connections');
   await expect(node(page, 'lb')).toContainText('least');

@@ -38,7 +38,7 @@ test('saved work comes back in an empty browser, also into an open editor', asyn
   await expect(empty.getByRole('alert')).toContainText('mine.json was not opened: it is not JSON');
   expect(await empty.evaluate('navigator.storage.persisted()')).toBe(false);
   await drop(empty, saved);
-  await expect(empty.getByText('Brought back 1 system and 1 exercise.')).toBeVisible();
+  await expect(empty.getByText('Restored 1 system and 1 exercise.')).toBeVisible();
   await expect(editor(empty)).toHaveText('// my own code');
   await empty.goto('/#/code');
   await expect(empty.getByText('Your work stays in this browser.')).toBeVisible();

@@ -9,7 +9,7 @@ test('an unknown lab in the address', async ({ page }) => {
 
 test('a number box takes neither words nor what is out of range', async ({ page }) => {
   await openAt(page, 'load-balancing', 1);
-  await openTool(page, 'Knobs');
+  await openTool(page, 'Settings');
   const box = page.getByRole('textbox', { name: 'Arrival rate' });
   await box.fill('many');
   await box.press('Enter');

@@ -5,7 +5,7 @@ test('the board counts the lists in which a crashed member is accused, and a cli
   page,
 }) => {
   await openReleased(page, 'gossip');
-  const board = await openView(page, 'Board');
+  const board = await openView(page, 'State grid');
   await page.getByRole('button', { name: 'Crash m7' }).click();
   await expect(board.getByRole('button', { name: 'm7: down' })).toHaveCount(2);
   await goTo(page, 60);
@@ -26,7 +26,7 @@ test('a line between two columns of the board splits the network', async ({ page
   await page.mouse.down();
   await page.mouse.move(head.x + head.width + 10, head.y + 200);
   await page.mouse.up();
-  await expect(page.getByRole('region', { name: 'Board' })).toContainText('The network is split');
+  await expect(page.getByRole('region', { name: 'State grid' })).toContainText('The network is partitioned');
   await expect(page.getByRole('button', { name: /^Heal the/ })).toBeVisible();
 });
 
@@ -48,7 +48,7 @@ test('after the crash of the leader, the steps show both phases of Paxos with th
   await isAlive(page);
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await page.getByRole('button', { name: 'Step through it' }).click();
-  const board = page.getByRole('region', { name: 'Board' });
+  const board = page.getByRole('region', { name: 'State grid' });
   const count = board.locator('footer');
   await expect(count).toContainText('has received 1 of 3 promises');
   await expect(board.locator('[data-next]')).toHaveCount(1);

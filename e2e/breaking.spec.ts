@@ -65,14 +65,14 @@ test('a fix is watched, applied and undone @slow', async ({ page }) => {
   await expect(fix).toContainText(/When bank .* → .*\+55 € a month/, { timeout: 60_000 });
   expect(await barriers(page, '[role=dialog]')).toEqual([]);
   await fix.getByRole('button', { name: 'Watch' }).click();
-  await expect(page.getByText(/are harmed in this run, and \d+ % without the mend/)).toBeVisible();
+  await expect(page.getByText(/fail or are slow in this run, and \d+ % without the fix/)).toBeVisible();
   await expect(node(page, 'jobs')).toBeVisible();
   await button('Back to the report').click();
   const limitMs = await page.getByRole('dialog').getByRole('spinbutton').inputValue();
   await fix.getByRole('button', { name: 'Apply' }).click();
   await expect(button('One more of worker')).toBeVisible();
   const line = page.getByRole('region', { name: 'What the drawing needs' });
-  await expect(line).toContainText(/Applied: Put a queue .*→.* harmed/);
+  await expect(line).toContainText(/Applied: Put a queue .*→.* failed or slow/);
   await line.getByRole('button', { name: 'Break it again' }).click();
   await expect(page.getByRole('dialog')).toContainText(`The limit stays at ${limitMs} ms`, {
     timeout: 60_000,
@@ -95,7 +95,7 @@ test('a broken invariant has a point of no return, and its rescue plays as a bra
 }) => {
   const button = (name: string) => page.getByRole('button', { name });
   await openAt(page, 'replication', 8, [3_000_000, 'isolate', 'db1']);
-  await expect(button('Promise broken')).toBeVisible();
+  await expect(button('Invariant violated')).toBeVisible();
   await button('Too late?').click();
   await expect(page.getByRole('progressbar', { name: 'Progress' })).toBeVisible();
   await button('Stop').click();
@@ -104,7 +104,7 @@ test('a broken invariant has a point of no return, and its rescue plays as a bra
   await expect(page.getByRole('dialog')).toContainText(/Healing the links would have saved it until [34]/);
   expect(await barriers(page, '[role=dialog]')).toEqual([]);
   await page.getByRole('slider', { name: 'Moment of healing the links' }).press('Enter');
-  await expect(page.getByText('This branch ends well.')).toBeVisible();
+  await expect(page.getByText('This branch recovers.')).toBeVisible();
   await clock(page).toBeGreaterThan(8);
-  await expect(button('Promise broken')).toBeHidden();
+  await expect(button('Invariant violated')).toBeHidden();
 });

@@ -16,7 +16,7 @@ test('a shop is drawn, runs, takes a cache while it runs, and is undone to the e
   page,
 }) => {
   await page.goto('/#/build');
-  await part(page, 'clients').dragTo(page.getByText('Your first part goes here'));
+  await part(page, 'clients').dragTo(page.getByText('Your first component goes here'));
   for (const id of ['balancer', 'service', 'service', 'database']) await part(page, id).click();
   for (const [from, to] of [
     ['clients', 'lb'],
@@ -34,7 +34,7 @@ test('a shop is drawn, runs, takes a cache while it runs, and is undone to the e
   await expect(line(page)).toContainText('api-b has joined api');
   expect(await places()).toEqual(before);
   await button(page, 'Do it for me').click();
-  await expect(line(page)).toContainText('api would be full first: it gets 60 requests a second');
+  await expect(line(page)).toContainText('api would be the bottleneck: it gets 60 req/s');
 
   await button(page, 'Link from api to db').click();
   await type(page, 'Timeout', 'soon');
@@ -54,7 +54,7 @@ test('a shop is drawn, runs, takes a cache while it runs, and is undone to the e
   await button(page, 'Edit').click();
   await card(page, 'db').click();
   await type(page, 'Name', 'orders');
-  await expect(page.getByText('The run will start anew: db was renamed')).toBeVisible();
+  await expect(page.getByText('The run will restart: db was renamed')).toBeVisible();
   expect(await barriers(page)).toEqual([]);
 
   await page.reload();
@@ -84,12 +84,12 @@ test('keys add, link, copy, paste and delete; traps and limits are told at once'
   await type(page, 'Servers', '199');
   await expect(page.getByRole('alert')).toContainText('That needs 201 nodes');
   await type(page, 'Servers', '3');
-  await button(page, 'Copies').press('Enter');
-  await expect(card(page, 'db')).toContainText('3 copies<b>{ours}</b>');
+  await button(page, 'Replicas').press('Enter');
+  await expect(card(page, 'db')).toContainText('3 replicas<b>{ours}</b>');
 
   // What is typed counts, also when a drag follows without Enter.
-  await page.getByRole('textbox', { name: 'Copies', exact: true }).fill('4');
+  await page.getByRole('textbox', { name: 'Replicas', exact: true }).fill('4');
   await button(page, 'Draw a link from clients').dragTo(card(page, 'api'));
   await expect(button(page, 'Link from clients to api')).toBeVisible();
-  await expect(card(page, 'db')).toContainText('4 copies');
+  await expect(card(page, 'db')).toContainText('4 replicas');
 });

@@ -8,7 +8,7 @@ test('the paper follows a typed number, and text that is no number gets a senten
   await expect(writes.getByRole('textbox')).toHaveValue('86,806');
   await expect(writes).toContainText('× 500');
 
-  const followers = paper.getByLabel('Followers of an author');
+  const followers = paper.getByLabel('Followers per author');
   await followers.fill('150');
   await expect(writes.getByRole('textbox')).toHaveValue('173,611');
   await expect(writes).toContainText('% less');

@@ -20,7 +20,7 @@ test('a design fails, is watched, fixed, passed and handed in', async ({ page })
   for (let link = 0; link < 2; link++) await button(page, 'Do it for me').click();
   await button(page, 'Check my design').click();
   await expect(panel(page)).toContainText('it failed in 2 of the first 2 rounds');
-  await expect(line(page)).toContainText('api is full');
+  await expect(line(page)).toContainText('api is saturated');
   await button(page, 'Hint').click();
   await expect(panel(page).getByText(/^Hint \d/)).toHaveCount(1);
   expect(await barriers(page)).toEqual([]);

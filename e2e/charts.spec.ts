@@ -26,7 +26,7 @@ test(
     await expect(cursor).toHaveAttribute('aria-valuemax', '12500');
     await cursor.press('0');
 
-    await throughput.getByRole('button', { name: 'More of Throughput' }).click();
+    await throughput.getByRole('button', { name: 'Options for Throughput' }).click();
     const saving = page.waitForEvent('download');
     await page.getByRole('menuitem', { name: 'Download the points (CSV)' }).click();
     expect(readFileSync(await (await saving).path(), 'utf8')).toContain(

@@ -27,7 +27,7 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
   await button(page, 'Set a task with a goal').click();
   await expect(page.getByRole('dialog')).toContainText('It can be met.');
   await page.getByLabel('Title').fill('Homework 3');
-  await page.getByLabel('Prediction at stop 1').selectOption({ label: 'What will lb think of s3?' });
+  await page.getByLabel('Prediction at slide 1').selectOption({ label: 'What will lb think of s3?' });
   expect(await barriers(page, '[role="dialog"]')).toEqual([]);
 
   await page.reload();
@@ -46,14 +46,14 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
   await expect(card).toContainText('2 of 2');
   await page.reload();
   await expect(card).toContainText('You were right: “Healthy”.');
-  await expect(card).toContainText(/Goal: No request may fail[^]*half of the good answers must stay/);
-  await button(page, 'Turn knobs…').click();
+  await expect(card).toContainText(/Goal: No request may fail[^]*half of the successful requests must remain/);
+  await button(page, 'Change settings…').click();
   await expect(page.locator('[data-knob="clients.ratePerSec"]')).toHaveCount(0);
   await choose(page, 'Strategy', 'least connections');
   await button(page, 'Try it').click();
   await expect(card).toContainText('Goal met: 0 requests failed.');
   await button(page, 'Your result').click();
-  await expect(page.getByRole('dialog')).toContainText(/Knobs: Strategy \(lb\): “least connections”/i);
+  await expect(page.getByRole('dialog')).toContainText(/Settings: Strategy \(lb\): “least connections”/i);
   await page.getByLabel('Your name').fill('=Zoë');
   const result = await copied(page, 'Copy as text');
 

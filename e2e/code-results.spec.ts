@@ -8,7 +8,7 @@ import { barriers, clock, command, drop, expect, momentLink, test } from './supp
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Code of your node' });
-const verdict = (page: Page) => page.getByRole('region', { name: 'Verdict' });
+const verdict = (page: Page) => page.getByRole('region', { name: 'Result', exact: true });
 const SIM = 'src/tools/sim.mjs';
 
 test('a pass is ticked on the map, handed in, and checked again in the table of a class', async ({
@@ -78,7 +78,7 @@ test('code that hardly answers gets no verdict and no tick @slow', async ({ page
   await editor(page).press('ControlOrMeta+a');
   await page.keyboard.insertText(SULKS);
   await button(page, /^Check$/).click();
-  await expect(verdict(page)).toContainText(/No verdict after 10 runs. Seed \d+: n1 answered only/);
+  await expect(verdict(page)).toContainText(/Inconclusive after 10 runs. Seed \d+: n1 served only/);
   await expect(button(page, /^Watch seed/)).toBeVisible();
   await expect(page.getByRole('link', { name: 'Echo, passed' })).toBeHidden();
 });
@@ -105,7 +105,7 @@ test('a run with code gives a picture, and a film that shows its values @slow', 
     await page.goto('about:blank');
     await page.goto(linkWith(`${ECHO} node.show(() => ({ word: '${shown}' }));`));
     await clock(page).toBe(1.96);
-    await command(page, 'film as GIF');
+    await command(page, 'Video or GIF');
     await page.getByLabel('From (s)').fill('1.95');
     // The film includes the moment at which the run stands.
     await expect(page.getByLabel('To (s)')).toHaveValue('2');

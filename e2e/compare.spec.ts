@@ -20,10 +20,10 @@ test('a pinned run stays beside one with another knob, under the same faults, an
 }) => {
   await openAt(page, 'load-balancing', 4);
   await (await openTool(page, 'More')).getByRole('button', { name: 'Compare', exact: true }).click();
-  await page.getByRole('menuitem', { name: /^Twin/ }).click();
+  await page.getByRole('menuitem', { name: /^Side by side/ }).click();
   const twin = page.getByRole('region', { name: 'Topology of the pinned run' });
   await expect(twin.getByText('the same settings in both')).toBeVisible();
-  await openTool(page, 'Knobs');
+  await openTool(page, 'Settings');
   await choose(page, 'Strategy', 'random');
   await expect(twin.getByText('Strategy: round robin')).toBeVisible();
   await expect(page.getByText('Strategy: random')).toBeVisible();
@@ -45,7 +45,7 @@ test('a pinned run stays beside one with another knob, under the same faults, an
   await comparison.getByRole('combobox').selectOption({ label: '30 seeds' });
   await comparison.getByRole('button', { name: 'Run many seeds' }).click();
   await expect(comparison.getByText(/^Seeds 1 to 30, each up to/)).toBeVisible();
-  await expect(comparison.getByText(/^(clear|may be chance)/).first()).toBeVisible();
+  await expect(comparison.getByText(/^(clear|may be noise)/).first()).toBeVisible();
   await expect(chart(page, 'latency').locator('.spread path')).toBeVisible();
   expect(await barriers(page, 'section[aria-label="Comparison"]')).toEqual([]);
 
@@ -59,7 +59,7 @@ test('a pinned run stays beside one with another knob, under the same faults, an
 
 test('a sweep fills its chart, saves every run, and opens a point as a run @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 4);
-  await command(page, 'sweep one or two knobs');
+  await command(page, 'sweep one or two settings');
   const sweep = page.getByRole('region', { name: 'Sweep' });
   await sweep.getByRole('combobox', { name: 'Vary' }).selectOption({ label: 'Traffic: Arrival rate' });
   const values = sweep.getByRole('textbox', { name: 'Values of Vary' });
@@ -68,13 +68,13 @@ test('a sweep fills its chart, saves every run, and opens a point as a run @slow
   await values.fill('20..60:40');
   await sweep.getByLabel('Seeds').fill('2');
   await sweep.getByLabel('Seconds each').fill('5');
-  await sweep.getByRole('button', { name: 'Make 4 runs' }).click();
+  await sweep.getByRole('button', { name: 'Start 4 runs' }).click();
   await expect(sweep.getByText('the band holds nine of ten')).toBeVisible();
   await expect(sweep.getByRole('button', { name: /^Arrival rate 60 .*Open as a run$/ })).toBeVisible();
   await sweep.getByRole('combobox', { name: 'and' }).selectOption({ label: 'Balancing: Strategy' });
   await sweep.getByRole('checkbox', { name: 'round robin' }).uncheck();
-  await sweep.getByRole('button', { name: 'Make 36 runs' }).click();
-  await expect(sweep.getByRole('button', { name: /^Make/ })).toBeVisible();
+  await sweep.getByRole('button', { name: 'Start 36 runs' }).click();
+  await expect(sweep.getByRole('button', { name: /^Start/ })).toBeVisible();
   const points = sweep.getByRole('button', { name: /Open as a run$/ });
   await expect(points).toHaveCount(18);
   expect(await barriers(page, 'section[aria-label="Sweep"]')).toEqual([]);

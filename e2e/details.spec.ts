@@ -18,7 +18,7 @@ test('a card opens by its mark, a double click and a key, and shows the same aft
   await expect.poll(() => detail(page, 'clients').innerHTML()).toBe(seen);
   expect(await barriers(page)).toEqual([]);
 
-  await node(page, 'api').getByRole('button', { name: 'Hide the inside' }).click();
+  await node(page, 'api').getByRole('button', { name: 'Hide internals' }).click();
   await expect(detail(page, 'api')).toHaveCount(0);
   await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
   await node(page, 'api').dblclick();
@@ -34,7 +34,7 @@ test('a second click on the row of a request replays it, and Escape leads back @
   await row.click({ position: { x: 3, y: 8 } });
   await expect(page.getByRole('toolbar', { name: 'clients' })).toBeVisible();
   await row.click({ position: { x: 3, y: 8 } });
-  await expect(page.getByText('How was this request answered?').first()).toBeVisible();
+  await expect(page.getByText('How was this request served?').first()).toBeVisible();
   await press(page, 'Escape');
   await clock(page).toBe(12);
 });

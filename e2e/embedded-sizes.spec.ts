@@ -11,7 +11,7 @@ test.use({ stays: true });
 /** Runs in the frame. @param isWhole nothing may need scrolling */
 function flaws(isWhole: boolean): string[] {
   const found: string[] = [];
-  const room = document.querySelector('[aria-label="Picture"]');
+  const room = document.querySelector('[aria-label="Diagram"]');
   if (!room || room.textContent.length < 20 || room.textContent.includes('Loading…')) return ['no picture'];
   if (isWhole && room.scrollHeight > room.clientHeight) found.push('the picture scrolls');
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);

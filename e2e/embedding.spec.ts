@@ -125,8 +125,8 @@ test('a link in a narrow post crashes whoever leads, also before its frame is re
   letLoad();
   const frame = page.frameLocator('iframe >> nth=1');
   const line = frame.getByRole('heading', { level: 1 });
-  await expect(line).toContainText(/^s5 crashed\..* s\d leads/);
-  const next = /(s\d) leads/.exec(await line.innerText())?.[1] ?? '';
+  await expect(line).toContainText(/^s5 crashed\..* s\d is the leader/);
+  const next = /(s\d) is the leader/.exec(await line.innerText())?.[1] ?? '';
   await button(frame, 'Pause').click();
   await link.click();
   await expect(line).toContainText(`${next} crashed.`);
@@ -136,7 +136,7 @@ test('a link in a narrow post crashes whoever leads, also before its frame is re
   await expect(line).toBeInViewport({ ratio: 1 });
   await expect(button(frame, 'More below')).toBeVisible();
   await page.setViewportSize({ width: 400, height: 1200 });
-  const room = frame.getByRole('group', { name: 'Picture' });
+  const room = frame.getByRole('group', { name: 'Diagram' });
   await expect.poll(() => room.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
 });
 

@@ -3,7 +3,7 @@ import { barriers, expect, openLab, openView, test } from './support';
 
 test('a changed token is refused, and a typed request stays text', async ({ page }) => {
   await openLab(page, 'zero-trust');
-  const view = await openView(page, 'Exchange');
+  const view = await openView(page, 'HTTP console');
   const response = view.getByRole('status', { name: 'Response' });
   const send = view.getByRole('button', { name: 'Send', exact: true });
   await send.click();

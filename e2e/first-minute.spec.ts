@@ -35,12 +35,12 @@ for (const [width, height] of [
     await expect(line(page)).toContainText('Crash one');
     expect(await smallWords(page)).toEqual([]);
     // The menu of a chart shows only under the pointer.
-    expect(await page.getByRole('button', { name: /^(?!More of )/ }).count()).toBeLessThan(32);
+    expect(await page.getByRole('button', { name: /^(?!Options for )/ }).count()).toBeLessThan(32);
 
     await page.getByRole('button', { name: 'Crash s2' }).click();
     await expect(node(page, 's2')).toContainText('crashed');
     await expect(line(page)).toContainText('s2 crashed.');
-    await expect(line(page)).toContainText(/\d+ requests got no answer/);
+    await expect(line(page)).toContainText(/\d+ requests timed out/);
     await expect(node(page, 'lb')).toContainText('3 of 4 in use');
     expect(await barriers(page)).toEqual([]);
 
@@ -67,13 +67,13 @@ test('cards explain themselves, and show what the button will hit and who broke 
 }) => {
   await openReleased(page, 'cache-eviction');
   await node(page, 'db').hover();
-  await expect(page.getByRole('tooltip')).toContainText('Its number:');
+  await expect(page.getByRole('tooltip')).toContainText('Its metric:');
   await openReleased(page, 'cache-stampede');
   const marked = (mark: string) => page.locator(`.react-flow__node:has(> [class*="${mark}"])`);
   await expect(marked('aimed')).toHaveAttribute('data-id', 'cache');
   await expect(marked('blamed')).toHaveCount(0);
   await line(page).getByRole('button', { name: 'Crash cache' }).click();
-  await page.getByRole('button', { name: /^Promise broken/ }).hover();
+  await page.getByRole('button', { name: /^Invariant violated/ }).hover();
   for (const id of ['apps', 'db']) await expect(marked('blamed').and(node(page, id))).toBeVisible();
   await line(page).getByRole('button', { name: 'Undo' }).click();
   await expect(marked('blamed')).toHaveCount(0);

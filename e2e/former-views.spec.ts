@@ -5,7 +5,7 @@ import { expect, momentLink, node, test } from './support';
 /** Each view with its lab, an opened card of the first picture, and words that only its widget has. */
 const FORMER = [
   ['tally', 'live-voting', 'display', 'Live result'],
-  ['copies', 'quorum-store', 's1', 'must answer'],
+  ['copies', 'quorum-store', 's1', 'must respond'],
   ['breaker', 'circuit-breaker', 'caller', 'circuit breaker'],
   ['arrivals', 'chat', 'gateway2', 'connections a second'],
 ] as const;

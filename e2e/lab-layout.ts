@@ -50,7 +50,7 @@ async function setTheme(page: Page, theme: 'light' | 'dark'): Promise<void> {
 }
 
 export async function expectAccessible(page: Page): Promise<void> {
-  await openTool(page, 'Knobs');
+  await openTool(page, 'Settings');
   await setTheme(page, 'dark');
   expect(await barriers(page)).toEqual([]);
   // Of a second theme only the colours are new.

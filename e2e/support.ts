@@ -112,7 +112,7 @@ export async function isAlive(page: Page): Promise<void> {
 }
 
 /**
- * Opens a tool at the right of the picture, as a user does: by its own button, or through *More*. All knobs are shown.
+ * Opens a tool at the right of the picture, as a user does: by its own button, or through *More*. All settings are shown.
  * @returns the region of the tool
  */
 export async function openTool(page: Page, name: string): Promise<Locator> {
@@ -124,8 +124,8 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
     await expect(tool).toBeVisible();
   }
   await expect(tool.getByText('Loading…')).toHaveCount(0);
-  const all = tool.getByRole('button', { name: /^All \d+ knobs/ });
-  if (name === 'Knobs' && (await all.isVisible())) await all.click();
+  const all = tool.getByRole('button', { name: /^All \d+ settings/ });
+  if (name === 'Settings' && (await all.isVisible())) await all.click();
   return tool;
 }
 
@@ -151,7 +151,7 @@ export async function openView(page: Page, name: string): Promise<Locator> {
 
 /** Unfolds the further tools of time: undo, branches, bookmarks, speed. */
 export async function showTimeTools(page: Page): Promise<void> {
-  const more = page.getByRole('button', { name: 'More tools of time' });
+  const more = page.getByRole('button', { name: 'More timeline tools' });
   if (await more.isVisible()) await more.click();
 }
 
