@@ -179,7 +179,7 @@ describe('no verdict', () => {
 
   it('is told of a check that gave up', { tags: 'slow' }, () => {
     const { code, out } = sim('test', 'raft', fileOf('tangled.js', TANGLED), '--seeds=1', '--workers=1');
-    expect(out).toMatch(/^No verdict .* their check gave up[^]*#\/code\/raft\/m\//);
+    expect(out).toMatch(/^Inconclusive .* their check gave up[^]*#\/code\/raft\/m\//);
     expect(code).toBe(1);
   });
 });

@@ -71,7 +71,7 @@ describe('search', () => {
     );
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^Seed \d+, (no|\d+) faults?: a refusal by the breaker at \d+\.\d s\. Found after \d+ runs?\.\n/,
+      /^Seed \d+, (no|\d+) faults?: a rejection by the breaker at \d+\.\d s\. Found after \d+ runs?\.\n/,
     );
     expect(out).toMatch(/\nnode src\/tools\/sim\.mjs run circuit-breaker --seed \d+ --until \d+ms/);
   });

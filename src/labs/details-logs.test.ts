@@ -28,23 +28,23 @@ it.each([
   ['outbox', 0, 'shipping', 'orders.halfDone', '"# orders never shipped'],
   ['outbox', 2, 'shipping', 'shipments.repeatsKeptOut', 'ignored # repeats'],
   ['partitioned-log', 0, 'consumers', 'results.skipped', ': # records skipped'],
-  ['partitioned-log', 2, 'consumers', 'results.repeats', ': # records done twice'],
+  ['partitioned-log', 2, 'consumers', 'results.repeats', ': # records duplicated'],
   ['pub-sub', 0, 'screen', 'screen.missed', '"# messages are lost'],
 ])('in %s, beat %i, %s tells the count of %s', async (id, index, card, metric, words) => {
   const { says, count } = await told(id, index);
   expect(says(card)).toContain(words.replace('#', count(metric)));
 });
 
-it('in a split, one user of AP sees an old price, and the northern user of CP none', async () => {
+it('in a split, one user of AP sees a stale price, and the northern user of CP none', async () => {
   const [ap, cp] = [await told('cap', 0), await told('cap', 1)];
-  expect(ap.says('north-ap') + ap.says('south-ap')).toContain('You see an old price.');
-  expect(cp.says('north-cp')).toContain('Refused');
+  expect(ap.says('north-ap') + ap.says('south-ap')).toContain('You see a stale price.');
+  expect(cp.says('north-cp')).toContain('Rejected');
   // The newest write of this run is from the south.
   expect(cp.says('south-cp')).toContain('Your change is saved.');
 });
 
 it('a balance is wrong only after a snapshot without a version', async () => {
-  expect((await told('event-sourcing', 1)).says('users')).toContain('A quick answer.');
+  expect((await told('event-sourcing', 1)).says('users')).toContain('A fast response.');
   expect((await told('event-sourcing', 2)).says('users')).toContain('The balance is wrong.');
 });
 

@@ -24,7 +24,7 @@ async function opened(id: string, inputs: readonly string[]): Promise<Session> {
 beforeAll(loadAllParts, 120_000);
 
 /** The words with which a lab counts an impact that no healing undoes. */
-const LASTING = /lost|overwritten|double|skipped|s missed|half done|without an event|stuck|logged out/;
+const LASTING = /lost|overwritten|double|skipped|s missed|partial|without an event|stuck|logged out/;
 
 /** A fault that causes such a loss in each of these labs, and the counter of the loss. */
 const LOSSES: Readonly<Partial<Record<string, readonly [metric: string, ...inputs: string[]]>>> = {

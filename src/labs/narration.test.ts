@@ -87,7 +87,7 @@ function untouched(
   baseline: Map<string, unknown>,
 ): string[] {
   // These sentences say that a node has not changed.
-  if (/has not noticed yet|on with the last copy/.test(textOf(parts))) return [];
+  if (/has not noticed yet|on with the cached list/.test(textOf(parts))) return [];
   const hit = session.branch.inputs.find(({ id }) => id === aboutInput)?.target.split(/<?->/) ?? [];
   const named = parts.flatMap(({ link }) =>
     link && 'node' in link && !hit.includes(link.node) ? [link.node] : [],

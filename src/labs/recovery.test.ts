@@ -22,7 +22,7 @@ describe('regions', { timeout: 60_000 }, () => {
   it.each([
     ['1s crash witness', 'witness is down'],
     ['1s pause witness', 'witness is paused'],
-    ['1s cut west<->witness', 'witness is cut off from west'],
+    ['1s cut west<->witness', 'witness is partitioned from west'],
     ['1s crash west', 'no other region runs'],
   ])('say that the promotion is stuck after %s', (fault, stuck) => {
     const session = runFor(multiRegion, 16, { inputs: ['1s crash east', fault.replace('1s', '1s..17s')] });

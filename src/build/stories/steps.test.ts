@@ -111,7 +111,7 @@ describe('the build stops', () => {
     const lesson = (await loadLesson('retries')) as FixLesson;
     const idle = { ...lesson, cure: { ...lesson.cure, knobs: {} } };
     await expect(all(runsOfLesson('retries', await labOf('retries'), idle))).rejects.toThrow(
-      'The run does not bear out the step “Give retries a budget” of src/labs/retries/lesson.ts',
+      'The run does not bear out the step “Add a retry budget” of src/labs/retries/lesson.ts',
     );
   });
 

@@ -27,7 +27,7 @@ export async function tryTroublesIn(cwd: string): Promise<void> {
       promises: ['own-verdict'],
     }),
   ]);
-  expect(unsure).toMatch(/^CheckFailed: No verdict[^]*#\/code\/echo\/m\//);
+  expect(unsure).toMatch(/^CheckFailed: Inconclusive[^]*#\/code\/echo\/m\//);
   expect(stuck).toContain(`CheckFailed: ${KEPT_BUSY}`);
   for (const text of others) expect(text).toBe(`UsageError: ${KEPT_BUSY}`);
 }

@@ -59,14 +59,14 @@ const replicas = [
 
 it('says that requests still fail long after a failover', () => {
   expect(lineOf(systemOf(clients, api('db', 100), replicas), 'crash pg1', 40)).toMatch(
-    /takes the writes, but the error rate over the last 10 s is still [\d.]+ %\.$/,
+    /accepts the writes, but the error rate over the last 10 s is still [\d.]+ %\.$/,
   );
 });
 
 it('speaks of no new primary when a replica dies', () => {
   const router = part('api', 'replica-router', { replicas: 'pg', readsFrom: 'primary' });
   expect(lineOf(systemOf(clients, router, replicas.slice(1)), 'kill pg2', 20)).toBe(
-    'pg2 was killed. Clients notice nothing: the other copies do its work.',
+    'pg2 was killed. Clients notice nothing: the other replicas do its work.',
   );
 });
 

@@ -36,7 +36,7 @@ describe('the line', () => {
       { text: '15 requests', link: { asked: [expect.any(Number), Infinity] } },
       { text: ' timed out until ' },
       { text: 'lb', link: { node: 'lb' } },
-      { text: ' stopped asking ' },
+      { text: ' stopped routing to ' },
       { text: 's2', link: { node: 's2' } },
       { text: ', which failed the health checks. Since then all succeed.' },
     ]);
@@ -50,7 +50,9 @@ describe('the line', () => {
   });
 
   it('says who leads after the leader, and why another may go', () => {
-    expect(lineOf(raft, 15, '10s crash s5')).toBe('s5 crashed. s2 leads after 0.4 s. No request was lost.');
+    expect(lineOf(raft, 15, '10s crash s5')).toBe(
+      's5 crashed. s2 is the leader after 0.4 s. No request was lost.',
+    );
     expect(lineOf(raft, 15, '10s crash s1')).toBe(
       's1 crashed. Clients notice nothing: a majority of the servers is enough.',
     );
@@ -59,12 +61,12 @@ describe('the line', () => {
   it.each([
     ['cascading-failure', 16, '10s slow reviews 200', /shop has no free thread .* wait for reviews\.$/],
     ['scaling', 14, '10s kill big', /got an error so far\. .* Its machine refuses connections at once\.$/],
-    ['tail-latency', 14, '10s kill a1', /root needs every part, and asks no other/],
+    ['tail-latency', 14, '10s kill a1', /root needs every shard, and does not hedge/],
     ['live-voting', 14, '10s crash display', /Nobody sees the result\. Voting and counting go on\.$/],
     ['health-checks', 15, '10s crash s2', /It is not over yet: (ops|lb) does not count s2 as \w+ yet/],
     ['cache-patterns', 16, '10s crash cache', /app reads only through cache/],
-    ['pub-sub', 16, '10s crash screen', /\d+ copies were lost\. Nothing is kept for screen/],
-    ['pub-sub', 16, '10s crash mail', /\d+ messages wait at broker\. mail itself loses nothing/],
+    ['pub-sub', 16, '10s crash screen', /\d+ messages were lost\. Nothing is kept for screen/],
+    ['pub-sub', 16, '10s crash mail', /\d+ messages are queued at broker\. mail itself loses nothing/],
     [
       'health-checks',
       18,
@@ -72,9 +74,9 @@ describe('the line', () => {
       /^s2 crashed, and ops restarted s2 after \d\.\d s\. The system has recovered/,
     ],
     ['rate-limiting', 20, '10s crash store', /2\d\d requests were decided without the store/],
-    ['health-checks', 24, '10s crash db', /failed in all\. ops took s1, s2, s3 and s4 out/],
+    ['health-checks', 24, '10s crash db', /failed in all\. ops marked s1, s2, s3 and s4 not ready/],
     ['distributed-lock', 14, '10s slow c1 5', /It keeps the lock longer/],
-    ['outbox', 22, '10s..20s crash relay', /It is not over yet: \d+ messages wait at broker/],
+    ['outbox', 22, '10s..20s crash relay', /It is not over yet: \d+ messages are queued at broker/],
   ])('gives the reason in %s at %d s after %s', async (id, seconds, input, says) => {
     const lab = await loadLab(id);
     expect(lab && lineOf(lab, seconds, input)).toMatch(says);
@@ -111,7 +113,7 @@ describe('deeds in words', () => {
     ['spike clients 10x', 'Ten times the traffic from clients'],
     ['spike clients 0x', 'clients: no more requests'],
     ['set clients.ratePerSec 80', '“Arrival rate” of clients is 80 /s now'],
-    ['set s1.failureRatio 0.3', '“Failures” of s1 is 30 % now'],
+    ['set s1.failureRatio 0.3', '“Error rate” of s1 is 30 % now'],
     ['do s1 drain', 'You ran “Drain” on s1'],
     ['leave s1', 's1 left'],
     ['drop lb->s1#17', 'A message from lb to s1 was dropped'],

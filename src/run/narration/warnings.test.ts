@@ -80,6 +80,6 @@ it('a file that sets only half of a card gets a warning that tells the halves ap
   const drawn = draw('clients replica clients>db');
   const half = changed(drawn, cardsOf(drawn)[1].members, (node) => withParams(node, { dropsLate: true }));
   expect(warnings(half)).toContain(
-    'db.dropsLate and the same setting of its copies work only together. Set both.',
+    'db.dropsLate and the same setting of its replicas work only together. Set both.',
   );
 });

@@ -109,7 +109,7 @@ async function checkGrowth(scenario: Scenario, report: Report, nth: number): Pro
   const excuse = after.growth.find((words) => new RegExp(` of ${name}[ ,]`).test(words));
   expect(excuse, `One more of ${name}: ${worse.map(({ says }) => says).join('; ')}`).toBeDefined();
   // The excuse shows in the metrics: the parts that it names get more requests.
-  const names = excuse?.split('work for ')[1].split(/ and |\./) ?? [];
+  const names = excuse?.split('load for ')[1].split(/ and |\./) ?? [];
   const [was, is] = [scenario, grown].map((one) => {
     const run = runSystem(
       one,

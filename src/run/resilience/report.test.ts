@@ -66,7 +66,7 @@ describe('a shop whose writes call a bank', () => {
 
   it('names harm that no request shows', () => {
     const { harms: impacts, also } = row(report, 'mailer crashes silently');
-    expect([impacts, also]).toEqual([false, expect.stringMatching(/^\d+ messages wait$/)]);
+    expect([impacts, also]).toEqual([false, expect.stringMatching(/^\d+ messages are queued$/)]);
   });
 
   it('finds the slowness and the load at which the bank is full, and does not blame its caller', () => {
@@ -117,7 +117,7 @@ describe('other systems', BUSY, () => {
       await ask(systemOf(clients(), api, part('back', 'service', work(4, 2)))),
     );
     expect(says).toMatch(
-      /^The weakest components are (api and back|back and api): .* affects all requests\.$/,
+      /^The single points of failure are (api and back|back and api): .* affects all requests\.$/,
     );
     const sizes = failures
       .filter(({ harms: impacts }) => impacts)
@@ -211,7 +211,7 @@ it.each(testedLabs.map(({ id }) => id))('%s gets a report', { ...BUSY, tags: 'sl
   const report = resultOf(
     await makeReport(plan, asking, isLong ? {} : { limitMs: 2000, budgetEvents: 16 * eventsPerSec }),
   );
-  expect(report.says).toMatch(/^(The weakest component is|The weakest components are|No single failure)/);
+  expect(report.says).toMatch(/^(The weakest component is|The single points of failure are|No single failure)/);
   expect(report.calm.harmed[0]).toBeLessThan(0.5);
   for (const { harmed: impacted, run } of report.failures) {
     expect(run.inputs).toHaveLength(1);

@@ -36,8 +36,8 @@ describe('a change', () => {
   });
 
   it('of more than one node, or of the rules, has nothing to stand beside', () => {
-    const rules = { ...picture, last: { why: 'New rules', atUs: 1, moved: 2, needed: 0, nodesBefore: 3 } };
-    expect(describeKeyMovement(rules)).toBe('New rules: 2 of 3 keys moved, 66.7 %.');
+    const rules = { ...picture, last: { why: 'New settings', atUs: 1, moved: 2, needed: 0, nodesBefore: 3 } };
+    expect(describeKeyMovement(rules)).toBe('New settings: 2 of 3 keys moved, 66.7 %.');
     expect(describeModuloMovement(rules)).toBe('');
   });
 

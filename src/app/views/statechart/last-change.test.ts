@@ -40,8 +40,8 @@ describe('the last change of a machine', () => {
     const { taken, refused: keys } = highlightsOf(breakerChart, opened, opened);
     expect(taken).toMatchObject({ from: 'closed', event: 'callEnds', guard: 'tooManyFailures', to: 'open' });
     expect([...keys]).toEqual(['closed callEnds tooFewCalls closed']);
-    expect(describeChange(breakerChart, opened)).toBe('closed → open at 8.412 s: too many calls fail');
-    expect(describeRejections(breakerChart, opened)).toEqual(['guard is false: too few calls to judge']);
+    expect(describeChange(breakerChart, opened)).toBe('closed → open at 8.412 s: failure rate too high');
+    expect(describeRejections(breakerChart, opened)).toEqual(['guard is false: below minimum calls']);
   });
 
   it('keeps the last change of state lit while guards refuse', () => {
@@ -55,7 +55,7 @@ describe('the last change of a machine', () => {
 
   it('tells an edge to the same mode from a refusal', () => {
     const counted = change({ guard: 'tooFewCalls' });
-    expect(describeChange(breakerChart, counted)).toBe('still closed at 8.412 s: too few calls to judge');
+    expect(describeChange(breakerChart, counted)).toBe('still closed at 8.412 s: below minimum calls');
     const reset = change({ event: 'reset' });
     expect(describeChange(breakerChart, reset)).toBe('still closed at 8.412 s: is reset');
   });
@@ -85,7 +85,7 @@ describe('the last change of a machine', () => {
     expect(stateLabel(breakerChart, 'unheard')).toBe('unheard');
     expect(lowerFirst('TCP state')).toBe('TCP state');
     const [counts, opens] = breakerChart.edges;
-    expect(describeEdge(breakerChart, counts)).toBe('too few calls to judge: stays closed');
-    expect(describeEdge(breakerChart, opens)).toBe('too many calls fail: to open');
+    expect(describeEdge(breakerChart, counts)).toBe('below minimum calls: stays closed');
+    expect(describeEdge(breakerChart, opens)).toBe('failure rate too high: to open');
   });
 });

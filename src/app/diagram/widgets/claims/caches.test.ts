@@ -78,7 +78,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   },
   'social-feed': (broken, cured, price) => {
     expect([broken.arrow('w4', 'f1')?.look, broken.arrow('f1', 'posts')]).toEqual(['asks', undefined]);
-    expect(broken.phone('readers').verdict?.text).toBe('My feed is old.');
+    expect(broken.phone('readers').verdict?.text).toBe('My feed is stale.');
     expect([cured, price].map((one) => one.arrow('posts', 'f1')?.text)).toEqual([
       'her photo|photo',
       'nothing new|none',

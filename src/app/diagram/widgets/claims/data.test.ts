@@ -42,17 +42,17 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect(price.arrows.at(-1)?.note).toBe(`after ${String(waited)}`);
   },
   cap: (broken, cured, price) => {
-    expect(broken.verdicts.toSorted()).toEqual(['You see an old price.', 'Your change is saved.']);
+    expect(broken.verdicts.toSorted()).toEqual(['You see a stale price.', 'Your change is saved.']);
     expect(broken.fates).toEqual(['lost']);
     expect(cured.fates).toContain('turned-back');
-    expect(cured.verdicts).not.toContain('You see an old price.');
+    expect(cured.verdicts).not.toContain('You see a stale price.');
     expect(price.fates).toEqual(['turned-back', 'turned-back']);
   },
   'quorum-store': (broken, cured, price) => {
     const overlaps = ({ rows }: Step) => rows.filter(({ loops }) => loops?.left && loops.right).length;
     expect([overlaps(broken), overlaps(cured)]).toEqual([0, 2]);
     expect([broken, cured, price].flatMap(({ verdicts }) => verdicts)).toEqual([
-      'You see an old price.',
+      'You see a stale price.',
       'The right price.',
       'You get no price.',
     ]);
@@ -62,7 +62,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect([broken, cured, price].flatMap(({ verdicts }) => verdicts)).toEqual([
       'Your bid is gone.',
       expect.stringMatching(/^You see (your|a newer) bid/),
-      'Right, but slow.',
+      'Correct, but slow.',
     ]);
     const missing = broken.rows.flatMap(({ entries }) => entries).filter(({ state }) => state === 'gap');
     expect(missing.map(({ text }) => text)).toEqual([broken.phones[0].items[0].text]);
@@ -111,8 +111,8 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   },
   'event-sourcing': (broken, cured, pitfall) => {
     expect([broken, cured, pitfall].flatMap(({ verdicts }) => verdicts)).toEqual([
-      'A slow answer.',
-      'A quick answer.',
+      'A slow response.',
+      'A fast response.',
       'The balance is wrong.',
     ]);
     const euros = (words = ''): number => Number(/€([\d,]+)/.exec(words)?.[1].replaceAll(',', ''));
@@ -134,6 +134,6 @@ it('the phone of a user who reaches no server of the quorum store says so', asyn
     session,
     detailsRequestOf(lab, session, lab.opening?.opened ?? []),
   );
-  expect(cards.c1?.widgets).toMatchObject([{ items: [{ text: 'No answer' }], verdict: { stress: 'hurts' } }]);
+  expect(cards.c1?.widgets).toMatchObject([{ items: [{ text: 'Timed out' }], verdict: { stress: 'hurts' } }]);
   expect(arrows).toEqual([]);
 });

@@ -60,8 +60,8 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     const owed = (cured.all('c1')[0] as WidgetData<'slots'>).lists?.[0].items ?? [];
     expect(owed.filter(({ look }) => look === 'repeat')).toHaveLength(broken.count('queue.losses'));
     expect(broken.between('queue', 'c')).toEqual(['jobs']);
-    expect(cured.between('queue', 'c')).toEqual(['jobs', 'sent again', 'sent again']);
-    expect(price.between('c1', 'queue')).toEqual(['“done” is lost: lost']);
+    expect(cured.between('queue', 'c')).toEqual(['jobs', 'redelivered', 'redelivered']);
+    expect(price.between('c1', 'queue')).toEqual(['ack is lost: lost']);
     const twice = ['c2', 'c3'].flatMap(
       (id) => (price.all(id)[0] as WidgetData<'slots'>).lists?.[0].items ?? [],
     );
@@ -76,7 +76,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect(broken.between('orders', 'broker')[0]).toMatch(/: lost$/);
     expect(cells(broken, 'shipping', 0, 'gap')).toBe(broken.count('orders.halfDone'));
     expect(price.between('relay', 'broker')[0]).toMatch(/×$/);
-    expect(price.between('broker', 'relay')).toEqual(['confirmation lost: lost']);
+    expect(price.between('broker', 'relay')).toEqual(['ack lost: lost']);
   },
   'live-voting': (broken, cured, price) => {
     expect([broken, cured].map((one) => one.between('log', 'tally').length)).toEqual([1, 3]);
@@ -110,15 +110,15 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     });
     expect(cured.pile('writer').level).toBeLessThanOrEqual(12);
     expect(cured.between('writer', 'parser')).toEqual(['full: wait']);
-    expect(price.between('reader', 'clients')).toEqual(['refused']);
+    expect(price.between('reader', 'clients')).toEqual(['rejected']);
   },
   chat: (broken, cured, price) => {
     expect(verdicts([broken, cured, price], 'crowds')).toEqual([
-      'You cannot get in.',
+      'You cannot connect.',
       'You wait for your turn.',
       'You wait for your turn.',
     ]);
-    expect(broken.between('gateway2', 'crowd')).toEqual(['refused']);
+    expect(broken.between('gateway2', 'crowd')).toEqual(['rejected']);
     expect([broken, cured].map(({ cards }) => cards.gateway2?.said?.value)).toEqual([
       broken.count('gateway2.refused').toLocaleString('en-US'),
       '0',

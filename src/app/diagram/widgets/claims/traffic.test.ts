@@ -47,7 +47,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   'cascading-failure': (broken, cured, price) => {
     const readers = ({ of }: Step) => of('seats', 'shop')[0].seats.filter((seat) => seat?.text === 'reader');
     expect([broken, cured, price].map((step) => readers(step).length)).toEqual([16, 8, 8]);
-    expect(price.of('seats', 'shop')[0].note?.words[0]).toMatch(/^the full bulkhead refused readers, though/);
+    expect(price.of('seats', 'shop')[0].note?.words[0]).toMatch(/^the full bulkhead rejected readers, though/);
     expect(price.of('seats', 'shop')[0].seats).toContain(null);
   },
   'circuit-breaker': (broken, cured, price) => {
@@ -55,7 +55,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
       'Gets no page at all.',
       'Gets a page, but no offers.',
     ]);
-    expect(broken.said('caller', 'clients')).toEqual(['refused']);
+    expect(broken.said('caller', 'clients')).toEqual(['rejected']);
     for (const { said, of } of [cured, price]) {
       expect(said('caller', 'clients')).toEqual(['fallback']);
       expect(of('vessel', 'caller')[0].state?.value).toBe('open');
@@ -97,7 +97,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     const lit = ({ of }: Step) => of('gates', 'shop')[0].table?.rows.filter(({ state }) => state).length;
     expect([broken, cured].map(lit)).toEqual([5, 0]);
     expect([broken, cured].map(({ said }) => said('shop', 'attacker'))).toEqual([['5 orders'], ['no order']]);
-    expect(price.verdict('users')).toBe('A foreign script runs!');
+    expect(price.verdict('users')).toBe('Injected script runs!');
   },
   'zero-trust': (_, cured) => {
     const [token, other] = cured.of('lease', 'auth')[0].spans;
@@ -119,7 +119,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     ]);
     expect([broken, cured, price].flatMap(({ said }) => said('web', 'users'))).toEqual([
       'error',
-      'answer',
+      'response',
       'error',
     ]);
   },
