@@ -59,7 +59,7 @@ test('a film of Raft has its ring, with what is painted and what is written, and
 }) => {
   await openAt(page, 'raft', 8);
   const gif = await film(page, 'Save GIF', '5.9');
-  const ring = page.getByRole('region', { name: 'Ring' });
+  const ring = page.getByRole('region', { name: 'Cluster' });
   const term = await ring.evaluate((one) => getComputedStyle(one).getPropertyValue('--r1'));
   // Servers, arcs and log entries have the colour of their term, which no card has.
   const [left, right] = await page.evaluate(

@@ -135,7 +135,7 @@ for (const id of testedLabs) {
     await page.setViewportSize({ width: 1280, height: 720 });
     await goTo(page, 30);
     const first = page
-      .locator('.react-flow__node, [aria-label="Ring"] button:has(small)')
+      .locator('.react-flow__node, [aria-label="Cluster"] button:has(small)')
       .filter({ hasText: /req\/s|errors|records\/s|launches|queries\/s/ })
       .or(page.locator('[data-inside], [data-node]'))
       .first();

@@ -104,7 +104,7 @@ test('hostile and broken links leave the lab as it is, with one sentence', async
     [`7.${packed('{}')}`, 'is of version 7, and this page knows versions up to 1.'],
     [
       `1.${packed('{"e":1,"r":"","k":{"lb.wings":2},"s":7,"b":[[[],1]],"t":[0,0],"p":1}')}`,
-      'lb.wings is no setting of this scenario',
+      'lb.wings is not a setting of this scenario',
     ],
   ];
   for (const [code, sentence] of rows) {
@@ -117,7 +117,7 @@ test('hostile and broken links leave the lab as it is, with one sentence', async
     expect(await seconds(page)).toBe(2);
   }
   await page.reload();
-  await expect(page.getByRole('alert')).toContainText('lb.wings is no setting of this scenario');
+  await expect(page.getByRole('alert')).toContainText('lb.wings is not a setting of this scenario');
   await isAlive(page);
 });
 

@@ -5,13 +5,13 @@ test('a list of keys: bad lines are named, the rest is raced and can be followed
   page,
 }) => {
   await openAt(page, 'cache-eviction', 1);
-  const view = await openView(page, 'Race');
+  const view = await openView(page, 'Compare algorithms');
   await view.getByRole('button', { name: 'A list of keys' }).click();
   const field = view.getByRole('textbox');
   await field.fill('a\nb\n\na\nc\n<b>x</b>');
-  await view.getByRole('spinbutton', { name: 'Places' }).fill('2');
+  await view.getByRole('spinbutton', { name: 'Capacity' }).fill('2');
   await view.getByRole('button', { name: 'Race', exact: true }).click();
-  await expect(view.getByText('On the list: 5 reads of 4 keys, 2 places.')).toBeVisible();
+  await expect(view.getByText('On the list: 5 reads of 4 keys, 2 slots.')).toBeVisible();
   await expect(view.getByRole('alert')).toHaveText('Line 3 is empty.');
   await view.getByRole('button', { name: 'To the end' }).click();
   await expect(view.getByRole('status')).toHaveText(/^Read 5, key <b>x<\/b>: 0 hits, 12 misses\.$/);
@@ -38,7 +38,7 @@ test('a file with columns: the keys are found and can be looked for elsewhere; w
   page,
 }) => {
   await openAt(page, 'cache-eviction', 1);
-  const view = await openView(page, 'Race');
+  const view = await openView(page, 'Compare algorithms');
   await view.getByRole('button', { name: 'A list of keys' }).click();
   const give = async (name: string, content: Buffer): Promise<void> => {
     await view.getByLabel('File with keys').setInputFiles({ name, mimeType: 'text/csv', buffer: content });

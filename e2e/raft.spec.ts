@@ -18,7 +18,7 @@ import {
 
 /** The leaders and their terms, as the ring has them. */
 async function leaders(page: Page): Promise<{ id: string; term: string }[]> {
-  const buttons = page.getByRole('region', { name: 'Ring' }).locator('button[data-mode="leader"]');
+  const buttons = page.getByRole('region', { name: 'Cluster' }).locator('button[data-mode="leader"]');
   return buttons.evaluateAll((all) =>
     all.map((one) => ({
       id: one.getAttribute('data-id') ?? '',
@@ -49,7 +49,7 @@ test('a split vote by the button of the story, to a verdict that stands there, a
   await openTool(page, 'Story');
   const experiment = page.locator('[data-experiment="split-vote"]').first();
   await experiment.getByRole('button', { name: /^Run:/ }).click();
-  await page.getByRole('button', { name: 'Skip to the verdict' }).first().click();
+  await page.getByRole('button', { name: 'Skip to the result' }).first().click();
   await expect(experiment.getByText(/^Held:/)).toBeVisible();
   await openTool(page, 'Log');
   await page.getByRole('searchbox', { name: 'Search the log' }).fill('candidate');
@@ -69,7 +69,7 @@ test('a leader that is cut off: two leaders of different terms, and no lost writ
   const [first] = await leaders(page);
   await command(page, `isolate ${first.id}`);
   await goTo(page, 4);
-  await expect(node(page, first.id)).toContainText('cut off');
+  await expect(node(page, first.id)).toContainText('isolated');
   await expect.poll(() => leaders(page)).toHaveLength(2);
   const terms = (await leaders(page)).map(({ term }) => term);
   expect(new Set(terms).size).toBe(2);
@@ -79,7 +79,7 @@ test('a leader that is cut off: two leaders of different terms, and no lost writ
   expect(await leaders(page)).not.toContainEqual(first);
   const labs = await openLabs(page);
   await expect(labs.getByText('Committed entries survive')).toBeVisible();
-  await expect(labs.getByText(/^broken at/)).toHaveCount(0);
+  await expect(labs.getByText(/^violated at/)).toHaveCount(0);
 });
 
 test('on the ring a partition is drawn, the leader is crashed, and other views are remembered @slow', async ({
@@ -102,17 +102,17 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   await expect(node(page, leader.id)).toContainText('crashed');
   await node(page, leader.id).click();
   await expect(
-    page.getByRole('region', { name: 'Ring' }).getByRole('button', { name: /^Restart/ }),
+    page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name: /^Restart/ }),
   ).toBeVisible();
   const logs = page.getByRole('region', { name: 'Logs', exact: true });
   await expect(logs).toBeVisible();
-  await openView(page, 'Statechart');
+  await openView(page, 'State machine');
   // A link brings its own views, so the next visit is to the lab itself.
   await page.goto('/#/raft');
   await page.reload();
-  await expect(page.getByRole('button', { name: 'First picture' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Overview' })).toBeVisible();
   await expect(logs).toBeHidden();
-  await page.getByRole('button', { name: 'First picture' }).click();
+  await page.getByRole('button', { name: 'Overview' }).click();
   await expect(logs).toBeVisible();
 });
 
@@ -128,7 +128,7 @@ test('the logs tell who refused a short log and why, show its end, and go back t
     [8_100_000, 'do', 's3', 0, ['forceTimeout']],
   );
   const logs = page.getByRole('region', { name: 'Logs', exact: true });
-  await expect(logs.getByRole('img', { name: 's1 refuses s3 (its log is longer)' })).toBeVisible();
+  await expect(logs.getByRole('img', { name: 's1 rejects s3 (its log is longer)' })).toBeVisible();
   await expect(logs.locator('[data-log="s5"]')).toContainText('led term 1');
   await expect(logs).toContainText('s3 has 1 of 3 votes that it needs');
   await expect(page.locator('[data-answer="s1 s3"]')).toHaveText('no');

@@ -2,16 +2,16 @@
 import { barriers, expect, openLab, openTool, openView, test } from './support';
 
 test('side by side: runs fill the table, and each of the three labs offers it', async ({ page }) => {
-  const view = page.getByRole('region', { name: 'Side by side', exact: true });
+  const view = page.getByRole('region', { name: 'Compare systems', exact: true });
   const cells = (name: RegExp) => view.getByRole('row', { name }).getByRole('cell');
   for (const lab of ['paxos', 'zab']) {
     await openLab(page, lab);
-    await openView(page, 'Side by side');
-    await expect(cells(/^Messages for a write/)).toHaveText(['8', '8', '12']);
+    await openView(page, 'Compare systems');
+    await expect(cells(/^Messages per write/)).toHaveText(['8', '8', '12']);
   }
   await openLab(page, 'raft');
   await (await openTool(page, 'More')).getByRole('button', { name: 'Compare', exact: true }).click();
-  await page.getByRole('menuitem', { name: /^Side by side/ }).click();
+  await page.getByRole('menuitem', { name: /^Compare systems/ }).click();
   await expect(cells(/^B is applied without A/)).toHaveText(['never', 'always', 'never']);
   expect(await barriers(page)).toEqual([]);
 });

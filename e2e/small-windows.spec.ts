@@ -13,7 +13,7 @@ test.describe(() => {
   test('beside a tool the picture stays, and the wheel leads to the chart', async ({ page }) => {
     await page.setViewportSize(SMALL_WINDOWS[0]);
     await openLab(page, 'load-balancing');
-    await openTool(page, 'Knobs');
+    await openTool(page, 'Settings');
     expect((await page.getByRole('main').boundingBox())?.height).toBeGreaterThanOrEqual(LEAST_PICTURE);
     await expect(node(page, 'lb')).toBeInViewport();
     await expect(button(page, 'Pause')).not.toBeInViewport({ ratio: 1 });
@@ -51,7 +51,7 @@ test('the focus goes from a break to its fix, and on to the next lab @slow', asy
   await page.goto('about:blank');
   await openLab(page, 'retries');
   await mainButton(page).focus();
-  for (const next of [/^Same moment/, /cost/, /^Next lab/]) {
+  for (const next of [/^Replay with/, /trade-off/, /^Next lab/]) {
     await page.keyboard.press('Enter');
     await expect(line(page).getByRole('button', { name: next })).toBeFocused();
   }
@@ -62,7 +62,7 @@ test('the focus goes from a break to its fix, and on to the next lab @slow', asy
 
 test('no button that a key removes takes the focus with it @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 10);
-  const knobs = await openTool(page, 'Knobs');
+  const knobs = await openTool(page, 'Settings');
   const buttons = [
     knobs.getByRole('button', { name: /^Close/ }),
     button(page, 'Play from here'),

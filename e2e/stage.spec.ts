@@ -21,7 +21,7 @@ const runOf = (page: Page) => page.evaluate(() => window.faultline?.run());
 async function isAt(page: Page, stop: number, phase = 'standing'): Promise<void> {
   await page.waitForFunction(
     (selector) => document.querySelector(selector) !== null && !document.querySelector('[aria-busy="true"]'),
-    `[aria-label^="Stop ${stop} of"][data-phase="${phase}"]`,
+    `[aria-label^="Slide ${stop} of"][data-phase="${phase}"]`,
     { timeout: 60_000, polling: 50 },
   );
 }
@@ -180,7 +180,7 @@ test('a beat plays to its sentence, and is the same after PageUp and after an un
     () =>
       new Promise<void>((done) => {
         const observer = new MutationObserver(() => {
-          if (!document.querySelector('[aria-label^="Stop 2 of"][data-phase="standing"]')) return;
+          if (!document.querySelector('[aria-label^="Slide 2 of"][data-phase="standing"]')) return;
           observer.disconnect();
           dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
           done();
@@ -194,7 +194,7 @@ test('a beat plays to its sentence, and is the same after PageUp and after an un
 
   // The controls lie over the upper right corner, where s1 is.
   await node(page, 's2').click({ position: { x: 20, y: 14 } });
-  await button(page, 'Crash').click();
+  await button(page, 'Crash host').click();
   await isAt(page, 2, 'astray');
   await expect(caption(page)).toContainText('s2 crashed.');
   await page.keyboard.press('Home');
@@ -202,7 +202,7 @@ test('a beat plays to its sentence, and is the same after PageUp and after an un
   expect(await runOf(page)).toEqual(told);
 
   await page
-    .getByRole('img', { name: /^Stop 2 of/ })
+    .getByRole('img', { name: /^Slide 2 of/ })
     .locator('i')
     .last()
     .click();
@@ -242,7 +242,7 @@ test('a speaker blanks, reads notes, breaks something unplanned and returns', as
   const before = await runOf(page);
 
   await node(page, 'api').click();
-  await button(page, 'Crash').click();
+  await button(page, 'Crash host').click();
   await expect(caption(page)).toContainText('api crashed.');
   await press(page, 'Home');
   await isAt(page, 2);

@@ -17,15 +17,15 @@ test(
     const says = lineOf(page).getByRole('paragraph').first();
     await expect(says).toContainText('s3 hears from no leader and times out');
     const texts: string[] = [];
-    while (texts.length < 25 && !texts.at(-1)?.includes('It leads term 2')) {
+    while (texts.length < 25 && !texts.at(-1)?.includes('It is leader of term 2')) {
       const before = await says.innerText();
       await mainButton(page).click();
       await expect(says).not.toHaveText(before);
       texts.push(await says.innerText());
     }
-    expect(texts).toContain('s1 refuses s2: it has voted for s3 in term 2.');
-    expect(texts).toContain('s3 gets the yes of s1, and has 2 of the 3 votes it needs.');
-    expect(texts.at(-1)).toContain('It leads term 2');
+    expect(texts).toContain('s1 rejects s2: it has voted for s3 in term 2.');
+    expect(texts).toContain('s3 gets a yes from s1, and has 2 of the 3 votes it needs.');
+    expect(texts.at(-1)).toContain('It is leader of term 2');
     expect(await barriers(page)).toEqual([]);
     await button(page, 'Play on').click();
     await expect(button(page, 'Pause')).toBeVisible();
@@ -91,7 +91,7 @@ test('a tour lets the visitor deliver the messages of an election', async ({ pag
   for (let i = 0; i < 5; i++) await page.keyboard.press('PageDown');
   await expect(card).toContainText('The same election, step by step');
   await button(page, 'Deliver it').click();
-  await expect(card).toContainText('s2 refuses s3: it has voted for itself in term 2.');
+  await expect(card).toContainText('s2 rejects s3: it has voted for itself in term 2.');
   await expect(card).toContainText('4 of');
   await page.locator('[data-letter]').click();
   await button(page, 'Drop').click();
@@ -104,7 +104,7 @@ test('on the stage a step takes the place of the caption, and the talk goes on',
   await page.goto('/#/raft/stage/guide/talk');
   await expect(caption).toContainText('Five servers must agree');
   for (let i = 0; i < 2; i++) await page.keyboard.press('PageDown');
-  await expect(caption).toContainText('Both ask for votes');
+  await expect(caption).toContainText('Both request votes');
   await page.keyboard.press('n');
   await expect(caption).toContainText('s1 votes for s5 in term 1');
   await page.keyboard.press('PageDown');
@@ -124,7 +124,7 @@ test('the picture marks the step that the line tells, and a link brings it along
   for (let i = 0; i < 5; i++) await page.keyboard.press('n');
   const logs = page.getByRole('region', { name: 'Logs', exact: true });
   const isAtRefusal = async (): Promise<void> => {
-    await expect(lineOf(page)).toContainText('s3 refuses s5');
+    await expect(lineOf(page)).toContainText('s3 rejects s5');
     await expect(lineOf(page)).toContainText('the request for a vote from s5 reaches s2');
     await expect(page.locator('[data-letter]')).toContainText('s5 to s2');
     await expect(page.locator('button[data-told="acts"]')).toHaveAttribute('data-id', 's3');
@@ -196,8 +196,8 @@ test('beside a panel in a low window, the words of the line keep their width', a
   await page.setViewportSize({ width: 960, height: 470 });
   await openLab(page, 'raft');
   await expect(button(page, 'Step by step')).toBeVisible();
-  await button(page, 'Knobs').click();
-  await expect(page.getByRole('heading', { name: 'Knobs' })).toBeVisible();
+  await button(page, 'Settings').click();
+  await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible();
   expect((await lineOf(page).boundingBox())?.height).toBeLessThan(470 / 3.5);
   for (const id of ['s3', 's4']) await expect(node(page, id)).toBeInViewport({ ratio: 1 });
 });

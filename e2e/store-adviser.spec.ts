@@ -7,8 +7,8 @@ test('database-choice: the adviser ranks anew with each answer', async ({ page }
   await expect(adviser).toContainText(/would be first if you answered .+ to “.+”/);
   await adviser.getByRole('radiogroup', { name: 'Do fields vary by record?' }).getByLabel('Yes').check();
   await expect(adviser.getByRole('status')).toHaveText(
-    'First place: document. It beats relational mainly on free fields.',
+    'First place: document. It beats relational mainly on flexible schema.',
   );
   expect(await barriers(page)).toEqual([]);
-  await page.getByRole('button', { name: 'First picture' }).click();
+  await page.getByRole('button', { name: 'Overview' }).click();
 });

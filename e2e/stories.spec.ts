@@ -69,7 +69,7 @@ test('a story has no barriers, starts an experiment, and the playground leads ba
   expect(await barriers(page)).toEqual([]);
   await page.getByRole('link', { name: 'A hundred clients, one row' }).first().click();
   const experiment = page.locator('[data-experiment="one-row"]').first();
-  await experiment.getByRole('button', { name: 'Skip to the verdict' }).click();
+  await experiment.getByRole('button', { name: 'Skip to the result' }).click();
   await expect(experiment.getByRole('status')).toContainText('Held');
   await page.goto(`${site}#/retries/experiment/none`);
   await expect(page.getByText('This lab has no experiment called “none”.').first()).toBeVisible();

@@ -5,8 +5,8 @@ test('live-voting: a tally is crashed from its card, and the display names its p
   page,
 }) => {
   await openReleased(page, 'live-voting');
-  await expect(node(page, 'display')).toContainText('Keeps up.');
+  await expect(node(page, 'display')).toContainText('Up to date.');
   await menu(page, node(page, 'tally1'), 'Crash');
   await expect(node(page, 'tally1')).toContainText('crashed');
-  await expect(node(page, 'display')).toContainText('No news of p1.');
+  await expect(node(page, 'display')).toContainText('No report of p1.');
 });

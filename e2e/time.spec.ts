@@ -196,9 +196,9 @@ test('run until a node is in a mode, and until something that does not come @slo
   await openAt(page, 'circuit-breaker', 2, [1_000_000, 'crash', 'dependency']);
   await page.keyboard.press('u');
   const form = page.getByRole('dialog', { name: 'Run until' });
-  await form.getByLabel('What', { exact: true }).selectOption('a mode');
+  await form.getByLabel('What', { exact: true }).selectOption('a state');
   await form.getByLabel('Node').selectOption('caller');
-  await form.getByLabel('Mode').selectOption('Open');
+  await form.getByLabel('State').selectOption('Open');
   await form.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.getByText(/Stopped at .*→ open/)).toBeVisible();
   await expect(node(page, 'caller')).toContainText('open');
@@ -245,7 +245,7 @@ test('adaptive pace is off until it is wanted, and says so @slow', async ({ page
   await openAt(page, 'load-balancing', 2);
   await showTimeTools(page);
   await page.getByRole('button', { name: /^Speed:/ }).click();
-  const item = page.getByRole('menuitemcheckbox', { name: /^Adaptive pace/ });
+  const item = page.getByRole('menuitemcheckbox', { name: /^Adaptive speed/ });
   await expect(item).toHaveAttribute('aria-checked', 'false');
   await item.click();
   await expect(page.getByRole('button', { name: 'Speed: 1×, adaptive' })).toBeVisible();
@@ -253,7 +253,7 @@ test('adaptive pace is off until it is wanted, and says so @slow', async ({ page
   const { height } = await placeOf(transport);
   await page.keyboard.press('Escape');
   await press(page, 'k');
-  await expect(page.getByText('adaptive pace', { exact: true })).toBeVisible();
+  await expect(page.getByText('adaptive speed', { exact: true })).toBeVisible();
   // Words that come and go move nothing else.
   expect((await placeOf(transport)).height).toBe(height);
 });

@@ -27,6 +27,6 @@ test('observability: a failed request leads to the log line of the service that 
   await expect(view.getByText(/^Alert: front fails \d+ times/)).toBeVisible();
   await view.getByRole('button', { name: 'Failed', exact: true }).click();
   await expect(view.getByText(/The error began at pay\. pay sent no span\.$/)).toBeVisible();
-  await view.getByRole('button', { name: /^front asks orders/ }).click();
+  await view.getByRole('button', { name: /^front calls orders/ }).click();
   await expect(view.getByRole('region', { name: 'The chosen span' })).toContainText('"call":"pay"');
 });

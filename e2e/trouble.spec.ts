@@ -3,30 +3,30 @@ import { barriers, clip, clock, command, expect, openAt, openLabs, openTool, sec
 
 test('finds the broken invariant, and sets the user down a second before it, paused', async ({ page }) => {
   await openAt(page, 'cache-patterns', 2);
-  await openTool(page, 'Knobs');
+  await openTool(page, 'Settings');
   await page.getByRole('switch', { name: 'Update instead of delete' }).click();
   // It stands under the open lab, and there the list of labs is scrolled to.
   const find = (await openLabs(page)).getByRole('button', { name: 'Find a failure…' });
   await expect(find).toBeInViewport();
   await find.click();
   const dialog = page.getByRole('dialog', { name: 'Find a failure' });
-  await dialog.getByRole('radio', { name: /^“No stale read” breaks/ }).check();
+  await dialog.getByRole('radio', { name: /^“No stale read” is violated/ }).check();
   expect(await barriers(page, '[role=dialog]')).toEqual([]);
   await dialog.getByRole('button', { name: 'Find it' }).click();
   await expect(dialog).toBeHidden();
 
-  const line = page.getByText(/^Seed \d+, \d+ faults?: “No stale read” breaks at [\d.]+ s\. Found after/);
-  const [, atSec] = / breaks at ([\d.]+) s/.exec(await line.innerText()) ?? [];
+  const line = page.getByText(/^Seed \d+, \d+ faults?: “No stale read” is violated at [\d.]+ s\. Found after/);
+  const [, atSec] = / is violated at ([\d.]+) s/.exec(await line.innerText()) ?? [];
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   const off = async (): Promise<number> => Math.abs((await seconds(page)) - (Number(atSec) - 1));
   await expect.poll(off).toBeLessThan(0.06);
   await expect(clip(page, 'cache isolate')).toBeVisible();
-  const badge = page.getByRole('button', { name: /^Promise broken at/ });
+  const badge = page.getByRole('button', { name: /^Invariant violated at/ });
   await expect(badge).toBeHidden();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await badge.click();
   const why = page.getByRole('region', { name: 'Why' });
-  await expect(why.getByRole('listitem').first()).toContainText('No stale read: broken.');
+  await expect(why.getByRole('listitem').first()).toContainText('No stale read: violated.');
   await expect.poll(async () => Math.abs((await seconds(page)) - Number(atSec))).toBeLessThan(0.06);
 
   await page.getByRole('button', { name: 'Back to my run' }).click();
@@ -39,11 +39,11 @@ test('says how far it looked when there is nothing, and can be stopped @slow', a
   await command(page, 'Find: A lost write');
   const dialog = page.getByRole('dialog', { name: 'Find a failure' });
   await expect(dialog.getByRole('radio', { name: /^A lost write/ })).toBeChecked();
-  await dialog.getByRole('spinbutton', { name: 'Runs at most' }).fill('3');
-  await dialog.getByRole('spinbutton', { name: 'Faults at most' }).fill('0');
+  await dialog.getByRole('spinbutton', { name: 'Max runs' }).fill('3');
+  await dialog.getByRole('spinbutton', { name: 'Max faults' }).fill('0');
   await page.keyboard.press('Enter');
   await expect(dialog.getByRole('status')).toHaveText('A lost write: not found in 3 runs.');
-  await dialog.getByRole('spinbutton', { name: 'Runs at most' }).fill('1000000');
+  await dialog.getByRole('spinbutton', { name: 'Max runs' }).fill('1000000');
   await dialog.getByRole('button', { name: 'Find it' }).click();
   await expect(dialog.getByText(/^[\d,]+ runs?…$/)).toBeVisible();
   await dialog.getByRole('button', { name: 'Stop' }).click();

@@ -5,8 +5,8 @@ import { clock, expect, inspect, node, openAt, openTool, openView, placeOf, test
 
 /** Opens the space-time view beside the topology. */
 async function openSpaceTime(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Space-time', exact: true }).click();
-  await expect(page.getByRole('region', { name: 'Space-time' })).toBeVisible();
+  await page.getByRole('button', { name: 'Sequence diagram', exact: true }).click();
+  await expect(page.getByRole('region', { name: 'Sequence diagram' })).toBeVisible();
 }
 
 /** A run of the load-balancing lab in which s1 has crashed and the balancer has noticed, paused. */
@@ -28,7 +28,7 @@ test('space-time tells what is in sight, in words and by keys, and goes to it', 
     .click();
   await clock(page).toBeLessThan(4);
   await expect(words.locator('[aria-current="true"]').first()).toContainText('is lost');
-  const diagram = page.getByRole('application', { name: /Space-time diagram/ });
+  const diagram = page.getByRole('application', { name: /Sequence diagram/ });
   await diagram.focus();
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowDown');
@@ -42,7 +42,7 @@ test('a click on an arrow of the diagram goes to its moment', async ({ page }) =
   await crashedRun(page);
   await openSpaceTime(page);
   await page.getByRole('button', { name: 'Show less time' }).click();
-  const box = await placeOf(page.getByRole('application', { name: /Space-time diagram/ }));
+  const box = await placeOf(page.getByRole('application', { name: /Sequence diagram/ }));
   // Somewhere across its middle something passes.
   const why = page.getByRole('button', { name: /^Why\? / }).first();
   for (let x = 90; x < box.width - 20 && !(await why.isVisible()); x += 12) {
@@ -65,11 +65,11 @@ test('filters, zoom and following @slow', async ({ page }) => {
   await expect(words.getByText(/sends \w+ a probe/)).toHaveCount(0);
   await expect(words.getByText(/ s2 /)).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Filter: 2 left out' })).toBeVisible();
-  const tools = page.getByRole('group', { name: 'Space-time tools' });
+  const tools = page.getByRole('group', { name: 'Sequence diagram tools' });
   const span = await tools.textContent();
   await page.getByRole('button', { name: 'Show more time' }).click();
   await expect(tools).not.toHaveText(span ?? '');
-  const box = await placeOf(page.getByRole('application', { name: /Space-time diagram/ }));
+  const box = await placeOf(page.getByRole('application', { name: /Sequence diagram/ }));
   await page.mouse.move(box.x + 150, box.y + 120);
   await page.mouse.down();
   await page.mouse.move(box.x + 150, box.y + 260, { steps: 5 });
@@ -112,8 +112,8 @@ test('why of a node and of a change of state @slow', async ({ page }) => {
   await expect(why.getByRole('button', { name: /you: dependency crash/ })).toBeVisible();
   await why.getByRole('button', { name: 'Leave this chain' }).click();
   await expect(why).toBeHidden();
-  await openView(page, 'Statechart');
-  const history = page.getByRole('region', { name: 'Changes of mode' });
+  await openView(page, 'State machine');
+  const history = page.getByRole('region', { name: 'Transitions' });
   await history.getByRole('listitem').last().hover();
   await history.getByRole('button', { name: /^Why\? Closed to Open/i }).click();
   await expect(why.getByRole('button', { name: /you: dependency crash/ })).toBeVisible();
@@ -136,10 +136,10 @@ test('what is seen can be taken away: pictures, a log, a table', async ({ page }
   expect(topology.name).toMatch(/^load-balancing-seed\d+-[\d.]+s-topology\.svg$/);
   expect(topology.text).toContain('>lb</text>');
   expect(topology.text).toContain('>down</text>');
-  const diagram = await take('Space-time as SVG');
+  const diagram = await take('Sequence diagram as SVG');
   expect(diagram.name).toMatch(/^load-balancing-seed\d+-[\d.]+s-[\d.]+s-space-time\.svg$/);
   expect(diagram.text).toMatch(/>clie[^<]*<\/text>/);
-  const picture = await take('Space-time as PNG');
+  const picture = await take('Sequence diagram as PNG');
   expect(picture.text.slice(1, 4)).toBe('PNG');
   const log = await take('Trace as a ShiViz log');
   const [pattern = '', , ...lines] = log.text.split('\n');
@@ -169,5 +169,5 @@ test('the waterfall names whom a request waited for, and stays whole when one go
   await chosen.getByRole('button', { name: 'Its message' }).click();
   await expect(page.getByRole('button', { name: 'Selected' })).not.toHaveAttribute('aria-disabled', 'true');
   await view.getByRole('button', { name: 'In words' }).click();
-  await expect(view.getByText(/root asks [a-d][12] at 60 ms: answered after/).first()).toBeVisible();
+  await expect(view.getByText(/root calls [a-d][12] at 60 ms: succeeded after/).first()).toBeVisible();
 });

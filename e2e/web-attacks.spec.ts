@@ -8,18 +8,18 @@ test('web-attacks: runs fill the matrix, and its switches and buttons act on the
   const asked: string[] = [];
   page.on('request', (request) => asked.push(request.url()));
   await openLab(page, 'web-attacks');
-  const matrix = await openView(page, 'Matrix');
+  const matrix = await openView(page, 'Table');
   await expect(matrix).toHaveAttribute('aria-busy', 'false');
   const row = matrix.getByRole('row', { name: /^SQL injection/ });
   await expect(row.getByRole('cell')).toHaveText(['12 of 20', 'all', 'all', '', '', '', '', '', 'Attack']);
   await row.getByRole('button').click();
   await expect(row.getByRole('button')).toHaveText('20 got through');
-  await matrix.getByRole('switch', { name: 'Bound values' }).click();
+  await matrix.getByRole('switch', { name: 'Bound parameters' }).click();
   await expect(row.getByRole('button')).toHaveText('Attack again');
   await row.getByRole('button').click();
   await expect(row.getByRole('button')).toHaveText('20 stopped');
   await expect(page.getByRole('region', { name: 'What happens' })).toContainText(
-    'Bound values stopped all 20',
+    'Bound parameters stopped all 20',
   );
   expect(asked.filter((url) => /sql|sanitiser/.test(url))).toEqual([]);
 });
@@ -29,7 +29,7 @@ test('web-attacks: SQLite runs what is typed, shows it as text, and survives an 
 }) => {
   await openLab(page, 'web-attacks');
   const bench = await openView(page, 'SQL bench');
-  const [pasted, bound] = [/^Pasted/, /^Bound/].map((name) => bench.getByRole('group', { name }));
+  const [pasted, bound] = [/^Concatenated/, /^Bound/].map((name) => bench.getByRole('group', { name }));
   await expect(pasted).toContainText('SQLite finds 5 rows, 4 not of mallory.');
   await expect(bound).toContainText('SQLite finds no row.');
   expect(await barriers(page)).toEqual([]);

@@ -17,11 +17,11 @@ test('a group opens where one looks, and folds with the fault of its member', as
   await node(page, 'w2').click();
   await page.getByRole('button', { name: 'Crash host', exact: true }).click();
   await expect(node(page, 'w2')).toContainText('s down');
-  await expect(node(page, 'readers')).toContainText('old answers');
-  await expect(node(page, 'authors')).not.toContainText('old answers');
+  await expect(node(page, 'readers')).toContainText('stale reads');
+  await expect(node(page, 'authors')).not.toContainText('stale reads');
   expect(await barriers(page)).toEqual([]);
 
-  await page.getByRole('button', { name: 'Fold writers' }).click();
+  await page.getByRole('button', { name: 'Collapse writers' }).click();
   await expect(node(page, 'w2')).toHaveCount(0);
   await expect(node(page, 'writers')).toContainText('1 down');
   await node(page, 'writers').click();
@@ -43,7 +43,7 @@ test('a part opens as its own lab with its settings, and leads back to the same 
   await clock(page).toBe(20);
   await menu(page, node(page, 'resizers'), 'Open in “');
   await expect(page).toHaveURL(/#\/work-queue/);
-  const knobs = await openTool(page, 'Knobs');
+  const knobs = await openTool(page, 'Settings');
   await expect(knobs.getByRole('textbox', { name: 'Visibility timeout' })).toHaveValue('3000');
 
   await page.getByRole('button', { name: 'Back to Social feed' }).click();

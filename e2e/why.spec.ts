@@ -14,8 +14,8 @@ test('Why? tells a lost request in four captions, and Esc returns', async ({ pag
   await expect(page.locator('[data-replay] p:visible')).toHaveCount(4);
   expect(await barriers(page, '[aria-label=Replay]')).toEqual([]);
 
-  await replay.getByRole('button', { name: 'One that was answered' }).click();
-  await expect(replay.getByRole('heading')).toHaveText('How was this request answered?');
+  await replay.getByRole('button', { name: 'One that succeeded' }).click();
+  await expect(replay.getByRole('heading')).toHaveText('How was this request served?');
   await page.keyboard.press('Escape');
   await expect(replay).toBeHidden();
   await clock(page).toBe(5);

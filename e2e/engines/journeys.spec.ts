@@ -28,9 +28,9 @@ longTest('a lab plays its three steps', async ({ tab }) => {
   await tab.open('/#/retries');
   await tab.isAlive();
   for (const [button, outcome] of [
-    ['Stall the API for 2 s', /the retries keep it down.* \d+ requests failed/],
-    ['Same moment, with a budget', /has caught up.*last second: \d+ without a budget, \d+ with it/],
-    ['What does it cost?', /The price:.*\d+ failed without a budget, \d+ with it/],
+    ['Stall the API for 2 s', /a retry storm keeps it busy.* \d+ requests failed/],
+    ['Replay with a budget', /has caught up.*last second: \d+ without a budget, \d+ with it/],
+    ['Show the trade-off', /Trade-off:.*\d+ failed without a budget, \d+ with it/],
   ] as const) {
     await tab.click(button);
     await tab.shows(outcome);
@@ -65,7 +65,7 @@ test('an election goes step by step', async ({ tab }) => {
   await tab.shows('s3 hears from no leader and times out');
   const before = await tab.pauses();
   expect(before.modes.s3).toBe('candidate');
-  for (let steps = 0; steps < 25 && !(await tab.says()).includes('It leads term 2'); steps++) {
+  for (let steps = 0; steps < 25 && !(await tab.says()).includes('It is leader of term 2'); steps++) {
     const text = await tab.says();
     await tab.click(/^(Deliver it|Let time pass)/);
     await expect.poll(() => tab.says()).not.toBe(text);

@@ -91,9 +91,9 @@ async function framesAtRealTime(page: Page, ms: number, untilUs = Infinity): Pro
 export function beliefMatrix(stage: Stage): SingleRow {
   return framesRow(stage, 'page: 50 gossiping members with their belief matrix', FAST, async () => {
     const page = await openLab(stage, 'gossip');
-    const knobs = page.getByRole('button', { name: 'Knobs', exact: true });
+    const knobs = page.getByRole('button', { name: 'Settings', exact: true });
     await knobs.click();
-    for (const [name, value] of Object.entries({ Members: '50', 'Lost gossip': '0.2' })) {
+    for (const [name, value] of Object.entries({ Members: '50', 'Gossip loss rate': '0.2' })) {
       await page.getByRole('textbox', { name, exact: true }).fill(value);
       await page.keyboard.press('Enter');
     }
@@ -168,7 +168,7 @@ export function manyParts(stage: Stage): SingleRow {
     await page.goto(`${(await stage.builtApp()).address}#/build`);
     await page.locator('[data-canvas]').waitFor();
     await page.evaluate(pasteText, JSON.stringify(hundredParts()));
-    await page.getByRole('button', { name: 'Show all' }).click();
+    await page.getByRole('button', { name: 'Fit to screen' }).click();
     await page.keyboard.press('Escape');
     const frames = await framesOf(page, FRAMES_MS, async () => {
       for (let card = 1, end = Date.now() + FRAMES_MS; Date.now() < end; card++) {

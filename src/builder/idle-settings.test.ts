@@ -284,7 +284,7 @@ it('warns of a drain that no balancer hears', () => {
   const said = (steps: string): string[] =>
     lacksOf(buildModel(kinds, draw(steps)), inputsOf(['5s do api1 drain']));
   expect(said('clients service*2 clients>api')).toEqual([
-    'Draining api1 has no effect on clients. It needs a balancer with probes.',
+    'Draining api1 has no effect on clients. It needs a balancer with health checks.',
   ]);
   expect(said(SHOP)).toEqual([]);
 });

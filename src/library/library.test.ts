@@ -200,7 +200,7 @@ describe('wrong input throws a UsageError', () => {
     ['until must be a text such as "30s"; it is 20.', 'run', 'raft', { until: 20 }],
     ['inputs[0] must be a text', 'run', 'raft', { inputs: new Array(1) }],
     ['it is Map.', 'run', 'raft', { set: new Map() }],
-    ['__proto__ is no setting', 'run', 'raft', { set: { ['__proto__']: 1 } }],
+    ['__proto__ is not a setting', 'run', 'raft', { set: { ['__proto__']: 1 } }],
     ['a.b must be a number, a text', 'run', 'raft', { set: { 'a.b': circle } }],
     ['a lab has its own', 'run', 'raft', { promises: [] }],
     ['There is no invariant called peace.', 'run', own, { promises: ['peace'] }],

@@ -217,7 +217,7 @@ const unheard: Rule = (node, _own, wires) => {
   return [
     ...(isWeighed
       ? []
-      : ['{me}.weight has no effect: it needs a balancer with probes and a weighted strategy.']),
+      : ['{me}.weight has no effect: it needs a balancer with health checks and a weighted strategy.']),
     ...(isRead ? [] : ['{me}.measures has no effect: no metrics-store names {me} in targets.']),
   ];
 };

@@ -151,7 +151,7 @@ describe('what makes no sense is refused when a model is made of it, with its pl
       'The group clients has the same name as a node (line 15, column 5).',
     ],
     [text.replace(/"s1"(?=\n *\])/, '"s9"'), 'A link ends at s9, which is no node (line 26, column 5).'],
-    [recorded('"s1.workers": 2', '"s1.workerz": 2'), 's1.workerz is no setting of this scenario'],
+    [recorded('"s1.workers": 2', '"s1.workerz": 2'), 's1.workerz is not a setting of this scenario'],
     [recorded('"service"', '"servise"'), 'is of kind servise, which does not exist'],
   ])('%#', (content, sentence) => {
     const problem = refused(content);

@@ -75,7 +75,7 @@ function membersOf({ scenario }: GuideLab, target: string): [nodes: ScenarioNode
 export function fixedBecause({ lab, inputs, isSource }: Trouble, target: string): string | null {
   const [nodes, param] = membersOf(lab, target);
   if (nodes.length === 0)
-    return target.startsWith('links.') ? 'is part of the network' : 'is no setting here';
+    return target.startsWith('links.') ? 'is part of the network' : 'is not a setting here';
   const isSet = inputs.some((input) => {
     const [others, other] = input.action === 'set' ? membersOf(lab, input.target) : [[], ''];
     return other === param && others.some((node) => nodes.includes(node));
@@ -117,7 +117,7 @@ export function knobsProblem(trouble: Trouble, goal: Goal, turned: KnobValues): 
   const targets = Object.keys(turned);
   const other = targets.find((target) => !allowed.has(target));
   if (other !== undefined)
-    return `Changing ${other} is not allowed: it ${fixedBecause(trouble, other) ?? 'is no setting of this task'}.`;
+    return `Changing ${other} is not allowed: it ${fixedBecause(trouble, other) ?? 'is not a setting of this task'}.`;
   const { most = Infinity } = goal;
   return targets.length > most ? `${targets.length} settings were changed, of at most ${most}.` : null;
 }

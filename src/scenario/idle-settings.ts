@@ -231,7 +231,7 @@ export function idleDrain({ node, wires }: Around): string[] {
   const caller = naming.find(isCall)?.from.group;
   return isHeard || !caller || node.kind.kind !== 'service'
     ? []
-    : [`Draining {me} has no effect on ${caller}. It needs a balancer with probes.`];
+    : [`Draining {me} has no effect on ${caller}. It needs a balancer with health checks.`];
 }
 
 /** Settings and operations that are valid and have no effect. `{me}` stands for the node. */

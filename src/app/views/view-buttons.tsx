@@ -4,7 +4,7 @@ import type { MenuItem } from '../../ui/menu';
 import { MenuButton } from '../state/loading/menus';
 import { COMPARISON_VIEWS } from '../state/view-choice';
 import type { OpenViews } from './use-shown-views';
-import { viewTitle } from './views';
+import { viewTitle } from './titles';
 import styles from './view-area.module.css';
 
 /** With more additional views than this, their buttons collapse into a menu. */

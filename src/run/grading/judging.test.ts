@@ -47,7 +47,7 @@ describe('a goal', () => {
     [{ 'servers.serviceTimeMs': 1 }, 'is part of the workload'],
     [{ 'links.latencyMs': 0 }, 'is part of the network'],
     [{ 'servers.present': 1 }, 'does not happen as in the task'],
-    [{ 'lb.servers': 's1' }, 'is no setting of this task'],
+    [{ 'lb.servers': 's1' }, 'is not a setting of this task'],
     [{ 'lb.strategy': 'magic' }, 'must be one of'],
   ])('does not count %o', async (knobs, why) => {
     const { isMet, refusal } = await judged(knobs);

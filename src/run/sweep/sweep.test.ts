@@ -83,7 +83,7 @@ describe('what makes no sense is said before anything runs', () => {
     [{ axes: [rate, breaker, rate] }, 'A sweep varies at most two settings, not 3.'],
     [{ axes: [rate, rate] }, 'clients.ratePerSec is varied twice.'],
     [{ knobs: { 'front.breaker': true } }, 'front.breaker is both set and varied.'],
-    [{ axes: [{ target: 'front.wings', values: [1] }] }, /front\.wings is no setting/],
+    [{ axes: [{ target: 'front.wings', values: [1] }] }, /front\.wings is not a setting/],
     [
       { axes: [{ target: 'front.workers', values: [1, -1] }], knobs: {} },
       /front\.workers must be .* -1 is too low/,

@@ -28,7 +28,7 @@ export function boxOf(element: Element): Box {
 /** The DOM element of a node, preferring the one in the ring view. */
 function elementOf(id: string): Element | null {
   const selector = `:is(${NODE_SELECTOR})[data-id="${CSS.escape(id)}"]`;
-  return document.querySelector(`[aria-label="Ring"] ${selector}`) ?? document.querySelector(selector);
+  return document.querySelector(`[aria-label="Cluster"] ${selector}`) ?? document.querySelector(selector);
 }
 
 function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: FloatingAnchor) {
@@ -50,7 +50,7 @@ function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: Floa
     room,
     wire,
     ends: [...ends, ...boxesMatching(keeps)],
-    others: isInView ? boxesMatching(`${NODE_SELECTOR}, [aria-label="Ring"] p`) : [],
+    others: isInView ? boxesMatching(`${NODE_SELECTOR}, [aria-label="Cluster"] p`) : [],
     keepsTips: !liesOn,
   };
 }

@@ -4,7 +4,8 @@ import { chooseViews, showBeside } from '../../state/open-views';
 import type { LabState } from '../../state/run/store';
 import { showCanvas } from '../../state/sheet';
 import { TOPOLOGY } from '../../state/view-choice';
-import { VIEWS, viewTitle } from '../../views/views';
+import { viewTitle } from '../../views/titles';
+import { VIEWS } from '../../views/views';
 
 const GROUP = 'Views';
 /** Users search for these in any lab, so they are listed as disabled where the lab lacks them. */

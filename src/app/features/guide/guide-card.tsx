@@ -128,7 +128,7 @@ function PlayingText({ guide, index, stop: slide }: AtStop) {
       {guessedAnswer && <p className={styles.text}>Your guess: {guessedAnswer.text}</p>}
       <p className={styles.progress} aria-live="off">
         <progress
-          aria-label="The way to the next slide"
+          aria-label="Progress to the next slide"
           max={Math.max(1, toUs - fromUs)}
           value={us - fromUs}
         />

@@ -434,7 +434,7 @@ describe('a run that is opened at another place', () => {
   it('and makes no sense leaves the lab at its beginning, and says where it came from', async () => {
     const { controller, state, done, notices } = await openPage();
     expect(await done(controller.openLab('chain', lab, start({ 'back.wings': 2 })))).toBe(false);
-    expect(notices().join()).toMatch(/^The link was not opened: back\.wings is no setting/);
+    expect(notices().join()).toMatch(/^The link was not opened: back\.wings is not a setting/);
     expect(state()).toMatchObject({ life: 'running', failure: null, spec: { knobs: {}, seed: chain.seed } });
     await animate(10);
     expect(controller.frames.latest?.position.us).toBe(160_000);

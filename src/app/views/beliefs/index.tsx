@@ -2,6 +2,7 @@
 import type { Beliefs } from '../../../nodes/serving/view';
 import { useViewData } from '../cluster/use-view-data';
 import { Aside, Empty, Loading } from '../frame';
+import { viewTitle } from '../titles';
 import styles from './beliefs.module.css';
 import { buildBeliefsTable, type Row } from './table';
 
@@ -12,10 +13,10 @@ export function View() {
   const snapshots = useViewData<Beliefs>('beliefs', null);
   if (!snapshots) return <Loading />;
   const table = buildBeliefsTable(snapshots);
-  if (!table) return <Empty label="Beliefs">No node reports its local view.</Empty>;
+  if (!table) return <Empty label={viewTitle('beliefs')}>No node reports its local view.</Empty>;
   const { topic, columns, truth, believers } = table;
   return (
-    <Aside label="Beliefs" title={topic.title}>
+    <Aside label={viewTitle('beliefs')} title={topic.title}>
       <table className={styles.table} data-dense={believers.length > MAX_SPACIOUS_ROWS || undefined}>
         <thead>
           <tr>

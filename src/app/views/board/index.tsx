@@ -10,6 +10,7 @@ import { NONE, select, useLab } from '../../state/run/store';
 import { useViewData } from '../cluster/use-view-data';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, KeyList, Loading } from '../frame';
+import { viewTitle } from '../titles';
 import { QuorumProgress } from './quorum-progress';
 import { Faults, ValueArrows, BoardPartitionTool, StatusLine } from './overlays';
 import styles from './board.module.css';
@@ -47,7 +48,7 @@ export function View() {
       followedInstance={followedInstance}
     />
   ) : (
-    <Empty label="Board">No running node has marks to show.</Empty>
+    <Empty label={viewTitle('board')}>No running node has marks to show.</Empty>
   );
 }
 
@@ -81,7 +82,7 @@ function BoardView({
   return (
     <section
       className={styles.view}
-      aria-label="Board"
+      aria-label={viewTitle('board')}
       data-dense={isDense(table) || undefined}
       data-pills={hasPills || undefined}
       data-stepping={isStepping || undefined}

@@ -5,6 +5,7 @@ import { Button } from '../../../ui/button';
 import { controller } from '../../state/run/controller';
 import { useViewData } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
+import { viewTitle } from '../titles';
 import { Editor } from './editor';
 import styles from './exchange.module.css';
 import { Messages } from './messages';
@@ -21,7 +22,7 @@ export function View() {
   if (!snapshots) return <Loading />;
   const clients = snapshots.flatMap(({ id, picture }) => (picture ? [{ id, picture }] : []));
   const client = clients.find(({ id }) => id === selectedClientId) ?? clients.at(0);
-  if (!client) return <Empty label="Exchange">No client that speaks HTTP is running.</Empty>;
+  if (!client) return <Empty label={viewTitle('exchange')}>No client that speaks HTTP is running.</Empty>;
   const ids = clients.map(({ id }) => id);
   return <ClientPanel key={client.id} {...client} ids={ids} onChoose={setSelectedClientId} />;
 }
@@ -52,7 +53,7 @@ function ClientPanel({
     void controller.act({ action: 'do', target: id, args: ['send', line] });
   };
   return (
-    <section className={styles.exchange} aria-label="Exchange" tabIndex={0}>
+    <section className={styles.exchange} aria-label={viewTitle('exchange')} tabIndex={0}>
       <div className={styles.panel}>
         <h2>Send a request{ids.length === 1 && ` as ${id}`}</h2>
         {ids.length > 1 && (

@@ -8,6 +8,7 @@ import { useSize, type Size } from '../../../ui/use-size';
 import { formatNumber } from '../../../ui/format';
 import { useViewData } from '../cluster/use-view-data';
 import { Empty, KeyList, Loading } from '../frame';
+import { viewTitle } from '../titles';
 import styles from './follow-plane.module.css';
 
 const MARGIN = { left: 62, right: 20, top: 8, foot: 38 };
@@ -16,13 +17,13 @@ export function View() {
   const snapshots = useViewData<FollowPlane>('follow-plane', null);
   if (!snapshots) return <Loading />;
   const picture = snapshots.find((snapshot) => snapshot.picture)?.picture;
-  if (!picture) return <Empty label="Follow plane">No node of this lab knows who follows whom.</Empty>;
+  if (!picture) return <Empty label={viewTitle('follow-plane')}>No node of this lab knows who follows whom.</Empty>;
   const { way: fanOutStrategy, follows, pullCost } = picture;
   const costlierCount = follows.filter(
     ({ posts, looks, isPushed }) => isPushed !== looks * pullCost > posts,
   ).length;
   return (
-    <section className={styles.view} aria-label="Follow plane">
+    <section className={styles.view} aria-label={viewTitle('follow-plane')}>
       <p>
         <b>
           In use: {fanOutStrategy}. {costlierCount} of {follows.length} sample follows take the costlier way.

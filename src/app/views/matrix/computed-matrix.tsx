@@ -9,6 +9,7 @@ import { controller } from '../../state/run/controller';
 import { offerToPlay } from '../../state/run/offer-to-play';
 import { knobValue, useLab, type LabState } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
+import { viewTitle } from '../titles';
 import styles from './matrix.module.css';
 import { countsChart, buildMatrixTable } from './plan';
 import { Table } from './table';
@@ -22,7 +23,7 @@ export function ComputedMatrix({ lab, matrix }: { lab: Lab; matrix: LabMatrix })
   const { results, isBusy, errorMessage } = useMatrixRuns(lab, matrix);
   const table = buildMatrixTable(matrix, results);
   return (
-    <section className={styles.view} aria-label="Matrix" aria-busy={isBusy}>
+    <section className={styles.view} aria-label={viewTitle('matrix')} aria-busy={isBusy}>
       <Table
         picture={{ ...table, note: errorMessage ?? undefined }}
         controls={matrix.columns.map((column) => (

@@ -4,6 +4,7 @@ import { useLab } from '../../state/run/store';
 import { useViewData } from '../cluster/use-view-data';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, Loading } from '../frame';
+import { viewTitle } from '../titles';
 import { ComputedMatrix } from './computed-matrix';
 import styles from './matrix.module.css';
 import { Table } from './table';
@@ -24,13 +25,13 @@ function SuppliedTables() {
   if (tables.length === 0) {
     const down = snapshots?.find(({ up }) => !up);
     return (
-      <Empty label="Matrix">
+      <Empty label={viewTitle('matrix')}>
         {down ? `This table comes from ${down.id}, which is down.` : 'There is nothing to show yet.'}
       </Empty>
     );
   }
   return (
-    <section className={styles.view} aria-label="Matrix">
+    <section className={styles.view} aria-label={viewTitle('matrix')}>
       {tables.map(({ id, picture }) => (
         <Table
           key={id}

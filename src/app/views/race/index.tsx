@@ -8,6 +8,7 @@ import { Button } from '../../../ui/button';
 import { NONE, useLab } from '../../state/run/store';
 import { useViewData } from '../cluster/use-view-data';
 import { Loading } from '../frame';
+import { viewTitle } from '../titles';
 import { resetForLab } from './key-race';
 import { KeyListRace } from './list';
 import { LiveRaceView } from './live';
@@ -35,7 +36,7 @@ export function View() {
     </Button>
   );
   return (
-    <section className={styles.view} aria-label="Race">
+    <section className={styles.view} aria-label={viewTitle('race')}>
       <div className={styles.tools}>
         <div className={styles.choice} role="group" aria-label="Source of the race">
           {sourceButton('This run', false)}

@@ -2,6 +2,7 @@
 import type { Recovery, RecoveryPicture, RegionLoss, WriteOrder } from '../../../nodes/replication/view';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';
+import { viewTitle } from '../titles';
 import styles from './recovery.module.css';
 
 const PHASES = [
@@ -35,12 +36,12 @@ function promotionHelp({ loss, droppedWrites }: RecoveryPicture): string | null 
 
 export function View() {
   const picture = useInvariantView<Recovery>('recovery');
-  if (!picture) return <Empty label="Recovery">This lab has no regions.</Empty>;
+  if (!picture) return <Empty label={viewTitle('recovery')}>This lab has no regions.</Empty>;
   const { loss, regions, droppedWrites } = picture;
   const steps = loss?.stepsSec ?? [];
   const totalSec = steps.reduce((sum, sec) => sum + sec, 0);
   return (
-    <Aside label="Recovery" title={titleOf(loss)}>
+    <Aside label={viewTitle('recovery')} title={titleOf(loss)}>
       <div className={styles.recovery}>
         <RecoveryStats picture={picture} totalSec={totalSec} />
         <div className={styles.bar} aria-hidden="true">

@@ -18,6 +18,7 @@ import { useLogConflicts } from '../cluster/use-log-conflicts';
 import { useViewData } from '../cluster/use-view-data';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { useShownViews } from '../use-shown-views';
+import { viewTitle } from '../titles';
 import { placeVotes } from './votes';
 import { Clients } from './clients';
 import { VoteBadges, ArcNote, ReplicationArrows, ReorderedMessages } from './annotations';
@@ -57,7 +58,7 @@ export function View() {
 
 function EmptyView() {
   return (
-    <Empty label="Ring">
+    <Empty label={viewTitle('ring')}>
       <p>No group of nodes of this lab has states.</p>
       <p>This view shows the servers of a cluster that elects a leader.</p>
     </Empty>
@@ -110,7 +111,7 @@ function Ring({ snapshots }: { snapshots: readonly NodeSnapshot<Membership>[] })
     '--letter': term > 0 ? epochColour(term) : 'var(--acc)',
   };
   return (
-    <section className={styles.view} style={style} aria-label="Ring">
+    <section className={styles.view} style={style} aria-label={viewTitle('ring')}>
       <div ref={stage} className={styles.ringArea} {...pointerHandlers}>
         {layout && (
           <>

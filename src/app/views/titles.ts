@@ -1,0 +1,24 @@
+/** The titles of views, for their buttons and as the accessible names of their regions. */
+
+const TITLES: Readonly<Record<string, string>> = {
+  topology: 'Topology',
+  'space-time': 'Sequence diagram',
+  statechart: 'State machine',
+  twin: 'Side by side',
+  'side-by-side': 'Compare systems',
+  'sql-bench': 'SQL bench',
+  beliefs: 'Local views',
+  board: 'State grid',
+  exchange: 'HTTP console',
+  'follow-plane': 'Push or pull',
+  matrix: 'Table',
+  race: 'Compare algorithms',
+  recovery: 'Failover time',
+  ring: 'Cluster',
+};
+
+/** The title of a view, made from the name of its folder. */
+export function viewTitle(id: string): string {
+  const words = id.replaceAll('-', ' ');
+  return TITLES[id] ?? words.charAt(0).toUpperCase() + words.slice(1);
+}
