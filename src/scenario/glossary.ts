@@ -11,7 +11,7 @@ export interface Entry {
 /** These also have other meanings, such as a follower in a social network. They count only where a story sets them in bold. */
 const AMBIGUOUS = new Set([
   ...'acknowledged ballot committed compensation deadline epoch follower hit jitter leader'.split(' '),
-  ...'miss offset partition primary probe projection replica term'.split(' '),
+  ...'miss offset partition primary probe projection replica span term'.split(' '),
   'at least once',
   'at most once',
 ]);
