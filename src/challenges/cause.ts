@@ -3,7 +3,7 @@ import { standsFor } from '../builder/stands-for';
 import { takesDown, type Input } from '../kernel/input';
 import type { ModelNode } from '../kernel/model';
 import { US_PER_S } from '../kernel/time';
-import { whyFailed } from '../run/why/without-fault/index';
+import { describeFailureCause } from '../run/why/without-fault/index';
 import { hasMetric } from '../run/metrics/metrics-of';
 import type { Scenario } from '../scenario/types';
 import { wiresOf } from '../scenario/wiring';
@@ -106,7 +106,7 @@ function failureOf(run: Finished, { at }: Target, [from, to]: Span): string | un
   if (!failures.some(Boolean)) return undefined;
   const endSec = from + failures.indexOf(Math.max(...failures)) + 1;
   const fromUs = Math.max(0, endSec - FOLLOWED_SEC) * US_PER_S;
-  const cause = whyFailed(run.traced(), ids, fromUs, endSec * US_PER_S);
+  const cause = describeFailureCause(run.traced(), ids, fromUs, endSec * US_PER_S);
   return cause && `Requests fail: ${cause}.`;
 }
 

@@ -1,6 +1,6 @@
 /** Says why requests of an own system fail before any fault. */
 import { formatDuration } from '../kernel/time';
-import { hasFailedLately, RECENT_FAILURE_US, whyFailing } from '../run/why/without-fault/index';
+import { hasFailedLately, RECENT_FAILURE_US, describeOngoingFailures } from '../run/why/without-fault/index';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { textOf } from '../run/narration/parts';
 import type { Catalogue } from '../scenario/catalogue';
@@ -19,7 +19,7 @@ export function failingIn(catalogue: Catalogue, plan: SweepPlan): string | null 
   }
   if (lastUs === 0) return null;
   session.seek(lastUs);
-  const parts = whyFailing(session, lastUs);
+  const parts = describeOngoingFailures(session, lastUs);
   if (!parts || lastUs === plan.untilUs) return parts && textOf(parts);
   const when = lastUs === endUs ? 'Before the first input' : `At ${formatDuration(lastUs)}`;
   return `${when}, ${textOf(parts).replace(/^./, (letter) => letter.toLowerCase())}`;

@@ -32,7 +32,7 @@ export function handleQuery(
     case 'lacks':
       return MODULES.lacks.code.warningsOf(session.spec.scenario, session.model, session.branch.inputs);
     case 'failing':
-      return MODULES.failing.code.whyFailing(session, session.playheadUs, session.spec.scenario);
+      return MODULES.failing.code.describeOngoingFailures(session, session.playheadUs, session.spec.scenario);
     case 'holds':
       return message.claims.map((facts) =>
         facts.every((fact) => MODULES.facts.code.factHolds(session, fact)),

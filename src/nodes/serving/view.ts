@@ -278,7 +278,7 @@ export type BoardTone = 'calm' | 'good' | 'warn' | 'bad' | 'muted';
 export type BoardRow = {
   /** A number, or the id of a node. */
   name: string;
-  /** The case of the steps that are about this row: `slot 7`. */
+  /** The protocol instance that this row shows, as the steps of the protocol name it: `slot 7`. */
   of?: string;
   /** A few words beside the name: `by s3`. */
   by?: string;

@@ -60,11 +60,11 @@ function necessaryFaults(facts: RequestFacts): Clip[] {
     .filter((act) => overlaps(act, fromUs, endUs))
     .slice(-MAX_FAULTS);
   if (faults.length < 2) return [];
-  const sinceUs = faults[faults.length - 1].input.atUs;
+  const lastFaultAtUs = faults[faults.length - 1].input.atUs;
   const impactedIn = ({ requests }: Scan): number =>
     [...requests.values()].filter((other) => {
       const atUs = sameOutcomeAtUs(facts, other, untilUs);
-      return other.start.atUs >= fromUs && atUs >= sinceUs && atUs <= untilUs;
+      return other.start.atUs >= fromUs && atUs >= lastFaultAtUs && atUs <= untilUs;
     }).length;
   const impacted = impactedIn(scan);
   if (impacted < SIGNIFICANCE) return [];

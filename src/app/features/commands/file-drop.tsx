@@ -20,7 +20,7 @@ function isOverOtherDropTarget({ target }: DragEvent): boolean {
 
 /** Opens the files that the user selects or drops anywhere on the page. */
 export function FileDrop({
-  take = loadAndOpenFiles,
+  onFiles = loadAndOpenFiles,
   says = 'Drop a scenario, a recording, a guide or results to open them',
 }) {
   const [isDraggingOver, setDraggingOver] = useState(false);
@@ -43,7 +43,7 @@ export function FileDrop({
       setDraggingOver(false);
       if (files.length === 0 || isOverOtherDropTarget(event)) return;
       event.preventDefault();
-      take(files);
+      onFiles(files);
     };
     window.addEventListener('dragover', onDragOver);
     window.addEventListener('dragleave', onDragLeave);
@@ -53,7 +53,7 @@ export function FileDrop({
       window.removeEventListener('dragleave', onDragLeave);
       window.removeEventListener('drop', onDrop);
     };
-  }, [take]);
+  }, [onFiles]);
   return (
     <>
       <input
@@ -63,7 +63,7 @@ export function FileDrop({
         hidden
         onChange={({ currentTarget }) => {
           const file = currentTarget.files?.[0];
-          if (file) take([file]);
+          if (file) onFiles([file]);
           // Choosing the same file again must also count as a change.
           currentTarget.value = '';
         }}

@@ -37,7 +37,9 @@ function LabKnobs() {
   const showsAll = useKnobList((list) => list.showsAll);
   const main = useMemo(() => (lab ? mainKnobs(lab) : []), [lab]);
   if (!lab || !opened) return <p className={styles.loading}>Loading…</p>;
-  const hiddenCount = lab.knobs.length + 1 - main.length;
+  // Every lab also has the setting for the latency of its links.
+  const settingCount = lab.knobs.length + 1;
+  const hiddenCount = settingCount - main.length;
   return (
     <div className={styles.body}>
       {showsAll ? (
@@ -56,7 +58,7 @@ function LabKnobs() {
             useKnobList.setState({ showsAll: !showsAll, search: '' });
           }}
         >
-          {showsAll ? 'Only the main settings' : `All ${lab.knobs.length + 1} settings`}
+          {showsAll ? 'Only the main settings' : `All ${settingCount} settings`}
         </Button>
       )}
       {hasChanges && <Button onClick={() => void restartWithKnobs({})}>Reset to defaults</Button>}

@@ -18,7 +18,7 @@ import {
   workFingerprint,
   type StoredDraft,
 } from '../../state/storage/drafts';
-import type * as Reading from './find-draft';
+import type * as FindDraftModule from './find-draft';
 import { writeLocalDraft, localDrafts } from './left';
 import { putDraft, storedDrafts } from './shelf';
 import { useShare } from '../../state/share';
@@ -57,7 +57,7 @@ const autosaveStates = new WeakMap<object, AutosaveState>();
 let queue: Promise<void> = Promise.resolve();
 
 /** The module that validates and finds drafts. It is loaded on the first save. */
-let draftModule: typeof Reading | undefined;
+let draftModule: typeof FindDraftModule | undefined;
 
 /** Resolves when all requested drafts are stored. */
 export function whenDraftsSaved(): Promise<void> {

@@ -20,5 +20,5 @@ function openDroppedFiles(files: readonly File[]): void {
  * Replaces the design with the dropped scenario. The verdict then reports anything that the challenge does not allow.
  */
 export function DesignDrop() {
-  return <FileDrop take={openDroppedFiles} says="Drop a scenario to make it your design" />;
+  return <FileDrop onFiles={openDroppedFiles} says="Drop a scenario to make it your design" />;
 }

@@ -69,7 +69,7 @@ export function ClassPage() {
           <Table key={i} table={table} />
         ))}
       </main>
-      <FileDrop take={(files) => void openOnClassPage(files)} says="Drop the files with the results" />
+      <FileDrop onFiles={(files) => void openOnClassPage(files)} says="Drop the files with the results" />
       <Notices />
     </div>
   );

@@ -26,7 +26,7 @@ import { CheckVerdict } from './verdict';
 
 export function ExercisePage({ exercise }: { exercise: Exercise }) {
   const { id, title } = exercise;
-  const isOpen = useExercise((code) => code.exercise === exercise);
+  const isOpen = useExercise((state) => state.exercise === exercise);
   useEffect(() => enterExercise(exercise), [exercise]);
   useEffect(() => {
     document.title = `${title} · Write your own node · Faultline`;
@@ -38,7 +38,7 @@ export function ExercisePage({ exercise }: { exercise: Exercise }) {
       <RunPage
         labId={CODE_LAB + id}
         own={{ name: <CourseMenu current={id} />, steps: <ExerciseLinks current={id} /> }}
-        drop={<FileDrop take={openExerciseFiles} says="Drop a file of code or a recording to open it" />}
+        drop={<FileDrop onFiles={openExerciseFiles} says="Drop a file of code or a recording to open it" />}
       >
         <CodeAndRun exercise={exercise} />
       </RunPage>
@@ -61,7 +61,7 @@ function showTab(tab: string): void {
 /** Code and run: side by side, or as two tabs. */
 function CodeAndRun({ exercise }: { exercise: Exercise }) {
   const isWide = useMedia(WIDE_SCREEN);
-  const tab = useExercise((code) => code.tab);
+  const tab = useExercise((state) => state.tab);
   const sheet = useSheet(({ open }) => open);
   const failure = useLab((state) => state.failure);
   const sizes = usePanelSizes('faultline.code', ['desk', 'run']);

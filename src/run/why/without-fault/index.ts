@@ -41,7 +41,7 @@ const hasFailed = ({ end }: ScannedRequest): boolean =>
  * A sentence such as `All writes are rejected: pg has no primary.` Null when no request has failed recently.
  * @param drawing the builder's diagram, whose cards are named in place of the groups inside them
  */
-export function whyFailing(traced: TraceSource, nowUs: number, drawing?: Scenario): NarrationPart[] | null {
+export function describeOngoingFailures(traced: TraceSource, nowUs: number, drawing?: Scenario): NarrationPart[] | null {
   if (!hasFailedLately(traced, nowUs)) return null;
   for (const { us, events } of SCAN_WINDOWS) {
     const lengthUs = Math.min(us, nowUs, Math.ceil((events * nowUs) / traced.sim.world.events));
@@ -60,7 +60,7 @@ export function whyFailing(traced: TraceSource, nowUs: number, drawing?: Scenari
 }
 
 /** Only the cause, for the requests that some sources send in an interval. Undefined when none of them fails. */
-export function whyFailed(
+export function describeFailureCause(
   traced: TraceSource,
   sources: readonly string[],
   fromUs: number,
