@@ -15,7 +15,9 @@ test('finds the broken invariant, and sets the user down a second before it, pau
   await dialog.getByRole('button', { name: 'Find it' }).click();
   await expect(dialog).toBeHidden();
 
-  const line = page.getByText(/^Seed \d+, \d+ faults?: “No stale read” is violated at [\d.]+ s\. Found after/);
+  const line = page.getByText(
+    /^Seed \d+, \d+ faults?: “No stale read” is violated at [\d.]+ s\. Found after/,
+  );
   const [, atSec] = / is violated at ([\d.]+) s/.exec(await line.innerText()) ?? [];
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   const off = async (): Promise<number> => Math.abs((await seconds(page)) - (Number(atSec) - 1));

@@ -323,7 +323,7 @@ describe('what cannot be done', () => {
     [at(5, 'skew', 'a', 'late'), 'skew takes a duration from -86400 s to 86400 s, not late.'],
     [at(5, 'latency', 'a->b', -5), 'latency takes a duration from 0 µs to 3600 s, not -5 µs.'],
     [at(5, 'latency', 'a->b', 0.5), 'latency takes a duration from 0 µs to 3600 s, not 0.5.'],
-    [at(5, 'loss', 'a->b', 1.5), 'loss takes a share from 0 to 1, not 1.5.'],
+    [at(5, 'loss', 'a->b', 1.5), 'loss takes a ratio from 0 to 1, not 1.5.'],
     [at(5, 'memory', 'a', -1), 'memory takes bytes from 0 to 1000000000000000, not -1.'],
     [at(5, 'spike', 'a', Infinity), 'spike takes a factor from 0 to 1000, not Infinity.'],
     [at(5, 'cut', 'a'), 'a is not a link: write it as a->b or a<->b.'],

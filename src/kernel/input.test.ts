@@ -30,7 +30,7 @@ describe('actions', () => {
     ['skew', [-50_000], null],
     ['delay', [-1], 'delay takes a duration from 0 µs to 3600 s, not -1 µs.'],
     ['loss', [1], null],
-    ['loss', [true], 'loss takes a share from 0 to 1, not true.'],
+    ['loss', [true], 'loss takes a ratio from 0 to 1, not true.'],
     ['memory', [0], null],
     ['crash', [7], null],
     ['set', ['anything'], null],

@@ -144,7 +144,7 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
       expect
         .soft(
           numbersIn(caption).filter((number) => !backed.includes(number)),
-          caption,
+          `numbers that are neither a setting nor in \`shows\`, in “${caption}”`,
         )
         .toEqual([]);
     });
@@ -175,8 +175,14 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
   });
 
   it('has a task and a question, and plays on after each', () => {
-    expect(stops.some(({ task }) => task)).toBe(true);
-    expect(stops.some(({ question }) => question)).toBe(true);
+    expect(
+      stops.some(({ task }) => task),
+      'a slide has a task',
+    ).toBe(true);
+    expect(
+      stops.some(({ question }) => question),
+      'a slide has a question',
+    ).toBe(true);
     expect(stops.filter(({ task, question }, index) => (task ?? question) && ways[index] === null)).toEqual(
       [],
     );
@@ -191,8 +197,8 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
       (sum, stop, index) => sum + wordsOf(stop, isTalk) / wordsPerSec + (ways[index] ?? 0),
       0,
     );
-    expect(sec).toBeGreaterThanOrEqual(isTalk ? 240 : 60);
-    expect(sec).toBeLessThanOrEqual(isTalk ? 660 : 120);
+    expect(sec, 'seconds to read and play it').toBeGreaterThanOrEqual(isTalk ? 240 : 60);
+    expect(sec, 'seconds to read and play it').toBeLessThanOrEqual(isTalk ? 660 : 120);
     if (isTalk) expect(stops.filter(({ notes }) => !notes)).toEqual([]);
     else expect([5, 6, 7]).toContain(stops.length);
   });

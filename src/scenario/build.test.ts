@@ -136,7 +136,11 @@ describe('what makes no sense is named, with its place', () => {
     [withLink({ between: ['s1', 'nobody'] }), {}, 'A link ends at nobody, which is no node.'],
     [withLink({ between: ['nobody', 's1'] }), {}, 'A link starts at nobody, which is no node.'],
     [withLink({ between: ['s1', 'clients'] }), {}, 'There are two links from s1 to clients.'],
-    [base, { workers: 3 }, 'workers is not a setting of this scenario: it has no node or group of that name.'],
+    [
+      base,
+      { workers: 3 },
+      'workers is not a setting of this scenario: it has no node or group of that name.',
+    ],
     [
       base,
       { 's9.workers': 3 },

@@ -140,7 +140,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'answers',
-      title: 'Throughput',
+      title: 'Throughput by store',
       unit: '/s',
       help: 'Successful operations, from both clients. All three stores get the same requests.',
       series: byStore('answered', 'rate'),

@@ -136,7 +136,7 @@ it.each([
   [['3s do gateway1 endProcess', '5s heal'], 7, 'still offline keep retrying gateway2'],
   [['3s do gateway1 endProcess', '5s heal'], 26, 'The system has recovered. gateway1 runs but is empty'],
   [['3s crash users'], 10, 'notifier no longer knows who is online'],
-  [['3s crash server1'], 7, 'server2 has rooms 1 and 2'],
+  [['3s crash server1'], 7, 'server2 owns rooms 1 and 2'],
   [['3s crash history'], 7, 'No message can be stored'],
 ])('the line after %j names what followed at %i s', BUSY, (inputs, sec, words) => {
   expect(textOf(narrate(runFor(lab, sec, { inputs }))?.parts ?? [])).toContain(words);

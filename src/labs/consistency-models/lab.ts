@@ -106,7 +106,7 @@ export const lab: Lab = {
     },
     {
       id: 'answers',
-      title: 'Throughput',
+      title: 'Operations by result',
       unit: '/s',
       help: 'Successful operations, operations that failed without effect, and writes whose result is unknown.',
       series: [

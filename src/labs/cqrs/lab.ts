@@ -169,7 +169,7 @@ export const lab: Lab = {
     },
     {
       id: 'traffic',
-      title: 'Throughput',
+      title: 'Commands and reads',
       unit: '/s',
       help: 'Commands that the write side accepted, and reads that the read models served.',
       series: [

@@ -33,7 +33,7 @@ export const presets: readonly LabPreset[] = [
   {
     id: 'kafka',
     title: 'Apache Kafka with its defaults',
-    help: 'acks=all with a min ISR of 1, a session timeout of 45 s, a commit every 5 s, and followers out of sync after 30 s. The lab keeps its three replicas.',
+    help: 'Uses acks=all with a min ISR of 1, a session timeout of 45 s, a commit every 5 s, and followers out of sync after 30 s. The lab keeps its three replicas.',
     knobs: {
       'brokers.minInSync': 1,
       'brokers.replicaLagMs': 30_000,
@@ -46,7 +46,7 @@ export const presets: readonly LabPreset[] = [
   {
     id: 'careful',
     title: 'No loss, short pauses',
-    help: 'acks=all with a min ISR of 2, a commit after every poll, and rebalances that move as few partitions as possible.',
+    help: 'Uses acks=all with a min ISR of 2, a commit after every poll, and rebalances that move as few partitions as possible.',
     knobs: {
       'consumers.commitEveryMs': 0,
       'group.rebalance': 'cooperative',

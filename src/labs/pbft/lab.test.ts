@@ -200,7 +200,7 @@ it.each([
 ])('in the schedule %s, %s differs from the next view; by the rule the next view goes on', (id, first) => {
   const experiment = experimentOf(lab, id);
   expect(invariantStatuses(sharedRun(lab, experiment).sim)[0].says).toMatch(
-    new RegExp(`at number 1: ${first} executed “c1 .+”, and r\\d executed “c2 .+”`),
+    new RegExp(`at sequence number 1: ${first} executed “c1 .+”, and r\\d executed “c2 .+”`),
   );
   const beside = sharedRun(lab, experiment, true);
   expect([diskOf(beside, 'r2')?.view, runViewOf(beside).count('c2.answered')]).toEqual([1, 1]);

@@ -151,7 +151,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'answers',
-      title: 'Throughput',
+      title: 'Operations by result',
       unit: '/s',
       help: 'Successful operations, operations that failed without effect, and writes whose result is unknown.',
       series: [

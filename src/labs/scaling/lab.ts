@@ -189,7 +189,7 @@ export const lab: Lab = {
     },
     {
       id: 'answers',
-      title: 'Throughput',
+      title: 'Throughput by system',
       unit: '/s',
       help: 'Successful requests per second in each system.',
       series: [

@@ -35,7 +35,7 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'hedge',
     title: 'Hedge to a second leaf',
-    expect: 'p95 latency falls by more than half, and fewer than one shard request in ten is hedged.',
+    expect: 'The p95 latency falls by more than half, and fewer than one shard request in ten is hedged.',
     knobs: { 'root.hedge': true },
     beside: ONCE,
     untilSec: 60,
@@ -44,7 +44,7 @@ export const experiments: readonly Experiment[] = [
   {
     id: 'good-enough',
     title: 'Three of four shards are enough',
-    expect: 'p99 latency falls to less than half, but every response lacks a shard.',
+    expect: 'The p99 latency falls to less than half, but every response lacks a shard.',
     knobs: { 'root.goodEnough': true },
     beside: { title: 'All four', knobs: { 'root.goodEnough': false } },
     untilSec: 60,

@@ -62,7 +62,10 @@ export function testWhy({ lab }: OpenedLab): void {
 
   it('every chain of every entry ends in a root', () => {
     expect(session.recorder?.first).toBe(0);
-    expect(rows.length, 'entries of the trace in seven seconds').toBeGreaterThan(1_000);
+    expect(
+      rows.length,
+      'entries of the trace in seven seconds; with too few, raise the traffic',
+    ).toBeGreaterThan(1_000);
     const wrong = rows.flatMap((row) => problemsOf(why(session, row)));
     expect(wrong).toEqual([]);
   });

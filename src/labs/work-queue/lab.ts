@@ -143,7 +143,7 @@ export const lab: Lab = {
     },
     {
       id: 'flow',
-      title: 'Throughput',
+      title: 'Message rates',
       unit: '/s',
       help: 'Messages acknowledged to producers, messages processed, and messages redelivered.',
       series: [

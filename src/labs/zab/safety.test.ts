@@ -85,7 +85,7 @@ describe('random schedules', { timeout: 1_200_000 }, () => {
 
   it('are hard enough to find a broken rule', () => {
     const seed = Array.from({ length: 200 }, (_, i) => i + 1).find((one) =>
-      trouble(one, { 'servers.ignoresGaps': true }).includes('applied change'),
+      trouble(one, { 'servers.ignoresGaps': true }).includes('applied txn'),
     );
     expect(seed).toBeDefined();
   });

@@ -274,7 +274,7 @@ describe('what cannot be compiled', () => {
     [
       'a guard made of others',
       () => withMode({ on: { go: { target: 'b', guard: 'both' } } }),
-      /asks both, which/,
+      /uses both, which/,
     ],
     [
       'a guard that is not there',

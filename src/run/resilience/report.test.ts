@@ -211,7 +211,9 @@ it.each(testedLabs.map(({ id }) => id))('%s gets a report', { ...BUSY, tags: 'sl
   const report = resultOf(
     await makeReport(plan, asking, isLong ? {} : { limitMs: 2000, budgetEvents: 16 * eventsPerSec }),
   );
-  expect(report.says).toMatch(/^(The weakest component is|The single points of failure are|No single failure)/);
+  expect(report.says).toMatch(
+    /^(The weakest component is|The single points of failure are|No single failure)/,
+  );
   expect(report.calm.harmed[0]).toBeLessThan(0.5);
   for (const { harmed: impacted, run } of report.failures) {
     expect(run.inputs).toHaveLength(1);

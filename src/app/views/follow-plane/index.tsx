@@ -17,7 +17,8 @@ export function View() {
   const snapshots = useViewData<FollowPlane>('follow-plane', null);
   if (!snapshots) return <Loading />;
   const picture = snapshots.find((snapshot) => snapshot.picture)?.picture;
-  if (!picture) return <Empty label={viewTitle('follow-plane')}>No node of this lab knows who follows whom.</Empty>;
+  if (!picture)
+    return <Empty label={viewTitle('follow-plane')}>No node of this lab knows who follows whom.</Empty>;
   const { way: fanOutStrategy, follows, pullCost } = picture;
   const costlierCount = follows.filter(
     ({ posts, looks, isPushed }) => isPushed !== looks * pullCost > posts,

@@ -59,7 +59,7 @@ describe('the knobs of a producer', () => {
     expect(labelledValueOf({})).toBe('');
     expect(labelledValueOf({ inFlight: 5 })).toBe('');
     for (const acks of ['leader', 'none'])
-      expect(labelledValueOf({ acks })).toBe('Idempotence is off because it needs acks all.');
+      expect(labelledValueOf({ acks })).toBe('Idempotence is off because it needs acks=all.');
     expect(labelledValueOf({ inFlight: 6 })).toMatch(/^Idempotence is off because .* last 5 batches/);
   });
 

@@ -249,7 +249,7 @@ describe('what it shows', () => {
       seconds: 4,
     });
     const shown = viewOfSummary(sim, node, sim.world.nowUs);
-    expect(shown.chip?.text).toBe('by ring');
+    expect(shown.chip?.text).toBe('by hash ring');
     expect(shown.meters[0]).toMatchObject({ text: '4 of 5', tone: 'warn' });
     expect(shown.meters[2].text).toMatch(/^\d+ %$/);
   });

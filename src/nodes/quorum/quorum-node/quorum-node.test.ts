@@ -303,7 +303,7 @@ describe('what it shows', () => {
     const run = runStore({ asks: [write(10, 's1', 1)] }, [during(5, 5_000, 'crash', 's3')]);
     const { params } = run.sim.model.nodes[0];
     expect(kind.summary(run.node('s1'), params, new Map())).toMatchObject({
-      chip: { text: 'reads 2 copies', tone: 'muted' },
+      chip: { text: 'R = W = 2', tone: 'muted' },
       note: 'treats s3 as down',
     });
     expect(kind.inspect(run.node('s1'), params, 0)).toMatchObject({

@@ -117,7 +117,7 @@ describe('a Raft client', () => {
   it('refuses a second operation by hand while the first has no answer', () => {
     const inputs = [at(10, 'do', 'c1', 'write'), at(11, 'do', 'c1', 'read')];
     expect(runCluster(BY_HAND, inputs, 100).refusals).toEqual([
-      'The last operation started by hand has no answer yet.',
+      'The last operation started by hand has no response yet.',
     ]);
   });
 });

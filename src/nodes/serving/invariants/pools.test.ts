@@ -77,7 +77,7 @@ describe('no more calls than permits', () => {
   it('breaks with the sixth call', () => {
     const { brokenAtUs, says } = run('bulkhead-permits', { ...walled, bulkheadGoesInAnyway: true });
     expect(brokenAtUs).toBeGreaterThan(2 * SEC);
-    expect(says).toBe('front had 6 calls out to back, and has 5 permits for it.');
+    expect(says).toBe('front had 6 calls in flight to back, and has 5 permits for it.');
   });
 });
 

@@ -200,7 +200,7 @@ describe('operations', () => {
       'only a service has callSettings',
     );
     expect(lacksOf(withSteps([{ calls: [{ to: 'a', operation: 'iten' }] }]).session.model).join()).toContain(
-      'api asks for the operation iten, which no service has.',
+      'api requests the operation iten, which no service has.',
     );
   });
 

@@ -201,7 +201,7 @@ describe('what it shows', () => {
       accepted: 3,
       waiting: { 'message 3': 'since 0.0 s' },
       inFlight: { 'message 2': 'c1, 3.5 s left' },
-      dead: { 'message 1': 'tried 1×, poison' },
+      dead: { 'message 1': 'attempts: 1, poison' },
     });
     expect(kind.summary(node.state, node.params, new Map())).toMatchObject({
       headline: { value: 1 },

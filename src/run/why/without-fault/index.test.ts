@@ -5,7 +5,9 @@ import { describeFailureCause, describeOngoingFailures } from './index';
 
 it('tells a cause once, also when requests meet it at two parts', () => {
   const { session } = runSystem(draw('clients service database clients>api api>db'), 5, ['1s crash db']);
-  expect(describeFailureCause(session, ['clients'], 0, 5_000_000)?.match(/db is not running/g)).toHaveLength(1);
+  expect(describeFailureCause(session, ['clients'], 0, 5_000_000)?.match(/db is not running/g)).toHaveLength(
+    1,
+  );
 });
 
 it('names the card of a drawing, and not the group of its copies', () => {

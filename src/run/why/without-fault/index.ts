@@ -41,7 +41,11 @@ const hasFailed = ({ end }: ScannedRequest): boolean =>
  * A sentence such as `All writes are rejected: pg has no primary.` Null when no request has failed recently.
  * @param drawing the builder's diagram, whose cards are named in place of the groups inside them
  */
-export function describeOngoingFailures(traced: TraceSource, nowUs: number, drawing?: Scenario): NarrationPart[] | null {
+export function describeOngoingFailures(
+  traced: TraceSource,
+  nowUs: number,
+  drawing?: Scenario,
+): NarrationPart[] | null {
   if (!hasFailedLately(traced, nowUs)) return null;
   for (const { us, events } of SCAN_WINDOWS) {
     const lengthUs = Math.min(us, nowUs, Math.ceil((events * nowUs) / traced.sim.world.events));

@@ -47,7 +47,9 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   'cascading-failure': (broken, cured, price) => {
     const readers = ({ of }: Step) => of('seats', 'shop')[0].seats.filter((seat) => seat?.text === 'reader');
     expect([broken, cured, price].map((step) => readers(step).length)).toEqual([16, 8, 8]);
-    expect(price.of('seats', 'shop')[0].note?.words[0]).toMatch(/^the full bulkhead rejected readers, though/);
+    expect(price.of('seats', 'shop')[0].note?.words[0]).toMatch(
+      /^the full bulkhead rejected readers, though/,
+    );
     expect(price.of('seats', 'shop')[0].seats).toContain(null);
   },
   'circuit-breaker': (broken, cured, price) => {
