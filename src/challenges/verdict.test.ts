@@ -141,7 +141,10 @@ it('a missed target names its run, its time and its cause', async () => {
   expect(targets[0].worst).toMatchObject({
     seed: 1,
     inputs: ['5s crash db'],
-    miss: { opensAtSec: 4, cause: 'When db is gone, nothing takes its place.' },
+    miss: {
+      opensAtSec: 4,
+      cause: 'When db is gone, nothing takes its place: it is a single point of failure.',
+    },
   });
 });
 

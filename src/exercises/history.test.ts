@@ -33,7 +33,7 @@ describe('a node that misbehaves for a moment', { timeout: 60_000 }, () => {
       "from = 'c7'; reply({ echo: b.echo }); await sleep(1e6)",
       /^c1 sent .* sent the response to c7/,
     ],
-    ['ids', 'generate', `${LATE} return { id: node.id + '-1-1' }`, /had given it .* stopped waiting/],
+    ['ids', 'generate', `${LATE} return { id: node.id + '-1-1' }`, /had given it .* had timed out/],
     ['ids', 'generate', 'reply(right()); return right()', /in two ways/],
     ['counter', 'read', 'return { value: 1e6 }', /read 1000000 at 2\.\d+ s, but the adds sent until then/],
     ['counter', 'read', 'return { value: -1 }', /every add is above 0/],
@@ -54,7 +54,7 @@ describe('a node that misbehaves for a moment', { timeout: 60_000 }, () => {
       'right(); throw node.error(11)',
       /listed the value .* rejected it with error 11/,
     ],
-    ['broadcast', 'broadcast', LATE, /lacks the value .* stopped waiting/],
+    ['broadcast', 'broadcast', LATE, /lacks the value .* had timed out/],
     ['broadcast', 'broadcast', 'seen.add(b.message); throw node.error(13)', /was read must reach all nodes/],
     ['broadcast', 'read', 'return { messages: [160] }', /160, which no client has sent/],
     ['broadcast', 'read', `${LATE} return { messages: [7] }`, /7, which no client has sent/],
@@ -62,7 +62,7 @@ describe('a node that misbehaves for a moment', { timeout: 60_000 }, () => {
     ['register', 'read', 'throw node.error(22)', /only a cas expects one/],
     ['register', 'write', `await right(); ${LATE} throw node.error(11)`, /rejected that write/],
     ['register', 'read', `${LATE} return { value: -5 }`, /no client has written/],
-    ['payment', 'pay', `${LATE} return { receipt: 'none' }`, /"none" as the receipt .* stopped waiting/],
+    ['payment', 'pay', `${LATE} return { receipt: 'none' }`, /"none" as the receipt .* had timed out/],
     ['election', 'leader', "return { term: 0, leader: 'n1' }", /Each election needs a higher term/],
     ['election', 'leader', `${LATE} return { term, leader: node.id }`, /two leaders/],
   ])('fails %s in %s: %s', async (id, type, wrapper, says) => {
@@ -109,5 +109,5 @@ it('gives no verdict on a node that refuses all adds after a crash', async () =>
     .source.replace('({ delta }) => {', '$& if (startMs > 0) throw node.error(11);')
     .replace('const counts', 'const startMs = Date.now(); $&');
   const { failure, doubt } = await ran('counter', source, ['100ms crash n1', '200ms restart n1']);
-  expect([failure, doubt]).toEqual([null, expect.stringMatching(/^n1 answered (none|only)/)]);
+  expect([failure, doubt]).toEqual([null, expect.stringMatching(/^n1 served (none|only)/)]);
 });

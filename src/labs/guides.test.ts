@@ -102,7 +102,7 @@ it.each(guides.filter(({ labId }) => labId === 'cap'))(
   'only AP contradicts itself in the $id of cap',
   ({ lab, guide }) => {
     const session = sessionFrom(lab, guide, 0);
-    const [stop] = guide.stops.filter(({ caption }) => caption.includes('contradict'));
+    const [stop] = guide.stops.filter(({ caption }) => /contradict|inconsistent/.test(caption));
     session.advance(stopUs(stop));
     const scores = runViewOf(session).picture<Scoreboard>('scoreboard');
     expect(scores.filter(({ anomalies }) => anomalies > 0).map(({ store }) => store)).toEqual(['ap']);

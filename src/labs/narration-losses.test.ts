@@ -61,7 +61,7 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
         expect(line).not.toMatch(/the system has recovered|notice nothing|no request was lost/i);
       if (sec === 24)
         expect(line.split('. ')[1], line).toMatch(
-          /^\d+ .*(lost|twice|half done|skipped|missed|overwritten|never arrived|logged out)/,
+          /^\d+ .*(lost|twice|half done|incomplete|skipped|missed|overwritten|never arrived|logged out)/,
         );
     }
     expect(lost()).toBeGreaterThan(0);
@@ -74,7 +74,9 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
     const session = await opened(id, open);
     const line = lineAt(session, 24);
     expect(runViewOf(session).count(metric, 0)).toBeGreaterThan(0);
-    expect(line).toMatch(/\d+ .*(lost|twice|half done|skipped|missed|overwritten|never arrived|logged out)/);
+    expect(line).toMatch(
+      /\d+ .*(lost|twice|half done|incomplete|skipped|missed|overwritten|never arrived|logged out)/,
+    );
   });
 
   it('claims a spike only when it is seen', async () => {

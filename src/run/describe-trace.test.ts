@@ -130,7 +130,7 @@ group('the trace in words', () => {
   it('tells of messages', () => {
     expect(said('send').slice(0, 2)).toEqual([
       ['a sends b a request', 'muted', 'a'],
-      ['b sends a a good reply', 'muted', 'b'],
+      ['b sends a a successful reply', 'muted', 'b'],
     ]);
     expect(said('deliver')).toEqual([
       ['b gets a request from a', 'calm', 'b'],
@@ -176,7 +176,7 @@ group('the trace in words', () => {
       ['a starts', 'warn', 'a'],
       ['b starts', 'warn', 'b'],
     ]);
-    expect(said('invariant')).toEqual([['Silence: broken. Somebody spoke.', 'bad', null]]);
+    expect(said('invariant')).toEqual([['Silence: violated. Somebody spoke.', 'bad', null]]);
   });
 
   it('says nothing of spans', () => {

@@ -83,7 +83,7 @@ describe('PBFT with two silent replicas', () => {
       expect(open.length).toBeGreaterThan(0);
       for (const row of open) {
         const [signed, confirmed] = [countOf(row, /[sp]/g), countOf(row, /p/g)];
-        const detail = signed < 3 ? `${signed} signed, needs 3` : `${confirmed} confirmed, needs 3`;
+        const detail = signed < 3 ? `${signed} signed, needs 3` : `${confirmed} prepared, needs 3`;
         expect(row.edge).toMatchObject({ text: 'stuck', detail });
         expect(row.rounds?.map(({ marks }) => marks.replaceAll(' ', '').length)).toEqual([signed, confirmed]);
       }

@@ -34,7 +34,7 @@ export const WRONG: readonly Wrong[] = [
     id: 'counter',
     source: changed('counter', [', 200)', ', 5000)']),
     inputs: [],
-    told: /^(?!.*lost).*confirmed “add \d” in line 4\. n\d had not heard of it by 10\.00 s, nor of \d+ more\.$/,
+    told: /^(?!.*lost).*acknowledged “add \d” in line 4\. n\d had not heard of it by 10\.00 s, nor of \d+ more\.$/,
   },
   {
     title: 'a counter that writes its disk in a timer',
@@ -48,14 +48,14 @@ export const WRONG: readonly Wrong[] = [
       ],
     ),
     inputs: crashes(2900, 'n1'),
-    told: /n1 confirmed “add \d” in line 4, and wrote nothing to its disk before it crashed at 2\.90 s\. No other .* lost\.$/,
+    told: /n1 acknowledged “add \d” in line 4, and wrote nothing to its disk before it crashed at 2\.90 s\. No other .* lost\.$/,
   },
   {
     title: 'a counter that sends each add once',
     id: 'counter',
     source: counting("node.send(peer, { type: 'more', delta })"),
     inputs: CUT,
-    told: /sent “more \d” to n\d, for “add \d”\. It was lost in the partition\. Fault: n1 was cut off \(2\.00 to 3\.00 s\)\.$/,
+    told: /sent “more \d” to n\d, for “add \d”\. It was lost in the partition\. Fault: n1 was isolated \(2\.00 to 3\.00 s\)\.$/,
   },
   {
     title: 'a counter that does not await its calls',
@@ -112,7 +112,7 @@ export const WRONG: readonly Wrong[] = [
     id: 'cas',
     source: changed('cas', ['await node.rpc', 'node.rpc']),
     inputs: [],
-    told: /confirmed “add \d”\. The call in line 19 failed with error 22, and nothing awaited it/,
+    told: /acknowledged “add \d”\. The call in line 19 failed with error 22, and nothing awaited it/,
   },
   {
     title: 'a broadcast that does not await its calls',

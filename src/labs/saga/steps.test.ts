@@ -126,7 +126,7 @@ const claims: Claim<Facts>[] = [
     /in attempt (\d+) of (\d+)/,
     (told, made, most) =>
       (told.before.failed.get(keyOf(told)) ?? []).includes(Number(made) - 1) &&
-      /(again|retries its event) in/.test(told.step.says) === Number(made) < Number(most),
+      /It retries (its event )?in/.test(told.step.says) === Number(made) < Number(most),
   ],
   [/This was the last step/, (told) => told.me === 'orders' && stateAt(told) === 'taken'],
   [

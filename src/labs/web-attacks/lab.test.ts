@@ -95,7 +95,9 @@ describe('the layers', BUSY, () => {
 
 describe('the line', BUSY, () => {
   it('names the cause of an attack that works', () => {
-    expect(lineAfter('injection', {}, 4)).toMatch(/^The shop concatenates input into SQL, so 20 searches/);
+    expect(lineAfter('injection', {}, 4)).toMatch(
+      /^The shop concatenates user text into SQL, so 20 searches/,
+    );
     expect(lineAfter('injection', {}, 8)).toBe(
       'No defence stopped it: 20 attempts read other people’s orders.',
     );

@@ -23,7 +23,7 @@ export function withoutConsumer({ gone, nodes, count }: DowntimeContext): string
   if (skipped > 0)
     return `${tookOver}. ${counted(skipped, 'record was', 'records were')} skipped: committed, but not processed`;
   if (repeats === 0) return `${tookOver}, who resume from the last commits`;
-  return `${tookOver}. ${counted(repeats, 'record was', 'records were')} read twice, because {${gone.id}} had not committed its last reads`;
+  return `${tookOver}. ${counted(repeats, 'record was', 'records were')} processed twice, because {${gone.id}} had not committed its last reads`;
 }
 
 export function withoutBroker({ gone, nodes }: DowntimeContext): string | null {

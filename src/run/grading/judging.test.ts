@@ -68,7 +68,7 @@ describe('a goal', () => {
       (await judged(knobs, guideOf(['3s set s2.workers 1'], goal))).refusal;
     expect(await refusal({ 'servers.workers': 9 }, {})).toContain('is set by the guide');
     expect(await refusal({ 'lb.probes': false }, { knobs: ['lb.strategy'] })).toContain(
-      'no setting of this task',
+      'not a setting of this task',
     );
     expect(await refusal({ 'lb.probes': false, 'lb.breaker': true }, { most: 1 })).toContain('at most 1');
   });

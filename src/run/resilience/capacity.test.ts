@@ -32,7 +32,9 @@ describe('the tipping load', BUSY, () => {
     const report = await reportOn(buildScenario(steps, { ...SLOW_WORKER, 'clients.ratePerSec': 40 }));
     expectLimit(report.load, 2 / 0.2 / 0.5, 'worker');
     expect(report.says).toMatch(/^The weakest component is worker: it falls behind without any failure\./);
-    expect(report.failures.find(({ title }) => title === 'worker crashes silently')?.also).toMatch(/wait/);
+    expect(report.failures.find(({ title }) => title === 'worker crashes silently')?.also).toMatch(
+      /are queued/,
+    );
   });
 
   it('is that of the slow subscriber of a topic', async () => {

@@ -132,7 +132,7 @@ describe.each([
     const rules = written();
     expect(rules.length).toBeGreaterThan(30);
     // Views set these to one of the colours of lines.
-    const chosen = (name: string) => (['term', 'who'].includes(name) ? LINES : [name]);
+    const chosen = (name: string) => (['term', 'consumer-colour'].includes(name) ? LINES : [name]);
     const inked = rules.flatMap((rule) => chosen(rule.ink).map((ink) => ({ ...rule, ink })));
     const weak = inked.flatMap(({ where, ink, grounds }) =>
       grounds

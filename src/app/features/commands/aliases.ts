@@ -32,9 +32,14 @@ const ALIASES: ReadonlyMap<string, readonly string[]> = new Map(
 /** A shorter query is the beginning of too many names. */
 const MIN_QUERY_LENGTH = 3;
 
-/** Whether the query is another name of the command, or the beginning of one. */
-export function matchesAlias(commandId: string, query: string): boolean {
+/** The beginning of an alias ranks below a title that begins with the query, and above one that only contains it. */
+const PREFIX_SCORE = 0.95;
+
+/** 1 if the query is another name of the command, less for the beginning of one, and else 0. */
+export function aliasScore(commandId: string, query: string): number {
   const typed = query.toLowerCase();
-  if (typed.length < MIN_QUERY_LENGTH) return false;
-  return (ALIASES.get(commandId) ?? []).some((alias) => alias.startsWith(typed));
+  if (typed.length < MIN_QUERY_LENGTH) return 0;
+  const aliases = ALIASES.get(commandId) ?? [];
+  if (aliases.includes(typed)) return 1;
+  return aliases.some((alias) => alias.startsWith(typed)) ? PREFIX_SCORE : 0;
 }

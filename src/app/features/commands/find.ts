@@ -2,7 +2,7 @@
 import { defaultFilter } from 'cmdk';
 import { searchLabs } from '../search/search';
 import type { Command } from '../../state/actions/action';
-import { matchesAlias } from './aliases';
+import { aliasScore } from './aliases';
 import { SEARCH_ONLY_GROUPS } from './commands';
 
 /** The number of results that are shown. */
@@ -18,8 +18,6 @@ const RUN_REPLACING_GROUPS: ReadonlySet<string> = new Set(['Experiments', 'Start
 /** The score given to the best match of the lab search. It ranks below a command with the typed words in its title. */
 const MAX_LAB_SCORE = 0.6;
 const MAX_LAB_RESULTS = 5;
-/** An alias ranks below a title that begins with the query, and above one that only contains it. */
-const ALIAS_SCORE = 0.95;
 
 export interface CommandGroup {
   title: string;
@@ -63,7 +61,7 @@ function labScores(query: string, maxScore: number): Map<string, number> {
 /** The score of a command for a query. Disabled commands, and those that replace the run, score lower. */
 function scoreOf({ id, group, title, context = '', keywords = [], refusal }: Command, query: string): number {
   const fuzzy = defaultFilter(`${title} ${context}`.trim(), query, [`${context} ${title}`, ...keywords]);
-  const score = Math.max(fuzzy, matchesAlias(id, query) ? ALIAS_SCORE : 0);
+  const score = Math.max(fuzzy, aliasScore(id, query));
   return typeof refusal === 'string' || RUN_REPLACING_GROUPS.has(group) ? score * 0.8 : score;
 }
 

@@ -46,14 +46,10 @@ function KnobList({
   const changes = useGuide((state) => state.turned[index] ?? NO_KNOBS);
   const [search, setSearch] = useState('');
   const [rejection, setRejection] = useState<{ target: string; why: string | null } | null>(null);
-  const {
-    own: base,
-    trouble: faultContext,
-    knobs,
-  } = useMemo(() => {
+  const { base, faultContext, knobs } = useMemo(() => {
     const { knobs: base, inputs } = stopSetup(lab, guide, index);
     const faultContext = faultContextOf(lab, inputs, guide.stops[index]?.atSec ?? 0);
-    return { own: base, trouble: faultContext, knobs: withSpecs(allowedKnobs(faultContext, goal)) };
+    return { base, faultContext, knobs: withSpecs(allowedKnobs(faultContext, goal)) };
   }, [lab, guide, index, goal]);
   const [initial, current] = [labStateWithKnobs(base), labStateWithKnobs({ ...base, ...changes })];
   const setChanges = (to: Knobs): void => {

@@ -28,7 +28,7 @@ const eventsOf = (list: readonly TraceRow[]): number[] => list.map(({ event }) =
 describe('rows of the log', () => {
   it('begin with the newest ones', () => {
     const log = firstRows(rows(9, 5), 9);
-    expect(log).toMatchObject({ upTo: 9, ended: true, waiting: [] });
+    expect(log).toMatchObject({ upToEvent: 9, isComplete: true, buffered: [] });
     expect(firstRows(rows(PAGE_SIZE, 1), PAGE_SIZE).isComplete).toBe(false);
   });
 
@@ -77,7 +77,7 @@ describe('rows of the log', () => {
 
   it('forget what has waited when the run goes back', () => {
     const log = withoutBuffer(withNewer(firstRows(rows(9, 5), 9), rows(500, 501 - PAGE_SIZE), 500, true));
-    expect(log).toMatchObject({ waiting: [], gap: false, upTo: 9 });
+    expect(log).toMatchObject({ buffered: [], hasGap: false, upToEvent: 9 });
   });
 
   it('tell of every moment between the oldest and the newest', () => {

@@ -26,7 +26,7 @@ describe('a moment in words', () => {
   it('says when it was kept, with the day when that was another', () => {
     const noon = new Date(2024, 4, 3, 12, 40).getTime();
     const draft = { moment: smallMoment, savedAtMs: noon };
-    expect(describeDraft(draft, noon + 60_000)).toMatch(/^Your run of 12:40 is kept: at 4\.123 s, .*\.$/);
-    expect(describeDraft(draft, noon + 86_400_000)).toMatch(/^Your run of 12:40 on May 3 is kept:/);
+    expect(describeDraft(draft, noon + 60_000)).toMatch(/^Your run of 12:40 is saved: at 4\.123 s, .*\.$/);
+    expect(describeDraft(draft, noon + 86_400_000)).toMatch(/^Your run of 12:40 on May 3 is saved:/);
   });
 });

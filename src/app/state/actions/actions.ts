@@ -16,10 +16,9 @@ const US_PER_S = 1_000_000;
 const SPIKE_FACTOR = 10;
 const SPIKE_DURATION_US = 5 * US_PER_S;
 
-/** The faults of a node and the actions that end them. `details` adds the actions of the node's kind. */
-export function nodeActions(summary: SummaryView, details: NodeDetails | null): ActionGroup[] {
+/** @param downReason why the faults that need a running node are unavailable */
+function faultActions(summary: SummaryView, downReason: string | null): Action[] {
   const { id } = summary;
-  const downReason = summary.life === 'down' ? `${id} is down.` : null;
   const faults: Action[] = [
     summary.life === 'down'
       ? {
@@ -77,6 +76,14 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
     refusal: hasFault ? null : `${id} has no fault to heal.`,
     run: inputHandler('heal', id),
   });
+  return faults;
+}
+
+/** The faults of a node and the actions that end them. `details` adds the actions of the node's kind. */
+export function nodeActions(summary: SummaryView, details: NodeDetails | null): ActionGroup[] {
+  const { id } = summary;
+  const downReason = summary.life === 'down' ? `${id} is down.` : null;
+  const faults = faultActions(summary, downReason);
   const declaredActions = useLab.getState().opened?.nodes.find((node) => node.id === id)?.actions ?? [];
   const kindActions =
     details?.actions ?? declaredActions.map((action) => ({ ...action, refusal: downReason }));

@@ -50,7 +50,7 @@ describe('Find a failure', { timeout: 60_000 }, () => {
     );
     const { spec, life, position, headUs, marks, log } = state();
     const [, seed, faults, atSec] =
-      /^Seed (\d+), (\d+) faults?: “No stale read” breaks at ([\d.]+) s\. Found after \d+ runs?\.$/.exec(
+      /^Seed (\d+), (\d+) faults?: “No stale read” is violated at ([\d.]+) s\. Found after \d+ runs?\.$/.exec(
         trouble().says?.text ?? '',
       ) ?? [];
     expect(spec).toMatchObject({ knobs: BROKEN, seed: Number(seed), invariants: lab.invariants });

@@ -39,7 +39,7 @@ describe('a member', () => {
     const member = memberOf(standing);
     expect(member.epoch).toBe(4);
     expect(member.elects).toBe(true);
-    expect(describeVotes(member)).toBe('2 of 4 votes, s2 refused');
+    expect(describeVotes(member)).toBe('2 of 4 votes, s2 rejected');
   });
 
   it('has none of that when its kind tells none, or it is down', () => {

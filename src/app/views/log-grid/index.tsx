@@ -173,17 +173,10 @@ function LogCard({
     wheelRemainderPx.current -= by * WHEEL_PX;
     if (by !== 0) scrollTo(window.end + by);
   };
-  const { padding, topH, footH, headW, tailW, pitch } = sizes;
-  const style = Object.fromEntries(
-    Object.entries({ padding, topH, footH, headW, tailW, pitch }).map(([name, px]) => [
-      `--${name}`,
-      `${px}px`,
-    ]),
-  );
   return (
     <section
       className={styles.card}
-      style={style}
+      style={sizeVariables(sizes)}
       aria-label="Logs"
       aria-description="The arrow keys go to older and newer entries."
       tabIndex={0}
@@ -231,4 +224,10 @@ function LogCard({
       )}
     </section>
   );
+}
+
+/** The sizes that the style sheet needs, as CSS variables. */
+function sizeVariables(sizes: ReturnType<typeof measureGrid>): Record<string, string> {
+  const names = ['padding', 'topH', 'footH', 'headW', 'tailW', 'pitch'] as const;
+  return Object.fromEntries(names.map((name) => [`--${name}`, `${sizes[name]}px`]));
 }

@@ -92,7 +92,7 @@ describe('stops', () => {
     expect(all.find(({ event, node }) => event === 5 && node === 0)?.text).toBe(
       'the failed reply of request 7 from b to a is lost',
     );
-    expect(all.find(({ event }) => event === 11)?.text).toBe('c gets a probe from b');
+    expect(all.find(({ event }) => event === 11)?.text).toBe('c receives a probe from b');
   });
 
   it('of what was lost at once is at the time of its sending', () => {
