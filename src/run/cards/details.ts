@@ -13,6 +13,8 @@ import { countOf, meanOf, rateOf } from '../metrics/metrics-of';
 import { forCases } from '../for-cases';
 import { PastTrace } from '../history/past';
 import type { Session } from '../session';
+import { obstacleBetween, presentNodesNamed } from './obstacles';
+import { heldToPresent, type Draft } from './present';
 
 export type { Arrow };
 export type {
@@ -53,13 +55,6 @@ const AVERAGING_SEC = 2;
 const DEFAULT_SECTIONS = 2;
 /** A wire shows the first message of each time step, for the last `steps` steps. */
 const WIRE_SAMPLING = { stepsPerSec: 4, steps: 5 };
-
-/** The nodes currently present under a node id or group name. */
-function presentNodesNamed({ model, sim }: Session, name: string): SimNode[] {
-  return (model.groups.get(name) ?? [])
-    .map((index) => sim.world.nodes[index])
-    .filter(({ present }) => present);
-}
 
 function lastInputUs({ branch, playheadUs }: Session): number | null {
   const times = branch.inputs.map(({ atUs }) => atUs).filter((us) => us <= playheadUs);
@@ -168,9 +163,8 @@ export function viewOfDetails(session: Session, { cards, ...options }: DetailsRe
   let entries: TraceEntry[] | undefined;
   const recent = (): TraceEntry[] => (entries ??= recentEntries(session));
   const finding = forCases.parts?.failureIn(session) ?? null;
-  const cardDetails: Record<string, CardDetail> = {};
+  const drafts: Draft[] = [];
   const wires: DetailsView['wires'][number][] = [];
-  const arrows: DetailsView['arrows'][number][] = [];
   for (const { id, shows = [] } of cards) {
     const members = presentNodesNamed(session, id);
     const node = members.find(({ up }) => up) ?? members.at(0);
@@ -180,22 +174,28 @@ export function viewOfDetails(session: Session, { cards, ...options }: DetailsRe
     const [lendingKind, name] = parseBorrowedDetail(shows);
     const drawBorrowed = session.catalogue.detail?.(lendingKind)?.lends?.[name];
     if (drawBorrowed) {
-      const { arrows: borrowedArrows = [], ...detail } = drawBorrowed(baseContext);
-      cardDetails[id] = detail;
-      arrows.push(...borrowedArrows.map((arrow) => ({ ...arrow, isFaulty: hasFault(session, arrow) })));
+      const { arrows = [], period, ...detail } = drawBorrowed(baseContext);
+      drafts.push({ id, seen: baseContext, detail, arrows, period });
       continue;
     }
     const sections = drawSections(kind, node, baseContext);
-    const context = shows.length > 0 ? baseContext : { ...baseContext, shows: [...sections.keys()] };
-    const head = node.up ? kind.head?.({ ...context, state: node.state as object }) : null;
-    const follows = kind.follows?.(context);
-    cardDetails[id] = { ...head, ...(follows && { follows }), widgets: [...sections.values()].flat() };
-    for (const arrow of kind.arrows?.(context) ?? [])
-      arrows.push({ ...arrow, isFaulty: hasFault(session, arrow) });
-    const sampled = sampledWires(kind, context);
-    for (const wire of kind.wires?.(sampled, context) ?? sampled)
-      if (!wires.some(({ from, to }) => from === wire.from && to === wire.to))
+    const seen = shows.length > 0 ? baseContext : { ...baseContext, shows: [...sections.keys()] };
+    const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : null;
+    const follows = kind.follows?.(seen);
+    const detail = { ...head, ...(follows && { follows }), widgets: [...sections.values()].flat() };
+    drafts.push({ id, seen, detail, arrows: kind.arrows?.(seen) ?? [], period: kind.period?.(seen) });
+    const sampled = sampledWires(kind, seen);
+    for (const wire of kind.wires?.(sampled, seen) ?? sampled) {
+      const isKnown = wires.some(({ from, to }) => from === wire.from && to === wire.to);
+      if (!isKnown && !obstacleBetween(session, wire.from, wire.to))
         wires.push({ ...wire, isFaulty: hasFault(session, wire) });
+    }
   }
-  return { nowUs: session.playheadUs, cards: cardDetails, wires, arrows };
+  const held = heldToPresent(session, drafts);
+  return {
+    nowUs: session.playheadUs,
+    cards: Object.fromEntries(held.map(({ id, detail }) => [id, detail])),
+    wires,
+    arrows: held.flatMap(({ arrows }) => arrows.map((one) => ({ ...one, isFaulty: hasFault(session, one) }))),
+  };
 }

@@ -23,7 +23,10 @@ export interface LayoutOptions {
   moved?: Readonly<Partial<Record<string, { x: number; y: number }>>>;
 }
 
-/** The expanded cards, with each group entry resolved to one entry for each member. */
+/**
+ * The expanded cards, with each group entry resolved to one entry for each member. What a lab chooses for the one card
+ * of a whole group is about the group, so its members do not inherit it.
+ */
 export function openedNodes(
   nodes: Readonly<RunDescription['nodes']>,
   opened: readonly OpenedCard[],
@@ -31,7 +34,7 @@ export function openedNodes(
   return opened.flatMap((card) =>
     nodes
       .filter(({ id, group, hasDetail }) => hasDetail && (id === card.id || group === card.id))
-      .map(({ id }) => ({ ...card, id }))
+      .map(({ id }): OpenedCard => ({ ...card, id, ...(card.asOne && { shows: undefined }) }))
       .concat(card.asOne ? [card] : []),
   );
 }

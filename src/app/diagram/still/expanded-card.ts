@@ -4,9 +4,9 @@
  */
 import { widthOf } from '../../../ui/text-width';
 import { drawDetail, headY, type CardInput } from '../widgets/card';
-import { text, type Mark, type TextStyle } from '../widgets/marks';
+import { flattenMarks, text, type Mark, type TextStyle } from '../widgets/marks';
 import { wrapText, labelledValueText, STRESS_INK } from '../widgets/text';
-import { boundsOf, drawingCost, flattenMarks } from './part';
+import { boundsOf, drawingCost } from './part';
 
 const PAD = 14;
 const LINE_HEIGHT = 16;

@@ -1,8 +1,18 @@
 /** The icons of node kinds as marks. They mirror those of `ui/glyph.tsx`, which only React can draw. */
 import type { Glyph } from '../../../protocol/messages';
 import type { Point } from '../canvas/geometry';
-import { box, disc, line, ORIGIN, outline, type Ink, type Mark, type Paint } from '../widgets/marks';
-import { flattenMarks, polyline } from './part';
+import {
+  flattenMarks,
+  box,
+  disc,
+  line,
+  ORIGIN,
+  outline,
+  type Ink,
+  type Mark,
+  type Paint,
+} from '../widgets/marks';
+import { polyline } from './part';
 
 export const GLYPH_SIZE = 16;
 

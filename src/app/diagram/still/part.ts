@@ -13,11 +13,12 @@ import { widthOf } from '../../../ui/text-width';
 import { activeClips } from '../../state/run/active-faults';
 import type { Box, Point } from '../canvas/geometry';
 import {
+  flattenMarks,
   line,
   ORIGIN,
   text,
   type TextStyle,
-  type Group,
+  type FlatMark,
   type PathSegment,
   type Mark,
   type Paint,
@@ -53,39 +54,6 @@ export type ViewStill = (snapshot: RunSnapshot, width: number) => StillPart | nu
 export function partitionSides({ clips, position }: RunSnapshot): string[][] {
   const clip = activeClips({ clips, position }).find(({ input }) => input.action === 'partition');
   return clip?.input.target.split('|').map((side) => side.split(',').map((id) => id.trim())) ?? [];
-}
-
-type FlatMark = Exclude<Mark, Group>;
-
-/** Flattens groups into absolute marks, offset by `at`. Text in a rotated group moves with it but stays upright. */
-export function flattenMarks(marks: readonly Mark[], at: Point = ORIGIN, turn = 0): FlatMark[] {
-  const [cos, sin] = [Math.cos((turn * Math.PI) / 180), Math.sin((turn * Math.PI) / 180)];
-  const transform = (x: number, y: number): [number, number] => [
-    at.x + x * cos - y * sin,
-    at.y + x * sin + y * cos,
-  ];
-  const transformSegment = (segment: PathSegment): PathSegment =>
-    segment.length === 2
-      ? transform(...segment)
-      : [
-          ...transform(segment[0], segment[1]),
-          ...transform(segment[2], segment[3]),
-          ...transform(segment[4], segment[5]),
-        ];
-  return marks.flatMap((mark): FlatMark | FlatMark[] => {
-    if (mark.is === 'shape') return { ...mark, legs: mark.legs.map(transformSegment) };
-    if (mark.is === 'dots') {
-      const { places } = mark;
-      return {
-        ...mark,
-        places: places.flatMap((x, i) => (i % 2 === 0 ? transform(x, places[i + 1] ?? 0) : [])),
-      };
-    }
-    const [x, y] = transform(mark.x, mark.y);
-    return mark.is === 'text'
-      ? { ...mark, x, y }
-      : flattenMarks(mark.marks, { x, y }, turn + (mark.turn ?? 0));
-  });
 }
 
 /** Shrinks a mark for a smaller file: rounds to tenths of a pixel, and drops segments of zero length. */

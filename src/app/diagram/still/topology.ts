@@ -15,7 +15,7 @@ import { sceneOf, type Scene } from '../canvas/scene';
 import { drawArrows, replacedLinks } from '../widgets/arrows';
 import { drawPhone, headY, describeDetail } from '../widgets/card';
 import { widgetsOf } from '../widgets/renderers';
-import { box, ORIGIN, text, type Mark } from '../widgets/marks';
+import { flattenMarks, box, ORIGIN, text, type Mark } from '../widgets/marks';
 import { diamond } from '../widgets/icons';
 import { boxOf, fitText } from '../widgets/text';
 import { drawWires } from '../widgets/wires';
@@ -27,7 +27,7 @@ import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from './condition';
 import { glyphMarks } from './glyphs';
 import { MarksPen } from './marks-pen';
 import { drawExpanded } from './expanded-card';
-import { boundsOf, flattenMarks, legendMarks, polyline, type StillPart, type RunSnapshot } from './part';
+import { boundsOf, legendMarks, polyline, type StillPart, type RunSnapshot } from './part';
 
 export interface DiagramSnapshot extends RunSnapshot {
   details: DetailsView;

@@ -3,6 +3,7 @@ import type { Arrow } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import { arrowMarks } from '../widgets/arrows';
 import { disc, text, type Ink, type Mark, type TextStyle } from '../widgets/marks';
+import { dimmed } from '../widgets/dim';
 import { inkOf } from '../widgets/icons';
 import { wrapText } from '../widgets/text';
 import type { Card } from '../layout/types';
@@ -113,7 +114,7 @@ export function layOutVerticalArrows(all: readonly ColumnArrow[], left: number, 
         : [bottom - turns * TURN_SPACING, top];
       const [middle, badge] = [(top + above + bottom - below) / 2, { x, y: from + 13 * direction }];
       const number = { size: 12, isBold: true, ink: 'ground', align: 'middle' } as const;
-      return [
+      const marks = [
         ...tailMarks(arrow, x, from, cards),
         ...arrowMarks({ x, y: from }, { x, y: to }, { ...arrow, text: '', note: '' }),
         ...(arrow.order === undefined
@@ -127,6 +128,7 @@ export function layOutVerticalArrows(all: readonly ColumnArrow[], left: number, 
           ),
         ),
       ];
+      return arrow.isPast ? dimmed(marks) : marks;
     });
   return { height, draw };
 }

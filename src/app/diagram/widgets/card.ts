@@ -4,6 +4,7 @@ import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from
 import { formatReading, statusOf } from '../canvas/card-text';
 import type { Box } from '../canvas/geometry';
 import type { Size } from '../../../ui/use-size';
+import { ALARM_INKS, dimmed } from './dim';
 import { rendererOf, widgetsOf } from './renderers';
 import { box, group, text, type Ink, type Mark, type TextStyle } from './marks';
 import { withStrip } from './strip';
@@ -34,8 +35,9 @@ export function headY({ height }: Size): number {
 
 interface Header {
   id: string;
-  /** The fault, role or setting shown beside the name. */
+  /** The fault, age, role or setting shown beside the name. */
   state: string;
+  isFaulty: boolean;
   stateStyle: TextStyle;
   /** The headline metric. */
   said: LabelledValue | null;
@@ -43,9 +45,15 @@ interface Header {
   chip?: Ink;
 }
 
-/** The content of the header. A fault is shown instead of the settings. */
+/** The content of the header. A fault, or the age of what the card shows, stands in place of the settings. */
 function headerOf({ summary, fault, details, width }: CardInput): Header {
-  const { noun = '', setting = '', chip = '', said }: Partial<CardDetail> = details.cards[summary.id] ?? {};
+  const {
+    noun = '',
+    setting = '',
+    chip = '',
+    said,
+    past,
+  }: Partial<CardDetail> = details.cards[summary.id] ?? {};
   const [state, tone] = statusOf(summary, fault);
   const { value, unit } = summary.headline;
   // A client's own rate uses a different time window from the charts, and would contradict them.
@@ -54,17 +62,16 @@ function headerOf({ summary, fault, details, width }: CardInput): Header {
       ? { value: formatRate(summary.signals.throughput), says: 'req/s' }
       : { value: formatReading(value, unit), says: unit };
   const isFaulty = summary.life === 'down' || tone === 'chosen';
-  return {
+  const header = {
     id: noun !== '' && width >= 260 ? `${noun} ${summary.id}` : summary.id,
-    state: isFaulty ? state : chip || setting,
-    stateStyle: isFaulty
-      ? { ink: 'you', isBold: true, size: 15 }
-      : chip
-        ? { size: 12, ink: summary.leads ? 'on-acc' : 'ink' }
-        : {},
-    ...(!isFaulty && chip && { chip: summary.leads ? 'acc' : 'line2' }),
+    isFaulty,
     said: summary.life === 'down' ? null : (said ?? headline),
   };
+  if (isFaulty) return { ...header, state, stateStyle: { ink: 'you', isBold: true, size: 15 } };
+  if (past) return { ...header, state: past[past.length - 1], stateStyle: { ink: 'ink', isBold: true } };
+  if (!chip) return { ...header, state: setting, stateStyle: {} };
+  const stateStyle: TextStyle = { size: 12, ink: summary.leads ? 'on-acc' : 'ink' };
+  return { ...header, state: chip, stateStyle, chip: summary.leads ? 'acc' : 'line2' };
 }
 
 function headerOnTop({ id, state, stateStyle, said, chip }: Header, size: Size): [Mark[], Box] {
@@ -147,7 +154,7 @@ function boxesFor(widgets: readonly Widget[], room: Box): Box[] {
 /** Draws a card as a phone. Returns null if its widget has no such form, or while the header must show a fault. */
 export function drawPhone(input: CardInput): Mark[] | null {
   const [only, other] = input.details.cards[input.summary.id]?.widgets ?? [];
-  if (!only || other || input.height < input.width || headerOf(input).stateStyle.isBold) return null;
+  if (!only || other || input.height < input.width || headerOf(input).isFaulty) return null;
   return rendererOf(only)?.asPhone?.(only, input, input.summary) ?? null;
 }
 
@@ -155,7 +162,7 @@ export function drawDetail(input: CardInput): Mark[] {
   const phone = drawPhone(input);
   if (phone) return phone;
   const { summary, details, width, height } = input;
-  const { widgets = [], strip } = details.cards[summary.id] ?? {};
+  const { widgets = [], strip, past } = details.cards[summary.id] ?? {};
   const side = widgets.map((one) => rendererOf(one)?.headSide?.(one)).find(Boolean);
   const hasHeaderAtLeft =
     (side ? side === 'left' : height < SHORT_CARD.height) &&
@@ -174,7 +181,9 @@ export function drawDetail(input: CardInput): Mark[] {
     };
     return group(`${data.is} ${i}`, { x, y }, rendererOf(data)?.draw(data, context) ?? []);
   });
-  return [...head, ...drawn, ...stripMarks];
+  // A dead node keeps what it has on disk, and the marks of what it has lost, but no colour of work in progress.
+  const body = summary.life === 'down' ? dimmed(drawn, ALARM_INKS) : drawn;
+  return [...head, ...(past ? dimmed(body) : body), ...stripMarks];
 }
 
 /** Describes the detail for screen readers: the header, then a sentence and list entries for each widget. */

@@ -111,3 +111,36 @@ export function group(key: Group['key'], { x, y }: Point, marks: readonly Mark[]
 }
 
 export const ORIGIN: Point = { x: 0, y: 0 };
+
+export type FlatMark = Exclude<Mark, Group>;
+
+/** Flattens groups into absolute marks, offset by `at`. Text in a rotated group moves with it but stays upright. */
+export function flattenMarks(marks: readonly Mark[], at: Point = ORIGIN, turn = 0): FlatMark[] {
+  const [cos, sin] = [Math.cos((turn * Math.PI) / 180), Math.sin((turn * Math.PI) / 180)];
+  const transform = (x: number, y: number): [number, number] => [
+    at.x + x * cos - y * sin,
+    at.y + x * sin + y * cos,
+  ];
+  const transformSegment = (segment: PathSegment): PathSegment =>
+    segment.length === 2
+      ? transform(...segment)
+      : [
+          ...transform(segment[0], segment[1]),
+          ...transform(segment[2], segment[3]),
+          ...transform(segment[4], segment[5]),
+        ];
+  return marks.flatMap((mark): FlatMark | FlatMark[] => {
+    if (mark.is === 'shape') return { ...mark, legs: mark.legs.map(transformSegment) };
+    if (mark.is === 'dots') {
+      const { places } = mark;
+      return {
+        ...mark,
+        places: places.flatMap((x, i) => (i % 2 === 0 ? transform(x, places[i + 1] ?? 0) : [])),
+      };
+    }
+    const [x, y] = transform(mark.x, mark.y);
+    return mark.is === 'text'
+      ? { ...mark, x, y }
+      : flattenMarks(mark.marks, { x, y }, turn + (mark.turn ?? 0));
+  });
+}

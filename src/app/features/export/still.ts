@@ -5,19 +5,12 @@
 import type { DetailsView } from '../../../protocol/messages';
 import type { Lab, OpenedCard } from '../../../scenario/types';
 import { loadRenderers } from '../../diagram/widgets/renderers';
-import type { Mark } from '../../diagram/widgets/marks';
+import { flattenMarks, type Mark } from '../../diagram/widgets/marks';
 import { cheapest } from '../../diagram/layout/boxes';
 import { openedNodes, diagramNodes, layOutDiagram } from '../../diagram/layout/lay-out-diagram';
 import type { Diagram, LayoutSpace } from '../../diagram/layout/types';
 import { drawColumn } from '../../diagram/still/column';
-import {
-  boundsOf,
-  drawingCost,
-  flattenMarks,
-  compactMark,
-  type StillPart,
-  type ViewStill,
-} from '../../diagram/still/part';
+import { boundsOf, drawingCost, compactMark, type StillPart, type ViewStill } from '../../diagram/still/part';
 import { drawTopology, type DiagramSnapshot } from '../../diagram/still/topology';
 import { boardStill } from '../../views/board/still';
 import { hashRingStill } from '../../views/hash-ring/still';

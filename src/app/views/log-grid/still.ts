@@ -4,11 +4,10 @@ import { widthOf } from '../../../ui/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
 import { cellOf } from '../../diagram/widgets/log/cell';
 import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/widgets/log/columns';
-import { box, text, type Ink, type Mark } from '../../diagram/widgets/marks';
+import { flattenMarks, box, text, type Ink, type Mark } from '../../diagram/widgets/marks';
 import { inflateBox } from '../../diagram/layout/boxes';
 import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../diagram/still/condition';
 import {
-  flattenMarks,
   legendMarks,
   sentenceMarks,
   partitionSides,

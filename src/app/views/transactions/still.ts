@@ -3,10 +3,10 @@
  */
 import type { Transactions } from '../../../nodes/commit/view';
 import { cellOf, type Entry } from '../../diagram/widgets/log/cell';
-import { around, box, ORIGIN, type Mark } from '../../diagram/widgets/marks';
+import { flattenMarks, around, box, ORIGIN, type Mark } from '../../diagram/widgets/marks';
 import { wrapText, fitText } from '../../diagram/widgets/text';
 import { bodyMarks, headMarks } from '../../diagram/still/condition';
-import { flattenMarks, legendMarks, type LegendEntry, type ViewStill } from '../../diagram/still/part';
+import { legendMarks, type LegendEntry, type ViewStill } from '../../diagram/still/part';
 import {
   boardOf,
   outcomeOf,

@@ -16,6 +16,8 @@ export type Arrow = {
   fate?: 'on-its-way' | 'lost' | 'turned-back';
   /** It is lost at a partition, which is drawn halfway. */
   isCut?: boolean;
+  /** It is dimmed. The run sets this, and no kind. */
+  isPast?: boolean;
   /** Why it was sent, or what became of it. Shorter wordings follow after a `|`. */
   note?: string;
   /** Its number in the order of events. */

@@ -64,8 +64,11 @@ export interface Seen<S = unknown, P = unknown> extends Watched<P> {
   state: Readonly<S>;
 }
 
+/** When the example that a card follows began and ended. `untilUs` is left out while it goes on. */
+export type Period = { fromUs: number; untilUs?: number };
+
 /** A detail view that one kind provides for the card of another, with the messages of the example that it follows. */
-export type Lent = CardDetail & { arrows?: readonly Arrow[] };
+export type Lent = CardDetail & { arrows?: readonly Arrow[]; period?: Period };
 
 /** One named part of a detail view. Returns its widgets, or null if it does not apply with the node's parameters. */
 type Part<T> = (seen: T) => Widget | readonly Widget[] | null;
@@ -92,6 +95,11 @@ export interface KindDetail<S = unknown, P = unknown> {
    * with and without the fix must follow the same one.
    */
   follows?: (seen: Watched<P>) => string | undefined;
+  /**
+   * When that example took place. With it, an old example is dimmed and says its age, and arrows of an example that began
+   * after a fault end at that fault. Without it, an arrow to or from a dead node counts as sent before the fault.
+   */
+  period?: (seen: Watched<P>) => Period | undefined;
   /** The messages of that example, oldest first. */
   arrows?: (seen: Watched<P>) => readonly Arrow[];
 }

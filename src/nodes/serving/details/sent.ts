@@ -2,7 +2,7 @@
 import type { LostMessage, Message, TraceEntry } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import type { Arrow } from './arrows';
-import type { Watched } from './contract';
+import type { Period, Watched } from './contract';
 
 export interface Sent {
   message: Message;
@@ -59,6 +59,15 @@ export const answerOf = ({ reply }: Sent): Message | undefined => (reply?.fate ?
 export function hasFailed({ nowUs }: Watched, sent: Sent): boolean {
   const [answer, { deadlineUs }] = [answerOf(sent), sent.message];
   return answer ? answer.status !== 'completed' : deadlineUs > 0 && deadlineUs <= nowUs;
+}
+
+/** From the sending of a request until its response arrived or the sender gave up. */
+export function periodOf({ nowUs }: Watched, { message, reply }: Sent): Period {
+  const untilUs = Math.min(
+    reply?.arrivedUs ?? Infinity,
+    message.deadlineUs > 0 ? message.deadlineUs : Infinity,
+  );
+  return { fromUs: message.sentAtUs, ...(untilUs <= nowUs && { untilUs }) };
 }
 
 /**

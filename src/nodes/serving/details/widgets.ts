@@ -79,6 +79,9 @@ export type Wire = {
  */
 export type Strip = { is: 'off' | 'on' | 'costs'; says: readonly string[] };
 
+/** When something took place that no longer holds, longest wording first: `4 s ago`. The run sets it, and no kind. */
+export type Past = readonly string[];
+
 /** Everything that an expanded card shows. */
 export type CardDetail = {
   /** A noun to put before a node id that does not explain itself: `lock server`. */
@@ -92,5 +95,7 @@ export type CardDetail = {
   said?: LabelledValue;
   /** Describes the example that the card follows, such as one request. */
   follows?: string;
+  /** Set when all its widgets show an example that is past. */
+  past?: Past;
   widgets: readonly Widget[];
 };

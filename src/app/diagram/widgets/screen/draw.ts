@@ -7,6 +7,7 @@ import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { around, box, group, line, text, type Mark, type TextStyle } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
 import { fitText, paragraph } from '../text';
+import { dimmed } from '../dim';
 import { drawItem, inkOf, type Item } from './items';
 
 type Screen = WidgetData<'screen'>;
@@ -15,6 +16,9 @@ const GAP = 7;
 const PAD = 13;
 /** `least` is the minimum height for a whole phone. `caption` and `line` are the heights of the texts below it. */
 const PHONE = { width: 240, least: 220, caption: 24, line: 15 };
+/** The card's close button takes this much of the phone's top edge. */
+const CORNER = 34;
+const PAST_STYLE: TextStyle = { ink: 'ink', isBold: true };
 const VERDICT_INKS = { calm: 'ok', warns: 'warn', hurts: 'bad' } as const;
 
 const showsError = ({ state, form }: Item): boolean => state === 'harm' || form === 'hole';
@@ -39,7 +43,7 @@ function itemsMarks(items: readonly Item[], { x, y: top, width, height }: Box): 
 }
 
 /** Draws the content inside the phone's frame. */
-function screenMarks({ title, status, items, verdict }: Screen, { x, y, width, height }: Box): Mark[] {
+function screenMarks({ title, status, items, verdict, past }: Screen, { x, y, width, height }: Box): Mark[] {
   const [left, room, middle] = [x + PAD, width - 2 * PAD, x + width / 2];
   const statusStyle: TextStyle = { ink: 'bad', isBold: true, align: 'end' };
   const reservedWidth = status ? widthOf(status, statusStyle) + 6 : 0;
@@ -51,17 +55,28 @@ function screenMarks({ title, status, items, verdict }: Screen, { x, y, width, h
   };
   const lines = paragraph(verdict?.text ?? '', { x: middle, y: 0 }, room, 2, textStyle);
   const bottom = y + height - 20 * Math.max(1, lines.length) - 6;
-  return [
-    box(around({ x: middle, y: y + 14 }, 48, 6), 3, { fill: 'line2' }),
+  const content = [
     ...fitText([title], { x: left, y: y + 46 }, room - reservedWidth, { size: 16, ink: 'ink', isBold: true }),
     ...(status ? [text(status, { x: left + room, y: y + 46 }, statusStyle)] : []),
     ...itemsMarks(items, { x: left, y: y + 64, width: room, height: bottom - y - 64 - 6 }),
     ...lines.map((one) => ({ ...one, y: one.y + bottom + 8 })),
   ];
+  if (!past) return [box(around({ x: middle, y: y + 14 }, 48, 6), 3, { fill: 'line2' }), ...content];
+  const label = fitText(past, { x: middle, y: y + 20 }, width - 2 * CORNER, {
+    ...PAST_STYLE,
+    align: 'middle',
+  });
+  return [...label, ...dimmed(content)];
 }
 
-function stripMarks({ title, status, items, verdict }: Screen, { width, height }: Size): Mark[] {
+function stripMarks({ title, status, items, verdict, past }: Screen, { width, height }: Size): Mark[] {
   if (height < 24) return [];
+  if (past) {
+    const age = { text: past[past.length - 1], stress: 'calm' } as const;
+    return dimmed(
+      stripMarks({ is: 'screen', who: '', title, status, items, verdict: age }, { width, height }),
+    );
+  }
   const [stripHeight, item] = [Math.min(height, 60), sortByPriority(items).at(0)];
   const [y, left, room] = [stripHeight / 2, 36, width - 46];
   const textStyle: TextStyle = { size: 15, isBold: true, ink: VERDICT_INKS[verdict?.stress ?? 'calm'] };
@@ -138,8 +153,8 @@ export const drawer: WidgetRenderer<Screen> = {
   widthNeeds: () => ({ least: 190, grows: 0 }),
   draw,
   asPhone,
-  describe: ({ title, who, status, items, verdict }) => [
-    [`A phone: ${who}`, title, status, verdict?.text].filter(Boolean).join('; '),
+  describe: ({ title, who, status, items, verdict, past }) => [
+    [`A phone: ${who}`, past?.[0], title, status, verdict?.text].filter(Boolean).join('; '),
     ...items.map(({ text: words, small, end }) => [words, small, end].filter(Boolean).join(', ')),
   ],
 };

@@ -1,0 +1,153 @@
+/**
+ * Holds the details of all kinds to the present state of the run: a dead node shows no activity, nothing is delivered
+ * across a fault, and what is past is marked as past. A kind therefore need not know about faults elsewhere.
+ */
+import { isGood, type Message } from '../../kernel/message';
+import type { Arrow } from '../../nodes/serving/details/arrows';
+import type { Period, Watched } from '../../nodes/serving/details/contract';
+import type { Screen } from '../../nodes/serving/details/screen';
+import { ago } from '../../nodes/serving/details/slots';
+import type { CardDetail, Past, Widget } from '../../nodes/serving/details/widgets';
+import type { Session } from '../session';
+import {
+  deathOfAll,
+  newestObstacle,
+  newestObstacleIn,
+  obstacleBetween,
+  presentNodesNamed,
+  type Obstacle,
+} from './obstacles';
+
+/** What a kind has drawn for one card. */
+export interface Draft {
+  id: string;
+  seen: Watched;
+  detail: CardDetail;
+  arrows: readonly Arrow[];
+  period: Period | undefined;
+}
+
+/** In wall-clock seconds: an example that ended so long ago is past. */
+const OLD_SEC = 8;
+/** In wall-clock seconds: good news is past when none has followed it for so long, while a fault is in force. */
+const SILENT_SEC = 2;
+/** These widgets draw work in progress, which a dead node does not have. */
+const ACTIVITY: readonly Widget['is'][] = ['attempts', 'gates', 'seats'];
+
+/** What each obstacle does to a message. The machine of a killed process still rejects connections. */
+const STOPPED: Readonly<Record<Obstacle['is'], Partial<Arrow>>> = {
+  cut: { fate: 'lost', isCut: true },
+  crash: { fate: 'lost' },
+  kill: { fate: 'turned-back', note: 'connection refused|refused' },
+};
+
+function pastLabel(nowUs: number, atUs: number | undefined, obstacle?: Obstacle): Past {
+  const before = obstacle && `before the ${obstacle.is}`;
+  if (atUs === undefined) return [before ?? 'earlier', 'earlier'];
+  const age = ago(nowUs - atUs);
+  return before ? [`${age}, ${before}`, age] : [age];
+}
+
+function showsTrouble({ verdict, status, items }: Screen): boolean {
+  if (verdict) return verdict.stress !== 'calm';
+  return (
+    Boolean(status) ||
+    items.some(({ form, state }) => form === 'hole' || state === 'harm' || state === 'waits')
+  );
+}
+
+/** When a message other than an error last reached the card's nodes. Good news on their screen is no newer. */
+function lastNewsUs({ members, recent }: Watched): number | undefined {
+  return recent().findLast(({ kind, subject }) => {
+    if (kind !== 'deliver') return false;
+    const { to, status } = subject as Message;
+    return isGood(status ?? 'completed') && members.some(({ id }) => id === to);
+  })?.atUs;
+}
+
+/** Why a screen with good news is past, judged only by what has reached its node. */
+function pastOfSilence(session: Session, { seen }: Draft): Past | undefined {
+  const obstacle = newestObstacleIn(session.sim.world);
+  if (!obstacle) return undefined;
+  const atUs = lastNewsUs(seen);
+  const silentFromUs = atUs ?? seen.recent().at(0)?.atUs ?? 0;
+  if (seen.nowUs - silentFromUs < SILENT_SEC * seen.secondUs) return undefined;
+  return pastLabel(seen.nowUs, atUs, (atUs ?? 0) <= obstacle.sinceUs ? obstacle : undefined);
+}
+
+/** @param path the arrows of all cards that follow the same example */
+function pastOf(session: Session, draft: Draft, path: readonly Arrow[]): Past | undefined {
+  const { nowUs, secondUs } = draft.seen;
+  const endUs = draft.period?.untilUs;
+  const screens = draft.detail.widgets.filter((widget) => widget.is === 'screen');
+  const members = presentNodesNamed(session, draft.id);
+  const death = screens.length > 0 ? deathOfAll(members) : undefined;
+  // The damage that a fault has done to a user lasts, so it stays in colour, unless that user is gone too.
+  const isTrouble = screens.some(showsTrouble);
+  if (death && (!isTrouble || session.sim.kindOf(members[0]).isSource))
+    return pastLabel(nowUs, endUs !== undefined && endUs <= death.sinceUs ? endUs : undefined, death);
+  if (endUs !== undefined) {
+    const obstacle = newestObstacle(path.map(({ from, to }) => obstacleBetween(session, from, to)));
+    if (obstacle && obstacle.sinceUs >= endUs && !isTrouble) return pastLabel(nowUs, endUs, obstacle);
+    if (nowUs - endUs > OLD_SEC * secondUs) return pastLabel(nowUs, endUs);
+  }
+  const isGoodNews = !isTrouble && screens.some(({ items }) => items.length > 0);
+  return isGoodNews ? pastOfSilence(session, draft) : undefined;
+}
+
+/** The arrow as it can be drawn across an obstacle, if at all. */
+function blockedArrow(session: Session, arrow: Arrow, obstacle: Obstacle, period?: Period): Arrow | [] {
+  const { from, fate, note } = arrow;
+  const isSenderDown = deathOfAll(presentNodesNamed(session, from)) !== undefined;
+  const isLater = period !== undefined && period.fromUs >= obstacle.sinceUs;
+  if (isSenderDown && isLater) return [];
+  if (fate === 'lost') return arrow;
+  if (!isSenderDown) {
+    if (fate === 'turned-back' && obstacle.is === 'kill' && !period) return arrow;
+    if (fate === 'on-its-way' && obstacle.is !== 'cut') return arrow;
+    if (fate === 'on-its-way' || isLater) return { ...arrow, note: undefined, ...STOPPED[obstacle.is] };
+  }
+  // Even a dimmed arrow would hide the cut that the link shows.
+  if (obstacle.is === 'cut') return [];
+  return { ...arrow, isPast: true, note: note ?? pastLabel(0, undefined, obstacle).join('|') };
+}
+
+function presentArrows(session: Session, { arrows, period }: Draft, isPast: boolean): Arrow[] {
+  const stopped: Arrow[] = [];
+  return arrows.flatMap((arrow) => {
+    // A request that did not arrive has no response.
+    if (stopped.some(({ from, to }) => from === arrow.to && to === arrow.from)) return [];
+    const obstacle = obstacleBetween(session, arrow.from, arrow.to);
+    const shown = [obstacle ? blockedArrow(session, arrow, obstacle, period) : arrow].flat();
+    if (shown.some(({ fate }) => fate !== arrow.fate)) stopped.push(arrow);
+    return isPast ? shown.map((one) => ({ ...one, isPast })) : shown;
+  });
+}
+
+function presentDetail(session: Session, { id, detail }: Draft, past: Past | undefined): CardDetail {
+  const isDown = deathOfAll(presentNodesNamed(session, id)) !== undefined;
+  const widgets = detail.widgets.filter(({ is }) => !(isDown && ACTIVITY.includes(is)));
+  if (!past) return { ...detail, widgets };
+  // Beside a screen, the other widgets show the node's present state.
+  return widgets.some(({ is }) => is === 'screen')
+    ? { ...detail, widgets: widgets.map((one) => (one.is === 'screen' ? { ...one, past } : one)) }
+    : { ...detail, widgets, past };
+}
+
+/** @param drafts those of all expanded cards */
+export function heldToPresent(session: Session, drafts: readonly Draft[]): Draft[] {
+  return drafts.map((draft) => {
+    const { follows } = draft.detail;
+    const alike = drafts.filter((one) => one === draft || (follows && one.detail.follows === follows));
+    const past = pastOf(
+      session,
+      draft,
+      alike.flatMap(({ arrows }) => arrows),
+    );
+    return {
+      ...draft,
+      detail: presentDetail(session, draft, past),
+      arrows: presentArrows(session, draft, past !== undefined),
+    };
+  });
+}
