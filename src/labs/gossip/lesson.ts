@@ -27,8 +27,9 @@ export const lesson: FixLesson = {
         'm7 has only paused, but one missed probe was enough. The rumour spread, and {#total members} declared it dead.',
     },
   },
-  chart: { title: 'False positives' },
-  impact: { says: 'members declared m7 dead', metric: 'turnedDead', stat: 'count' },
+  // The metric counts entries of all lists, about any member, whether it is alive or not.
+  chart: { title: 'Declared dead' },
+  impact: { says: 'list entries marked dead', metric: 'turnedDead', stat: 'count' },
   cure: {
     button: 'Add a suspicion timeout',
     knobs: { 'members.suspectsFirst': true },
@@ -47,7 +48,7 @@ export const lesson: FixLesson = {
     chart: { title: 'Suspicions' },
     button: 'Crash m7 for real',
     inputs: ['0s crash m7'],
-    figure: { says: 'only suspect m7', metric: 'm*.suspected', stat: 'last', toSec: 7 },
+    figure: { says: 'open suspicions', metric: 'm*.suspected', stat: 'last', toSec: 7 },
     words: {
       trouble: 'm7 crashes',
       notes:

@@ -6,7 +6,7 @@ export const lesson: FixLesson = {
     try: 'Crash east, and see how long its users wait.',
   },
   figures: { lost: { says: 'writes lost', metric: 'lostWrites', stat: 'count' } },
-  broken: { 'primary-has-acknowledged-writes': 'A write was lost before it was replicated' },
+  broken: { 'primary-has-acknowledged-writes': 'A region failed before it replicated a write' },
   break: {
     button: 'Crash east',
     inputs: ['0s crash east'],
@@ -15,7 +15,7 @@ export const lesson: FixLesson = {
       during:
         '{east} is lost. {dns} must notice it, {west} must take over, and users must re-resolve: {#total request|requests} failed so far.',
       outcome:
-        '{east} is lost. {dns} detects it late, and users cache the old address: {#total requests} failed.',
+        '{east} is lost, with any unreplicated write. {dns} detects it late, and users cache the old address: {#total requests} failed.',
     },
   },
   impact: {
@@ -36,7 +36,7 @@ export const lesson: FixLesson = {
       during:
         'Now {dns} checks often and {west} is active. Failed: {#total.before with slow failover}, {#total with fast failover}.',
       outcome:
-        '{west} takes over sooner, with {#lost acked write|acked writes} lost. Requests failed: {#total.before with slow failover}, {#total with fast failover}.',
+        '{west} takes over sooner; the crash itself lost {#lost acked write|acked writes}. Failed: {#total.before with slow failover}, {#total with fast failover}.',
     },
   },
   price: {

@@ -19,9 +19,6 @@ export function openingOf(about: '' | 'Repeats' = ''): Opening {
 const SIDE = 0.53;
 const DRAWN = ['database', 'broker', 'shipping', 'shipments'];
 
-/** The service writes twice, and the relay has no work. */
-export const withoutOutbox: Opening = { ...openingOf(), cards: ['orders', ...DRAWN], columns: [1, 3, 1] };
-
 /** The service writes once, and only the relay talks to the broker. */
 export function withOutbox(about?: 'Repeats'): Opening {
   const cards = ['orders', 'relay', ...DRAWN];
@@ -31,3 +28,12 @@ export function withOutbox(about?: 'Repeats'): Opening {
   );
   return { opened: [relay, ...drawn], cards, columns: [2, 3, 1], unused: [['orders', 'broker']] };
 }
+
+/** The service writes twice. The idle relay keeps its place, so that the fix moves no card. */
+export const withoutOutbox: Opening = {
+  ...withOutbox(),
+  unused: [
+    ['relay', 'database'],
+    ['relay', 'broker'],
+  ],
+};

@@ -56,7 +56,7 @@ export const lesson: ProtocolLesson = {
       during:
         'The network is partitioned. Two votes now choose a value, and a new leader asks the other three.',
       outcome:
-        'Two servers chose a value. A new leader asked the other three, heard nothing, and chose another. {#total slot|slots} got two values.',
+        'Two servers chose a value. The other three reported no vote, so a new leader chose another. {#total slot|slots} got two values.',
     },
   },
 };

@@ -17,6 +17,8 @@ export const lesson: FixLesson = {
         '{w4} fans nova’s photo out to 100,000 feeds, and other posts are stuck behind it. {#total reads} got a stale feed.',
     },
   },
+  // A lookup counts even if the read fails afterwards, as it does without the post store.
+  chart: { says: 'lookups of stale feeds' },
   impact: { says: 'stale feed reads', metric: 'oldLooks', stat: 'count' },
   cure: {
     button: 'Use fan-out on read for her',

@@ -10,6 +10,8 @@ export interface TypicalClient {
   isOffline: boolean;
   /** Its next attempt; left out while one is under way. */
   next?: { atUs: number; isAgain: boolean };
+  /** The last response to an attempt was a rejection. */
+  isRejected: boolean;
   /** The gateway that it turns to. */
   gateway: string;
 }
@@ -29,6 +31,7 @@ export function typicalClient(nodes: readonly SeenNode[]): TypicalClient | undef
     share,
     behind,
     gateway,
+    isRejected: crowds.some(({ isRefused }) => isRefused),
     isOffline: crowds.reduce((sum, crowd) => sum + offlineOf(crowd), 0) > behind,
     next: due && { atUs: due[0], isAgain: due[1].again > 0 },
   };

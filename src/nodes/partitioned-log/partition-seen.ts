@@ -28,7 +28,11 @@ function range(from: number, to: number): number[] {
   return Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i);
 }
 
-export function partitionSeen({ world, nowUs, secondUs }: Watched): SeenPartition | undefined {
+/** @param consumer limits the choice to the partitions that it reads, or has just handed over */
+export function partitionSeen(
+  { world, nowUs, secondUs }: Watched,
+  consumer?: string,
+): SeenPartition | undefined {
   const { nodes } = world;
   const results = nodes.flatMap((node) => diskOf(node, RESULTS) ?? []).at(0);
   const group = nodes.flatMap((node) => diskOf(node, GROUP_COORDINATOR)?.group ?? []).at(0);
@@ -46,9 +50,10 @@ export function partitionSeen({ world, nowUs, secondUs }: Watched): SeenPartitio
   });
   const weightOf = ({ isDown, next, done, committed }: (typeof all)[number]): number =>
     isDown || next ? 1 + Number(isDown) + Math.abs(done - committed) : 0;
-  const baseline = all.at(Math.floor(all.length / 2));
+  const own = all.filter(({ reader, next }) => !consumer || reader === consumer || next?.reader === consumer);
+  const baseline = own.at(Math.floor(own.length / 2));
   if (!baseline) return undefined;
-  const { end, ...one } = all.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a), baseline);
+  const { end, ...one } = own.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a), baseline);
   const [low, high] = [Math.min(one.done, one.committed), Math.max(one.done, one.committed)];
   const to = Math.min(end, Math.max(high + 2, low - 2 + COLUMNS));
   const offsets = range(Math.max(0, Math.min(low - 2, to - COLUMNS)), to).slice(0, 200);

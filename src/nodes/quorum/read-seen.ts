@@ -59,6 +59,16 @@ export function valuesReceived({ recent, node }: Watched): number[] {
   });
 }
 
+/** Tells whether a client's request has reached the watched node since that last started. */
+export function hasReceived({ recent, node }: Watched, request: number): boolean {
+  return recent().some(({ kind, subject, atUs }) => {
+    const message = subject as Message;
+    return (
+      kind === 'deliver' && atUs >= node.sinceUs && message.to === node.id && message.request === request
+    );
+  });
+}
+
 function answeredOf({ recent, world }: Watched): Answered[] {
   const open = new Map<number, { askedUs: number; value?: number; replicas: string[] }>();
   const holders = world.nodes.filter((node) => newestOn(node)).map(({ id }) => id);

@@ -25,7 +25,9 @@ export function orchestratorIsBack({ gone, count }: DowntimeContext): string | n
 }
 
 export function withoutService({ nodes }: DowntimeContext): string {
-  const sagas = nodes.flatMap((node) => [...(stateOf(node, SAGA_ORCHESTRATOR)?.sagas.values() ?? [])]);
+  const sagas = nodes
+    .filter(({ params }) => params.compensates !== false)
+    .flatMap((node) => [...(stateOf(node, SAGA_ORCHESTRATOR)?.sagas.values() ?? [])]);
   const undoing = sagas.filter(({ mode }) => mode === 'compensating').length;
   const stuck = 'even orders that were accepted get stuck at its step';
   return undoing > 0 ? `${stuck}. The orchestrator tries to compensate ${undoing} of them` : stuck;

@@ -1,20 +1,28 @@
 /** The order that the cards follow, as its orchestrator knows it. */
-import { diskOf, stateOf } from '../../kernel/index';
-import type { Saga } from '../../patterns/saga/index';
+import { diskOf, stateOf, type SeenNode } from '../../kernel/index';
+import type { Holding, Saga } from '../../patterns/saga/index';
 import type { Watched } from '../serving/details/contract';
-import { SAGA_ORCHESTRATOR } from './kinds';
+import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from './kinds';
 import { createState, orderIn } from './saga-orchestrator/state';
 
 export interface SeenOrder {
   saga: Readonly<Saga>;
   price: string;
-  /** A step was refused, and nobody undoes the earlier ones. */
+  /** A step was rejected or timed out, and nobody undoes the earlier ones. */
   isAbandoned: boolean;
 }
 
 /** In real seconds: an order is followed for so long, and one that is not completed for so long. */
 const HELD_SEC = { calm: 2, troubled: 10 };
 const NEWEST = 200;
+
+/** What a participant really has of the order. After a timeout, the orchestrator does not know that. */
+export function holdingAt(
+  participant: SeenNode | undefined,
+  { saga }: SeenOrder,
+): Holding['state'] | undefined {
+  return participant && diskOf(participant, SAGA_PARTICIPANT)?.books.holdings.get(saga.id)?.state;
+}
 
 export function orderSeen({ world, nowUs, secondUs, asked }: Watched): SeenOrder | undefined {
   const node = world.nodes.find(({ kind }) => kind === SAGA_ORCHESTRATOR);
@@ -31,6 +39,7 @@ export function orderSeen({ world, nowUs, secondUs, asked }: Watched): SeenOrder
     all.find(({ id }) => id === asked) ??
     late.find(({ steps }) => steps.includes('stuck')) ??
     late.find(({ steps }) => steps.includes('refused')) ??
+    late.find(({ steps }) => steps.includes('unknown')) ??
     all.find(({ beganAtUs }) => beganAtUs >= Math.floor(nowUs / stepUs) * stepUs) ??
     all.at(-1);
   if (!saga) return undefined;

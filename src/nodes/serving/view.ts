@@ -101,8 +101,8 @@ export type VoteAnswer = { isYes: boolean; to: readonly string[]; why: string };
 
 /** The data of the widget *votes*. */
 export type VoteSeats = {
-  /** `awaited`: the vote is asked for, or on its way. `late`: it was not needed any more. */
-  seats: readonly { id: string; state: 'counted' | 'awaited' | 'late' }[];
+  /** `asked`: the voter has not voted yet. `awaited`: its vote is on its way. `late`: it was not needed any more. */
+  seats: readonly { id: string; state: 'counted' | 'asked' | 'awaited' | 'late' }[];
   voters: number;
   /** Null when no single number decides. */
   needs: number | null;

@@ -1,5 +1,5 @@
 /** The last requests that routers have sent on to shards, for opened cards. */
-import { isGood, type Message, type Status } from '../../kernel/index';
+import { isGood, type LostMessage, type Message, type Status } from '../../kernel/index';
 import type { Watched } from '../serving/details/contract';
 import type { KeysBody, ScanBody } from './messages';
 import { SHARD } from './kinds';
@@ -11,6 +11,8 @@ export interface Routed {
   key: number;
   /** By the shards that were asked: how each has answered; null while it has not. */
   ends: Map<string, Status | null>;
+  /** The shards that it never reached. */
+  missed: Set<string>;
 }
 
 export const ROUTED_SHOWN = 8;
@@ -23,6 +25,10 @@ export function lastRouted({ recent, world, nowUs, secondUs }: Watched): Routed[
   const untilUs = Math.floor(nowUs / secondUs - SETTLED_SEC) * secondUs + (SETTLED_SEC * secondUs) / 2;
   const all = new Map<number, Routed>();
   for (const { kind, subject, atUs } of recent()) {
+    if (kind === 'drop') {
+      const { request, role, to } = (subject as LostMessage).message;
+      if (role === 'request' && shards.has(to)) all.get(request)?.missed.add(to);
+    }
     if (kind !== 'send') continue;
     const { request, role, type, from, to, body, status } = subject as Message;
     if (!['read', 'write', 'scan'].includes(type)) continue;
@@ -32,8 +38,9 @@ export function lastRouted({ recent, world, nowUs, secondUs }: Watched): Routed[
     const key = asked.keys?.[0] ?? asked.from;
     const isEarly = atUs <= untilUs || all.size < ROUTED_SHOWN;
     if (!all.has(request) && isEarly && key !== undefined)
-      all.set(request, { request, type, key, ends: new Map() });
+      all.set(request, { request, type, key, ends: new Map(), missed: new Set() });
     all.get(request)?.ends.set(to, null);
+    all.get(request)?.missed.delete(to);
   }
   return [...all.values()].slice(-ROUTED_SHOWN);
 }

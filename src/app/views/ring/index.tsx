@@ -17,7 +17,6 @@ import { groupOf, largestGroup, memberOf, describeLeaders, type Member } from '.
 import { useLogConflicts } from '../cluster/use-log-conflicts';
 import { useViewData } from '../cluster/use-view-data';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
-import { useShownViews } from '../use-shown-views';
 import { viewTitle } from '../titles';
 import { placeVotes } from './votes';
 import { Clients } from './clients';
@@ -99,7 +98,6 @@ function Ring({ snapshots }: { snapshots: readonly NodeSnapshot<Membership>[] })
     `${reorderConflict?.id ?? ''} ${reorderConflict?.skipped?.leader ?? ''}`,
   );
   const pointerHandlers = usePointerHandlers(stage, drawing);
-  const hasLogs = useShownViews().open.includes('log-grid');
   const votes = useMemo(() => (layout ? placeVotes(members, layout) : []), [members, layout]);
   const avoid = useMemo(() => votes.map(({ box }) => box), [votes]);
   const clients = useMemo(() => [...(layout?.clientAnchors.keys() ?? [])], [layout]);
@@ -135,7 +133,6 @@ function Ring({ snapshots }: { snapshots: readonly NodeSnapshot<Membership>[] })
                     centre={centre}
                     nodeR={layout.nodeR}
                     firesInUs={firesInUs}
-                    hasLogs={hasLogs}
                   />
                 )
               );

@@ -26,15 +26,12 @@ export const Server = memo(function Server({
   centre,
   nodeR,
   firesInUs,
-  hasLogs,
 }: {
   member: Member;
   centre: Point;
   nodeR: number;
   /** The time until its timer fires; null when there is no timer or the run is playing. */
   firesInUs: number | null;
-  /** The log grid is open beside the ring, and already shows the term of an election. */
-  hasLogs: boolean;
 }) {
   const { id, mode, epoch } = member;
   const summary = useLab((state) => state.summaries[id]);
@@ -52,9 +49,9 @@ export const Server = memo(function Server({
     '--term': epochColour(epoch ?? 0),
   };
   const role = isDown ? downLabel(summary) : (mode?.title.toLowerCase() ?? 'not running');
-  const hasDots = member.votes.length > 0 && !isDown;
-  const hasTerm =
-    epoch !== null && !isDown && (hasDots ? nodeR >= LARGE_RADIUS && !hasLogs : nodeR >= MEDIUM_RADIUS);
+  const hasTerm = epoch !== null && !isDown && nodeR >= MEDIUM_RADIUS;
+  // With space for only one of them the term stays, because the links show the votes too.
+  const hasDots = member.votes.length > 0 && !isDown && (!hasTerm || nodeR >= LARGE_RADIUS);
   return (
     <button
       type="button"

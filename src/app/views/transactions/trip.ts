@@ -75,8 +75,9 @@ export function roundsOf({ nodes, hops: all, hasPreCommit }: Board, { id }: Tran
   });
   const has = (round: RoundId): boolean => rounds.some((one) => one.id === round);
   if (nodes.at(0)?.up || has('decide')) return rounds;
-  const missing: Round = { id: hasPreCommit && !has('pre') ? 'pre' : 'decide', hops: [] };
-  return rounds.toSpliced(rounds.length - Number(rounds.at(-1)?.id === 'ask'), 0, missing);
+  const unsent: RoundId[] = hasPreCommit && !has('pre') ? ['pre', 'decide'] : ['decide'];
+  const missing = unsent.map((round): Round => ({ id: round, hops: [] }));
+  return rounds.toSpliced(rounds.length - Number(rounds.at(-1)?.id === 'ask'), 0, ...missing);
 }
 
 /** The outcome of the termination protocol, from the messages of the `ask` round. */

@@ -4,6 +4,7 @@ import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { hasFaultyLink } from '../../serving/details/notes';
+import { areConnected } from '../../serving/details/reach';
 import { grouped } from '../../serving/phrases';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
 import { typicalClient } from '../typical-client';
@@ -12,7 +13,7 @@ function seconds(us: number): string {
   return `${(us / US_PER_S).toFixed(us < 9.95 * US_PER_S ? 1 : 0)} s`;
 }
 
-function screen({ members, world, nowUs }: Watched): Screen | null {
+function screen({ node, members, world, nowUs }: Watched): Screen | null {
   const client = typicalClient(members);
   if (!client) return null;
   const phone = {
@@ -21,6 +22,13 @@ function screen({ members, world, nowUs }: Watched): Screen | null {
     of: '',
     who: `one of ${grouped(client.share)} clients`,
   } as const;
+  const canReach = members.some(({ id }) => areConnected(world, id, client.gateway));
+  if (!client.isOffline && !canReach)
+    return {
+      ...phone,
+      items: [{ form: 'value', small: 'No response from', text: client.gateway, state: 'waits' }],
+      verdict: { text: 'Nothing arrives.', stress: 'warns' },
+    };
   if (!client.isOffline)
     return {
       ...phone,
@@ -31,8 +39,11 @@ function screen({ members, world, nowUs }: Watched): Screen | null {
   const gone = world.nodes.find(({ kind, present, up }) => kind === CHAT_GATEWAY && present && !up);
   const small = gone && `${seconds(nowUs - gone.sinceUs)} ago`;
   const items: ScreenItem[] = [{ form: 'row', text: 'Connection lost', small }];
-  if (next?.isAgain)
-    items.push({ form: 'row', text: 'Rejected', small: `by ${client.gateway}`, state: 'harm' });
+  const failure =
+    canReach && client.isRejected
+      ? { text: 'Rejected', small: `by ${client.gateway}` }
+      : { text: 'No connection', small: `to ${client.gateway}` };
+  if (next?.isAgain) items.push({ form: 'row', ...failure, state: 'harm' });
   items.push(
     next
       ? {
@@ -44,9 +55,13 @@ function screen({ members, world, nowUs }: Watched): Screen | null {
         }
       : { form: 'row', text: 'Connecting…', state: 'waits' },
   );
-  const verdict: Screen['verdict'] = next?.isAgain
-    ? { text: 'You cannot connect.', stress: 'hurts' }
-    : { text: 'You wait for your turn.', stress: 'warns' };
+  const verdict: Screen['verdict'] =
+    next?.isAgain || !canReach
+      ? { text: 'You cannot connect.', stress: 'hurts' }
+      : {
+          text: node.params.jitterSec === 0 ? 'You are offline.' : 'You wait for your turn.',
+          stress: 'warns',
+        };
   return { ...phone, status: 'offline', items, verdict };
 }
 
@@ -54,12 +69,11 @@ function screen({ members, world, nowUs }: Watched): Screen | null {
 function arrows({ members, node, world }: Watched): Arrow[] {
   const client = typicalClient(members);
   const isAll = members.length === world.nodes.filter(({ kind }) => kind === CHAT_CROWD).length;
-  const isUp = world.nodes.some(({ id, up }) => id === client?.gateway && up);
-  if (!isAll || !isUp || !client) return [];
+  if (!isAll || !client || !areConnected(world, node.id, client.gateway)) return [];
   const there = { from: node.id, to: client.gateway };
   if (!client.isOffline)
     return hasFaultyLink(world, node) ? [] : [{ ...there, text: 'connected', look: 'asks' }];
-  if (!client.next?.isAgain) return [];
+  if (!client.next?.isAgain || !client.isRejected) return [];
   return [
     { ...there, text: 'connect', look: 'repeat' },
     { from: client.gateway, to: node.id, text: 'rejected', look: 'wrong' },

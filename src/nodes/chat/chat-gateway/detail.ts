@@ -2,6 +2,7 @@
 import { stateOf, US_PER_S } from '../../../kernel/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { Crowd, CrowdPart } from '../../serving/details/crowd';
+import { areConnected } from '../../serving/details/reach';
 import type { LabelledValue, Strip } from '../../serving/details/widgets';
 import { grouped, lasting } from '../../serving/phrases';
 import { offlineOf, type CrowdState } from '../chat-crowd/state';
@@ -20,6 +21,16 @@ function crowdsOf({ world, node }: Gateway): Readonly<CrowdState>[] {
   return all.filter(({ shares }) => shares.some(({ gateway }) => gateway === node.id));
 }
 
+/** Tells whether any crowd can reach this gateway. */
+function isReachable({ world, node }: Gateway): boolean {
+  return world.nodes.some(({ id, kind }) => kind === CHAT_CROWD && areConnected(world, id, node.id));
+}
+
+function jitterSecOf({ world }: Gateway): number | undefined {
+  const crowd = world.nodes.find(({ kind }) => kind === CHAT_CROWD);
+  return crowd && Number(crowd.params.jitterSec);
+}
+
 /** After so long, the words tell the time offline. */
 const LONG_US = 10 * US_PER_S;
 
@@ -28,14 +39,18 @@ function door(seen: Gateway): Crowd {
   const { state, params, rate, world, nowUs } = seen;
   const crowds = crowdsOf(seen);
   const [count, refusedPerSec] = [sum(crowds.map(offlineOf)), rate('refused')];
-  const isPressed = refusedPerSec > 0 || state.isRefusing;
+  const isPressed = isReachable(seen) && (refusedPerSec > 0 || state.isRefusing);
   const gone = world.nodes.find(({ kind, present, up }) => kind === CHAT_GATEWAY && present && !up);
   const goneUs = gone ? nowUs - gone.sinceUs : 0;
   const partOf = (): CrowdPart => {
     if (count === 0) return { state: 'calm', count, says: ['clients are offline', 'offline'] };
     if (isPressed) return { state: 'harmed', count, says: ['are offline, and retry in waves', 'offline'] };
-    if (goneUs < LONG_US)
-      return { state: 'waits', count, says: ['are offline, and come one by one', 'offline'] };
+    if (!isReachable(seen))
+      return { state: 'waits', count, says: ['are offline, and cannot reach it', 'offline'] };
+    if (goneUs < LONG_US) {
+      const says = jitterSecOf(seen) ? 'are offline, and come one by one' : 'are offline';
+      return { state: 'waits', count, says: [says, 'offline'] };
+    }
     return { state: 'waits', count, says: [`are still offline after ${lasting(goneUs)}`, 'still offline'] };
   };
   const mostPerSec = params.handshakesPerSec;
@@ -61,12 +76,14 @@ function doorWithPhone(seen: Gateway): Crowd {
 }
 
 function connections(seen: Gateway): Crowd {
-  const { state } = seen;
+  const { state, node } = seen;
   const crowds = crowdsOf(seen);
   const ofCrowds = openCount(state) - state.devices.size;
   const share = sum(crowds.map(({ clients, shares }) => Math.ceil(clients / shares.length)));
   // A client is connected only when it knows that.
-  const online = sum(crowds.map((crowd) => crowd.clients - offlineOf(crowd)));
+  const online = sum(
+    crowds.flatMap(({ shares }) => shares.map(({ gateway, open }) => (gateway === node.id ? open : 0))),
+  );
   const known = Math.min(ofCrowds, online);
   const more = Math.max(0, known - share);
   return {
@@ -85,13 +102,12 @@ function connections(seen: Gateway): Crowd {
   };
 }
 
-function jitterOf({ world }: Gateway): Strip | undefined {
-  const crowd = world.nodes.find(({ kind }) => kind === CHAT_CROWD);
-  const sec = Number(crowd?.params.jitterSec);
-  if (!crowd) return undefined;
+function jitterOf(seen: Gateway): Strip | undefined {
+  const sec = jitterSecOf(seen);
+  if (sec === undefined) return undefined;
   return sec > 0
     ? { is: 'on', says: [`Jitter: each client first waits a random time, up to ${sec} s`, 'Jitter'] }
-    : { is: 'off', says: ['No jitter: all clients reconnect at the same moment', 'No jitter'] };
+    : { is: 'off', says: ['No jitter: clients reconnect without a random wait', 'No jitter'] };
 }
 
 function refusedBy({ count, nowUs }: Gateway): LabelledValue {

@@ -6,9 +6,12 @@ import { accountSeen, balanceOf, ACCOUNT_COLUMNS, stretchesOf, type SeenAccount 
 import { AGGREGATE_SERVICE } from '../kinds';
 import { amountOf, followedChange } from '../own-change';
 
+/** A restart empties the memory, so a command from before it is not shown. */
 function ownAccount(seen: Watched): SeenAccount | undefined {
   const account = accountSeen(seen);
-  return seen.members.some(({ id }) => id === account?.service) ? account : undefined;
+  const service = seen.members.find(({ id }) => id === account?.service);
+  if (!account || !service?.up) return undefined;
+  return ((account.load ?? account.answer)?.atUs ?? account.askedUs) >= service.sinceUs ? account : undefined;
 }
 
 function wordsOf({
@@ -77,7 +80,7 @@ function change(seen: Watched): LogRows | null {
   const amount = own ? amountOf(own.event) : '';
   const entry = {
     at: 1,
-    text: `accepts ${amount}, and stores it as an event|accepts ${amount}`,
+    text: `accepted ${amount}, and stored it as an event|accepted ${amount}`,
     state: 'settled',
   } as const;
   return { is: 'log', form: 'row', rows: [{ entries: own ? [entry] : [] }], most: 1 };

@@ -1,12 +1,16 @@
-/** The detail view of a bus: the payments that the store has, and that are still on their way to a read model. */
+/** The detail view of a bus: the payments that it has received, and that the read model has not applied yet. */
+import { diskOf } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
+import { EVENT_BUS } from '../kinds';
 import { amountOf, followedChange, paymentsSeen } from '../own-change';
 
 function underWay(seen: Watched): LogList {
   const own = followedChange(seen);
-  const entries = paymentsSeen(seen)
-    .filter(({ isApplied }) => own && !isApplied)
+  const received = diskOf(seen.node, EVENT_BUS)?.log.length ?? 0;
+  const model = own?.model ?? seen.world.nodes.map(({ params }) => params.balancesFrom).find(Boolean);
+  const entries = (model ? paymentsSeen(seen, String(model)) : [])
+    .filter(({ isApplied, event }) => !isApplied && event.position <= received)
     .map(({ at, event }): LogEntry => {
       const isFollowed = at === own?.at;
       return {
@@ -20,14 +24,14 @@ function underWay(seen: Watched): LogList {
   return {
     is: 'log',
     form: 'list',
-    name: own?.isMissing ? 'at your read' : 'in flight',
+    name: own?.isMissing ? 'at your read' : 'not delivered',
     entries,
     empty: 'no payment',
   };
 }
 
 export const detail = defineDetail({
-  kind: 'event-bus',
+  kind: EVENT_BUS,
   head: () => ({ said: NO_NUMBER }),
   lasting: { underWay },
 });

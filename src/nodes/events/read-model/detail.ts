@@ -33,7 +33,7 @@ function appliedRow(seen: Watched, own: OwnChange | undefined): LogRow {
     ({ at, isFollowed, state }) =>
       isFollowed && state !== 'due' && entries.some((one) => one.at >= at + PAYMENTS - 1),
   );
-  const words = [`at your read, ${own ? amountOf(own.event) : ''} was still in the bus`, 'not here yet'];
+  const words = [`at your read, ${own ? amountOf(own.event) : ''} had not arrived here`, 'not here yet'];
   const note = own?.isMissing
     ? ({ from: own.at, to: own.at, words, stress: 'hurts' } as const)
     : noteOver(isFolded ? entries.slice(-3) : entries, 'due', ['not here yet']);
@@ -46,8 +46,12 @@ function readsRow(seen: Watched, own: OwnChange | undefined, applied: LogRow): L
     return { name, entries: [], off: ['No waiting: a read gets what is here', 'No waiting'] };
   // A read whose change is applied waits no longer: its answer is on the way.
   const isDue = (at: number): boolean => applied.entries.some((one) => one.at === at && one.state === 'due');
+  const { id, up, sinceUs } = seen.node;
   const entries = changesOf(seen)
-    .filter(({ model, answer, at }) => model === seen.node.id && ((!answer && isDue(at)) || at === own?.at))
+    .filter(
+      ({ model, arrivedUs = -1, isMissing }) => model === id && up && arrivedUs >= sinceUs && !isMissing,
+    )
+    .filter(({ answer, at }) => (!answer && isDue(at)) || at === own?.at)
     .map(({ at }): LogEntry =>
       isDue(at) ? { at, text: 'waits', state: 'waits' } : { at, text: 'done', state: 'good' },
     )

@@ -4,6 +4,7 @@ import type { Gossip } from '../../../patterns/gossip/index';
 import type { Circle, CircleTone } from '../../serving/details/circle';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/log';
+import { areConnected } from '../../serving/details/reach';
 import { GOSSIP_MEMBER } from '../kinds';
 import { countdownOf } from './countdown';
 import type { MemberParams, MemberState } from './state';
@@ -69,18 +70,23 @@ function tellings(
   });
 }
 
-/** The requests of clients that members have lately passed to one of them. */
-function requestsTo(id: string, { recent, nowUs, secondUs }: Group): Arrow[] {
+/** The requests of clients that members have lately passed to one of them, since it went down. */
+function requestsTo({ id, sinceUs }: SeenNode, { recent, nowUs, secondUs }: Group): Arrow[] {
   return recent().flatMap(({ kind, subject, atUs }): Arrow[] => {
-    if (kind !== 'send' || atUs < nowUs - SHOWN_SEC.request * secondUs) return [];
+    if (kind !== 'send' || atUs < Math.max(sinceUs, nowUs - SHOWN_SEC.request * secondUs)) return [];
     const { type, from, to } = subject as Message;
     return type === 'serve' && to === id ? [{ from, to, tone: 'fault' }] : [];
   });
 }
 
-function truthOf({ id, up, pauses }: SeenNode, hasObjected: boolean): Circle['lines'][number] {
-  if (!up) return { says: `${id} has really crashed`, tone: 'fault' };
+function truthOf(
+  { id, up, pauses }: SeenNode,
+  isCutOff: boolean,
+  hasObjected: boolean,
+): Circle['lines'][number] {
+  if (!up) return { says: `${id} is really down`, tone: 'fault' };
   if (pauses > 0) return { says: `${id} is alive, only paused`, tone: 'fault' };
+  if (isCutOff) return { says: `${id} is alive, but cut off`, tone: 'fault' };
   return { says: hasObjected ? `${id} refutes: “I am alive”` : `${id} is alive`, tone: 'good' };
 }
 
@@ -116,10 +122,12 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
     const count = tones.filter((one) => one === tone).length;
     return count > 0 ? [{ count, says, tone }] : [];
   };
+  const peers = members.filter((one) => one !== subject && one.up);
+  const isCutOff = peers.some((peer) => !areConnected(seen.world, id, peer.id));
   const told = tellings(heard, members, id, seen.nowUs - SHOWN_SEC.news * seen.secondUs);
   const asker =
     isStill(subject) && heard.find(({ gossip }) => gossip.type === 'pingFor' && gossip.target === id);
-  const lost = up ? [] : requestsTo(id, seen);
+  const lost = up ? [] : requestsTo(subject, seen);
   const missed = asker && lost.length === 0 ? [{ from: asker.from, to: id, tone: 'fault' } as const] : [];
   return {
     is: 'circle',
@@ -131,7 +139,7 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
     })),
     arrows: lost.length > 0 ? lost : [...told, ...missed],
     lines: [
-      truthOf(subject, tones.includes('good')),
+      truthOf(subject, isCutOff, tones.includes('good')),
       ...counted('hurts', `say that ${id} is dead`),
       ...counted('good', 'have heard its refutation'),
       ...counted('warns', up ? 'only suspect it, and wait' : 'only suspect it, and still send it requests'),

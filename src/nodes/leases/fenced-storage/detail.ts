@@ -1,5 +1,5 @@
 /** The detail view of a storage: its last writes with their tokens, those that were overwritten, and the fence. */
-import { diskOf, type Message } from '../../../kernel/index';
+import { diskOf, stateOf, type Message } from '../../../kernel/index';
 import type { FencedObject } from '../../../patterns/lease/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
@@ -125,8 +125,12 @@ function entryOf(
 function troubleOf(seen: Storage, last: Write | undefined): LabelledValue | undefined {
   const { nowUs, secondUs, count } = seen;
   const [lost, refused] = [objectOf(seen)?.lost ?? 0, count('fencedOff', nowUs)];
-  if (hasLeaders(seen) && last && last.atUs < nowUs - secondUs)
-    return { value: '', says: 'No leader: nobody writes', stress: 'warns' };
+  if (hasLeaders(seen) && last && last.atUs < nowUs - secondUs) {
+    const isLed = holdersIn(seen).some(
+      (node) => stateOf(node, LEASE_CANDIDATE)?.leasing.lease.mode === 'holding',
+    );
+    return { value: '', says: isLed ? 'No write arrives' : 'No leader: nobody writes', stress: 'warns' };
+  }
   if (lost > 0) return { value: lost, says: lost === 1 ? 'lost update' : 'lost updates', stress: 'hurts' };
   return refused > 0 ? { value: refused, says: 'rejected: work to redo', stress: 'warns' } : undefined;
 }

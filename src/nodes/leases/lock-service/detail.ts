@@ -2,6 +2,7 @@
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Lease, LeaseSpan } from '../../serving/details/lease';
 import { NO_NUMBER } from '../../serving/details/log';
+import { areConnected } from '../../serving/details/reach';
 import { roughly } from '../../serving/details/times';
 import { LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
 import { CASE_SEC, grantedBy, holdersIn, leaseOf, showsTokens, type Granted } from '../timeline';
@@ -12,18 +13,19 @@ function nounOf(seen: Watched): string {
 }
 
 function lease(seen: Watched): Lease {
-  const { nowUs, secondUs } = seen;
-  const [all, noun] = [grantedBy(seen.node, seen), nounOf(seen)];
+  const { node, world, nowUs, secondUs } = seen;
+  const [all, noun] = [grantedBy(node, seen), nounOf(seen)];
   const hasRunOut = ({ isCut, untilUs }: Granted): boolean => !isCut && untilUs <= nowUs;
   const spans = all.map((one): LeaseSpan => {
     const { holder, token, fromUs, untilUs, isRenewed } = one;
     const left = roughly(Math.max(0, untilUs - nowUs));
+    const renews = isRenewed && untilUs > nowUs && areConnected(world, holder, node.id);
     return {
       token,
       fromUs,
       untilUs,
       says: [
-        ...(isRenewed && untilUs > nowUs ? [`${holder} holds the ${noun}, and renews it`] : []),
+        ...(renews ? [`${holder} holds the ${noun}, and renews it`] : []),
         `${holder} holds the ${noun}`,
         holder,
       ],

@@ -5,16 +5,23 @@ import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import type { LogList } from '../../serving/details/log';
 import { NO_NUMBER } from '../../serving/details/notes';
+import { areConnected } from '../../serving/details/reach';
+import { sentOf } from '../../serving/details/sent';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
 import { ORDER_DESK } from '../kinds';
 import type { DeskContext, DeskState } from './state';
 
-function direct({ node, world, count, nowUs, secondUs }: Watched): CardDetail {
+function direct(seen: Watched): CardDetail {
+  const { node, world, count, nowUs, secondUs } = seen;
   const clients = world.nodes.filter(({ params }) => params.to === node.id);
-  const failed = (overUs: number): number =>
-    Math.round(clients.reduce((sum, { id }) => sum + count(`${id}.failures`, overUs), 0));
+  const isFailing = sentOf(seen).some(
+    ({ reply }) =>
+      reply?.message.from === node.id &&
+      reply.message.status !== 'completed' &&
+      reply.message.sentAtUs > nowUs - 2 * secondUs,
+  );
   const callees = String(node.params.calls).split(' ');
-  const down = world.nodes.find(({ id, up }) => callees.includes(id) && !up);
+  const down = callees.find((id) => !areConnected(world, node.id, id));
   const steps: LogList = {
     is: 'log',
     form: 'list',
@@ -24,14 +31,14 @@ function direct({ node, world, count, nowUs, secondUs }: Watched): CardDetail {
     entries: [
       { at: 1, text: '1. Make each call|1. Call', state: 'settled' },
       down
-        ? { at: 2, text: `2. Wait for ${down.id}, time out|2. Time out`, state: 'waits' }
+        ? { at: 2, text: `2. Get no response from ${down}|2. No response`, state: 'waits' }
         : { at: 2, text: '2. Wait for the response|2. Wait', state: 'settled' },
-      failed(2 * secondUs) > 0
+      isFailing
         ? { at: 3, text: '3. Return “failed”', state: 'harm' }
         : { at: 3, text: '3. Return “done”', state: 'settled' },
     ],
   };
-  const level = failed(nowUs);
+  const level = Math.round(clients.reduce((sum, { id }) => sum + count(`${id}.failures`, nowUs), 0));
   const lost: Vessel = {
     is: 'vessel',
     name: 'orders failed',
@@ -46,7 +53,7 @@ function direct({ node, world, count, nowUs, secondUs }: Watched): CardDetail {
     setting: 'calls while the customer waits',
     said: NO_NUMBER,
     strip: { is: 'off', says: ['No queue: a failed order is lost', 'No queue'] },
-    widgets: [lost, steps],
+    widgets: node.up ? [lost, steps] : [lost],
   };
 }
 

@@ -14,8 +14,9 @@ type Clients = Watched<StatusClientContext['params']>;
 
 const NEWS = {
   failed: { state: 'harm', look: 'wrong', verdict: 'Your order is lost.' },
+  'timed out': { state: 'harm', look: 'wrong', verdict: 'The outcome is unknown.' },
   declined: { state: 'harm', look: 'wrong', verdict: 'Sorry, cancelled.' },
-  accepted: { state: 'good', look: 'answers', verdict: 'It will be done later.' },
+  accepted: { state: 'good', look: 'answers', verdict: 'The result comes later.' },
   done: { state: 'good', look: 'answers', verdict: 'It is on its way.' },
 } as const;
 type News = { is: keyof typeof NEWS; atUs: number };
@@ -35,7 +36,7 @@ function orderOf(seen: Clients): Sent | undefined {
 function newsOf(seen: Clients, order: Sent): News[] {
   const { message } = order;
   const atUs = order.reply?.arrivedUs ?? message.deadlineUs;
-  if (hasFailed(seen, order)) return [{ is: 'failed', atUs }];
+  if (hasFailed(seen, order)) return [{ is: answerOf(order) ? 'failed' : 'timed out', atUs }];
   if (!answerOf(order)) return [];
   const answer = answerOf(order)?.body as OrderMessages['write']['answer'] | null;
   if (!answer?.accepted) return [{ is: answer?.declinedBy ? 'declined' : 'done', atUs }];

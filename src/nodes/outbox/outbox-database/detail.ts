@@ -38,9 +38,10 @@ const outbox: Row = (all, { world }) => {
       entries: [],
       off: ['No outbox: the event is not stored with its order', 'No outbox'],
     };
-  const entries = entriesOf(all, ({ hasEvent, waits, trouble }) =>
-    hasEvent ? { state: waits ? 'late' : trouble === 'kept' ? 'good' : 'settled' } : null,
-  );
+  const entries = entriesOf(all, ({ hasEvent, waits, trouble }) => {
+    if (!hasEvent) return null;
+    return waits ? { state: 'late' } : { text: 'sent', state: trouble === 'kept' ? 'good' : 'settled' };
+  });
   const note =
     noteOver(entries, 'good', ['kept with their orders, and sent later', 'sent later']) ??
     noteOver(entries, 'late', ['they stay here until the broker acks them', 'not acked yet']);

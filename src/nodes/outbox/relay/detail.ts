@@ -6,7 +6,7 @@ import { ordersSeen } from '../orders-seen';
 
 function stepsOf(seen: Watched): LogList {
   const { followed } = ordersSeen(seen);
-  const list = { is: 'log', form: 'list', shows: 'oldest', empty: 'no event' } as const;
+  const list = { is: 'log', form: 'list', shows: 'oldest', empty: 'no event to relay' } as const;
   if (!followed?.hasEvent) return { ...list, entries: [] };
   const { key, publishedUs, metDown, waits } = followed;
   const [isSent, isAgain] = [metDown || publishedUs.length > 0, metDown || publishedUs.length > 1];

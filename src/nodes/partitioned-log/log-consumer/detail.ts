@@ -2,7 +2,7 @@
  * The detail view of consumers: the records of one partition that its reader has handled, and those of the next reader.
  */
 import { defineDetail, type Watched } from '../../serving/details/contract';
-import { noteOver, type LogRow } from '../../serving/details/log';
+import { noteOver, type LogRow, type LogRows } from '../../serving/details/log';
 import { counted } from '../../serving/phrases';
 import { LOG_CONSUMER } from '../kinds';
 import { entriesOf, isRepeating, logOf, partitionSeen, type SeenPartition } from '../partition-seen';
@@ -19,18 +19,22 @@ function readerRow(one: SeenPartition): LogRow {
       : at === done && { state: 'gap', text: `${reader} ${left}|${left}|down` };
   });
   const skipped = counted(committed - done, 'record');
-  const words = [`${reader} ${left} before processing: ${skipped} skipped`, `${skipped} skipped`];
+  // The records count as skipped only when the next reader has passed them.
+  const fate = `${skipped} ${next ? 'skipped' : 'committed, not done'}`;
+  const words = [`${reader} ${left} before processing: ${fate}`, fate];
   const note = committed > done ? noteOver(entries, 'gap', words, 'hurts') : undefined;
   return { name: `done by ${reader}`, entries, note };
 }
 
-function nextRow(one: SeenPartition): LogRow {
+function nextRow(one: SeenPartition, { members }: Watched): LogRow {
   const { done, committed, next } = one;
   if (!next)
     return {
       name: 'new owner',
       entries: [],
-      empty: 'after a crash, another consumer resumes after the commit|resumes after the commit',
+      empty: members.some(({ up }) => up)
+        ? 'after a crash, another consumer resumes after the commit|resumes after the commit'
+        : 'no consumer is running|none is running',
     };
   const isSafe = committed <= done && !isRepeating(one);
   const entries = entriesOf(one, (at) => {
@@ -54,12 +58,25 @@ function nextRow(one: SeenPartition): LogRow {
   return { name: `done by ${next.reader}`, entries, note };
 }
 
+/** The card of one member has only its own row. Its partition is its own too, so it shares no columns. */
+function ownLog(seen: Watched): LogRows {
+  const { id } = seen.node;
+  const one = partitionSeen(seen, id);
+  if (!one) return { is: 'log', form: 'row', rows: [{ entries: [], empty: 'reads no partition' }] };
+  const row = one.reader === id ? readerRow(one) : nextRow(one, seen);
+  return { ...logOf(one, () => [{ ...row, name: `partition ${one.partition}` }]), group: undefined };
+}
+
+function handled(seen: Watched): LogRows {
+  const { length } = seen.world.nodes.filter(({ kind, present }) => kind === LOG_CONSUMER && present);
+  if (seen.members.length < length) return ownLog(seen);
+  return logOf(partitionSeen(seen), (one) => [readerRow(one), nextRow(one, seen)]);
+}
+
 export const detail = defineDetail({
   kind: LOG_CONSUMER,
   head: ({ params }: Watched<{ commits: string }>) => ({
     said: { value: params.commits === 'before' ? 'At-most-once' : 'At-least-once', says: '' },
   }),
-  lasting: {
-    handled: (seen: Watched) => logOf(partitionSeen(seen), (one) => [readerRow(one), nextRow(one)]),
-  },
+  lasting: { handled },
 });

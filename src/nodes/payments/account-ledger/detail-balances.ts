@@ -55,11 +55,17 @@ export function balances(seen: Watched): Slots | null {
         };
   const mode: Slot = state?.isReadOnly
     ? { id: 'mode', title: 'Read-only', state: 'stale', note: ['no balance can change'] }
-    : { id: 'mode', title: 'Writable', state: state ? 'held' : 'absent', note: ['balances can change'] };
+    : { id: 'mode', title: 'Writable', state: 'held', note: ['balances can change'] };
+  const down: Slot = { id: 'mode', title: 'Down', state: 'absent', note: ['no balance can change'] };
   const caption: Slots['caption'] = isEmpty
     ? { words: ['restarted without its data', 'restarted empty'], stress: 'hurts' }
     : waiting > 1
       ? { words: ['overloaded'], stress: 'warns' }
-      : { words: [state ? 'responds at once' : 'is down'] };
-  return { is: 'slots', slots: [ownSlot(seen, id, held?.get(id)), middle, mode], more: 0, caption };
+      : { words: [state ? 'has no backlog' : 'is down'] };
+  return {
+    is: 'slots',
+    slots: [ownSlot(seen, id, held?.get(id)), middle, state ? mode : down],
+    more: 0,
+    caption,
+  };
 }

@@ -6,6 +6,7 @@ import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import { hasFaultyLink } from '../../serving/details/notes';
+import { areConnected } from '../../serving/details/reach';
 import { listed } from '../../serving/phrases';
 import { COLUMNS, copiesFor, publishedBy } from '../copies-seen';
 import { BROKER } from '../kinds';
@@ -13,10 +14,10 @@ import { BROKER } from '../kinds';
 function keptRow(seen: Watched): LogRow {
   const subscriptions = [...(diskOf(seen.node, BROKER)?.subscriptions ?? [])];
   const [kept, whom] = [new Map<number, LogEntry>(), new Set<string>()];
-  const down = seen.world.nodes.flatMap(({ id, up }) => (up ? [] : id));
   for (const [id, { connected, lifetime }] of subscriptions)
     for (const { at, state } of lifetime === 'ephemeral' ? [] : copiesFor(id, seen.node, seen)) {
-      if (state === 'due' && (!connected || down.includes(id))) kept.set(at, { at, state: 'waits' });
+      if (state === 'due' && (!connected || !areConnected(seen.world, seen.node.id, id)))
+        kept.set(at, { at, state: 'waits' });
       else if (state === 'late') kept.set(at, kept.get(at) ?? { at, state: 'good' });
       else continue;
       whom.add(id);

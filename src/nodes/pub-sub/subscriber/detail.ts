@@ -1,6 +1,7 @@
 /** The detail view of a subscriber: the copies that it has got, waits for, or has lost. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { keptAround, NO_NUMBER, noteOver, type LogRows } from '../../serving/details/log';
+import { areConnected } from '../../serving/details/reach';
 import { COLUMNS, copiesFor } from '../copies-seen';
 import { SUBSCRIBER } from '../kinds';
 
@@ -28,7 +29,7 @@ function copies(seen: Subscriber): LogRows {
       'hurts',
     ) ??
     noteOver(entries, 'late', ['they came late, but none is lost', 'came late']) ??
-    (node.up || params.subscription === 'ephemeral'
+    (areConnected(world, node.id, params.broker) || params.subscription === 'ephemeral'
       ? undefined
       : noteOver(
           entries,

@@ -3,6 +3,7 @@ import { stateOf, type SeenNode } from '../../../kernel/index';
 import type { Watched } from '../../serving/details/contract';
 import type { LogEntry, LogList, LogStep } from '../../serving/details/log';
 import { QUORUM_NODE } from '../kinds';
+import { hasReceived } from '../read-seen';
 import { detectsSplits, heldBy, isSplit, sharedWordsFor, sidesOf, writtenBy, type Side } from '../sides-seen';
 import { takenNow } from './splitting';
 import type { QuorumParams } from './state';
@@ -36,7 +37,7 @@ function actionOf({ node, params }: Node, isMinority: boolean): LogStep {
 function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
   const { node } = seen;
   const own = heldBy(node, sides);
-  const writer = sides.find(({ wrote }) => wrote);
+  const wrote = sides.find(({ server }) => server === node.id)?.wrote;
   const newest = Math.max(0, ...sides.flatMap(({ values }) => values));
   const isBehind = newest > (own ?? 0);
   const isServed = isBehind && isSplit(node) && takenBy(node) === 'all';
@@ -47,13 +48,13 @@ function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
     end: isBehind ? 'stale' : 'local value',
     state,
   };
-  if (writer?.server === node.id && writer.wrote?.outcome !== 'ok') {
-    const text = sharedWordsFor(seen, writtenBy(writer.wrote));
-    const end = writer.wrote?.outcome === 'failed' ? 'rejected' : 'in doubt';
+  if (wrote && wrote.outcome !== 'ok' && writtenBy(wrote) !== own && hasReceived(seen, wrote.request)) {
+    const text = sharedWordsFor(seen, writtenBy(wrote));
+    const end = wrote.outcome === 'failed' ? 'rejected' : 'in doubt';
     return [...(isBehind ? [] : [held]), { at: 2, text, end, state: 'waits' }];
   }
   if (!isBehind) return [held];
-  const end = isSplit(node) ? 'missing' : 'in flight';
+  const end = isSplit(node) || !node.up ? 'missing' : 'in flight';
   return [held, { at: 2, text: sharedWordsFor(seen, newest), end, state: isServed ? 'gap' : 'due' }];
 }
 
@@ -71,10 +72,13 @@ export function side(seen: Node): LogList | null {
   const reached = stateOf(node, QUORUM_NODE)?.split?.side.length;
   if (reached === undefined || !sides.some(({ server }) => server === node.id)) return list;
   const { length } = named(params.group);
+  const isMinority = 2 * reached <= length;
+  // A majority means nothing to a store that serves without one.
+  const standing = params.whenSplit === 'goOn' ? 'Reaches' : isMinority ? 'Minority:' : 'Majority:';
   return {
     ...list,
-    name: `${2 * reached <= length ? 'Minority' : 'Majority'}: ${reached} of ${length}`,
+    name: `${standing} ${reached} of ${length}`,
     above: { text: RULES[params.whenSplit], state: 'late' },
-    below: actionOf(seen, 2 * reached <= length),
+    below: actionOf(seen, isMinority),
   };
 }

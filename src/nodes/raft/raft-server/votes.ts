@@ -74,7 +74,7 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
         : { ...shown, answers: shown.answers.map((one) => ({ ...one, why: inThePast(one.why) })) };
     }),
     counts,
-    note: noteOf(counts, voters, winners.length > 0, isSplit(counts, voters, round)),
+    note: noteOf(counts, winners.length > 0, isSplit(counts, voters, round)),
   };
 }
 
@@ -190,10 +190,13 @@ function countOf(candidate: Voter, voters: readonly Voter[], round: Round): Vote
     : needs === null
       ? [`has ${votes}`, 'and needs more']
       : lackingText(has.length, needs, round.isPreVote ? 'pre-vote' : 'vote');
+  const undecided = others.filter((voter) => !answerTo(voter, id)).map((one) => one.id);
   const seats = seatsOf(
     has,
     others.map((one) => one.id),
     won !== null,
+  ).map((seat) =>
+    seat.state === 'awaited' && undecided.includes(seat.id) ? { ...seat, state: 'asked' as const } : seat,
   );
   // The members may have changed since the election.
   const isOutdated = won !== null && needs !== has.length;
@@ -208,20 +211,12 @@ function isSplit(counts: readonly VoteCount[], voters: readonly Voter[], round: 
   return !round.isPreVote && counts.length > 1 && !counts.some(canWin);
 }
 
-function noteOf(
-  counts: readonly VoteCount[],
-  voters: readonly Voter[],
-  isOver: boolean,
-  isSplit: boolean,
-): ElectionPicture['note'] {
+function noteOf(counts: readonly VoteCount[], isOver: boolean, isSplit: boolean): ElectionPicture['note'] {
   const first = counts.at(0);
   if (!first)
     return { says: 'Nobody requests votes. A leader needs the votes of a majority.', isAlarm: false };
   if (isSplit && !isOver) return { says: 'The vote is split', isAlarm: true };
-  const coming = first.seats.filter(
-    ({ id, state }) =>
-      state === 'awaited' && voters.some((one) => one.id === id && answerTo(one, first.candidate)),
-  ).length;
+  const coming = first.seats.filter(({ state }) => state === 'awaited').length;
   if (coming > 0 && counts.length === 1)
     return {
       says: `${coming} more ${coming === 1 ? 'vote has' : 'votes have'} not arrived yet`,

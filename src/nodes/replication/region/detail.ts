@@ -50,10 +50,10 @@ function stranded({ node, world, params }: Watched<RegionContext['params']>): Lo
   const writes = count === 1 ? 'write' : 'writes';
   const [state, end, stress] = isReplaced
     ? (['harm', 'lost', 'hurts'] as const)
-    : (['waits', 'stuck', 'warns'] as const);
+    : (['waits', 'at risk', 'warns'] as const);
   const places = count > LISTED ? [1, count] : Array.from({ length: count }, (_, i) => i + 1);
   const entries = places.map((i): LogEntry => ({ at: copied + i, text: `write ${copied + i}`, end, state }));
-  const says = `${writes} ${isReplaced ? 'not replicated' : 'not yet sent'}`;
+  const says = `${writes} not replicated`;
   return { is: 'log', form: 'list', entries, said: { value: count, says, stress } };
 }
 

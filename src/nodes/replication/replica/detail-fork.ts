@@ -43,6 +43,7 @@ function captionOf({ node, nowUs }: Replica, own: Copy, { primary, fork: old }: 
   const [state, { store, setAside }] = [stateOf(node, REPLICA), own.disk];
   const lacks = `lacks ${counted(tailOf(old), 'write')}`;
   if (own === primary && tailOf(old) > 0) return { words: [`${lacks} of ${old.id}`, lacks], stress: 'hurts' };
+  if (!own.isUp) return undefined;
   if (own === primary)
     return { words: setAside ? ['rebuilt first, and now primary again', 'rebuilt'] : ['accepts writes'] };
   if (state?.divergedIn) return { words: ['cannot replicate: logs diverged', 'diverged'], stress: 'hurts' };

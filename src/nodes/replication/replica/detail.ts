@@ -4,6 +4,7 @@ import { lastIndex, type Entry } from '../../../patterns/replication/index';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
+import { areConnected } from '../../serving/details/reach';
 import { lasting } from '../../serving/phrases';
 import { copiesOf, entriesOf, numberOf, tailOf, type Copies, type Copy } from '../copies-seen';
 import { REPLICA } from '../kinds';
@@ -56,19 +57,22 @@ function noteOf(entries: readonly LogEntry[], own: Copy, { primary, former }: Co
     noteOver(entries, 'harm', ['users were told “saved”'], 'hurts') ??
     noteOver(entries, 'gap', ['not replicated'], 'hurts') ??
     (hasAll ? { from: saved - 2, to: saved, words: ['has every acknowledged write'] } : undefined) ??
-    noteOver(entries, 'tentative', own === primary ? WAITS : ['never acked']) ??
+    noteOver(entries, 'tentative', own === primary && own.isUp ? WAITS : ['never acked']) ??
     noteOver(entries, 'fresh', ['acked, not yet replicated', 'not yet sent'], 'warns')
   );
 }
 
-function labelledValueOf(own: Copy, { primary, former }: Copies): LogRow['said'] {
+function labelledValueOf({ world }: Watched, own: Copy, { primary, former }: Copies): LogRow['said'] {
   const [lost, behind] = [own.disk.acknowledged - own.kept, primary.kept - own.kept];
   if (lost > 0) return { value: lost, says: 'lost', stress: 'hurts' };
   if (own === former) return { value: 0, says: 'lost' };
   if (own === primary) return { value: '', says: own.isUp ? 'accepts writes' : '' };
   // After a failover a second count would be taken for that of the lost writes.
-  if (former && behind > 0) return { value: '', says: own.isUp ? 'catching up' : '' };
-  return behind > 0 ? { value: behind, says: 'lagging' } : { value: '', says: 'up to date' };
+  if (former && behind > 0)
+    return { value: '', says: areConnected(world, own.id, primary.id) ? 'catching up' : '' };
+  return behind > 0
+    ? { value: behind, says: 'lagging' }
+    : { value: '', says: own.isUp && primary.isUp ? 'up to date' : '' };
 }
 
 function log(seen: Watched<Params>): LogRows | null {
@@ -82,10 +86,11 @@ function log(seen: Watched<Params>): LogRows | null {
   const end = (copies.former ?? copies.fork).kept;
   const tail = Array.from({ length: Math.min(4, tailOf(copies.fork)) }, (_, i) => end + 1 + i);
   const keep = copies.former || tail.length > 0 ? [...tail, end, end - 1, end - 2] : [];
-  const hasWaited = saved?.copy === own && own === copies.primary && !copies.former && saved.waitedUs > 0;
+  const hasWaited =
+    saved?.copy === own && own === copies.primary && own.isUp && !copies.former && saved.waitedUs > 0;
   const note =
     hasWaited && followed ? { from: followed, to: followed, words: WAITS } : noteOf(entries, own, copies);
-  const row = { entries, said: labelledValueOf(own, copies), note };
+  const row = { entries, said: labelledValueOf(seen, own, copies), note };
   return { is: 'log', form: 'row', group: params.group, rows: [row], keep };
 }
 

@@ -6,7 +6,7 @@ import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER, type LogEntry, type LogList, type LogStep } from '../../serving/details/log';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { SAGA_ORCHESTRATOR } from '../kinds';
-import { orderSeen, type SeenOrder } from '../order-seen';
+import { holdingAt, orderSeen, type SeenOrder } from '../order-seen';
 import { taskOf } from '../wording';
 
 const LOOKS: Readonly<Record<StepState, Pick<LogEntry, 'state' | 'end'>>> = {
@@ -14,10 +14,10 @@ const LOOKS: Readonly<Record<StepState, Pick<LogEntry, 'state' | 'end'>>> = {
   running: { state: 'tentative' },
   done: { state: 'settled', end: 'done' },
   refused: { state: 'waits', end: 'rejected' },
-  unknown: { state: 'waits', end: 'unknown' },
+  unknown: { state: 'waits', end: 'timed out' },
   undoing: { state: 'tentative', end: 'undoing' },
   undone: { state: 'good', end: 'undone' },
-  stuck: { state: 'harm', end: 'stuck' },
+  stuck: { state: 'harm', end: 'undo failed' },
 };
 
 const stepOf = (name: string): number => ORDER_SAGA.findIndex(({ id }) => id === name);
@@ -49,22 +49,28 @@ function steps(seen: Watched<Record<string, unknown>>): LogList {
   return { ...list, below: order && endOf(order) };
 }
 
-function fateOf({ saga, price, isAbandoned }: SeenOrder): [ScreenItem, Screen['verdict']] {
+function fateOf(order: SeenOrder, { world }: Watched): [ScreenItem, Screen['verdict']] {
+  const { saga, price, isAbandoned } = order;
   const money = { form: 'value', small: 'Your money', text: price, isLarge: true } as const;
-  const held = saga.steps[stepOf('hold')];
-  if (saga.steps[stepOf('capture')] === 'done')
+  const payments = world.nodes.find(({ params }) => params.role === 'payments');
+  const held = holdingAt(payments, order);
+  const isStuck = isAbandoned || saga.mode === 'needsPerson';
+  if (held === 'taken')
     return [
       { ...money, end: 'paid' },
       { text: 'Bought.', stress: 'calm' },
     ];
-  if (held === 'undone')
+  if (held === 'back')
     return [
       { ...money, end: 'given back', state: 'good' },
       { text: 'You have lost nothing.', stress: 'calm' },
     ];
-  if (held === 'waiting' || held === 'running' || held === 'refused')
-    return [{ ...money, end: 'not held' }, undefined];
-  if (!isAbandoned && saga.mode !== 'needsPerson') return [{ ...money, end: 'held for now' }, undefined];
+  if (held !== 'held')
+    return [
+      { ...money, end: 'not held' },
+      isStuck ? { text: 'Your order is stuck.', stress: 'hurts' } : undefined,
+    ];
+  if (!isStuck) return [{ ...money, end: 'held for now' }, undefined];
   const text = isAbandoned ? 'No goods, and no money.' : 'You must wait for support.';
   return [
     { ...money, end: 'is still held', state: 'harm' },
@@ -77,28 +83,34 @@ function buyer(seen: Watched): CardDetail {
   const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one buyer', items: [] };
   if (!order) return { said: NO_NUMBER, widgets: [empty] };
   const { id, mode, steps: states } = order.saga;
-  const small = states.includes('refused') ? 'no delivery' : mode === 'done' ? 'confirmed' : 'pending';
-  const [money, verdict] = fateOf(order);
+  const isOff = states.includes('refused') || mode === 'compensating' || mode === 'compensated';
+  const small = isOff ? 'no delivery' : mode === 'done' ? 'confirmed' : 'pending';
+  const [money, verdict] = fateOf(order, seen);
   const items = [{ form: 'row', text: `Order ${id}`, small } as const, money];
   return { said: NO_NUMBER, widgets: [{ ...empty, items, verdict }] };
 }
 
 /** The steps up to a refusal in their order, and then their undos on the way back. */
 function arrows(seen: Watched<Record<string, unknown>>): Arrow[] {
-  const states = orderSeen(seen)?.saga.steps ?? [];
+  const shown = orderSeen(seen);
+  if (!shown) return [];
+  const states = shown.saga.steps;
   const refused = states.indexOf('refused');
   const isReverse = seen.params.undoOrder === 'reverse';
   return ORDER_SAGA.slice(0, stepOf('book') + 1).flatMap(({ id, at }, i): Arrow[] => {
     const state = states.at(i) ?? 'waiting';
     if (state === 'waiting') return [];
     const ends = { from: seen.node.id, to: String(seen.params[at]) };
-    const step: Arrow = { ...ends, text: id, look: 'asks', order: i + 1 };
+    const held = holdingAt(seen.named(ends.to).at(0), shown);
+    const isLost = state !== 'refused' && (held === undefined || held === 'never');
+    const step: Arrow = { ...ends, text: id, look: 'asks', order: i + 1, ...(isLost && { fate: 'lost' }) };
     const order = isReverse && refused > i ? 2 * refused + 1 - i : undefined;
     const undo: Arrow = { ...ends, text: 'undo', look: 'repeat', order };
     if (state === 'running') return [{ ...step, fate: 'on-its-way' }];
     if (state === 'refused') return [{ ...step, fate: 'turned-back', note: 'rejected' }];
+    if (state === 'unknown') return [{ ...step, note: 'timed out' }];
     if (state === 'undoing') return [step, { ...undo, fate: 'on-its-way' }];
-    if (state === 'stuck') return [step, { ...undo, look: 'wrong', fate: 'turned-back' }];
+    if (state === 'stuck') return [step, { ...undo, look: 'wrong', fate: isLost ? 'lost' : 'turned-back' }];
     return state === 'undone' ? [step, undo] : [step];
   });
 }

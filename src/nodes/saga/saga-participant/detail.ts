@@ -3,7 +3,7 @@ import { ORDER_SAGA } from '../../../patterns/saga/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogRows, type LogStep } from '../../serving/details/log';
 import { SAGA_PARTICIPANT } from '../kinds';
-import { orderSeen, type SeenOrder } from '../order-seen';
+import { holdingAt, orderSeen, type SeenOrder } from '../order-seen';
 
 /** What each service handles, and the words for taking, settling and undoing it. */
 const WORDS: Readonly<
@@ -15,34 +15,38 @@ const WORDS: Readonly<
   shipping: ['delivery', 'booked', '', ''],
 };
 
-function cellsOf({ saga, price, isAbandoned }: SeenOrder, role: string): LogStep[] {
-  const [first, second] = ORDER_SAGA.flatMap(({ at }, i) => (at === role ? saga.steps[i] : []));
+function cellsOf(order: SeenOrder, { node, params: { role } }: Watched<{ role: string }>): LogStep[] {
+  const { saga, price, isAbandoned } = order;
+  const [held, step] = [holdingAt(node, order), saga.steps[ORDER_SAGA.findIndex(({ at }) => at === role)]];
   const [thing, taken, settled, undone] = WORDS[role];
   const text = `${thing || price} ${taken}|${taken}`;
-  if (first === 'refused') return [{ text: `${thing || price} rejected|rejected`, state: 'waits' }];
-  if (first === 'waiting' || first === 'running' || first === 'unknown')
-    return [{ text: 'not yet', state: 'due' }];
-  if (first === 'undone')
+  if (held === undefined || held === 'never') {
+    const isOpen = step === 'running' || (step === 'waiting' && saga.mode === 'forward');
+    return [{ text: isOpen ? 'not yet' : 'nothing done|nothing', state: 'due' }];
+  }
+  if (held === 'refused') return [{ text: `${thing || price} rejected|rejected`, state: 'waits' }];
+  if (held === 'back')
     return [
       { text, state: 'settled' },
       { text: undone || 'undone', state: 'good' },
     ];
-  if (undone && (isAbandoned || saga.mode === 'needsPerson')) {
-    const why = first === 'stuck' ? 'the undo fails|fails' : `not ${undone}|stays`;
+  if (held === 'held' && (isAbandoned || saga.mode === 'needsPerson')) {
+    const isSettling = saga.steps[ORDER_SAGA.findIndex(({ nature }) => nature === 'pivot')] === 'done';
+    const why = step === 'stuck' ? 'the undo fails|fails' : `not ${isSettling ? settled : undone}|stays`;
     return [
-      { text, state: first === 'stuck' || isAbandoned ? 'harm' : 'settled' },
+      { text, state: step === 'stuck' || isAbandoned ? 'harm' : 'settled' },
       { text: why, state: 'gap' },
     ];
   }
   return [
     { text, state: 'fresh' },
-    ...(second === 'done' ? [{ text: settled, state: 'fresh' } as const] : []),
+    ...(held === 'taken' && settled ? [{ text: settled, state: 'fresh' } as const] : []),
   ];
 }
 
 function holding(seen: Watched<{ role: string }>): LogRows {
   const order = orderSeen(seen);
-  const entries = (order ? cellsOf(order, seen.params.role) : []).map((cell, i) => ({ ...cell, at: i + 1 }));
+  const entries = (order ? cellsOf(order, seen) : []).map((cell, i) => ({ ...cell, at: i + 1 }));
   return { is: 'log', form: 'row', group: 'order', rows: [{ entries }], most: 2 };
 }
 

@@ -50,10 +50,12 @@ function lookup(seen: Seen<RouterState>): Slots {
           title: shards.length > 1 ? `to ${shards.length} shards` : `all to ${shards[0]}`,
           state: 'held',
         };
-  const impact: Partial<Slot> | false = refused > 0 && {
-    state: 'stale',
-    note: [`it rejects ${refused} of these ${some.length}`, `${refused} rejected`],
-  };
+  const lost = some.filter(({ missed }) => missed.size > 0).length;
+  const note =
+    lost > 0
+      ? [`${lost} of these ${some.length} did not arrive`, `${lost} lost`]
+      : [`it rejects ${refused} of these ${some.length}`, `${refused} rejected`];
+  const impact: Partial<Slot> | false = lost + refused > 0 && { state: 'stale', note };
   return { is: 'slots', slots: [askedOf(seen, some), rule, { ...found, ...impact }], more: 0, isChain: true };
 }
 
@@ -64,7 +66,7 @@ function arrows(seen: Watched): Arrow[] {
     const refused = own.filter((one) => refusersOf(one).includes(to)).length;
     const [from, isScan] = [seen.node.id, own[0].type === 'scan'];
     const text = isScan ? 'report' : `${counted(own.length, rowWord(seen))}|${own.length}`;
-    const fate = seen.named(to).some(({ up }) => up) ? undefined : 'lost';
+    const fate = own.every(({ missed }) => missed.has(to)) ? 'lost' : undefined;
     if (refused > 0) return { from, to, text, look: 'wrong', fate, note: `${refused} rejected` };
     return { from, to, text, look: isScan && own[0].ends.size > 1 ? 'repeat' : 'asks', fate };
   });

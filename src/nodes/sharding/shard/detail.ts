@@ -29,7 +29,7 @@ function slotOf(seen: Watched, one: Routed): Slot {
 
 function requests(seen: Watched<Params>): Slots {
   const slots = lastRouted(seen).flatMap((one, column) =>
-    one.ends.has(seen.node.id) ? { ...slotOf(seen, one), column } : [],
+    one.ends.has(seen.node.id) && !one.missed.has(seen.node.id) ? { ...slotOf(seen, one), column } : [],
   );
   const { workers, serviceTimeMs } = seen.params;
   const [reach, limit] = [

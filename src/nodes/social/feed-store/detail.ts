@@ -1,5 +1,5 @@
 /** The detail view of a feed store: the feeds of the celebrity's followers, and how far her newest photo has come. */
-import { diskOf } from '../../../kernel/index';
+import { diskOf, stateOf } from '../../../kernel/index';
 import { heldUp } from '../../../patterns/feed/backlog';
 import { CELEBRITY } from '../../../patterns/feed/follows';
 import type { Arrow } from '../../serving/details/arrows';
@@ -75,18 +75,19 @@ const lastOf = (parts: readonly CrowdPart[]): CrowdPart =>
   parts.findLast(({ count }) => count > 0) ?? parts[0];
 
 function shownOf(seen: Feeds, { state }: CrowdPart): Pick<Screen, 'items' | 'verdict'> {
-  const isStuck = seen.world.nodes.some(
-    (node) => heldUp(diskOf(node, FEED_WRITER)?.backlog ?? []).length > 0,
-  );
+  const isOld = stateOf(seen.node, FEED_STORE)?.isOld === true;
+  const isStuck =
+    isOld || seen.world.nodes.some((node) => heldUp(diskOf(node, FEED_WRITER)?.backlog ?? []).length > 0);
   const feed: ScreenItem = isStuck
     ? { form: 'hole', text: 'Posts of some friends are late' }
     : { form: 'row', text: 'Posts of friends', small: 'pushed to the feed' };
+  const stale = { text: 'My feed is stale.', stress: 'hurts' } as const;
   if (!photoOf(seen) && state === 'calm')
-    return { items: [feed], verdict: { text: 'A read needs one fetch.', stress: 'calm' } };
+    return { items: [feed], verdict: isOld ? stale : { text: 'A read needs one fetch.', stress: 'calm' } };
   if (state === 'lacks')
     return {
       items: [feed, { form: 'hole', text: 'nova’s photo is missing' }],
-      verdict: { text: 'My feed is stale.', stress: 'hurts' },
+      verdict: stale,
     };
   if (state === 'waits')
     return {
@@ -94,7 +95,7 @@ function shownOf(seen: Feeds, { state }: CrowdPart): Pick<Screen, 'items' | 'ver
       verdict: { text: 'A read needs two fetches.', stress: 'warns' },
     };
   const photo = { form: 'photo', text: isFetched(seen) ? 'nova, pulled' : 'nova' } as const;
-  return { items: [feed, photo], verdict: { text: 'I see her photo.', stress: 'calm' } };
+  return { items: [feed, photo], verdict: isOld ? stale : { text: 'I see her photo.', stress: 'calm' } };
 }
 
 /** How the photo comes into a feed: a writer copies it, or each read fetches it. */
@@ -147,7 +148,8 @@ function phone(readers: Watched): Lent {
     };
   }
   const last = lastOf(parts);
-  const isOld = last.state === 'lacks';
+  const shown = shownOf(seen, last);
+  const isOld = shown.verdict?.stress === 'hurts';
   const answer: Arrow = {
     from: to,
     to: from,
@@ -155,7 +157,7 @@ function phone(readers: Watched): Lent {
     look: isOld ? 'wrong' : 'answers',
   };
   return {
-    widgets: [{ ...screen, ...shownOf(seen, last) }],
+    widgets: [{ ...screen, ...shown }],
     follows: 'the last follower of nova',
     arrows: seen.node.up ? [asked, answer, ...wayOf(seen, last)] : [],
   };

@@ -8,6 +8,7 @@ import { NO_NUMBER } from '../../serving/details/notes';
 import { seatsOf } from '../../serving/details/seats';
 import { answerOf } from '../../serving/details/sent';
 import type { List, Slots } from '../../serving/details/slots';
+import { roughly, trueTimeUs } from '../../serving/details/times';
 import type { DeliveryBody } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
 import { CONSUMER, QUEUE } from '../kinds';
@@ -45,9 +46,8 @@ function troubled(seen: Watched<Params>): List | null {
 /** The jobs that went to a consumer that is down now: lost, or still owed by the queue. */
 function unfinished(seen: Watched<Params>): Slots | null {
   const { node, params, named, recent } = seen;
-  const queue = named(params.queue)
-    .flatMap((one) => stateOf(one, QUEUE) ?? [])
-    .at(0);
+  const server = named(params.queue).find(({ up }) => up);
+  const queue = server && stateOf(server, QUEUE);
   if (node.up || !queue) return null;
   const [{ leases }, lost] = [booksOf(queue), lostJobs(queue)];
   const [own, again] = [new Set<number>(), new Set<number>()];
@@ -65,6 +65,8 @@ function unfinished(seen: Watched<Params>): Slots | null {
   const finished = doneTwice(seen).filter((id) => again.has(id));
   const open = [...again, ...kept].filter((id) => !finished.includes(id));
   const isForgotten = held.some(({ atMostOnce }) => atMostOnce);
+  // The queue counts a loss only when its timeout for the job has passed.
+  const countedUs = trueTimeUs(server, Math.max(0, ...held.map(({ dueAtUs }) => dueAtUs)));
   const owed: List =
     again.size > 0
       ? {
@@ -74,6 +76,7 @@ function unfinished(seen: Watched<Params>): Slots | null {
         }
       : {
           title: isForgotten ? 'Unfinished, no redelivery' : 'Unacked, kept in queue',
+          ...(isForgotten && { note: `counted as lost in ${roughly(Math.max(0, countedUs - seen.nowUs))}` }),
           items: itemsOf(kept, isForgotten ? 'wrong' : 'answers'),
         };
   const list: List =

@@ -30,16 +30,18 @@ export function doneTwice({ recent }: Watched): number[] {
   return [...twice];
 }
 
-/** The recent deliveries to a consumer that went wrong: those whose “done” was lost, and those that repeat one. */
+/** The recent deliveries to a consumer that went wrong: those whose ack was lost, and repeats that it got. */
 export function troublesOf(seen: Watched, consumer: string): Record<'all' | 'unheard' | 'again', Sent[]> {
   const all = sentOf(seen).filter(
     ({ message: { type, to, sentAtUs } }) =>
       type === 'delivery' && to === consumer && sentAtUs > seen.nowUs - HELD_SEC * seen.secondUs,
   );
+  const startUs = seen.named(consumer).at(0)?.sinceUs ?? 0;
+  const received = all.filter(({ arrivedUs = -1 }) => arrivedUs >= startUs);
   return {
     all,
-    unheard: all.filter(({ reply }) => reply?.fate === 'lost'),
-    again: all.filter((one) => bodyOf(one).attempt > 1),
+    unheard: received.filter(({ reply }) => reply?.fate === 'lost'),
+    again: received.filter((one) => bodyOf(one).attempt > 1),
   };
 }
 

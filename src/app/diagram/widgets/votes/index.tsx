@@ -30,7 +30,7 @@ export function VoteRow({ seats, voters, needs, colour, size }: VoteRowProps) {
           <Fragment key={i}>
             <span data-seat={seat?.state ?? 'free'}>
               {seat?.id}
-              {seat?.state === 'awaited' && '?'}
+              {seat?.state === 'asked' && '?'}
             </span>
             {i + 1 === needs && <i />}
           </Fragment>

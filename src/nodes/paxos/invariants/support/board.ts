@@ -87,15 +87,15 @@ function verdictOf(
     };
   const bound = lines.find((line) => line.poll?.boundBy);
   if (!bound) {
-    const { ballot: own, slot } = lines.find(({ won }) => won && !won.boundBy) ?? {};
+    const { ballot: own } = lines.find(({ won }) => won && !won.boundBy) ?? {};
     return (
       own && {
-        text: `The new leader ${own.by} heard of no prior vote in slot ${String(slot)}, so it was free to propose.`,
+        text: `${own.by} heard of no prior vote when it was elected, so it was free to propose.`,
         tone: 'good',
       }
     );
   }
-  const text = `The new leader ${bound.ballot.by} heard of a vote in slot ${bound.slot}, and kept its value.`;
+  const text = `${bound.ballot.by} heard of a vote in slot ${bound.slot} when it was elected, and kept its value.`;
   return { text, tone: 'good' };
 }
 

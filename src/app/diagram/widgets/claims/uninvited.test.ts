@@ -1,0 +1,173 @@
+/** In the labs about data and messages, a card shows only its own node's state, also after faults that no lab invites. */
+import { describe, expect, it } from 'vitest';
+import { diskOf, stateOf, type SeenNode } from '../../../../kernel/index';
+import { isLong } from '../../../../kernel/testing/effort';
+import { loadLesson } from '../../../../labs/lessons';
+import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
+import { runFor } from '../../../../labs/testing/runs';
+import { CHAT_CROWD } from '../../../../nodes/chat/kinds';
+import { LEASE_CANDIDATE } from '../../../../nodes/leases/kinds';
+import { LOG_BROKER } from '../../../../nodes/partitioned-log/kinds';
+import { SAGA_PARTICIPANT } from '../../../../nodes/saga/kinds';
+import { runViewOf } from '../../../../run/metrics/view';
+import { detailsAt, detailsRequestOf } from '../testing/look';
+
+const FAULT_SEC = 6;
+const ACTIONS = isLong ? ['isolate', 'kill', 'crash'] : ['isolate', 'kill'];
+const LATER_SEC = isLong ? [2.5, 4, 7] : [4];
+
+/** The lab as it opens, some seconds after a fault. The target's own card is opened too. */
+async function sceneAfter(id: string, action: string, target: string, laterSec: number) {
+  const [{ lab: base }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
+  const lab = { ...base, ...lesson?.picture };
+  const session = runFor(lab, FAULT_SEC + laterSec, {
+    inputs: [`${FAULT_SEC}s ${action} ${target}`],
+    knobs: lesson?.opening,
+  });
+  const request = detailsRequestOf(lab, session, lab.opening?.opened ?? []);
+  const own = request.cards.some((card) => card.id === target) ? [] : [{ id: target }];
+  const { cards } = await detailsAt(session, { ...request, cards: [...request.cards, ...own] });
+  const nodes: readonly SeenNode[] = session.sim.world.nodes;
+  const logs = (card: string) => cards[card]?.widgets.filter((one) => one.is === 'log') ?? [];
+  return {
+    action,
+    target,
+    cards,
+    nodes,
+    node: (name: string) => nodes.filter((node) => node.id === name)[0],
+    words: (card: string) => JSON.stringify(cards[card] ?? {}),
+    entries: (card: string) =>
+      logs(card).flatMap((log) =>
+        log.form === 'row' ? log.rows.flatMap((row) => row.entries) : log.entries,
+      ),
+    count: (metric: string) => runViewOf(session).count(metric, FAULT_SEC),
+  };
+}
+
+type Scene = Awaited<ReturnType<typeof sceneAfter>>;
+
+/** By lab: the rule, the nodes to break, and its check. */
+const RULES: Record<string, [rule: string, targets: string[], check: (scene: Scene) => void]> = {
+  cap: [
+    'a replica holds no write that never reached it, and an AP store speaks of no majority',
+    ['south-ap', 'north-ap', 'ap2'],
+    ({ words }) => {
+      for (const id of ['ap1', 'ap2', 'ap3']) expect(words(id)).not.toMatch(/in doubt|rejected|M..ority/);
+    },
+  ],
+  cqrs: [
+    'the bus holds no payment that it never received',
+    ['bus'],
+    ({ entries, words }) => {
+      expect(entries('balances').filter(({ state }) => state === 'gap')).toHaveLength(1);
+      expect(entries('bus').filter(({ isFollowed }) => isFollowed)).toEqual([]);
+      expect(words('balances')).not.toContain('in the bus');
+    },
+  ],
+  'partitioned-log': [
+    'a member shows only its own work, and nothing is called skipped before it is counted',
+    ['c1', 'c3', 'b2'],
+    ({ words, count, target, node, entries, cards }) => {
+      for (const id of ['c1', 'c2', 'c3'])
+        expect(words(id)).not.toMatch(new RegExp(`"(?!${id})c\\d |by c\\d`));
+      if (count('results.skipped') === 0) expect(words('consumers')).not.toMatch(/\d records? skipped/);
+      const partition = Number(cards.results?.follows?.split(' ').at(-1));
+      const end = diskOf(node(target), LOG_BROKER)?.logs[partition].end ?? Infinity;
+      expect(entries(target).filter(({ at }) => at >= end)).toEqual([]);
+    },
+  ],
+  saga: [
+    'a participant and the buyer show what the books hold, whatever the orchestrator believes',
+    ['payments', 'inventory', 'shipping', 'orchestrator'],
+    ({ cards, node, entries, words }) => {
+      const order = Number(cards.orchestrator?.follows?.split(' ')[1]);
+      const held = (id: string) => diskOf(node(id), SAGA_PARTICIPANT)?.books.holdings.get(order)?.state;
+      expect(order).toBeGreaterThan(0);
+      for (const id of ['orders', 'payments', 'inventory', 'shipping'])
+        expect(entries(id)[0].state === 'due', id).toBe(held(id) === undefined);
+      expect(/still held|held for now/.test(words('web'))).toBe(held('payments') === 'held');
+    },
+  ],
+  chat: [
+    'a gateway counts only its own clients, and nobody is rejected or paced without a cause',
+    ['gateway1', 'gateway2'],
+    ({ cards, nodes, words, count }) => {
+      const open = nodes
+        .flatMap((node) => stateOf(node, CHAT_CROWD)?.shares ?? [])
+        .reduce((sum, share) => sum + (share.gateway === 'gateway2' ? share.open : 0), 0);
+      const shown = (cards.gateway2?.widgets ?? [])
+        .flatMap((one) => (one.is === 'crowd' && one.form === 'fills' ? one.parts : []))
+        .reduce((sum, part) => sum + part.count, 0);
+      expect(shown).toBeLessThanOrEqual(open);
+      expect(words('gateway2') + words('crowds')).not.toMatch(/one by one|your turn/);
+      if (count('gateway1.refused') + count('gateway2.refused') === 0)
+        expect(words('crowds')).not.toContain('Rejected');
+    },
+  ],
+  'social-feed': [
+    'the phone calls the feed stale while a writer is behind',
+    ['w1', 'w4'],
+    ({ words, count }) => {
+      expect(words('readers').includes('My feed is stale.')).toBe(count('oldLooks') > 0);
+    },
+  ],
+  gossip: [
+    'the first line tells what has happened to the member',
+    ['m3'],
+    ({ words, action }) => {
+      expect(words('members')).toContain(
+        action === 'isolate' ? 'm3 is alive, but cut off' : 'm3 is really down',
+      );
+    },
+  ],
+  'work-queue': [
+    'unfinished jobs say that they are not counted as lost yet',
+    ['c2', 'c3'],
+    ({ words, target, count }) => {
+      expect(words(target).includes('counted as lost in')).toBe(words(target).includes('no redelivery'));
+      if (count('queue.losses') === 0) expect(words(target)).not.toContain('here: lost');
+    },
+  ],
+  sharding: [
+    'a shard shows no request that never reached it',
+    ['s1', 's4'],
+    ({ cards, target }) => {
+      expect(cards[target]?.widgets).toMatchObject([{ slots: [] }]);
+    },
+  ],
+  'leader-lease': [
+    'the storage says that there is no leader only when there is none',
+    ['storage', 'n1'],
+    ({ nodes, words }) => {
+      const isLed = nodes.some((node) => stateOf(node, LEASE_CANDIDATE)?.leasing.lease.mode === 'holding');
+      expect(isLed && words('storage').includes('No leader')).toBe(false);
+    },
+  ],
+  replication: [
+    'a replica that is down or cut off does not wait, catch up or keep up',
+    ['db1', 'db3'],
+    ({ words, target, action }) => {
+      expect(words(target)).not.toMatch(
+        action === 'isolate' ? /catching up/ : /catching up|waits for an|up to date/,
+      );
+    },
+  ],
+  'sync-vs-async': [
+    'the shop returns no failure for an order that never reached it',
+    ['sync', 'chain'],
+    ({ words }) => {
+      expect(words('chain')).not.toContain('Return “failed”');
+    },
+  ],
+};
+
+describe.each(testedLabs.filter(({ id }) => id in RULES))('$id', ({ id }) => {
+  const [rule, targets, check] = RULES[id];
+  it.each(targets.flatMap((target) => ACTIONS.map((action) => [action, target])))(
+    `${rule}: %s %s`,
+    async (action, target) => {
+      for (const laterSec of LATER_SEC) check(await sceneAfter(id, action, target, laterSec));
+    },
+    60_000,
+  );
+});
