@@ -42,7 +42,7 @@ function mustBeGiven(kinds: Kinds, { scenario, inputs }: Made): Set<DrawnCard> {
     const own = inputs.filter((input) => namesIn(input).some((name) => cardOf(scenario, name) === card));
     const isPlain = ({ action, target }: Input): boolean =>
       actionSpec(action)?.target === 'node' &&
-      action !== 'join' &&
+      !['join', 'add', 'remove'].includes(action) &&
       target === own[0].target &&
       card.members.some(({ id }) => id === target);
     const isOnly = cards.filter(({ part }) => part === card.part).length === 1 && !card.part?.trio;

@@ -21,6 +21,7 @@ import { cancelEvent, moveEvent, PARKED_US, pushEvent, type EventHandle } from '
 import { nextBelow, nextUniform } from './random';
 import { countEnd, countLogicalEnd, countLogicalStart } from './requests';
 import { EVENT, eventMeta } from './events';
+import { isMember } from './scaling';
 import type { Simulation } from './simulation';
 import { shouldSkip } from './dead-peers';
 import { emitStep, type StepFormatter } from './steps';
@@ -231,7 +232,9 @@ export class NodeContext implements Context {
   members(group: string): readonly NodeId[] {
     const { model, world } = this.sim;
     const indices = model.groups.get(group) ?? [];
-    return indices.filter((index) => world.nodes[index].present).map((index) => world.nodes[index].id);
+    // A draining node still counts itself, as kinds look up their own place among the members.
+    const counts = (node: SimNode): boolean => (node === this.node ? node.present : isMember(node));
+    return indices.filter((index) => counts(world.nodes[index])).map((index) => world.nodes[index].id);
   }
 
   places(group: string): readonly NodeId[] {

@@ -20,6 +20,7 @@ import { findInFlight, applyMessageAction } from './network';
 import { combinationProblem, coerceValue, type ParamValue } from './params';
 import type { Simulation } from './simulation';
 import { findUnlinkedPair } from './required-links';
+import { addNode, removeNode } from './scaling';
 import type { LinkRule, OpenClip, SimLink, SimNode } from './world';
 
 /** The beginning or the end of an input. */
@@ -88,7 +89,7 @@ function beginOnNode(sim: Simulation, input: Input): string | null {
   const node = sim.node(input.target);
   const { index } = node;
   sim.touched[index]++;
-  if (!node.present && input.action !== 'join') return `${node.id} is not present.`;
+  if (!node.present && input.action !== 'join' && input.action !== 'add') return `${node.id} is not present.`;
   const instantResult = applyInstantOnNode(sim, node, input);
   if (instantResult !== undefined) return instantResult;
   const value = Number(input.args[0] ?? 0);
@@ -140,6 +141,10 @@ function applyInstantOnNode(sim: Simulation, node: SimNode, input: Input): strin
       if (node.present) return `${node.id} is present already.`;
       sim.join(node.id);
       return null;
+    case 'add':
+      return addNode(sim, node);
+    case 'remove':
+      return removeNode(sim, node);
     case 'leave':
       sim.leave(node.id);
       return null;

@@ -91,6 +91,7 @@ export {
 export type { Probe, ProbeAnswer, ProbeQuestion, SelfReport } from './probe';
 export { forEachPending, NO_EVENT, type EventHandle } from './queue';
 export { createStreams, nextUniform, streamOffset } from './random';
+export type { Scaling } from './scaling';
 export {
   escapeBraces,
   type MessageDescription,

@@ -22,7 +22,7 @@ export function inputProblem(model: Model, input: Input): string | null {
   switch (actionSpec(action)?.target) {
     case 'node':
     case 'source':
-      return nodeProblem(model, target) ?? (action === 'do' ? actionProblem(model, input) : null);
+      return nodeProblem(model, target) ?? kindProblem(model, input);
     case 'link':
       return linkProblem(model, target);
     case 'message': {
@@ -77,8 +77,12 @@ function linkProblem({ nodeIndex, nodes, linkMatrix }: Model, target: string): s
 /** The longest value that shared links and files can hold. */
 const MAX_TEXT_LENGTH = 200;
 
-function actionProblem({ nodes, nodeIndex }: Model, { target, args }: Input): string | null {
-  const actions = nodes[nodeIndex.get(target) ?? 0].kind.actions ?? {};
+/** The problem with an action that only some kinds have. */
+function kindProblem({ nodes, nodeIndex }: Model, { action, target, args }: Input): string | null {
+  const { actions = {}, scaling } = nodes[nodeIndex.get(target) ?? 0].kind;
+  if ((action === 'add' || action === 'remove') && !scaling)
+    return `${target} has no procedure for ${action}: use ${action === 'add' ? 'join' : 'leave'}.`;
+  if (action !== 'do') return null;
   const name = String(args.at(0) ?? '');
   if (!Object.hasOwn(actions, name)) return `${target} has no action called ${name}.`;
   const { length } = String(args.at(1) ?? '');

@@ -117,6 +117,8 @@ export const ACTIONS = {
   do: { target: 'node', lasts: false, arg: { unit: 'word', title: 'action', default: '' }, title: 'Do' },
   join: { target: 'node', lasts: false, title: 'Join' },
   leave: { target: 'node', lasts: false, title: 'Leave' },
+  add: { target: 'node', lasts: false, title: 'Add' },
+  remove: { target: 'node', lasts: false, title: 'Remove' },
   drop: { target: 'message', lasts: false, title: 'Drop' },
   delay: {
     target: 'message',

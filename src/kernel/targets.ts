@@ -7,6 +7,7 @@ import { isUnanswered, type NodeId, type Status } from './message';
 import { linkBetween } from './network';
 import type { Plain } from './plain';
 import { nextBelow } from './random';
+import { isMember } from './scaling';
 import type { Simulation } from './simulation';
 import { shouldSkip } from './dead-peers';
 import { memoOf, EMPTY_PAYLOAD, type Attempt, type Call } from './call-record';
@@ -30,7 +31,7 @@ export function membersInCallOrder(
   affinity?: number,
 ): NodeId[] {
   const { nodes } = sim.world;
-  const members = (sim.model.groups.get(group) ?? []).filter((i) => nodes[i].present && i !== node.index);
+  const members = (sim.model.groups.get(group) ?? []).filter((i) => isMember(nodes[i]) && i !== node.index);
   if (members.length === 0) return [];
   const alive = node.dead?.size ? members.filter((i) => !shouldSkip(sim, node, nodes[i].id)) : members;
   const candidates = alive.length > 0 ? alive : members;

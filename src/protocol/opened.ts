@@ -2,6 +2,7 @@
 import type { ClusterLabels } from '../kernel/cluster-labels';
 import type { Glyph } from '../kernel/contract';
 import type { ParamSpec } from '../kernel/params';
+import type { Scaling } from '../kernel/scaling';
 import type { OfferedAction } from '../run/cards/summaries';
 
 export interface NodeDescription {
@@ -21,6 +22,8 @@ export interface NodeDescription {
   mode: string;
   /** The actions of the node's kind, except those that are known to be impossible now. */
   actions: OfferedAction[];
+  /** Its kind can be added and removed while the run goes on. */
+  scaling?: Pick<Scaling<never, never>, 'noun' | 'addTitle'>;
   cluster?: ClusterLabels;
   /** The named data sets that the node provides to views. */
   pictures?: { name: string; role?: string }[];

@@ -6,6 +6,7 @@ import type { InputEdge } from '../kernel/faults';
 import { RESTART_TIMER, type LifecycleEntry } from '../kernel/lifecycle';
 import type { LossReason, LostMessage, Message, Named } from '../kernel/message';
 import type { Model } from '../kernel/model';
+import { SCALING_TIMER } from '../kernel/scaling';
 import type { Note, TraceEntry } from '../kernel/trace';
 import { moveWords, spell, withArticle } from '../scenario/wording';
 import { inputWords } from '../scenario/words';
@@ -132,6 +133,7 @@ function toneOf(message: Message): Tone {
 export function describeLocalEvent(model: Model, node: number, subject: Named | CallTimer): string {
   const { name } = subject;
   if (name === RESTART_TIMER) return '{me} restarts';
+  if (name === SCALING_TIMER) return '{me} checks the progress of its membership change';
   const genericText = `{me} is done with its ${spell(name)}`;
   const { steps } = model.nodes[node].kind;
   if (!('purpose' in subject)) return steps?.timer?.(subject) ?? steps?.events?.[name] ?? genericText;

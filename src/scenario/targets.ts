@@ -2,7 +2,7 @@
 import { actionSpec, parseLinkTarget, parseSides, type Input } from '../kernel/input';
 import type { Model } from '../kernel/model';
 
-/** The ids that a name stands for. A node's own id comes first, and a spare member is hit only by `join`. */
+/** The ids that a name stands for. A node's own id comes first, and a spare member is hit only by `join` and `add`. */
 function idsOf({ nodes, nodeIndex }: Model, name: string, withSpares: boolean): string[] {
   const inZone = nodes.filter(({ zone }) => zone === name);
   if (inZone.length > 0) return inZone.map(({ id }) => id);
@@ -38,7 +38,7 @@ function targetsOf(model: Model, { action, target }: Input): string[] {
   }
   if (aim === 'link' || (aim === 'any' && parseLinkTarget(target))) return linksOf(model, target);
   return aim === 'node' || aim === 'source' || aim === 'any'
-    ? idsOf(model, target, action === 'join')
+    ? idsOf(model, target, action === 'join' || action === 'add')
     : [target];
 }
 

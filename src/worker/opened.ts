@@ -24,6 +24,7 @@ export function describeRun(model: Model, initialStates: readonly string[]): Run
       present,
       mode: initialStates[index],
       actions: offeredActions(kind, params),
+      ...(kind.scaling && { scaling: { noun: kind.scaling.noun, addTitle: kind.scaling.addTitle } }),
       ...(kind.cluster && { cluster: kind.cluster }),
       pictures: kind.pictures?.map(({ name, role }) => ({ name, role })),
       policies: kind.policies?.map(({ id, switchedBy }) => ({ id, switchedBy })),

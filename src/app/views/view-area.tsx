@@ -2,6 +2,7 @@
 import { useRef, type ComponentType, type ReactNode } from 'react';
 import { classes } from '../../ui/classes';
 import { ActionMenu } from '../diagram/canvas/action-menu';
+import { CanScale } from '../diagram/canvas/can-scale';
 import { ChosenMessage } from '../diagram/canvas/letter';
 import { Legend } from '../diagram/canvas/legend';
 import { SystemButtons } from '../diagram/canvas/system-buttons';
@@ -63,6 +64,7 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
         awaitsGuide && styles.awaitingGuide,
       )}
     >
+      <CanScale value>
       <ViewLayout
         open={open}
         opening={opening}
@@ -74,6 +76,7 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
           caption: open.includes('twin') ? <RunCaption side="own" /> : undefined,
         }}
       />
+</CanScale>
       <div ref={bar} className={classes(styles.bar, Settings && styles.fullWidthBar)}>
         <SystemButtons />
         <ViewButtons {...views} />

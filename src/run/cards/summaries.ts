@@ -10,6 +10,7 @@ import { policyKind } from '../../kernel/policies';
 import { AT, PARKED_US, slotOf, STRIDE } from '../../kernel/queue';
 import { isKilled } from '../../kernel/kill';
 import { localTimeUs } from '../../kernel/lifecycle';
+import type { ScalingPhase } from '../../kernel/removal';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { gridAt, type StepGrid } from '../../scenario/signals';
@@ -34,6 +35,8 @@ export interface SummaryView {
   died: string;
   /** The process was killed, but its machine is up and rejects calls. */
   killed?: true;
+  /** Set while the node is being added or removed. */
+  scaling?: ScalingPhase;
   /** The time since which the node has been up or down. */
   sinceUs: number;
   paused: boolean;
@@ -89,6 +92,7 @@ export function viewOfSummary(
     ...(findingIn(sim)?.nodes.at(0)?.id === node.id && { isBlamed: true }),
     died: node.died,
     ...(isKilled(node) && { killed: true }),
+    ...(node.scaling && { scaling: node.scaling }),
     sinceUs: node.sinceUs,
     paused: node.pauses > 0,
     slow: node.slow,
@@ -97,7 +101,7 @@ export function viewOfSummary(
       ...summary.headline,
       ...(isHitRatio(value) ? hitPercent(sim, node, playheadUs, currentSignals()) : { value: read(value) }),
     },
-    chip: summary.chip ?? null,
+    chip: node.scaling === 'draining' ? { text: 'draining', tone: 'chosen' } : (summary.chip ?? null),
     ...(summary.leads !== undefined && { leads: summary.leads }),
     meters: summary.meters.map((meter) => ({
       label: meter.label,

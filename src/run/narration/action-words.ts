@@ -54,6 +54,10 @@ export function describeInput(model: Model, input: Input): NarrationPart[] {
       return describeCustomAction(model, input);
     case 'join':
       return say`${node(target)} joined`;
+    case 'add':
+      return say`${node(target)} was added`;
+    case 'remove':
+      return say`${node(target)} was marked for removal`;
     case 'leave':
       return say`${node(target)} left`;
     default:

@@ -31,7 +31,7 @@ export function targetsNode(model: Model, { action, target }: Input, id: string)
 const ACTIONS_BY_LOSS_REASON = {
   cut: ['cut', 'isolate', 'partition'],
   loss: ['loss'],
-  down: ['crash', 'kill', 'leave'],
+  down: ['crash', 'kill', 'leave', 'remove'],
 };
 
 /** The action that caused the loss of a message. */
@@ -60,6 +60,8 @@ const VERBS: Readonly<Partial<Record<string, string>>> = {
   partition: 'partitioned the network',
   join: 'added %',
   leave: 'removed %',
+  add: 'added %',
+  remove: 'removed %',
   cut: 'cut %',
   latency: 'slowed %',
   loss: 'made % lose messages',

@@ -160,6 +160,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/first-revisions',
     'run/grading/class-results',
     'scenario/first-break',
+    'kernel/removal',
     // All of a challenge but its checks and runs, which the worker makes.
     ...'class design fairness file list/index make means result types verdict words'
       .split(' ')

@@ -51,6 +51,7 @@ import { PartitionTool } from './partition';
 import { openActionMenu } from './open-menu';
 import { Faults } from './faults';
 import { useOverlay } from './overlay';
+import { DiagramScaleButtons } from './scale-buttons';
 import { sceneOf, type Scene } from './scene';
 import { SideContext, useSide, type Side } from './side';
 import { useSize, type Size } from '../../../ui/use-size';
@@ -188,6 +189,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           }}
         >
           <Backdrop diagram={diagram} />
+          {isCurrentRun && <DiagramScaleButtons diagram={diagram} corner={covered} />}
           {isCurrentRun && <ActionBar diagram={diagram} cables={scene.cables} />}
         </ReactFlow>
       </div>

@@ -31,6 +31,7 @@ import {
   toggleCrash,
   trafficActions,
 } from '../../state/actions/actions';
+import { scalingCommands } from '../../state/actions/scaling';
 import { saveAllWork } from '../backup/actions';
 import { exportCommands } from '../export/export-commands';
 import { whyCommands } from '../why/why-commands';
@@ -93,6 +94,7 @@ export function allCommands(state: LabState, details: ReadonlyMap<string, NodeDe
     ...timeCommands(state),
     ...timeToolCommands(state),
     ...systemCommands(state),
+    ...scalingCommands(state),
     ...selectionCommands(state, details),
     ...guideCommands(state),
     ...experimentCommands(state),

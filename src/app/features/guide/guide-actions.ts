@@ -28,6 +28,8 @@ function fulfils(input: Input, task: Input): boolean {
   const isSameTarget = normalizeTarget(input.target) === normalizeTarget(task.target);
   if (HEALING_ACTIONS.includes(input.action) && HEALING_ACTIONS.includes(task.action))
     return isSameTarget || healsAll(input) || healsAll(task);
+  // The button + adds a spare, which includes its join.
+  if (input.action === 'add' && task.action === 'join') return isSameTarget;
   if (!isSameTarget || input.action !== task.action) return false;
   // A spike of 0 stops the traffic.
   if (task.action === 'spike') return (input.args[0] === 0) === (task.args[0] === 0);

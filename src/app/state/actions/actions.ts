@@ -11,6 +11,7 @@ import { actOnMessage } from '../run/steps';
 import { useLab } from '../run/store';
 import { useShare } from '../share';
 import { inputHandler, type Action, type ActionGroup } from './action';
+import { memberActions } from './scaling';
 
 const US_PER_S = 1_000_000;
 const SPIKE_FACTOR = 10;
@@ -94,6 +95,7 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
     refusal,
     run: inputHandler('do', id, name),
   }));
+  customActions.push(...memberActions(useLab.getState(), id));
   const groups: ActionGroup[] = [{ title: 'Faults', actions: faults }, ...zoneActions(id)];
   if (customActions.length > 0) groups.unshift({ title: 'Actions', actions: customActions });
   if (isSource(useLab.getState(), id)) groups.unshift({ title: 'Traffic', actions: trafficActions(id) });

@@ -2,6 +2,7 @@
 import type { RingPicture } from '../../../nodes/placement/view';
 import { Button } from '../../../ui/button';
 import { formatNumber } from '../../../ui/format';
+import { ViewScaleButtons } from '../../diagram/canvas/scale-buttons';
 import { useUnreachableNodes } from '../cluster/use-unreachable-nodes';
 import { Aside } from '../frame';
 import { showBeside } from '../../state/open-views';
@@ -40,6 +41,7 @@ export function Overview({ picture, nodeStyles, router }: Props & { router: stri
             <b>{formatNumber(highlight.count)}</b> {highlight.lines.join('\n')}
           </p>
         )}
+        <ViewScaleButtons member={picture.ids.at(0)} />
       </div>
       <p className={styles.foot}>
         <Button

@@ -127,6 +127,7 @@ export const kind = defineNode({
       },
     },
   },
+  scaling: { noun: 'server' },
   summary,
   inspect: ({ level }: CacheLevelState, _params, clockUs) => ({
     entries: level.copies.size,

@@ -209,6 +209,7 @@ export const kind = defineNode({
       },
     },
   },
+  scaling: { noun: 'cache node' },
   summary,
   inspect,
   narration: {

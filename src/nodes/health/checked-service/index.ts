@@ -158,6 +158,7 @@ export const kind = defineNode({
       },
     },
   },
+  scaling: { noun: 'server' },
   summary,
   inspect: ({ process, report, station, pending }: CheckedServiceState) => ({
     process,

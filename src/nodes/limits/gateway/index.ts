@@ -256,6 +256,7 @@ export const kind = defineNode({
   onOutcome,
   timers: { release },
   onParams,
+  scaling: { noun: 'gateway' },
   summary,
   inspect: ({ limiters, deciding, held }: GatewayState) => ({
     held,

@@ -11,7 +11,7 @@ import type { TopicPartitions } from '../view';
 import { LOG_CONSUMER } from '../kinds';
 import type { LogMessages } from '../messages';
 import { withoutConsumer } from '../absence';
-import { beat, commit, drop, join, noteBeat, noteCommitted } from './membership';
+import { beat, close, commit, drop, join, noteBeat, noteCommitted } from './membership';
 import { logConsumerParams } from './params';
 import {
   fetchMore,
@@ -80,10 +80,10 @@ function onOutcome(ctx: LogConsumerContext, state: LogConsumerState, end: Ended<
   }
 }
 
-function summary({ readings, generation, hangs, givesUp }: LogConsumerState): NodeSummary {
+function summary({ readings, generation, hangs, givesUp, closing }: LogConsumerState): NodeSummary {
   const names = readings.map(({ partition }) => `p${partition}`);
   const held = readings.reduce((sum, { buffered }) => sum + buffered, 0);
-  const idle = generation < 0 || givesUp ? 'joining' : 'idle';
+  const idle = closing ? 'leaving' : generation < 0 || givesUp ? 'joining' : 'idle';
   return {
     headline: {
       value: { metric: 'handled', stat: 'rate' },
@@ -144,6 +144,7 @@ export const kind = defineNode({
   onMessage: ignore,
   onOutcome,
   onParams: goOn,
+  scaling: { noun: 'consumer', release: close },
   summary,
   inspect: ({ generation, readings, poll }: LogConsumerState) => ({
     generation,

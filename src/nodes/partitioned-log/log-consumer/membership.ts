@@ -9,6 +9,8 @@ import type { LogConsumerContext, LogConsumerState, Reading } from './state';
 /** Joins the group with its present partitions. */
 export function join(ctx: LogConsumerContext, state: LogConsumerState): void {
   if (state.joining > 0) ctx.cancelCall(state.joining);
+  state.joining = 0;
+  if (state.closing !== null) return;
   const body: JoinBody = { owned: state.readings.map(({ partition }) => partition) };
   const options = { policies: BROKER, control: true };
   state.joining = ctx.call(ctx.params.coordinator, 'join', body, options);
@@ -81,6 +83,21 @@ export function giveUp(ctx: LogConsumerContext, state: LogConsumerState): void {
   commit(ctx, state);
   drop(ctx, state);
   join(ctx, state);
+}
+
+/**
+ * As `close()` of Kafka's consumer: finishes the poll, commits, and leaves the group.
+ * @returns true at the call after that, so that the commit arrives while the consumer is still a member
+ */
+export function close(ctx: LogConsumerContext, state: LogConsumerState): boolean {
+  if (state.closing === 'left') return true;
+  state.closing = 'polling';
+  state.givesUp = true;
+  if (state.poll !== null) return false;
+  giveUp(ctx, state);
+  state.closing = 'left';
+  ctx.send(ctx.params.coordinator, 'leave');
+  return false;
 }
 
 /** Removes all partitions. */

@@ -40,6 +40,8 @@ export type LogConsumerState = {
   joining: number;
   /** The consumer gives up all partitions and joins again as soon as the poll has ended. */
   givesUp: boolean;
+  /** Set while it is being removed: it joins no more. `left` once it has told the coordinator. */
+  closing: 'polling' | 'left' | null;
   /** Its part of a new generation, which waits until the poll on a lost partition has ended. */
   joined: JoinAnswer | null;
   readings: Reading[];
@@ -58,6 +60,7 @@ export function createState(): LogConsumerState {
     commits: 0,
     joining: 0,
     givesUp: false,
+    closing: null,
     joined: null,
     readings: [],
     readingsMade: 0,

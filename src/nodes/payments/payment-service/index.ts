@@ -290,6 +290,7 @@ export const kind = defineNode({
   },
   onOutcome,
   actions: { restoreBalances },
+  scaling: { noun: 'server' },
   summary,
   inspect: ({ underway, memory, durable }: PaymentServiceState) => ({
     inFlight: underway,

@@ -9,7 +9,7 @@ import type { RaftContext, RaftNodeState } from './state';
 type Action = NodeAction<RaftNodeState, typeof raftServerParams, RaftMessages>;
 
 /** Sends an operator's request to every server, including this one. The leader carries it out. */
-function wish(
+export function wish(
   ctx: RaftContext,
   state: RaftNodeState,
   what: 'transfer' | 'add' | 'remove',
@@ -77,6 +77,7 @@ export const actions: Readonly<Record<string, Action>> = {
     title: 'Add to the cluster',
     help: 'The leader adds this server, or the named servers, to the cluster.',
     namesOthers: true,
+    needsArgument: ({ config, id }) => (isMember(config, id) ? `${id} is a member already.` : null),
     run: (ctx, state, arg) => wish(ctx, state, 'add', namedIn(arg, ctx)),
   },
   removeMember: {

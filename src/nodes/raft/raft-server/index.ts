@@ -17,6 +17,7 @@ import { firstDisk } from './first-logs';
 import { dial, summary, inspect, log, machinesOf, member } from './summary';
 import { steps } from './letters';
 import { raftServerParams, raftSettings } from './params';
+import { scaling } from './scaling';
 import type { RaftContext, RaftNodeState } from './state';
 import { election } from './votes';
 
@@ -121,6 +122,7 @@ export const kind = defineNode({
   onMessage,
   onParams,
   actions,
+  scaling,
   summary,
   inspect,
   mainFields: ['role', 'term', 'votedFor', 'commitIndex', 'lastEntry'],

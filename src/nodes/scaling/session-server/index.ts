@@ -220,6 +220,7 @@ export const kind = defineNode({
   onProbe,
   onOutcome,
   onParams,
+  scaling: { noun: 'server' },
   summary,
   inspect: ({ station, sessions, asking }: SessionServerState) => ({
     busyWorkers: station.busy,

@@ -26,6 +26,13 @@ export function shutDown(ctx: ServiceContext, state: ServiceState): number {
   return drainUs;
 }
 
+/** Callers that have its address from a registry or a control plane get the drain time to forget it. */
+export function release(ctx: ServiceContext, state: ServiceState, waitedUs: number): boolean {
+  if (!state.draining) setDraining(ctx, state, true);
+  const isListed = ctx.params.registersAt !== '' || Boolean(state.sidecar);
+  return !isListed || waitedUs >= ctx.params.drainMs * US_PER_MS;
+}
+
 function drainAction(
   title: string,
   help: string,

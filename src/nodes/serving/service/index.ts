@@ -16,7 +16,7 @@ import { registering } from '../traits/registering';
 import { skippingDead } from '../traits/skipping-dead';
 import { awaitedBy, createState, limitSettings, type ServiceState, type ServiceTrait } from './state';
 import type { ServiceContext } from './context';
-import { serviceActions, shutDown, STOP } from './actions';
+import { release, serviceActions, shutDown, STOP } from './actions';
 import { handOutCores } from './cores';
 import { useDependencies } from './dependencies';
 import { callingOthers, giveUp, onOutcome } from './steps';
@@ -132,6 +132,7 @@ export const kind = defineNode({
   onCancel,
   onOutcome,
   onShutDown: (ctx, state) => (state.registration || state.sidecar ? shutDown(ctx, state) : 0),
+  scaling: { noun: 'server', release },
   actions: serviceActions,
   summary,
   inspect: (state: ServiceState) => ({

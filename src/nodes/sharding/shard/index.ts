@@ -56,6 +56,13 @@ function wish(type: 'split' | 'retire') {
 
 const hasPlanner = ({ planner }: ShardContext['params']): boolean => planner !== '';
 
+/** The planner moves the shard's keys away, and then makes it leave. Without a planner the keys are lost. */
+function release(ctx: ShardContext, { rows }: ShardState, waitedUs: number): boolean {
+  if (!hasPlanner(ctx.params)) return true;
+  if (waitedUs === 0 || rows > 0) wish('retire')(ctx);
+  return false;
+}
+
 export const kind = defineNode({
   kind: SHARD,
   data: { store: 'together' },
@@ -96,6 +103,7 @@ export const kind = defineNode({
       run: wish('retire'),
     },
   },
+  scaling: { noun: 'shard', release },
   summary,
   inspect,
   pictures: [picture],

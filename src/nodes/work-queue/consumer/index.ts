@@ -53,6 +53,8 @@ export type ConsumerState = {
   doing: { work: EventHandle; call: number }[];
   /** False while its process starts again. */
   running: boolean;
+  /** It is being removed, so it asks for no more messages. */
+  isClosing: boolean;
 };
 
 /** Key of the policies of calls to the ledger. */
@@ -66,10 +68,16 @@ function onStart(ctx: ConsumerContext, state: ConsumerState): void {
 }
 
 /** Tells the queue how many messages it can take now. */
-function ask(ctx: ConsumerContext, { station }: ConsumerState): void {
+function ask(ctx: ConsumerContext, { station, isClosing }: ConsumerState): void {
   const { queue, workers, prefetch, askEveryMs } = ctx.params;
-  const free = Math.max(0, workers + prefetch - station.busy - waitingCount(station));
+  const free = isClosing ? 0 : Math.max(0, workers + prefetch - station.busy - waitingCount(station));
   ctx.send(queue, 'demand', { free, forMs: askEveryMs * BELIEVED_FOR });
+}
+
+function close(ctx: ConsumerContext, state: ConsumerState): true {
+  state.isClosing = true;
+  ask(ctx, state);
+  return true;
 }
 
 function runAgain(ctx: ConsumerContext, state: ConsumerState): void {
@@ -254,6 +262,7 @@ export const kind = defineNode({
     station: createStation(ctx.params.workers),
     doing: [],
     running: true,
+    isClosing: false,
   }),
   onStart,
   onMessage,
@@ -262,6 +271,7 @@ export const kind = defineNode({
   works: { handling: handle },
   onOutcome,
   onParams,
+  scaling: { noun: 'consumer', release: close },
   summary,
   inspect: ({ station, running }: ConsumerState) => ({
     running,
