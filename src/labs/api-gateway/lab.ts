@@ -1,4 +1,5 @@
 import type { ChartSeries, Lab, ScenarioNode } from '../../scenario/types';
+import { withSpares } from '../spares';
 import { experiments } from './experiments';
 
 const orderServers: ScenarioNode[] = [1, 2].map((i) => ({
@@ -19,7 +20,7 @@ export const lab: Lab = {
     try: 'Crash auth and see what gateway returns to users.',
   },
   firstBreak: 'crash auth',
-  scenario: {
+  scenario: withSpares('order-servers', ['orders-3', 'orders-4'], {
     version: 1,
     title: 'API gateway',
     seed: 2,
@@ -78,7 +79,7 @@ export const lab: Lab = {
       ...['auth', 'products', 'orders'].map((id) => ({ between: ['gateway', id] as const, latencyMs: 40 })),
       ...orderServers.map(({ id }) => ({ between: ['orders', id] as const, latencyMs: 40 })),
     ],
-  },
+  }),
   knobs: [
     { target: 'gateway.order', section: 'Checks' },
     { target: 'gateway.addressLimit', section: 'Checks' },

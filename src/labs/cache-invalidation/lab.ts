@@ -1,5 +1,6 @@
 import type { Lab } from '../../scenario/types';
 import { GOODS, PRICES } from '../shop-names';
+import { withSpares } from '../spares';
 import { experiments } from './experiments';
 
 const apps = [1, 2, 3];
@@ -21,7 +22,7 @@ export const lab: Lab = {
     ],
   },
   names: { keys: GOODS, values: PRICES, words: { thing: 'price' } },
-  scenario: {
+  scenario: withSpares('apps', ['app4', 'app5'], {
     version: 1,
     title: 'Cache invalidation',
     seed: 7,
@@ -82,7 +83,7 @@ export const lab: Lab = {
       ...apps.map((n) => ({ between: [`app${n}`, 'db'] as const, latencyMs: 60 })),
       ...apps.map((n) => ({ between: [`app${n}`, 'bus'] as const, latencyMs: 40 })),
     ],
-  },
+  }),
   knobs: [
     { target: 'apps.onNews', section: 'Strategy' },
     { target: 'apps.tags', range: [1, 60], section: 'Strategy' },

@@ -1,4 +1,5 @@
 import type { Lab, ScenarioNode } from '../../scenario/types';
+import { withSpares } from '../spares';
 
 const servers: ScenarioNode[] = [0, 1, 2, 3].map((i) => ({
   id: `s${i + 1}`,
@@ -28,7 +29,7 @@ export const lab: Lab = {
       { id: 'ops', wide: 1.5, hasLanes: true },
     ],
   },
-  scenario: {
+  scenario: withSpares('servers', ['s5', 's6'], {
     version: 1,
     title: 'Health checks',
     seed: 7,
@@ -67,7 +68,7 @@ export const lab: Lab = {
       ...linksOf('db', 60),
       ...linksOf('recs', 60),
     ],
-  },
+  }),
   knobs: [
     { target: 'ops.readinessFailures', range: [1, 10], section: 'Readiness' },
     { target: 'ops.readinessSuccesses', range: [1, 10], section: 'Readiness' },

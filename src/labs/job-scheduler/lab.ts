@@ -1,4 +1,5 @@
 import type { Lab, ScenarioNode } from '../../scenario/types';
+import { withSpares } from '../spares';
 import { capacity } from './capacity';
 import { experiments } from './experiments';
 
@@ -47,7 +48,7 @@ export const lab: Lab = {
   },
   firstBreak: 'crash s1',
   firstBreakRole: 'leader',
-  scenario: {
+  scenario: withSpares('workers', ['w4', 'w5'], {
     version: 1,
     title: 'Job scheduler',
     seed: 1,
@@ -83,7 +84,7 @@ export const lab: Lab = {
       ...linksOf(workers, ['results']),
       { between: ['users', 'results'], latencyMs: 50 },
     ],
-  },
+  }),
   knobs: [
     { target: 'job-store.night', section: 'Schedule' },
     { target: 'schedulers.catchUp', section: 'Schedule' },
