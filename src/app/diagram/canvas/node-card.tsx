@@ -10,11 +10,12 @@ import { Slots } from '../../../ui/meter';
 import { Tip } from '../../../ui/tip';
 import { useLessonStepNodes, useLessonStepFault } from '../../state/lesson/step-nodes';
 import { afterNumber } from '../../../ui/format';
-import { CanExpand, toggleCard } from '../detail/open-cards';
+import { CanExpand, toggleCard, useExpandedGroupOf } from '../detail/open-cards';
 import { OpenedDetail } from '../detail/parts';
 import { useIsHighlighted } from '../../state/hovered-link';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import type { Level, Diagram } from '../layout/types';
+import { isNodePresent } from '../../state/run/nodes';
 import { faultLabelOf } from '../../state/run/active-faults';
 import { NONE, useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
@@ -197,6 +198,12 @@ function Handles() {
 
 /** The expand or collapse button in a card's corner. The key `O` does the same, so it is not a tab stop. */
 function ExpandButton({ id, isOpened }: { id: string; isOpened: boolean }) {
+  // Members that collapse together need only one button, on the first of them.
+  const group = useExpandedGroupOf(id);
+  const first = useLab(
+    (state) => state.opened?.nodes.find((node) => node.group === group && isNodePresent(state, node.id))?.id,
+  );
+  if (isOpened && first !== undefined && first !== id) return null;
   const label = `${isOpened ? 'Hide' : 'Show'} internals`;
   const Icon = isOpened ? Minimize2 : Maximize2;
   return (

@@ -24,6 +24,13 @@ export function useOpenedCards(opening: Opening | null): readonly OpenedCard[] {
   return useExpandedByUser((chosen) => chosen[keyOf(labId, opening)]) ?? opening?.opened ?? NONE;
 }
 
+/** The group of a node, if its members are expanded and collapsed together. */
+export function useExpandedGroupOf(id: string): string | undefined {
+  const expanded = useOpenedCards(useShownView(({ shown }) => shown?.opening ?? null));
+  const group = useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.group);
+  return group !== id && expanded.some((card) => card.id === group) ? group : undefined;
+}
+
 export function openedCards(opening: Opening | null): readonly OpenedCard[] {
   return useExpandedByUser.getState()[keyOf(useLab.getState().labId, opening)] ?? opening?.opened ?? NONE;
 }
