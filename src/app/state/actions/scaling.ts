@@ -59,7 +59,7 @@ export function addAction(state: LabState, group: string): ScalingAction {
 
 const REMOVE_HELP = 'It hands over its work, finishes its requests, and leaves.';
 
-/** Removes the last member that can be removed. One that is isolated or slow comes last, so that the fault stays. */
+/** Removes the last member that can be removed. It passes over those with a fault, so that the fault stays. */
 export function removeAction(state: LabState, group: string): ScalingAction {
   const noun = nounOf(state, group);
   const members = membersOf(state, group);
@@ -69,6 +69,8 @@ export function removeAction(state: LabState, group: string): ScalingAction {
     return !isolated && slow === 1;
   };
   const chosen =
+    // Right after +, − must not take another member in place of the new one.
+    members.find(({ up, scaling }) => up && scaling === 'admitting') ??
     removable.findLast(isHealthy) ??
     removable.at(-1) ??
     members.findLast(({ up, scaling }) => up && scaling === null);
