@@ -4,7 +4,10 @@ import { expect, node, openReleased, press, test } from './support';
 test('+ and − change a pool while it runs, keep its fault, and can be undone', async ({ page }) => {
   await openReleased(page, 'load-balancing');
   await page.getByRole('button', { name: 'Crash s2' }).click();
-  await page.getByRole('group', { name: 'Size of servers' }).getByRole('button', { name: 'Add server' }).click();
+  await page
+    .getByRole('group', { name: 'Size of servers' })
+    .getByRole('button', { name: 'Add server' })
+    .click();
   await expect(node(page, 's5')).toBeVisible();
 
   await press(page, 'Control+k');

@@ -6,12 +6,21 @@ import type { Scenario } from '../scenario/types';
  */
 export function withSpares(group: string, ids: readonly string[], scenario: Scenario): Scenario {
   const [before, last] = scenario.nodes.filter((node) => node.group === group).slice(-2);
-  const along = (axis: 0 | 1, steps: number): number => last.at[axis] + steps * (last.at[axis] - before.at[axis]);
-  const nodes = ids.map((id, i) => ({ ...last, id, present: false, at: [along(0, i + 1), along(1, i + 1)] as const }));
+  const along = (axis: 0 | 1, steps: number): number =>
+    last.at[axis] + steps * (last.at[axis] - before.at[axis]);
+  const nodes = ids.map((id, i) => ({
+    ...last,
+    id,
+    present: false,
+    at: [along(0, i + 1), along(1, i + 1)] as const,
+  }));
   const links = ids.flatMap((id) =>
     scenario.links
       .filter(({ between }) => between.includes(last.id))
-      .map(({ between: [a, b], ...link }) => ({ ...link, between: a === last.id ? ([id, b] as const) : ([a, id] as const) })),
+      .map(({ between: [a, b], ...link }) => ({
+        ...link,
+        between: a === last.id ? ([id, b] as const) : ([a, id] as const),
+      })),
   );
   return { ...scenario, nodes: [...scenario.nodes, ...nodes], links: [...scenario.links, ...links] };
 }

@@ -65,18 +65,18 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
       )}
     >
       <CanScale value>
-      <ViewLayout
-        open={open}
-        opening={opening}
-        cards={cards}
-        isResizable={!opening}
-        className={styles.group}
-        canvas={{
-          corner: isBarOverlaid ? barSize : null,
-          caption: open.includes('twin') ? <RunCaption side="own" /> : undefined,
-        }}
-      />
-</CanScale>
+        <ViewLayout
+          open={open}
+          opening={opening}
+          cards={cards}
+          isResizable={!opening}
+          className={styles.group}
+          canvas={{
+            corner: isBarOverlaid ? barSize : null,
+            caption: open.includes('twin') ? <RunCaption side="own" /> : undefined,
+          }}
+        />
+      </CanScale>
       <div ref={bar} className={classes(styles.bar, Settings && styles.fullWidthBar)}>
         <SystemButtons />
         <ViewButtons {...views} />

@@ -57,7 +57,9 @@ export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number):
     actions: offeredActions(kind, node.params).map((action) => ({
       ...action,
       refusal: node.up
-        ? (kind.actions?.[action.name].refuse?.(node.state, node.params) ?? kind.actions?.[action.name].needsArgument?.(node.state) ?? null)
+        ? (kind.actions?.[action.name].refuse?.(node.state, node.params) ??
+          kind.actions?.[action.name].needsArgument?.(node.state) ??
+          null)
         : `${node.id} is down.`,
     })),
     unaffectedBy: unaffectedBy(kind, node.params),

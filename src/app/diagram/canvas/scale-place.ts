@@ -10,8 +10,13 @@ const GAP = 4;
  * come first. Where none is free, it lies in the lower right corner of the last card.
  * @returns null when no member is drawn
  */
-export function placeScaleButtons(diagram: Diagram, members: readonly string[], corner: Box | null): Box | null {
-  const isOfGroup = ({ nodes }: { nodes: readonly string[] }): boolean => nodes.some((id) => members.includes(id));
+export function placeScaleButtons(
+  diagram: Diagram,
+  members: readonly string[],
+  corner: Box | null,
+): Box | null {
+  const isOfGroup = ({ nodes }: { nodes: readonly string[] }): boolean =>
+    nodes.some((id) => members.includes(id));
   const last = diagram.cards.findLast(isOfGroup);
   if (!last) return null;
   const own = [...diagram.cards, ...diagram.frames].filter(isOfGroup);

@@ -50,8 +50,12 @@ function workOf({ session, total }: Run, id: string): number {
   return total(`${id}.requests.completed`) + total(`${id}.handled`) + commitIndex;
 }
 
-const labs = await Promise.all(labEntries.map(async ({ id }) => ({ id, lab: (await loadLab(id)) ?? expect.fail(id) })));
-const groups = labs.flatMap(({ id, lab }) => scalableGroups(open(id, lab).state()).map((group) => ({ id, lab, group })));
+const labs = await Promise.all(
+  labEntries.map(async ({ id }) => ({ id, lab: (await loadLab(id)) ?? expect.fail(id) })),
+);
+const groups = labs.flatMap(({ id, lab }) =>
+  scalableGroups(open(id, lab).state()).map((group) => ({ id, lab, group })),
+);
 
 it('pools, consumers, cache nodes and Raft can scale, and protocols with fixed members cannot', () => {
   const ids = groups.map(({ id }) => id);
@@ -63,14 +67,18 @@ it('pools, consumers, cache nodes and Raft can scale, and protocols with fixed m
 
 it('every pool behind a balancer has spares', () => {
   const pools = labs.flatMap(({ id, lab }) =>
-    lab.scenario.nodes.flatMap(({ kind, params }) => (kind === 'balancer' ? `${id} ${String(params?.servers)}` : [])),
+    lab.scenario.nodes.flatMap(({ kind, params }) =>
+      kind === 'balancer' ? `${id} ${String(params?.servers)}` : [],
+    ),
   );
   expect(groups.map(({ id, group }) => `${id} ${group}`)).toEqual(expect.arrayContaining(pools));
 });
 
 it('the palette offers the spares of Raft by name', () => {
   const { id, lab } = groups.find((one) => one.id === 'raft') ?? expect.fail();
-  const offered = scalingCommands(open(id, lab).state()).filter(({ title }) => title === 'Add to the cluster');
+  const offered = scalingCommands(open(id, lab).state()).filter(
+    ({ title }) => title === 'Add to the cluster',
+  );
   expect(offered.map(({ context }) => context)).toEqual(['s6', 's7', 's8', 's9']);
 });
 

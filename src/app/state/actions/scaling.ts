@@ -111,7 +111,13 @@ export function scalingCommands(state: LabState): Command[] {
     ...sparesOf(state, name).flatMap(({ id, scaling }) =>
       scaling?.addTitle === undefined
         ? []
-        : { id: `add ${id}`, title: scaling.addTitle, group: 'Nodes', context: id, run: inputHandler('add', id) },
+        : {
+            id: `add ${id}`,
+            title: scaling.addTitle,
+            group: 'Nodes',
+            context: id,
+            run: inputHandler('add', id),
+          },
     ),
   ]);
 }
