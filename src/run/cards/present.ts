@@ -99,7 +99,7 @@ function pastOf(session: Session, draft: Draft, path: readonly Arrow[]): Past | 
 function blockedArrow(session: Session, arrow: Arrow, obstacle: Obstacle, period?: Period): Arrow | [] {
   const { from, fate, note } = arrow;
   const isSenderDown = deathOfAll(presentNodesNamed(session, from)) !== undefined;
-  const isLater = period !== undefined && period.fromUs >= obstacle.sinceUs;
+  const isLater = (arrow.sentUs ?? period?.fromUs ?? -Infinity) >= obstacle.sinceUs;
   if (isSenderDown && isLater) return [];
   if (fate === 'lost') return arrow;
   if (!isSenderDown) {
@@ -112,7 +112,7 @@ function blockedArrow(session: Session, arrow: Arrow, obstacle: Obstacle, period
   return { ...arrow, isPast: true, note: note ?? pastLabel(0, undefined, obstacle).join('|') };
 }
 
-function presentArrows(session: Session, { arrows, period }: Draft, isPast: boolean): Arrow[] {
+function presentArrows(session: Session, { seen, arrows, period }: Draft, isPast: boolean): Arrow[] {
   const stopped: Arrow[] = [];
   return arrows.flatMap((arrow) => {
     // A request that did not arrive has no response.
@@ -120,7 +120,10 @@ function presentArrows(session: Session, { arrows, period }: Draft, isPast: bool
     const obstacle = obstacleBetween(session, arrow.from, arrow.to);
     const shown = [obstacle ? blockedArrow(session, arrow, obstacle, period) : arrow].flat();
     if (shown.some(({ fate }) => fate !== arrow.fate)) stopped.push(arrow);
-    return isPast ? shown.map((one) => ({ ...one, isPast })) : shown;
+    const { sentUs = seen.nowUs } = arrow;
+    if (isPast) return shown.map((one) => ({ ...one, isPast }));
+    const isOld = seen.nowUs - sentUs > OLD_SEC * seen.secondUs;
+    return isOld ? shown.map((one) => ({ ...one, isPast: true, note: ago(seen.nowUs - sentUs) })) : shown;
   });
 }
 

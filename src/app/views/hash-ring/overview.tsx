@@ -6,7 +6,7 @@ import { ViewScaleButtons } from '../../diagram/canvas/scale-buttons';
 import { useUnreachableNodes } from '../cluster/use-unreachable-nodes';
 import { Aside } from '../frame';
 import { showBeside } from '../../state/open-views';
-import { arcsOf, INNER_RADIUS, keyCoordinates, OUTER_RADIUS, coordinatesAt } from './geometry';
+import { arcsOf, INNER_RADIUS, keyCoordinates, coordinatesAt } from './geometry';
 import styles from './overview.module.css';
 import { movedFrom, ownerOf, describeFormula, describeScheme, pickHighlight, type Highlight } from './model';
 import { Arcs, type NodeStyles } from './ring';
@@ -22,18 +22,14 @@ export function Overview({ picture, nodeStyles, router }: Props & { router: stri
   const showsFormula = !picture.points && highlight.tone !== 'bad';
   return (
     <Aside label="Hash ring" title={describeScheme(picture)}>
-      <div className={styles.ring} style={{ color: `var(--${showsFormula ? 'you' : highlight.tone})` }}>
-        <svg viewBox="-234 -234 468 468" aria-hidden="true">
-          {picture.points ? (
+      <div className={styles.ring} style={{ color: `var(--${showsFormula ? 'ink' : highlight.tone})` }}>
+        {picture.points && (
+          <svg viewBox="-234 -234 468 468" aria-hidden="true">
             <Arcs picture={picture} nodeStyles={highlightedStyles(nodeStyles, highlight)} />
-          ) : (
-            [INNER_RADIUS, OUTER_RADIUS].map((r) => (
-              <circle key={r} r={r} fill="none" stroke="var(--you)" strokeWidth="2" strokeDasharray="7 7" />
-            ))
-          )}
-          <OwnerLabels picture={picture} />
-          {!showsFormula && <KeyDots picture={picture} highlight={highlight} />}
-        </svg>
+            <OwnerLabels picture={picture} />
+            <KeyDots picture={picture} highlight={highlight} />
+          </svg>
+        )}
         {showsFormula ? (
           <p>{describeFormula(picture)}</p>
         ) : (

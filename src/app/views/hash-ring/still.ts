@@ -33,10 +33,7 @@ const BOLD = { size: 15, isBold: true };
 const OWNERSHIP_RULE = 'A key belongs to the next point clockwise';
 
 function arcMarks({ points, pointOwners, ids }: RingPicture, highlight: Highlight, scale: number): Mark[] {
-  if (!points || !pointOwners)
-    return [INNER_RADIUS, OUTER_RADIUS].map((radius) =>
-      disc(ORIGIN, radius * scale, { stroke: 'you', dash: [5, 5] }),
-    );
+  if (!points || !pointOwners) return [];
   return arcsOf(points, pointOwners).map(({ owner, from, to }) => {
     const [start, end] = [angleOf(from) - Math.PI / 2, angleOf(to) - Math.PI / 2];
     const legs = [
@@ -136,7 +133,7 @@ export const hashRingStill: ViewStill = (snapshot, width) => {
     const [y, isNumber] = [20 * (i - (lines.length - 1) / 2), !showsFormula && i === 0];
     const textStyle = {
       size: isNumber ? 32 : 15,
-      ink: showsFormula ? 'you' : highlight.tone,
+      ink: showsFormula ? 'ink' : highlight.tone,
       isBold: true,
       align: 'middle',
     } as const;
@@ -150,7 +147,7 @@ export const hashRingStill: ViewStill = (snapshot, width) => {
   );
   const [title] = sentenceMarks(
     scheme,
-    { x: 0, y: -(showsFormula ? OUTER_RADIUS + 16 : DRAWING_RADIUS) * scale - 20 },
+    { x: 0, y: picture.points ? -DRAWING_RADIUS * scale - 20 : -10 * lines.length - 44 },
     width,
     {
       size: 13,
@@ -161,7 +158,7 @@ export const hashRingStill: ViewStill = (snapshot, width) => {
     marks: [
       ...title,
       ...arcMarks(picture, highlight, scale),
-      ...(showsFormula
+      ...(!picture.points
         ? []
         : [
             ...dotMarks(picture, highlight, scale),

@@ -12,6 +12,9 @@ import { LOSSES, type Losses, type StageContext, type StageState } from './state
 
 type Stage = Seen<StageState, StageContext['params']>;
 
+/** After so many real seconds without an item, a link has no arrow. */
+const IDLE_SEC = 2;
+
 const SETTINGS: Readonly<Record<StageContext['params']['policy'], string>> = {
   block: 'blocks when full',
   dropNewest: 'drops the newest when full',
@@ -29,7 +32,8 @@ function noteOf({ state, params, count, secondUs }: Stage): Remark {
   const level = buffered(state.buffer);
   const danger =
     params.itemKb > 0 && params.memoryMb > 0 ? 'if this goes on, it runs out of memory' : 'no backpressure';
-  if (params.policy === 'unbounded') return level > params.bound ? remark('hurts', danger) : remark('calm');
+  const isFilling = level > params.bound && count('requests.arrived', secondUs) > 0;
+  if (params.policy === 'unbounded') return isFilling ? remark('hurts', danger) : remark('calm');
   if (count('refused', secondUs) > 0) return remark('warns', 'buffer full: new items are rejected');
   const pushesBack = params.policy === 'credits' || params.policy === 'block';
   return pushesBack && level >= 0.7 * params.bound
@@ -100,7 +104,15 @@ function buffer(seen: Stage): Vessel {
 }
 
 /** Items go forwards. Backwards go the answer to a client, or the word that a stage has no room. */
-function arrows({ node, world, params, count, secondUs, recent }: Watched<StageContext['params']>): Arrow[] {
+function arrows({
+  node,
+  world,
+  params,
+  count,
+  nowUs,
+  secondUs,
+  recent,
+}: Watched<StageContext['params']>): Arrow[] {
   const entry = recent().findLast(
     ({ kind, subject }) =>
       kind === 'deliver' && (subject as Message).to === node.id && (subject as Message).role === 'request',
@@ -112,11 +124,11 @@ function arrows({ node, world, params, count, secondUs, recent }: Watched<StageC
   if (!node.up || !sender?.up || hasFaultyLink(world, node, sender)) return [];
   const item: Arrow = { from, to: node.id, text: 'items', look: 'asks' };
   if (count('refused', secondUs) > 0) return [item, { ...back, text: 'rejected', look: 'repeat' }];
-  if (sender.kind !== STAGE) return [item, { ...back, text: 'accepted', look: 'answers' }];
   const isHeld = (stateOf(sender, STAGE)?.outgoing.length ?? 0) > 0;
-  return isHeld && params.policy !== 'unbounded'
-    ? [item, { ...back, text: 'full: wait|wait', look: 'repeat' }]
-    : [item];
+  if (isHeld && params.policy !== 'unbounded')
+    return [item, { ...back, text: 'full: wait|wait', look: 'repeat' }];
+  if (entry.atUs < nowUs - IDLE_SEC * secondUs) return [];
+  return sender.kind === STAGE ? [item] : [item, { ...back, text: 'accepted', look: 'answers' }];
 }
 
 export const detail = defineDetail<StageState, StageContext['params']>({

@@ -32,6 +32,7 @@ function noteOf(
   own: readonly Try[],
   weight: number,
 ): Remark | undefined {
+  if (own.length === 0 && !up) return remark('warns', 'down');
   if (!up && fleet.lookup) return remark('hurts', 'dead, but still called', 'still called');
   const looksAtLoad = params.strategy === 'leastConnections';
   const ends = own.flatMap(({ bar }) => bar.end ?? []);

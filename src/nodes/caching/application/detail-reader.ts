@@ -1,7 +1,7 @@
 /** One read under cache-aside: its look into the cache, and the load that it makes or waits for. */
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
-import { keyOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import { keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
 import { ago, keyWord } from '../../serving/details/slots';
 import { bodyOf, phoneOf, readArrows, readsOf, readWords, storeOf } from '../reader';
 
@@ -61,5 +61,5 @@ export function reader(seen: Watched): Lent {
   if (!read) return { widgets };
   const trip = tripOf(seen, read);
   const arrows = [...readArrows(seen, read), ...lookArrows(seen, trip), ...loadArrows(seen, read, trip)];
-  return { widgets, follows: readWords(seen, read), arrows };
+  return { widgets, follows: readWords(seen, read), period: periodOf(seen, read), arrows };
 }

@@ -40,7 +40,8 @@ function writesOf(seen: Watched): Write[] {
   const last = new Map<number, Write>();
   for (const sent of sentOf(seen)) {
     const [{ from, type }, key] = [sent.message, keyOf(sent)];
-    if (from !== seen.node.id || !type.startsWith('write') || sent.fate || last.get(key)?.end === 'slow')
+    const isShown = !sent.fate || (sent.fate === 'lost' && cacheOf(seen) !== undefined);
+    if (from !== seen.node.id || !type.startsWith('write') || !isShown || last.get(key)?.end === 'slow')
       continue;
     last.delete(key);
     last.set(key, {
@@ -88,12 +89,15 @@ function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
   const name = `${keyWord(seen, key)} ${price}`;
   const through = tripOf(seen, sent).find(({ message }) => message.from === to && message.to === database);
   const text = `save ${name}|${name}|${price}`;
-  const arrows: Arrow[] = [
-    { from, to, text, look: 'asks', order: 1, note: cacheOf(seen) ? undefined : 'before the crash' },
-  ];
+  const arrows: Arrow[] = [{ from, to, text, look: 'asks', order: 1, fate: sent.fate }];
   const onward = { from: to, to: database, text, look: 'asks', order: through ? 2 : 3 } as const;
   if (end === 'lost')
-    arrows.push({ ...onward, look: 'wrong', fate: 'lost', note: 'never sent: it crashed first|never sent' });
+    arrows.push({
+      ...onward,
+      look: 'wrong',
+      fate: 'lost',
+      note: 'never sent: it went down first|never sent',
+    });
   else if (through) {
     const waits = end === 'slow' && ({ look: 'repeat', note: 'the writer waits for this|waits' } as const);
     arrows.push({ ...onward, fate: through.fate, note: 'before it acks', ...waits });

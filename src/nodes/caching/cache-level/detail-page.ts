@@ -6,7 +6,7 @@ import { clientFields } from '../../serving/client-fields';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Screen } from '../../serving/details/screen';
-import { answerOf, hasFailed, keyOf, type Sent } from '../../serving/details/sent';
+import { answerOf, hasFailed, keyOf, periodOf, type Sent } from '../../serving/details/sent';
 import { keyWord, rowOf, type Slot } from '../../serving/details/slots';
 import { TRAFFIC_SOURCE } from '../../serving/kinds';
 import { CACHE_LEVEL } from '../kinds';
@@ -29,7 +29,7 @@ function followed(seen: Watched): Sent | undefined {
     )
     .toReversed()
     .sort((a, b) => keyOf(a) - keyOf(b));
-  return lately.find((read) => hasFailed(seen, read) || isStale(seen, read)) ?? lately.at(0) ?? reads.at(0);
+  return lately.find((read) => hasFailed(seen, read) || isStale(seen, read)) ?? lately.at(0) ?? reads.at(-1);
 }
 
 /** Versions are times. A reader counts them from 1. */
@@ -47,15 +47,16 @@ export function page(seen: Watched): Lent {
   const read = followed(seen);
   const phone = phoneOf(seen, read);
   if (!read) return { widgets: [phone] };
-  const [key, follows] = [keyOf(read), keyWord(seen, keyOf(read))];
-  if (!isStale(seen, read)) return { widgets: [phone], follows, arrows: readArrows(seen, read) };
+  const key = keyOf(read);
+  const example = { follows: keyWord(seen, key), period: periodOf(seen, read) };
+  if (!isStale(seen, read)) return { widgets: [phone], ...example, arrows: readArrows(seen, read) };
   const text = `version ${numberOf(seen, key, bodyOf(answerOf(read)).version ?? 0)}`;
   const items: Screen['items'] = [
     ...phone.items,
     { form: 'row', text, small: `from ${sourceOf(seen, read)}`, state: 'harm' },
     { form: 'row', text: `version ${newestOf(seen, key)}`, small: 'is the newest' },
   ];
-  return { widgets: [{ ...phone, items }], follows, arrows: readArrows(seen, read, undefined, { text }) };
+  return { widgets: [{ ...phone, items }], ...example, arrows: readArrows(seen, read, undefined, { text }) };
 }
 
 /** The versions of a key that the nodes of a card would give to a client. */

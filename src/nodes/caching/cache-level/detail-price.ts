@@ -2,7 +2,7 @@
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { hasFaultyLink } from '../../serving/details/notes';
-import { keyOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import { keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
 import { keyWord, valueWord, type Slot } from '../../serving/details/slots';
 import { CACHE_LEVEL } from '../kinds';
 import { bodyOf, isStale, phoneOf, readArrows, readsOf, readWords, storeOf } from '../reader';
@@ -67,6 +67,7 @@ function writeArrows(seen: Watched, write: Sent): Arrow[] {
         to,
         text: `save ${name} ${price}|${price}`,
         look: 'asks',
+        sentUs: write.message.sentAtUs,
         note: 'the others are not told|nobody is told',
       },
     ];
@@ -75,6 +76,7 @@ function writeArrows(seen: Watched, write: Sent): Arrow[] {
     to: message.to,
     text: `${verb} ${name}|${verb}`,
     look: 'note',
+    sentUs: message.sentAtUs,
     fate,
     note: fate === 'lost' ? 'lost: stale entry stays|lost' : undefined,
   }));
@@ -89,7 +91,7 @@ export function price(seen: Watched): Lent {
     ...readArrows(seen, read, serverOf(seen, read)?.id),
     ...(write ? writeArrows(seen, write) : []),
   ];
-  return { widgets, follows: readWords(seen, read), arrows };
+  return { widgets, follows: readWords(seen, read), period: periodOf(seen, read), arrows };
 }
 
 /** Marks the copy of the server that the last write has passed, and those that its news has replaced. */

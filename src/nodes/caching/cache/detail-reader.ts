@@ -2,7 +2,7 @@
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import type { Screen } from '../../serving/details/screen';
-import { answerOf, keyOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import { answerOf, keyOf, periodOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
 import { keyWord, scanNumber } from '../../serving/details/slots';
 import { lasting } from '../../serving/phrases';
 import { phoneOf, readArrows, readsOf, readWords } from '../reader';
@@ -47,8 +47,8 @@ export function reader(seen: Watched): Lent {
     const { from, to } = load.message;
     arrows.push({ from, to, text: `load ${name}`, look: 'wrong', fate: load.fate });
   }
-  const follows = readWords(seen, read);
-  if (answerOf(read)?.status !== 'completed') return { widgets: [phone], follows, arrows };
+  const example = { follows: readWords(seen, read), period: periodOf(seen, read), arrows };
+  if (answerOf(read)?.status !== 'completed') return { widgets: [phone], ...example };
   const text = `after ${lasting((read.reply?.arrivedUs ?? 0) - read.message.sentAtUs)}`;
   const timed: Screen = {
     ...phone,
@@ -60,5 +60,5 @@ export function reader(seen: Watched): Lent {
       ? { text: 'Had to wait for the database.', stress: 'hurts' }
       : { text: 'Gets it at once.', stress: 'calm' },
   };
-  return { widgets: [timed], follows, arrows };
+  return { widgets: [timed], ...example };
 }

@@ -12,6 +12,7 @@ import { clientFields } from '../../serving/client-fields';
 import { defineDetail, type KindDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
+import { isCutOff } from '../../serving/details/reach';
 import {
   ago,
   firstKeys,
@@ -117,6 +118,12 @@ function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
   const strategy = strategyOf(seen);
   if (!strategy || !database || !hasValues(seen, database)) return undefined;
   const [{ title }, dirty] = [strategy, dirtyCount(seen.state.buffer)];
+  if (!database.up || isCutOff(seen.world, database)) {
+    const fault = `${database.id} is ${database.up ? 'cut off' : 'down'}`;
+    const effect =
+      dirty > 0 ? `${counted(dirty, 'key exists', 'keys exist')} only in the cache` : 'no write reaches it';
+    return { words: [`${fault}: ${effect}`, fault], stress: 'hurts' };
+  }
   if (dirty > 0 || strategy === STRATEGIES.writeBehind)
     return {
       words: [
@@ -180,8 +187,8 @@ function losses(seen: Watched<Params>): Slots {
     count > 0
       ? {
           words: [
-            `${strategyOf(seen)?.title ?? 'crashed'}: ${lost}`,
-            `${strategyOf(seen)?.title ?? 'crashed'}: ${counted(count, 'write')} lost`,
+            `${strategyOf(seen)?.title ?? 'down'}: ${lost}`,
+            `${strategyOf(seen)?.title ?? 'down'}: ${counted(count, 'write')} lost`,
             lost,
           ],
           stress: 'hurts',
@@ -189,7 +196,7 @@ function losses(seen: Watched<Params>): Slots {
       : {
           words: [
             `${strategyOf(seen)?.title ?? 'no write waited here'}: no acked write is lost`,
-            `${strategyOf(seen)?.title ?? 'crashed'}: only the cache is lost`,
+            `${strategyOf(seen)?.title ?? 'down'}: only the cache is lost`,
             'only the cache is lost',
           ],
         };

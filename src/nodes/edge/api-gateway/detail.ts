@@ -179,12 +179,14 @@ function arrows(seen: Watched<GatewayParams>): Arrow[] {
     state && asksAuth(params) ? gates({ ...seen, state }).gates.find((one) => one.calls)?.calls : undefined;
   if (!calls) return [];
   const perSec = Math.round(rate(`${params.auth}.requests.arrived`));
-  const text = `${calls.isFlood ? 'a flood: ' : ''}${perSec} token checks/s|${perSec}/s`;
+  const counts = `${calls.isFlood ? 'a flood: ' : ''}${perSec} token checks/s|${perSec}/s`;
+  if (perSec === 0 && !(rate('requests.arrived') > 0)) return [];
   return [
     {
       from: node.id,
       to: params.auth,
-      text,
+      text: perSec > 0 ? counts : 'token checks|checks',
+      sentUs: seen.nowUs,
       look: calls.isFlood ? 'wrong' : 'asks',
       isHeavy: calls.isFlood,
       across: calls.at,

@@ -1,8 +1,15 @@
 /** The detail view of a GraphQL server: the SQL queries of its last request, and the page that they gave. */
 import { stateOf, US_PER_MS, type SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Lent, type Seen, type Watched } from '../../serving/details/contract';
+import {
+  defineDetail,
+  type Lent,
+  type Period,
+  type Seen,
+  type Watched,
+} from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
+import { isCutOff } from '../../serving/details/reach';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import type { List, Slot, Slots } from '../../serving/details/slots';
 import { counted, lasting } from '../../serving/phrases';
@@ -108,9 +115,14 @@ function lastOf({ world }: Watched): { server?: SeenNode; last?: Run | null } {
   return { server, last: server && stateOf(server, GRAPHQL_SERVER)?.last };
 }
 
+function periodOf(run?: Run | null): Period | undefined {
+  return run ? { fromUs: run.startedAtUs, untilUs: run.endedAtUs ?? undefined } : undefined;
+}
+
 /** The queries of the last page as they stood in line, cut by its deadline. The card is that of the database. */
 function line(seen: Watched): Lent {
-  const [{ server, last }, { node }] = [lastOf(seen), seen];
+  const [{ server, last: run }, { node, world }] = [lastOf(seen), seen];
+  const last = node.up && !isCutOff(world, node) ? run : undefined;
   const all = last ? queriesOf(last) : [];
   const [done, left] = [all.filter((one) => one.isAnswered), all.filter((one) => !one.isAnswered)];
   const itemsOf = (some: typeof all, look: 'asks' | 'wrong') =>
@@ -129,6 +141,8 @@ function line(seen: Watched): Lent {
   const first: List = { title: `${queries(done.length)} completed`, items: itemsOf(done, 'asks') };
   return {
     setting: 'the database',
+    follows: last?.plan.text,
+    period: periodOf(last),
     said: { value: Math.round(Number(node.params.serviceTimeMs) * node.slow), says: 'ms/query' },
     widgets: [
       { is: 'slots', slots: [], more: 0, lists: last ? [first, ...(mixed.length > 0 ? mixed : [rest])] : [] },
@@ -194,7 +208,7 @@ function phone(seen: Watched): Lent {
     },
     { from: api, to: from, text: page, look: page === 'page' ? 'answers' : 'wrong' },
   ];
-  return { widgets, follows: last.plan.text, arrows };
+  return { widgets, follows: last.plan.text, period: periodOf(last), arrows };
 }
 
 export const detail = defineDetail<ServerState, ServerParams>({
@@ -204,5 +218,7 @@ export const detail = defineDetail<ServerState, ServerParams>({
     said: last ? { value: last.plan.rounds.flat().length, says: 'queries per page' } : NO_NUMBER,
   }),
   parts: { levels },
+  follows: (seen) => lastOf(seen).last?.plan.text,
+  period: (seen) => periodOf(lastOf(seen).last),
   lends: { line, phone },
 });

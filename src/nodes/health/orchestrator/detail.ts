@@ -12,6 +12,7 @@ import type { OrchestratorState } from './state';
 type Orchestrator = Seen<OrchestratorState, OrchestratorContext['params']>;
 
 const SPAN_SEC = 10;
+const SUSPECT = remark('warns', 'failed its last probe, still in rotation', 'failed a probe');
 
 function noteOf(
   { node, world }: Orchestrator,
@@ -42,7 +43,8 @@ function probes(seen: Orchestrator): Lanes {
     const signs = sent.flatMap(({ bar: { to, fromUs, end } }) =>
       to === id && end ? [{ atUs: fromUs, hasFailed: end !== 'answer' }] : [],
     );
-    return { name: id, signs, note: noteOf(seen, id, mode, isKept), action };
+    const note = mode === 'ready' && signs.at(-1)?.hasFailed ? SUSPECT : noteOf(seen, id, mode, isKept);
+    return { name: id, signs, note, action };
   });
   const actions = [...(params.keepsUnready ? [] : ['remove']), ...(params.restarts ? ['restart'] : [])].join(
     ' or ',

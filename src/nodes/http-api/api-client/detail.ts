@@ -1,12 +1,11 @@
 /** The detail view of an API's client: the phone of one user, with the responses to one request. */
-import type { Message } from '../../../kernel/index';
 import type { HttpResponse } from '../../../patterns/edge/index';
 import { hidesFailure } from '../../../patterns/http-api/index';
 import { httpResponseIn } from '../../serving/http';
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { answerOf, sentOf, type Sent } from '../../serving/details/sent';
+import { answerOf, periodOf, sentOf, type Sent } from '../../serving/details/sent';
 import { API_CLIENT } from '../kinds';
 import { statusWords } from '../status-words';
 
@@ -26,7 +25,9 @@ function followed(seen: Watched): Sent[] {
   const sinceUs = troubleUs !== null && troubleUs > nowUs - STAYS_SEC * secondUs ? troubleUs : Infinity;
   const chosen =
     sent.find((one) => one.message.sentAtUs >= sinceUs && isFailure(responseOf(one))) ??
-    sent.findLast((one) => isOver(one) && (one.reply?.arrivedUs ?? Infinity) <= nowUs - (nowUs % secondUs));
+    sent.findLast(
+      (one) => isOver(one) && (periodOf(seen, one).untilUs ?? Infinity) <= nowUs - (nowUs % secondUs),
+    );
   return sent.filter(({ message }) => message.call === chosen?.message.call).slice(-TRIES_SHOWN);
 }
 
@@ -56,9 +57,15 @@ function arrows(seen: Watched): Arrow[] {
   });
 }
 
-function shown(replies: readonly Message[]): Pick<Screen, 'items' | 'verdict'> {
+function shown(tries: readonly Sent[]): Pick<Screen, 'items' | 'verdict'> {
+  if (tries.length === 0) return { items: [] };
+  const replies = tries.flatMap((sent) => (responseOf(sent) && answerOf(sent)) ?? []);
   const response = httpResponseIn(replies.at(-1)?.body ?? null);
-  if (!response) return { items: [] };
+  if (!response)
+    return {
+      items: [{ form: 'hole', text: 'The page did not load', small: 'no response' }],
+      verdict: { text: 'Gets no page.', stress: 'hurts' },
+    };
   if (hidesFailure(response))
     return {
       items: [{ form: 'hole', text: 'An empty page', small: `after ${statusWords(response.status)}` }],
@@ -96,14 +103,20 @@ function page(seen: Watched): Screen {
     title: 'The shop',
     of: '',
     who: 'one of the users',
-    ...shown(followed(seen).flatMap((sent) => answerOf(sent) ?? [])),
+    ...shown(followed(seen)),
   };
+}
+
+function period(seen: Watched): Period | undefined {
+  const periods = followed(seen).map((sent) => periodOf(seen, sent));
+  return periods.length > 0 ? { fromUs: periods[0].fromUs, untilUs: periods.at(-1)?.untilUs } : undefined;
 }
 
 export const detail = defineDetail({
   kind: API_CLIENT,
   parts: { page },
   arrows,
+  period,
   follows: (seen) =>
     followed(seen)
       .map(({ message }) => `request ${message.request}`)

@@ -13,6 +13,8 @@ import type { ApiParams } from './params';
 
 const SHOWN = 3;
 const STEPS_A_SECOND = 2;
+/** In real seconds: older responses are not shown. */
+const RECENT_SEC = 3;
 
 function envelopeOf({ body, attempt }: Message): Envelope | [] {
   const response = httpResponseIn(body);
@@ -38,14 +40,18 @@ function responses({ node, params, recent, nowUs, secondUs }: Watched<ApiParams>
   const envelopes = entriesOf(node, recent)
     .filter(
       ({ kind, subject, atUs }) =>
-        kind === 'send' && (subject as Message).role === 'reply' && atUs <= untilUs,
+        kind === 'send' &&
+        (subject as Message).role === 'reply' &&
+        atUs <= untilUs &&
+        atUs > untilUs - RECENT_SEC * secondUs,
     )
     .slice(-SHOWN)
     .flatMap(({ subject }) => envelopeOf(subject as Message));
   const isAlarmed = envelopes.some(({ outside }) => Number(outside.id) >= 500);
+  const quiet = envelopes.length > 0 ? 'Monitor: “Healthy.”' : 'Monitor: “No traffic.”';
   const monitor: Slot = {
     id: 'monitor',
-    title: isAlarmed ? 'Monitor: “Alert: errors!”' : 'Monitor: “Healthy.”',
+    title: isAlarmed ? 'Monitor: “Alert: errors!”' : quiet,
     note: ['It reads only the status'],
     state: isAlarmed ? 'warns' : 'held',
   };
@@ -64,5 +70,5 @@ function responses({ node, params, recent, nowUs, secondUs }: Watched<ApiParams>
 export const detail = defineDetail<ApiState, ApiParams>({
   kind: API_SERVICE,
   head: () => ({ setting: 'a monitor watches its responses', said: NO_NUMBER }),
-  lasting: { responses },
+  parts: { responses },
 });

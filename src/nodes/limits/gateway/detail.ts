@@ -46,7 +46,7 @@ function head(seen: Gateways): Omit<CardDetail, 'widgets'> {
 
 /** For each sender the requests that come in and go on, and those that are refused. Only a card of all gateways has them. */
 function arrows(seen: Watched<Params>): Arrow[] {
-  const { world, members, node, params, nowUs, secondUs, recent } = seen;
+  const { world, members, params, nowUs, secondUs, recent } = seen;
   if (members.length < world.nodes.filter(({ kind, present }) => kind === GATEWAY && present).length)
     return [];
   const fromUs = Math.max(nowUs - COUNTED_SEC * secondUs, recent().at(0)?.atUs ?? 0);
@@ -68,17 +68,23 @@ function arrows(seen: Watched<Params>): Arrow[] {
       params.limiter && came.slice(came.length / 4).some(isLimited),
     ];
     const [on, back] = [0.3, 0.7].map((at) => (who + at) / sources.length);
+    // Any member may be down or cut off, so the arrows name one through which requests pass.
+    const [door, exit] = [
+      came.at(-1)?.message.to,
+      (passed.findLast(({ fate }) => !fate) ?? passed.at(-1))?.message.from,
+    ];
+    if (door === undefined) return [];
     const asks = { text: `from ${id}|${id}`, look: 'asks', who } as const;
     const full = { text: 'queue was full|full', look: 'wrong' } as const;
     const all: (Arrow | false)[] = [
-      came.length > 0 && { ...asks, from: id, to: node.id, isHeavy: isHeavy(came) },
+      { ...asks, from: id, to: door, isHeavy: isHeavy(came) },
       hasNoToken
-        ? { from: node.id, to: id, text: 'rejected: no token|no token', look: 'repeat' }
-        : isFull && { ...full, from: node.id, to: id, text: 'rejected' },
-      passed.length > 0 && { ...asks, from: node.id, to: params.to, isHeavy: isHeavy(passed), at: on },
-      isFull && { ...full, from: params.to, to: node.id, at: back },
+        ? { from: door, to: id, text: 'rejected: no token|no token', look: 'repeat' }
+        : isFull && { ...full, from: door, to: id, text: 'rejected' },
+      exit !== undefined && { ...asks, from: exit, to: params.to, isHeavy: isHeavy(passed), at: on },
+      isFull && { ...full, from: params.to, to: exit ?? door, at: back },
     ];
-    return all.filter((one) => one !== false);
+    return all.flatMap((one) => (one ? { ...one, sentUs: nowUs } : []));
   });
 }
 

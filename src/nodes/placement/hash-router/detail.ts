@@ -2,6 +2,7 @@
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
+import { areConnected } from '../../serving/details/reach';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
 import { HASH_ROUTER } from '../kinds';
@@ -22,7 +23,14 @@ function head({ state: { layout }, params }: Router): Pick<CardDetail, 'setting'
   return { setting: rules[params.scheme] ?? `owner by ${params.scheme}`, said: NO_NUMBER };
 }
 
-function owners({ state: { layout, last } }: Router): Slots {
+/** Why the router cannot reach a node; undefined if it can. */
+function faultOf({ node, world, named }: Router, id: string): string | undefined {
+  if (areConnected(world, node.id, id)) return undefined;
+  return named(id).some(({ up }) => up) ? 'cut off' : 'down';
+}
+
+function owners(seen: Router): Slots {
+  const { layout, last } = seen.state;
   const counts = layout.ids.map(() => ({ kept: 0, moved: 0 }));
   for (const [key, owner] of layout.owners.entries()) {
     const isMoved = last !== null && last.from.ids[last.from.owners[key]] !== layout.ids[owner];
@@ -35,10 +43,14 @@ function owners({ state: { layout, last } }: Router): Slots {
     const { kept, moved } = counts[place];
     const isFullest = kept + moved === most && most > OVERFULL * mean;
     const isNew = last !== null && !last.from.ids.includes(id);
+    const fault = faultOf(seen, id);
+    if (fault)
+      return { id, title: id, state: 'off', note: [`${fault}: ${counted(kept + moved, 'key')}`, fault] };
+    // A node has the colour of its arcs on the ring.
     return {
       id,
       title: isNew ? `${id}, new` : id,
-      state: isNew ? 'loading' : moved > kept ? 'stale' : isFullest ? 'warns' : 'held',
+      state: isFullest ? 'warns' : moved > kept ? 'stale' : 'held',
       note: [moved > 0 ? `${moved} keys moved here` : counted(kept, 'key'), String(kept + moved)],
       dotRoom: Math.ceil(most / unit) + 1,
       dots: [
@@ -47,7 +59,13 @@ function owners({ state: { layout, last } }: Router): Slots {
       ],
     };
   });
-  return { is: 'slots', slots, more: 0, caption: captionOf(counts, most, mean) };
+  const stranded = layout.owners.filter((owner) => owner >= 0 && slots[owner].state === 'off').length;
+  const words = [
+    `${counted(stranded, 'key has', 'keys have')} an owner that cannot be reached`,
+    `${stranded} unreachable`,
+  ];
+  const caption = stranded > 0 ? ({ words, stress: 'hurts' } as const) : captionOf(counts, most, mean);
+  return { is: 'slots', slots, more: 0, caption };
 }
 
 function captionOf(

@@ -4,6 +4,7 @@ import { clientFields } from '../../serving/client-fields';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail, Item, LabelledValue } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
+import { areConnected } from '../../serving/details/reach';
 import { seatsOf, type Seats } from '../../serving/details/seats';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
@@ -27,8 +28,8 @@ function movedOf(seen: Server): { came: number[]; left: number[] } {
   return { came: clientsOf(true), left: clientsOf(false) };
 }
 
-function stateless({ params: { store }, named }: Server): Slots | null {
-  const slot: Slot = named(store).some(({ up }) => !up)
+function stateless({ node, world, params: { store }, named }: Server): Slots | null {
+  const slot: Slot = named(store).some((one) => !areConnected(world, node.id, one.id))
     ? { id: 'store', title: 'finds no session', short: 'no sessions', state: 'missed', isWide: true }
     : { id: 'store', title: `gets sessions from ${store}`, short: 'stateless', state: 'held', isWide: true };
   return store === '' ? null : { is: 'slots', slots: [slot], more: 0 };

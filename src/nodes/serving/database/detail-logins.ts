@@ -2,6 +2,7 @@
 import { diskOf } from '../../../kernel/index';
 import type { Watched } from '../details/contract';
 import { remark } from '../details/notes';
+import { isCutOff } from '../details/reach';
 import { MOST_ITEMS, type Vessel } from '../details/vessel';
 import { DATABASE } from '../kinds';
 
@@ -15,8 +16,9 @@ export function logins({ node, world, shows }: Watched): Vessel | null {
   const items = keys
     .slice(0, MOST_ITEMS)
     .map((id) => ({ id, text: '', look: node.up ? 'asks' : 'dim' }) as const);
-  const note = node.up
-    ? remark('calm', 'one session store for all', 'session store')
-    : remark('hurts', 'no server can reach them');
+  const note =
+    node.up && !isCutOff(world, node)
+      ? remark('calm', 'one session store for all', 'session store')
+      : remark('hurts', 'no server can reach them');
   return { ...pile, name: 'logins', level: keys.length, items, note };
 }

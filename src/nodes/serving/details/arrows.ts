@@ -16,6 +16,8 @@ export type Arrow = {
   fate?: 'on-its-way' | 'lost' | 'turned-back';
   /** It is lost at a partition, which is drawn halfway. */
   isCut?: boolean;
+  /** When it was sent, where that is not within the `period` of its card. */
+  sentUs?: number;
   /** It is dimmed. The run sets this, and no kind. */
   isPast?: boolean;
   /** Why it was sent, or what became of it. Shorter wordings follow after a `|`. */

@@ -82,6 +82,7 @@ export function answers(seen: Watched): Lent {
   return {
     widgets: [{ ...screen, items: [...rest, item], verdict }],
     follows: 'the user with the worst response',
+    period: { fromUs: worst.atUs - worst.tookUs, untilUs: worst.atUs },
     arrows: [{ from: node.id, to, text: 'request', look: 'asks' }, ...arrowOf(worst, seen)],
   };
 }

@@ -2,8 +2,10 @@
 import { policyName, policyStateOf, type TraceEntry } from '../../../kernel/index';
 import type { Arrow } from '../details/arrows';
 import type { Bar } from '../details/attempts';
-import type { Seen, Watched } from '../details/contract';
+import type { Period, Seen, Watched } from '../details/contract';
 import { isWell } from '../details/notes';
+import { isCutOff } from '../details/reach';
+import { sentOf } from '../details/sent';
 import type { Slot, Slots } from '../details/slots';
 import { triesOf, type Parts, type Try } from '../details/tries';
 import { TRAFFIC_SOURCE } from '../kinds';
@@ -24,6 +26,7 @@ const STAYS_SEC = { first: 10, other: 3 };
 const PLACES = { first: 0.33, all: 0.66 };
 
 const hasFailed = ({ end }: Bar): boolean => end !== undefined && end !== 'answer';
+const hasResponse = ({ end }: Bar): boolean => end === 'answer' || end === 'error' || end === 'refused';
 const hasError = ({ hops }: Trip): boolean => hops.flat().some(({ bar }) => hasFailed(bar));
 
 function choose(seen: Watched): Trip | undefined {
@@ -68,6 +71,15 @@ export function followedTrip(seen: Watched): string | undefined {
   return trip && `request ${trip.root.message.request}`;
 }
 
+export function tripPeriod(seen: Watched): Period | undefined {
+  const bar = tripOf(seen)?.root.bar;
+  return bar && { fromUs: bar.fromUs, untilUs: bar.untilUs };
+}
+
+function isLost(seen: Watched, { message }: Try): boolean {
+  return sentOf(seen).some((sent) => sent.message === message && sent.fate === 'lost');
+}
+
 /** The name under which an instance is called: `pay` for `pay2`. */
 function serviceOf(id: string, { world, named }: Watched): string {
   const called = world.nodes.flatMap(({ params: { downstream } }) =>
@@ -81,19 +93,24 @@ function notesOf({ hops }: Trip): string[] {
   const [bad, good] = [deepest.filter(hasFailed), deepest.find(({ end }) => end === 'answer')];
   if (bad.length === 0) return [];
   if (good) return [`${bad[0].to} failed, the retry went to ${good.to}`, `${good.to} took the retry`];
+  if (!bad.some(hasResponse)) return [`${bad[0].to} did not respond`];
   return bad.length === 1
     ? [`the error of ${bad[0].to} goes all the way back`, `error from ${bad[0].to}`]
     : ['each sidecar retries all calls below it', 'retries multiply'];
 }
 
 /** The servers at the end of the chain, with what each did for the request. */
-function servers({ members }: Watched, trip?: Trip): Slots {
-  const slots = members.map((server, column): Slot => {
-    const bars = (trip?.hops.at(-1) ?? []).flatMap(({ bar }) => (bar.to === server.id ? bar : []));
+function servers(seen: Watched, trip?: Trip): Slots {
+  const slots = seen.members.map((server, column): Slot => {
+    const bars = (trip?.hops.at(-1) ?? []).flatMap((one) =>
+      one.bar.to === server.id && !isLost(seen, one) ? one.bar : [],
+    );
     const [tile, errors] = [{ id: server.id, title: server.id, column }, bars.filter(hasFailed).length];
+    if (!server.up || isCutOff(seen.world, server))
+      return { ...tile, state: 'off', note: [server.up ? 'cut off' : 'down'] };
     if (errors > 0)
       return { ...tile, state: 'stale', note: [errors > 1 ? `fails ${errors} times` : 'fails'] };
-    if (!isWell(server)) return { ...tile, state: 'off', note: [server.up ? 'degraded' : 'down'] };
+    if (!isWell(server)) return { ...tile, state: 'off', note: ['degraded'] };
     return bars.length > 0 ? { ...tile, state: 'hit', note: ['responds'] } : { ...tile, state: 'dim' };
   });
   return { is: 'slots', slots, more: 0, columns: slots.length };
@@ -116,7 +133,7 @@ export function hops(seen: Service): Parts | Slots | null {
     ...(callees.every(({ params }) => params.downstream === '') && { callees: callees.map(({ id }) => id) }),
   };
   const chart = { is: 'attempts', form: 'parts', proxy } as const;
-  if (!trip) return { ...chart, spanUs: secondUs, rows: [] };
+  if (!trip || isLost(seen, trip.root)) return { ...chart, spanUs: secondUs, rows: [] };
   const { root, hops: all } = trip;
   const own = all.flat().filter(({ message }) => members.some(({ id }) => id === message.from));
   const bars = own.map((one): Bar => {
@@ -145,23 +162,21 @@ export function hops(seen: Service): Parts | Slots | null {
 }
 
 /** The calls between two cards, and how they have ended. */
-function pairOf(from: string, to: string, tries: readonly Try[], first: string): Arrow[] {
-  const errors = tries.filter(({ bar }) => hasFailed(bar)).length;
-  const isGood = errors < tries.length;
-  return [
-    {
-      from,
-      to,
-      text: tries.length > 1 ? counted(tries.length, 'call') : first,
-      look: tries.length > 1 ? 'repeat' : 'asks',
-    },
-    {
-      from: to,
-      to: from,
-      text: isGood ? 'response' : errors > 1 ? `${errors} errors` : 'error',
-      look: isGood ? 'answers' : 'wrong',
-    },
-  ];
+function pairOf(seen: Watched, [from, to]: readonly string[], tries: readonly Try[], first: string): Arrow[] {
+  const responses = tries.filter(({ bar }) => hasResponse(bar));
+  const errors = responses.filter(({ bar }) => hasFailed(bar)).length;
+  const call: Arrow = {
+    from,
+    to,
+    text: tries.length > 1 ? counted(tries.length, 'call') : first,
+    look: tries.length > 1 ? 'repeat' : 'asks',
+  };
+  if (tries.every((one) => isLost(seen, one))) return [{ ...call, fate: 'lost' }];
+  if (responses.length === 0) return [{ ...call, note: 'no response in time|no response' }];
+  const back = { from: to, to: from };
+  return errors < responses.length
+    ? [call, { ...back, text: 'response', look: 'answers' }]
+    : [call, { ...back, text: errors > 1 ? `${errors} errors` : 'error', look: 'wrong' }];
 }
 
 /** The service that the client has asked gives the arrows of all hops. */
@@ -172,7 +187,10 @@ export function tripArrows(seen: Watched): Arrow[] {
     const [from, to] = [tries[0].message.from, tries[0].bar.to].map((id) => serviceOf(id, seen));
     const callees = seen.named(to);
     if (callees.some(({ params }) => params.downstream !== ''))
-      return pairOf(from, to, tries, 'call').map((arrow, i) => ({ ...arrow, across: 0.33 + 0.25 * i }));
+      return pairOf(seen, [from, to], tries, 'call').map((arrow, i) => ({
+        ...arrow,
+        across: 0.33 + 0.25 * i,
+      }));
     return callees.flatMap(({ id }, i): Arrow | [] => {
       const bars = tries.flatMap(({ bar }) => (bar.to === id ? bar : []));
       if (bars.length === 0) return [];
@@ -180,6 +198,8 @@ export function tripArrows(seen: Watched): Arrow[] {
         PLACES.first + (PLACES.all * i) / Math.max(3, callees.length),
         bars[0].try > 1,
       ];
+      if (tries.every((one) => one.bar.to !== id || isLost(seen, one)))
+        return { from, to, across, text: 'call', look: 'asks', fate: 'lost' };
       if (bars.length > 1) return { from, to, across, text: counted(bars.length, 'call'), look: 'repeat' };
       if (isRetry) return { from, to, across, text: 'retry', look: 'repeat' };
       return hasFailed(bars[0])
@@ -187,5 +207,5 @@ export function tripArrows(seen: Watched): Arrow[] {
         : { from, to, across, text: 'call', look: 'asks' };
     });
   });
-  return [...pairOf(trip.root.message.from, seen.node.id, [trip.root], 'request'), ...below];
+  return [...pairOf(seen, [trip.root.message.from, seen.node.id], [trip.root], 'request'), ...below];
 }

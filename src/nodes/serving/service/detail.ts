@@ -13,7 +13,7 @@ import { awaitedBy, type ServiceState } from './state';
 import { policyKey } from './dependencies';
 import { answers } from './detail-answers';
 import { breaker } from './detail-calls';
-import { followedTrip, hops, tripArrows } from './detail-hops';
+import { followedTrip, hops, tripArrows, tripPeriod } from './detail-hops';
 import { health, isUnused, loadNote, loadWires, withRefusals } from './detail-load';
 import { loads, renewals, starts } from './detail-loading';
 import { sampling, samplingArrows, samplingWords } from './detail-sampling';
@@ -137,6 +137,7 @@ export const detail = defineDetail<ServiceState, ServiceContext['params']>({
   },
   lends: { loads, renewals, starts, answers },
   follows: followedTrip,
+  period: tripPeriod,
   item,
   arrows: (seen) => [...samplingArrows(seen), ...tripArrows(seen)],
   wires: (sampled, seen) => (seen.shows.includes('load') ? loadWires(seen) : sampled),

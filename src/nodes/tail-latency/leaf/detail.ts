@@ -1,26 +1,29 @@
 /** The detail view of leaves: which of them are slow, and which work on copies. */
-import type { Message, SeenNode } from '../../../kernel/index';
+import type { Message, SeenNode, SeenWorld } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
+import { isCutOff } from '../../serving/details/reach';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { LEAF } from '../kinds';
 
 const RECENT_SEC = 2;
 
-function slotOf({ id, up, slow }: SeenNode, copies: readonly string[]): Slot {
+function slotOf(node: SeenNode, copies: readonly string[], world: SeenWorld): Slot {
+  const { id, up, slow } = node;
   const place = { id, title: id };
   if (!up) return { ...place, state: 'off', note: ['down'] };
+  if (isCutOff(world, node)) return { ...place, state: 'off', note: ['cut off'] };
   if (copies.includes(id)) return { ...place, state: 'warns', note: ['+ hedges', 'hedges'] };
   return slow > 1 ? { ...place, state: 'off', note: [`slow ×${slow}`, 'slow'] } : { ...place, state: 'held' };
 }
 
-function servers({ members, recent, nowUs, secondUs }: Watched): Slots {
+function servers({ members, world, recent, nowUs, secondUs }: Watched): Slots {
   const copies = recent().flatMap(({ kind, subject, atUs }) => {
     if (kind !== 'send' || atUs <= nowUs - RECENT_SEC * secondUs) return [];
     const { role, attempt, to } = subject as Message;
     return role === 'request' && attempt > 1 ? to : [];
   });
-  return { is: 'slots', slots: members.map((member) => slotOf(member, copies)), more: 0 };
+  return { is: 'slots', slots: members.map((member) => slotOf(member, copies, world)), more: 0 };
 }
 
 export const detail = defineDetail({

@@ -4,6 +4,7 @@ import { rowsOf, type Span } from '../../../patterns/telemetry/spans';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { Item, Strip } from '../../serving/details/widgets';
 import { NO_NUMBER, remark } from '../../serving/details/notes';
+import { ago } from '../../serving/details/slots';
 import type { Parts } from '../../serving/details/tries';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
 import { RECENT_SEC, untracedPile } from '../../serving/service/detail-sampling';
@@ -85,7 +86,9 @@ function trace(seen: Collector): Parts {
   const stepOfScaleUs = 100 * US_PER_MS;
   const spanUs =
     Math.max(1, Math.ceil((shown.root.toUs - shown.root.fromUs) / stepOfScaleUs)) * stepOfScaleUs;
-  return { ...form, spanUs, rows: [rowOf(shown.spans, shown.root)] };
+  const [row, ageUs] = [rowOf(shown.spans, shown.root), nowUs - shown.root.toUs];
+  const notes = ageUs > RECENT_SEC * secondUs ? [`its newest trace, ${ago(ageUs)}`, ago(ageUs)] : row.notes;
+  return { ...form, spanUs, rows: [{ ...row, notes }] };
 }
 
 /** What it has stored of late: the errors while there are some, and else all traces. */

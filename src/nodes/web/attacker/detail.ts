@@ -42,7 +42,11 @@ function arrows(seen: Watched): Arrow[] {
   if (!last || !shop) return [];
   const [{ request, response }, from, to] = [last, seen.node.id, shop.id];
   const text =
-    request.attack === 'injection' ? 'search text|search' : request.attack === 'script' ? 'comment' : 'request';
+    request.attack === 'injection'
+      ? 'search text|search'
+      : request.attack === 'script'
+        ? 'comment'
+        : 'request';
   const orders = ordersIn(response);
   const found =
     orders.length > 0 ? counted(orders.length, 'order') : request.attack === 'injection' ? 'no order' : 'OK';
@@ -66,7 +70,9 @@ function screen(seen: Watched): Screen {
       is: 'screen',
       title: WORDS.injection[0],
       who,
-      items: [{ form: 'row', text: 'Search box', small: 'no attack yet' }],
+      items: [
+        { form: 'row', text: 'Search box', small: seen.troubleUs === null ? 'no attack yet' : 'no result' },
+      ],
     };
   const [title, through] = WORDS[attack];
   const count = (end: string): number => seen.count(`${attack}.${end}`, SHOWN_SEC * seen.secondUs);
@@ -91,6 +97,10 @@ export const detail = defineDetail({
   kind: 'attacker',
   lasting: { screen },
   arrows,
+  period: (seen) => {
+    const last = followed(seen);
+    return last && { fromUs: last.atUs, untilUs: last.atUs };
+  },
   follows: (seen) => {
     const last = followed(seen);
     return last && typedIn(last.request);

@@ -109,6 +109,17 @@ function stripOf(seen: Shop): Strip | undefined {
   };
 }
 
+/** After so many real seconds without a response, the shop shows no request. */
+const IDLE_SEC = 2;
+
+function servedBy(seen: Shop): Exchange[] {
+  const all = exchangesOf(seen);
+  const isServing = all.some(
+    ({ atUs, response }) => response.status < 500 && atUs > seen.nowUs - IDLE_SEC * seen.secondUs,
+  );
+  return isServing ? all : [];
+}
+
 function gates(seen: Shop): Gates {
   const count = (metric: string): number => seen.count(metric, SHOWN_SEC * seen.secondUs);
   const attacks = attacksOn(seen);
@@ -117,7 +128,7 @@ function gates(seen: Shop): Gates {
       ? !isOff || attacks.some((one) => count(`${one}.${layer}`) > 0)
       : USUAL.includes(layer) || attacks.some((one) => WAYS[one].layers.includes(layer)),
   );
-  const exchanges = exchangesOf(seen);
+  const exchanges = servedBy(seen);
   const lanes = attacks.flatMap((attack): GateLane[] => {
     const { who, layers, does } = WAYS[attack];
     const typed = exchanges.flatMap(({ request }) => (request.attack === attack ? [typedIn(request)] : []));

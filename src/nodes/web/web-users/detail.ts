@@ -1,6 +1,6 @@
 /** The detail view of a shop's users: the browser of one user, with a search, or with a comment that has markup. */
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen } from '../../serving/details/screen';
 import { WEB_APP, WEB_USERS } from '../kinds';
 import { counted } from '../../serving/phrases';
@@ -65,7 +65,7 @@ function arrows(seen: Watched): Arrow[] {
   if (!shop) return [];
   const [page, search] = [{ from: shop.id, to: seen.node.id }, searchOf(seen)];
   if (!comment)
-    return search && shop.up
+    return search
       ? [
           { from: page.to, to: page.from, text: 'search text|search', look: 'asks' },
           { ...page, text: counted(ordersIn(search.response).length, 'order'), look: 'answers' },
@@ -78,9 +78,21 @@ function arrows(seen: Watched): Arrow[] {
   ];
 }
 
+function period(seen: Watched): Period | undefined {
+  const html = followed(seen)?.html;
+  const exchange =
+    html === undefined
+      ? searchOf(seen)
+      : exchangesOf(seen).findLast(
+          (one) => one.from === seen.node.id && commentsIn([one]).some((comment) => comment.html === html),
+        );
+  return exchange && { fromUs: exchange.atUs, untilUs: exchange.atUs };
+}
+
 export const detail = defineDetail({
   kind: WEB_USERS,
   lasting: { screen },
   follows: (seen) => followed(seen)?.html,
+  period,
   arrows,
 });

@@ -57,7 +57,7 @@ function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
     const textStyle = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
     marks.push(
       box({ x, y: -height / 2, width, height }, 5, { fill: bar.try > 1 ? 'warn' : 'acc' }),
-      ...fitText([`try ${bar.try}`, String(bar.try)], { x: x + width / 2, y: 0 }, width - 3, textStyle),
+      ...fitText([`attempt ${bar.try}`, String(bar.try)], { x: x + width / 2, y: 0 }, width - 3, textStyle),
     );
     end = x + width;
     if (bar.end !== 'error' || i === row.bars.length - 1 || end + 12 > room) continue;

@@ -52,9 +52,13 @@ function leaseMarks({ lease, note }: Row, { xOf, left, right, y, bandHeight, now
   // Put the label on the wider side of the "now" line.
   const [from, to] = end - nowX > nowX - x ? [Math.max(x, nowX), end] : [x, Math.min(end, nowX)];
   const says = [`lease of ${formatSpan(lease.untilUs - lease.fromUs)}`, 'lease'];
+  const inside = fitText(says, { x: from + 14, y }, to - from - 18, NAME);
+  // The band is empty after a lease, so a short one has its label there, clear of the "now" line.
+  const after = end + widthOf(says[0]) + 12 < nowX ? end : Math.max(end, nowX);
+  const label = inside.length > 0 ? inside : fitText(says, { x: after + 8, y }, right - after - 12);
   return [
     box({ x, y: y - bandHeight / 2, width: end - x, height: bandHeight }, 6, paint),
-    ...(bandHeight < 15 ? [] : fitText(says, { x: from + 14, y }, to - from - 18, NAME)),
+    ...(bandHeight < 15 ? [] : label),
   ];
 }
 

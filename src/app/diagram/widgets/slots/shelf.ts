@@ -66,7 +66,9 @@ function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
   const shown = reads.slice(-Math.floor(width / pitch));
   const marks = shown.map((read, i) => {
     const ink = read.isHit ? 'acc' : read.look === 'dim' ? 'ink2' : 'bad';
-    const end = text(read.isHit ? 'hit' : 'miss', { x: 0, y: 23 }, { ink, isBold: true, align: 'middle' });
+    // The lab's hit ratio leaves out the keys of scans, so they must not look like its misses.
+    const outcome = read.isHit ? 'hit' : read.look === 'dim' ? 'scan' : 'miss';
+    const end = text(outcome, { x: 0, y: 23 }, { ink, isBold: true, align: 'middle' });
     const at = {
       x: (i + 0.5) * (width / Math.max(shown.length, Math.min(12, Math.floor(width / pitch)))),
       y: top + 42,
