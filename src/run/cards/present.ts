@@ -42,7 +42,7 @@ const STOPPED: Readonly<Record<Obstacle['is'], Partial<Arrow>>> = {
 };
 
 function pastLabel(nowUs: number, atUs: number | undefined, obstacle?: Obstacle): Past {
-  const before = obstacle && `before the ${obstacle.is}`;
+  const before = obstacle && (atUs ?? 0) <= obstacle.sinceUs ? `before the ${obstacle.is}` : undefined;
   if (atUs === undefined) return [before ?? 'earlier', 'earlier'];
   const age = ago(nowUs - atUs);
   return before ? [`${age}, ${before}`, age] : [age];
@@ -72,27 +72,34 @@ function pastOfSilence(session: Session, { seen }: Draft): Past | undefined {
   const atUs = lastNewsUs(seen);
   const silentFromUs = atUs ?? seen.recent().at(0)?.atUs ?? 0;
   if (seen.nowUs - silentFromUs < SILENT_SEC * seen.secondUs) return undefined;
-  return pastLabel(seen.nowUs, atUs, (atUs ?? 0) <= obstacle.sinceUs ? obstacle : undefined);
+  return pastLabel(seen.nowUs, atUs, obstacle);
 }
 
 /** @param path the arrows of all cards that follow the same example */
 function pastOf(session: Session, draft: Draft, path: readonly Arrow[]): Past | undefined {
   const { nowUs, secondUs } = draft.seen;
-  const endUs = draft.period?.untilUs;
+  const { fromUs = 0, untilUs } = draft.period ?? {};
   const screens = draft.detail.widgets.filter((widget) => widget.is === 'screen');
-  const members = presentNodesNamed(session, draft.id);
-  const death = screens.length > 0 ? deathOfAll(members) : undefined;
-  // The damage that a fault has done to a user lasts, so it stays in colour, unless that user is gone too.
+  // The damage that a fault has done to a user lasts, so it stays in colour.
   const isTrouble = screens.some(showsTrouble);
-  if (death && (!isTrouble || session.sim.kindOf(members[0]).isSource))
-    return pastLabel(nowUs, endUs !== undefined && endUs <= death.sinceUs ? endUs : undefined, death);
-  if (endUs !== undefined) {
-    const obstacle = newestObstacle(path.map(({ from, to }) => obstacleBetween(session, from, to)));
-    if (obstacle && obstacle.sinceUs >= endUs && !isTrouble) return pastLabel(nowUs, endUs, obstacle);
-    if (nowUs - endUs > OLD_SEC * secondUs) return pastLabel(nowUs, endUs);
-  }
   const isGoodNews = !isTrouble && screens.some(({ items }) => items.length > 0);
+  const death = deathOfAll(presentNodesNamed(session, draft.id));
+  if (death && isGoodNews) return pastLabel(nowUs, untilUs, death);
+  if (untilUs !== undefined) {
+    const obstacle = newestObstacle(path.map(({ from, to }) => obstacleBetween(session, from, to)));
+    if (obstacle && obstacle.sinceUs > fromUs && !isTrouble) return pastLabel(nowUs, untilUs, obstacle);
+    if (nowUs - untilUs > OLD_SEC * secondUs) return pastLabel(nowUs, untilUs);
+  }
   return isGoodNews ? pastOfSilence(session, draft) : undefined;
+}
+
+/** A client that is down has no user who could wait or get an error. */
+function withoutGoneUser(session: Session, draft: Draft): Draft {
+  const members = presentNodesNamed(session, draft.id);
+  if (!deathOfAll(members) || !session.sim.kindOf(members[0]).isSource) return draft;
+  const widgets = draft.detail.widgets.filter((one) => one.is !== 'screen' || !showsTrouble(one));
+  if (widgets.length === draft.detail.widgets.length) return draft;
+  return { ...draft, detail: { ...draft.detail, widgets }, arrows: [], period: undefined };
 }
 
 /** The arrow as it can be drawn across an obstacle, if at all. */
@@ -101,7 +108,7 @@ function blockedArrow(session: Session, arrow: Arrow, obstacle: Obstacle, period
   const isSenderDown = deathOfAll(presentNodesNamed(session, from)) !== undefined;
   const isLater = (arrow.sentUs ?? period?.fromUs ?? -Infinity) >= obstacle.sinceUs;
   if (isSenderDown && isLater) return [];
-  if (fate === 'lost') return arrow;
+  if (fate === 'lost' && !(isLater && obstacle.is === 'kill')) return arrow;
   if (!isSenderDown) {
     if (fate === 'turned-back' && obstacle.is === 'kill' && !period) return arrow;
     if (fate === 'on-its-way' && obstacle.is !== 'cut') return arrow;
@@ -137,8 +144,9 @@ function presentDetail(session: Session, { id, detail }: Draft, past: Past | und
     : { ...detail, widgets, past };
 }
 
-/** @param drafts those of all expanded cards */
-export function heldToPresent(session: Session, drafts: readonly Draft[]): Draft[] {
+/** @param all the drafts of all expanded cards */
+export function heldToPresent(session: Session, all: readonly Draft[]): Draft[] {
+  const drafts = all.map((draft) => withoutGoneUser(session, draft));
   return drafts.map((draft) => {
     const { follows } = draft.detail;
     const alike = drafts.filter((one) => one === draft || (follows && one.detail.follows === follows));

@@ -94,8 +94,7 @@ export const detail = defineDetail<ApplicationState, ApplicationContext['params'
   kind: APPLICATION,
   head: (seen) => {
     const [{ strategy, loading }, value] = [seen.params, openIn(seen)];
-    if (seen.members.length > 1)
-      return { setting: '', said: { value, says: value === 1 ? 'reader waits' : 'readers wait' } };
+    if (seen.members.length > 1) return { setting: '', said: { value, says: 'waiting' } };
     const { title } =
       strategy === 'cacheAside' && loading !== 'everyone' ? LOADING[loading] : STRATEGIES[strategy];
     return { setting: title, said: { value, says: 'in flight' } };

@@ -29,7 +29,13 @@ function followed(seen: Watched): Sent | undefined {
     )
     .toReversed()
     .sort((a, b) => keyOf(a) - keyOf(b));
-  return lately.find((read) => hasFailed(seen, read) || isStale(seen, read)) ?? lately.at(0) ?? reads.at(-1);
+  const longestWaiting = reads.find((read) => !hasFailed(seen, read) && !answerOf(read));
+  return (
+    lately.find((read) => hasFailed(seen, read) || isStale(seen, read)) ??
+    lately.at(0) ??
+    longestWaiting ??
+    reads.at(-1)
+  );
 }
 
 /** Versions are times. A reader counts them from 1. */

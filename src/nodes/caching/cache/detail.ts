@@ -148,7 +148,10 @@ function copies(seen: Cache): Slots {
   const keys = firstKeys([...held.map(Number), ...keysAsked(seen)], KEYS_SHOWN);
   if (lock.length > 0) {
     const hot: Slot = {
-      note: ['the hot key: readers get this entry', 'the hot key'],
+      note: [
+        isCutOff(seen.world, seen.node) ? 'the hot key, out of reach' : 'the hot key: readers get this entry',
+        'the hot key',
+      ],
       ...slotOf(seen, database, 0),
       isWide: true,
     };

@@ -72,6 +72,6 @@ export function breaker(seen: Service): Vessel | null {
       returns: seen.params.fallback ? 'fallback' : 'refused',
       note: breakerNote(seen, shown.to, shown.guard.mode),
     };
-  const note = remark('calm', 'every call goes through');
+  const note = remark('calm', 'every call is sent');
   return shows.includes('breaker') ? { ...place, isOff: true, level: 0, limit: null, note } : null;
 }

@@ -171,8 +171,10 @@ function pairOf(seen: Watched, [from, to]: readonly string[], tries: readonly Tr
     text: tries.length > 1 ? counted(tries.length, 'call') : first,
     look: tries.length > 1 ? 'repeat' : 'asks',
   };
-  if (tries.every((one) => isLost(seen, one))) return [{ ...call, fate: 'lost' }];
-  if (responses.length === 0) return [{ ...call, note: 'no response in time|no response' }];
+  if (responses.length === 0)
+    return tries.every((one) => isLost(seen, one))
+      ? [{ ...call, fate: 'lost' }]
+      : [{ ...call, note: 'no response in time|no response' }];
   const back = { from: to, to: from };
   return errors < responses.length
     ? [call, { ...back, text: 'response', look: 'answers' }]

@@ -7,6 +7,7 @@ import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { Gate, GateLane, GateQuote, Gates, GateTable } from '../../serving/details/gates';
 import type { Strip } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/log';
+import { isCutOff } from '../../serving/details/reach';
 import { counted } from '../../serving/phrases';
 import { ATTACKS, type Attack, type Layer } from '../attacks';
 import { WEB_APP } from '../kinds';
@@ -113,7 +114,9 @@ function stripOf(seen: Shop): Strip | undefined {
 const IDLE_SEC = 2;
 
 function servedBy(seen: Shop): Exchange[] {
-  const all = exchangesOf(seen);
+  const all = exchangesOf(seen).filter(({ from }) =>
+    seen.named(from).some((one) => one.up && !isCutOff(seen.world, one)),
+  );
   const isServing = all.some(
     ({ atUs, response }) => response.status < 500 && atUs > seen.nowUs - IDLE_SEC * seen.secondUs,
   );
