@@ -120,7 +120,7 @@ export function pickHighlight(
   if (shares.maxByMean > OVERLOAD_FACTOR) {
     const count = Math.max(...shares.counts);
     const fullest = ids[shares.counts.indexOf(count)] ?? '';
-    return { nodes: [fullest], tone: 'warn', count, lines: [`keys belong to ${fullest}`] };
+    return { nodes: [fullest], tone: 'warn', count, lines: ['keys belong to', fullest] };
   }
   if (!last) return { nodes: [], tone: 'ink', count: keys, lines: ['keys'] };
   const nodes = ids.filter((id) => before && !before.ids.includes(id));
@@ -130,6 +130,6 @@ export function pickHighlight(
     nodes,
     tone: 'bad',
     count: last.moved,
-    lines: ['keys moved to the', `arcs of ${nodes.join()}`],
+    lines: ['keys moved to', `arcs of ${nodes.join()}`],
   };
 }

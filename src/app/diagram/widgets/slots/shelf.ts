@@ -67,7 +67,7 @@ function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
   const marks = shown.map((read, i) => {
     const ink = read.isHit ? 'acc' : read.look === 'dim' ? 'ink2' : 'bad';
     // The lab's hit ratio leaves out the keys of scans, so they must not look like its misses.
-    const outcome = read.isHit ? 'hit' : read.look === 'dim' ? 'scan' : 'miss';
+    const outcome = read.isHit ? 'hit' : read.look === 'dim' ? 'cold miss' : 'miss';
     const end = text(outcome, { x: 0, y: 23 }, { ink, isBold: true, align: 'middle' });
     const at = {
       x: (i + 0.5) * (width / Math.max(shown.length, Math.min(12, Math.floor(width / pitch)))),
