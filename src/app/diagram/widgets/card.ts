@@ -68,7 +68,7 @@ function headerOf({ summary, fault, details, width }: CardInput): Header {
     said: summary.life === 'down' ? null : (said ?? headline),
   };
   if (isFaulty) return { ...header, state, stateStyle: { ink: 'you', isBold: true, size: 15 } };
-  if (past) return { ...header, state: past[past.length - 1], stateStyle: { ink: 'ink', isBold: true } };
+  if (past) return { ...header, state: past.at(-1) ?? '', stateStyle: { ink: 'ink', isBold: true } };
   if (!chip) return { ...header, state: setting, stateStyle: {} };
   const stateStyle: TextStyle = { size: 12, ink: summary.leads ? 'on-acc' : 'ink' };
   return { ...header, state: chip, stateStyle, chip: summary.leads ? 'acc' : 'line2' };

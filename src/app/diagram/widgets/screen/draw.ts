@@ -72,7 +72,7 @@ function screenMarks({ title, status, items, verdict, past }: Screen, { x, y, wi
 function stripMarks({ title, status, items, verdict, past }: Screen, { width, height }: Size): Mark[] {
   if (height < 24) return [];
   if (past) {
-    const age = { text: past[past.length - 1], stress: 'calm' } as const;
+    const age = { text: past.at(-1) ?? '', stress: 'calm' } as const;
     return dimmed(
       stripMarks({ is: 'screen', who: '', title, status, items, verdict: age }, { width, height }),
     );
