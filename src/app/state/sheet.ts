@@ -14,7 +14,7 @@ export const WIDE_SCREEN = '(min-width: 900px)';
 /** In a window of this size the whole page fits, and nothing scrolls. */
 export const LARGE_SCREEN = `${WIDE_SCREEN} and (min-height: 700px)`;
 
-/** On small or touch screens the action bar has a fixed place within reach, and does not follow the selection. */
+/** On small or touch screens a selected message opens as a sheet, within reach of the thumb. */
 export const TOUCH_SCREEN = '(max-width: 599px), (pointer: coarse)';
 
 /** Shows a tool, all charts, or the list of labs. */

@@ -1,6 +1,7 @@
 /** The main area of a lab's page: the open views, and the toolbar that switches between them. */
 import { useRef, type ComponentType, type ReactNode } from 'react';
 import { classes } from '../../ui/classes';
+import { ActionBar } from '../diagram/canvas/action-bar';
 import { ActionMenu } from '../diagram/canvas/action-menu';
 import { CanScale } from '../diagram/canvas/can-scale';
 import { ChosenMessage } from '../diagram/canvas/letter';
@@ -84,6 +85,7 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
         <Legend />
         <BarEnd Settings={Settings} />
       </div>
+      <ActionBar />
       <ActionMenu />
       <ChosenMessage />
     </main>

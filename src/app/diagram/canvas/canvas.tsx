@@ -33,13 +33,12 @@ import { useMedia } from '../../../ui/use-media';
 import styles from './canvas.module.css';
 import { useFitRequests } from './fit';
 import type { Diagram } from '../layout/types';
-import { ActionBar } from './action-bar';
+import { selectElement, selectSpot } from './anchor';
 import { isLinkBetween } from './previewed-target';
 import { Backdrop } from './backdrop';
-import { useBarPlacement } from './bar-place';
 import { useBlameOnHover } from './blamed';
 import type { Box, Point } from './geometry';
-import { isFromPointer, nearestMessage, menuPosition, toLocalPoint, selectionAt } from './hit';
+import { isFromPointer, linkOf, nearestMessage, menuPosition, toLocalPoint, selectionAt } from './hit';
 import { NextMessage } from './letter';
 import type { DiagramOverlayProps } from './letter/props';
 import { selectMessage } from './letter/select-message';
@@ -159,7 +158,12 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           edgeTypes={edgeTypes}
           onNodesChange={onNodesChange}
           onEdgesChange={selectLink}
-          onEdgeClick={onClick}
+          onEdgeClick={(event, { id }) => {
+            if (!onClick(event)) selectSpot(linkOf(id), event.currentTarget, event);
+          }}
+          onNodeClick={(event, { id }) => {
+            selectElement(nodeToSelect(diagram, id), event.currentTarget, event);
+          }}
           onPaneClick={(event) => {
             if (!onClick(event)) select(null);
           }}
@@ -190,7 +194,6 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
         >
           <Backdrop diagram={diagram} />
           {isCurrentRun && <DiagramScaleButtons diagram={diagram} corner={covered} />}
-          {isCurrentRun && <ActionBar diagram={diagram} cables={scene.cables} />}
         </ReactFlow>
       </div>
       {isCurrentRun && (
@@ -207,21 +210,13 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
   );
 }
 
-/** `NextMessage` under pan and zoom. It avoids the headings, the covered corner and the action bar. */
+/** `NextMessage` under pan and zoom. It avoids the headings and the covered corner. */
 function TransformedNextMessage({
   diagram,
   corner,
   ...props
 }: DiagramOverlayProps & { diagram: Diagram; corner: Box | null }) {
-  const bar = useLab(
-    ({ selection }) =>
-      diagram.cards.find(({ nodes }) => selection?.kind === 'node' && nodes.includes(selection.id))?.bar,
-  );
-  const isAtSelection = useBarPlacement((place) => place.isAtSelection);
-  const avoid = useMemo(
-    () => [...(diagram.headings ?? []), ...(corner ? [corner] : []), ...(bar && isAtSelection ? [bar] : [])],
-    [diagram, corner, bar, isAtSelection],
-  );
+  const avoid = useMemo(() => [...(diagram.headings ?? []), ...(corner ? [corner] : [])], [diagram, corner]);
   return <NextMessage {...props} avoid={avoid} transform={useStore((state) => state.transform)} />;
 }
 
@@ -247,18 +242,17 @@ function useMenus(
   return { onContextMenu, ...longPress };
 }
 
-/** The node that a click on a card selects. For a group it is the least healthy member, and the group then expands. */
+/** The node that a click on a card selects. In a group, that is the selected or else the least healthy member. */
 function nodeToSelect({ cards }: Diagram, id: string): string {
-  const { summaries } = useLab.getState();
+  const { summaries, selection } = useLab.getState();
   const members = cards.find((card) => card.id === id)?.nodes ?? [];
+  if (selection?.kind === 'node' && members.includes(selection.id)) return selection.id;
   return leastHealthy(members.flatMap((member) => summaries[member] ?? []))?.id ?? id;
 }
 
 function selectLink(changes: EdgeChange<LinkEdge>[]): void {
   for (const change of changes) {
-    if (change.type !== 'select' || !change.selected) continue;
-    const [from = '', to = ''] = change.id.split(' ');
-    select({ kind: 'link', from, to });
+    if (change.type === 'select' && change.selected) select(linkOf(change.id));
   }
 }
 

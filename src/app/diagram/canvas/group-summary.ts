@@ -27,7 +27,8 @@ function aggregateHeadline(summaries: readonly SummaryView[], first: SummaryView
   return { value: sum(numbers), unit, help: `${help}, summed over all members` };
 }
 
-function faultOf({ life, paused, isolated, slow }: SummaryView): string {
+/** The fault of a node in one word; empty when it has none. */
+export function faultOf({ life, paused, isolated, slow }: SummaryView): string {
   if (life === 'down') return 'down';
   if (paused) return 'paused';
   if (isolated) return 'isolated';

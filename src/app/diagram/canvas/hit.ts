@@ -17,8 +17,12 @@ export function selectionAt(element: Element, message: MessageSelection | null =
   if (typeof id === 'string') return { kind: 'node', id } as const;
   if (message) return message;
   const edge = element.closest('.react-flow__edge')?.getAttribute('data-id');
-  if (typeof edge !== 'string') return null;
-  const [from = '', to = ''] = edge.split(' ');
+  return typeof edge === 'string' ? linkOf(edge) : null;
+}
+
+/** The link that an edge of the diagram stands for. */
+export function linkOf(edgeId: string) {
+  const [from = '', to = ''] = edgeId.split(' ');
   return { kind: 'link', from, to } as const;
 }
 

@@ -34,7 +34,7 @@ import {
 import { ClientSignals } from './client-signals';
 import { signalLabels } from './client-labels';
 import styles from './node-card.module.css';
-import { useCardSummary, useSide } from './side';
+import { useCardSummary, useSide, useSummaries } from './side';
 import { placeTag } from './tag-place';
 
 const NodeDetail = lazyComponent(
@@ -309,9 +309,7 @@ function Body({ summary, space }: CardContentProps) {
 
 /** A collapsed group: how many members are up, and which are down. */
 function GroupHealth({ members }: { members: readonly string[] }) {
-  const up = useLab((state) => members.filter((id) => state.summaries[id]?.life === 'up').join(' '));
-  const upIds = new Set(up.split(' '));
-  const down = members.filter((id) => !upIds.has(id));
+  const down = useSummaries(members).flatMap(({ id, life }) => (life === 'up' ? [] : id));
   return (
     <div className={styles.row}>
       <p className={styles.headline}>

@@ -8,6 +8,7 @@ import { notify, useLab } from '../../state/run/store';
 import { usePreviewedTarget } from './previewed-target';
 import styles from './canvas.module.css';
 import { sideOfLine, type Box, type Point } from './geometry';
+import { toLocalPoint } from './hit';
 import { partitionLineOf, middleOf } from './partition-line';
 import { assignHiddenNodes } from './partition-sides';
 import { disarmPartition, registerDiagram, usePartitionTool } from './partition-tool';
@@ -27,16 +28,14 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
   useEffect(() => (hasSides ? registerDiagram() : undefined), [hasSides]);
   if (!armed) return null;
 
-  const toLocalPoint = (event: PointerEvent): Point => {
-    const bounds = event.currentTarget.getBoundingClientRect();
-    return { x: event.clientX - bounds.left, y: event.clientY - bounds.top };
-  };
-  const finishLine = (event: PointerEvent): void => {
+  const pointOf = (event: PointerEvent<HTMLElement>): Point =>
+    toLocalPoint(event.currentTarget, { x: event.clientX, y: event.clientY });
+  const finishLine = (event: PointerEvent<HTMLElement>): void => {
     setLine(null);
     disarmPartition();
     if (!line) return;
     const toDiagramPoint = ({ x, y }: Point): Point => ({ x: (x - panX) / zoom, y: (y - panY) / zoom });
-    const [a, b] = [toDiagramPoint(line.from), toDiagramPoint(toLocalPoint(event))];
+    const [a, b] = [toDiagramPoint(line.from), toDiagramPoint(pointOf(event))];
     const [left, right] = split(boxes, a, b);
     if (Math.hypot(b.x - a.x, b.y - a.y) < 20 || left.length === 0 || right.length === 0) {
       notify('A partition needs nodes on both sides of its line.', 'warn');
@@ -50,11 +49,11 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
       className={styles.partitionTool}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
-        const at = toLocalPoint(event);
+        const at = pointOf(event);
         setLine({ from: at, to: at });
       }}
       onPointerMove={(event) => {
-        if (line) setLine({ ...line, to: toLocalPoint(event) });
+        if (line) setLine({ ...line, to: pointOf(event) });
       }}
       onPointerUp={finishLine}
       onPointerCancel={() => {

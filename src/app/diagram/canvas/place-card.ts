@@ -39,7 +39,7 @@ function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
-function clamp(value: number, least: number, most: number): number {
+export function clamp(value: number, least: number, most: number): number {
   return Math.max(least, Math.min(most, value));
 }
 
@@ -47,7 +47,7 @@ export function nearestPointIn({ x, y, width, height }: Box, to: Point): Point {
   return { x: clamp(to.x, x, x + width), y: clamp(to.y, y, y + height) };
 }
 
-function coveredArea(card: Box, boxes: readonly Box[]): number {
+export function coveredArea(card: Box, boxes: readonly Box[]): number {
   let area = 0;
   for (const { x, y, width, height } of boxes) {
     const overlapX = Math.min(card.x + card.width + CLEARANCE, x + width) - Math.max(card.x - CLEARANCE, x);

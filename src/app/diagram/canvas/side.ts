@@ -22,13 +22,18 @@ export function framesOf(side: Side): FrameBus {
   return side === 'own' ? controller.frames : controller.pinnedRun.frames;
 }
 
-/** The summary for a card: that of its node, or the aggregate of its group. */
-export function useCardSummary(id: string, members: readonly string[]): SummaryView | undefined {
+/** The summaries of some nodes, in the run that the canvas shows. */
+export function useSummaries(members: readonly string[]): SummaryView[] {
   const pick = ({ summaries }: { summaries: Readonly<Record<string, SummaryView>> }) =>
     members.flatMap((member) => summaries[member] ?? []);
   const current = useLab(useShallow(pick));
   const pinned = usePinnedRun(useShallow(pick));
-  const summaries = useSide() === 'own' ? current : pinned;
+  return useSide() === 'own' ? current : pinned;
+}
+
+/** The summary for a card: that of its node, or the aggregate of its group. */
+export function useCardSummary(id: string, members: readonly string[]): SummaryView | undefined {
+  const summaries = useSummaries(members);
   return useMemo(() => cardSummary(id, summaries), [id, summaries]);
 }
 

@@ -3,7 +3,7 @@ import type { Card, Line } from '../layout/types';
 import { placeTag } from './tag-place';
 
 function card(id: string, y: number): Card {
-  return { id, nodes: [id], level: 'opened', bar: null, x: 0, y, width: 400, height: 100 };
+  return { id, nodes: [id], level: 'opened', x: 0, y, width: 400, height: 100 };
 }
 
 const placeAmong = (cards: Card[], lines: Line[] = []) =>

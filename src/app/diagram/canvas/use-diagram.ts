@@ -70,22 +70,23 @@ export function useDiagram(
     return diagramNodes(lab, opened?.nodes ?? [], options);
   }, [lab, opened, absent, positions, cards, opening, openedCards]);
   const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;
-  // A collapsed group expands while one of its nodes or links is selected.
+  // A collapsed group expands while one of its nodes or links is selected, unless its card already draws its members.
   const expandedGroups = useLab(
     useShallow(({ selection }) => {
       const ids = selectedNodes(selection);
       return foldedGroups(lab, opening).filter((one) =>
-        nodes.some(({ id, group }) => group === one && ids.includes(id)),
+        nodes.some(({ id, group, opened: isOpened }) => group === one && !isOpened && ids.includes(id)),
       );
     }),
   );
-  const diagram = useMemo(
-    () =>
-      opened && size && size.width > 0
-        ? layOutDiagram(lab, nodes, opened.links, layoutSpaceFor(size, corner, lane), opening, expandedGroups)
-        : EMPTY_DIAGRAM,
-    [lab, nodes, opened, size, corner, lane, opening, expandedGroups],
-  );
+  const diagram = useMemo(() => {
+    if (!opened || !size || size.width === 0) return EMPTY_DIAGRAM;
+    const layOut = (groups: readonly string[]): Diagram =>
+      layOutDiagram(lab, nodes, opened.links, layoutSpaceFor(size, corner, lane), opening, groups);
+    const expanded = layOut(expandedGroups);
+    // Where the members do not fit, the group stays one card. The action bar has a menu of them.
+    return expanded.pans && expandedGroups.length > 0 ? layOut([]) : expanded;
+  }, [lab, nodes, opened, size, corner, lane, opening, expandedGroups]);
   /** A drop only changes the card's order among its neighbours. The layout is then computed again. */
   const drop = useCallback(
     (id: string, point: Point) => {

@@ -18,6 +18,7 @@ import { replayRequest } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
 import { Drawing } from './drawing';
 import { requestAt } from './hit';
+import { MemberTargets } from './members';
 import { PaintedMarks } from './painted';
 import { useDetailsPolling, useDetails } from './feed';
 import styles from './detail.module.css';
@@ -83,6 +84,7 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
         data-phone={phone ? '' : undefined}
       >
         {!isRunning && <Drawing marks={marks} />}
+        {members.length > 1 && <MemberTargets marks={marks} members={members} />}
       </svg>
       <div className="visually-hidden">
         {describeDetail(cardInput).map(([sentence, ...entries], i) => (

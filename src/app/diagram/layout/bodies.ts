@@ -7,13 +7,9 @@ import type { Card, Level, DiagramNode, LayoutSpace } from './types';
 /** How a group is drawn: as a ring, a grid of cells, an expanded group under its name, or one card (`team`). */
 export type GroupStyle = 'ring' | 'grid' | 'open' | 'team';
 
-/** A card whose action bar has not been placed yet. */
-export type CardBox = Omit<Card, 'bar'>;
-
-/** The cards of a slot, positioned relative to its top left corner. */
 export interface Body {
   /** The cards. */
-  parts: readonly CardBox[];
+  parts: readonly Card[];
   width: number;
   height: number;
   /** The ellipse of a ring, the frame of a grid. */
@@ -92,7 +88,7 @@ export function groupCardBody(group: string, members: readonly DiagramNode[], is
     nameWidth(group) + GROUP_CARD.beside,
   );
   const nodes = members.map(({ id }) => id);
-  const card: CardBox = { id: group, level: 'team', nodes, x: 0, y: 0, width, height: GROUP_CARD.height };
+  const card: Card = { id: group, level: 'team', nodes, x: 0, y: 0, width, height: GROUP_CARD.height };
   return { parts: [card], width: width + GROUP_CARD.behind, height: GROUP_CARD.height + GROUP_CARD.behind };
 }
 

@@ -8,7 +8,6 @@ import {
   type Fit,
   type PlacedBody,
 } from './arrange';
-import { BAR } from './bars';
 import { SOURCE_HEIGHTS, cardSize, type SizeClass } from './sizes';
 import { areLinked, type Route, type Slot } from './slots';
 import type { LayoutStep } from './steps';
@@ -31,7 +30,8 @@ interface Column {
   high: number;
 }
 
-const GAPS = { withBar: BAR.height + 2 * BAR.gap, linked: 28, least: 8, most: 72 };
+/** `withBar` leaves room for the action bar between two cards. */
+const GAPS = { withBar: 46, linked: 28, least: 8, most: 72 };
 /** Room for the outline of a selected card. */
 const INSET = 12;
 /** The height of an empty slot through which links pass. */

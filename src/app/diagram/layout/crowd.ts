@@ -2,10 +2,8 @@
  * A grid layout for many fully connected nodes. Messages travel in straight lines, and only the links between adjacent
  * cells are drawn.
  */
-import { placeActionBar } from './bars';
 import { borderTowards, middleOf, straight } from './curves';
-import type { CardBox } from './bodies';
-import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
+import type { Card, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 const INSET = 10;
 const CELL = { width: 96, height: 42, gap: 4 };
@@ -32,7 +30,7 @@ export function placeCrowd(
   const [pitchX, pitchY] = [(room.width - left) / columns, isPhone ? pitch : Math.max(pitch, free / rows)];
   const { width } = CELL;
   const excess = isPhone ? 0 : Math.max(0, rows * pitch - free);
-  const cards = present.map((node): CardBox => {
+  const cards = present.map((node): Card => {
     const { id, opened } = node;
     const [i, k] = [ids.indexOf(id), sideNodes.indexOf(node)];
     if (k < 0) {
@@ -62,9 +60,8 @@ export function placeCrowd(
     if (from < to && a.level === b.level && cellDistance < 1.5) lines.push({ ends: [from, to], curves });
     return curves;
   });
-  const others = (card: CardBox): CardBox[] => cards.filter((other) => other !== card);
   return {
-    cards: cards.map((card) => ({ ...card, bar: placeActionBar(card, others(card), room) })),
+    cards,
     frames: [],
     lines,
     ways: paths,

@@ -1,10 +1,8 @@
 /** A layout for a few fully connected nodes: rows of cards that face each other, with the links between the rows. */
 import type { Curve } from '../canvas/geometry';
-import { placeActionBar } from './bars';
 import { quadraticCurve, isClear, middleOf, reverseCurves, straight } from './curves';
 import { pathBetweenMembers, type RingPlan } from './ring-lines';
-import type { CardBox } from './bodies';
-import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
+import type { Card, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 const INSET = 10;
 const COLLAPSED = { width: 124, height: 76 };
@@ -68,7 +66,7 @@ export function placeFacing(
   const maxPerRow = Math.max(...rows.map((row) => row.length));
   const cardWidth = Math.min(EXPANDED.width, (room.width + GAP) / maxPerRow - GAP);
   const cards = rows.flatMap((row, r) =>
-    row.map((id, i): CardBox => {
+    row.map((id, i): Card => {
       const isOpened = nodes.some((node) => node.id === id && node.opened);
       const { width, height } = isOpened ? { width: cardWidth, height: rowHeight } : COLLAPSED;
       const share = row.length === maxPerRow && maxPerRow > 1 ? i / (maxPerRow - 1) : (i + 0.5) / row.length;
@@ -90,9 +88,8 @@ export function placeFacing(
       ? linkPath(ring, from, to, room.isPhone)
       : reverseCurves(linkPath(ring, to, from, room.isPhone)),
   );
-  const others = (card: CardBox): CardBox[] => cards.filter((other) => other !== card);
   return {
-    cards: cards.map((card) => ({ ...card, bar: placeActionBar(card, others(card), room) })),
+    cards,
     frames: [],
     lines: links.flatMap(({ from, to }, i) =>
       from < to ? { ends: [from, to] as const, curves: paths[i] ?? [] } : [],

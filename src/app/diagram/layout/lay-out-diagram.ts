@@ -81,9 +81,6 @@ function openedAsOne(opening: Opening | null): string[] {
   return (opening?.opened ?? []).flatMap(({ id, asOne }) => (asOne ? [id] : []));
 }
 
-/** When a group with more members than this expands, their cards are not expanded. */
-const MAX_OPENED_MEMBERS = 6;
-
 /** @param expandedGroups the collapsible groups that currently show their members */
 export function layOutDiagram(
   lab: Lab | null,
@@ -110,17 +107,10 @@ export function layOutDiagram(
   const drawnLinks = links.map((link) =>
     isUnused(link.from, link.to) ? { ...link, from: '', to: '' } : link,
   );
-  const isLargeGroup = (group = ''): boolean =>
-    expandedGroups.includes(group) &&
-    nodes.filter((one) => one.group === group && one.present).length > MAX_OPENED_MEMBERS;
-  const shownNodes = nodes.map((one) =>
-    one.opened && isLargeGroup(one.group) ? { ...one, opened: undefined } : one,
-  );
-  const lanes = shownNodes.some((one, i) => one !== nodes[i]) ? undefined : columns;
   return placeDiagram(
-    shownNodes,
+    nodes,
     drawnLinks,
-    { ...room, columns: lanes },
+    { ...room, columns },
     { stacks: lab?.stacks, folded },
     expandedGroups,
   );

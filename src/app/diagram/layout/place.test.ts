@@ -207,7 +207,6 @@ describe('load balancing', () => {
       expect(server).toMatchObject({ level: 'full', width: 296, height: 84 });
       expect(server.x + server.width).toBeCloseTo(1216);
     }
-    expect(cards.every(({ bar }) => bar !== null)).toBe(true);
     expect(lines).toHaveLength(5);
   });
 
@@ -215,7 +214,6 @@ describe('load balancing', () => {
     const { cards } = show('load-balancing', '1280×720');
     expect(cards.map(({ level }) => level)).toEqual(Array(6).fill('line'));
     expect(cards[0]).toMatchObject({ id: 'clients', width: 296, height: 144 });
-    expect(cards.every(({ bar }) => bar !== null)).toBe(true);
   });
 });
 

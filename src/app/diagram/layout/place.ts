@@ -10,7 +10,6 @@
  */
 import type { Lab } from '../../../scenario/types';
 import type { Arrangement, Fit } from './arrange';
-import { placeActionBar } from './bars';
 import { fitColumns } from './columns';
 import { placeFolded } from './fold';
 import { findGroups, neighboursOf, type Groups } from './groups';
@@ -21,7 +20,7 @@ import { fitRows } from './rows';
 import { findSlots, type Slots } from './slots';
 import { placeStacks } from './stacks';
 import { stepsFor, type LayoutStep } from './steps';
-import type { Card, Frame, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
+import type { Frame, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 /** The overflow in pixels that is tolerated as rounding error. */
 const FIT_TOLERANCE = 0.5;
@@ -137,7 +136,7 @@ function diagramOf(
   excess: number,
 ): Diagram {
   return {
-    ...cardsOf(arrangement, room),
+    ...cardsOf(arrangement),
     ...routeLines(arrangement, slots, links, room.isPhone),
     width: arrangement.width,
     height: arrangement.height,
@@ -170,24 +169,14 @@ function placeLanes(
   return diagramOf(best.fit.place(), best.slots, links, room, best.fit.excess);
 }
 
-function cardsOf({ placed }: Arrangement, room: LayoutSpace): Pick<Diagram, 'cards' | 'frames'> {
-  const cardBoxes = [...placed.values()].flatMap(({ body, x, y }) =>
+function cardsOf({ placed }: Arrangement): Pick<Diagram, 'cards' | 'frames'> {
+  const cards = [...placed.values()].flatMap(({ body, x, y }) =>
     body.parts.map((part) => ({ ...part, x: part.x + x, y: part.y + y })),
   );
   const frames = [...placed].flatMap(([{ key, fold, members }, { body, x, y }]): Frame[] => {
     if (!body.frame || !fold || fold === 'team') return [];
     const nodes = members.map(({ id }) => id);
     return [{ group: key, nodes, shape: fold, ...body.frame, x: body.frame.x + x, y: body.frame.y + y }];
-  });
-  const expandedFrames = frames.filter(({ shape }) => shape === 'open');
-  const cards = cardBoxes.map((part): Card => {
-    // A member's action bar goes beside its expanded group, so that it hides neither the name nor other members.
-    const frame = expandedFrames.find(({ nodes }) => nodes.includes(part.id));
-    const others = [
-      ...cardBoxes.filter((one) => one !== part),
-      ...expandedFrames.filter((one) => one !== frame),
-    ];
-    return { ...part, bar: placeActionBar(frame ?? part, others, room) };
   });
   return { cards, frames };
 }

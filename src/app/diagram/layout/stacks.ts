@@ -4,10 +4,8 @@
  */
 import type { Stack } from '../../../scenario/types';
 import type { Box, Curve } from '../canvas/geometry';
-import { placeActionBar } from './bars';
 import { straight, transposeCurve, transposeBox } from './curves';
-import type { CardBox } from './bodies';
-import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
+import type { Card, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
 /** The heights of a heading, a source and a node, and the gaps between columns and between cards in a row. */
 const WIDE = { heading: 34, source: 54, node: 44, between: 24, beside: 14 };
@@ -49,7 +47,7 @@ export function placeStacks(
   const cards = stacks.flatMap(({ rows }, column) =>
     rows.flatMap((members, row) => {
       const step = (width + size.beside) / members.length;
-      return members.map((id, i): CardBox => ({
+      return members.map((id, i): Card => ({
         id,
         level: isSource(id) ? 'tile' : 'name',
         nodes: [id],
@@ -65,14 +63,7 @@ export function placeStacks(
     return a && b && a !== b ? [lineBetween(a, b)] : null;
   });
   return {
-    cards: cards.map((card) => ({
-      ...card,
-      bar: placeActionBar(
-        card,
-        cards.filter((other) => other !== card),
-        room,
-      ),
-    })),
+    cards,
     frames: [],
     headings: stacks.map(({ title, says }, i) => ({
       title,

@@ -42,7 +42,7 @@ export interface LayoutSpace {
   columns?: readonly (readonly string[])[];
   width: number;
   height: number;
-  /** Lanes are rows, the diagram may be taller than `height`, and there is no action bar beside the cards. */
+  /** Lanes are rows, and the diagram may be taller than `height`. */
   isPhone: boolean;
   /** Kept free at the lower left, for the system buttons. */
   corner?: { width: number; height: number };
@@ -68,8 +68,6 @@ export interface Card extends Box {
   id: string;
   level: Level;
   nodes: readonly string[];
-  /** The box for the action bar; null when there is no room at the card. */
-  bar: Box | null;
 }
 
 /** The outline of a group that is drawn as one unit, with its cards inside. */

@@ -17,7 +17,6 @@ const asNameCard = (card: Card, at: Point, { width, height }: typeof SMALL_CARD)
   ...card,
   ...around(at, width, height),
   level: 'name',
-  bar: null,
 });
 
 /** Points on an ellipse, starting at its left, evenly spaced for small cards. The first gets three times the space. */
@@ -52,7 +51,7 @@ export function simplifyDiagram(
     return {
       ...withoutLinks,
       cards: cards.map((card) =>
-        card.level === 'tile' ? { ...asNameCard(card, middleOf(card), LARGE_CARD), bar: card.bar } : card,
+        card.level === 'tile' ? asNameCard(card, middleOf(card), LARGE_CARD) : card,
       ),
     };
   if (cards.some(({ level }) => level === 'opened')) return withoutLinks;

@@ -26,6 +26,8 @@ export interface Shape extends Paint {
   /** The segments of the path. The first is its start point. */
   legs: readonly PathSegment[];
   isClosed: boolean;
+  /** The id of the group member that a click on the shape selects. A text that is a member's id needs no such shape. */
+  node?: string;
 }
 
 export interface TextStyle {

@@ -1,7 +1,8 @@
 /** Keyboard navigation: Enter on an element of the diagram moves the focus to its action bar, and Esc moves it back. */
 
-const DIAGRAM_ELEMENT = 'main :is([data-id], [data-node])';
+const DIAGRAM_ELEMENT = 'main :is([data-id], [data-selects])';
 const ACTION_BAR = '[data-action-bar]';
+const FIRST_ACTION = `${ACTION_BAR} button:not([data-members])`;
 
 /** The element on which Enter was last pressed. */
 let lastElement: HTMLElement | SVGElement | null = null;
@@ -12,5 +13,5 @@ export function moveActionBarFocus({ type, key, target }: KeyboardEvent): void {
   if (key !== 'Enter' || !target.matches(DIAGRAM_ELEMENT)) return;
   if (type === 'keydown') lastElement = target;
   // Wait for keyup: a held key would repeat on the bar's first button and crash the node.
-  else if (target === lastElement) document.querySelector<HTMLElement>(`${ACTION_BAR} button`)?.focus();
+  else if (target === lastElement) document.querySelector<HTMLElement>(FIRST_ACTION)?.focus();
 }

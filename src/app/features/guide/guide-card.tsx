@@ -6,11 +6,8 @@ import type { NarrationPart } from '../../../protocol/messages';
 import { isOutage, stopUs } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { ActionButtons } from '../../diagram/canvas/action-buttons';
-import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { formatSince } from '../../../ui/format';
 import { followNarration, useHeldNarration } from '../narration/held-narration';
-import narrationStyles from '../narration/narration-bar.module.css';
 import { StepButton, StepText } from '../narration/step-narration';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { controller } from '../../state/run/controller';
@@ -72,7 +69,6 @@ function Card(at: AtStop) {
       <section ref={card} className="outage-card" aria-label="Guide" tabIndex={-1}>
         <OutageCard {...at}>
           <SlidePosition {...at} />
-          <Actions />
         </OutageCard>
         {state.showsResult && <ResultDialog guide={guide} />}
       </section>
@@ -187,7 +183,6 @@ function Footer({ guide, index, stop: slide }: AtStop) {
           <span className={styles.status}>{isLast && !isGoalUnmet ? 'finished' : 'the run waits'}</span>
         )}
       </SlidePosition>
-      <Actions />
       <div className={styles.navigation}>
         {(index > 0 || isPlaying) && (
           <Button look="ghost" title="PageUp" onClick={() => void previousSlide()}>
@@ -245,18 +240,6 @@ function SlidePosition({ guide, index, children }: Omit<AtStop, 'stop'> & { chil
       {index + 1} of {guide.stops.length}
       {children}
       <LeaveButton />
-    </div>
-  );
-}
-
-/** The action bar of the selection, when the diagram has no space for it. */
-function Actions() {
-  const isAtSelection = useBarPlacement((bar) => bar.isAtSelection);
-  const selection = useLab((state) => state.selection);
-  if (isAtSelection || !selection || selection.kind === 'message') return null;
-  return (
-    <div className={narrationStyles.actions}>
-      <ActionButtons about={selection} />
     </div>
   );
 }

@@ -14,8 +14,6 @@ import { LessonSteps } from '../lesson/lesson-steps';
 import { useLessonProgress, useInvitation } from '../../state/lesson/store';
 import { isReportRunOnScreen } from '../../state/resilience/on-screen';
 import { useReportRun } from '../../state/resilience/report-run';
-import { ActionButtons } from '../../diagram/canvas/action-buttons';
-import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { ShowMe } from '../guide/show-me';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useHistory } from '../../state/run/history';
@@ -46,8 +44,6 @@ const OwnSystemIntro = lazyComponent(
 export function NarrationBar() {
   useEffect(followNarration, []);
   const narration = useHeldNarration(({ held }) => held?.narration ?? null);
-  const isAtSelection = useBarPlacement((bar) => bar.isAtSelection);
-  const selection = useLab((state) => state.selection);
   const step = useLab((state) => state.step);
   // The replay of a shared link shows its own text.
   const isReplaying = useShare(({ replayingUs }) => replayingUs !== null);
@@ -59,14 +55,6 @@ export function NarrationBar() {
         <ActionNarration narration={narration} />
       ) : (
         !isReplaying && <Intro />
-      )}
-      {!isAtSelection && selection && selection.kind !== 'message' && (
-        <div className={styles.actions}>
-          <b className={styles.selectionName}>
-            {selection.kind === 'node' ? selection.id : `${selection.from} ↔ ${selection.to}`}
-          </b>
-          <ActionButtons about={selection} />
-        </div>
       )}
     </section>
   );
@@ -115,7 +103,6 @@ function ActionNarration({ narration }: { narration: Narration }) {
   const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
   // A lesson step has its own narration, so the action is taken from the narration of the run.
   const runNarration = useLab((state) => (narration.rule === 'lessonStep' ? state.narration : narration));
-  const isSelecting = useLab(({ selection }) => selection !== null);
   const { isOffered, staged } = useLessonProgress();
   // In a lesson step, *Why?* asks about the step's impact. A step without a fault has nothing to ask about.
   const onWhy = staged
@@ -143,7 +130,7 @@ function ActionNarration({ narration }: { narration: Narration }) {
             Why?
           </Button>
         )}
-        {runNarration && <NoReturnButton narration={runNarration} isSmall={isSelecting} />}
+        {runNarration && <NoReturnButton narration={runNarration} />}
         {runNarration && <StepThroughButton input={runNarration.aboutInput} />}
         {isOffered ? <LessonButton /> : isHealed ? <BreakButton /> : <HealButton />}
       </Buttons>

@@ -11,7 +11,7 @@ import styles from './narration-bar.module.css';
 const OUTAGE_RULES: readonly Narration['rule'][] = ['outage', 'loses', 'still', 'leaderless'];
 
 /** Shown while requests fail or an invariant is violated. */
-export function NoReturnButton({ narration, isSmall }: { narration: Narration; isSmall: boolean }) {
+export function NoReturnButton({ narration }: { narration: Narration }) {
   const isViolated = useLab(({ invariants }) => invariants.some(({ brokenAtUs }) => brokenAtUs >= 0));
   const isWide = useMedia(WIDE_SCREEN);
   if (!isViolated && !OUTAGE_RULES.includes(narration.rule)) return null;
@@ -24,7 +24,7 @@ export function NoReturnButton({ narration, isSmall }: { narration: Narration; i
         openResilienceDialog('rescue');
       }}
     >
-      {isSmall || !isWide ? <LifeBuoy size={18} aria-hidden="true" /> : 'Too late?'}
+      {isWide ? 'Too late?' : <LifeBuoy size={18} aria-hidden="true" />}
     </Button>
   );
 }

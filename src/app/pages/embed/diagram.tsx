@@ -2,6 +2,7 @@
 import { ArrowDown } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../../ui/button';
+import { ActionBar } from '../../diagram/canvas/action-bar';
 import { ActionMenu } from '../../diagram/canvas/action-menu';
 import { ChosenMessage } from '../../diagram/canvas/letter';
 import { useSize } from '../../../ui/use-size';
@@ -74,6 +75,7 @@ export function EmbedDiagram({ isLocked, chartsHeight }: { isLocked: boolean; ch
           </Button>
         </div>
       )}
+      {!isLocked && <ActionBar />}
       <ActionMenu />
       <ChosenMessage />
     </div>

@@ -4,8 +4,6 @@ import { useEffect, useLayoutEffect } from 'react';
 import { Button, IconButton } from '../../../ui/button';
 import { LessonButton } from '../../features/lesson/lesson-button';
 import { useLessonProgress } from '../../state/lesson/store';
-import { ActionButtons } from '../../diagram/canvas/action-buttons';
-import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { formatSince } from '../../../ui/format';
 import { goToSlide, nextSlide, previousSlide } from '../../features/guide/player';
 import { isGuideLeading, useGuide } from '../../state/guide';
@@ -120,19 +118,11 @@ function PlaybackControls() {
   );
 }
 
-/** The buttons that inject or heal a fault, or the actions for the selected node or link. */
+/** The buttons that inject or heal a fault. */
 function FaultControls() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const { isOffered, staged, isHealthy, isBusy } = useLessonProgress();
   const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
-  const hasFloatingBar = useBarPlacement((bar) => bar.isAtSelection);
-  const selection = useLab((state) => state.selection);
-  if (!hasFloatingBar && selection && selection.kind !== 'message')
-    return (
-      <div className={styles.actions}>
-        <ActionButtons about={selection} />
-      </div>
-    );
   if (hasGuide) return null;
   // An embed does not list the lesson steps, so it offers no way back to them after another action.
   if (isOffered && (staged || isHealthy || isBusy))

@@ -9,7 +9,6 @@ import { exercises, type Exercise } from '../../../exercises/list';
 import type { Checking } from '../../../exercises/types';
 import { counted } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
-import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { formatWithUnit } from '../../../ui/format';
 import { NarrationBar } from '../../features/narration/narration-bar';
 import { NarrationText } from '../../features/narration/narration-text';
@@ -48,11 +47,7 @@ function takeFocus(verdict: HTMLElement | null): void {
 
 export function CheckVerdict({ exercise }: { exercise: Exercise }) {
   const { check, watched, program } = useExercise();
-  const hasFloatingBar = useBarPlacement((bar) => bar.isAtSelection);
-  const isInspecting = useLab(
-    ({ step, selection }) =>
-      step !== null || (!hasFloatingBar && selection !== null && selection.kind !== 'message'),
-  );
+  const isStepping = useLab(({ step }) => step !== null);
   const hasActed = useHistory(({ past }) => past.length > 0);
   const isOpening = useLab(({ opened, failure }) => !opened && failure === null) && !check?.problem;
   const now = check?.now;
@@ -69,7 +64,7 @@ export function CheckVerdict({ exercise }: { exercise: Exercise }) {
       <Square size={14} aria-hidden="true" /> Stop the check
     </Button>
   );
-  if (isInspecting || hasActed)
+  if (isStepping || hasActed)
     return (
       <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Result">
         {staleCodeNote}

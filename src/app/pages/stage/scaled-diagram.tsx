@@ -4,6 +4,7 @@
 import { useMemo, useRef, type ReactNode } from 'react';
 import type { Stop } from '../../../scenario/guide';
 import { OWN_LAB, type Scenario, type Opening } from '../../../scenario/types';
+import { ActionBar } from '../../diagram/canvas/action-bar';
 import { ActionMenu } from '../../diagram/canvas/action-menu';
 import { Canvas } from '../../diagram/canvas/canvas';
 import { ChosenMessage } from '../../diagram/canvas/letter';
@@ -99,6 +100,7 @@ export function ScaledDiagram({ replacement, slide }: ScaledDiagramProps) {
           {replacement ?? <ViewLayout open={open} opening={opening} cards={cards} />}
         </div>
       )}
+      <ActionBar />
       <ActionMenu />
       <ChosenMessage />
     </div>

@@ -6,8 +6,6 @@ import { useEffect, useRef, useState, type RefObject } from 'react';
 import { isOutage } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { ActionButtons } from '../../diagram/canvas/action-buttons';
-import { useBarPlacement } from '../../diagram/canvas/bar-place';
 import { SingleChart } from '../../charts/live/single-chart';
 import { StageCharts } from '../../charts/live/stage-charts';
 import { isGuideLeading, guideFocusOf, useGuide } from '../../state/guide';
@@ -48,8 +46,6 @@ export function Stage() {
   const hasSlides = useTalk(({ slides }) => slides.length > 0);
   const hasEnded = useTalk(isOver);
   const isBlank = useOnStage(({ isBlank }) => isBlank);
-  const hasFloatingBar = useBarPlacement((bar) => bar.isAtSelection);
-  const selection = useLab((state) => state.selection);
   // An outage and some slides have a chart of their own.
   const hasCharts = !hasEnded && !isOutageGuide && chart === undefined;
   return (
@@ -101,11 +97,6 @@ export function Stage() {
       {hasCharts && <StageCharts />}
       <footer className={styles.foot}>
         {isPrepared && hasSlides && <Progress />}
-        {!hasFloatingBar && selection && selection.kind !== 'message' && (
-          <div className={styles.actions}>
-            <ActionButtons about={selection} />
-          </div>
-        )}
       </footer>
       <Controls stage={stage} />
       <div className={styles.why}>

@@ -1,7 +1,10 @@
 /** A view that compares the true state (first row) with what each node believes (one row for each). */
 import type { Beliefs } from '../../../nodes/serving/view';
+import { isNodePresent } from '../../state/run/nodes';
+import { useLab } from '../../state/run/store';
 import { useViewData } from '../cluster/use-view-data';
 import { Aside, Empty, Loading } from '../frame';
+import { NodeName } from '../rows/node-name';
 import { viewTitle } from '../titles';
 import styles from './beliefs.module.css';
 import { buildBeliefsTable, type Row } from './table';
@@ -43,9 +46,10 @@ export function View() {
 }
 
 function TableRow({ row: { name, cells }, columns }: { row: Row; columns: number }) {
+  const isNode = useLab((state) => isNodePresent(state, name));
   return (
     <tr>
-      <th scope="row">{name}</th>
+      <th scope="row">{isNode ? <NodeName id={name} /> : name}</th>
       {cells.map(({ says, tone }, index) => (
         <td key={index} colSpan={columns / cells.length}>
           <span data-tone={tone}>{says}</span>

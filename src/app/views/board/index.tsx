@@ -5,6 +5,7 @@
 import { useRef, type MouseEvent } from 'react';
 import type { Board, BoardLook } from '../../../nodes/serving/view';
 import { useSize } from '../../../ui/use-size';
+import { selectSpot } from '../../diagram/canvas/anchor';
 import { activeClips } from '../../state/run/active-faults';
 import { NONE, select, useLab } from '../../state/run/store';
 import { useViewData } from '../cluster/use-view-data';
@@ -177,7 +178,8 @@ function CellCanvas({ table, layout }: { table: BoardTable; layout: BoardLayout 
       onClick={(event) => {
         const cell = frame.hasPlainColumns ? null : cellAt(event);
         const id = cell && (frame.columns.includes(cell.row.name) ? cell.row.name : cell.id);
-        select(id === null ? null : { kind: 'node', id });
+        if (id === null) select(null);
+        else selectSpot({ kind: 'node', id }, event.currentTarget, event);
       }}
     />
   );

@@ -3,7 +3,6 @@ import { memo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { widthOf } from '../../../ui/text-width';
 import type { BoardRow } from '../../../nodes/serving/view';
-import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { downLabel } from '../../state/down-labels';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
@@ -121,10 +120,6 @@ const NodeLabel = memo(function NodeLabel({
       aria-label={role === '' ? id : `${id}: ${role}`}
       data-fault={fault || undefined}
       data-leads={(isLeader && fault === '') || undefined}
-      onContextMenu={(event) => {
-        event.preventDefault();
-        openActionMenu({ kind: 'node', id }, event.clientX, event.clientY);
-      }}
     >
       <b>{id}</b>
       {hasRole && <small data-tone={fault === '' ? chip?.tone : undefined}>{showsRole && role}</small>}

@@ -3,6 +3,7 @@ import type { RingPicture } from '../../../nodes/placement/view';
 import { Button } from '../../../ui/button';
 import { formatNumber } from '../../../ui/format';
 import { ViewScaleButtons } from '../../diagram/canvas/scale-buttons';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useUnreachableNodes } from '../cluster/use-unreachable-nodes';
 import { Aside } from '../frame';
 import { showBeside } from '../../state/open-views';
@@ -74,7 +75,7 @@ function OwnerLabels({ picture: { points, pointOwners, ids } }: { picture: RingP
       // Names in the lower half are turned over, so that none is upside down.
       const rotation = (180 * (from + to)) / 2 ** 32 + (y > 0 ? 180 : 0);
       return (
-        <text key={from} className={styles.owner} transform={`translate(${x} ${y}) rotate(${rotation})`}>
+        <text key={from} className={styles.owner} {...nodeButtonProps(ids[owner])} transform={`translate(${x} ${y}) rotate(${rotation})`}>
           {ids[owner]}
         </text>
       );

@@ -2,6 +2,7 @@
 import { memo, useMemo } from 'react';
 import type { RingPicture } from '../../../nodes/placement/view';
 import { counted } from '../../../scenario/wording';
+import { selectSpot } from '../../diagram/canvas/anchor';
 import { arcPath, arcsOf, INNER_RADIUS, keyCoordinates, OUTER_RADIUS, coordinatesAt } from './geometry';
 import styles from './hash-ring.module.css';
 import type { LookupStep } from './lookup-steps';
@@ -91,7 +92,15 @@ export const Arcs = memo(function Arcs({
     });
   }, [points, owners, names, nodeStyles]);
   return shapes.map(({ id, d }) => (
-    <path key={id} d={d} style={{ fill: nodeStyles.get(id)?.colour }}>
+    <path
+      key={id}
+      d={d}
+      className={styles.arc}
+      style={{ fill: nodeStyles.get(id)?.colour }}
+      onClick={(event) => {
+        selectSpot({ kind: 'node', id }, event.currentTarget.ownerSVGElement ?? event.currentTarget, event);
+      }}
+    >
       <title>{id}</title>
     </path>
   ));

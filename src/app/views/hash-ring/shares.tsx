@@ -1,6 +1,7 @@
 /** The table of how keys are distributed over the nodes of a hash ring. */
 import type { RingPicture } from '../../../nodes/placement/view';
-import { select, useLab } from '../../state/run/store';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
+import { useLab } from '../../state/run/store';
 import { formatNumber } from '../../../ui/format';
 import styles from './hash-ring.module.css';
 import type { NodeStyles } from './ring';
@@ -38,9 +39,7 @@ export function Shares({ picture, nodeStyles }: { picture: RingPicture; nodeStyl
               <th scope="row">
                 <button
                   type="button"
-                  onClick={() => {
-                    select({ kind: 'node', id });
-                  }}
+                  {...nodeButtonProps(id)}
                 >
                   <span
                     className={styles.swatch}

@@ -1,8 +1,7 @@
 /** The header of a row in the log grid. */
-import { menuPosition } from '../../diagram/canvas/hit';
-import { openActionMenu } from '../../diagram/canvas/open-menu';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useIsHighlighted } from '../../state/hovered-link';
-import { select, useLab } from '../../state/run/store';
+import { useLab } from '../../state/run/store';
 import styles from './log-grid.module.css';
 
 /** The server's name, as a button that selects it. It is highlighted whenever the server is. */
@@ -17,14 +16,7 @@ export function RowHeader({ id, says }: { id: string; says: string | undefined }
       aria-label={says}
       title={says}
       data-lit={isLit || undefined}
-      onClick={() => {
-        select({ kind: 'node', id });
-      }}
-      onContextMenu={(event) => {
-        event.preventDefault();
-        const { x, y } = menuPosition(event);
-        openActionMenu({ kind: 'node', id }, x, y);
-      }}
+      {...nodeButtonProps(id)}
     >
       {id}
     </button>

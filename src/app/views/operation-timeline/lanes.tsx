@@ -4,7 +4,8 @@ import type { OperationView } from '../../../protocol/messages';
 import { useSize } from '../../../ui/use-size';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
-import { select, useLab } from '../../state/run/store';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
+import { useLab } from '../../state/run/store';
 import { tickText, ticksIn, type TimeWindow } from '../role-timeline/window';
 import { Bar } from './bar';
 import styles from './operation-timeline.module.css';
@@ -136,9 +137,7 @@ function LaneName({ id, node }: LaneHead) {
       className={styles.name}
       aria-pressed={selected}
       title={`A session of ${node}`}
-      onClick={() => {
-        select({ kind: 'node', id: node });
-      }}
+      {...nodeButtonProps(node)}
     >
       {id}
     </button>

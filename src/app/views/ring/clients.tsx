@@ -3,8 +3,9 @@ import { memo, type CSSProperties, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { GlyphMark } from '../../../ui/glyph';
 import type { Box } from '../../diagram/canvas/geometry';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { downLabel } from '../../state/down-labels';
-import { select, useLab } from '../../state/run/store';
+import { useLab } from '../../state/run/store';
 import { useLogConflicts } from '../cluster/use-log-conflicts';
 import styles from './ring.module.css';
 import { useNodeButton } from './use-node-button';
@@ -36,10 +37,7 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
         type="button"
         hidden={apart !== null}
         data-id={first}
-        onClick={(event) => {
-          event.stopPropagation();
-          select({ kind: 'node', id: first });
-        }}
+        {...nodeButtonProps(first)}
       >
         <b>
           {glyph && <GlyphMark glyph={glyph} />}

@@ -2,6 +2,7 @@
 import { useMemo, useRef, useState, type CSSProperties, type MouseEvent, type RefObject } from 'react';
 import type { Membership, OwnServer } from '../../../nodes/serving/view';
 import type { NodeSnapshot, NodeDescription } from '../../../protocol/messages';
+import { selectSpot } from '../../diagram/canvas/anchor';
 import { nearestMessage, menuPosition, toLocalPoint } from '../../diagram/canvas/hit';
 import { NextMessage } from '../../diagram/canvas/letter';
 import { selectMessage } from '../../diagram/canvas/letter/select-message';
@@ -241,7 +242,8 @@ function usePointerHandlers(stage: RefObject<HTMLDivElement | null>, { scene }: 
       const at = { x: event.clientX, y: event.clientY };
       const clicked = targetAt(at.x, at.y);
       if (clicked?.kind === 'message') void selectMessage(clicked, at);
-      else select(clicked);
+      else if (clicked) selectSpot(clicked, event.currentTarget, event);
+      else select(null);
     },
     onContextMenu: (event: MouseEvent) => {
       event.preventDefault();

@@ -1,8 +1,8 @@
 /** A hook for buttons that represent a node outside the main diagram. */
-import type { MouseEvent } from 'react';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { usePreviewedTarget } from '../../diagram/canvas/previewed-target';
 import { useIsHighlighted } from '../../state/hovered-link';
-import { select, useLab } from '../../state/run/store';
+import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 
 /** The props that make a button select the node, and highlight it whenever the node is highlighted. */
@@ -17,9 +17,6 @@ export function useNodeButton(id: string) {
     'data-node': id,
     'data-lit': isPointed || isInCausalChain || undefined,
     'aria-pressed': isSelected,
-    onClick: (event: MouseEvent) => {
-      event.stopPropagation();
-      select({ kind: 'node', id });
-    },
+    ...nodeButtonProps(id),
   };
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Member } from '../cluster/members';
 import { placeVotes } from './votes';
 import { LINK_GAP } from './layout';
-import { actionBarBox, layoutRingView, overlap, touchesCircle } from './view-layout';
+import { layoutRingView, overlap, touchesCircle } from './view-layout';
 
 const named = (count: number): string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
 const CLIENTS = ['c1', 'c2'];
@@ -56,16 +56,6 @@ describe.each(ROOMS)('the stage of a ring at %i × %i', (width, height) => {
       }
     }
   });
-});
-
-it('the action bar has a place at every node on a laptop, and none on a phone', () => {
-  const stage = layoutRingView(named(5), CLIENTS, 1216, 460);
-  for (const id of stage.boxes.keys()) expect(actionBarBox(stage, id), id).not.toBeNull();
-  for (const [width, height] of ROOMS.slice(0, 2)) {
-    const beside = layoutRingView(named(5), CLIENTS, width, height);
-    for (const id of named(5)) expect(actionBarBox(beside, id), `${id} at ${width}`).not.toBeNull();
-  }
-  expect(actionBarBox(layoutRingView(named(5), CLIENTS, 343, 380), 's1')).toBeNull();
 });
 
 it('clients that a partition parts stand on their own sides', () => {

@@ -1,4 +1,4 @@
-/** Lays out the whole ring view: the servers, their clients, the note on timers and the action bar. Pure. */
+/** Lays out the whole ring view: the servers, their clients and the note on timers. Pure. */
 import type { Box, Point } from '../../diagram/canvas/geometry';
 import { layoutRing, LINK_GAP } from './layout';
 import type { ReachableServers } from './scene';
@@ -22,11 +22,6 @@ export interface RingViewLayout {
 
 /** Below either of these sizes, the clients' card and the margins shrink. */
 const SMALL = { width: 480, height: 400 };
-/** The minimum width at which the action bar is shown next to a node. */
-const MIN_WIDTH_FOR_BAR = 420;
-const BAR = { width: 264, height: 36 };
-/** The button of a single client. */
-const CLIENT_BUTTON = { width: 38, height: 24 };
 const NOTE = { width: 104, height: 32 };
 /** The maximum width of the ring, including the cards in its corners. */
 const MAX_WIDTH = 760;
@@ -148,37 +143,4 @@ export function touchesCircle({ x, y, width, height }: Box, centre: Point, r: nu
 
 export function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-}
-
-/** A position for the action bar next to a node, where it covers no other node; null when there is none. */
-export function actionBarBox(
-  { boxes, width, height, centres, nodeR, card, apart }: RingViewLayout,
-  id: string,
-): Box | null {
-  // The buttons of single clients hang below their card.
-  const isInCard = boxes.has(id) && !centres.has(id) && !apart;
-  const box = isInCard ? { ...card, height: card.height + CLIENT_BUTTON.height + 6 } : boxes.get(id);
-  if (!box || width < MIN_WIDTH_FOR_BAR) return null;
-  const [right, bottom] = [box.x + box.width, box.y + box.height];
-  const middle = (width - BAR.width) / 2;
-  const xs = [box.x + (box.width - BAR.width) / 2, box.x, right - BAR.width, middle].filter(
-    (x) => x < right - nodeR && x + BAR.width > box.x + nodeR,
-  );
-  const places = [
-    ...[bottom + 2, box.y - BAR.height - 2].flatMap((y) => xs.map((x) => ({ x, y }))),
-    ...[box.y + (box.height - BAR.height) / 2, bottom - BAR.height].flatMap((y) =>
-      [right + 1, box.x - BAR.width - 1].map((x) => ({ x, y })),
-    ),
-  ];
-  const isInside = ({ x, y }: Box): boolean =>
-    x >= 0 && y >= 0 && x + BAR.width <= width && y + BAR.height <= height;
-  const isFree = (bar: Box): boolean =>
-    !overlap(bar, card) &&
-    ![...centres.values()].some((centre) => touchesCircle(bar, centre, nodeR + LINK_GAP - 4));
-  return (
-    places
-      .map((place) => ({ ...place, ...BAR }))
-      .filter(isInside)
-      .find(isFree) ?? null
-  );
 }

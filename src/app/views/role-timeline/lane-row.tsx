@@ -1,9 +1,8 @@
 /** One lane of the role timeline: the name of a state machine, and a bar for each role that it has held. */
 import type { CSSProperties } from 'react';
 import { widthOf } from '../../../ui/text-width';
-import { menuPosition } from '../../diagram/canvas/hit';
-import { openActionMenu } from '../../diagram/canvas/open-menu';
-import { select, useLab } from '../../state/run/store';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
+import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
 import { epochOf, familyOf, roleStyleOf, describeSpan, type RoleFamily } from '../../charts/roles/roles';
 import styles from './role-timeline.module.css';
@@ -35,14 +34,7 @@ export function LaneRow({
         className={styles.name}
         aria-pressed={selected}
         title={laneName(lane)}
-        onClick={() => {
-          select({ kind: 'node', id: node });
-        }}
-        onContextMenu={(event) => {
-          event.preventDefault();
-          const { x, y } = menuPosition(event);
-          openActionMenu({ kind: 'node', id: node }, x, y);
-        }}
+        {...nodeButtonProps(node)}
       >
         {laneName(lane)}
       </button>

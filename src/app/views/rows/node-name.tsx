@@ -1,5 +1,5 @@
 /** A node's name as a button, for the headers of views. */
-import { openActionMenu } from '../../diagram/canvas/open-menu';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useIsHighlighted } from '../../state/hovered-link';
 import { select, useLab, type LabState } from '../../state/run/store';
 import { downLabel } from '../../state/down-labels';
@@ -10,6 +10,7 @@ export function NodeName({ id }: { id: string }) {
   const fault = useLab((state) => faultOf(state, id));
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
   const isPointed = useIsHighlighted(id);
+  const props = nodeButtonProps(id);
   return (
     <button
       type="button"
@@ -17,12 +18,10 @@ export function NodeName({ id }: { id: string }) {
       aria-pressed={isSelected}
       data-fault={fault || undefined}
       data-pointed={isPointed || undefined}
-      onClick={() => {
-        select(isSelected ? null : { kind: 'node', id });
-      }}
-      onContextMenu={(event) => {
-        event.preventDefault();
-        openActionMenu({ kind: 'node', id }, event.clientX, event.clientY);
+      {...props}
+      onClick={(event) => {
+        if (isSelected) select(null);
+        else props.onClick(event);
       }}
     >
       {id}

@@ -1,6 +1,7 @@
 /** The table of shards below the key strip. */
 import { formatNumber } from '../../../ui/format';
-import { select, useLab } from '../../state/run/store';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
+import { useLab } from '../../state/run/store';
 import { HOT_LOAD_RATIO, type ShardRow } from './model';
 import styles from './shard-map.module.css';
 
@@ -40,9 +41,7 @@ export function ShardTable({
             <th scope="row">
               <button
                 type="button"
-                onClick={() => {
-                  select({ kind: 'node', id });
-                }}
+                {...nodeButtonProps(id)}
               >
                 <span className={styles.swatch} style={{ background: colours.get(id) }} />
                 {id}

@@ -1,6 +1,7 @@
 /**
  * Handles the gestures of the diagram: dragging moves it, the wheel and pinching zoom, and a click goes to an event.
  */
+import { selectSpot } from '../../diagram/canvas/anchor';
 import { selectMessage } from '../../diagram/canvas/letter/select-message';
 import { controller } from '../../state/run/controller';
 import { select, useLab } from '../../state/run/store';
@@ -90,12 +91,13 @@ class Gestures {
     const viewport = currentViewport();
     if (at.y < HEADER_PX) {
       const node = useLab.getState().opened?.nodes[laneAt(viewport, at.x)];
-      if (node) select({ kind: 'node', id: node.id });
+      if (node && event.currentTarget instanceof Element)
+        selectSpot({ kind: 'node', id: node.id }, event.currentTarget, event);
       return;
     }
     const target = hitTestEvent(viewport, currentScene(), at.x, at.y);
     if (target) void openEvent(target, { x: event.clientX, y: event.clientY });
-    else if (useLab.getState().selection?.kind === 'message') select(null);
+    else select(null);
   };
 
   readonly onPointerLeave = (): void => {

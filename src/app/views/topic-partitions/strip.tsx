@@ -1,5 +1,6 @@
 /** One row of the topic partitions view. */
 import { cssPercent, formatNumber } from '../../../ui/format';
+import { selectSpot } from '../../diagram/canvas/anchor';
 import { NodeName } from '../rows/node-name';
 import {
   MAX_CELLS,
@@ -130,6 +131,11 @@ function ConsumerPin({
   return (
     <span
       className={styles.pin}
+      data-selects={text}
+      // The pin moves, so the action bar stays at the spot of the strip.
+      onClick={(event) => {
+        selectSpot({ kind: 'node', id: text }, event.currentTarget.parentElement ?? event.currentTarget, event);
+      }}
       data-processing={isProcessing || undefined}
       data-zombie={!isMember || undefined}
       style={{

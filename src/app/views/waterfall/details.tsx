@@ -3,6 +3,7 @@ import type { Hop, Journey } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { select } from '../../state/run/store';
 import { WhyButton } from '../why-button';
 import styles from './waterfall.module.css';
@@ -54,9 +55,7 @@ export function CallDetails({
         </Button>
         <Button
           size="small"
-          onClick={() => {
-            select({ kind: 'node', id: to });
-          }}
+          {...nodeButtonProps(to)}
         >
           Select {to}
         </Button>

@@ -1,5 +1,5 @@
 /** The popover of a selected message: its fields, and the actions on it. */
-import { ChevronRight, Copy, Hourglass, MailCheck, MailX, X } from 'lucide-react';
+import { ChevronRight, X } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { MessageDetails, Plain } from '../../../../protocol/messages';
@@ -19,7 +19,6 @@ import { MessageFields } from './message-fields';
 import { boxOf, useFloating } from '../use-floating';
 import { useMessage } from './use-message';
 
-const ICONS = [MailX, Hourglass, Copy, MailCheck];
 const NEXT_MESSAGE_CARD = '[data-letter]';
 
 /** Closes when the message has been delivered, or when playback resumes. */
@@ -72,9 +71,7 @@ function MessagePopover({
       document.body.removeAttribute('data-reads-letter');
     };
   }, [isNextMessage, isTouch]);
-  const choices = messageActions(from, to, message.number)
-    .flatMap(({ actions }) => actions)
-    .map(({ title, help, run }, i) => ({ title, help, run, Icon: ICONS[i] ?? MailX }));
+  const choices = messageActions(from, to, message.number).flatMap(({ actions }) => actions);
   const leaderLine = !isTouch && at && placed?.tie;
   return (
     <>
@@ -126,7 +123,7 @@ function MessagePopover({
             </div>
           )}
         </div>
-        <ButtonBar about="" label="Actions on the message" choices={choices} />
+        <ButtonBar about="Actions on the message" choices={choices} />
       </div>
     </>
   );

@@ -62,8 +62,7 @@ function drawDiagram({ title, nodes, room, picture }: SheetEntry): string {
       ),
     ),
   ];
-  const bars = picture.cards.filter(({ bar }) => bar).length;
-  const says = `${title}${picture.pans ? ' PANS' : ''} · bars ${bars}/${picture.cards.length}`;
+  const says = `${title}${picture.pans ? ' PANS' : ''}`;
   return `${text(0, -12, 20, says)}${parts.join('')}`;
 }
 

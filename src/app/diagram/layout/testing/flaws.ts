@@ -52,7 +52,7 @@ export function flawsOf(
   const { cards, lines, ways, frames } = diagram;
   const flaws: string[] = [];
   for (const [i, card] of cards.entries()) {
-    const { id, bar } = card;
+    const { id } = card;
     for (const other of cards.slice(i + 1)) if (overlap(card, other)) flaws.push(`${id} covers ${other.id}`);
     const extent = room.isPhone ? { width: room.width, height: diagram.height } : room;
     if (!diagram.pans && !isWithin(card, extent)) flaws.push(`${id} stands outside`);
@@ -62,11 +62,6 @@ export function flawsOf(
       if (!diagram.pans && overlap(card, { x: 0, y: room.height - height, width, height }))
         flaws.push(`${id} covers the quiet buttons`);
     }
-    if (!bar) continue;
-    if (!isWithin(bar, room)) flaws.push(`the bar of ${id} stands outside`);
-    const paddedBar = { x: bar.x, y: bar.y - 5, width: bar.width, height: 46 };
-    for (const other of cards)
-      if (overlap(paddedBar, other)) flaws.push(`the bar of ${id} has no room at ${other.id}`);
   }
   const isEnd = (end: string, card: Card): boolean =>
     end === card.id || (members.get(end)?.includes(card.id) ?? false);

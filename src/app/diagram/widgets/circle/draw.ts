@@ -124,7 +124,7 @@ function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size
         ...(isSubject && !isDown && remaining === undefined
           ? [disc(at, radius + 2, { stroke: 'ink', thick: 2 })]
           : []),
-        disc(
+        { node: name, ...disc(
           at,
           radius,
           isPlain
@@ -132,7 +132,7 @@ function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size
             : isDown
               ? { stroke: INKS[tone], thick: 2.5, dash: [4, 3] }
               : { fill: INKS[tone] },
-        ),
+        ) },
         ...(radius < 7 ? [] : fitText([name, name.replace(/^\D+(?=\d)/, '')], at, 2 * radius, textStyle)),
       ];
     }),

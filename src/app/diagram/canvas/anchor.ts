@@ -1,0 +1,101 @@
+/** Finds where the selection is on screen. A node can be drawn in several places, so its click is remembered. */
+import { select, useLab, type Selection } from '../../state/run/store';
+import { around } from '../widgets/marks';
+import type { Box, Point } from './geometry';
+import { centreOf, clamp } from './place-card';
+import { boxOf, elementOf } from './use-floating';
+
+export type NodeOrLink = Exclude<Selection, { kind: 'message' }>;
+
+export interface Anchor {
+  /** The element that shows the selection; null when the selection is only a spot in a drawing. */
+  element: Element | null;
+  box: Box;
+  pointer: Point | null;
+}
+
+interface Click {
+  key: string;
+  element: Element;
+  /** The position within the element, as fractions of its size, so that it survives zooming and scrolling. */
+  share: Point | null;
+  isSpot: boolean;
+}
+
+/** The size of the box that stands for a spot in a drawing. */
+const SPOT_SIZE = 36;
+
+let lastClick: Click | null = null;
+
+export function keyOf(selection: NodeOrLink): string {
+  return selection.kind === 'node' ? selection.id : `${selection.from} ${selection.to}`;
+}
+
+interface Pointer {
+  clientX: number;
+  clientY: number;
+}
+
+function selectClicked(selection: NodeOrLink, element: Element, event: Pointer, isSpot: boolean): void {
+  const { x, y, width, height } = boxOf(element);
+  const share = {
+    x: clamp((event.clientX - x) / (width || 1), 0, 1),
+    y: clamp((event.clientY - y) / (height || 1), 0, 1),
+  };
+  // A click that comes from a key has no position.
+  const hasPosition = event.clientX !== 0 || event.clientY !== 0;
+  lastClick = { key: keyOf(selection), element, share: hasPosition ? share : null, isSpot };
+  select(selection);
+}
+
+/** Selects a node by its card or button. The action bar appears beside that element. */
+export function selectElement(id: string, element: Element, event: Pointer): void {
+  selectClicked({ kind: 'node', id }, element, event, false);
+}
+
+/** Selects what a drawing shows under the pointer. The action bar appears beside that spot, even if the thing moves. */
+export function selectSpot(selection: NodeOrLink, drawing: Element, event: Pointer): void {
+  selectClicked(selection, drawing, event, true);
+}
+
+/** Selects another member of a group. The action bar goes to that member, if it is drawn on its own. */
+export function selectMember(id: string): void {
+  lastClick = null;
+  select({ kind: 'node', id });
+}
+
+/** The card or button of a node, or else the card of its group. */
+function drawnNode(id: string): Element | null {
+  const group = useLab.getState().opened?.nodes.find((node) => node.id === id)?.group ?? id;
+  return elementOf(id) ?? elementOf(group) ?? document.querySelector(`[data-selects="${CSS.escape(id)}"]`);
+}
+
+function linkMiddle(from: string, to: string): Point | null {
+  const edge = document.querySelector(`.react-flow__edge[data-id="${CSS.escape(`${from} ${to}`)}"] path`);
+  if (edge instanceof SVGPathElement) {
+    const { x, y } = edge.getPointAtLength(edge.getTotalLength() / 2);
+    return new DOMPoint(x, y).matrixTransform(edge.getScreenCTM() ?? undefined);
+  }
+  const [a, b] = [from, to].map(drawnNode).map((end) => end && centreOf(boxOf(end)));
+  return a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } : null;
+}
+
+function spotAt(point: Point): Anchor {
+  return { element: null, box: around(point, SPOT_SIZE), pointer: { x: point.x, y: point.y } };
+}
+
+/** The place that was clicked, or else where the selection is drawn, or else the lower edge of the views. */
+export function findAnchor(selection: NodeOrLink): Anchor {
+  if (lastClick?.key === keyOf(selection) && lastClick.element.getClientRects().length > 0) {
+    const { element, share, isSpot } = lastClick;
+    const box = boxOf(element);
+    const pointer = share && { x: box.x + share.x * box.width, y: box.y + share.y * box.height };
+    return isSpot && pointer ? spotAt(pointer) : { element, box, pointer };
+  }
+  const element = selection.kind === 'node' ? drawnNode(selection.id) : null;
+  if (element) return { element, box: boxOf(element), pointer: null };
+  const middle = selection.kind === 'link' ? linkMiddle(selection.from, selection.to) : null;
+  if (middle) return spotAt(middle);
+  const views = boxOf(document.querySelector('[data-fit]') ?? document.body);
+  return spotAt({ x: centreOf(views).x, y: views.y + views.height });
+}
