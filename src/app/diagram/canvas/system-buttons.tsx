@@ -1,27 +1,22 @@
 /** The buttons for actions on the whole system: traffic spike, partition and heal. */
-import { HeartPulse, Scissors, TrendingUp } from 'lucide-react';
+import { HeartPulse, Scissors } from 'lucide-react';
 import { Button } from '../../../ui/button';
-import { healEverything, trafficActions } from '../../state/actions/actions';
+import { healEverything } from '../../state/actions/actions';
 import { openPartitionDialog } from '../../state/dialogs';
-import { sourceIds } from '../../state/run/nodes';
 import { whyNothingToHeal } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { usePartitionTool } from './partition-tool';
 import styles from './quiet-buttons.module.css';
+import { SpikeButton } from './spike-button';
 
 /** Without a diagram to draw on, *Partition* opens a dialog instead. */
 export function SystemButtons() {
   const { armed, diagrams } = usePartitionTool();
-  const firstSourceId = useLab((state) => sourceIds(state)[0]);
   const disabledReason = useLab(whyNothingToHeal);
   const heal = healEverything();
   return (
     <div className={styles.buttons} role="group" aria-label="The whole system">
-      {firstSourceId !== undefined && (
-        <Button look="ghost" title="Key: S" onClick={trafficActions(firstSourceId)[0]?.run}>
-          <TrendingUp size={16} aria-hidden="true" /> Spike ×10
-        </Button>
-      )}
+      <SpikeButton />
       <Button
         look="ghost"
         className={armed ? styles.pressed : undefined}

@@ -12,7 +12,8 @@ import { openCardCommand } from '../../diagram/detail/command';
 import { closeTool, currentTheme, toggleTheme, usePrefs } from '../../state/storage/prefs';
 import { restartWithKnobs } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
-import { isNodePresent, isSource, sourceIds } from '../../state/run/nodes';
+import { spikeAction, spikedClients, useSpike } from '../../state/actions/spike';
+import { isNodePresent, isSource } from '../../state/run/nodes';
 import { takeStep, type StepUnit } from '../../state/run/steps';
 import { startExperimentWithNotice, leaveExperiment, skipToVerdict } from '../../state/run/experiments';
 import { startOver } from '../timeline/start-over';
@@ -29,7 +30,6 @@ import {
   messageActions,
   nodeActions,
   toggleCrash,
-  trafficActions,
 } from '../../state/actions/actions';
 import { scalingCommands } from '../../state/actions/scaling';
 import { saveAllWork } from '../backup/actions';
@@ -168,9 +168,9 @@ function systemCommands(state: LabState): Command[] {
   const make = commandFactory('System');
   const { selection, summaries } = state;
   const node = selection?.kind === 'node' ? selection.id : null;
-  const source = node !== null && isSource(state, node) ? node : sourceIds(state)[0];
+  const source = node !== null && isSource(state, node) ? node : spikedClients(state, useSpike.getState());
   const heal = healEverything();
-  const spike = source === undefined ? undefined : trafficActions(source)[0];
+  const spike = source === undefined ? undefined : spikeAction(source);
   return [
     make('spike', spike?.title ?? 'Spike', spike?.run ?? (() => undefined), {
       context: source,

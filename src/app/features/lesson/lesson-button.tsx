@@ -38,7 +38,6 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
     return (
       <Button
         look="primary"
-        className={narrationStyles.alwaysVisible}
         data-main-button
         onClick={ignoreDoubleClick(() => {
           navigate(`/${nextLabEntry?.id ?? ''}`);

@@ -11,7 +11,7 @@ export function HealButton({ isMain = true }: { isMain?: boolean }) {
   const title = useLab(healTitleOf);
   return (
     <Button
-      className={isMain ? styles.mainButton : styles.alwaysVisible}
+      className={isMain ? styles.mainButton : undefined}
       data-main-button={isMain || undefined}
       onClick={healAll}
     >

@@ -4,7 +4,6 @@ import { Button } from '../../../ui/button';
 import { controller } from '../../state/run/controller';
 import { hasProtocol, stepThrough, takeStep } from '../../state/run/steps';
 import { select, useLab } from '../../state/run/store';
-import styles from './narration-bar.module.css';
 
 /** Goes back to where the system notices the newest fault, or its end, and pauses there. */
 export function StepThroughButton({ input }: { input: string }) {
@@ -19,7 +18,6 @@ export function StepThroughButton({ input }: { input: string }) {
   if (atUs === null) return null;
   return (
     <Button
-      className={styles.alwaysVisible}
       onClick={() => {
         select(null);
         void stepThrough(atUs);

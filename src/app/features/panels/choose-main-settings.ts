@@ -10,6 +10,7 @@ import {
   isKnobRelevant,
   knobSpec,
   setKnob,
+  THINK_TIME_PARAMS,
   withNodeInTitle,
 } from '../../state/run/knob-spec';
 import { activeClips } from '../../state/run/active-faults';
@@ -23,8 +24,6 @@ export type MainSetting = Setting & {
 };
 
 const RATE_PARAM = 'ratePerSec';
-/** Closed-loop clients have a think time instead of a rate. The traffic factor divides it, as a spike does. */
-const THINK_TIME_PARAMS = ['thinkTimeMs', 'thinkMs'];
 /** The largest traffic multiplier, for labs that define no range. */
 const MAX_TRAFFIC_FACTOR = 10;
 /** A setting with a longer title is chosen only as a last resort. */

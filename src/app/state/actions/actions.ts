@@ -12,10 +12,7 @@ import { useLab } from '../run/store';
 import { useShare } from '../share';
 import { inputHandler, type Action, type ActionGroup } from './action';
 import { memberActions } from './scaling';
-
-const US_PER_S = 1_000_000;
-const SPIKE_FACTOR = 10;
-const SPIKE_DURATION_US = 5 * US_PER_S;
+import { scaleTraffic, spikeAction } from './spike';
 
 /** @param downReason why the faults that need a running node are unavailable */
 function faultActions(summary: SummaryView, downReason: string | null): Action[] {
@@ -136,30 +133,11 @@ function componentLabActions(id: string): Action[] {
 }
 
 /** Spikes and stops of a traffic source. */
-export function trafficActions(id: string): Action[] {
+function trafficActions(id: string): Action[] {
   return [
-    {
-      id: `spike ${id}`,
-      title: `Spike ×${SPIKE_FACTOR} for 5 s`,
-      shortcut: 'S',
-      run: () =>
-        void controller.act({
-          action: 'spike',
-          target: id,
-          args: [SPIKE_FACTOR],
-          lastsUs: SPIKE_DURATION_US,
-        }),
-    },
-    {
-      id: `double ${id}`,
-      title: 'Double the traffic for 20 s',
-      run: () => void controller.act({ action: 'spike', target: id, args: [2], lastsUs: 20 * US_PER_S }),
-    },
-    {
-      id: `stop ${id}`,
-      title: 'Stop the traffic for 5 s',
-      run: () => void controller.act({ action: 'spike', target: id, args: [0], lastsUs: SPIKE_DURATION_US }),
-    },
+    spikeAction(id),
+    { id: `double ${id}`, title: 'Double the traffic for 20 s', run: () => { scaleTraffic(id, 2, 20); } },
+    { id: `stop ${id}`, title: 'Stop the traffic for 5 s', run: () => { scaleTraffic(id, 0, 5); } },
   ];
 }
 

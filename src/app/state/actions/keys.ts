@@ -65,7 +65,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
     always: true,
   },
   { group: 'System', title: 'Crash or restart the selected node', commands: { x: 'crash' } },
-  { group: 'System', title: 'Spike: ten times the traffic for 5 s', commands: { s: 'spike' } },
+  { group: 'System', title: 'Spike the traffic', commands: { s: 'spike' } },
   { group: 'System', title: 'Heal everything', commands: { h: 'heal' } },
   { group: 'Canvas', title: 'Open the next message in flight', commands: { m: 'next message' } },
   {

@@ -70,6 +70,9 @@ export function knobSpec(state: LabState, { target, title, range }: LabKnob): Pa
   return { ...titledSpec, min: Math.max(titledSpec.min, range[0]), max: Math.min(titledSpec.max, range[1]) };
 }
 
+/** Closed-loop clients have a think time instead of a rate. A spike divides it. */
+export const THINK_TIME_PARAMS = ['thinkTimeMs', 'thinkMs'];
+
 function paramSpec(state: LabState, name: string, param: string): ParamSpec | undefined {
   const node = state.opened?.nodes.find((one) => one.id === name || one.group === name);
   return node ? state.opened?.params[node.kind]?.[param] : undefined;

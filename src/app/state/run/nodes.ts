@@ -10,8 +10,3 @@ export function isNodePresent(state: LabState, id: string): boolean {
   const node = state.opened?.nodes.find((one) => one.id === id);
   return node !== undefined && (state.summaries[id]?.life ?? (node.present ? 'up' : 'absent')) !== 'absent';
 }
-
-/** The ids of the present traffic sources. */
-export function sourceIds(state: LabState): string[] {
-  return (state.opened?.nodes ?? []).filter((node) => node.isSource && node.present).map((node) => node.id);
-}

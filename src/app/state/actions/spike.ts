@@ -1,0 +1,60 @@
+/** The traffic spike that the *Spike* button, its key and the menus start, with the size and length that the user chose. */
+import { create } from 'zustand';
+import { controller } from '../run/controller';
+import { isKnobRelevant, knobSpec, THINK_TIME_PARAMS } from '../run/knob-spec';
+import { useLab, type LabState } from '../run/store';
+import type { Action } from './action';
+
+const US_PER_S = 1_000_000;
+
+export interface SpikeChoice {
+  factor: number;
+  seconds: number;
+  /** The chosen group of clients. A lab that lacks it takes its first one. */
+  clients: string | null;
+}
+
+export const useSpike = create<SpikeChoice>(() => ({ factor: 10, seconds: 5, clients: null }));
+
+/** The groups of traffic sources. A source without a group is its own. */
+export function clientGroups({ opened }: LabState): string[] {
+  const sources = (opened?.nodes ?? []).filter(({ isSource, present }) => isSource && present);
+  return [...new Set(sources.map(({ group }) => group))];
+}
+
+/** The clients that a spike hits when none is selected: a whole group, so that its traffic rises by the factor. */
+export function spikedClients(state: LabState, { clients }: SpikeChoice): string | undefined {
+  const groups = clientGroups(state);
+  return groups.find((group) => group === clients) ?? groups.at(0);
+}
+
+/** Closed-loop clients wait for each response. A spike only divides their think time, so their traffic rises less. */
+export function isClosedLoop(state: LabState, clients: string): boolean {
+  return THINK_TIME_PARAMS.some((param) => {
+    const target = `${clients}.${param}`;
+    const spec = knobSpec(state, { target });
+    return spec !== undefined && isKnobRelevant(state, target, spec);
+  });
+}
+
+/** The size of a spike: `×10`, or `up to ×10` for closed-loop clients. */
+export function spikeSize(state: LabState, clients: string, factor: number): string {
+  return `${isClosedLoop(state, clients) ? 'up to ' : ''}×${factor}`;
+}
+
+/** Multiplies the traffic of a source or a group of them for a while. */
+export function scaleTraffic(target: string, factor: number, seconds: number): void {
+  void controller.act({ action: 'spike', target, args: [factor], lastsUs: seconds * US_PER_S });
+}
+
+export function spikeAction(clients: string): Action {
+  const { factor, seconds } = useSpike.getState();
+  return {
+    id: `spike ${clients}`,
+    title: `Spike ${spikeSize(useLab.getState(), clients, factor)} for ${seconds} s`,
+    shortcut: 'S',
+    run: () => {
+      scaleTraffic(clients, factor, seconds);
+    },
+  };
+}
