@@ -45,10 +45,9 @@ test('a phone keeps the effect in sight: over a high picture, the action bar and
   await openAt(page, 'load-balancing', 10);
   await node(page, 's2').tap();
   const bar = page.getByRole('toolbar', { name: 's2' });
-  await button(bar, 'Crash s2').tap();
+  await button(bar, 'Crash host').tap();
   await expect(line(page)).toContainText('s2 crashed.');
-  expect((await edges(bar)).bottom).toBe(667 - 12);
-  expect((await edges(line(page))).bottom).toBeLessThanOrEqual((await edges(bar)).top);
+  expect((await edges(bar)).bottom).toBeLessThanOrEqual((await edges(line(page))).top);
   const clients = page.getByRole('group', { name: 'Requests of the clients' });
   await expect(clients).toBeInViewport({ ratio: 1 });
   await expect(clients).toContainText(await node(page, 'clients').locator('b').first().innerText());
@@ -64,6 +63,7 @@ test('a phone keeps the effect in sight: over a high picture, the action bar and
   await expect.poll(async () => (await edges(page.getByRole('main'))).top).toBeLessThan(top);
   await finger.send('Input.dispatchTouchEvent', { type: 'touchCancel', touchPoints: [] });
 
+  await page.keyboard.press('Escape');
   await button(page, 'More').tap();
   const sheet = page.getByRole('dialog', { name: 'More' });
   await expect(button(sheet, 'Commands')).toBeVisible();

@@ -5,7 +5,7 @@ test('a service is crashed from the head of its column, and orders get stuck', a
   await openReleased(page, 'saga');
   const view = page.getByRole('region', { name: 'Sagas' });
   await view.getByRole('button', { name: 'shipping' }).click();
-  await page.getByRole('button', { name: /^Crash (host|shipping)$/ }).click();
+  await page.getByRole('button', { name: 'Crash host' }).click();
   await expect(view.getByRole('button', { name: 'shipping crashed' })).toBeVisible();
   await expect(view.getByRole('row').first()).toContainText('money held');
   await page.keyboard.press('k');

@@ -1,6 +1,7 @@
 /** Decides which nodes the diagram shows in a lab's default layout (its `Opening`). */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
+import { wasClicked } from '../diagram/canvas/anchor';
 import { useLesson } from '../state/lesson/store';
 import { useGuide } from '../state/guide';
 import { activeFaults } from '../state/run/active-faults';
@@ -9,8 +10,8 @@ import { useShownCards } from '../state/open-views';
 
 /**
  * The ids of the nodes and groups that the default layout limits the diagram to; null for all. If the layout has no
- * second view, selecting a hidden node reveals all nodes. So does a fault on a hidden node, unless a lesson or a guide
- * is active.
+ * second view, selecting a hidden node reveals all nodes, unless it was clicked in a card that draws it. So does a
+ * fault on a hidden node, unless a lesson or a guide is active.
  */
 export function useOpeningCards(opening: Opening | null): readonly string[] | null {
   const cards = opening?.cards ?? null;
@@ -20,7 +21,10 @@ export function useOpeningCards(opening: Opening | null): readonly string[] | nu
     const { selection, opened } = state;
     if (!cards || opening?.view) return false;
     const faultTargets = hasLesson || isGuided ? [] : activeFaults(state).map(({ input }) => input.target);
-    const ids = selection?.kind === 'node' ? [selection.id, ...faultTargets] : faultTargets;
+    const ids =
+      selection?.kind === 'node' && !wasClicked(selection.id)
+        ? [selection.id, ...faultTargets]
+        : faultTargets;
     return (opened?.nodes ?? []).some(
       ({ id, group }) => ids.includes(id) && !cards.includes(id) && !cards.includes(group),
     );

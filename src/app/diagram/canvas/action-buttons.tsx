@@ -77,7 +77,14 @@ export function NodeButtons({ id }: { id: string }) {
       : { title: 'Isolate', run: inputHandler('isolate', id) },
     { title: 'Why?', run: () => void askWhy({ about: 'node', node: id }) },
   ];
-  return <ButtonBar about={id} name={<MemberMenu id={id} />} choices={choices} onMore={menuOpenerFor({ kind: 'node', id })} />;
+  return (
+    <ButtonBar
+      about={id}
+      name={<MemberMenu id={id} />}
+      choices={choices}
+      onMore={menuOpenerFor({ kind: 'node', id })}
+    />
+  );
 }
 
 export function LinkButtons({ from, to }: { from: string; to: string }) {

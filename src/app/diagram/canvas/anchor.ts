@@ -3,7 +3,7 @@ import { select, useLab, type Selection } from '../../state/run/store';
 import { around } from '../widgets/marks';
 import type { Box, Point } from './geometry';
 import { centreOf, clamp } from './place-card';
-import { boxOf, elementOf } from './use-floating';
+import { boxOf, elementOf, NODE_SELECTOR } from './use-floating';
 
 export type NodeOrLink = Exclude<Selection, { kind: 'message' }>;
 
@@ -29,6 +29,15 @@ let lastClick: Click | null = null;
 
 export function keyOf(selection: NodeOrLink): string {
   return selection.kind === 'node' ? selection.id : `${selection.from} ${selection.to}`;
+}
+
+useLab.subscribe(({ selection }) => {
+  if (!selection || selection.kind === 'message' || keyOf(selection) !== lastClick?.key) lastClick = null;
+});
+
+/** Tells whether a node was selected where it is drawn, and not by a key or a link in a text. */
+export function wasClicked(id: string): boolean {
+  return lastClick?.key === id;
 }
 
 interface Pointer {
@@ -58,16 +67,25 @@ export function selectSpot(selection: NodeOrLink, drawing: Element, event: Point
   selectClicked(selection, drawing, event, true);
 }
 
-/** Selects another member of a group. The action bar goes to that member, if it is drawn on its own. */
+function memberSelector(id: string): string {
+  return `[data-member="${CSS.escape(id)}"]`;
+}
+
+/** Selects another member of a group. The action bar goes to that member, or to the card that draws it. */
 export function selectMember(id: string): void {
-  lastClick = null;
+  const element = document.querySelector(memberSelector(id))?.closest(NODE_SELECTOR);
+  lastClick = element ? { key: id, element, share: null, isSpot: false } : null;
   select({ kind: 'node', id });
 }
 
 /** The card or button of a node, or else the card of its group. */
 function drawnNode(id: string): Element | null {
   const group = useLab.getState().opened?.nodes.find((node) => node.id === id)?.group ?? id;
-  return elementOf(id) ?? elementOf(group) ?? document.querySelector(`[data-selects="${CSS.escape(id)}"]`);
+  return (
+    elementOf(id) ??
+    elementOf(group) ??
+    document.querySelector(`[data-selects="${CSS.escape(id)}"], ${memberSelector(id)}`)
+  );
 }
 
 function linkMiddle(from: string, to: string): Point | null {

@@ -12,11 +12,11 @@ import type { Scene } from './scene';
  * @param message the message under the pointer, if any. It takes priority over its link
  */
 export function selectionAt(element: Element, message: MessageSelection | null = null) {
-  const node = element.closest('.react-flow__node');
-  const id = node?.getAttribute('data-id');
+  const attribute = (selector: string, name: string) => element.closest(selector)?.getAttribute(name);
+  const id = attribute('[data-member]', 'data-member') ?? attribute('.react-flow__node', 'data-id');
   if (typeof id === 'string') return { kind: 'node', id } as const;
   if (message) return message;
-  const edge = element.closest('.react-flow__edge')?.getAttribute('data-id');
+  const edge = attribute('[data-link]', 'data-link') ?? attribute('.react-flow__edge', 'data-id');
   return typeof edge === 'string' ? linkOf(edge) : null;
 }
 

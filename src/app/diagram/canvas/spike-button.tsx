@@ -24,7 +24,11 @@ export function SpikeButton() {
   };
   return (
     <span className={styles.split}>
-      <Button look="ghost" title={`Traffic from ${clients} ${size} for ${choice.seconds} s. Key: S`} onClick={start}>
+      <Button
+        look="ghost"
+        title={`Traffic from ${clients} ${size} for ${choice.seconds} s. Key: S`}
+        onClick={start}
+      >
         <TrendingUp size={16} aria-hidden="true" /> Spike {hasOthers && clients} {size}
       </Button>
       <PopoverButton

@@ -5,7 +5,8 @@ import type { Box } from './geometry';
 import { placeBar, type BarSurroundings } from './place-bar';
 import { boxOf, NODE_SELECTOR, POLL_MS, stageScale } from './use-floating';
 
-const CONTROLS = 'button, a[href], input, summary, [role="slider"], [aria-label="What happens"], [data-sheet]';
+const CONTROLS =
+  'button, a[href], input, summary, [role="slider"], [aria-label="What happens"], [data-sheet]';
 /** These move while the selection stays: the next message, and the selected member within its group's card. */
 const MOVING = '[data-letter], [data-member][data-selected]';
 /** The upper left part of a card, which has the node's name. */
@@ -20,7 +21,10 @@ function boxesMatching(selector: string, except?: Element | null): Box[] {
     .filter(({ width }) => width > 0);
 }
 
-function obstaclesAround({ element, box }: Anchor): Pick<BarSurroundings, 'essential' | 'important' | 'others'> {
+function obstaclesAround({
+  element,
+  box,
+}: Anchor): Pick<BarSurroundings, 'essential' | 'important' | 'others'> {
   const nameOf = (card: Box): Box => ({
     ...card,
     width: Math.min(card.width, NAME.width * stageScale()),
@@ -30,7 +34,10 @@ function obstaclesAround({ element, box }: Anchor): Pick<BarSurroundings, 'essen
   return {
     // A small element is read as a whole.
     essential: [box.height < 3 * nameOf(box).height ? box : nameOf(box), ...boxesMatching(MOVING)],
-    important: [...boxesMatching(CONTROLS, element), ...others.map(nameOf)],
+    important: [
+      ...boxesMatching(CONTROLS, element),
+      ...[...others, ...boxesMatching('[data-member]')].map(nameOf),
+    ],
     others,
   };
 }
@@ -46,11 +53,20 @@ export function useBarPosition(bar: RefObject<HTMLElement | null>, selection: No
       const anchor = findAnchor(selection);
       const [{ box: target, pointer }, { width, height }] = [anchor, boxOf(element)];
       const window = { width: document.documentElement.clientWidth, height: innerHeight };
-      const inputs = JSON.stringify([target, Math.round(width), Math.round(height), window, boxesMatching(MOVING)]);
+      const inputs = JSON.stringify([
+        target,
+        Math.round(width),
+        Math.round(height),
+        window,
+        boxesMatching(MOVING),
+      ]);
       if (inputs === last?.inputs) return;
       const isSameTarget = last && Math.hypot(last.target.x - target.x, last.target.y - target.y) < 1;
       const previous = isSameTarget ? last?.placed : undefined;
-      const placed = placeBar({ width, height }, { window, target, pointer, previous, ...obstaclesAround(anchor) });
+      const placed = placeBar(
+        { width, height },
+        { window, target, pointer, previous, ...obstaclesAround(anchor) },
+      );
       last = { inputs, target, placed };
       Object.assign(element.style, { left: `${placed.x}px`, top: `${placed.y}px` });
     };

@@ -1,12 +1,15 @@
-/** Hit testing on the marks of an expanded card, to find the request or the member that the user clicked. */
+/** Hit testing on marks, to find the request, the node or the link that the user clicked. */
 import { USUAL_SIZE, widthOf } from '../../../ui/text-width';
 import type { Box, Point } from '../canvas/geometry';
+import { centreOf } from '../canvas/place-card';
+import type { Cable } from '../canvas/scene';
+import type { Card } from '../layout/types';
 import { ORIGIN, type Mark, type Shape, type Text } from '../widgets/marks';
 
-/** The space around a member that still counts as the member. */
-const MEMBER_MARGIN = 4;
+/** The space around a node or an arrow that still counts as it. */
+const MARGIN = 4;
 
-function boundsOfShape({ legs }: Shape): Box {
+function boundsOfLegs(legs: Shape['legs']): Box {
   const [xs, ys] = [legs.map((leg) => leg[0]), legs.map((leg) => leg[1])];
   const [x, y] = [Math.min(...xs), Math.min(...ys)];
   return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
@@ -18,34 +21,12 @@ function boundsOfText(mark: Text): Box {
   return { x: mark.x - shift, y: mark.y - height / 2, width, height };
 }
 
-function covers(mark: Mark, point: Point): boolean {
-  if (mark.is !== 'shape') return false;
-  const { x, y, width, height } = boundsOfShape(mark);
+function contains({ x, y, width, height }: Box, point: Point): boolean {
   return point.x >= x && point.x <= x + width && point.y >= y && point.y <= y + height;
 }
 
-/** Where a card draws each of these nodes first: as a shape that stands for it, or as its name. */
-export function memberBoxes(marks: readonly Mark[], members: readonly string[]): Map<string, Box> {
-  const boxes = new Map<string, Box>();
-  const add = (id: string | undefined, boundsOf: () => Box, origin: Point): void => {
-    if (id === undefined || boxes.has(id) || !members.includes(id)) return;
-    const { x, y, width, height } = boundsOf();
-    boxes.set(id, {
-      x: origin.x + x - MEMBER_MARGIN,
-      y: origin.y + y - MEMBER_MARGIN,
-      width: width + 2 * MEMBER_MARGIN,
-      height: height + 2 * MEMBER_MARGIN,
-    });
-  };
-  const visit = (all: readonly Mark[], origin: Point): void => {
-    for (const mark of all) {
-      if (mark.is === 'group') visit(mark.marks, { x: origin.x + mark.x, y: origin.y + mark.y });
-      else if (mark.is === 'shape') add(mark.node, () => boundsOfShape(mark), origin);
-      else if (mark.is === 'text') add(mark.text, () => boundsOfText(mark), origin);
-    }
-  };
-  visit(marks, ORIGIN);
-  return boxes;
+function withMargin({ x, y, width, height }: Box): Box {
+  return { x: x - MARGIN, y: y - MARGIN, width: width + 2 * MARGIN, height: height + 2 * MARGIN };
 }
 
 /** The request that has a shape at this point. @param request that of the enclosing group */
@@ -54,10 +35,65 @@ export function requestAt(marks: readonly Mark[], point: Point, request?: number
     const found =
       mark.is === 'group'
         ? requestAt(mark.marks, { x: point.x - mark.x, y: point.y - mark.y }, mark.request ?? request)
-        : covers(mark, point)
+        : mark.is === 'shape' && contains(boundsOfLegs(mark.legs), point)
           ? request
           : undefined;
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+interface PlacedMark {
+  mark: Shape | Text;
+  origin: Point;
+}
+
+function flatten(marks: readonly Mark[], origin: Point): PlacedMark[] {
+  return marks.flatMap((mark) => {
+    if (mark.is === 'group') return flatten(mark.marks, { x: origin.x + mark.x, y: origin.y + mark.y });
+    return mark.is === 'dots' ? [] : [{ mark, origin }];
+  });
+}
+
+function boundsOf({ mark, origin }: PlacedMark): Box {
+  const box = mark.is === 'text' ? boundsOfText(mark) : boundsOfLegs(mark.legs);
+  return { ...box, x: origin.x + box.x, y: origin.y + box.y };
+}
+
+/**
+ * Where a drawing first shows each of these nodes: as a shape that stands for it, or as its name. A name extends to
+ * the filled tile that it is written on, unless that has other names too.
+ */
+export function nodeBoxes(marks: readonly Mark[], ids: readonly string[]): Map<string, Box> {
+  const placed = flatten(marks, ORIGIN);
+  const found = placed.flatMap((one) => {
+    const id = one.mark.is === 'text' ? one.mark.text : one.mark.node;
+    return id !== undefined && ids.includes(id)
+      ? [{ id, box: boundsOf(one), isName: one.mark.is === 'text' }]
+      : [];
+  });
+  if (found.length === 0) return new Map();
+  const tiles = placed.filter(({ mark }) => mark.is === 'shape' && mark.isClosed && mark.fill).map(boundsOf);
+  const boxes = new Map<string, Box>();
+  for (const { id, box, isName } of found) {
+    if (boxes.has(id)) continue;
+    const tile = isName && tiles.findLast((one) => one.width >= box.width && contains(one, centreOf(box)));
+    const isOwnTile = tile && !found.some((other) => other.id !== id && contains(tile, centreOf(other.box)));
+    boxes.set(id, isOwnTile ? tile : withMargin(box));
+  }
+  return boxes;
+}
+
+/** The box of each arrow, and the ends of its link. An arrow that ends at a group takes a link of any member. */
+export function arrowTargets(marks: readonly Mark[], cards: readonly Card[], cables: readonly Cable[]) {
+  const nodesOf = (end: string): readonly string[] => cards.find(({ id }) => id === end)?.nodes ?? [end];
+  return marks.flatMap((mark) => {
+    if (mark.is !== 'group' || !mark.ends) return [];
+    const ends = mark.ends.map(nodesOf);
+    const cable = cables.find(({ a, b }) => ends.every((end) => end.includes(a) || end.includes(b)));
+    const legs = mark.marks.flatMap((one) => (one.is === 'shape' ? one.legs : []));
+    return cable && legs.length > 0
+      ? [{ box: withMargin(boundsOfLegs(legs)), from: cable.a, to: cable.b }]
+      : [];
+  });
 }

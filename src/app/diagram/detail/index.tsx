@@ -18,7 +18,7 @@ import { replayRequest } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
 import { Drawing } from './drawing';
 import { requestAt } from './hit';
-import { MemberTargets } from './members';
+import { ArrowTargets, NodeTargets } from './targets';
 import { PaintedMarks } from './painted';
 import { useDetailsPolling, useDetails } from './feed';
 import styles from './detail.module.css';
@@ -84,7 +84,7 @@ export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...
         data-phone={phone ? '' : undefined}
       >
         {!isRunning && <Drawing marks={marks} />}
-        {members.length > 1 && <MemberTargets marks={marks} members={members} />}
+        <NodeTargets marks={marks} />
       </svg>
       <div className="visually-hidden">
         {describeDetail(cardInput).map(([sentence, ...entries], i) => (
@@ -130,10 +130,17 @@ export function Wires({ cards, scene, diagram }: WiresProps) {
   if (!links || isFlow) return null;
   // The next-message card is on the links too, and needs the space.
   const visibleWires = wires.filter(({ isOnIt }) => !(isOnIt && hasNextMessage));
+  const marks = drawWires({ wires: visibleWires, arrows: tracedArrows }, links, scene, diagram);
   return (
     <ViewportPortal>
-      <svg className={classes(styles.drawing, styles.wires)} width={1} height={1} aria-hidden="true">
-        <Drawing marks={drawWires({ wires: visibleWires, arrows: tracedArrows }, links, scene, diagram)} />
+      <svg
+        className={classes(styles.drawing, styles.wires)}
+        width={diagram.width}
+        height={diagram.height}
+        aria-hidden="true"
+      >
+        <Drawing marks={marks} />
+        <ArrowTargets marks={marks} cards={diagram.cards} cables={scene.cables} />
       </svg>
       {tracedArrows.length > 0 && (
         <ol className="visually-hidden" aria-label="Messages of the traced example">

@@ -196,7 +196,10 @@ function arrowsBetween(a: Box, b: Box, arrows: readonly (ArrowView & { isBack: b
           { x: atB ?? 0, y: b.y },
         ];
     const marks = arrow.isBack ? arrowMarks(end, start, arrow, room) : arrowMarks(start, end, arrow, room);
-    return group(`${arrow.from} ${arrow.to} ${i}`, { x: 0, y: 0 }, marks);
+    return {
+      ...group(`${arrow.from} ${arrow.to} ${i}`, { x: 0, y: 0 }, marks),
+      ends: [arrow.from, arrow.to],
+    };
   });
 }
 

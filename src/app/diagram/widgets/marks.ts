@@ -26,7 +26,7 @@ export interface Shape extends Paint {
   /** The segments of the path. The first is its start point. */
   legs: readonly PathSegment[];
   isClosed: boolean;
-  /** The id of the group member that a click on the shape selects. A text that is a member's id needs no such shape. */
+  /** The id of the node that a click on the shape selects. A text that is a node's id needs no such shape. */
   node?: string;
 }
 
@@ -63,6 +63,8 @@ export interface Group extends Point {
   turn?: number;
   /** The id of the request that a click on the group explains (*Why?*). */
   request?: number;
+  /** The nodes or groups at the ends of an arrow. A click on it selects their link. */
+  ends?: readonly [from: string, to: string];
 }
 
 export type Mark = Shape | Text | Dots | Group;

@@ -95,9 +95,7 @@ export function Stage() {
         </>
       )}
       {hasCharts && <StageCharts />}
-      <footer className={styles.foot}>
-        {isPrepared && hasSlides && <Progress />}
-      </footer>
+      <footer className={styles.foot}>{isPrepared && hasSlides && <Progress />}</footer>
       <Controls stage={stage} />
       <div className={styles.why}>
         <WhySection />

@@ -136,8 +136,20 @@ function componentLabActions(id: string): Action[] {
 function trafficActions(id: string): Action[] {
   return [
     spikeAction(id),
-    { id: `double ${id}`, title: 'Double the traffic for 20 s', run: () => { scaleTraffic(id, 2, 20); } },
-    { id: `stop ${id}`, title: 'Stop the traffic for 5 s', run: () => { scaleTraffic(id, 0, 5); } },
+    {
+      id: `double ${id}`,
+      title: 'Double the traffic for 20 s',
+      run: () => {
+        scaleTraffic(id, 2, 20);
+      },
+    },
+    {
+      id: `stop ${id}`,
+      title: 'Stop the traffic for 5 s',
+      run: () => {
+        scaleTraffic(id, 0, 5);
+      },
+    },
   ];
 }
 

@@ -75,7 +75,12 @@ function OwnerLabels({ picture: { points, pointOwners, ids } }: { picture: RingP
       // Names in the lower half are turned over, so that none is upside down.
       const rotation = (180 * (from + to)) / 2 ** 32 + (y > 0 ? 180 : 0);
       return (
-        <text key={from} className={styles.owner} {...nodeButtonProps(ids[owner])} transform={`translate(${x} ${y}) rotate(${rotation})`}>
+        <text
+          key={from}
+          className={styles.owner}
+          {...nodeButtonProps(ids[owner] ?? '')}
+          transform={`translate(${x} ${y}) rotate(${rotation})`}
+        >
           {ids[owner]}
         </text>
       );

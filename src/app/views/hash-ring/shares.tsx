@@ -37,10 +37,7 @@ export function Shares({ picture, nodeStyles }: { picture: RingPicture; nodeStyl
               data-selected={id === selected || undefined}
             >
               <th scope="row">
-                <button
-                  type="button"
-                  {...nodeButtonProps(id)}
-                >
+                <button type="button" {...nodeButtonProps(id)}>
                   <span
                     className={styles.swatch}
                     data-second={nodeStyle?.second === true || undefined}

@@ -39,10 +39,7 @@ export function ShardTable({
             data-selected={id === selected || undefined}
           >
             <th scope="row">
-              <button
-                type="button"
-                {...nodeButtonProps(id)}
-              >
+              <button type="button" {...nodeButtonProps(id)}>
                 <span className={styles.swatch} style={{ background: colours.get(id) }} />
                 {id}
               </button>

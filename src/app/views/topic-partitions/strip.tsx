@@ -134,7 +134,11 @@ function ConsumerPin({
       data-selects={text}
       // The pin moves, so the action bar stays at the spot of the strip.
       onClick={(event) => {
-        selectSpot({ kind: 'node', id: text }, event.currentTarget.parentElement ?? event.currentTarget, event);
+        selectSpot(
+          { kind: 'node', id: text },
+          event.currentTarget.parentElement ?? event.currentTarget,
+          event,
+        );
       }}
       data-processing={isProcessing || undefined}
       data-zombie={!isMember || undefined}

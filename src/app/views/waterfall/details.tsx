@@ -53,10 +53,7 @@ export function CallDetails({
         >
           Its message
         </Button>
-        <Button
-          size="small"
-          {...nodeButtonProps(to)}
-        >
+        <Button size="small" {...nodeButtonProps(to)}>
           Select {to}
         </Button>
         <WhyButton

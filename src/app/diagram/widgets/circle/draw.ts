@@ -124,15 +124,18 @@ function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size
         ...(isSubject && !isDown && remaining === undefined
           ? [disc(at, radius + 2, { stroke: 'ink', thick: 2 })]
           : []),
-        { node: name, ...disc(
-          at,
-          radius,
-          isPlain
-            ? { fill: 'acc2', stroke: 'acc' }
-            : isDown
-              ? { stroke: INKS[tone], thick: 2.5, dash: [4, 3] }
-              : { fill: INKS[tone] },
-        ) },
+        {
+          node: name,
+          ...disc(
+            at,
+            radius,
+            isPlain
+              ? { fill: 'acc2', stroke: 'acc' }
+              : isDown
+                ? { stroke: INKS[tone], thick: 2.5, dash: [4, 3] }
+                : { fill: INKS[tone] },
+          ),
+        },
         ...(radius < 7 ? [] : fitText([name, name.replace(/^\D+(?=\d)/, '')], at, 2 * radius, textStyle)),
       ];
     }),

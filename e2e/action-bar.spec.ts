@@ -1,0 +1,122 @@
+/** Whatever is drawn can be broken in the same way: a click shows its actions right beside it. */
+import type { Locator, Page } from '@playwright/test';
+import { isLong } from '../src/kernel/testing/effort';
+import { expect, node, openAt, openView, placeOf, test, testedLabs } from './support';
+
+const WINDOWS = [
+  { width: 1440, height: 900 },
+  { width: 1280, height: 720 },
+  { width: 375, height: 812 },
+];
+/** Between them they draw nodes as cards, as members of a card, and in the views that labs open with. */
+const SAMPLE = ['gossip', 'raft', 'job-scheduler', 'consistent-hashing', 'replication', 'paxos', 'saga'];
+/** Each way in which a node or a link is drawn. */
+const DRAWN = ['.react-flow__node', '[data-member]', '[data-link]', '[data-selects]'];
+
+const bar = (page: Page) => page.locator('[data-action-bar]');
+
+/** Runs in the page. The browser calls a button visible even when something lies over it, or an edge cuts it off. */
+function flawsBeside(clicked: Element): string[] {
+  const whole = document.querySelector('[data-selection-bar]');
+  if (!whole) return ['there is no bar'];
+  const flaws = [...whole.querySelectorAll<HTMLElement>('button, b')].flatMap((part) => {
+    const { left, right, top, bottom } = part.getBoundingClientRect();
+    const isHit = (x: number): boolean => part.contains(document.elementFromPoint(x, (top + bottom) / 2));
+    const isWhole = [left + 3, right - 3].every(isHit) && part.scrollWidth <= part.clientWidth + 1;
+    return isWhole ? [] : `${part.ariaLabel ?? part.innerText} is covered or clipped`;
+  });
+  // A small group gives way to the cards of its members.
+  const drawn = clicked.isConnected ? clicked : document.querySelector('.react-flow__node.selected');
+  if (!drawn) return [...flaws, 'it is no longer drawn'];
+  const [a, b] = [whole.getBoundingClientRect(), drawn.getBoundingClientRect()];
+  const gap = Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
+  return gap > 24 ? [...flaws, `the bar is ${gap} px away`] : flaws;
+}
+
+async function expectActionsBeside(page: Page, thing: Locator, where: string): Promise<void> {
+  const element = await thing.elementHandle();
+  await element.click();
+  await expect.poll(() => element.evaluate(flawsBeside), { message: where }).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(bar(page)).toHaveCount(0);
+}
+
+/** Clicks the last thing of each sort that is drawn. `labs.spec.ts` clicks every card. */
+async function expectActionsOfEachSort(page: Page, within: Locator, where: string): Promise<void> {
+  await expect(within.locator(DRAWN.join()).first()).toBeVisible();
+  await expect(within.locator('[data-loading]')).toHaveCount(0);
+  for (const selector of DRAWN) {
+    const thing = within.locator(`${selector}:visible:not([class*="clientButtons"] *)`).last();
+    if ((await thing.count()) > 0) await expectActionsBeside(page, thing, `${selector} ${where}`);
+  }
+}
+
+for (const id of testedLabs.filter((one) => isLong || SAMPLE.includes(one))) {
+  test(`what ${id} draws has its actions beside it, in any window`, async ({ page }) => {
+    await openAt(page, id, 5);
+    for (const size of WINDOWS) {
+      await page.setViewportSize(size);
+      // After a change between phone and desktop the diagram is mounted again.
+      await page.evaluate(
+        () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
+      );
+      await expectActionsOfEachSort(page, page.getByRole('main'), `at ${size.width} px`);
+    }
+  });
+}
+
+test('the nodes of a view have their actions in that view', async ({ page }) => {
+  for (const [id, view] of [
+    ['partitioned-log', 'Topic partitions'],
+    ['consistent-hashing', 'Hash ring'],
+  ] as const) {
+    await openAt(page, id, 5);
+    await expectActionsOfEachSort(page, await openView(page, view), view);
+  }
+});
+
+test('on the stage the bar is beside its node', async ({ page }) => {
+  await page.goto('/#/raft/stage');
+  await expect(page.getByRole('main', { name: 'Stage' })).toHaveAttribute('aria-busy', 'false');
+  await expectActionsBeside(page, node(page, 's3'), 'on the stage');
+});
+
+test('a member of a large group is chosen by a click or from the bar, and the diagram stays', async ({
+  page,
+}) => {
+  await page.goto('/#/gossip');
+  await page.locator('[data-member="m12"]').click();
+  await page.getByRole('toolbar', { name: 'm12' }).getByRole('button', { name: 'Crash host' }).click();
+  await bar(page).getByRole('button', { name: 'm12', exact: true }).click();
+  await expect(page.getByRole('menuitemradio', { name: 'm12 · down' })).toBeChecked();
+  await page.getByRole('menuitemradio', { name: 'm30' }).click();
+  await expect(page.getByRole('toolbar', { name: 'm30' })).toContainText('Crash');
+  await expect(page.locator('[data-member="m30"]')).toHaveAttribute('data-selected');
+  await expect(page.locator('.react-flow__node')).toHaveCount(1);
+});
+
+test('a link of the ring has its actions where it was clicked', async ({ page }) => {
+  await openAt(page, 'raft', 5);
+  const [a, b] = [await placeOf(node(page, 's3')), await placeOf(node(page, 's4'))];
+  const at = { x: (a.x + b.x + b.width) / 2, y: a.y + a.height / 2 };
+  await page.mouse.click(at.x, at.y);
+  const box = await placeOf(page.getByRole('toolbar', { name: 's3 ↔ s4' }));
+  expect(
+    Math.max(box.x - at.x, at.x - box.x - box.width, box.y - at.y, at.y - box.y - box.height),
+  ).toBeLessThan(30);
+});
+
+test('a spike has a size and a length, and hits all clients of its group', async ({ page }) => {
+  await openAt(page, 'zab', 5);
+  await expect(page.getByRole('button', { name: /^Spike/ })).toHaveText('Spike up to ×10');
+  await page.getByRole('button', { name: 'Size and length of the spike' }).click();
+  await page.getByRole('radio', { name: '×3' }).check();
+  await page.getByRole('radio', { name: '20 s' }).check();
+  await page.getByRole('button', { name: 'Start the spike' }).click();
+  await expect(page.getByRole('button', { name: /^Spike/ })).toHaveText('Spike up to ×3');
+  for (const client of ['c1', 'c2'])
+    await expect(page.locator(`[data-clip][title*="${client} spike ×3"]`)).toHaveAttribute(
+      'title',
+      /\b2[05](\.0+)? s/,
+    );
+});
