@@ -1,7 +1,7 @@
 /** Whatever is drawn can be broken in the same way: a click shows its actions right beside it. */
 import type { Locator, Page } from '@playwright/test';
 import { isLong } from '../src/kernel/testing/effort';
-import { expect, node, openAt, openView, placeOf, test, testedLabs } from './support';
+import { expect, node, openAt, placeOf, test, testedLabs } from './support';
 
 const WINDOWS = [
   { width: 1440, height: 900 },
@@ -9,7 +9,7 @@ const WINDOWS = [
   { width: 375, height: 812 },
 ];
 /** Between them they draw nodes as cards, as members of a card, and in the views that labs open with. */
-const SAMPLE = ['gossip', 'raft', 'job-scheduler', 'consistent-hashing', 'replication', 'paxos', 'saga'];
+const SAMPLE = ['gossip', 'raft', 'job-scheduler', 'consistent-hashing', 'replication', 'paxos', 'partitioned-log'];
 /** Each way in which a node or a link is drawn. */
 const DRAWN = ['.react-flow__node', '[data-member]', '[data-link]', '[data-selects]'];
 
@@ -64,16 +64,6 @@ for (const id of testedLabs.filter((one) => isLong || SAMPLE.includes(one))) {
     }
   });
 }
-
-test('the nodes of a view have their actions in that view', async ({ page }) => {
-  for (const [id, view] of [
-    ['partitioned-log', 'Topic partitions'],
-    ['consistent-hashing', 'Hash ring'],
-  ] as const) {
-    await openAt(page, id, 5);
-    await expectActionsOfEachSort(page, await openView(page, view), view);
-  }
-});
 
 test('on the stage the bar is beside its node', async ({ page }) => {
   await page.goto('/#/raft/stage');

@@ -9,6 +9,8 @@ async function openWhole(page: Page): Promise<void> {
 }
 
 test('a group opens where one looks, and folds with the fault of its member', async ({ page }) => {
+  // In a lower window the members do not fit, and the group stays one card.
+  await page.setViewportSize({ width: 1440, height: 900 });
   await openWhole(page);
   await expect(page.locator('.react-flow__node')).toHaveCount(12);
   await expect(node(page, 'writers')).toContainText('×4');

@@ -5,8 +5,9 @@ import type { Box } from './geometry';
 import { placeBar, type BarSurroundings } from './place-bar';
 import { boxOf, NODE_SELECTOR, POLL_MS, stageScale } from './use-floating';
 
-const CONTROLS =
-  'button, a[href], input, summary, [role="slider"], [aria-label="What happens"], [data-sheet]';
+const CONTROLS = 'button, a[href], input, summary, [role="slider"]';
+/** The top bar with its notices, the narration, and a phone's sheet. */
+const PAGE_PARTS = 'header:not(main *), [aria-label="What happens"], [data-sheet]';
 /** These move while the selection stays: the next message, and the selected member within its group's card. */
 const MOVING = '[data-letter], [data-member][data-selected]';
 /** The upper left part of a card, which has the node's name. */
@@ -35,7 +36,7 @@ function obstaclesAround({
     // A small element is read as a whole.
     essential: [box.height < 3 * nameOf(box).height ? box : nameOf(box), ...boxesMatching(MOVING)],
     important: [
-      ...boxesMatching(CONTROLS, element),
+      ...boxesMatching(`${CONTROLS}, ${PAGE_PARTS}`, element),
       ...[...others, ...boxesMatching('[data-member]')].map(nameOf),
     ],
     others,

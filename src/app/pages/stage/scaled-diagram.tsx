@@ -12,6 +12,7 @@ import { useSize, type Size } from '../../../ui/use-size';
 import { useOpenedCards } from '../../diagram/detail/open-cards';
 import { LoadError } from '../../state/loading/load-error';
 import { NONE, useLab } from '../../state/run/store';
+import { useOnStage } from '../../state/stage';
 import styles from './scaled-diagram.module.css';
 import { TOPOLOGY } from '../../state/view-choice';
 import { nodesMentionedBy, onlyCards, rowLayout, withCards } from './slide-cards';
@@ -70,6 +71,7 @@ export function ScaledDiagram({ replacement, slide }: ScaledDiagramProps) {
   const size = useSize(box);
   const { open, opening, row } = useSlideDiagram(slide, Boolean(replacement));
   const cards = useOpeningCards(opening);
+  const isBlank = useOnStage((stage) => stage.isBlank);
   const missing = useLab((state) => state.missing);
   const nodes = useLab((state) => state.opened?.nodes);
   const shownNodes = nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group));
@@ -100,7 +102,7 @@ export function ScaledDiagram({ replacement, slide }: ScaledDiagramProps) {
           {replacement ?? <ViewLayout open={open} opening={opening} cards={cards} />}
         </div>
       )}
-      <ActionBar />
+      {!isBlank && <ActionBar />}
       <ActionMenu />
       <ChosenMessage />
     </div>
