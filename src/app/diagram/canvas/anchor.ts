@@ -2,7 +2,7 @@
 import { select, useLab, type Selection } from '../../state/run/store';
 import { around } from '../widgets/marks';
 import type { Box, Point } from './geometry';
-import { centreOf, clamp } from './place-card';
+import { centreOf } from './place-card';
 import { boxOf, elementOf, NODE_SELECTOR } from './use-floating';
 
 export type NodeOrLink = Exclude<Selection, { kind: 'message' }>;
@@ -47,10 +47,7 @@ interface Pointer {
 
 function selectClicked(selection: NodeOrLink, element: Element, event: Pointer, isSpot: boolean): void {
   const { x, y, width, height } = boxOf(element);
-  const share = {
-    x: clamp((event.clientX - x) / (width || 1), 0, 1),
-    y: clamp((event.clientY - y) / (height || 1), 0, 1),
-  };
+  const share = { x: (event.clientX - x) / (width || 1), y: (event.clientY - y) / (height || 1) };
   // A click that comes from a key has no position.
   const hasPosition = event.clientX !== 0 || event.clientY !== 0;
   lastClick = { key: keyOf(selection), element, share: hasPosition ? share : null, isSpot };
