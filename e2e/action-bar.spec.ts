@@ -9,7 +9,15 @@ const WINDOWS = [
   { width: 375, height: 812 },
 ];
 /** Between them they draw nodes as cards, as members of a card, and in the views that labs open with. */
-const SAMPLE = ['gossip', 'raft', 'job-scheduler', 'consistent-hashing', 'replication', 'paxos', 'partitioned-log'];
+const SAMPLE = [
+  'gossip',
+  'raft',
+  'job-scheduler',
+  'consistent-hashing',
+  'replication',
+  'paxos',
+  'partitioned-log',
+];
 /** Each way in which a node or a link is drawn. */
 const DRAWN = ['.react-flow__node', '[data-member]', '[data-link]', '[data-selects]'];
 
