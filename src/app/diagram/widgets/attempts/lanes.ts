@@ -54,8 +54,10 @@ function leaseMarks({ lease, note }: Row, { xOf, left, right, y, bandHeight, now
   const says = [`lease of ${formatSpan(lease.untilUs - lease.fromUs)}`, 'lease'];
   const inside = fitText(says, { x: from + 14, y }, to - from - 18, NAME);
   // The band is empty after a lease, so a short one has its label there, clear of the "now" line.
-  const after = end + widthOf(says[0] ?? '') + 12 < nowX ? end : Math.max(end, nowX);
-  const label = inside.length > 0 ? inside : fitText(says, { x: after + 8, y }, right - after - 12);
+  const beside = end < nowX ? '← expired lease' : `← ${says[0] ?? ''}`;
+  const after = end + widthOf(beside) + 12 < nowX ? end : Math.max(end, nowX);
+  const label =
+    inside.length > 0 ? inside : fitText([beside, 'lease'], { x: after + 8, y }, right - after - 12);
   return [
     box({ x, y: y - bandHeight / 2, width: end - x, height: bandHeight }, 6, paint),
     ...(bandHeight < 15 ? [] : label),
