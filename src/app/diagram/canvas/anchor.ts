@@ -19,7 +19,8 @@ interface Click {
   element: Element;
   /** The position within the element, as fractions of its size, so that it survives zooming and scrolling. */
   share: Point | null;
-  isSpot: boolean;
+  /** In a drawing, the box of what was clicked, relative to the pointer; null when the element is the thing itself. */
+  spot: Box | null;
 }
 
 /** The size of the box that stands for a spot in a drawing. */
@@ -45,23 +46,28 @@ interface Pointer {
   clientY: number;
 }
 
-function selectClicked(selection: NodeOrLink, element: Element, event: Pointer, isSpot: boolean): void {
+function selectClicked(selection: NodeOrLink, element: Element, event: Pointer, spot: Box | null): void {
   const { x, y, width, height } = boxOf(element);
   const share = { x: (event.clientX - x) / (width || 1), y: (event.clientY - y) / (height || 1) };
   // A click that comes from a key has no position.
   const hasPosition = event.clientX !== 0 || event.clientY !== 0;
-  lastClick = { key: keyOf(selection), element, share: hasPosition ? share : null, isSpot };
+  lastClick = { key: keyOf(selection), element, share: hasPosition ? share : null, spot };
   select(selection);
 }
 
 /** Selects a node by its card or button. The action bar appears beside that element. */
 export function selectElement(id: string, element: Element, event: Pointer): void {
-  selectClicked({ kind: 'node', id }, element, event, false);
+  selectClicked({ kind: 'node', id }, element, event, null);
 }
 
-/** Selects what a drawing shows under the pointer. The action bar appears beside that spot, even if the thing moves. */
-export function selectSpot(selection: NodeOrLink, drawing: Element, event: Pointer): void {
-  selectClicked(selection, drawing, event, true);
+/**
+ * Selects what a drawing shows under the pointer. The action bar appears beside that spot, even if the thing moves.
+ * @param thing its element, where it has one that the bar should leave free
+ */
+export function selectSpot(selection: NodeOrLink, drawing: Element, event: Pointer, thing?: Element): void {
+  const { clientX: x, clientY: y } = event;
+  const box = thing ? boxOf(thing) : around({ x, y }, SPOT_SIZE);
+  selectClicked(selection, drawing, event, { ...box, x: box.x - x, y: box.y - y });
 }
 
 function memberSelector(id: string): string {
@@ -71,7 +77,7 @@ function memberSelector(id: string): string {
 /** Selects another member of a group. The action bar goes to that member, or to the card that draws it. */
 export function selectMember(id: string): void {
   const element = document.querySelector(memberSelector(id))?.closest(NODE_SELECTOR);
-  lastClick = element ? { key: id, element, share: null, isSpot: false } : null;
+  lastClick = element ? { key: id, element, share: null, spot: null } : null;
   select({ kind: 'node', id });
 }
 
@@ -102,10 +108,11 @@ function spotAt(point: Point): Anchor {
 /** The place that was clicked, or else where the selection is drawn, or else the lower edge of the views. */
 export function findAnchor(selection: NodeOrLink): Anchor {
   if (lastClick?.key === keyOf(selection) && lastClick.element.getClientRects().length > 0) {
-    const { element, share, isSpot } = lastClick;
+    const { element, share, spot } = lastClick;
     const box = boxOf(element);
     const pointer = share && { x: box.x + share.x * box.width, y: box.y + share.y * box.height };
-    return isSpot && pointer ? spotAt(pointer) : { element, box, pointer };
+    if (!spot || !pointer) return { element, box, pointer };
+    return { element: null, box: { ...spot, x: pointer.x + spot.x, y: pointer.y + spot.y }, pointer };
   }
   const element = selection.kind === 'node' ? drawnNode(selection.id) : null;
   if (element) return { element, box: boxOf(element), pointer: null };

@@ -14,7 +14,8 @@ import { arrowTargets, nodeBoxes } from './hit';
 
 function selectHandlers(selection: NodeOrLink) {
   const selectIt = (event: MouseEvent<SVGElement>): void => {
-    selectSpot(selection, event.currentTarget.ownerSVGElement ?? event.currentTarget, event);
+    const thing = event.currentTarget;
+    selectSpot(selection, thing.ownerSVGElement ?? thing, event, thing);
   };
   return {
     onContextMenu: selectIt,
