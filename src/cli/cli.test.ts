@@ -54,9 +54,7 @@ describe('run', () => {
     const { told: sentence, traceHash } = JSON.parse(sim(...words, '--json').out) as RunSummary & {
       told: string;
     };
-    expect(sentence).toMatch(
-      /^relay crashed\. No request is served because database is still down: \d+ requests/,
-    );
+    expect(sentence).toMatch(/^relay crashed\. database is still down\. No request succeeds: \d+ requests/);
     expect(sim(...words).out).toMatch(new RegExp(`hash ${traceHash}[^]*\n\n${sentence}\n$`));
     expect(summary()).toHaveProperty('told', null);
   });

@@ -71,12 +71,9 @@ export interface KindNarration<S = unknown, P = unknown> {
   /** Worst first: only one of them is reported. */
   impact?: readonly Impact[];
   /** The state of being the leader, and the text that follows the name of the node in that state. */
-  leads?: {
-    mode: string;
-    says: string;
-    /** Id of the invariant that a change of leader can violate. The narration also reports when it has held. */
-    risks?: string;
-  };
+  leads?: { mode: string; says: string };
+  /** Counters of what the protocol did, such as overwriting log entries. Only the first that has grown is reported. */
+  events?: readonly Omit<Impact, 'stays'>[];
   /** The states in which the node is reacting to a fault, each with its sentence. */
   answers?: FaultReactions;
   /** Recovery from a healed fault is not complete until the node's state machines are back in this state. */
@@ -101,8 +98,6 @@ export interface KindNarration<S = unknown, P = unknown> {
   ) => { says: string; tone: 'calm' | 'good' | 'warn' | 'bad' } | null;
   /** Tells whether readers now get stale data. Their card counts such reads as successes, so it shows a warning. */
   servesOld?: (state: S) => boolean;
-  /** How a slow node of this kind affects others, where no response reveals it. */
-  whileSlow?: string;
   /** What another node, which has restarted, still waits for; null when it has fully recovered. */
   untilBack?: (downtime: DowntimeContext) => string | null;
   /** How the node recovered, once the system is healthy again. */
@@ -113,8 +108,6 @@ export interface KindNarration<S = unknown, P = unknown> {
   retries?: true;
   /** A clause that names the work left undone while the node is down, when no request reveals it. */
   missed?: string;
-  /** The work that continues meanwhile. It is reported only while each of these counters grows at some node. */
-  goesOn?: { says: string; counters: readonly string[] };
   /** For a node that is not needed all the time: the text that follows "it is needed only". */
   neededOnly?: string;
 }

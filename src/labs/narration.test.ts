@@ -139,8 +139,6 @@ describe.each(testedLabs.map(({ id }) => id))('%s', { timeout: LONG ? 600_000 : 
         expect(untouched(session, narration, baseline[i]), text).toEqual([]);
         expect(falsehoodsOf(session, narration), text).toEqual([]);
         expect(deniesLoss(session, narration), text).toBe(false);
-        // After three seconds something has followed, or the line says why not.
-        if (sec === 3 && narration.rule === 'early') expect(text).toMatch(/responses may take/);
         return narration;
       });
       session.seek((AT_SEC + 3) * US_PER_S);

@@ -4,13 +4,13 @@ import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { Sweeper, type SweepRunResult } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
-import { narrate, CounterfactualRun } from '../run/narration/index';
+import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { summarise } from '../run/metrics/view';
 import type { Catalogue } from '../scenario/catalogue';
 import type { SignalScope } from '../scenario/signals';
 
-/** The narration goes back once, to the newest fault. A few checkpoints shorten that way. */
+/** The narration replays the moment of the first fault. A few checkpoints shorten that way. */
 const CHECKPOINT_BYTES = 4 * 2 ** 20;
 /** Checkpoints are taken by a clock that runs so much slower than the real one, and so they are rare. */
 const RARER = 100;
@@ -33,7 +33,7 @@ export function narratedRun(
   const session = lightSession(catalogue, plan);
   if (events === Infinity) advanceLightly(session, untilUs);
   else advanceWithin(session, untilUs, events);
-  const narration = narrate(session, new CounterfactualRun(Infinity), { scope, step: null });
+  const narration = narrate(session, { scope, step: null });
   const { model, sim, spec } = session;
   return {
     summary: summarise({ model, sim, spec, playheadUs: untilUs }, plan.lab, plan.inputWords),

@@ -127,9 +127,6 @@ export class Host {
   private sendFrame(run: HostedRun): void {
     const frame = run.frame();
     this.options.post(frame, [frame.messages.buffer, frame.links.buffer]);
-    if (!run.hasPendingNarration) return;
-    this.waiting.add(run.id);
-    this.work();
   }
 
   private async respond(message: RequestMessage): Promise<void> {

@@ -241,11 +241,6 @@ export class HostedRun {
     return this.following && this.session.playheadUs < this.targetUs && this.stopped === null;
   }
 
-  /** The run is paused, so no tick will come, but its narration needs more frames to be complete. */
-  get hasPendingNarration(): boolean {
-    return this.paused && this.session.playheadUs === this.targetUs && this.narrator?.isBehind === true;
-  }
-
   /** After a jump the measurement of the speed starts again, and all data are sent again. */
   noteJump(): void {
     this.targetUs = this.session.playheadUs;
@@ -282,8 +277,7 @@ export class HostedRun {
     const hasSummaries = logChanged || nowMs - this.summariesAtMs >= SUMMARIES_EVERY_MS;
     const counts = logChanged || (hasSummaries && nowMs - this.countsAtMs >= COUNTS_EVERY_MS);
     if (counts) this.countsAtMs = nowMs;
-    const narration =
-      counts || !this.narrator || this.hasPendingNarration ? this.narration(nowMs) : undefined;
+    const narration = counts || !this.narrator ? this.narration(nowMs) : undefined;
     const markUpdate = this.newMarks();
     // A node may have restarted another node, which ends the faults on it.
     const clipsChanged = logChanged || markUpdate.marks.some(({ kind }) => kind === 'life');

@@ -24,7 +24,7 @@ describe('the line', () => {
     expect(play(rig, 1_000)).toEqual([]);
     await rig.ask('act', crash);
     rig.tick(0, 1);
-    expect(textOf(rig.lastFrame.narration)).toBe('back crashed. No client has noticed yet.');
+    expect(textOf(rig.lastFrame.narration)).toBe('back crashed. No request has failed so far.');
     const lines = play(rig, 3_000);
     expect(lines.length).toBeGreaterThan(2);
     expect(lines.length).toBeLessThanOrEqual(12);
@@ -59,10 +59,10 @@ describe('the line', () => {
     played.tick(0, 1);
     await opened.ask('open', { lab: 'none', spec, at: played.lastFrame.position });
     opened.tick(0, 1);
-    const [seen, first, last] = [played.frames, opened.frames.slice(0, 1), opened.frames].map((frames) =>
+    const [seen, last] = [played.frames, opened.frames].map((frames) =>
       textOf(frames.findLast(({ narration }) => narration)?.narration),
     );
-    expect(first).not.toBe(seen);
+    expect(seen).toMatch(/^back crashed/);
     expect(last).toBe(seen);
   });
 

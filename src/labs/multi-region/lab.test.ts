@@ -224,7 +224,7 @@ describe('GT MR-2: with clocks that are off by ε', BUSY, () => {
 it('the line keeps its count of failed requests when old measurements are merged', () => {
   const [before, after] = [92, 105].map((sec) => {
     const line = textOf(narrate(runFor(lab, sec, { inputs: ['40.45s crash east'] }))?.parts ?? []);
-    return Number(/(\d+) requests failed/.exec(line)?.[1]);
+    return Number(/(\d+) requests (?:failed|timed out)/.exec(line)?.[1]);
   });
   expect(before).toBeGreaterThan(400);
   expect(after).toBe(before);

@@ -1,98 +1,77 @@
 /** Laws of the narration: what it says must be what the counters and the cards show. */
-import { cohortsBetween } from '../../kernel/request-cohorts';
 import { US_PER_S } from '../../kernel/time';
 import { viewOfSummary } from '../../run/cards/summaries';
 import { chartedErrors } from '../../run/narration/testing/figures';
 import { countOf } from '../../run/metrics/metrics-of';
+import { signalsIn, signalsNow } from '../../run/metrics/signals';
+import { grouped } from '../../nodes/serving/phrases';
+import { PLAIN_GRID, type SignalScope } from '../../scenario/signals';
 import type { Session } from '../../run/session';
 import { textOf } from '../../run/narration/parts';
 import type { Narration } from '../../run/narration/narration';
 
 /** Rules that say that nothing follows, or not yet. */
-export const DENIALS = ['early', 'none', 'needless', 'unaffected'];
+export const DENIALS = ['tooEarly', 'noImpact'];
 
 /** A count of one before a plural, a count of nothing, and what is left of a wrong template. */
 const BAD_WORDS =
   /(?<![\w.,#:-]|(?:[Kk]ey|[Tt]erm|[Ss]aga|[Oo]rder|[Rr]equest|[Ee]ntry|[Ss]lot|[Ee]poch|[Vv]iew|of|[Vv]ersion) )1 (?!is\b|was\b|has\b|waits\b)[a-z]{2,}[^su\W]s\b(?!\/)|\b0 requests|NaN|undefined|Infinity| {2}|\.\.$/;
 
-/** The clients that a line is about: those that it names after *requests from*, else all. */
-function clientsOf({ sim }: Session, text: string): { id: string; index: number }[] {
-  const all = sim.world.nodes.filter((node) => sim.kindOf(node).isSource === true);
-  const whose = /requests? from ((?:[\w-]+(?:, | and )?)+)/.exec(text)?.[1].split(/, | and /) ?? [];
-  const named = all.filter(({ id }) => whose.includes(id));
-  return named.length > 0 ? named : all;
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((all, one) => all + one, 0);
-}
-
-/** The failed requests of all clients, of those that were asked since a time. */
-function failedSince(session: Session, fromUs: number): number {
-  const { metrics } = session.sim.world;
-  return sum(
-    clientsOf(session, '').map(({ index }) => cohortsBetween(metrics, fromUs, Infinity, index).givenUp),
-  );
-}
-
-/** Numbers of requests and names of clients that the counters contradict. */
-function wrongCounts(session: Session, { parts, aboutInput }: Narration): string[] {
-  const actionUs = session.branch.inputs.find(({ id }) => id === aboutInput)?.atUs ?? 0;
-  const { metrics } = session.sim.world;
+/** Numbers of requests that the charts contradict. */
+function wrongCounts(session: Session, { parts }: Narration): string[] {
   const text = textOf(parts);
-  const clients = clientsOf(session, text);
-  return parts.flatMap(({ text: words, link }) => {
+  return parts.flatMap(({ text: words, link }, i) => {
     if (!link || !('asked' in link)) return [];
     const count = Number(words.replace(/\D/g, ''));
-    const sums = clients.map(({ index }) => cohortsBetween(metrics, 0, Infinity, index));
-    if (/ in flight(, the oldest)? for /.test(text)) {
-      const open = sum(sums.map((one) => one.asked - one.answered - one.givenUp));
-      return count === open ? [] : [`${open} requests are in flight`];
+    const after = textOf(parts.slice(i + 1)).split(/\. |, and [\d,]+ request/)[0];
+    if (after.includes(' in flight')) {
+      const { inFlight } = signalsNow(session, { victims: link.from }, PLAIN_GRID);
+      return count === inFlight ? [] : [`${inFlight} requests are in flight`];
     }
-    const ids = clients.map(({ id }) => id);
-    const charted = session.branch.inputs.map(({ atUs }) => chartedErrors(session, ids, atUs));
-    const times = session.branch.inputs.map(({ atUs }) => atUs).filter((us) => us >= link.asked[0]);
-    const failed = chartedErrors(session, ids, Math.min(...times));
-    if (count !== failed) return [`${failed} requests have failed`];
-    // Before the action, other clients may have lost requests by an older fault.
-    const fromUs = Math.max(link.asked[0], actionUs);
-    const own = sum(clients.map(({ index }) => cohortsBetween(metrics, fromUs, Infinity, index).givenUp));
-    if (failedSince(session, fromUs) > own) return ['other clients are hit too'];
-    // *So far* and *in all* say that this is the number of the lesson chart.
-    const onChart = Math.max(...charted);
-    const isSoFar = /(failed|timed out|error|rejected( by \S+)?|dropped|lost) (so far|in all)/.test(
-      text.split(words)[1],
-    );
-    return isSoFar && count !== onChart ? [`the chart shows ${onChart} failed requests`] : [];
+    const times = session.branch.inputs.map(({ atUs }) => atUs);
+    const onChart = chartedErrors(session, link.from, Math.min(...times));
+    if (!after.includes(' in all)')) return count === onChart ? [] : [`the chart shows ${onChart}`];
+    return text.includes(`(${grouped(onChart)} in all)`) &&
+      times.some((us) => chartedErrors(session, link.from, us) === count)
+      ? []
+      : [`the chart shows ${onChart}`];
   });
 }
 
-/** Statements that work goes on, or that it does not. */
-function wrongStates(session: Session, { parts, rule }: Narration): string[] {
+/** Statements that requests succeed or fail, and claims of recovery. */
+function wrongStates(session: Session, { parts, rule }: Narration, scope: SignalScope): string[] {
   const { model, sim, playheadUs: nowUs } = session;
-  const { metrics, nodes } = sim.world;
   const text = textOf(parts);
-  const answers = (sec: number): number =>
-    sum(
-      clientsOf(session, text).map(({ id }) =>
-        countOf(model, metrics, `${id}.requests.completed`, nowUs - sec * US_PER_S, nowUs, nowUs),
-      ),
-    );
-  const failed = failedSince(session, nowUs - US_PER_S / 2);
-  const saysWell =
-    /(requests|counting|chat) go(es)? on|(all|requests) succeed|notice nothing|no request fails|the system has recovered/i;
-  const summaries = nodes.filter(({ present }) => present).map((node) => viewOfSummary(sim, node, nowUs));
+  const linked = parts.flatMap(({ link }) => (link && 'asked' in link ? [{ victims: link.from }] : []));
+  const now = signalsNow(session, linked.at(0) ?? scope, PLAIN_GRID);
+  const [lately] = signalsIn(session, scope, [{ fromUs: nowUs - 8 * US_PER_S, toUs: nowUs + 1 }]);
+  const saysWell = /requests succeed|no request (from [^.]* )?fails|the system has recovered/i.test(text);
+  const isRecovered = /the system has recovered/i.test(text);
+  const summaries = sim.world.nodes
+    .filter(({ present }) => present)
+    .map((node) => viewOfSummary(sim, node, nowUs));
   const isShort = ({ headline: { value, unit } }: (typeof summaries)[number]): boolean =>
     /^(ready|healthy)$/.test(unit) && !/^(\d+) of \1$/.test(String(value));
+  const firstUs = Math.min(...session.branch.inputs.map(({ atUs }) => atUs));
+  const isViolated = sim.world.invariants.some(({ brokenAtUs }) => brokenAtUs >= firstUs);
+  const isLost = model.nodes.some(({ id, kind }) =>
+    kind.narration?.impact?.some(
+      ({ metric, stays }) =>
+        stays &&
+        model.catalog.places.get(`${id}.${metric}`)?.type === 'counter' &&
+        countOf(model, sim.world.metrics, `${id}.${metric}`, 0, nowUs, nowUs) > 0,
+    ),
+  );
   const problems: [boolean, string][] = [
-    [saysWell.test(text) && answers(4) === 0, 'no answer has come for 4 s'],
-    [saysWell.test(text) && failed > 0, 'requests fail'],
-    [/no request( from .*)? is served/i.test(text) && answers(0.4) > 0, 'answers come'],
+    [saysWell && lately.throughput === 0, 'no request has succeeded for 8 s'],
+    [saysWell && now.errors > 0, 'the chart shows errors'],
+    [/no request (from [^.]* )?succeeds/i.test(text) && now.throughput > 0, 'the chart shows successes'],
+    [isRecovered && (isViolated || isLost), 'the damage stays'],
     [
-      rule === 'well' && summaries.some(({ life, paused }) => life === 'down' || paused),
+      rule === 'recovered' && summaries.some(({ life, paused }) => life === 'down' || paused),
       'a node does not run',
     ],
-    [rule === 'well' && summaries.some(isShort), 'a card says that a server is missing'],
+    [rule === 'recovered' && summaries.some(isShort), 'a card says that a server is missing'],
   ];
   return problems.flatMap(([isSo, problem]) => (isSo ? [problem] : []));
 }
@@ -108,6 +87,6 @@ function wrongWords({ sim, playheadUs }: Session, { parts }: Narration): string[
 }
 
 /** What is false in the line at the playhead; empty when all is true. */
-export function falsehoodsOf(session: Session, narration: Narration): string[] {
-  return [wrongCounts, wrongStates, wrongWords].flatMap((law) => law(session, narration));
+export function falsehoodsOf(session: Session, narration: Narration, scope: SignalScope = {}): string[] {
+  return [wrongCounts, wrongStates, wrongWords].flatMap((law) => law(session, narration, scope));
 }

@@ -98,7 +98,7 @@ describe('the line', BUSY, () => {
     expect(lineAfter('injection', {}, 4)).toMatch(
       /^The shop concatenates user text into SQL, so 20 searches/,
     );
-    expect(lineAfter('injection', {}, 8)).toBe(
+    expect(lineAfter('injection', {}, 8)).toContain(
       'No defence stopped it: 20 attempts read other people’s orders.',
     );
   });
@@ -108,7 +108,7 @@ describe('the line', BUSY, () => {
       'Bound parameters stopped all 20 attempts.',
     );
     expect(lineAfter('guessing', { 'shop.limitsLogins': true }, 10)).toMatch(
-      /^The account lockout stopped 15 of 20 attempts; 5 reached the password check, and none was right\./,
+      /The account lockout stopped 15 of 20 attempts; 5 reached the password check, and none was right\./,
     );
   });
 

@@ -258,6 +258,6 @@ export function queueSlots(
 /** The impact of a station that cannot keep up. */
 export const QUEUED: Impact = {
   metric: 'queueLength',
-  one: 'request is queued',
-  many: 'requests are queued',
+  one: 'call is queued',
+  many: 'calls are queued',
 };

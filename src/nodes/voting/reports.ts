@@ -1,12 +1,5 @@
-import type { KindNarration } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import type { Report } from './messages';
-
-/** What goes on without the store of counts, and without the display. */
-export const VOTING: KindNarration['goesOn'] = {
-  says: 'voting and counting go on',
-  counters: ['accepted', 'counted'],
-};
 
 /** Keeps the newest report of each partition. Messages may overtake each other. */
 export function keepNewest(kept: Map<number, Report>, reports: readonly Report[]): void {

@@ -11,8 +11,10 @@ interface Rejection {
 export class Refusals {
   private unreported: Rejection[] = [];
   private readonly seenIds = new Set<string>();
+  private readonly byId = new Map<string, Rejection>();
 
   record(input: Input, sentence: string): void {
+    this.byId.set(input.id, { input, sentence });
     if (this.seenIds.has(input.id)) return;
     this.seenIds.add(input.id);
     this.unreported.push({ input, sentence });
@@ -21,6 +23,16 @@ export class Refusals {
   /** Returns and clears the rejections since the last call. */
   take(): Rejection[] {
     return this.unreported.splice(0);
+  }
+
+  /** Why an input was rejected; undefined when it took effect, or has not been reached. */
+  reasonFor(id: string): string | undefined {
+    return this.byId.get(id)?.sentence;
+  }
+
+  /** Called when the inputs differ from a time on. The replay decides again which of the later ones are rejected. */
+  invalidateFrom(us: number): void {
+    for (const [id, { input }] of this.byId) if (input.atUs >= us) this.byId.delete(id);
   }
 
   /** Called when an input has been edited, so that a new rejection of it is reported. */

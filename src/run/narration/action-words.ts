@@ -8,7 +8,7 @@ import {
 } from '../../kernel/input';
 import { formatDuration } from '../../kernel/time';
 import type { Model } from '../../kernel/model';
-import type { UserAction } from './user-action';
+import type { RejectedAction, UserAction } from './user-action';
 import { fillTemplate, node, say } from './parts';
 import { numberWord } from './quantities';
 import type { NarrationPart } from './narration';
@@ -16,10 +16,10 @@ import type { NarrationPart } from './narration';
 /** The first sentence of the narration, without its full stop: the action, or its end if it has been healed. */
 export function describeLatestAction(
   model: Model,
-  { input, healedUs, alsoHealed }: UserAction,
+  { input, healedUs, alsoHealed, alsoOpen }: UserAction,
 ): NarrationPart[] {
   if (healedUs === null) return describeInput(model, input);
-  return alsoHealed.length > 0 ? say`All faults are healed` : describeHealing(input);
+  return alsoHealed.length > 0 && alsoOpen.length === 0 ? say`All faults are healed` : describeHealing(input);
 }
 
 /** Describes the action itself, even if it has been healed since. */
@@ -149,6 +149,22 @@ function describeCustomAction(model: Model, { target, args }: Input): NarrationP
   return say`You ran “${action?.title ?? name}” on ${node(target)}`;
 }
 
+/** Says that an action had no effect, and why. */
+export function describeRejection(model: Model, { input, reason }: RejectedAction): NarrationPart[] {
+  const { action, target, args } = input;
+  const kind = model.nodes.find(({ id }) => id === target)?.kind;
+  const custom = Object.entries(kind?.actions ?? {}).find(
+    ([name]) => action === 'do' && name === args[0],
+  )?.[1];
+  const title = custom?.title ?? actionSpec(action)?.title ?? action;
+  const clause = reason.replace(/\.$/, '').replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
+  // The reason has the node's id, which may not be its name in the diagram.
+  const why = kind && clause.startsWith(`${target} `) ? `it${clause.slice(target.length)}` : clause;
+  const canDelegate = custom?.namesOthers && kind?.narration?.leads && /is (down|paused)$/.test(why);
+  const hint = canDelegate ? '. The leader can do this for it' : '';
+  return say`“${title}”${kind ? say` on ${node(target)}` : ''} was rejected: ${why}${hint}`;
+}
+
 /** Says which other faults are still active, since they may contribute to the impact. */
 export function describeOpenFaults(open: readonly Input[]): NarrationPart[] {
   const [first, ...rest] = open.map(describeOpenFault);
@@ -158,7 +174,7 @@ export function describeOpenFaults(open: readonly Input[]): NarrationPart[] {
     : say`${first}, and ${numberWord(rest.length)} more faults are active`;
 }
 
-function describeOpenFault({ action, target }: Input): NarrationPart[] {
+function describeOpenFault({ action, target, args }: Input): NarrationPart[] {
   const ends = parseLinkTarget(target);
   const how = action === 'cut' ? 'cut' : 'disturbed';
   if (ends) return say`the link between ${node(ends.from)} and ${node(ends.to)} is still ${how}`;
@@ -175,7 +191,7 @@ function describeOpenFault({ action, target }: Input): NarrationPart[] {
     case 'partition':
       return say`the network is still partitioned`;
     case 'spike':
-      return say`the traffic from ${node(target)} is not back to baseline`;
+      return say`the ${Number(args[0]) > 1 ? 'spike' : 'drop'} in traffic from ${node(target)} goes on`;
     default:
       return say`${node(target)} still has a fault`;
   }
@@ -201,7 +217,7 @@ export function describeHealing(input: Input): NarrationPart[] {
     case 'partition':
       return say`The partition healed`;
     case 'spike':
-      return say`Traffic from ${node(target)} is back to baseline`;
+      return say`The ${Number(input.args[0]) > 1 ? 'spike' : 'drop'} in traffic from ${node(target)} has ended`;
     case 'set':
       return say`The setting of ${parseParamTarget(target)?.node ?? target} is as it was`;
     default: {

@@ -4,29 +4,29 @@
  */
 import { cardOf, type DrawnCard } from '../../builder/cards';
 import { isHelper, partOf, unitOf } from '../../builder/palette';
+import type { Input } from '../../kernel/input';
 import type { Session } from '../session';
-import type { UserAction } from './user-action';
 import { affectedNodes } from './group-faults';
 import { link, say } from './parts';
 import type { NarrationPart } from './narration';
 
 /** A router has the name of its card and stands for it, unless a fault inside the card has hit the router. */
-function isRouterHit({ name, nodes }: DrawnCard, { input, alsoOpen }: UserAction): boolean {
-  return [input, ...alsoOpen]
+function isRouterHit({ name, nodes }: DrawnCard, faults: readonly Input[]): boolean {
+  return faults
     .map(affectedNodes)
     .some((ends) => ends.includes(name) && ends.every((end) => nodes.some(({ id }) => id === end)));
 }
 
 function diagramNameOf(
   { spec: { scenario } }: Session,
-  action: UserAction,
+  faults: readonly Input[],
   name: string,
 ): NarrationPart[] | null {
   const card = cardOf(scenario, name);
   const node = scenario.nodes.find(({ id }) => id === name);
   if (card && card.nodes.length > card.members.length) {
     if (!node) return say`every ${unitOf(card.part)[0]} of ${link(card.name, { node: card.front.id })}`;
-    if (!isHelper(node) || (node === card.front && !isRouterHit(card, action))) return null;
+    if (!isHelper(node) || (node === card.front && !isRouterHit(card, faults))) return null;
     return say`the ${partOf(node)?.name ?? ''} of ${link(card.name, { node: name })}`;
   }
   if (node) return null;
@@ -38,7 +38,7 @@ const nameIn = (part?: NarrationPart): string => (part?.link && 'node' in part.l
 
 export function withDiagramNames(
   session: Session,
-  action: UserAction,
+  faults: readonly Input[],
   parts: readonly NarrationPart[],
 ): NarrationPart[] {
   const drawn: NarrationPart[] = [];
@@ -49,7 +49,7 @@ export function withDiagramNames(
     if (card && nameIn(parts[i + 2]) === name && parts[i + 1].text === ' and ') {
       drawn.push({ text: `the ${unitOf(card.part)[1]} of ${card.name}` });
       i += 2;
-    } else drawn.push(...(diagramNameOf(session, action, name) ?? [parts[i]]));
+    } else drawn.push(...(diagramNameOf(session, faults, name) ?? [parts[i]]));
   }
   return say`${drawn}`;
 }

@@ -1,127 +1,113 @@
-/** What narration rules read: the metrics of the run at its playhead, and the baseline before the action. */
-import { cohortsBetween, type CohortTotals } from '../../kernel/request-cohorts';
+/** What the statements of the narration read: the run at its playhead, and the baseline before the faults. */
 import type { AnyNodeKind } from '../../kernel/contract';
-import { quantile } from '../../kernel/histogram';
 import { takesDown, type Input } from '../../kernel/input';
-import type { Metrics } from '../../kernel/metrics';
-import { countBetween, gaugeMean, histogramBetween } from '../../kernel/readings';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { countBetween } from '../../kernel/readings';
+import { US_PER_S } from '../../kernel/time';
 import type { SimNode, World } from '../../kernel/world';
-import type { ChartContext } from '../../scenario/signals';
+import { grouped } from '../../nodes/serving/phrases';
+import { PLAIN_GRID, windowStart, type ChartContext } from '../../scenario/signals';
 import type { Mark } from '../history/marks';
+import { totalsSince } from '../metrics/exact-count';
+import { firstInputUs } from '../metrics/lesson';
+import type { Span } from '../metrics/signals';
 import type { Session } from '../session';
+import { actionNoun } from './action-words';
+import type { NarrationPart } from './narration';
 import type { UserAction } from './user-action';
+import type { Visibility } from './visibility';
 
-/** The length of the baseline period before an action. */
 const BASELINE_US = 8 * US_PER_S;
-/** Responses may get slower after an action, but a request counts as overdue after this time in any case. */
-const MAX_OVERDUE_US = 2.5 * US_PER_S;
-const MIN_EXPECTED_LATENCY_US = 200 * US_PER_MS;
 
 /** Whether a fault keeps its node from responding to anybody. */
 export function makesUnavailable(input: Input): boolean {
   return takesDown(input.action) || ['isolate', 'pause'].includes(input.action);
 }
 
+/** The whole seconds before a time, with which later signals are compared. */
+export function baselineBefore(us: number): Span {
+  const toUs = windowStart(PLAIN_GRID, us);
+  return { fromUs: Math.max(0, toUs - BASELINE_US), toUs };
+}
+
 export class NarrationContext {
   readonly session: Session;
   readonly action: UserAction;
   readonly charts: ChartContext;
+  readonly visibility: Visibility;
   readonly world: Readonly<World>;
-  readonly metrics: Metrics;
   readonly nowUs: number;
-  /** When the action began, and when the baseline period before it begins. */
-  readonly atUs: number;
-  readonly baselineFromUs: number;
-  /** How long a response may normally take, from the baseline p99. Until then, a missing response means nothing. */
-  readonly latencyBoundUs: number;
-  /** Requests sent before this time should have a response by now, given the recent latency. */
-  readonly dueUs: number;
+  /** The start of the first of the overlapping faults. Counts begin here. */
+  readonly startUs: number;
+  readonly baseline: Span;
+  /** The time since the action, or since it was healed. */
+  readonly sinceUs: number;
+  /** The present nodes that can affect what is on screen. */
+  readonly nodes: readonly SimNode[];
+  /** The node that the action targets; undefined when it targets something else, such as a link. */
+  readonly target: SimNode | undefined;
+  /** The sentences of node kinds assume a single fault, and call its target "it". So they need this to be true. */
+  readonly isSingleFault: boolean;
   /** The marks up to the playhead. After a rewind, the session also holds later ones. */
   readonly marks: readonly Mark[];
 
-  /** @param world by default the session's; pass that of another run at the same time to read its metrics */
+  /** @param followsRejection the narration begins with a rejected input, and not with the action */
   constructor(
     session: Session,
     action: UserAction,
     charts: ChartContext,
-    world: Readonly<World> = session.sim.world,
+    visibility: Visibility,
+    followsRejection: boolean,
   ) {
     const { sim, playheadUs } = session;
     this.session = session;
     this.action = action;
     this.charts = charts;
-    this.world = world;
-    this.metrics = world.metrics;
+    this.visibility = visibility;
+    this.world = sim.world;
     this.nowUs = playheadUs;
-    this.atUs = Math.min(action.beganUs, playheadUs);
-    this.baselineFromUs = Math.max(0, this.atUs - BASELINE_US);
+    this.startUs = action.firstFaultUs;
+    this.baseline = baselineBefore(this.startUs);
+    this.sinceUs = playheadUs - (action.healedUs ?? action.input.atUs);
+    this.nodes = sim.world.nodes.filter(({ id, present }) => present && visibility.isRelated(id));
+    this.target = sim.world.nodes.find(({ id }) => id === action.input.target);
+    this.isSingleFault = action.alsoOpen.length === 0 && !followsRejection;
     this.marks = session.marks.filter(({ event }) => event <= sim.world.events);
-    const baselineP99 = quantile(this.latencies(this.baselineFromUs, this.atUs), 0.99);
-    this.latencyBoundUs = Math.max(
-      MIN_EXPECTED_LATENCY_US,
-      Number.isNaN(baselineP99) ? 0 : 1.2 * US_PER_MS * baselineP99,
-    );
-    const recentMax = quantile(
-      this.latencies(Math.max(this.atUs, playheadUs - MAX_OVERDUE_US), playheadUs),
-      1,
-    );
-    const slowUs = Number.isNaN(recentMax) ? 0 : Math.min(MAX_OVERDUE_US, 1.2 * US_PER_MS * recentMax);
-    this.dueUs = playheadUs - Math.max(this.latencyBoundUs, slowUs);
-  }
-
-  /** The node that the action targets; undefined when it targets something else, such as a link. */
-  get target(): SimNode | undefined {
-    const index = this.session.model.nodeIndex.get(this.action.input.target);
-    return index === undefined ? undefined : this.world.nodes[index];
-  }
-
-  /** Whether the action keeps its target from responding to anybody. */
-  get isTargetUnavailable(): boolean {
-    return makesUnavailable(this.action.input);
-  }
-
-  /** The time since the action, or since it was healed. */
-  get sinceUs(): number {
-    return this.nowUs - (this.action.healedUs ?? this.atUs);
   }
 
   kindOf({ index }: SimNode): AnyNodeKind {
     return this.session.model.nodes[index].kind;
   }
 
+  /** The sentence, unless it names a node that is not on screen. */
+  ifDrawn(parts: NarrationPart[] | null): NarrationPart[] | null {
+    return parts && this.visibility.hiddenIn(parts).length === 0 ? parts : null;
+  }
+
   /** The growth of a counter between two times; 0 when the run has none of that name. */
   count(metric: string, fromUs: number, toUs = this.nowUs): number {
     const place = this.session.model.catalog.places.get(metric);
-    return place === undefined ? 0 : countBetween(this.metrics, place.index, fromUs, toUs, this.nowUs);
+    return place === undefined ? 0 : countBetween(this.world.metrics, place.index, fromUs, toUs, this.nowUs);
   }
 
-  /** The requests that all clients sent between two times: how many there were, succeeded and failed. */
-  requestsSent(fromUs: number, toUs = Infinity): CohortTotals {
-    const all = { asked: 0, answered: 0, givenUp: 0 };
-    for (const node of this.world.nodes.filter((one) => this.kindOf(one).isSource === true)) {
-      const own = cohortsBetween(this.metrics, fromUs, toUs, node.index);
-      all.asked += own.asked;
-      all.answered += own.answered;
-      all.givenUp += own.givenUp;
-    }
-    return all;
+  /** The mean growth of a counter per second; 0 for an empty span. */
+  rate(metric: string, { fromUs, toUs }: Span): number {
+    return toUs > fromUs ? (this.count(metric, fromUs, toUs) * US_PER_S) / (toUs - fromUs) : 0;
   }
 
-  /** The growth of a counter that the baseline predicts for an interval of this length. */
-  baselineCount(metric: string, lengthUs: number): number {
-    const usualUs = this.atUs - this.baselineFromUs;
-    return usualUs > 0 ? (this.count(metric, this.baselineFromUs, this.atUs) * lengthUs) / usualUs : 0;
+  /** The exact growth of some counters, as the lesson's chart counts it. */
+  total(counters: readonly number[], sinceUs = this.startUs): number {
+    return Math.round(totalsSince(this.session, counters, sinceUs).at(-1)?.total ?? 0);
   }
 
-  /** Mean of a gauge between two times. */
-  gauge(index: number, fromUs: number, toUs = this.nowUs): number {
-    const mean = gaugeMean(this.metrics, index, fromUs, toUs, this.nowUs);
-    return Number.isNaN(mean) ? 0 : mean;
-  }
-
-  /** The latency histogram of successful requests. The interval has a resolution of whole seconds. */
-  latencies(fromUs: number, toUs: number): ReturnType<typeof histogramBetween> {
-    return histogramBetween(this.metrics, this.session.model.responseTime, fromUs, toUs - 1);
+  /**
+   * The words after such a total, with their leading space. They say since when it counts, unless that is the action.
+   * The chart counts from the first input of the run, so they also give its number where that is higher.
+   */
+  periodWords(counters: readonly number[]): string {
+    const isFirst = this.startUs === this.action.input.atUs;
+    const onChart = this.total(counters, firstInputUs(this.session));
+    if (onChart === this.total(counters)) return isFirst ? '' : ' since the first fault';
+    const since = isFirst ? `this ${actionNoun(this.action)}` : 'the first of these faults';
+    return ` since ${since} (${grouped(onChart)} in all)`;
   }
 }

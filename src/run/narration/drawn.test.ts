@@ -9,7 +9,7 @@ import { builtIn, loadAllParts } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { createLog } from '../history/log';
 import { Session } from '../session';
-import { narrate, CounterfactualRun } from './index';
+import { narrate } from './index';
 import { textOf } from './parts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -20,7 +20,7 @@ function lineOf(system: Scenario, fault: string, seconds: number, until = ''): s
   const spec = { scenario: system, knobs: {}, seed: system.seed, invariants: [], log };
   const session = new Session(builtIn, spec, { clockMs: () => 0 });
   session.advance(seconds * 1e6);
-  return textOf(narrate(session, new CounterfactualRun(Infinity))?.parts ?? []);
+  return textOf(narrate(session)?.parts ?? []);
 }
 
 const clients = part('clients', 'traffic-source', { to: 'api', ratePerSec: 60, writeRatio: 0.2, keys: 200 });
@@ -59,20 +59,20 @@ const replicas = [
 
 it('says that requests still fail long after a failover', () => {
   expect(lineOf(systemOf(clients, api('db', 100), replicas), 'crash pg1', 40)).toMatch(
-    /accepts the writes, but the error rate over the last 10 s is still [\d.]+ %\.$/,
+    /accepts the writes after [\d.]+ s\. \d+ requests .* so far(?!, none in the last \d\d)/,
   );
 });
 
 it('speaks of no new primary when a replica dies', () => {
   const router = part('api', 'replica-router', { replicas: 'pg', readsFrom: 'primary' });
   expect(lineOf(systemOf(clients, router, replicas.slice(1)), 'kill pg2', 20)).toBe(
-    'pg2 was killed. Clients notice nothing: the other replicas do its work.',
+    'pg2 was killed. No request fails: the other replicas do its work.',
   );
 });
 
 it.each([
-  ['crash api', /^The group api crashed\. No request is served any more: \d+ requests failed so far/],
-  ['crash db-replicas', /^Every replica of db crashed\. No request is served/],
+  ['crash api', /^The group api crashed\. No request succeeds: \d+ requests timed out so far/],
+  ['crash db-replicas', /^Every replica of db crashed\. No request succeeds/],
   ['crash db', /^The router of db crashed\./],
   ['pause db-witness', /^The witness of db paused\./],
   ['loss api<->db 0.03', /^The link between the group api and db loses 3 % of its messages\./],
@@ -85,7 +85,7 @@ it('does not blame a fault for the rare failures that the system has anyway', ()
   const hasty = part('clients', 'traffic-source', { to: 'api', ratePerSec: 100, timeoutMs: 450 });
   const slow = part('api', 'service', { workers: 100, serviceTimeMs: 100, serviceShape: 'exponential' });
   expect(lineOf(systemOf(hasty, slow, part('idle', 'service')), 'kill idle', 30)).toContain(
-    'as many as without',
+    'about as often as before',
   );
 });
 
@@ -99,7 +99,7 @@ describe('an outage that outlasts its fault', () => {
   const eager = { to: 'api', timeoutMs: 1000, retry: true, retryBackoff: 'fixed' };
   const slow = part('api', 'service', { workers: 4, serviceTimeMs: 200, queueCapacity: 500 });
   const stormOf = (text: string): number =>
-    Number(/api gets ([\d,]+) req\/s/.exec(text)?.[1].replace(',', ''));
+    Number(/api gets ([\d,]+) attempts\/s/.exec(text)?.[1].replace(',', ''));
 
   it('is counted from its beginning, and names the retries', () => {
     const system = systemOf(
@@ -108,7 +108,7 @@ describe('an outage that outlasts its fault', () => {
     );
     const text = lineOf(system, 'pause api', 60, '..20s');
     const failed = Number(
-      /still no request is served: (\d+) requests failed in all\. Retries keep/.exec(text)?.[1],
+      /retry storm .* No request succeeds: (\d+) requests (?:failed|timed out) so far/.exec(text)?.[1],
     );
     // 15 a second for 50 s, less those of the last three timeouts.
     expect(failed).toBeGreaterThan(0.9 * 15 * 47);
@@ -125,7 +125,7 @@ describe('an outage that outlasts its fault', () => {
       '..20s',
     );
     expect(text).toMatch(
-      /still no request is served: 100 requests are in flight, the oldest for \d+ s\. Retries keep the load high/,
+      /retry storm .* No request succeeds: 100 requests are in flight, the oldest for \d+ s/,
     );
   });
 
@@ -134,6 +134,6 @@ describe('an outage that outlasts its fault', () => {
       part('clients', 'traffic-source', { to: 'api', timeoutMs: 1000, ratePerSec: 19 }),
       slow,
     );
-    expect(lineOf(system, 'pause api', 40, '..20s')).toMatch(/still no request is served(?!.*Retries)/);
+    expect(lineOf(system, 'pause api', 40, '..20s')).toMatch(/^api resumed\. No request succeeds/);
   });
 });

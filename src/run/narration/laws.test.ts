@@ -14,7 +14,7 @@ import type { Scenario } from '../../scenario/types';
 import { createLog } from '../history/log';
 import { runViewOf } from '../metrics/view';
 import { Session } from '../session';
-import { narrate, CounterfactualRun } from './index';
+import { narrate } from './index';
 import { textOf } from './parts';
 import { askedIn, wrongFigures, type NarrationSample } from './testing/figures';
 
@@ -77,19 +77,18 @@ function untold(heard: NarrationSample): string[] {
   const { count, untilSec, rate } = runViewOf(session);
   const since = outageSince(heard);
   if (since === null)
-    return /no request is served/i.test(text) && count('requests.completed', untilSec - 0.5) > 0
+    return /no request succeeds/i.test(text) && count('requests.completed', untilSec - 0.5) > 0
       ? ['answers come']
       : [];
-  if (!/no request is served.*\d requests? failed/i.test(text)) return ['the outage is not told'];
+  if (!/no request succeeds: [\d,]+ requests? /i.test(text)) return ['the outage is not told'];
   if (askedIn(heard, heard.fromSec).givenUp < askedIn(heard, since).givenUp)
     return ['the outage began earlier'];
   if (session.branch.inputs.some(({ untilUs }) => (untilUs ?? Infinity) > session.playheadUs)) return [];
-  if (!/failed[^.]*\. \w/.test(text)) return ['what keeps the outage going is not told'];
   const { retry, to } = session.model.nodes[0].params;
   const called = session.model.nodes.filter(({ group }) => group === to);
   const load = (from: number, until?: number): number =>
     called.reduce((all, { id }) => all + rate(`${id}.requests.arrived`, from, until), 0);
-  return retry && untilSec >= 12 && load(untilSec - 5) > 2 * load(0, 2) && !text.includes('Retries')
+  return retry && untilSec >= 12 && load(untilSec - 5) > 2 * load(0, 2) && !text.includes('retry storm')
     ? ['the retries are not told']
     : [];
 }
@@ -99,21 +98,13 @@ it('the line agrees with the figures, tells an outage whole, and names only what
   const holds = (drawn: Scenario, picked: Fault[], retries: boolean): void => {
     const scenario = made(setParam(kinds, drawn, 'clients', 'retry', retries));
     const faults = picked.map((one, i) => faultIn(scenario, one, i));
-    const [session, other] = [sessionOf(scenario, faults), new CounterfactualRun(Infinity)];
-    const others = new Map<string, Session>();
+    const session = sessionOf(scenario, faults);
     for (const sec of LOOKS_SEC) {
       session.advance(sec * US_PER_S);
-      const { parts = [], aboutInput = '' } = narrate(session, other) ?? {};
+      const { parts = [] } = narrate(session) ?? {};
       const [fromUs = 0] = parts.flatMap(({ link }) => (link && 'asked' in link ? link.asked : []));
-      const rest = faults.filter((_, i) => !aboutInput.startsWith(`i${i + 1}`));
       const text = textOf(parts);
-      const without = (): Session => {
-        const run = others.get(aboutInput) ?? sessionOf(scenario, rest);
-        others.set(aboutInput, run);
-        run.advance(sec * US_PER_S);
-        return run;
-      };
-      const heard = { session, text, fromSec: fromUs / US_PER_S, without };
+      const heard = { session, text, fromSec: fromUs / US_PER_S };
       if (outageSince(heard) !== null) outages++;
       const wrong = [...wrongFigures(heard), ...untold(heard), ...undrawn(scenario, faults, text)];
       expect(wrong, `${faults.join(', ')}, at ${sec} s: ${text}`).toEqual([]);

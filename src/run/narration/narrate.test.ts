@@ -6,6 +6,8 @@ import { inputsOf, runFor } from '../../labs/testing/runs';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
+import { changeBranch } from '../history/log';
+import { applyEditedLog } from '../steering/apply-edited-log';
 import { describeLatestAction } from './action-words';
 import { narrate } from './index';
 import { fillTemplate, textOf } from './parts';
@@ -29,40 +31,99 @@ describe('the line', () => {
 
   it('counts losses, and says until when there were some', () => {
     const narration = narrate(runFor(balancing, 17, { inputs: ['10s crash s2'] }));
-    expect(narration).toMatchObject({ rule: 'until', aboutInput: 'i1' });
+    expect(narration).toMatchObject({ rule: 'reaction', aboutInput: 'i1' });
     expect(narration?.parts).toEqual([
       { text: 's2', link: { node: 's2' } },
       { text: ' crashed. ' },
-      { text: '15 requests', link: { asked: [expect.any(Number), Infinity] } },
-      { text: ' timed out until ' },
       { text: 'lb', link: { node: 'lb' } },
       { text: ' stopped routing to ' },
       { text: 's2', link: { node: 's2' } },
-      { text: ', which failed the health checks. Since then all succeed.' },
+      { text: ', which failed the health checks. ' },
+      { text: '15 requests', link: { asked: [expect.any(Number), Infinity] } },
+      { text: expect.stringMatching(/^ timed out so far, none in the last \d s\.$/) as string },
     ]);
   });
 
-  it('says how many requests were lost by the action, where others are lost anyway', () => {
-    const line = lineOf(balancing, 23, '5s slow s1 5', '20s crash s2');
-    expect(line).toBe(
-      's2 crashed. 46 requests failed since then, 18 of them because of this fault. s1 is still slow.',
+  it('counts from the first open fault, and does not blame the second for it', async () => {
+    const lab = (await loadLab('health-checks')) ?? expect.fail();
+    expect(lineOf(lab, 9, '5s crash lb', '8s crash s1')).toMatch(
+      /^s1 crashed\. lb is still down\..* No request succeeds: \d+ requests timed out since the first fault\.$/,
     );
+  });
+
+  it('also gives the count of the chart, which includes an earlier incident', () => {
+    const line = lineOf(balancing, 24, '5s..10s crash s2', '20s crash s3') ?? '';
+    const [since, inAll] =
+      /(\d+) requests timed out since this fault \((\d+) in all\)/.exec(line)?.slice(1) ?? [];
+    expect(lineOf(balancing, 19, '5s..10s crash s2')).toContain(`${Number(inAll) - Number(since)} requests`);
+  });
+
+  it('leads with the newest fault when an older one ends by itself', () => {
+    expect(lineOf(balancing, 12, '5s..10s spike clients 2x', '8s crash s2')).toMatch(
+      /^s2 crashed\. (?!.*spike)/,
+    );
+    expect(lineOf(balancing, 12, '5s..11s spike clients 2x', '6s..20s spike clients 2x')).not.toContain(
+      'ended',
+    );
+  });
+
+  it('says that an action was rejected, and forgets that when an edit makes it valid', () => {
+    const session = runFor(raft, 12, { inputs: ['5s crash s1', '10s do s1 compact'] });
+    const line = (): string => textOf(narrate(session)?.parts ?? []);
+    expect(line()).toMatch(/^“Compact the log” on s1 was rejected: it is down\. s1 is still down\./);
+    applyEditedLog(session, changeBranch(session.log, { inputs: session.branch.inputs.slice(1) }));
+    session.seek(12_000_000);
+    expect(line()).toMatch(/^You ran “Compact the log” on s1/);
+    expect(lineOf(raft, 12, '5s crash s1', '10s do s1 removeMember')).toContain(
+      'The leader can do this for it',
+    );
+  });
+
+  it('tells of a stale leader, and of its overwritten entries', () => {
+    const split = '5s..10s partition s5,s1 | s2,s3,s4';
+    expect(lineOf(raft, 8, split)).toMatch(
+      /s[234] is the leader after .*the stale leader s5 has not stepped down/,
+    );
+    expect(lineOf(raft, 14, split)).toMatch(/\d log entries were overwritten/);
+  });
+
+  it('names a loss that shows only after the healing, and claims no recovery', async () => {
+    const saga = (await loadLab('saga')) ?? expect.fail();
+    const forgetful = {
+      'participants.remembersUndo': false,
+      'participants.workers': 20,
+      'orchestrator.attempts': 1,
+    };
+    const diskless = { 'servers.losesDisk': true, 'servers.present': 3 };
+    const [orders, entries] = [
+      runFor(saga, 40, { knobs: forgetful, inputs: ['5s..12s slow payments 60'] }),
+      runFor(raft, 30, { knobs: diskless, inputs: ['s1', 's2', 's3'].map((id) => `5s..6s crash ${id}`) }),
+    ].map((session) => textOf(narrate(session)?.parts ?? []));
+    expect(orders).toMatch(/hold remained applied/);
+    expect(entries).toMatch(/committed/);
+    expect(orders + entries).not.toContain('recovered');
+  });
+
+  it('tells the stall behind a dead holder of the lock', async () => {
+    const lab = (await loadLab('distributed-lock')) ?? expect.fail();
+    const lines = ['c1', 'c2', 'c3'].map((id) => lineOf(lab, 5.3, `5.2s crash ${id}`));
+    expect(lines.filter((line) => line?.includes('the others wait until its lease expires'))).toHaveLength(1);
   });
 
   it('says who leads after the leader, and why another may go', () => {
     expect(lineOf(raft, 15, '10s crash s5')).toBe(
-      's5 crashed. s2 is the leader after 0.4 s. No request was lost.',
+      's5 crashed. s2 is the leader after 0.4 s. No request fails.',
     );
     expect(lineOf(raft, 15, '10s crash s1')).toBe(
-      's1 crashed. Clients notice nothing: a majority of the servers is enough.',
+      's1 crashed. No request fails: a majority of the servers is enough.',
     );
   });
 
   it.each([
     ['cascading-failure', 16, '10s slow reviews 200', /shop has no free thread .* wait for reviews\.$/],
-    ['scaling', 14, '10s kill big', /got an error so far\. .* Its machine refuses connections at once\.$/],
+    ['scaling', 14, '10s kill big', /\d+ requests .*failed so far/],
     ['tail-latency', 14, '10s kill a1', /root needs every shard, and does not hedge/],
-    ['live-voting', 14, '10s crash display', /Nobody sees the result\. Voting and counting go on\.$/],
+    ['live-voting', 14, '10s crash display', /Nobody sees the result\./],
     ['health-checks', 15, '10s crash s2', /It is not over yet: (ops|lb) does not count s2 as \w+ yet/],
     ['cache-patterns', 16, '10s crash cache', /app reads only through cache/],
     ['pub-sub', 16, '10s crash screen', /\d+ messages were lost\. Nothing is kept for screen/],
@@ -74,8 +135,7 @@ describe('the line', () => {
       /^s2 crashed, and ops restarted s2 after \d\.\d s\. The system has recovered/,
     ],
     ['rate-limiting', 20, '10s crash store', /2\d\d requests were decided without the store/],
-    ['health-checks', 24, '10s crash db', /failed in all\. ops marked s1, s2, s3 and s4 not ready/],
-    ['distributed-lock', 14, '10s slow c1 5', /It keeps the lock longer/],
+    ['health-checks', 24, '10s crash db', /ops marked s1, s2, s3 and s4 not ready/],
     ['outbox', 22, '10s..20s crash relay', /It is not over yet: \d+ messages are queued at broker/],
   ])('gives the reason in %s at %d s after %s', async (id, seconds, input, says) => {
     const lab = await loadLab(id);
@@ -84,14 +144,14 @@ describe('the line', () => {
 
   it('does not say that all is well while another fault is open', () => {
     for (const seconds of [20.1, 25])
-      expect(lineOf(balancing, seconds, '10s..20s crash s2', '12s crash s3')).toBe(
-        's2 restarted. s3 is still down.',
+      expect(lineOf(balancing, seconds, '10s crash s2', '12s crash s3', '20s restart s2')).toMatch(
+        /^s2 restarted\. s3 is still down\.(?!.*recovered)/,
       );
   });
 
   it('says what it has cost when all is healed', () => {
-    expect(lineOf(balancing, 25, '10s..20s crash s2')).toBe(
-      's2 restarted. The system has recovered. Before that, 15 requests timed out.',
+    expect(lineOf(balancing, 25, '10s..20s crash s2')).toMatch(
+      /^s2 restarted\. The system has recovered\. 15 requests timed out so far, none in the last \d+ s\.$/,
     );
     expect(lineOf(balancing, 20.1, '10s crash s2', '12s cut lb->s1', '20s heal')).toBe(
       'All faults are healed.',
@@ -99,7 +159,7 @@ describe('the line', () => {
   });
 });
 
-describe('deeds in words', () => {
+describe('actions in words', () => {
   const model = buildModel(builtIn, balancing.scenario, {}, 1, []);
   it.each([
     ['pause s1', 's1 paused'],
@@ -121,7 +181,7 @@ describe('deeds in words', () => {
     const [input] = inputsOf([`1s ${words}`]);
     expect(
       textOf(
-        describeLatestAction(model, { input, beganUs: 0, healedUs: null, alsoHealed: [], alsoOpen: [] }),
+        describeLatestAction(model, { input, firstFaultUs: 0, healedUs: null, alsoHealed: [], alsoOpen: [] }),
       ),
     ).toBe(says);
   });

@@ -18,43 +18,50 @@ export interface NarrationPart {
 }
 
 /**
- * The rule that produced a narration. Two narrations of one rule say the same thing with different numbers.
+ * What a narration is mainly about. Two narrations of one rule say the same thing with different numbers.
  * `invariant` and `outage` are too important to wait until the previous narration has been read.
  */
 export type NarrationRule =
   | 'lessonStep'
+  /** The action had no effect. */
+  | 'rejected'
+  /** A recent violation; and an older one, or a permanent loss. */
   | 'invariant'
-  | 'action'
-  | 'source'
-  | 'unaffected'
-  | 'outage'
-  | 'waits'
-  | 'until'
-  | 'over'
-  | 'loses'
-  | 'takeover'
+  | 'loss'
+  /** What the system did by itself. */
+  | 'reaction'
   | 'leaderless'
-  | 'answer'
-  | 'slower'
-  | 'harm'
-  | 'needless'
-  | 'early'
-  | 'none'
+  /** What clients observe, the worst first. `degraded` stands for latency, fallbacks and throughput. */
+  | 'outage'
+  | 'errors'
+  | 'pending'
+  | 'degraded'
+  | 'errorsStopped'
+  | 'usualErrors'
+  | 'idle'
+  | 'tooEarly'
+  | 'noImpact'
+  /** What clients do not observe, such as a backlog. */
+  | 'impact'
+  /** All faults have ended. */
   | 'healing'
-  | 'still'
-  | 'well';
+  | 'notRecovered'
+  | 'recovered';
 
 export type NarrationTone = 'calm' | 'warn' | 'bad' | 'good';
 
+/** One sentence of a narration, without its full stop. */
+export interface Statement {
+  rule: NarrationRule;
+  tone: NarrationTone;
+  parts: NarrationPart[];
+}
+
 export interface Narration {
-  /** One or two sentences, in parts that are concatenated without spaces. */
+  /** A few short sentences, in parts that are concatenated without spaces. */
   parts: readonly NarrationPart[];
   rule: NarrationRule;
   tone: NarrationTone;
   /** The id of the input that it is about: for *Undo*, and for the band in the chart. */
   aboutInput: string;
-  /** The action in a few words: `s2 crashed`. */
-  action: string;
-  /** The first reaction of the system, without its reason; null when there has been none. */
-  answer: { atUs: number; text: string } | null;
 }

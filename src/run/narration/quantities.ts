@@ -14,16 +14,6 @@ export function countWords(count: number, one: string, many?: string): string {
   return counted(Math.round(count), one, many);
 }
 
-/** A share: `one in four`, `three in four`, `nearly all`. */
-export function shareWords(share: number): string {
-  if (share > 0.93) return 'nearly all';
-  if (share > 0.85) return 'nine in ten';
-  if (share > 0.7) return 'three in four';
-  if (share > 0.58) return 'two in three';
-  if (share > 0.42) return 'one in two';
-  return `one in ${numberWord(Math.max(3, Math.round(1 / share)))}`;
-}
-
 /** A latency: `278 ms`, `1.4 s`. */
 export function timeWords(us: number): string {
   if (us >= 0.95 * US_PER_S) return `${(us / US_PER_S).toFixed(1)} s`;

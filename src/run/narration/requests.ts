@@ -1,228 +1,228 @@
-/** Summarises the outcomes of client requests since an action, and finds which clients are affected. */
-import { cohortsBetween, type CohortTotals } from '../../kernel/request-cohorts';
-import type { Metrics } from '../../kernel/metrics';
-import { firstWindowAfter } from '../../kernel/first-window';
-import { windowsBetween } from '../../kernel/readings';
+/** Describes what clients observe, with the signals of the charts: the same clients, windows, counts and rounding. */
+import { lastCountUs } from '../../kernel/readings';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
-import { valueAt } from '../../kernel/sparse';
-import type { SimNode } from '../../kernel/world';
-import { totalsSince } from '../metrics/exact-count';
-import { signalSourcesOf as countersOf } from '../metrics/scope';
-import { countIn, endCounters, ERROR_REASONS } from '../metrics/signals';
+import { formatLatency, formatRate, formatRatio } from '../../scenario/signal-format';
+import { gridAt, type SignalScope } from '../../scenario/signals';
+import { signalSourcesOf, type SignalSources } from '../metrics/scope';
+import {
+  countIn,
+  endCounters,
+  ERROR_REASONS,
+  signalsIn,
+  signalsNow,
+  storedWindows,
+  type ErrorReason,
+  type Signals,
+} from '../metrics/signals';
 import type { NarrationContext } from './context';
-import { chartedClients } from './signal-words';
+import type { NarrationPart, Statement } from './narration';
+import { link, nodes, say } from './parts';
+import { countWords } from './quantities';
 
-/** The requests that were sent in one metric window. */
-interface WindowCounts extends CohortTotals {
-  fromUs: number;
-  toUs: number;
+/** Errors have stopped after this long without any. The charts' last complete window then has none either. */
+const QUIET_US = 2 * US_PER_S;
+/** No response is expected sooner than this, however fast the baseline was. */
+const MIN_EXPECTED_MS = 200;
+/** With fewer requests per second, a window's throughput is mostly noise. */
+const MIN_STEADY_RATE = 10;
+const MAX_NAMED_CLIENTS = 3;
+
+const WORDS_BY_REASON: Readonly<Record<ErrorReason, readonly [one: string, many: string]>> = {
+  timedOut: ['timed out', 'timed out'],
+  failed: ['failed', 'failed'],
+  rejected: ['was rejected', 'were rejected'],
+  dropped: ['was dropped', 'were dropped'],
+  lost: ['was lost', 'were lost'],
+};
+
+/** The signals of some clients. */
+interface Clients {
+  context: NarrationContext;
+  sources: SignalSources;
+  /** ` from users`; empty when these are all the clients on screen. */
+  from: NarrationPart[];
+  /** The charts' last complete window, the one before it, and the time before the faults. */
+  now: Signals;
+  previous: Signals;
+  baseline: Signals;
+  /** How long a response may normally take. */
+  expectedMs: number;
 }
 
-/** The requests that some clients sent in one interval. `asked` is their number. */
-export interface IntervalCounts {
-  fromUs: number;
-  toUs: number;
-  asked: number;
-  /** Those that have ended, or should have by now. */
-  due: number;
-  /** Those of the due requests without a successful response, and those of these that have definitely failed. */
-  without: number;
-  givenUp: number;
-  /** The end of the last window in which a request without a successful response was sent; −1 for none. */
-  lastUs: number;
+/** The state of the requests that the charts count. If those are fine, that of other clients on screen with errors. */
+export function describeRequests(context: NarrationContext): Statement {
+  const { session, charts, visibility } = context;
+  // In a lab with queues the chart shows the latency of jobs. The kinds' backlogs tell that part.
+  const scope = { ...charts.scope, waits: undefined };
+  const charted = describeClients(clientsOf(context, scope));
+  if (charted.rule !== 'noImpact' && charted.rule !== 'tooEarly') return charted;
+  const victims = context.nodes
+    .filter((one) => context.kindOf(one).isSource === true && visibility.isDrawn(one.id))
+    .map(({ id }) => id)
+    .filter(
+      (id) =>
+        context.total(endCounters(signalSourcesOf(session.model, { victims: [id] }), ERROR_REASONS)) > 0,
+    );
+  const others = victims.length > 0 && describeClients(clientsOf(context, { victims }));
+  return others && ['outage', 'errors', 'errorsStopped'].includes(others.rule) ? others : charted;
 }
 
-/** The current share of unsuccessful requests is measured over this time. */
-const JUDGED_US = 1.5 * US_PER_S;
-/** A request is stuck after this multiple of the normal latency bound. */
-const STUCK_AFTER = 3;
-/** Fewer requests than this give no meaningful share. */
-const MIN_DUE_REQUESTS = 3;
-
-const NOTABLE = { count: 5, share: 0.1 };
-
-/** More clients than this are not named individually. */
-const MAX_NAMED = 3;
-
-/** The outcomes of client requests since the action. */
-export interface RequestOutcomes {
-  /** The clients that this describes; empty when it describes all. */
-  from: readonly SimNode[];
-  /** The requests since the action, with those in flight then. `givenUp` equals the count of the lesson's chart. */
-  since: IntervalCounts;
-  /** Some requests have been pending for so long that a response is unlikely. */
-  isStuck: boolean;
-  /** The unsuccessful share of the newest requests that are due; null while there are too few. */
-  share: number | null;
-  /** Nearly all requests succeeded before the action. */
-  wasHealthy: boolean;
-  /** The error rate before the action. */
-  baselineErrorRate: number;
-  /** Successful responses are arriving, at more than half the baseline rate, whatever becomes of older requests. */
-  isServing: boolean;
-  /** No request has succeeded for much longer than the longest gap in the baseline. */
-  isSilent: boolean;
+function clientsOf(context: NarrationContext, scope: SignalScope): Clients {
+  const { session, charts, nowUs, visibility } = context;
+  const sources = signalSourcesOf(session.model, scope);
+  const grid = gridAt(charts.step, nowUs);
+  const now = signalsNow(session, scope, grid);
+  const [previous] = signalsIn(session, scope, [{ fromUs: now.fromUs - grid.windowUs, toUs: now.fromUs }]);
+  const [baseline] = signalsIn(session, scope, [context.baseline]);
+  const names =
+    scope.victims && sources.nodes.every((i) => visibility.isDrawn(session.model.nodes[i].id))
+      ? sources.names
+      : [];
+  const who = names.length > MAX_NAMED_CLIENTS ? countWords(names.length, 'client') : nodes(names);
+  const from = names.length > 0 ? say` from ${who}` : [];
+  const expectedMs = Math.max(MIN_EXPECTED_MS, 1.2 * baseline.p99Ms || 0);
+  return { context, sources, from, now, previous, baseline, expectedMs };
 }
 
-/** The client nodes, at which requests begin. */
-export function sourcesOf(context: NarrationContext): SimNode[] {
-  return context.world.nodes.filter((node) => context.kindOf(node).isSource === true);
-}
-
-/** The request counts of one client node, window by window. */
-function windowCountsOf(
-  { baselineFromUs }: NarrationContext,
-  metrics: Metrics,
-  { index }: SimNode,
-): WindowCounts[] {
-  const closed = metrics.fast.slice(firstWindowAfter(metrics.fast, baselineFromUs));
-  return [...closed, { fromUs: metrics.fromUs, toUs: metrics.closesAtUs }].map(({ fromUs, toUs }) => ({
-    fromUs,
-    toUs,
-    ...cohortsBetween(metrics, fromUs, toUs, index),
-  }));
-}
-
-function sumInterval(
-  context: NarrationContext,
-  windows: readonly WindowCounts[],
-  fromUs: number,
-  toUs: number,
-): IntervalCounts {
-  const { dueUs } = context;
-  const sum: IntervalCounts = { fromUs, toUs, asked: 0, due: 0, without: 0, givenUp: 0, lastUs: -1 };
-  for (const counts of windows) {
-    if (counts.fromUs < fromUs || counts.fromUs >= toUs) continue;
-    const isDue = counts.toUs <= dueUs;
-    const without = isDue ? counts.asked - counts.answered : counts.givenUp;
-    sum.due += isDue ? counts.asked : counts.answered + counts.givenUp;
-    sum.asked += counts.asked;
-    sum.without += without;
-    sum.givenUp += counts.givenUp;
-    if (without > 0) sum.lastUs = Math.max(sum.lastUs, counts.toUs);
-  }
-  return sum;
-}
-
-/** The start of the window that contains a time. Old windows are merged, so an unaligned count would shrink. */
-function windowStartOf(windows: readonly WindowCounts[], us: number): number {
-  return windows.find(({ fromUs, toUs }) => fromUs <= us && us < toUs)?.fromUs ?? us;
-}
-
-/**
- * The errors of some clients that ended since a time, as the charts count them.
- * @param metrics those of the run, or of one that was the same until that time
- */
-export function errorsSince(
-  { session, nowUs }: NarrationContext,
-  metrics: Metrics,
-  sources: readonly SimNode[],
-  sinceUs: number,
-): number {
-  const victims = sources.map(({ id }) => id);
-  const counters = endCounters(countersOf(session.model, { victims }), ERROR_REASONS);
-  const inWindows = (of: Metrics): number =>
-    countIn(windowsBetween(of, sinceUs, Infinity, nowUs + 1), counters);
-  const own = totalsSince(session, counters, sinceUs).at(-1)?.total ?? 0;
-  return own + inWindows(metrics) - inWindows(session.sim.world.metrics);
-}
-
-function outcomesOf(
-  context: NarrationContext,
-  sources: readonly SimNode[],
-  from: readonly SimNode[],
-): RequestOutcomes {
-  const { atUs, nowUs, dueUs, latencyBoundUs, action } = context;
-  const windows = sources.flatMap((source) => windowCountsOf(context, context.metrics, source));
-  // In a window that is not due yet only the fast outcomes are known, which would bias the share.
-  const judgedUs = windowStartOf(windows, dueUs);
-  const lately = sumInterval(
-    context,
-    windows,
-    Math.max(action.healedUs ?? atUs, judgedUs - JUDGED_US),
-    judgedUs,
+function describeClients(clients: Clients): Statement {
+  const { context, sources, from, now, expectedMs } = clients;
+  const errors = describeErrors(clients);
+  const andErrors = (parts: NarrationPart[]): NarrationPart[] =>
+    errors ? say`${errors}, and ${parts}` : parts;
+  const isRunning = sources.nodes.some(
+    (i) => context.world.nodes[i].up && context.world.nodes[i].pauses === 0,
   );
-  const inFlightFromUs = windowStartOf(windows, atUs - latencyBoundUs);
-  const baseline = sumInterval(context, windows, context.baselineFromUs, inFlightFromUs);
-  const longAgo = sumInterval(context, windows, atUs - latencyBoundUs, nowUs - STUCK_AFTER * latencyBoundUs);
-  const wasHealthy = baseline.without <= 0.03 * baseline.due;
-  const answers = (fromUs: number, toUs = nowUs): number =>
-    sources.reduce((sum, { id }) => sum + context.count(`${id}.requests.completed`, fromUs, toUs), 0);
-  const usualPerSec =
-    (answers(context.baselineFromUs, atUs) * US_PER_S) / Math.max(1, atUs - context.baselineFromUs);
-  // The action can fail requests that were in flight, so they count, unless requests were failing before it anyway.
-  const since = sumInterval(context, windows, wasHealthy ? inFlightFromUs : atUs, Infinity);
-  if (since.givenUp > 0) since.givenUp = errorsSince(context, context.metrics, sources, atUs);
-  return {
-    from,
-    since,
-    isStuck: longAgo.without > longAgo.givenUp,
-    share: lately.due < MIN_DUE_REQUESTS ? null : lately.without / lately.due,
-    wasHealthy,
-    baselineErrorRate: baseline.givenUp / Math.max(1, baseline.due),
-    isServing: answers(nowUs - US_PER_S) > 0.5 * usualPerSec,
-    isSilent: isSilent(context, sources),
+  const idle: Statement = {
+    rule: 'idle',
+    tone: 'calm',
+    parts: andErrors(
+      from.length > 0 ? say`no requests are sent${from} now` : say`no client sends requests now`,
+    ),
   };
-}
-
-/** Whether no request has succeeded for three times the longest gap in the baseline. */
-function isSilent(context: NarrationContext, sources: readonly SimNode[]): boolean {
-  const { metrics, atUs, nowUs, baselineFromUs, session } = context;
-  const indices = sources.map(({ index }) => session.model.nodeMetrics[index].requests + 1);
-  let lastUs = baselineFromUs;
-  let longestUs = 0;
-  for (const { fromUs, toUs, counters } of windowsBetween(metrics, baselineFromUs, nowUs, nowUs)) {
-    if (indices.every((index) => valueAt(counters, index) === 0)) continue;
-    if (fromUs < atUs) longestUs = Math.max(longestUs, fromUs - lastUs);
-    lastUs = toUs;
+  if (!isRunning) return idle;
+  const quietUs = context.nowUs - lastEndUs(clients, ERROR_REASONS);
+  const isFailing = errors !== null && quietUs < QUIET_US;
+  const pending = describePending(clients);
+  if (isSilent(clients)) {
+    // The sentence names its clients once.
+    const unnamed = { ...clients, from: [] };
+    const size = isFailing ? describeErrors(unnamed) : describePending(unnamed);
+    const parts = size && say`no request${from} succeeds: ${size}`;
+    if (parts)
+      return isFailing ? { rule: 'outage', tone: 'bad', parts } : { rule: 'pending', tone: 'warn', parts };
+    if (now.inFlight === 0) return idle;
   }
-  return nowUs - Math.max(lastUs, atUs) > Math.max(500 * US_PER_MS, 3 * longestUs);
+  const isUsual = errors !== null && hasUsualErrors(clients);
+  if (isFailing && !isUsual)
+    return { rule: 'errors', tone: 'bad', parts: say`${errors}${describeErrorRate(clients)}` };
+  if (pending) return { rule: 'pending', tone: 'warn', parts: andErrors(pending) };
+  const degraded = describeFallbacks(clients) ?? describeLatency(clients) ?? describeThroughput(clients);
+  if (degraded) return { rule: 'degraded', tone: 'warn', parts: andErrors(degraded) };
+  if (isUsual) return { rule: 'usualErrors', tone: 'calm', parts: say`${errors}, about as often as before` };
+  // Without a success since the last error or the action, the absence of errors proves nothing.
+  const isProven = lastEndUs(clients, ['completed']) > context.nowUs - Math.min(quietUs, context.sinceUs);
+  if (errors) {
+    const parts = say`${errors}, none in the last ${Math.floor(quietUs / US_PER_S)} s`;
+    return { rule: isProven ? 'errorsStopped' : 'pending', tone: 'warn', parts };
+  }
+  return isProven && context.sinceUs >= Math.max(QUIET_US, 2 * expectedMs * US_PER_MS)
+    ? { rule: 'noImpact', tone: 'calm', parts: say`no request${from} fails` }
+    : { rule: 'tooEarly', tone: 'calm', parts: say`no request${from} has failed so far` };
 }
 
-/** Whether the rare failures of the baseline account for a notable part of all failures since the action. */
-export function failsAnyway({ wasHealthy, baselineErrorRate, since }: RequestOutcomes): boolean {
-  return (
-    wasHealthy && baselineErrorRate * since.due >= Math.max(NOTABLE.count, NOTABLE.share * since.givenUp)
+/** When a request last ended with one of these statuses; −1 for never. */
+function lastEndUs({ context, sources }: Clients, statuses: Parameters<typeof endCounters>[1]): number {
+  const times = endCounters(sources, statuses).map((i) =>
+    lastCountUs(context.world.metrics, i, context.nowUs),
   );
+  return Math.max(-1, ...times);
 }
 
-/**
- * The outcomes for the clients that the charts count, if they are affected. Otherwise for the affected clients, if
- * they are few and others are unaffected. Otherwise for all.
- */
-export function summarizeRequests(context: NarrationContext): RequestOutcomes {
-  const sources = sourcesOf(context);
-  const whole = outcomesOf(context, sources, []);
-  if (sources.length < 2 || whole.since.without === 0) return whole;
-  const charted = chartedClients(context);
-  const onCharts = charted.length > 0 && charted.length <= MAX_NAMED && outcomesOf(context, charted, charted);
-  if (onCharts && onCharts.since[whole.since.givenUp > 0 ? 'givenUp' : 'without'] > 0) return onCharts;
-  const perClient = sources.map((source) => outcomesOf(context, [source], [source]));
-  // Clients whose requests are only pending so far are affected too.
-  if (whole.isSilent && perClient.every(({ since }) => since.without > 0)) return whole;
-  const hit = sources.filter(
-    (_, i) => perClient[i].since[whole.since.givenUp > 0 ? 'givenUp' : 'without'] > 0,
+/** Whether no request has succeeded since the charts' window began, nor for thrice the baseline's longest gap. */
+function isSilent(clients: Clients): boolean {
+  const { context, sources, now } = clients;
+  const { session, baseline, nowUs } = context;
+  const lastUs = lastEndUs(clients, ['completed']);
+  if (lastUs > now.fromUs) return false;
+  const successes = endCounters(sources, ['completed']);
+  const times = storedWindows(session, baseline.fromUs)
+    .filter((window) => window.toUs <= baseline.toUs && countIn([window], successes) > 0)
+    .map(({ toUs }) => toUs);
+  const longestGapUs = Math.max(0, ...times.slice(1).map((us, i) => us - times[i]));
+  return nowUs - lastUs > 3 * longestGapUs;
+}
+
+/** A number of requests, linked to those that were in flight at the first fault or sent since. */
+function linkedCount({ context, sources, from, expectedMs }: Clients, count: number): NarrationPart[] {
+  const fromUs = Math.max(0, Math.round(context.startUs - expectedMs * US_PER_MS));
+  const ids = sources.names.length > 0 && { from: sources.nodes.map((i) => context.world.nodes[i].id) };
+  return say`${link(countWords(count, 'request'), { asked: [fromUs, Infinity], ...ids })}${from}`;
+}
+
+/** `14 requests timed out so far`; null when none has failed since the first fault. */
+function describeErrors(clients: Clients): NarrationPart[] | null {
+  const { context, sources } = clients;
+  const counters = endCounters(sources, ERROR_REASONS);
+  const count = context.total(counters);
+  if (count === 0) return null;
+  const reason =
+    ERROR_REASONS.find((one) => context.total(endCounters(sources, [one])) === count) ?? 'failed';
+  const verb = WORDS_BY_REASON[reason][count === 1 ? 0 : 1];
+  return say`${linkedCount(clients, count)} ${verb}${context.periodWords(counters) || ' so far'}`;
+}
+
+/** Whether the errors since the first fault, and those of the charts' window, are about what the baseline predicts. */
+function hasUsualErrors({ context, sources, now, baseline }: Clients): boolean {
+  const limit = (usual: number): number => 1.2 * usual + 2 * Math.sqrt(usual);
+  const usual = (baseline.errors * (context.nowUs - context.startUs)) / US_PER_S;
+  const count = context.total(endCounters(sources, ERROR_REASONS));
+  return count >= usual / 2 && count <= limit(usual) && now.errors <= 2 * limit(baseline.errors);
+}
+
+/** `, and the error rate is 25 %`; empty while the charts' window has no error. */
+function describeErrorRate({ now, baseline, from }: Clients): string {
+  if (now.errorRate === 0) return '';
+  const before = baseline.errorRate > 0 ? ` (${formatRatio(baseline.errorRate)} before)` : '';
+  return `, and ${from.length > 0 ? 'their' : 'the'} error rate is ${formatRatio(now.errorRate)}${before}`;
+}
+
+/** `12 requests are in flight, the oldest for 2.3 s`; null unless that is much longer than usual. */
+function describePending(clients: Clients): NarrationPart[] | null {
+  const { now, baseline, expectedMs } = clients;
+  if (now.inFlight === 0 || now.waitingMs <= 2 * Math.max(expectedMs, baseline.waitingMs)) return null;
+  const verb = now.inFlight === 1 ? 'has been in flight' : 'are in flight, the oldest';
+  return say`${linkedCount(clients, now.inFlight)} ${verb} for ${formatLatency(now.waitingMs)}`;
+}
+
+/** Whether the charts' window shows something. Unless the faults are over, one window alone may be noise. */
+function shows({ context, now, previous }: Clients, isSo: (signals: Signals) => boolean): boolean {
+  const isHealed = context.action.healedUs !== null;
+  return now.toUs > context.startUs && isSo(now) && (isHealed || isSo(previous));
+}
+
+function describeFallbacks({ now, baseline, from }: Clients): NarrationPart[] | null {
+  if (!(now.fallback > 2 * baseline.fallback)) return null;
+  return say`${formatRate(now.fallback)} req/s${from} get a fallback`;
+}
+
+function describeLatency(clients: Clients): NarrationPart[] | null {
+  const { context, now, baseline, from } = clients;
+  // A median can jump between cache hits and misses at random, which must not look like a failed recovery.
+  const p50Limit = Math.max(1.5 * baseline.p50Ms, context.action.healedUs === null ? 0 : baseline.p99Ms);
+  const limits = { p50Ms: p50Limit, p99Ms: 2 * baseline.p99Ms };
+  const key = (['p99Ms', 'p50Ms'] as const).find((one) =>
+    shows(clients, (signals) => signals[one] > Math.max(limits[one], baseline[one] + 20)),
   );
-  // A client counts as unaffected only when enough of its requests are due.
-  const isSure = perClient.every(({ since }) => since.without > 0 || since.due >= MIN_DUE_REQUESTS);
-  if (!isSure || hit.length === sources.length || hit.length > MAX_NAMED) return whole;
-  return outcomesOf(context, hit, hit);
+  if (!key) return null;
+  const whose = from.length > 0 || context.charts.scope.waits ? say` of requests${from}` : [];
+  return say`the ${key.slice(0, 3)} latency${whose} is ${formatLatency(now[key])}, up from ${formatLatency(baseline[key])}`;
 }
 
-/**
- * The number of requests that failed because of the action; negative when the action has saved some.
- * @param without the metrics of the same run without the action
- * @returns null when that run sent different requests, as closed-loop clients do
- */
-export function countFailedByAction(
-  context: NarrationContext,
-  { since, from }: RequestOutcomes,
-  without: Metrics,
-): number | null {
-  const sources = from.length > 0 ? from : sourcesOf(context);
-  const windows = sources.flatMap((source) => windowCountsOf(context, without, source));
-  const there = sumInterval(context, windows, since.fromUs, since.toUs);
-  return there.asked === since.asked
-    ? since.givenUp - errorsSince(context, without, sources, context.atUs)
-    : null;
+/** Closed-loop clients see few errors, but their throughput drops. */
+function describeThroughput(clients: Clients): NarrationPart[] | null {
+  const { now, baseline, from } = clients;
+  const usual = baseline.throughput;
+  const limit = Math.min(0.7 * usual, usual - 3 * Math.sqrt(usual));
+  if (!(usual >= MIN_STEADY_RATE) || !shows(clients, ({ throughput }) => throughput < limit)) return null;
+  return say`the throughput${from} is ${formatRate(now.throughput)} req/s, down from ${formatRate(usual)}`;
 }

@@ -1,4 +1,4 @@
-/** Detects a retry storm: a component gets many more requests than before, and than its callers do. */
+/** Detects a retry storm: a component gets many more attempts than before, and than its callers get requests. */
 import { cardOf } from '../../builder/cards';
 import { unitOf } from '../../builder/palette';
 import type { ModelNode } from '../../kernel/model';
@@ -30,14 +30,14 @@ function describeReceiver(
     : say`${name} gets`;
 }
 
-/** Describes the component that retries load most, with its request rate now and before; null when there is none. */
-export function describeRetryLoad(context: NarrationContext): NarrationPart[] | null {
-  const fromUs = Math.max(context.action.healedUs ?? context.atUs, context.nowUs - RECENT_US);
+/** Describes the component that retries load most, with its rate of attempts now and before; null when there is none. */
+export function describeRetryStorm(context: NarrationContext): NarrationPart[] | null {
+  const fromUs = Math.max(context.action.healedUs ?? context.startUs, context.nowUs - RECENT_US);
   if (context.nowUs - fromUs < US_PER_S) return null;
   const ratesOf = (nodes: readonly ModelNode[]): { now: number; usual: number } => {
     const names = [...new Set(nodes)].map(({ id }) => `${id}.requests.arrived`);
     const count = names.reduce((sum, name) => sum + context.count(name, fromUs), 0);
-    const usual = names.reduce((sum, name) => sum + context.baselineCount(name, US_PER_S), 0);
+    const usual = names.reduce((sum, name) => sum + context.rate(name, context.baseline), 0);
     return { now: (count * US_PER_S) / (context.nowUs - fromUs), usual };
   };
   const wires = wiresOf(context.session.model).filter(({ from, to }) => !to.includes(from));
@@ -56,5 +56,7 @@ export function describeRetryLoad(context: NarrationContext): NarrationPart[] | 
   const most = loads.sort((a, b) => b.now / b.usual - a.now / a.usual).at(0);
   if (!most) return null;
   const [now, usual] = [most.now, most.usual].map((rate) => grouped(Math.round(rate)));
-  return say`retries keep the load high: ${most.who} ${now} req/s instead of ${usual}`;
+  return context.ifDrawn(
+    say`a retry storm keeps the load high: ${most.who} ${now} attempts/s instead of ${usual}`,
+  );
 }

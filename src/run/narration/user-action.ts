@@ -1,13 +1,15 @@
-/** Finds the user's latest action, which is the subject of the narration. */
+/** Finds the user's newest action, which is the subject of the narration. */
+import type { Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
 import { clipsOf, type Clip } from '../history/log';
 import type { Session } from '../session';
-import { mergeGroupFaults, type MergedFault } from './group-faults';
+import { inputsIn, mergeGroupFaults, type MergedFault } from './group-faults';
+import type { Visibility } from './visibility';
 
 export interface UserAction {
   input: MergedFault;
-  /** When it began. Once it is healed: when the first fault began in the chain of faults that overlap with it. */
-  beganUs: number;
+  /** The start of the first fault in the chain of faults that overlap with it, or else its own. */
+  firstFaultUs: number;
   /** When it was healed or ended; null while it lasts, and for an instantaneous action. */
   healedUs: number | null;
   /** Other faults that ended at the same moment. */
@@ -16,52 +18,73 @@ export interface UserAction {
   alsoOpen: readonly MergedFault[];
 }
 
+/** An input that had no effect, with the simulation's reason. */
+export interface RejectedAction {
+  input: Input;
+  reason: string;
+}
+
 /** Actions whose purpose is to end other faults. */
 const HEALING_ACTIONS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];
 
 /** A fault within this time of the end of another counts as overlapping, since the system has not settled yet. */
 const SETTLES_US = 2 * US_PER_S;
 
-/** The action that was taken or healed last; null before the first. */
-export function newestAction({ model, branch, marks, playheadUs }: Session): UserAction | null {
+/** The action that took effect or was healed last, and a rejected one that came after it. */
+export function newestActions(
+  session: Session,
+  visibility: Visibility,
+): { action: UserAction | null; rejection: RejectedAction | null } {
+  const { model, branch, marks, playheadUs, refusals } = session;
   // A new action is scheduled one microsecond after the playhead, and must count already while the run is paused.
   const nowUs = playheadUs + 1;
-  const inputs = branch.inputs.filter(({ atUs }) => atUs <= nowUs);
-  const clips = mergeGroupFaults(
-    model,
-    clipsOf(
-      inputs,
-      marks.filter(({ atUs }) => atUs <= nowUs),
-    ),
-  );
-  const begun = clips.filter((clip) => !isHealing(clip)).at(-1);
-  if (!begun) return null;
-  const ended = clips.filter(({ lasts, endsAtUs }) => lasts && endsAtUs !== null && endsAtUs <= nowUs);
-  const healedUs = Math.max(-1, ...ended.map(({ endsAtUs }) => endsAtUs ?? -1));
-  const open = clips
-    .filter((clip) => clip.lasts && clip.input.action !== 'set' && !ended.includes(clip))
-    .map(({ input }) => input)
-    .reverse();
-  // A new value of a setting ends the clip of the previous value, which is not a healing.
-  if (healedUs < begun.input.atUs || (begun.input.action === 'set' && healedUs === begun.input.atUs))
-    return {
-      input: begun.input,
-      beganUs: begun.input.atUs,
-      healedUs: null,
-      alsoHealed: [],
-      alsoOpen: open.filter((one) => one !== begun.input),
-    };
-  const healed = ended.filter(({ endsAtUs }) => endsAtUs === healedUs).map(({ input }) => input);
-  const input = healed[healed.length - 1];
-  const beganUs = clips
-    .filter((clip) => clip.lasts && clip.input.action !== 'set')
-    .reduceRight(
-      (us, clip) => ((clip.endsAtUs ?? Infinity) + SETTLES_US >= us ? Math.min(us, clip.input.atUs) : us),
-      input.atUs,
-    );
-  return { input, beganUs, healedUs, alsoHealed: healed.slice(0, -1), alsoOpen: open };
+  const isPast = ({ atUs }: { atUs: number }): boolean => atUs <= nowUs;
+  const clips = mergeGroupFaults(model, clipsOf(branch.inputs.filter(isPast), marks.filter(isPast)));
+  const isRejected = ({ input }: Clip): boolean => inputsIn(input).every(({ id }) => refusals.reasonFor(id));
+  const accepted = clips.filter((clip) => !isRejected(clip) && !HEALING_ACTIONS.includes(clip.input.action));
+  const action = newestIn(session, accepted, visibility);
+  const input = clips.findLast(isRejected)?.input;
+  const actionUs = action ? (action.healedUs ?? action.input.atUs) : -1;
+  // One click can make several inputs. If the others took effect, a rejected one among them is no news.
+  const isNews = input && (input.atUs > actionUs || (input.atUs === actionUs && input.action === 'do'));
+  return { action, rejection: isNews ? { input, reason: refusals.reasonFor(input.id) ?? '' } : null };
 }
 
-function isHealing({ input }: Clip): boolean {
-  return HEALING_ACTIONS.includes(input.action);
+function newestIn(
+  { branch, playheadUs }: Session,
+  clips: readonly Clip[],
+  visibility: Visibility,
+): UserAction | null {
+  const hasEnded = ({ lasts, endsAtUs }: Clip): boolean =>
+    lasts && endsAtUs !== null && endsAtUs <= playheadUs + 1;
+  const faults = clips.filter(({ lasts, input }) => lasts && input.action !== 'set');
+  const open = faults
+    .filter((clip) => !hasEnded(clip) && visibility.concerns(clip.input))
+    .map(({ input }) => input)
+    .reverse();
+  // An end is no news when the same fault or a new value replaces it, or when it came by itself during a newer fault.
+  const isNews = ({ input, endsAtUs, closedEarly }: Clip): boolean =>
+    !(input.action === 'set' && closedEarly) &&
+    !open.some(({ action, target }) => action === input.action && target === input.target) &&
+    (open.every(({ atUs }) => atUs <= input.atUs) ||
+      (closedEarly && branch.inputs.some(({ atUs }) => atUs === endsAtUs)));
+  const candidates = clips.filter((clip) => !hasEnded(clip) || isNews(clip));
+  const newest = candidates.filter(({ input }) => input.atUs === candidates.at(-1)?.input.atUs);
+  const begun = newest.findLast(({ input }) => visibility.concerns(input)) ?? newest.at(-1);
+  if (!begun) return null;
+  const ended = candidates.filter(hasEnded);
+  const endUs = Math.max(-1, ...ended.map(({ endsAtUs }) => endsAtUs ?? -1));
+  const isHealed = endUs > begun.input.atUs || hasEnded(begun);
+  const healed = isHealed ? ended.filter(({ endsAtUs }) => endsAtUs === endUs).map(({ input }) => input) : [];
+  const input = healed.at(-1) ?? begun.input;
+  return {
+    input,
+    firstFaultUs: faults.reduceRight(
+      (us, clip) => ((clip.endsAtUs ?? Infinity) + SETTLES_US >= us ? Math.min(us, clip.input.atUs) : us),
+      input.atUs,
+    ),
+    healedUs: isHealed ? endUs : null,
+    alsoHealed: healed.slice(0, -1),
+    alsoOpen: open.filter((one) => one !== input),
+  };
 }

@@ -9,7 +9,7 @@ import { createStepRunner, stageLessonStep } from '../../../run/lesson/stage';
 import { clipsOf } from '../../../run/history/log';
 import { chartRowData } from '../../../run/metrics/row';
 import { signalSourcesOf } from '../../../run/metrics/scope';
-import { narrate, CounterfactualRun } from '../../../run/narration/index';
+import { narrate } from '../../../run/narration/index';
 import { textOf } from '../../../run/narration/parts';
 import { Session } from '../../../run/session';
 import type { SignalScope } from '../../../scenario/signals';
@@ -125,15 +125,18 @@ let quotes = 0;
 
 /** A signal in the narration is the number of its chart, unless the sentence names other clients. */
 function expectQuotedFromCharts({ first, more, signals }: Row, session: Session, scope: SignalScope): void {
-  const text = textOf(narrate(session, new CounterfactualRun(Infinity), { scope, step: null })?.parts ?? []);
+  const text = textOf(narrate(session, { scope, step: null })?.parts ?? []);
   const readings = (id: string) => [...first, ...more].find((chart) => chart.id === id)?.readings ?? [];
   const { nodes, names } = signalSourcesOf(session.model, scope);
   const ids = nodes.map((index) => session.model.nodes[index].id).join('(?:, | and )');
   const whose = (word: string) => (names.length > 0 ? ` ${word} ${ids}` : '');
   const charted: [pattern: string, number: string | undefined][] = [
-    [`error rate${whose('of')} is (?:still )?([\\d.]+ %)`, readings('throughput').at(1)?.number],
-    [`p99 latency${whose('of')} is ([\\d.]+ m?s)`, formatLatency(signals.now.p99Ms)],
-    [`p50 latency${whose('of')} is ([\\d.]+ m?s)`, formatLatency(signals.now.p50Ms)],
+    [
+      `${whose('from')} [a-z ]+, and ${names.length > 0 ? 'their' : 'the'} error rate is ([\\d.]+ %)`,
+      readings('throughput').at(1)?.number,
+    ],
+    [`p99 latency${whose('of requests from')} is ([\\d.]+ m?s)`, formatLatency(signals.now.p99Ms)],
+    [`p50 latency${whose('of requests from')} is ([\\d.]+ m?s)`, formatLatency(signals.now.p50Ms)],
     [`([\\d,]+) requests?${whose('from')} (?:are|has been) in flight`, readings('in-flight')[0].number],
     [
       `requests${whose('from')} are in flight, the oldest for ([\\d.]+ m?s)`,
@@ -142,7 +145,7 @@ function expectQuotedFromCharts({ first, more, signals }: Row, session: Session,
   ];
   if (first[0].title === 'Requests failed')
     charted.push([
-      `([\\d,]+) requests?${whose('from')} [a-z ]+ (?:so far|in all)`,
+      `([\\d,]+) requests?${whose('from')} [a-z ]+ (?:so far|since the first fault)`,
       first[0].readings[0].number,
     ]);
   for (const [pattern, number] of charted) {
@@ -214,18 +217,17 @@ describe('the narration and the lesson chart after one fault', () => {
     session.advance(10_500_000);
     const { row, scope } = rowAt(session, lab, subjectOf(lab, lesson, null));
     expectQuotedFromCharts(row, session, scope);
-    const { parts } =
-      narrate(session, new CounterfactualRun(Infinity), { scope, step: null }) ?? expect.fail(fault);
+    const { parts } = narrate(session, { scope, step: null }) ?? expect.fail(fault);
     return { row, lesson: row.first[0], text: textOf(parts) };
   }
 
   it('count only the victims, although other clients fail too', async () => {
     const { lesson, text } = await after('api-gateway', 'crash gateway');
-    expect(text).toContain(`from users is served any more: ${lesson.readings[0].number} requests failed`);
+    expect(text).toContain(`No request from users succeeds: ${lesson.readings[0].number} requests timed out`);
   });
 
   it('speak of no other clients where the charts count none', async () => {
-    expect((await after('retries', 'crash clients')).text).toMatch(/It sends no more requests/);
+    expect((await after('retries', 'crash clients')).text).toMatch(/no requests are sent from clients now/i);
   });
 
   it('keep the labels of the series off the line of the fault', async () => {

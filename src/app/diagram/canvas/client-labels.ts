@@ -34,7 +34,9 @@ export function throughputLabel({ throughput }: ClientSignals): string {
 }
 
 export function errorRateLabel(signals: ClientSignals): string {
-  return signals.errors > 0 ? `${formatRatio(errorRateOf(signals))} errors` : 'no errors';
+  if (signals.errors > 0) return `${formatRatio(errorRateOf(signals))} errors`;
+  // While every request is still being retried, "no errors" would read as good news.
+  return signals.throughput === 0 && signals.inFlight > 0 ? 'pending' : 'no errors';
 }
 
 /** A long label with throughput and error rate, and a short one with whichever matters more. */

@@ -3,7 +3,7 @@ import type { Narration } from '../../../protocol/messages';
 import { announcementOf, holdNarration, type HeldNarration } from './hold';
 
 function line(rule: Narration['rule'], text: string, aboutInput = 'i1'): Narration {
-  return { parts: [{ text }], rule, tone: 'bad', aboutInput, action: '', answer: null };
+  return { parts: [{ text }], rule, tone: 'bad', aboutInput };
 }
 
 /** The narration on screen at each time, when the run produces these texts one after the other. */
@@ -17,11 +17,11 @@ function shown(
   });
 }
 
-const early = line('early', 'Nobody has noticed.');
-const lost = (count: number): Narration => line('loses', `${count} are lost.`);
+const early = line('tooEarly', 'Nobody has noticed.');
+const lost = (count: number): Narration => line('errors', `${count} are lost.`);
 
 it('lets words stand for two and a half seconds', () => {
-  const until = line('until', 'They were lost until now.');
+  const until = line('errorsStopped', 'They were lost until now.');
   expect(shown([0, lost(3)], [1_000, until], [2_400, until], [2_500, until])).toEqual([
     '3 are lost.',
     '3 are lost.',
@@ -35,7 +35,7 @@ it('takes back at once that no client has noticed', () => {
 });
 
 it('tells the first failed request at once, as the cards do', () => {
-  expect(shown([0, line('waits', '3 wait.')], [250, lost(1)])).toEqual(['3 wait.', '1 are lost.']);
+  expect(shown([0, line('pending', '3 wait.')], [250, lost(1)])).toEqual(['3 wait.', '1 are lost.']);
 });
 
 it('changes numbers in place, at once', () => {
@@ -45,7 +45,7 @@ it('changes numbers in place, at once', () => {
 it('says at once that an invariant is broken, that nobody is answered, and what was done next', () => {
   const invariant = line('invariant', 'A promise is broken.');
   const outage = line('outage', 'Nobody gets an answer.');
-  const next = line('early', 'Something else.', 'i2');
+  const next = line('tooEarly', 'Something else.', 'i2');
   expect(shown([0, early], [100, invariant], [200, outage], [300, next])).toEqual([
     'Nobody has noticed.',
     'A promise is broken.',
@@ -55,7 +55,7 @@ it('says at once that an invariant is broken, that nobody is answered, and what 
 });
 
 it('believes only after three seconds that nothing is lost any more', () => {
-  const none = line('none', 'Clients notice nothing.');
+  const none = line('noImpact', 'Clients notice nothing.');
   expect(shown([0, lost(1)], [2_900, none], [3_000, none])).toEqual([
     '1 are lost.',
     '1 are lost.',
@@ -86,7 +86,7 @@ it('counts failed requests on, while old words still stand', () => {
     ...line(rule, ''),
     parts: [{ text: count, link: { asked: [0, Infinity] } }, { text }],
   });
-  expect(shown([0, failed('outage', '7', ' failed.')], [300, failed('loses', '15', ' are lost.')])).toEqual([
+  expect(shown([0, failed('outage', '7', ' failed.')], [300, failed('errors', '15', ' are lost.')])).toEqual([
     '7 failed.',
     '15 failed.',
   ]);
@@ -98,13 +98,15 @@ it('never puts the number of all clients beside the name of one, nor a plural be
     parts: [{ text: count, link: { asked: [0, Infinity], from } }, { text }],
   });
   const staff = failed('outage', '10', ' from staff failed.', ['staff']);
-  expect(shown([0, staff], [300, failed('loses', '18', ' failed.')])[1]).toBe('18 failed.');
-  const one = failed('over', '1 request', ' was lost.');
-  expect(shown([0, one], [300, failed('loses', '2 requests', ' were lost.')])[1]).toBe(
+  expect(shown([0, staff], [300, failed('errors', '18', ' failed.')])[1]).toBe('18 failed.');
+  const one = failed('errorsStopped', '1 request', ' was lost.');
+  expect(shown([0, one], [300, failed('errors', '2 requests', ' were lost.')])[1]).toBe(
     '2 requests were lost.',
   );
 });
 
 it('takes back at once that all is well', () => {
-  expect(shown([0, line('well', 'Well.')], [250, line('still', 'Not over.')])[1]).toBe('Not over.');
+  expect(shown([0, line('recovered', 'Well.')], [250, line('notRecovered', 'Not over.')])[1]).toBe(
+    'Not over.',
+  );
 });

@@ -10,12 +10,12 @@ const ANNOUNCE_AFTER_MS = 1_000;
 
 /** Narrations of these rules are shown immediately. */
 const URGENT_RULES: readonly Narration['rule'][] = ['invariant', 'outage', 'healing', 'lessonStep'];
-/** Rules that report failed (`loses`), waiting (`waits`) or no successful requests (`outage`). */
-const IMPACT_RULES: readonly Narration['rule'][] = ['loses', 'waits', 'outage'];
-/** Rules that report no impact, or a full recovery (`well`). */
-const HEALTHY_RULES: readonly Narration['rule'][] = ['early', 'none', 'needless', 'unaffected', 'well'];
+/** Rules that report failed or pending requests. */
+const IMPACT_RULES: readonly Narration['rule'][] = ['errors', 'pending', 'outage'];
+/** Rules that report no impact, or a full recovery. */
+const HEALTHY_RULES: readonly Narration['rule'][] = ['tooEarly', 'noImpact', 'recovered'];
 /** Rules whose text can include a count of failed requests. */
-const FAILURE_RULES: readonly Narration['rule'][] = ['loses', 'outage', 'until', 'over', 'invariant'];
+const FAILURE_RULES: readonly Narration['rule'][] = ['errors', 'outage', 'errorsStopped', 'invariant'];
 
 /** The narration on the screen. */
 export interface HeldNarration {
@@ -66,13 +66,13 @@ function withUpdatedCount(held: HeldNarration, old: Narration, next: Narration):
 /** How long `old` must be displayed before `next` may replace it. */
 function minDisplayMs(old: Narration, next: Narration): number {
   // A narration that reports no impact is wrong as soon as there is some.
-  if (old.rule === 'well' && next.rule === 'still') return 0;
+  if (old.rule === 'recovered' && next.rule === 'notRecovered') return 0;
   if (HEALTHY_RULES.includes(old.rule) && IMPACT_RULES.includes(next.rule)) return 0;
   // Recovery can be fast, and the old text would claim that healing has not worked.
-  if (old.rule === 'still') return ANNOUNCE_AFTER_MS;
+  if (old.rule === 'notRecovered') return ANNOUNCE_AFTER_MS;
   // The cards show failed requests immediately, and the narration must agree with them.
-  if (!FAILURE_RULES.includes(old.rule) && next.rule === 'loses') return 0;
-  return IMPACT_RULES.includes(old.rule) && next.rule === 'none' ? NO_IMPACT_DELAY_MS : MIN_DISPLAY_MS;
+  if (!FAILURE_RULES.includes(old.rule) && next.rule === 'errors') return 0;
+  return IMPACT_RULES.includes(old.rule) && next.rule === 'noImpact' ? NO_IMPACT_DELAY_MS : MIN_DISPLAY_MS;
 }
 
 /**

@@ -8,7 +8,7 @@ import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import styles from './narration-bar.module.css';
 
-const OUTAGE_RULES: readonly Narration['rule'][] = ['outage', 'loses', 'still', 'leaderless'];
+const OUTAGE_RULES: readonly Narration['rule'][] = ['outage', 'errors', 'notRecovered', 'leaderless'];
 
 /** Shown while requests fail or an invariant is violated. */
 export function NoReturnButton({ narration }: { narration: Narration }) {

@@ -37,7 +37,7 @@ export function currentNoReturnQuery(): NoReturnQuery | null {
     .filter(({ brokenAtUs }) => brokenAtUs >= 0)
     .sort((a, b) => a.brokenAtUs - b.brokenAtUs)
     .at(-1);
-  const isFailing = state.narration?.rule === 'outage' || state.narration?.rule === 'loses';
+  const isFailing = state.narration?.rule === 'outage' || state.narration?.rule === 'errors';
   const invariantId =
     !violated || (isFailing && inputs.some(({ atUs }) => atUs > violated.brokenAtUs)) ? null : violated.id;
   const plan = { ...spec, inputs };

@@ -77,8 +77,6 @@ export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us:
     rule: 'lessonStep',
     tone: 'calm',
     aboutInput: `${lessonStep.id} ${phase}`,
-    action: faultLabelOfStep(lesson, staged),
-    answer: null,
   };
 }
 

@@ -220,6 +220,11 @@ export const kind = defineNode({
         many: 'acknowledged writes were lost',
         stays: true,
       },
+      {
+        metric: 'dirtyWrites',
+        one: 'acknowledged write exists only in memory',
+        many: 'acknowledged writes exist only in memory',
+      },
     ],
     explains: ({ params, it, isGone }) =>
       isGone && it === params.database ? '{me} can serve only the keys that it still holds' : null,

@@ -95,7 +95,6 @@ export const kind = defineNode({
   inspect: ({ online }) => ({ devicesOnline: online.size }),
   narration: {
     missed: 'nobody is notified',
-    goesOn: { says: 'the chat continues', counters: ['numbered'] },
     explains: ({ state }) =>
       state?.isBlind === true ? '{me} no longer knows who is online, so it notifies everybody' : null,
     impact: [

@@ -72,7 +72,6 @@ export const kind = defineNode<typeof params, AuditState, AuditMessages>({
   pictures: [matrix],
   narration: {
     missed: 'gateways buffer their records until it is back',
-    goesOn: { says: 'requests go on', counters: ['requests.completed'] },
   },
   unaffectedBy: { skew: 'keeps no clock' },
 });

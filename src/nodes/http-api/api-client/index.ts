@@ -152,7 +152,7 @@ export const kind = defineNode({
         stays: true,
       },
       { metric: 'listedTwice', one: 'product was listed twice', many: 'products were listed twice' },
-      { metric: 'retries', one: 'request was retried', many: 'requests were retried' },
+      { metric: 'retries', one: 'retry was sent', many: 'retries were sent' },
     ],
   },
   unaffectedBy: ({ job }) => ({

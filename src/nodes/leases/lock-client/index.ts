@@ -2,8 +2,8 @@
  * A client that increments a shared number under a lock: it acquires the lock, reads, works, writes, and releases the
  * lock. It may pause at the worst moment, just before the write.
  */
-import { counter, defineNode, histogram, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Handler, Handlers, Timer } from '../../../kernel/index';
+import { counter, defineNode, diskOf, histogram, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Context, DowntimeContext, Ended, Handler, Handlers, Timer } from '../../../kernel/index';
 import { trustsLease } from '../../../patterns/lease/index';
 import { timeUs } from '../../serving/distribution-params';
 import { timeout } from '../../serving/traits/timeout';
@@ -22,7 +22,7 @@ import {
 } from '../leasing';
 import type { LeaseTerms } from '../leasing';
 import type { LeaseMessages, StorageRequest } from '../messages';
-import { LOCK_CLIENT } from '../kinds';
+import { LOCK_CLIENT, LOCK_SERVICE } from '../kinds';
 import { summary } from './summary';
 import { lockClientParams } from './params';
 import type { LockClientState } from './state';
@@ -196,6 +196,14 @@ function onParams(ctx: ClientContext, state: LockClientState): void {
   if (state.phase === 'stopped' && ctx.trafficFactor > 0) begin(ctx, state);
 }
 
+/** The stall behind a holder that cannot release its lock. An owner is a client's id, `#`, and a number. */
+function whileGone({ gone, nodes }: DowntimeContext): string | null {
+  const locks = nodes.flatMap((node) => [...(diskOf(node, LOCK_SERVICE)?.locks.values() ?? [])]);
+  return locks.some(({ owner }) => owner.startsWith(`${gone.id}#`))
+    ? 'it still holds the lock, so the others wait until its lease expires'
+    : null;
+}
+
 export const kind = defineNode({
   kind: LOCK_CLIENT,
   title: 'Lock client',
@@ -226,7 +234,7 @@ export const kind = defineNode({
       },
     },
   },
-  narration: { whileSlow: 'it keeps the lock longer, and the other clients wait for it' },
+  narration: { whileGone },
   summary,
   machines: ({ leasing }: LockClientState) => leaseMachines(leasing),
   inspect: ({ leasing, phase, read, done }: LockClientState, _params, clockUs) => ({

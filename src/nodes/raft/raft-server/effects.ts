@@ -6,6 +6,9 @@ import { DEFAULT_BYTES, NO_EVENT } from '../../../kernel/index';
 import type { StateChange, Sent, Timer, ReceivedNote } from '../../../kernel/index';
 import {
   entryAt,
+  lastIndex,
+  termAt,
+  type Entry,
   handle,
   type Effect,
   type RaftEvent,
@@ -33,6 +36,8 @@ export function happen(
   const { commitIndex, durable } = state;
   const { term } = durable;
   const { length } = durable.log;
+  const last = lastIndex(durable);
+  const conflict = firstConflict(state, event);
   const facts = ctx.isStepping ? [] : null;
   const effects = handle(state, event, ctx.clockUs(), () => ctx.uniform('elections'), facts);
   // An election that a user starts has had no timeout.
@@ -46,8 +51,16 @@ export function happen(
     const entry = entryAt(durable, index);
     if (entry) compareEntry(ctx, index, entry.term);
   }
+  if (conflict && termAt(durable, conflict.index) === conflict.term)
+    ctx.count('overwritten', last - conflict.index + 1);
   if (durable.term !== term) ctx.gauge('term', durable.term);
   if (durable.log.length !== length) ctx.gauge('logEntries', durable.log.length);
+}
+
+/** The first entry of an append at whose index the log has an entry of another term. */
+function firstConflict({ durable }: RaftNodeState, event: RaftEvent): Entry | undefined {
+  if (event.type !== 'message' || event.message.type !== 'append') return undefined;
+  return event.message.entries.find(({ index, term }) => (entryAt(durable, index)?.term ?? term) !== term);
 }
 
 /** Tells whether a message is a note between Raft servers: its body repeats its type. */

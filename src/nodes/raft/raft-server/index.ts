@@ -109,6 +109,7 @@ export const kind = defineNode({
       'entries or heartbeats rejected because of a stale term or a log mismatch',
       'less',
     ),
+    overwritten: counter('entries', 'entries of this server’s log that a leader replaced', 'less'),
     snapshots: counter('snapshots', 'snapshots created or received'),
     snapshotsSent: counter('snapshots', 'snapshots sent to followers', 'less'),
   },
@@ -134,6 +135,14 @@ export const kind = defineNode({
   narration: {
     spare: 'a majority of the servers is enough',
     leads: { mode: 'leader', says: 'is the leader' },
+    events: [
+      { metric: 'overwritten', one: 'log entry was overwritten', many: 'log entries were overwritten' },
+      {
+        metric: 'splitVotes',
+        one: 'candidacy ended without a leader',
+        many: 'candidacies ended without a leader',
+      },
+    ],
   },
   unaffectedBy: ({ preVote, checkQuorum, reads, diskMs }) => {
     const faults: Record<string, string> = {};

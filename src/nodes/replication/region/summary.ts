@@ -112,7 +112,7 @@ export const narration: KindNarration<RegionState, RegionContext['params']> = {
     { metric: 'droppedWrites', one: 'write was dropped', many: 'writes were dropped', stays: true },
     { metric: 'deletedRows', one: 'row is deleted', many: 'rows are deleted' },
   ],
-  leads: { mode: 'primary', says: 'accepts the writes', risks: 'primary-has-acknowledged-writes' },
+  leads: { mode: 'primary', says: 'accepts the writes' },
   answers: { fenced: '{me} accepts no more writes' },
   explains: ({ state, count }) => {
     if (state?.role === 'fenced') return '{me} rejects writes: it has no lease from the witness';

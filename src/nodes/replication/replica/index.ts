@@ -75,7 +75,7 @@ export const kind = defineNode({
         many: 'writes cannot be read yet',
       },
     ],
-    leads: { mode: 'primary', says: 'accepts the writes', risks: 'primary-has-acknowledged-writes' },
+    leads: { mode: 'primary', says: 'accepts the writes' },
     answers: { fenced: '{me} accepts no more writes' },
   },
   inspect,

@@ -88,8 +88,8 @@ function finish(ctx: UpdatersContext, state: UpdatersState, updater: number): vo
   const tookMs = (ctx.nowUs - state.startedAtUs) / US_PER_MS;
   ctx.observe('roundTimeMs', tookMs);
   ctx.observe('roundWrites', state.writes);
-  const updates = String(state.updaters.length);
-  state.note = `${updates} updates took ${counted(state.writes, 'write')} and ${Math.round(tookMs)} ms`;
+  const updates = counted(state.updaters.length, 'update');
+  state.note = `${updates} took ${counted(state.writes, 'write')} and ${Math.round(tookMs)} ms`;
   if (state.due) startRound(ctx, state);
 }
 

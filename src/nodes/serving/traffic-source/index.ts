@@ -306,7 +306,7 @@ export const kind = defineNode({
         : null,
     impact: [
       { metric: 'staleReads', one: 'read was stale', many: 'reads were stale' },
-      { metric: 'retries', one: 'request was retried', many: 'requests were retried' },
+      { metric: 'retries', one: 'retry was sent', many: 'retries were sent' },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

@@ -121,7 +121,6 @@ export const kind = defineNode<typeof params, StoreShardState, ShardMessages>({
   narration: {
     impact: [QUEUED],
     explains: ({ me, it }) => (me === it ? 'each database keeps a part of its data on {it}' : null),
-    whileSlow: 'every query that needs it waits for it, and a query to all shards always needs it',
     untilBack,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'has no timers' },

@@ -7,7 +7,7 @@ import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
 import { TALLY_STORE } from '../kinds';
 import type { VotingMessages } from '../messages';
-import { keepNewest, total, VOTING } from '../reports';
+import { keepNewest, total } from '../reports';
 import type { StoreState } from './state';
 
 const params = {
@@ -85,7 +85,6 @@ export const kind = defineNode({
       },
     ],
     missed: 'the display keeps its stale numbers',
-    goesOn: VOTING,
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'responds from memory' },
   steps: {

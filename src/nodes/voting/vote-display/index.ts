@@ -6,7 +6,7 @@ import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
 import { VOTE_DISPLAY } from '../kinds';
 import type { VotingMessages } from '../messages';
-import { keepNewest, total, VOTING } from '../reports';
+import { keepNewest, total } from '../reports';
 import { shownVotes, statusOf } from './status';
 import type { DisplayState } from './state';
 
@@ -69,7 +69,6 @@ export const kind = defineNode({
       },
     ],
     missed: 'nobody sees the result',
-    goesOn: VOTING,
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: { events: { look: '{me} polls for the standings' } },

@@ -8,7 +8,6 @@ import {
   type KindNarration,
 } from '../../../kernel/index';
 import { isMajority } from '../../../patterns/zab/index';
-import { counted } from '../../serving/phrases';
 import { ZAB_SERVER } from '../kinds';
 
 /** The phase in which the others are, until one of them leads. */
@@ -30,12 +29,6 @@ function whileGone({ gone, nodes }: DowntimeContext): string | null {
   return `no write is committed without the leader. Its followers notice only after ${seconds} s of silence`;
 }
 
-function whenBack({ gone, count }: DowntimeContext): string | null {
-  const dropped = count(gone, 'truncated');
-  if (dropped === 0) return null;
-  return `{${gone.id}} dropped ${dropped === 1 ? 'a transaction' : counted(dropped, 'transaction')} that the new leader does not have`;
-}
-
 export const narration: KindNarration = {
   spare: 'a majority of the servers is enough',
   leads: { mode: 'leader', says: 'is the leader' },
@@ -47,5 +40,11 @@ export const narration: KindNarration = {
     },
   ],
   whileGone,
-  whenBack,
+  events: [
+    {
+      metric: 'truncated',
+      one: 'transaction that the new leader does not have was dropped',
+      many: 'transactions that the new leader does not have were dropped',
+    },
+  ],
 };

@@ -4,7 +4,7 @@
  */
 import { cohortsBetween } from '../../../kernel/request-cohorts';
 import { US_PER_S } from '../../../kernel/time';
-import { formatLatency, formatRatio } from '../../../scenario/signal-format';
+import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal-format';
 import { PLAIN_GRID } from '../../../scenario/signals';
 import { totalsSince } from '../../metrics/exact-count';
 import { signalSourcesOf } from '../../metrics/scope';
@@ -17,25 +17,15 @@ export interface NarrationSample {
   text: string;
   /** The time from which the narration counts requests. */
   fromSec: number;
-  /** The same run without the newest fault. */
-  without: () => Session;
 }
 
 const WORDS = 'no one two three four five six seven eight nine ten'.split(' ');
 const NUMBER = String.raw`(?:\d[\d,.]*|${WORDS.slice(1).join('|')})`;
-const SHARE = `(nearly all|${NUMBER} in ${NUMBER})`;
 const TIME = String.raw`([\d.]+ m?s)`;
 const numberOf = (word: string): number =>
   WORDS.includes(word.toLowerCase()) ? WORDS.indexOf(word.toLowerCase()) : Number(word.replaceAll(',', ''));
 const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0);
 const nowOf = ({ session }: NarrationSample): number => session.playheadUs / US_PER_S;
-
-/** Phrases such as *one in three* are rounded, so they may be off by a fifth. */
-function isShare(words: string, share: number): boolean {
-  if (/nearly all/i.test(words)) return share > 0.9;
-  const [some, all] = words.split(' in ').map(numberOf);
-  return some < all && Math.abs(some / all - share) <= 0.21 * share;
-}
 
 const isTime = (words: string, ms: number): boolean =>
   words.endsWith('ms')
@@ -43,7 +33,7 @@ const isTime = (words: string, ms: number): boolean =>
     : Math.abs(1000 * parseFloat(words) - ms) <= 50;
 
 const namedIn = (text: string): string[] | undefined =>
-  /requests? from ((?:[\w-]+(?:, | and )?)+)/.exec(text)?.[1].split(/, | and /);
+  /requests? from ([\w-]+(?:(?:, | and )[\w-]+)*)/.exec(text)?.[1].split(/, | and /);
 
 /** The final value of a chart of some clients' failed requests, if it counts from a time. */
 export function chartedErrors(
@@ -56,16 +46,11 @@ export function chartedErrors(
 }
 
 /** That count for the clients that the narration names, from the input that it is about. */
-function errorsIn({ session, text, fromSec }: NarrationSample, run = session): number {
+function errorsIn({ session, text, fromSec }: NarrationSample): number {
   const times = session.branch.inputs
     .map(({ atUs }) => atUs)
     .filter((us) => us >= Math.round(fromSec * US_PER_S));
-  return chartedErrors(run, namedIn(text), Math.min(...times));
-}
-
-/** The errors that the newest fault has added to that count. */
-function addedErrors(sample: NarrationSample): number {
-  return errorsIn(sample) - errorsIn(sample, sample.without());
+  return chartedErrors(session, namedIn(text), Math.min(...times));
 }
 
 /** The requests of the clients that the narration names, by the time at which they were sent. */
@@ -100,7 +85,7 @@ function faultBoundaries(sample: NarrationSample): number[] {
 type Interval = [fromSec: number, toSec: number];
 /** *Before* means the 8 s before a fault, and *now* the last seconds, as far as they came after it. */
 const before = (sample: NarrationSample): Interval[] =>
-  faultStartTimes(sample).map((sec) => [Math.max(0, sec - 8), sec]);
+  faultStartTimes(sample).map((sec) => [Math.max(0, Math.floor(sec) - 8), Math.floor(sec)]);
 const lately = (sample: NarrationSample, seconds: number, toSec = nowOf(sample)): Interval[] =>
   faultBoundaries(sample).map((sec) => [Math.max(sec, toSec - seconds), toSec]);
 
@@ -109,14 +94,19 @@ function arrivals({ session }: NarrationSample, name: string, interval: Interval
   return sum(nodes.map(({ id }) => runViewOf(session).rate(`${id}.requests.arrived`, ...interval)));
 }
 
-/** The names that the faults of the run hit. */
-const victims = ({ session: { model, branch } }: NarrationSample): string[] =>
-  model.nodes
-    .filter(({ id }) => branch.inputs.some(({ target }) => target === id))
-    .flatMap(({ id, group }) => [id, group]);
-
 const wasGiven = ({ session }: NarrationSample, value: number): boolean =>
   session.branch.inputs.some(({ args }) => Math.abs(Number(args[0]) - value) < 1e-9);
+
+const lastSecond = (sample: NarrationSample): Interval => [
+  Math.floor(nowOf(sample)) - 1,
+  Math.floor(nowOf(sample)),
+];
+
+function errorRateIn({ session }: NarrationSample, interval: Interval): number {
+  const ended = (statuses: readonly string[]): number =>
+    sum(statuses.map((status) => runViewOf(session).count(`requests.${status}`, ...interval)));
+  return ended(ERROR_REASONS) / ended([...ERROR_REASONS, 'completed']);
+}
 
 type Claim = readonly [pattern: string, holds: (sample: NarrationSample, ...words: string[]) => boolean];
 
@@ -129,7 +119,7 @@ const CLAIMS: readonly Claim[] = [
   [`loses (${NUMBER}) % of`, (sample, n) => wasGiven(sample, numberOf(n) / 100)],
   [`take (${NUMBER}) ?ms longer`, (sample, n) => wasGiven(sample, 1000 * numberOf(n))],
   [
-    `(${NUMBER}) requests? (?:from [^.:]+? )?(?:failed|timed out|got an error|(?:was|were) (?:rejected|dropped|lost))`,
+    `(${NUMBER}) requests? (?:from [^.:]+? )?(?:failed|timed out|(?:was|were) (?:rejected|dropped|lost))`,
     (sample, n) => errorsIn(sample) === numberOf(n),
   ],
   [
@@ -141,50 +131,37 @@ const CLAIMS: readonly Claim[] = [
     },
   ],
   [
-    `(${NUMBER}) requests? from the time of the fault`,
-    (sample, n) =>
-      faultBoundaries(sample)
-        .map((to) => askedIn({ ...sample, text: '' }, 0, to))
-        .some(({ asked, answered, givenUp }) => asked - answered - givenUp === numberOf(n)),
-  ],
-  [`(${NUMBER}) of them because of`, (sample, n) => addedErrors(sample) === numberOf(n)],
-  ['as many as without', (sample) => addedErrors(sample) === 0],
-  [
-    `(${NUMBER}) requests? (?:was|were) in it`,
-    (sample, n) =>
-      sample.session.branch.inputs.some(
-        ({ target, atUs }) =>
-          sample.session.model.nodeIndex.has(target) &&
-          runViewOf(sample.session).count(`${target}.requests.lost`, atUs / US_PER_S) === numberOf(n),
-      ),
+    String.raw`\((${NUMBER}) in all\)`,
+    ({ session, text }, n) => chartedErrors(session, namedIn(text), 0) === numberOf(n),
   ],
   [
-    String.raw`error rate (?:of ([^.:]+?) )?(?:over the last (\d+) s )?is (?:still )?([\d.]+ %)`,
-    (sample, clients, seconds, rate) => {
-      const ids = clients ? clients.split(/, | and /).map((id) => `${id}.`) : [''];
-      const toSec = Math.floor(nowOf(sample));
-      const ended = (statuses: readonly string[]): number =>
-        sum(
-          ids.flatMap((id) =>
-            statuses.map((status) =>
-              runViewOf(sample.session).count(`${id}requests.${status}`, toSec - Number(seconds || 1), toSec),
-            ),
-          ),
-        );
-      return rate === formatRatio(ended(ERROR_REASONS) / ended([...ERROR_REASONS, 'completed']));
+    String.raw`none in the last (\d+) s`,
+    (sample, seconds) =>
+      chartedErrors(
+        sample.session,
+        namedIn(sample.text),
+        sample.session.playheadUs - Number(seconds) * US_PER_S,
+      ) === 0,
+  ],
+  [
+    String.raw`error rate is ([\d.]+ %)`,
+    (sample, rate) => rate === formatRatio(errorRateIn(sample, lastSecond(sample))),
+  ],
+  [
+    String.raw`\(([\d.]+ %) before\)`,
+    (sample, rate) => before(sample).some((one) => rate === formatRatio(errorRateIn(sample, one))),
+  ],
+  [
+    `throughput is (${NUMBER}) req/s, down from (${NUMBER})`,
+    (sample, now, usual) => {
+      const is = (words: string) => (one: Interval) =>
+        words.replace(/\.$/, '') === formatRate(runViewOf(sample.session).rate('requests.completed', ...one));
+      return is(now)(lastSecond(sample)) && before(sample).some(is(usual));
     },
   ],
   [
-    `(?:though only|: about) ${SHARE}`,
-    (sample, words) =>
-      before(sample).some((one) =>
-        victims(sample).some((name) =>
-          isShare(
-            words,
-            arrivals(sample, name, one) / runViewOf(sample.session).rate('requests.arrived', ...one),
-          ),
-        ),
-      ),
+    `(${NUMBER}) req/s get a fallback`,
+    ({ session }, rate) => rate === formatRate(signalsNow(session, {}, PLAIN_GRID).fallback),
   ],
   [
     `(p50|p99) latency is ${TIME}, up from ${TIME}`,
@@ -198,14 +175,7 @@ const CLAIMS: readonly Claim[] = [
     },
   ],
   [
-    `responses may take ${TIME}`,
-    (sample, words) =>
-      before(sample).some((one) =>
-        isTime(words, 1.2 * runViewOf(sample.session).quantile('responseTimeMs', 0.99, ...one)),
-      ),
-  ],
-  [
-    String.raw`(the replicas of )?(\S+) gets? (${NUMBER}) req/s instead of (${NUMBER})`,
+    String.raw`(the replicas of )?(\S+) gets? (${NUMBER}) attempts/s instead of (${NUMBER})`,
     (sample, copies, card, now, usual) => {
       const name = copies ? `${card}-replicas` : card;
       const is = (n: string) => (one: Interval) =>
@@ -218,11 +188,6 @@ const CLAIMS: readonly Claim[] = [
     ({ session }, some, all) =>
       session.model.nodes.some(({ params }) => params.replicas === numberOf(all)) &&
       numberOf(some) === Math.floor(numberOf(all) / 2) + 1,
-  ],
-  // The narration quotes a note of the log, with what its node knew then.
-  [
-    String.raw`(?:sees that|reports: “) ?([^”]+?)(?=”|\.(?: |$))`,
-    ({ session }, note) => session.marks.some(({ text }) => text.toLowerCase().includes(note.toLowerCase())),
   ],
   [
     `after ${TIME}`,
@@ -240,28 +205,24 @@ function impactClaims({ session }: NarrationSample): Claim[] {
   const impacts = nodes.flatMap((node) =>
     (node.kind.narration?.impact ?? []).map((impact) => ({ node, ...impact })),
   );
-  const sizesOf = (sample: NarrationSample, { node, metric }: (typeof impacts)[number]): number[] => {
+  const sizesOf = ({ node, metric }: (typeof impacts)[number]): number[] => {
     const place = catalog.places.get(`${node.id}.${metric}`);
     if (place?.type === 'gauge') return [session.sim.world.metrics.gauges[place.index]];
     const names = place
       ? nodes.filter(({ kind }) => kind === node.kind).map(({ id }) => `${id}.${metric}`)
       : [metric];
-    const ends = /since the fault began/.test(sample.text)
-      ? [nowOf(sample)]
-      : [nowOf(sample), ...faultBoundaries(sample)];
-    return faultStartTimes(sample).flatMap((from) =>
-      ends.map((to) => sum(names.map((name) => runViewOf(session).count(name, from, to)))),
-    );
+    const counters = names.flatMap((name) => catalog.places.get(name)?.index ?? []);
+    return session.branch.inputs.map(({ atUs }) => totalsSince(session, counters, atUs).at(-1)?.total ?? 0);
   };
   const phrases = [...new Set(impacts.flatMap(({ one, many }) => [one, many]))].sort(
     (a, b) => b.length - a.length,
   );
   return phrases.map((phrase) => [
     String.raw`(${NUMBER}) ${phrase}(?: at ([\w-]+))?`,
-    (sample, n, id) =>
+    (_, n, id) =>
       impacts
         .filter(({ node, one, many }) => [one, many].includes(phrase) && (!id || id === node.id))
-        .some((impact) => sizesOf(sample, impact).map(Math.round).includes(numberOf(n))),
+        .some((impact) => sizesOf(impact).map(Math.round).includes(numberOf(n))),
   ]);
 }
 
@@ -275,6 +236,6 @@ export function wrongFigures(sample: NarrationSample): string[] {
       if (!holds(sample, ...words)) wrong.push(`wrong: ${piece}`);
       rest = rest.replace(piece, '');
     }
-  const unread = new RegExp(String.raw`\b\d.*|${SHARE}`, 'i').exec(rest);
+  const unread = /\b\d.*/.exec(rest);
   return unread ? [...wrong, `not read: ${unread[0]}`] : wrong;
 }

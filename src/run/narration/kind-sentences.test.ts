@@ -23,7 +23,7 @@ it.each([
     'saga',
     16,
     '11s crash orchestrator',
-    /\d orders are stuck halfway, .*money held or taken\. \d+ requests from web/,
+    /\d orders are stuck halfway, .*money held or taken\. \d+ requests timed out/,
   ],
   ['saga', 24, '11s..16s crash orchestrator', /It found \d open orders in its log/],
   ['saga', 16, '10s crash payments', /stuck at its step\. The orchestrator tries to compensate \d+/],

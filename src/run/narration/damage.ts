@@ -1,0 +1,51 @@
+/** What no healing undoes: violated invariants and permanent losses. */
+import { findingIn } from '../../kernel/invariant';
+import { US_PER_S } from '../../kernel/time';
+import type { NarrationContext } from './context';
+import { describeImpact, hasPermanentLoss } from './impact';
+import type { NarrationPart, Statement } from './narration';
+import { link, say } from './parts';
+
+/** A violation is news for this long. After that, a count of the losses says more than their first case. */
+const NEWS_US = 6 * US_PER_S;
+
+interface Violation {
+  atUs: number;
+  parts: NarrationPart[];
+}
+
+/** The violated invariant or the permanent loss since the first fault; null when there is none. */
+export function describeDamage(context: NarrationContext): Statement | null {
+  const { session, world, startUs, nowUs, action } = context;
+  // The counterexample of user code is quoted in full.
+  const finding = findingIn({ model: session.model, world });
+  if (finding && finding.atUs >= startUs) {
+    const parts = say`${finding.says.replace(/\.$/, '')} ${link('(see why)', { event: finding.event })}`;
+    return { rule: 'invariant', tone: 'bad', parts };
+  }
+  const violations = violationsOf(context).filter(({ atUs }) => atUs >= startUs);
+  const news = violations.find(({ atUs }) => atUs >= action.input.atUs && nowUs - atUs < NEWS_US);
+  if (news) return { rule: 'invariant', tone: 'bad', parts: news.parts };
+  const parts = describeImpact(context, 'permanent')?.parts ?? violations.at(0)?.parts;
+  return parts ? { rule: 'loss', tone: 'bad', parts } : null;
+}
+
+/** Whether an invariant was violated, or something was lost, at any time of the run. */
+export function hasAnyDamage(context: NarrationContext): boolean {
+  return violationsOf(context).length > 0 || hasPermanentLoss(context);
+}
+
+/** The violated invariants, each with the first sentence of its message. The earliest often caused the others. */
+function violationsOf({ world, session, visibility }: NarrationContext): Violation[] {
+  const violations = world.invariants.flatMap(({ brokenAtUs: atUs, brokenAtEvent: event, memo }, index) => {
+    if (atUs < 0) return [];
+    const invariant = session.model.invariants[index];
+    const [first] = invariant.says(memo).split(/(?<=\.) (?=[A-Z])/);
+    const hidden = visibility.hiddenIn(say`${first}`);
+    if (hidden.some((id) => !visibility.isRelated(id))) return [];
+    const words =
+      hidden.length > 0 ? `the invariant “${invariant.title}” is violated` : first.replace(/\.$/, '');
+    return [{ atUs, parts: say`${words} ${link('(see the first case)', { event })}` }];
+  });
+  return violations.sort((a, b) => a.atUs - b.atUs);
+}

@@ -1,0 +1,116 @@
+/** Chooses and orders the statements about what followed from the user's actions. */
+import { US_PER_S } from '../../kernel/time';
+import type { NarrationContext } from './context';
+import { describeDamage, hasAnyDamage } from './damage';
+import { describeImpact } from './impact';
+import {
+  describeCatchUp,
+  describeCustomAction,
+  describeDowntime,
+  describeMissedWork,
+  describeWhyHarmless,
+  explainImpact,
+} from './kind-sentences';
+import type { NarrationPart, Statement } from './narration';
+import { node, say, textOf } from './parts';
+import {
+  describeLeadership,
+  describeProtocolEvents,
+  describeTransition,
+  describeUnrecoveredMachine,
+} from './reactions';
+import { describeRequests } from './requests';
+import { describeRetryStorm } from './retries';
+
+/** More statements than this are not read. */
+const MAX_STATEMENTS = 3;
+/** For this long after a healing, the charts' window still shows the fault. */
+const CHART_LAG_US = US_PER_S;
+
+type Candidate = Statement | null | false;
+
+export function describeEffects(context: NarrationContext): Statement[] {
+  const { healedUs, alsoOpen } = context.action;
+  const candidates =
+    healedUs !== null && alsoOpen.length === 0 ? afterHealing(context) : duringFault(context);
+  return candidates.filter((one) => one !== null && one !== false).slice(0, MAX_STATEMENTS);
+}
+
+function reaction(parts: NarrationPart[] | null): Statement | null {
+  return parts && { rule: 'reaction', tone: 'warn', parts };
+}
+
+/** Whether the signals show something wrong at the playhead. */
+function isTroubled({ rule }: Statement): boolean {
+  return ['outage', 'errors', 'pending', 'degraded'].includes(rule);
+}
+
+function duringFault(context: NarrationContext): Candidate[] {
+  const damage = describeDamage(context);
+  const requests = describeRequests(context);
+  const impact = describeImpact(context);
+  const isAffected = damage !== null || impact !== null || isTroubled(requests);
+  const hasErrors = ['outage', 'errors', 'errorsStopped'].includes(requests.rule);
+  // A kind knows only its own nodes, so its good news must not hide a problem elsewhere.
+  const custom = describeCustomAction(context);
+  const isContradicted = custom?.tone === 'good' && (damage !== null || isTroubled(requests));
+  const ofKind = (isContradicted ? null : custom) ?? reaction(describeDowntime(context));
+  const repeatsDamage = damage && ofKind && textOf(ofKind.parts).includes(textOf(damage.parts).split(':')[0]);
+  if (ofKind && !repeatsDamage) return [damage, ofKind, hasErrors && requests];
+  const protocol =
+    describeLeadership(context) ??
+    reaction(describeProtocolEvents(context)) ??
+    (isTroubled(requests) ? reaction(describeRetryStorm(context)) : null) ??
+    reaction(describeMissedWork(context));
+  const cause = isAffected && !protocol ? reaction(explainImpact(context)) : null;
+  const response = protocol ?? (cause ? null : reaction(describeTransition(context)));
+  // Beside present errors and their reason, a backlog is a detail.
+  const isExplained = isTroubled(requests) && (damage ?? response) !== null;
+  if (hasErrors || isTroubled(requests))
+    return [damage, response, requests, cause ?? (!isExplained && impact)];
+  if (damage ?? impact) return [damage, response, impact, cause];
+  // "Not noticed yet" adds nothing to a reaction.
+  if (response) return [response, requests.rule !== 'tooEarly' && requests];
+  const why = requests.rule === 'noImpact' && describeWhyHarmless(context);
+  return [why ? { ...requests, parts: say`${requests.parts}: ${why}` } : requests];
+}
+
+/** All faults have ended. The system has recovered only if the signals are back, and nothing was lost. */
+function afterHealing(context: NarrationContext): Candidate[] {
+  const damage = describeDamage(context);
+  if (context.sinceUs < CHART_LAG_US) return [damage];
+  const requests = describeRequests(context);
+  if (isTroubled(requests)) {
+    const cause =
+      describeLeadership(context) ?? reaction(describeRetryStorm(context) ?? describeTransition(context));
+    return [damage, cause, { ...requests, rule: 'notRecovered' }];
+  }
+  const events = reaction(describeProtocolEvents(context));
+  const rest = describeUnfinishedRecovery(context);
+  if (rest)
+    return [damage, events, { rule: 'notRecovered', tone: 'warn', parts: say`it is not over yet: ${rest}` }];
+  if (requests.rule !== 'noImpact' && requests.rule !== 'errorsStopped') return [damage, events, requests];
+  const errors = requests.rule === 'errorsStopped' && { ...requests, tone: 'calm' as const };
+  if (hasAnyDamage(context))
+    return [damage, events, errors || { rule: 'noImpact', tone: 'calm', parts: say`requests succeed` }];
+  const parts = say`the system has recovered`;
+  const how =
+    describeDowntime(context) ?? events?.parts ?? (!errors && describeImpact(context, 'past')?.parts);
+  return [
+    { rule: 'recovered', tone: 'good', parts },
+    how ? { rule: 'reaction', tone: 'calm', parts: how } : errors,
+  ];
+}
+
+/** What is not back to normal, although requests succeed. */
+function describeUnfinishedRecovery(context: NarrationContext): NarrationPart[] | null {
+  const leadership = describeLeadership(context);
+  // No fault is open, so this node went down by itself, for example out of memory.
+  const down = context.nodes.find(({ up }) => !up);
+  const rest =
+    describeCatchUp(context) ??
+    (leadership?.tone === 'warn' ? leadership.parts : null) ??
+    describeImpact(context, 'ongoing')?.parts ??
+    describeUnrecoveredMachine(context);
+  return rest ?? (down ? (context.ifDrawn(say`${node(down.id)} is down`) ?? say`a node is down`) : null);
+}

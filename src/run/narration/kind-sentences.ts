@@ -1,0 +1,146 @@
+/** Asks node kinds for their own sentences. They are written for a single fault, so none is used beside a second. */
+import { parseLinkTarget } from '../../kernel/input';
+import { localTimeUs } from '../../kernel/lifecycle';
+import type { SimNode } from '../../kernel/world';
+import { makesUnavailable, type NarrationContext } from './context';
+import type { NarrationPart, Statement } from './narration';
+import { fillTemplate, node, say, withLinks } from './parts';
+
+/** The target of a single fault that keeps it from responding, or did so until it was healed. */
+function victimOf({ target, action, isSingleFault }: NarrationContext): SimNode | undefined {
+  return isSingleFault && makesUnavailable(action.input) ? target : undefined;
+}
+
+function countSinceAction(context: NarrationContext, metric: string): number {
+  const place = context.session.model.catalog.places.get(metric);
+  return place?.type === 'counter' ? context.total([place.index], context.action.input.atUs) : 0;
+}
+
+/** What followed from one of the kind's own actions. */
+export function describeCustomAction(context: NarrationContext): Statement | null {
+  const { target, action, nodes, isSingleFault } = context;
+  if (action.input.action !== 'do' || !target) return null;
+  const result = context.kindOf(target).narration?.afterAction?.({
+    action: String(action.input.args[0]),
+    actor: target,
+    nodes,
+    isAlone: isSingleFault,
+    count: (metric) => countSinceAction(context, metric),
+  });
+  const parts = result && context.ifDrawn(withLinks(result.says));
+  return result && parts ? { rule: 'reaction', tone: result.tone, parts } : null;
+}
+
+/** The state of the system while the target is unavailable; after the healing, how the target recovered. */
+export function describeDowntime(context: NarrationContext): NarrationPart[] | null {
+  const victim = victimOf(context);
+  const hook = context.action.healedUs === null ? 'whileGone' : 'whenBack';
+  return victim ? askKind(context, victim, victim, hook) : null;
+}
+
+/** What a restarted or reconnected node still waits for, in the words of the first running node that has any. */
+export function describeCatchUp(context: NarrationContext): NarrationPart[] | null {
+  const { nodes, session, startUs, nowUs } = context;
+  const running = nodes.filter(({ up }) => up);
+  const faults = session.branch.inputs.filter(
+    (one) => !one.muted && one.atUs >= startUs && one.atUs <= nowUs && makesUnavailable(one),
+  );
+  for (const gone of running.filter(({ id }) => faults.some(({ target }) => target === id))) {
+    for (const speaker of running) {
+      const words = askKind(context, gone, speaker, 'untilBack');
+      if (words) return words;
+    }
+  }
+  return null;
+}
+
+function askKind(
+  context: NarrationContext,
+  gone: SimNode,
+  speaker: SimNode,
+  hook: 'whileGone' | 'whenBack' | 'untilBack',
+): NarrationPart[] | null {
+  const says = context.kindOf(speaker).narration?.[hook]?.({
+    gone,
+    nodes: context.nodes,
+    count: ({ id }, metric) => countSinceAction(context, `${id}.${metric}`),
+  });
+  return says ? context.ifDrawn(withLinks(says)) : null;
+}
+
+function hasRunningPeer({ nodes }: NarrationContext, victim: SimNode): boolean {
+  return nodes.some((one) => one !== victim && one.kind === victim.kind && one.up && one.pauses === 0);
+}
+
+/** The target's work that is not being done, when no other node of its kind can do it. */
+export function describeMissedWork(context: NarrationContext): NarrationPart[] | null {
+  const victim = victimOf(context);
+  const says = victim && !hasRunningPeer(context, victim) && context.kindOf(victim).narration?.missed;
+  return says ? say`${says}` : null;
+}
+
+/** Why a fault has no impact. The caller has measured that it has none. */
+export function describeWhyHarmless(context: NarrationContext): string | null {
+  const victim = victimOf(context);
+  if (!victim) return null;
+  const { spare, neededOnly } = context.kindOf(victim).narration ?? {};
+  if (neededOnly !== undefined) return `it is needed only ${neededOnly}`;
+  return hasRunningPeer(context, victim) ? (spare ?? null) : null;
+}
+
+/** How a node contributes to the impact, in the words of the first that has any. The caller has measured an impact. */
+export function explainImpact(context: NarrationContext): NarrationPart[] | null {
+  if (!context.isSingleFault) return null;
+  const { input } = context.action;
+  const ends = parseLinkTarget(input.target);
+  const isGone = makesUnavailable(input) || input.action === 'cut';
+  const clients = context.nodes.filter((one) => context.kindOf(one).isSource === true);
+  for (const one of context.nodes) {
+    const { id: me, params, up } = one;
+    const it = context.target?.id ?? (ends?.from === me ? ends.to : ends?.to === me ? ends.from : '');
+    const says = context.kindOf(one).narration?.explains?.({
+      me,
+      state: up ? one.state : null,
+      params,
+      it,
+      isGone: isGone && it !== '',
+      facesClients: clients.some((client) => sendsTo(context, client, one)),
+      clockUs: localTimeUs(one, context.nowUs),
+      count: (metric) => countSinceAction(context, `${me}.${metric}`),
+    });
+    const parts =
+      says && context.ifDrawn(describeBlockedCaller(context, one) ?? fillTemplate(says, { me, it }));
+    if (parts) return parts;
+  }
+  return null;
+}
+
+function sendsTo({ world, session }: NarrationContext, from: SimNode, to: SimNode): boolean {
+  const link = session.model.linkMatrix[from.index * world.nodes.length + to.index];
+  return link >= 0 && world.links[link].sent > 0;
+}
+
+/**
+ * Overrides a node's explanation when its caller's workers are all blocked: what the node can still do without the
+ * fault's target then helps nobody.
+ */
+function describeBlockedCaller(context: NarrationContext, part: SimNode): NarrationPart[] | null {
+  const { action, world, session } = context;
+  const victim = victimOf(context);
+  // A killed process rejects calls at once, so it blocks no workers.
+  if (!victim || action.input.action === 'kill' || !sendsTo(context, part, victim)) return null;
+  const isPeer = session.model.nodes[part.index].group === session.model.nodes[victim.index].group;
+  const awaited = isPeer ? victim : part;
+  const isAwaited = (name: string): boolean =>
+    session.model.groups.get(name)?.includes(awaited.index) === true;
+  const caller = world.nodes.find((one) => {
+    if (!one.present || !one.up || one.kind === part.kind) return false;
+    const workers = context.kindOf(one).narration?.stalledBy?.(one.state, one.params) ?? [];
+    return (
+      workers.length > 0 && 2 * workers.filter((names) => names.some(isAwaited)).length >= workers.length
+    );
+  });
+  if (!caller) return null;
+  const behind = isPeer ? [] : say`, which waits for ${node(victim.id)}`;
+  return say`${node(caller.id)} has no free worker: they wait for ${node(awaited.id)}${behind}`;
+}

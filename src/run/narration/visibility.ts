@@ -1,0 +1,50 @@
+/** Which nodes the narration may speak of, when the diagram shows only some of them. */
+import type { Input } from '../../kernel/input';
+import type { Session } from '../session';
+import { affectedNodes } from './group-faults';
+import type { NarrationPart } from './narration';
+
+export class Visibility {
+  /** Nodes that no chain of links connects to a drawn one, such as the second system of a comparison. */
+  private readonly unrelated = new Set<string>();
+  private readonly hidden = new Set<string>();
+
+  /** @param shown the nodes and groups that have a card; all when it is missing */
+  constructor({ model, sim, branch, playheadUs }: Session, shown?: readonly string[] | null) {
+    const drawn = new Set(shown?.flatMap((name) => model.groups.get(name) ?? []));
+    if (drawn.size === 0) return;
+    const related = new Set(drawn);
+    for (const index of related)
+      for (const { from, to } of sim.world.links)
+        if (from === index || to === index) related.add(from).add(to);
+    // A view beside the cards draws more nodes. Where the user could hit one, its group is on screen.
+    const hit = branch.inputs.filter(({ atUs }) => atUs <= playheadUs + 1).flatMap(affectedNodes);
+    const hitGroups = model.nodes.filter(({ id }) => hit.includes(id)).map(({ group }) => group);
+    for (const [index, { id, group }] of model.nodes.entries()) {
+      if (!related.has(index)) this.unrelated.add(id);
+      if (!related.has(index) || !(drawn.has(index) || hitGroups.includes(group))) this.hidden.add(id);
+    }
+  }
+
+  isRelated(id: string): boolean {
+    return !this.unrelated.has(id);
+  }
+
+  isDrawn(id: string): boolean {
+    return !this.hidden.has(id);
+  }
+
+  /** Whether a fault can affect anything on screen. */
+  concerns(fault: Input): boolean {
+    return affectedNodes(fault).some((id) => this.isRelated(id));
+  }
+
+  /** The hidden nodes that a sentence names. In plain text, only an id such as `c1` differs from an ordinary word. */
+  hiddenIn(parts: readonly NarrationPart[]): string[] {
+    return parts
+      .flatMap(({ text, link }) =>
+        link && 'node' in link ? [link.node] : (text.match(/\w+[\d-][\w-]*/g) ?? []),
+      )
+      .filter((id) => this.hidden.has(id));
+  }
+}
