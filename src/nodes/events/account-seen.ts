@@ -7,6 +7,7 @@ import {
   type StreamPart,
 } from '../../patterns/event-sourcing/index';
 import type { Watched } from '../serving/details/contract';
+import { isGone } from '../serving/details/items';
 import type { LogEntry } from '../serving/details/log';
 import { grouped } from '../serving/phrases';
 import { EVENT_STORE } from './kinds';
@@ -22,6 +23,8 @@ interface Command {
   /** What the service read, because the account was not in its memory, and the time at which that came. */
   load?: StreamPart & { atUs: number };
   answer?: CommandAnswer & { atUs: number };
+  /** The time at which it got an error, or timed out. */
+  failedUs?: number;
 }
 
 export interface SeenAccount extends Command {
@@ -41,7 +44,7 @@ export interface SeenAccount extends Command {
 /** In real seconds: a command is followed for so long, and a replay for so long after it began. */
 const HELD_SEC = { command: 1.5, replay: 4 };
 
-function commandsOf({ recent }: Watched): Command[] {
+function commandsOf({ recent, nowUs }: Watched): Command[] {
   const [all, loading] = [new Map<number, Command>(), new Set<number>()];
   for (const { kind, subject, atUs } of recent()) {
     if (kind !== 'send' && kind !== 'deliver') continue;
@@ -49,19 +52,23 @@ function commandsOf({ recent }: Watched): Command[] {
     const { request, from, to } = message;
     const one = all.get(request);
     if (message.role === 'request') {
-      if (message.type === 'command' && kind === 'send' && 'cents' in message.body)
-        all.set(request, { request, user: from, service: to, body: message.body, askedUs: atUs });
+      if (message.type === 'command' && kind === 'send' && 'cents' in message.body) {
+        const failedUs = isGone(message, nowUs) ? message.deadlineUs : undefined;
+        all.set(request, { request, user: from, service: to, body: message.body, askedUs: atUs, failedUs });
+      }
       if (message.type === 'read' && message.body.snapshot) loading.add(request);
     } else if (one && kind === 'deliver' && message.role === 'reply') {
       if (message.type === 'read' && message.body && loading.delete(request))
         one.load = { ...message.body, atUs };
-      if (message.type === 'command' && message.body) one.answer = { ...message.body, atUs };
+      if (message.type !== 'command') continue;
+      one.answer = message.body ? { ...message.body, atUs } : undefined;
+      one.failedUs = message.body ? undefined : atUs;
     }
   }
   return [...all.values()];
 }
 
-/** The first of late that needed a replay, or else any. */
+/** The first of late that needed a replay, or else the last that has succeeded or failed. */
 function followedCommand(seen: Watched): Command | undefined {
   const { nowUs, secondUs, asked } = seen;
   const all = commandsOf(seen);
@@ -69,7 +76,7 @@ function followedCommand(seen: Watched): Command | undefined {
   return (
     all.find(({ request }) => request === asked) ??
     all.find(({ load }) => load && load.atUs > nowUs - HELD_SEC.replay * secondUs) ??
-    all.findLast(({ answer }) => answer?.accepted && answer.atUs < Math.floor(nowUs / stepUs) * stepUs)
+    all.findLast(({ answer, failedUs = Infinity }) => (answer?.accepted ? answer.atUs : failedUs) < Math.floor(nowUs / stepUs) * stepUs)
   );
 }
 

@@ -3,6 +3,7 @@ import { diskOf, type Sent } from '../../kernel/index';
 import { movementCents, type DomainEvent, type StoredEvent } from '../../patterns/event-sourcing/index';
 import type { Watched } from '../serving/details/contract';
 import { isGone } from '../serving/details/items';
+import { answerOf, hasFailed, sentOf } from '../serving/details/sent';
 import { euros } from '../serving/phrases';
 import { EVENT_STORE, READ_MODEL } from './kinds';
 import type { CommandAnswer, EventMessages, QueryAnswer, UserMessages } from './messages';
@@ -23,6 +24,8 @@ export interface OwnChange {
   tookUs: number;
   /** The time at which the read has reached the model. */
   arrivedUs?: number;
+  /** The read has got an error. */
+  isError?: true;
   /** The answer lacks the change. */
   isMissing: boolean;
 }
@@ -95,6 +98,7 @@ export function changesOf(seen: Watched): OwnChange[] {
     }
     const asked = asks.get(request);
     if (asked && kind === 'deliver' && message.role === 'request') asked.arrivedUs = atUs;
+    if (asked && kind === 'deliver' && message.role === 'reply' && !message.body) asked.isError = true;
     if (asked && kind === 'deliver' && message.role === 'reply' && message.body)
       Object.assign(asked, {
         answer: message.body,
@@ -103,6 +107,14 @@ export function changesOf(seen: Watched): OwnChange[] {
       });
   }
   return [...asks.values()].filter(({ answer, request }) => answer !== undefined || !givenUp.has(request));
+}
+
+/** Tells whether the last change that has ended got an error, or timed out. */
+export function hasLastChangeFailed(seen: Watched): boolean {
+  const last = sentOf(seen).findLast(
+    (one) => one.message.type === 'command' && (answerOf(one) ?? hasFailed(seen, one)),
+  );
+  return last !== undefined && hasFailed(seen, last);
 }
 
 /** One whose read is stuck, or the first after a fault, which a break and its fix share, or else a typical one. */
@@ -122,6 +134,8 @@ export function followedChange(seen: Watched): OwnChange | undefined {
   const stepUs = HELD.sec * secondUs;
   const all = changes.filter(({ answer }) => answer);
   const late = all.filter(({ askedUs }) => askedUs > nowUs - HELD.times * stepUs);
+  // An old success would hide that changes fail now.
+  if (late.length === 0 && hasLastChangeFailed(seen)) return undefined;
   const areMissed = 2 * late.filter(({ isMissing }) => isMissing).length > late.length;
   const some = all.filter(({ isMissing }) => isMissing === areMissed);
   const stepOf = ({ askedUs }: OwnChange): number => Math.floor((2 * askedUs) / stepUs);

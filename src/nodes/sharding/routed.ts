@@ -18,6 +18,8 @@ export interface Routed {
 export const ROUTED_SHOWN = 8;
 /** In real seconds. The sample changes once a second, and its requests have had this time for an answer. */
 const SETTLED_SEC = 0.5;
+/** In real seconds. Older requests would pass for traffic that has stopped. */
+const OLDEST_SEC = 3;
 
 /** Requests that followed each other, the oldest first. */
 export function lastRouted({ recent, world, nowUs, secondUs }: Watched): Routed[] {
@@ -29,7 +31,7 @@ export function lastRouted({ recent, world, nowUs, secondUs }: Watched): Routed[
       const { request, role, to } = (subject as LostMessage).message;
       if (role === 'request' && shards.has(to)) all.get(request)?.missed.add(to);
     }
-    if (kind !== 'send') continue;
+    if (kind !== 'send' || atUs < nowUs - OLDEST_SEC * secondUs) continue;
     const { request, role, type, from, to, body, status } = subject as Message;
     if (!['read', 'write', 'scan'].includes(type)) continue;
     if (role === 'reply' && shards.has(from)) all.get(request)?.ends.set(from, status ?? 'completed');

@@ -1,6 +1,6 @@
 /** The detail view of roaming clients: the phone of one user who writes a key and then reads it. */
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import { valueWords, type Screen } from '../../serving/details/screen';
 import { counted, lasting } from '../../serving/phrases';
 import { ROAMING_CLIENT } from '../kinds';
@@ -95,9 +95,15 @@ function follows(seen: Clients): string | undefined {
   return visit && `key ${visit.then.key}`;
 }
 
+function period(seen: Clients): Period | undefined {
+  const shown = shownOf(seen);
+  return shown ? { fromUs: shown.first.toldUs, untilUs: shown.then.toldUs } : undefined;
+}
+
 export const detail = defineDetail({
   kind: ROAMING_CLIENT,
   lasting: { screen, wait: (seen: Clients) => (seen.shows.includes('wait') ? screen(seen) : null) },
   follows,
+  period,
   arrows,
 });

@@ -1,6 +1,6 @@
 /** The detail view of account users: the phone of one who moves money, and waits for the new balance. */
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { counted, euros, lasting } from '../../serving/phrases';
 import { accountSeen, balanceOf, type SeenAccount } from '../account-seen';
@@ -8,11 +8,14 @@ import { accountSeen, balanceOf, type SeenAccount } from '../account-seen';
 function endOf({
   answer,
   askedUs,
+  failedUs,
   isSlow,
   isWrong,
   sumCents,
 }: SeenAccount): [ScreenItem[], Screen['verdict']] {
   const balance = { form: 'value', small: 'Your balance' } as const;
+  if (failedUs !== undefined)
+    return [[{ ...balance, text: 'Error', state: 'harm' }], { text: 'Your request failed.', stress: 'hurts' }];
   if (!answer)
     return [[{ ...balance, text: 'No response', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
   const shown = { ...balance, text: balanceOf(answer.balanceCents) };
@@ -68,4 +71,9 @@ function follows(seen: Watched): string | undefined {
   return body && 'cents' in body ? `${body.kind} ${euros(body.cents)} on ${body.stream}` : undefined;
 }
 
-export const detail = defineDetail({ kind: 'account-client', lasting: { screen }, follows, arrows });
+function period(seen: Watched): Period | undefined {
+  const account = accountSeen(seen);
+  return account && { fromUs: account.askedUs, untilUs: account.answer?.atUs ?? account.failedUs };
+}
+
+export const detail = defineDetail({ kind: 'account-client', lasting: { screen }, follows, period, arrows });

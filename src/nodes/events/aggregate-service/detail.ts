@@ -10,7 +10,7 @@ import { amountOf, followedChange } from '../own-change';
 function ownAccount(seen: Watched): SeenAccount | undefined {
   const account = accountSeen(seen);
   const service = seen.members.find(({ id }) => id === account?.service);
-  if (!account || !service?.up) return undefined;
+  if (!account || !service?.up || (account.failedUs !== undefined && !account.load)) return undefined;
   return ((account.load ?? account.answer)?.atUs ?? account.askedUs) >= service.sinceUs ? account : undefined;
 }
 

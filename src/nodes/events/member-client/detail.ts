@@ -1,13 +1,15 @@
 /** The detail view of members: the phone of one who has moved money, and looks at the balance. */
 import { movementCents } from '../../../patterns/event-sourcing/index';
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { lasting, euros } from '../../serving/phrases';
-import { followedChange, amountOf, hasWaited, type OwnChange } from '../own-change';
+import { followedChange, amountOf, hasLastChangeFailed, hasWaited, type OwnChange } from '../own-change';
 
-function readOf({ answer, isMissing, tookUs }: OwnChange): [ScreenItem, Screen['verdict']] {
+function readOf({ answer, isError, isMissing, tookUs }: OwnChange): [ScreenItem, Screen['verdict']] {
   const item = { form: 'value', small: 'Your balance shows' } as const;
+  if (!answer && isError)
+    return [{ ...item, text: 'Error', state: 'harm' }, { text: 'You see no balance.', stress: 'hurts' }];
   if (!answer)
     return [
       { ...item, text: 'No response', end: `for ${lasting(tookUs)} now`, state: 'waits' },
@@ -28,6 +30,12 @@ function readOf({ answer, isMissing, tookUs }: OwnChange): [ScreenItem, Screen['
 function screen(seen: Watched): Screen {
   const empty = { is: 'screen', title: 'Your account', of: '', who: 'one user' } as const;
   const own = followedChange(seen);
+  if (!own && hasLastChangeFailed(seen))
+    return {
+      ...empty,
+      items: [{ form: 'value', small: 'You move money', text: 'Error', state: 'harm' }],
+      verdict: { text: 'Your request failed.', stress: 'hurts' },
+    };
   if (own?.user !== seen.node.id) return { ...empty, items: [] };
   const change: ScreenItem = {
     form: 'value',
@@ -53,7 +61,7 @@ function arrows(seen: Watched<{ to: string }>): Arrow[] {
       text: 'balance?|read',
       look: 'asks',
       order: 2,
-      ...(!answer && { note: 'still pending' }),
+      ...(!answer && !own.isError && { note: 'still pending' }),
     },
   ];
   if (!answer) return asked;
@@ -67,9 +75,15 @@ function follows(seen: Watched): string | undefined {
   return own && `${amountOf(own.event)} on ${own.event.stream}, now ${euros(own.saved.balanceCents)}`;
 }
 
+function period(seen: Watched): Period | undefined {
+  const own = followedChange(seen);
+  return own && { fromUs: own.changedUs, untilUs: own.answer && own.askedUs + own.tookUs };
+}
+
 export const detail = defineDetail<unknown, { to: string }>({
   kind: 'member-client',
   lasting: { screen },
   follows,
+  period,
   arrows,
 });

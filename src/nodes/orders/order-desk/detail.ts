@@ -11,6 +11,8 @@ import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
 import { ORDER_DESK } from '../kinds';
 import type { DeskContext, DeskState } from './state';
 
+const FAILURES = ['requests.failed', 'requests.rejected', 'requests.timedOut'];
+
 function direct(seen: Watched): CardDetail {
   const { node, world, count, nowUs, secondUs } = seen;
   const clients = world.nodes.filter(({ params }) => params.to === node.id);
@@ -38,7 +40,9 @@ function direct(seen: Watched): CardDetail {
         : { at: 3, text: '3. Return “done”', state: 'settled' },
     ],
   };
-  const level = Math.round(clients.reduce((sum, { id }) => sum + count(`${id}.failures`, nowUs), 0));
+  const sumOf = (metrics: string[]): number => Math.round(metrics.reduce((sum, one) => sum + count(one, nowUs), 0));
+  // The chart has the clients' count, which also includes orders that never reached the shop.
+  const level = Math.min(sumOf(clients.map(({ id }) => `${id}.failures`)), sumOf(FAILURES));
   const lost: Vessel = {
     is: 'vessel',
     name: 'orders failed',

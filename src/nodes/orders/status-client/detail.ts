@@ -1,7 +1,7 @@
 /** The detail view of clients with orders: the phone of one customer, and the way of that customer's order. */
 import { US_PER_S } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { answerOf, hasFailed, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
 import { SERVICE } from '../../serving/kinds';
@@ -119,9 +119,16 @@ function arrows(seen: Clients): Arrow[] {
   ];
 }
 
+function period(seen: Clients): Period | undefined {
+  const order = orderOf(seen);
+  const end = order && newsOf(seen, order).find(({ is }) => is !== 'accepted');
+  return order && { fromUs: order.message.sentAtUs, untilUs: end?.atUs };
+}
+
 export const detail = defineDetail<unknown, StatusClientContext['params']>({
   kind: STATUS_CLIENT,
   lasting: { screen },
   arrows,
+  period,
   follows: (seen) => orderOf(seen) && `the first order after ${chosenUs(seen)} µs`,
 });

@@ -1,7 +1,7 @@
 /** The user on one side of a store that detects partitions: one who sets the key, or else reads it. */
 import type { SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
-import type { Watched } from '../../serving/details/contract';
+import type { Period, Watched } from '../../serving/details/contract';
 import { hasFaultyLink } from '../../serving/details/notes';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { isUnanswered } from '../read-seen';
@@ -114,6 +114,12 @@ export function sideArrows(seen: Clients): Arrow[] {
   if (!own.last) return [];
   const value = shownOn(own, seen);
   return [{ ...back, text: `read ${value}|${value}`, look: own.newer ? 'wrong' : 'answers' }];
+}
+
+export function sidePeriod(seen: Clients): Period | undefined {
+  const [own] = ownSide(seen);
+  const shown = own && (isWriter(own) ? own.wrote : own.isRefused ? undefined : own.last);
+  return shown && { fromUs: shown.invokedUs, untilUs: shown.endedUs };
 }
 
 export function followedWrite(seen: Clients): string | undefined {

@@ -5,7 +5,7 @@ import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { listed } from '../../serving/phrases';
 import { STORE_CLIENT } from '../kinds';
 import { followedRead, isUnanswered, KEY, wordsFor, type SeenRead } from '../read-seen';
-import { followedWrite, nounOf, side, sideArrows, sidedServer, titleOf, type Clients } from './detail-side';
+import { followedWrite, nounOf, side, sideArrows, sidedServer, sidePeriod, titleOf, type Clients } from './detail-side';
 
 function screen(seen: Clients): Screen | null {
   if (sidedServer(seen)) return null;
@@ -91,5 +91,6 @@ export const detail = defineDetail({
     refusal: (seen: Clients) => (seen.shows.includes('refusal') ? screen(seen) : null),
   },
   follows,
+  period: sidePeriod,
   arrows,
 });

@@ -5,6 +5,7 @@ import { defineDetail, type Seen, type Watched } from '../../serving/details/con
 import type { Crowd } from '../../serving/details/crowd';
 import type { Strip } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/log';
+import { areConnected } from '../../serving/details/reach';
 import { lasting } from '../../serving/phrases';
 import { REGION_USERS } from '../kinds';
 import { usersAt } from './addresses';
@@ -12,11 +13,16 @@ import type { RegionUsersState } from './state';
 
 type Users = Seen<RegionUsersState, { regions: string; names: string }>;
 
-function addresses({ members, named, params }: Users): Crowd[] {
+function canReach({ members, world }: Watched, region: string): boolean {
+  return members.some(({ id }) => areConnected(world, id, region));
+}
+
+function addresses(seen: Users): Crowd[] {
+  const { members, named, params } = seen;
   const size = members.flatMap((node) => stateOf(node, REGION_USERS)?.addresses ?? []).length;
-  return named(params.regions).map(({ id, up }) => {
+  return named(params.regions).map(({ id }) => {
     const count = usersAt(members, id);
-    const isImpacted = !up && count > 0;
+    const isImpacted = !canReach(seen, id) && count > 0;
     const says = isImpacted ? [`still call ${id}, and fail`, `still call ${id}`, `at ${id}`] : [`call ${id}`];
     const state = isImpacted ? 'harmed' : 'reached';
     return { is: 'crowd', noun: 'users', size, form: 'spreads', parts: [{ state, count, says }] };
@@ -33,10 +39,11 @@ function keptFor({ named, params }: Users): Strip | undefined {
   return { is: ttlMs <= SHORT_MS ? 'on' : 'off', says: [`DNS cache TTL: ${time}`, `TTL ${time}`] };
 }
 
-/** While a region is down: the calls that still go there, or else the address that has replaced it. */
-function arrows({ node, members, named, params }: Watched<Users['params']>): Arrow[] {
+/** While a region is out of reach: the calls that still go there, or else the address that has replaced it. */
+function arrows(seen: Watched<Users['params']>): Arrow[] {
+  const { node, members, named, params } = seen;
   const regions = named(params.regions);
-  const [down, other] = [regions.find(({ up }) => !up), regions.find(({ up }) => up)];
+  const [down, other] = [false, true].map((is) => regions.find(({ id }) => canReach(seen, id) === is));
   // The card of the group speaks for all users.
   if (!down || !node.up || members.length < 2) return [];
   if (usersAt(members, down.id) > 0)

@@ -1,8 +1,7 @@
 /** The detail view of an orchestrator: the steps of one order. It lends the buyer's phone to its clients. */
-import { ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
+import { hasEnded, ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Watched } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/widgets';
+import { defineDetail, type Lent, type Period, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList, type LogStep } from '../../serving/details/log';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { SAGA_ORCHESTRATOR } from '../kinds';
@@ -17,7 +16,7 @@ const LOOKS: Readonly<Record<StepState, Pick<LogEntry, 'state' | 'end'>>> = {
   unknown: { state: 'waits', end: 'timed out' },
   undoing: { state: 'tentative', end: 'undoing' },
   undone: { state: 'good', end: 'undone' },
-  stuck: { state: 'harm', end: 'undo failed' },
+  stuck: { state: 'harm', end: 'gave up' },
 };
 
 const stepOf = (name: string): number => ORDER_SAGA.findIndex(({ id }) => id === name);
@@ -78,7 +77,12 @@ function fateOf(order: SeenOrder, { world }: Watched): [ScreenItem, Screen['verd
   ];
 }
 
-function buyer(seen: Watched): CardDetail {
+function period(seen: Watched): Period | undefined {
+  const saga = orderSeen(seen)?.saga;
+  return saga && { fromUs: saga.beganAtUs, ...(hasEnded(saga) && { untilUs: saga.endedAtUs }) };
+}
+
+function buyer(seen: Watched): Lent {
   const order = orderSeen(seen);
   const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one buyer', items: [] };
   if (!order) return { said: NO_NUMBER, widgets: [empty] };
@@ -87,7 +91,7 @@ function buyer(seen: Watched): CardDetail {
   const small = isOff ? 'no delivery' : mode === 'done' ? 'confirmed' : 'pending';
   const [money, verdict] = fateOf(order, seen);
   const items = [{ form: 'row', text: `Order ${id}`, small } as const, money];
-  return { said: NO_NUMBER, widgets: [{ ...empty, items, verdict }] };
+  return { said: NO_NUMBER, widgets: [{ ...empty, items, verdict }], period: period(seen) };
 }
 
 /** The steps up to a refusal in their order, and then their undos on the way back. */
@@ -127,4 +131,5 @@ export const detail = defineDetail({
   lends: { buyer },
   arrows,
   follows,
+  period,
 });

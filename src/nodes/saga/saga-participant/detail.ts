@@ -31,8 +31,8 @@ function cellsOf(order: SeenOrder, { node, params: { role } }: Watched<{ role: s
       { text: undone || 'undone', state: 'good' },
     ];
   if (held === 'held' && (isAbandoned || saga.mode === 'needsPerson')) {
-    const isSettling = saga.steps[ORDER_SAGA.findIndex(({ nature }) => nature === 'pivot')] === 'done';
-    const why = step === 'stuck' ? 'the undo fails|fails' : `not ${isSettling ? settled : undone}|stays`;
+    const left = isAbandoned ? `not ${undone}|stays` : 'needs a manual fix|stays';
+    const why = step === 'stuck' ? 'the undo fails|fails' : left;
     return [
       { text, state: step === 'stuck' || isAbandoned ? 'harm' : 'settled' },
       { text: why, state: 'gap' },

@@ -37,7 +37,7 @@ function askedOf(seen: Watched, some: readonly Routed[]): Slot {
 function lookup(seen: Seen<RouterState>): Slots {
   const [{ map }, some] = [seen.state, followed(seen)];
   if (!map || some.length === 0)
-    return { is: 'slots', slots: [{ id: 'asked', title: 'no request yet', state: 'absent' }], more: 0 };
+    return { is: 'slots', slots: [{ id: 'asked', title: 'no recent request', state: 'absent' }], more: 0 };
   const [shards, refused] = [shardsOf(some), some.filter((one) => refusersOf(one).length > 0).length];
   const rule: Slot = keepsOrder(map)
     ? { id: 'rule', title: 'no hash', note: [`the ${map.scheme} decides`], state: 'off' }

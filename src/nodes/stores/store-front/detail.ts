@@ -4,6 +4,7 @@ import { AMOUNT, shardOf, type Family } from '../../../patterns/access-paths/ind
 import type { Coins, Purse } from '../../serving/details/coins';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
+import { areConnected } from '../../serving/details/reach';
 import { STORE_FRONT } from '../kinds';
 import { TRANSFERS, type Transfer, type Transfers } from '../transfers';
 import type { FrontContext, FrontState } from './state';
@@ -34,6 +35,12 @@ const wayOf = (seen: Watched<Params>, transfer: Transfer): string =>
     .map((shard) => shard?.id)
     .join(' to ');
 
+/** It is down, or cut off from all shards that run, so it carries out no transfer. */
+function isIdle({ node, world, named, params }: Watched<Params>): boolean {
+  const running = named(params.shards).filter(({ up }) => up);
+  return !node.up || (running.length > 0 && !running.some(({ id }) => areConnected(world, node.id, id)));
+}
+
 /**
  * The transfer that is followed: the newest that has failed at its second account, or else the newest of all.
  * Only those between two shards count, and those that have ended in all databases. The users wait for their answers, so
@@ -41,6 +48,7 @@ const wayOf = (seen: Watched<Params>, transfer: Transfer): string =>
  */
 function followed(seen: Watched<Params>): Transfer | undefined {
   const { node, nowUs, secondUs } = seen;
+  if (isIdle(seen)) return undefined;
   const all = transfersOf(seen);
   const own = all.get(node.id)?.last ?? [];
   const lists = [...all.values()].map(({ last }) => last);
@@ -126,7 +134,7 @@ function transfer(seen: Watched<Params>): Coins {
       name: `${verb} ${AMOUNT}`,
       items: one ? itemsOf(seen, one, step) : [],
     })),
-    verdict: one ? verdictOf(seen, one) : { words: ['No transfer yet'], stress: 'calm' },
+    verdict: one ? verdictOf(seen, one) : { words: [isIdle(seen) ? 'No transfer' : 'No transfer yet'], stress: 'calm' },
     lost: {
       value,
       says: `partial ${value === 1 ? 'transfer' : 'transfers'}`,
@@ -139,6 +147,10 @@ export const detail = defineDetail<FrontState, Params>({
   kind: STORE_FRONT,
   head: () => ({ setting: 'database', said: NO_NUMBER }),
   lasting: { transfer },
+  period: (seen) => {
+    const one = followed(seen);
+    return one && { fromUs: one.startedAtUs, untilUs: one.endedAtUs };
+  },
   follows: (seen) => {
     const one = followed(seen);
     return one && `a transfer to ${shardsOf(seen, one)[1]?.id ?? 'a shard'}`;

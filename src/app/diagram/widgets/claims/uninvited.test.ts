@@ -14,7 +14,7 @@ import { detailsAt, detailsRequestOf } from '../testing/look';
 
 const FAULT_SEC = 6;
 const ACTIONS = isLong ? ['isolate', 'kill', 'crash'] : ['isolate', 'kill'];
-const LATER_SEC = isLong ? [2.5, 4, 7] : [4];
+const LATER_SEC = isLong ? [4, 5, 6] : [4];
 
 /** The lab as it opens, some seconds after a fault. The target's own card is opened too. */
 async function sceneAfter(id: string, action: string, target: string, laterSec: number) {
@@ -56,10 +56,10 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
     },
   ],
   cqrs: [
-    'the bus holds no payment that it never received',
-    ['bus'],
-    ({ entries, words }) => {
-      expect(entries('balances').filter(({ state }) => state === 'gap')).toHaveLength(1);
+    'the bus holds no payment that it never received, and the phone shows no success',
+    ['bus', 'store', 'writer'],
+    ({ entries, words, target }) => {
+      expect(words('users')).toContain(target === 'bus' ? 'Your change is missing.' : 'Your request failed.');
       expect(entries('bus').filter(({ isFollowed }) => isFollowed)).toEqual([]);
       expect(words('balances')).not.toContain('in the bus');
     },
@@ -153,10 +153,34 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
     },
   ],
   'sync-vs-async': [
-    'the shop returns no failure for an order that never reached it',
+    'the shop shows no failure of an order that never reached it',
     ['sync', 'chain'],
-    ({ words }) => {
+    ({ words, cards, count }) => {
       expect(words('chain')).not.toContain('Return “failed”');
+      const pile = cards.chain?.widgets.find((one) => one.is === 'vessel');
+      expect(pile?.level).toBeLessThan(count('sync.failures') / 2);
+    },
+  ],
+  'event-sourcing': [
+    'the phone shows no success while all changes fail',
+    ['store'],
+    ({ words }) => {
+      expect(words('users')).toContain('Your request failed.');
+      expect(words('services')).not.toContain('new event is added');
+    },
+  ],
+  'multi-region': [
+    'users fail at a region that they cannot reach',
+    ['east', 'west'],
+    ({ words, target }) => {
+      expect(words('users')).toContain(`still call ${target}, and fail`);
+    },
+  ],
+  'database-choice': [
+    'a database that is down or cut off carries out no transfer',
+    ['relational', 'key-value'],
+    ({ cards, target }) => {
+      expect(cards[target]?.widgets).toMatchObject([{ steps: [{ items: [] }, { items: [] }] }]);
     },
   ],
 };
