@@ -63,6 +63,7 @@ it.each(PRESSES)(
       outcomeOf(cured.trip) === 'all booked' ? /commit is safe$/ : /abort is safe$|knows the outcome$/,
     );
     expect(cured.trip.blockedSinceUs).toBeUndefined();
+    expect(cured.rounds.map(({ id }) => id)).toEqual(['vote', 'pre', 'decide', 'ask']);
     expect(paid.rounds.map(({ id, hops }) => `${id} ${hops.length}`)).toEqual([
       'vote 6',
       'pre 6',

@@ -5,7 +5,8 @@ const direct: Opening = {
   cards: ['sync', 'chain', 'stock'],
   columns: [1, 1, 1],
   opened: [
-    { id: 'sync', wide: 0.42, apart: 170 },
+    // Phone and shop begin where they do with the queue.
+    { id: 'sync', wide: 0.31, apart: 140 },
     { id: 'chain', shows: ['order-desk:direct'], apart: 170 },
   ],
 };

@@ -76,7 +76,10 @@ function followedCommand(seen: Watched): Command | undefined {
   return (
     all.find(({ request }) => request === asked) ??
     all.find(({ load }) => load && load.atUs > nowUs - HELD_SEC.replay * secondUs) ??
-    all.findLast(({ answer, failedUs = Infinity }) => (answer?.accepted ? answer.atUs : failedUs) < Math.floor(nowUs / stepUs) * stepUs)
+    all.findLast(
+      ({ answer, failedUs = Infinity }) =>
+        (answer?.accepted ? answer.atUs : failedUs) < Math.floor(nowUs / stepUs) * stepUs,
+    )
   );
 }
 

@@ -113,7 +113,7 @@ function roundLabelsOf(
 
 const BAND_FILLS: Partial<Record<Ink, Ink>> = { ok: 'ok2', bad: 'bad2', warn: 'warn2' };
 
-function roundBandMarks(round: Round, { board, items, gutter, width, pitch }: DiagramLayout): Mark[] {
+function roundBandMarks(round: Round, { board, items, gutter, gap, width, pitch }: DiagramLayout): Mark[] {
   const rows = items.filter((item) => item.round === round);
   const edge = round.hops.length === 0 ? 1.5 : 1;
   const [y, bottom] = [
@@ -128,7 +128,10 @@ function roundBandMarks(round: Round, { board, items, gutter, width, pitch }: Di
   return [
     box({ x: 0, y, width, height: bottom - y }, 8, { fill: BAND_FILLS[ink] ?? 'panel' }),
     ...fitText(title, { x, y: top }, gutter + 6, { size, ink, isBold: true }),
-    ...paragraph(detail, { x, y: top + size + 3 }, gutter + 16, lines, small),
+    // A round without messages has space beside its title.
+    ...(round.hops.length === 0 && lines < 1
+      ? fitText([detail], { x: gutter + 24, y: top }, gap - 24, small)
+      : paragraph(detail, { x, y: top + size + 3 }, gutter + 16, lines, small)),
   ];
 }
 

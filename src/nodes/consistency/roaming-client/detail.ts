@@ -97,7 +97,7 @@ function follows(seen: Clients): string | undefined {
 
 function period(seen: Clients): Period | undefined {
   const shown = shownOf(seen);
-  return shown ? { fromUs: shown.first.toldUs, untilUs: shown.then.toldUs } : undefined;
+  return shown ? { fromUs: shown.first.askedUs, untilUs: shown.then.toldUs } : undefined;
 }
 
 export const detail = defineDetail({

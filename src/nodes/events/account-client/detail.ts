@@ -15,7 +15,10 @@ function endOf({
 }: SeenAccount): [ScreenItem[], Screen['verdict']] {
   const balance = { form: 'value', small: 'Your balance' } as const;
   if (failedUs !== undefined)
-    return [[{ ...balance, text: 'Error', state: 'harm' }], { text: 'Your request failed.', stress: 'hurts' }];
+    return [
+      [{ ...balance, text: 'Error', state: 'harm' }],
+      { text: 'Your request failed.', stress: 'hurts' },
+    ];
   if (!answer)
     return [[{ ...balance, text: 'No response', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
   const shown = { ...balance, text: balanceOf(answer.balanceCents) };

@@ -9,7 +9,10 @@ import { followedChange, amountOf, hasLastChangeFailed, hasWaited, type OwnChang
 function readOf({ answer, isError, isMissing, tookUs }: OwnChange): [ScreenItem, Screen['verdict']] {
   const item = { form: 'value', small: 'Your balance shows' } as const;
   if (!answer && isError)
-    return [{ ...item, text: 'Error', state: 'harm' }, { text: 'You see no balance.', stress: 'hurts' }];
+    return [
+      { ...item, text: 'Error', state: 'harm' },
+      { text: 'You see no balance.', stress: 'hurts' },
+    ];
   if (!answer)
     return [
       { ...item, text: 'No response', end: `for ${lasting(tookUs)} now`, state: 'waits' },

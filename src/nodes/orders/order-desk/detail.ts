@@ -40,7 +40,8 @@ function direct(seen: Watched): CardDetail {
         : { at: 3, text: '3. Return “done”', state: 'settled' },
     ],
   };
-  const sumOf = (metrics: string[]): number => Math.round(metrics.reduce((sum, one) => sum + count(one, nowUs), 0));
+  const sumOf = (metrics: string[]): number =>
+    Math.round(metrics.reduce((sum, one) => sum + count(one, nowUs), 0));
   // The chart has the clients' count, which also includes orders that never reached the shop.
   const level = Math.min(sumOf(clients.map(({ id }) => `${id}.failures`)), sumOf(FAILURES));
   const lost: Vessel = {

@@ -5,7 +5,16 @@ import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { listed } from '../../serving/phrases';
 import { STORE_CLIENT } from '../kinds';
 import { followedRead, isUnanswered, KEY, wordsFor, type SeenRead } from '../read-seen';
-import { followedWrite, nounOf, side, sideArrows, sidedServer, sidePeriod, titleOf, type Clients } from './detail-side';
+import {
+  followedWrite,
+  nounOf,
+  side,
+  sideArrows,
+  sidedServer,
+  sidePeriod,
+  titleOf,
+  type Clients,
+} from './detail-side';
 
 function screen(seen: Clients): Screen | null {
   if (sidedServer(seen)) return null;

@@ -81,8 +81,7 @@ function arrows(seen: Router): Arrow[] {
   if (!one) return [];
   const { copies, saved, number } = one;
   const [user, primary] = [seen.node.id, saved.copy.id];
-  const timing = saved.waitedUs > 0 ? 'after the ack|later' : 'before any ack|at once';
-  const note = saved.copy.isUp ? timing : 'before it went down|earlier';
+  const note = saved.waitedUs > 0 ? 'after the ack|later' : 'before any ack|at once';
   const look = saved.entry.index > saved.copy.kept ? 'wrong' : 'answers';
   return [
     { from: user, to: primary, text: `${valueWords(seen.names, number)}|${number}`, look: 'asks' },

@@ -18,6 +18,8 @@ type Params = ReplicaContext['params'];
 /** So many of the newest entries are given, and so many on each side of the end of a log that stands still. */
 const WINDOW = { newest: 120, around: 12 };
 
+/** So many of the last entries of a replaced primary stay in sight. */
+const KEPT_COLUMNS = 6;
 const WAITS = ['replicate, then “saved”', 'waits for an ack'];
 
 function shownOf(copy: Copy, { primary, former, fork }: Copies): Entry[] {
@@ -85,7 +87,9 @@ function log(seen: Watched<Params>): LogRows | null {
   const entries = entriesFor(own, copies).map((one) => ({ ...one, isFollowed: one.at === followed }));
   const end = (copies.former ?? copies.fork).kept;
   const tail = Array.from({ length: Math.min(4, tailOf(copies.fork)) }, (_, i) => end + 1 + i);
-  const keep = copies.former || tail.length > 0 ? [...tail, end, end - 1, end - 2] : [];
+  // The same number of columns with and without lost writes, so that a fix moves no entry.
+  const before = Array.from({ length: KEPT_COLUMNS - tail.length }, (_, i) => end - i);
+  const keep = copies.former || tail.length > 0 ? [...tail, ...before] : [];
   const hasWaited =
     saved?.copy === own && own === copies.primary && own.isUp && !copies.former && saved.waitedUs > 0;
   const note =

@@ -134,7 +134,9 @@ function transfer(seen: Watched<Params>): Coins {
       name: `${verb} ${AMOUNT}`,
       items: one ? itemsOf(seen, one, step) : [],
     })),
-    verdict: one ? verdictOf(seen, one) : { words: [isIdle(seen) ? 'No transfer' : 'No transfer yet'], stress: 'calm' },
+    verdict: one
+      ? verdictOf(seen, one)
+      : { words: [isIdle(seen) ? 'No transfer' : 'No transfer yet'], stress: 'calm' },
     lost: {
       value,
       says: `partial ${value === 1 ? 'transfer' : 'transfers'}`,

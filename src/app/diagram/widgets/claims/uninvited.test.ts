@@ -158,7 +158,8 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
     ({ words, cards, count }) => {
       expect(words('chain')).not.toContain('Return “failed”');
       const pile = cards.chain?.widgets.find((one) => one.is === 'vessel');
-      expect(pile?.level).toBeLessThan(count('sync.failures') / 2);
+      const own = ['failed', 'rejected', 'timedOut'].map((end) => count(`chain.requests.${end}`));
+      expect(pile?.level).toBeLessThanOrEqual(own.reduce((sum, one) => sum + one));
     },
   ],
   'event-sourcing': [
