@@ -35,7 +35,7 @@ for (const [width, height] of [
     await expect(line(page)).toContainText('Crash one');
     expect(await smallWords(page)).toEqual([]);
     // The menu of a chart shows only under the pointer.
-    expect(await page.getByRole('button', { name: /^(?!Options for )/ }).count()).toBeLessThan(33);
+    expect(await page.getByRole('button', { name: /^(?!Options for )/ }).count()).toBeLessThan(32);
 
     await page.getByRole('button', { name: 'Crash s2' }).click();
     await expect(node(page, 's2')).toContainText('crashed');
