@@ -233,7 +233,7 @@ test('an own scenario says what its parts lack, one after the other @slow', asyn
   ];
   const scenario = { version: 1, title: 'Half a system', seed: 1, pace: 1, nodes, links: [] };
   await openFile(page, 'half.scenario.json', JSON.stringify(scenario));
-  await expect(page.getByText('No consumer reads from jobs.')).toBeVisible();
+  await expect(page.getByText('Nothing consumes the messages of jobs.')).toBeVisible();
   await page.getByRole('button', { name: '1 more' }).click();
   await expect(page.getByText('db gets no requests')).toBeVisible();
 });

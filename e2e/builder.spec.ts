@@ -84,7 +84,7 @@ test('keys add, link, copy, paste and delete; traps and limits are told at once'
   await type(page, 'Servers', '199');
   await expect(page.getByRole('alert')).toContainText('That needs 201 nodes');
   await type(page, 'Servers', '3');
-  await button(page, 'Replicas').press('Enter');
+  await page.getByRole('button', { name: 'Replicas', exact: true }).press('Enter');
   await expect(card(page, 'db')).toContainText('3 replicas<b>{ours}</b>');
 
   // What is typed counts, also when a drag follows without Enter.

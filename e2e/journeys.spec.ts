@@ -69,6 +69,6 @@ test('draw a partition across the canvas, and heal it by a click', MAIN, async (
   await expect(clip(page, 'partition')).toBeVisible();
   await page.keyboard.press('k');
   await expect(node(page, 'lb')).toContainText('0 of 4');
-  await page.getByRole('button', { name: /^Heal the partition/ }).press('Enter');
+  await page.getByRole('button', { name: /^Heal the partition clients/ }).press('Enter');
   await expect(node(page, 'lb')).toContainText('4 of 4');
 });

@@ -200,7 +200,7 @@ test('run until a node is in a mode, and until something that does not come @slo
   await form.getByLabel('Node').selectOption('caller');
   await form.getByLabel('State').selectOption('Open');
   await form.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(page.getByText(/Stopped at .*→ open/)).toBeVisible();
+  await expect(page.getByText(/Stopped at .*: caller enters the state “Open”/)).toBeVisible();
   await expect(node(page, 'caller')).toContainText('open');
   const at = await seconds(page);
 

@@ -6,7 +6,7 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 10,
-      caption: 'Requests reach a shop through the edge, a reverse proxy. All defences are off.',
+      caption: 'Requests reach a shop through a reverse proxy. All defences are off.',
       look: { views: ['matrix'] },
       text: 'In the table, rows are attacks and columns are defences. The last column is this shop.',
       task: { says: 'Let the attacker type SQL into the search box.', does: 'do attacker injection' },
