@@ -46,7 +46,9 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
   await expect(card).toContainText('2 of 2');
   await page.reload();
   await expect(card).toContainText('You were right: “Healthy”.');
-  await expect(card).toContainText(/Goal: No request may fail[^]*half of the successful requests must remain/);
+  await expect(card).toContainText(
+    /Goal: No request may fail[^]*half of the successful requests must remain/,
+  );
   await button(page, 'Change settings…').click();
   await expect(page.locator('[data-knob="clients.ratePerSec"]')).toHaveCount(0);
   await choose(page, 'Strategy', 'least connections');

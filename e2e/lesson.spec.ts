@@ -71,7 +71,9 @@ test('a protocol holds, stops and loses a rule; another act leaves the lesson st
   await button(page, 'Reset to “No quorum”').click();
   await expect(step(page)).toHaveText('2No quorum');
   await button(page, 'Step 3: Split brain').click();
-  await expect(page.getByRole('button', { name: /^Invariant violated: Two servers committed/ })).toBeVisible();
+  await expect(
+    page.getByRole('button', { name: /^Invariant violated: Two servers committed/ }),
+  ).toBeVisible();
   await press(page, 'ControlOrMeta+z');
   await expect(step(page)).toHaveText('2No quorum');
 });

@@ -38,9 +38,8 @@ export function SeedStrip({
     }[event.key];
     if (offset === undefined) return;
     event.preventDefault();
-    box.current
-      ?.querySelectorAll('button')
-      [Math.max(0, Math.min(seeds.length - 1, focused + offset))]?.focus();
+    const next = Math.max(0, Math.min(seeds.length - 1, focused + offset));
+    box.current?.querySelectorAll('button')[next]?.focus();
   };
   return (
     <div

@@ -42,7 +42,11 @@ function arrows(seen: Watched): Arrow[] {
   if (!last || !shop) return [];
   const [{ request, response }, from, to] = [last, seen.node.id, shop.id];
   const text =
-    request.attack === 'injection' ? 'search text|search' : request.attack === 'script' ? 'comment' : 'request';
+    request.attack === 'injection'
+      ? 'search text|search'
+      : request.attack === 'script'
+        ? 'comment'
+        : 'request';
   const orders = ordersIn(response);
   const found =
     orders.length > 0 ? counted(orders.length, 'order') : request.attack === 'injection' ? 'no order' : 'OK';
