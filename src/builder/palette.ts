@@ -192,7 +192,7 @@ export const PALETTE: readonly Part[] = [
   {
     ...SERVICE,
     id: 'push',
-    title: 'Push server',
+    title: 'Notification worker',
     name: 'push',
     help: 'Consumes the messages of a topic, many at a time.',
     price: 30,
@@ -242,7 +242,7 @@ export const PALETTE: readonly Part[] = [
     id: 'replica',
     title: 'Database with replicas',
     name: 'db',
-    help: 'A primary and its replicas. If it dies, one is promoted.',
+    help: 'One replica is the primary. If it dies, another is promoted.',
     kind: 'replica',
     price: 165,
     count: 3,
@@ -255,7 +255,7 @@ export const PALETTE: readonly Part[] = [
   {
     ...INNER,
     id: 'replica-router',
-    title: 'Replica router',
+    title: 'Read/write proxy',
     name: 'router',
     help: 'Sends writes to the primary.',
     kind: 'replica-router',

@@ -7,7 +7,7 @@ export const lesson: FixLesson = {
     try: 'Add a sixth node.',
   },
   chart: { says: 'keys moved' },
-  broken: { 'only-needed-keys-move': 'Keys moved between the old nodes' },
+  broken: { 'only-needed-keys-move': 'Keys moved between old nodes (monotonicity)' },
   break: {
     button: 'Add a node',
     inputs: ['0s join node-5'],

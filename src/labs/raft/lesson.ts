@@ -3,7 +3,7 @@ import type { ProtocolLesson } from '../../scenario/lesson';
 export const lesson: ProtocolLesson = {
   opening: { 'clients.casRatio': 0 },
   invitation: {
-    is: 'Five servers elect a leader. A write is final, or committed, once three logs have it.',
+    is: 'Five servers elect a leader. It commits a write of its term once three logs have it.',
     try: 'Crash the leader. Who takes over?',
   },
   chart: { says: 'entries in conflict', metric: 'conflicts', stat: 'count', fromSec: 0 },

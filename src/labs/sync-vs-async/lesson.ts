@@ -24,7 +24,7 @@ export const lesson: FixLesson = {
   opening: { 'async.ratePerSec': 0, 'chain.workers': 36, 'stock.showsRate': true },
   picture: { opening: direct },
   invitation: {
-    is: 'For each order the shop calls stock while the customer waits.',
+    is: 'For each order the API, chain, calls stock while the customer waits.',
     try: 'Crash stock. What happens to the orders?',
   },
   break: {
@@ -46,7 +46,7 @@ export const lesson: FixLesson = {
       before: 'without a queue',
       now: 'with a queue',
       during:
-        'Now {desk} puts each order into {queue}, and responds at once. Failed: {#total.before without a queue}, {#total with it}.',
+        'Now the API, {desk}, enqueues each order and responds at once. Failed: {#total.before without a queue}, {#total with it}.',
       outcome:
         '{stock} is still down, but {queue} keeps the orders for later. Failed: {#total.before without a queue}, {#total with it}.',
     },

@@ -99,7 +99,7 @@ export function latencyChart(input: SignalInput): Chart {
   );
   const showsPending = !present && isStuckNow(input);
   const reading: Reading = showsPending
-    ? { number: format(now.waitingMs), words: 'oldest pending', ink: 'warn' }
+    ? { number: format(now.waitingMs), words: 'oldest in flight', ink: 'warn' }
     : {
         number: format(now.p99Ms),
         words: p99Caption(input),

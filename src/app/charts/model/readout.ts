@@ -51,7 +51,7 @@ export function readoutAt(row: Row, lab: LabSignals, hovered: Chart, us: number)
       : [];
   // Explains the amber dotted line of the latency chart.
   const pending: Readout['rows'] =
-    one.waitingMs > (one.p99Ms || 0) ? [['oldest pending request', latency(one.waitingMs)]] : [];
+    one.waitingMs > (one.p99Ms || 0) ? [['oldest request in flight', latency(one.waitingMs)]] : [];
   const signalRows: Readout['rows'] = [
     ...rate('offered', one.offered, true),
     ...rate('ok', one.ok, true),

@@ -66,7 +66,7 @@ export function nodeStyleAt(index: number): NodeStyle {
 }
 
 export function describeScheme({ points }: RingPicture): string {
-  return points ? 'A ring: each key belongs to the owner of its arc' : 'No ring: a formula picks the owner';
+  return points ? 'A ring: each node owns its ranges of hashes' : 'No ring: a formula picks the owner';
 }
 
 /** An example hash, small enough for mental arithmetic. */

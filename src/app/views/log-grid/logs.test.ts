@@ -69,7 +69,7 @@ describe('an entry', () => {
       '6: write, term 3, not known to be committed',
     ]);
     expect(describeLog(own, log('s1', [], { followers }))).toBe(
-      'Log of s2: 6 entries, 5 known to be committed, 4 in a snapshot, s1 has match 3 and next 4 for it',
+      'Log of s2: 6 entries, 5 known to be committed, 4 in a snapshot, s1 has matchIndex 3 and nextIndex 4 for it',
     );
   });
 });

@@ -126,7 +126,9 @@ export function describeLog(
     lastIndex === 0 ? 'empty' : counted(lastIndex, 'entry', 'entries'),
     `${commitIndex} known to be committed`,
     snapshotIndex > 0 ? `${snapshotIndex} in a snapshot` : '',
-    leader && progress ? `${leader.id} has match ${progress.match} and next ${progress.next} for it` : '',
+    leader && progress
+      ? `${leader.id} has matchIndex ${progress.match} and nextIndex ${progress.next} for it`
+      : '',
   ];
   return `Log of ${id}: ${parts.filter((part) => part !== '').join(', ')}`;
 }

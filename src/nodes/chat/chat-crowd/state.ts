@@ -3,7 +3,7 @@ import { int, real, ref } from '../../../kernel/index';
 export const crowdParams = {
   gateways: ref({ title: 'Gateways', help: 'The group that holds the connections.' }),
   clients: int({
-    title: 'Clients per crowd',
+    title: 'Clients per group',
     help: 'At the start they are spread evenly over the gateways.',
     unit: 'clients',
     min: 0,

@@ -6,7 +6,7 @@ export const gatewayParams = {
   history: ref({ title: 'History', help: 'The store from which devices get what they have missed.' }),
   users: ref({ title: 'Users', help: 'The service that logs clients in, and is told who is online.' }),
   handshakesPerSec: real({
-    title: 'Connection rate',
+    title: 'Connection rate limit',
     help: 'How many connections a gateway can open in a second.',
     unit: '/s',
     min: 1,

@@ -84,7 +84,7 @@ function change(seen: Watched): LogRows | null {
 }
 
 function head(seen: Watched) {
-  if (seen.shows.includes('change')) return { setting: 'the write side', said: NO_NUMBER };
+  if (seen.shows.includes('change')) return { setting: 'command handler', said: NO_NUMBER };
   const account = ownAccount(seen);
   if (!account?.answer) return { said: NO_NUMBER };
   const value = balanceOf(account.answer.balanceCents);

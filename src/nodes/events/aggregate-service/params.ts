@@ -7,7 +7,7 @@ export const aggregateServiceParams = {
     restarts: true,
   }),
   keepsInMemory: onOff({
-    title: 'Keep accounts in memory',
+    title: 'Aggregate cache',
     help: 'On: after its first replay, an account stays in memory. Off: every command replays the account.',
     default: true,
   }),

@@ -59,7 +59,7 @@ function account(seen: Watched): LogRows | null {
 
 function head(seen: Watched) {
   return {
-    setting: hasModels(seen) ? 'has the changes of all users' : 'the events of your account, oldest first',
+    setting: hasModels(seen) ? 'event store of all users' : 'the events of your account, oldest first',
     said: NO_NUMBER,
   };
 }

@@ -72,6 +72,6 @@ function events(seen: Watched): LogRows {
 
 export const detail = defineDetail({
   kind: READ_MODEL,
-  head: () => ({ setting: 'the read side: a view for queries', said: NO_NUMBER }),
+  head: () => ({ setting: 'read model (projection)', said: NO_NUMBER }),
   lasting: { events },
 });

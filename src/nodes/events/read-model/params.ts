@@ -39,22 +39,22 @@ export const readModelParams = {
     logScale: true,
   }),
   intake: choice({
-    title: 'Events to apply',
+    title: 'Apply events',
     help: 'How the read model treats duplicate and out-of-order events.',
     options: [
       {
         value: 'next',
-        title: 'the next version only',
+        title: 'in order, idempotently',
         help: 'duplicate events change nothing; out-of-order events are buffered',
       },
       {
         value: 'newer',
-        title: 'any newer version',
+        title: 'if their version is newer',
         help: 'duplicate and late events are skipped: correct for a name, wrong for a sum',
       },
       {
         value: 'any',
-        title: 'every event',
+        title: 'unconditionally',
         help: 'duplicate events count twice, and the event that arrives last wins',
       },
     ],

@@ -86,8 +86,8 @@ export const gatewayParams = {
     when: shared,
   }),
   storeDown: choice({
-    title: 'If the store fails',
-    help: 'What happens to a request when the store does not respond.',
+    title: 'Failure mode',
+    help: 'What happens to a request when the shared counter store does not respond.',
     options: [
       {
         value: 'open',

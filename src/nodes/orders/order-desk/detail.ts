@@ -42,7 +42,7 @@ function direct({ node, world, count, nowUs, secondUs }: Watched): CardDetail {
     items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'wrong' })),
   };
   return {
-    noun: 'shop',
+    noun: 'API',
     setting: 'calls while the customer waits',
     said: NO_NUMBER,
     strip: { is: 'off', says: ['No queue: a failed order is lost', 'No queue'] },
@@ -52,7 +52,7 @@ function direct({ node, world, count, nowUs, secondUs }: Watched): CardDetail {
 
 export const detail = defineDetail<DeskState, DeskContext['params']>({
   kind: ORDER_DESK,
-  head: () => ({ noun: 'shop', setting: 'responds at once', said: NO_NUMBER }),
+  head: () => ({ noun: 'API', setting: 'responds at once', said: NO_NUMBER }),
   parts: {
     steps: ({ params: { outbox, queue } }) => ({
       is: 'log',

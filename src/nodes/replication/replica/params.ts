@@ -25,7 +25,7 @@ export const replicaParams = {
       {
         value: 'some',
         title: 'semi-sync',
-        help: 'semi-synchronous: the fastest replicas, as many as set below',
+        help: 'semi-synchronous: the fastest replicas, as many as must acknowledge',
       },
       { value: 'all', title: 'sync', help: 'synchronous: all replicas, including the slowest one' },
     ],

@@ -8,7 +8,7 @@ import type { ServiceContext } from './context';
 export const orderParams = {
   declineRatio: real({
     title: 'Declined orders',
-    help: 'Fraction of orders that the service declines, as a bank declines a card. That is a valid response, not a failure: callers make no further calls, and do not retry.',
+    help: 'Fraction of orders that the service declines, such as for a bad card or a sold-out item. That is a valid response, not a failure: callers make no further calls, and do not retry.',
     unit: '',
     min: 0,
     max: 1,
