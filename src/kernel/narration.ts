@@ -80,6 +80,8 @@ export interface KindNarration<S = unknown, P = unknown> {
   until?: HealthyState;
   /** A template for how the node contributes to the impact, or null. Called only when there is impact. */
   explains?(fault: FaultContext<S, P>): string | null;
+  /** A template for what the fault has put at risk in this node, or null. Called also when there is no impact. */
+  atRisk?(fault: FaultContext<S, P>): string | null;
   /**
    * While requests queue because no worker is free: the nodes and groups that each worker waits for. Otherwise empty.
    */

@@ -4,7 +4,7 @@ import { US_PER_S } from '../../kernel/time';
 import type { NarrationContext } from './context';
 import { describeImpact, hasPermanentLoss } from './impact';
 import type { NarrationPart, Statement } from './narration';
-import { link, say } from './parts';
+import { link, node, say } from './parts';
 
 /** A violation is news for this long. After that, a count of the losses says more than their first case. */
 const NEWS_US = 6 * US_PER_S;
@@ -45,7 +45,12 @@ function violationsOf({ world, session, visibility }: NarrationContext): Violati
     if (hidden.some((id) => !visibility.isRelated(id))) return [];
     const words =
       hidden.length > 0 ? `the invariant “${invariant.title}” is violated` : first.replace(/\.$/, '');
-    return [{ atUs, parts: say`${words} ${link('(see the first case)', { event })}` }];
+    // As a link, a node's id keeps its small letter at the start of the sentence.
+    const [subject] = words.split(' ');
+    const clause = session.model.nodeIndex.has(subject)
+      ? say`${node(subject)}${words.slice(subject.length)}`
+      : words;
+    return [{ atUs, parts: say`${clause} ${link('(see the first case)', { event })}` }];
   });
   return violations.sort((a, b) => a.atUs - b.atUs);
 }

@@ -8,6 +8,7 @@ import {
   describeCustomAction,
   describeDowntime,
   describeMissedWork,
+  describeRisk,
   describeWhyHarmless,
   explainImpact,
 } from './kind-sentences';
@@ -61,7 +62,7 @@ function duringFault(context: NarrationContext): Candidate[] {
     describeLeadership(context) ??
     reaction(describeProtocolEvents(context)) ??
     (isTroubled(requests) ? reaction(describeRetryStorm(context)) : null) ??
-    reaction(describeMissedWork(context));
+    reaction(describeMissedWork(context) ?? describeRisk(context));
   const cause = isAffected && !protocol ? reaction(explainImpact(context)) : null;
   const response = protocol ?? (cause ? null : reaction(describeTransition(context)));
   // Beside present errors and their reason, a backlog is a detail.

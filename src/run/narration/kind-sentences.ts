@@ -90,6 +90,16 @@ export function describeWhyHarmless(context: NarrationContext): string | null {
 
 /** How a node contributes to the impact, in the words of the first that has any. The caller has measured an impact. */
 export function explainImpact(context: NarrationContext): NarrationPart[] | null {
+  // A node that has joined is not the cause of an impact.
+  return context.action.input.action === 'join' ? null : askNodes(context, 'explains');
+}
+
+/** What a second fault would now destroy, such as writes that only a cache has. */
+export function describeRisk(context: NarrationContext): NarrationPart[] | null {
+  return askNodes(context, 'atRisk');
+}
+
+function askNodes(context: NarrationContext, hook: 'explains' | 'atRisk'): NarrationPart[] | null {
   if (!context.isSingleFault) return null;
   const { input } = context.action;
   const ends = parseLinkTarget(input.target);
@@ -98,7 +108,7 @@ export function explainImpact(context: NarrationContext): NarrationPart[] | null
   for (const one of context.nodes) {
     const { id: me, params, up } = one;
     const it = context.target?.id ?? (ends?.from === me ? ends.to : ends?.to === me ? ends.from : '');
-    const says = context.kindOf(one).narration?.explains?.({
+    const says = context.kindOf(one).narration?.[hook]?.({
       me,
       state: up ? one.state : null,
       params,
@@ -108,8 +118,9 @@ export function explainImpact(context: NarrationContext): NarrationPart[] | null
       clockUs: localTimeUs(one, context.nowUs),
       count: (metric) => countSinceAction(context, `${me}.${metric}`),
     });
-    const parts =
-      says && context.ifDrawn(describeBlockedCaller(context, one) ?? fillTemplate(says, { me, it }));
+    if (!says) continue;
+    const override = hook === 'explains' ? describeBlockedCaller(context, one) : null;
+    const parts = context.ifDrawn(override ?? fillTemplate(says, { me, it }));
     if (parts) return parts;
   }
   return null;

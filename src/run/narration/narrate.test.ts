@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadLab } from '../../labs/index';
+import { loadLesson } from '../../labs/lessons';
 import { lab as balancing } from '../../labs/load-balancing/lab';
 import { lab as raft } from '../../labs/raft/lab';
 import { inputsOf, runFor } from '../../labs/testing/runs';
@@ -102,6 +103,14 @@ describe('the line', () => {
     expect(orders).toMatch(/hold remained applied/);
     expect(entries).toMatch(/committed/);
     expect(orders + entries).not.toContain('recovered');
+  });
+
+  it('tells of writes that only the cache has, although no request fails', async () => {
+    const lab = (await loadLab('cache-patterns')) ?? expect.fail();
+    const knobs = { ...(await loadLesson('cache-patterns'))?.opening };
+    expect(textOf(narrate(runFor(lab, 9, { knobs, inputs: ['5s kill db'] }))?.parts ?? [])).toMatch(
+      /^db was killed\. \d+ acknowledged writes exist only in the memory of cache\. No request fails\.$/,
+    );
   });
 
   it('tells the stall behind a dead holder of the lock', async () => {

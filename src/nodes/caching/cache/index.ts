@@ -220,12 +220,12 @@ export const kind = defineNode({
         many: 'acknowledged writes were lost',
         stays: true,
       },
-      {
-        metric: 'dirtyWrites',
-        one: 'acknowledged write exists only in memory',
-        many: 'acknowledged writes exist only in memory',
-      },
     ],
+    atRisk: ({ state, params, it, isGone }) => {
+      const dirty = state && isGone && it === params.database ? dirtyCount(state.buffer) : 0;
+      const writes = counted(dirty, 'acknowledged write exists', 'acknowledged writes exist');
+      return dirty > 0 ? `${writes} only in the memory of {me}` : null;
+    },
     explains: ({ params, it, isGone }) =>
       isGone && it === params.database ? '{me} can serve only the keys that it still holds' : null,
   },

@@ -139,8 +139,8 @@ export const kind = defineNode({
       { metric: 'overwritten', one: 'log entry was overwritten', many: 'log entries were overwritten' },
       {
         metric: 'splitVotes',
-        one: 'candidacy ended without a leader',
-        many: 'candidacies ended without a leader',
+        one: 'candidacy has failed',
+        many: 'candidacies have failed',
       },
     ],
   },
