@@ -19,14 +19,15 @@ import {
   PARKED_US,
   pushEvent,
   STRIDE,
+  type EventQueue,
 } from './queue';
 import { nextUniform } from './random';
-import { EVENT, eventMeta } from './events';
+import { EVENT, eventMeta, KIND_MASK } from './events';
 import type { Simulation } from './simulation';
 import { ENTRY } from './trace';
 import { hashPlain } from './hash-plain';
 import { US_PER_S } from './time';
-import type { LinkRule, SimLink, SimNode } from './world';
+import type { LinkRule, SimLink, SimNode, World } from './world';
 
 /** Size of a message when its sender gives none. */
 export const DEFAULT_BYTES = 200;
@@ -181,6 +182,28 @@ export function isCut(link: SimLink): boolean {
   return link.rules.some((rule) => rule.kind === 'cut');
 }
 
+/** The argument of a delivery is its link. This replaces it once the message waits at a paused node. */
+const ARRIVED = -1;
+
+/** [K-N5] Tells whether the delivery with this argument meets a cut. A message that has arrived is past its link. */
+export function meetsCut({ links }: World, arg: number): boolean {
+  return arg !== ARRIVED && links[arg].rules.length > 0 && isCut(links[arg]);
+}
+
+function isDelivery(queue: EventQueue, slot: number): boolean {
+  return (queue.links[slot * LINK_STRIDE + META] & KIND_MASK) === EVENT.deliver;
+}
+
+/** Tells whether the event in a slot is a delivery that a cut drops. That happens in the network, so no pause defers it. */
+export function isLostToCut(world: World, slot: number): boolean {
+  return isDelivery(world.queue, slot) && meetsCut(world, world.queue.records[slot * STRIDE + ARG]);
+}
+
+/** If the event in a slot is a delivery, its message has left the link: no later cut drops it. */
+export function markArrived(queue: EventQueue, slot: number): void {
+  if (isDelivery(queue, slot)) queue.records[slot * STRIDE + ARG] = ARRIVED;
+}
+
 /** A message in flight: its event, and when it will arrive. */
 export interface InFlight {
   message: Message;
@@ -198,7 +221,7 @@ export function forEachInFlight(
 ): void {
   const { queue } = sim.world;
   forEachPending(queue, (slot) => {
-    if ((queue.links[slot * LINK_STRIDE + META] & 15) !== EVENT.deliver) return;
+    if (!isDelivery(queue, slot)) return;
     const arrivesAtUs = queue.records[slot * STRIDE + AT];
     if (arrivesAtUs < PARKED_US) visit(queue.payloads[slot] as Message, arrivesAtUs, slot);
   });
@@ -209,7 +232,7 @@ export function findInFlight(sim: Simulation, link: SimLink, number: number): In
   const { queue } = sim.world;
   let found: InFlight | null = null;
   forEachInFlight(sim, (message, arrivesAtUs, slot) => {
-    if (queue.records[slot * STRIDE + ARG] !== link.index || message.number !== number) return;
+    if (message.link !== link.index || message.number !== number) return;
     found = { message, handle: handleOf(queue, slot), arrivesAtUs };
   });
   return found;

@@ -16,7 +16,7 @@ import { sampleAndClose } from './gauges';
 import type { Metrics } from './metrics';
 import type { Model } from './model';
 import { createStateChange } from './state-change';
-import { isCut } from './network';
+import { isLostToCut, meetsCut } from './network';
 import { PROBE, type Probe } from './probe';
 import { ARG, AT, CAUSE, LINK_STRIDE, META, PARKED_US, STRIDE } from './queue';
 import { earliest, pendingInOrder, pushEvent, takeEarliest, type EventHandle } from './queue';
@@ -127,11 +127,11 @@ export class Simulation {
     return next >= PARKED_US ? Infinity : next;
   }
 
-  /** Slot of the earliest event that can be handled, or −1. Events of paused nodes cannot be handled. */
+  /** Slot of the earliest event that can be handled, or −1. At a paused node that is only a loss to a cut. */
   private nextSlot(): number {
     const { queue, nodes } = this.world;
     const canHappen = (slot: number): boolean =>
-      !isPaused(nodes[queue.links[slot * LINK_STRIDE + META] >> KIND_BITS]);
+      !isPaused(nodes[queue.links[slot * LINK_STRIDE + META] >> KIND_BITS]) || isLostToCut(this.world, slot);
     const first = earliest(queue);
     if (first < 0 || canHappen(first)) return first;
     return pendingInOrder(queue).find(canHappen) ?? -1;
@@ -191,7 +191,7 @@ export class Simulation {
       if (atUs > untilUs || atUs >= PARKED_US) break;
       const meta = queue.links[slot * LINK_STRIDE + META];
       const node = nodes[meta >> KIND_BITS];
-      if (isPaused(node)) {
+      if (isPaused(node) && !isLostToCut(world, slot)) {
         // Without a time limit, defer a paused node's event only if another event follows. Otherwise the event would be
         // deferred before it is due.
         if (untilUs === Infinity && this.nextUs() === Infinity) break;
@@ -226,7 +226,7 @@ export class Simulation {
     takeEarliest(queue);
     const { index } = node;
     this.touched[index]++;
-    if (kind === EVENT.deliver) this.deliver(node, payload as Message);
+    if (kind === EVENT.deliver) this.deliver(node, payload as Message, arg);
     else if (kind === EVENT.call) {
       this.emit(ENTRY.call, index, arg, payload);
       onCallTimer(this, node, arg, payload as CallTimer);
@@ -243,9 +243,8 @@ export class Simulation {
     }
   }
 
-  private deliver(node: SimNode, message: Message): void {
-    const link = this.world.links[message.link];
-    if (link.rules.length > 0 && isCut(link)) {
+  private deliver(node: SimNode, message: Message, arg: number): void {
+    if (meetsCut(this.world, arg)) {
       this.drop(message, 'cut');
       return;
     }
