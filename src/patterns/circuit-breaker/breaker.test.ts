@@ -116,7 +116,7 @@ describe('modes', () => {
 
 describe('windows', () => {
   it('[CB7] a time window forgets a bucket at a time', () => {
-    const settings = { ...opossum, windowUs: 10 * S, windowBuckets: 10, minimumCalls: 100 };
+    const settings = { ...polly, windowUs: 10 * S, windowBuckets: 10, minimumCalls: 100 };
     const breaker = createBreaker(settings, 0);
     const callsAfter = (nowUs: number): number => {
       end(breaker, false, nowUs);
@@ -265,6 +265,7 @@ describe('the view', () => {
   it('[CB19] shows a bucket a place in a time window', () => {
     const settings = {
       ...opossum,
+      countAtStart: false,
       windowBuckets: 5,
       minimumCalls: 100,
       countSlowCalls: true,

@@ -7,7 +7,16 @@ import { changeOf, nextState, type Change } from '../machine/index';
 import { compiled, type BreakerEvent, type BreakerStateName } from './machine';
 import { OUTCOME, outcomeOf } from './outcome';
 import { sameSettings, type BreakerSettings } from './settings';
-import { closedWindow, count, judgeClosed, judgeTrials, trialWindow, type SlidingWindow } from './trip-rule';
+import type { TimeWindow } from './time-window';
+import {
+  closedWindow,
+  countEnd,
+  countStart,
+  judgeClosed,
+  judgeTrials,
+  trialWindow,
+  type SlidingWindow,
+} from './trip-rule';
 
 /** A breaker: plain data. */
 export type Breaker = {
@@ -25,6 +34,8 @@ export type Breaker = {
    * that opened it.
    */
   window: SlidingWindow;
+  /** With `keepWindow`, the window of the closed state while the breaker is open or half-open. */
+  kept: TimeWindow | null;
   /** Permits taken by trial calls in this half-open state. */
   permitsUsed: number;
   /** Number of results so far that came too late to count. */
@@ -57,6 +68,7 @@ export function createBreaker(settings: BreakerSettings, nowUs: number): Breaker
     sinceUs: nowUs,
     generation: 1,
     window: closedWindow(settings, nowUs),
+    kept: null,
     permitsUsed: 0,
     ignored: 0,
   };
@@ -68,6 +80,8 @@ export function createBreaker(settings: BreakerSettings, nowUs: number): Breaker
  */
 export function admitCall(breaker: Breaker, nowUs: number): Admission {
   const { mode } = breaker;
+  const counting = mode === 'closed' ? breaker.window : breaker.kept;
+  if (counting) countStart(breaker.settings, counting, nowUs);
   if (mode === 'closed' || mode === 'disabled') return LET_THROUGH;
   if (mode === 'forcedOpen') return REFUSED;
   const { halfOpenBy, openTimeUs, letEveryoneIn, halfOpenPermits } = breaker.settings;
@@ -101,7 +115,8 @@ export function countResult(
   }
   if (mode === 'disabled') return COUNTED;
   const outcome = outcomeOf(failed, settings.countSlowCalls && tookUs > settings.slowAfterUs);
-  count(window, outcome, nowUs);
+  countEnd(settings, window, outcome, nowUs);
+  if (breaker.kept) countEnd(settings, breaker.kept, outcome, nowUs);
   if (mode === 'halfOpen' && settings.permitsReturn) breaker.permitsUsed--;
   const good = outcome === OUTCOME.ok;
   if (mode === 'closed' && good && settings.judgeAfter === 'badCalls') return COUNTED;
@@ -147,6 +162,7 @@ export function disable(breaker: Breaker, nowUs: number): Change | null {
 
 /** Closes the breaker, with an empty window. */
 export function reset(breaker: Breaker, nowUs: number): Change | null {
+  breaker.kept = null;
   return act(breaker, { type: 'reset' }, nowUs);
 }
 
@@ -159,6 +175,7 @@ export function changeSettings(breaker: Breaker, settings: BreakerSettings, nowU
   const before = breaker.settings;
   if (sameSettings(before, settings)) return false;
   breaker.settings = { ...settings };
+  if (!settings.keepWindow || !sameWindow(before, settings)) breaker.kept = null;
   if (breaker.mode === 'halfOpen') enter(breaker, 'halfOpen', breaker.sinceUs);
   if (breaker.mode === 'closed' && !sameWindow(before, settings))
     breaker.window = closedWindow(settings, nowUs);
@@ -171,7 +188,8 @@ function sameWindow(a: BreakerSettings, b: BreakerSettings): boolean {
     a.failuresInARow === b.failuresInARow &&
     a.windowCalls === b.windowCalls &&
     a.windowUs === b.windowUs &&
-    a.windowBuckets === b.windowBuckets
+    a.windowBuckets === b.windowBuckets &&
+    (a.tripRule !== 'timeWindow' || a.countAtStart === b.countAtStart)
   );
 }
 
@@ -185,11 +203,15 @@ function act(breaker: Breaker, event: BreakerEvent, nowUs: number): Change | nul
 
 /** Starts a state. Calls that were allowed earlier now belong to an older generation. */
 function enter(breaker: Breaker, mode: BreakerStateName, nowUs: number): void {
-  const { settings } = breaker;
+  const { settings, window } = breaker;
+  // A copy, because an open breaker shows the window that opened it.
+  if (breaker.mode === 'closed' && mode === 'open' && settings.keepWindow && window.kind === 'time')
+    breaker.kept = { ...window, counts: window.counts.slice() };
   breaker.mode = mode;
   breaker.sinceUs = nowUs;
   breaker.generation++;
   breaker.permitsUsed = 0;
-  if (mode === 'closed') breaker.window = closedWindow(settings, nowUs);
+  if (mode === 'closed') breaker.window = breaker.kept ?? closedWindow(settings, nowUs);
   if (mode === 'halfOpen') breaker.window = trialWindow(settings);
+  else if (mode !== 'open') breaker.kept = null;
 }

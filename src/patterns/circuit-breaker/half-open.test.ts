@@ -81,7 +81,7 @@ describe('the end of the open time', () => {
 describe('half-open as the libraries have it (GT 11.3)', () => {
   it.each([
     ['Polly', polly],
-    ['opossum', opossum],
+    ['opossum without its kept window', { ...opossum, keepWindow: false }],
   ])('[CB12] [CB13] %s: one probe; success closes with a new window, failure re-opens', (_name, settings) => {
     const good = halfOpened(settings);
     expect(admitted(good.breaker, 10, good.nowUs)).toBe(0);

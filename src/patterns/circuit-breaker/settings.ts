@@ -14,6 +14,10 @@ export type BreakerSettings = {
    */
   windowUs: number;
   windowBuckets: number;
+  /** `timeWindow`: a call is counted when it starts, even if it is refused. Its failure is added when it ends. */
+  countAtStart: boolean;
+  /** `timeWindow`: the window goes on while the breaker is open or half-open, and the breaker closes with it. */
+  keepWindow: boolean;
   /**
    * The breaker does not judge rates before it has counted this many calls. A count window never needs more calls
    * than it holds.

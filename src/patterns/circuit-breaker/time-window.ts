@@ -32,11 +32,11 @@ export function createTimeWindow(windowUs: number, buckets: number, nowUs: numbe
   };
 }
 
-/** Counts a call that ended now, and removes old buckets. */
-export function countCallAt(window: TimeWindow, outcome: Outcome, nowUs: number): void {
+/** Adds to the current bucket, and removes old buckets. `calls` is 0 for the outcome of a call that is counted already. */
+export function countAt(window: TimeWindow, calls: 0 | 1, outcome: Outcome, nowUs: number): void {
   moveOn(window, nowUs);
   const at = placeOf(window, window.newest);
-  addTo(window, at, 1, Number(isFailed(outcome)), Number(isSlow(outcome)));
+  addTo(window, at, calls, Number(isFailed(outcome)), Number(isSlow(outcome)));
 }
 
 /** Calls, failed calls and slow calls of the `index`-th bucket, oldest first. */

@@ -3,9 +3,9 @@
  */
 import { countCall, createCountWindow, type CountWindow } from './count-window';
 import type { CallEnds } from './machine';
-import type { Outcome } from './outcome';
+import { OUTCOME, type Outcome } from './outcome';
 import type { BreakerSettings } from './settings';
-import { countCallAt, createTimeWindow, type TimeWindow } from './time-window';
+import { countAt, createTimeWindow, type TimeWindow } from './time-window';
 
 export type SlidingWindow = CountWindow | TimeWindow;
 
@@ -32,10 +32,25 @@ export function trialWindow(settings: BreakerSettings): SlidingWindow {
   return createCountWindow(halfOpenRule === 'rates' ? halfOpenPermits : trialsNeeded(settings));
 }
 
+/** Counts a call that starts now, if the window counts calls at their start. */
+export function countStart(settings: BreakerSettings, window: SlidingWindow, nowUs: number): void {
+  if (window.kind === 'time' && settings.countAtStart) countAt(window, 1, OUTCOME.notYet, nowUs);
+}
+
 /** Counts a call that ended now. */
-export function count(window: SlidingWindow, outcome: Outcome, nowUs: number): void {
+export function countEnd(
+  settings: BreakerSettings,
+  window: SlidingWindow,
+  outcome: Outcome,
+  nowUs: number,
+): void {
   if (window.kind === 'count') countCall(window, outcome);
-  else countCallAt(window, outcome, nowUs);
+  else countAt(window, settings.countAtStart ? 0 : 1, outcome, nowUs);
+}
+
+/** The calls that rates are divided by. A bad call may end after its start has left the window; no rate exceeds 1. */
+export function callsOf({ calls, failed, slow }: Pick<SlidingWindow, 'calls' | 'failed' | 'slow'>): number {
+  return Math.max(calls, failed, slow);
 }
 
 /** Number of calls that a closed breaker must count before it decides. */
@@ -75,7 +90,8 @@ export function judgeTrials(settings: BreakerSettings, window: SlidingWindow): C
 }
 
 function judgeRates(settings: BreakerSettings, window: SlidingWindow, needed: number): CallEnds {
-  const { calls, failed, slow } = window;
+  const { failed, slow } = window;
+  const calls = callsOf(window);
   const { tripRule, failureRatio, countSlowCalls, slowRatio } = settings;
   return {
     type: 'callEnds',

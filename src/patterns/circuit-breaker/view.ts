@@ -5,12 +5,12 @@ import type { BreakerStateName } from './machine';
 import { isFailed, isSlow, OUTCOME } from './outcome';
 import type { BreakerSettings } from './settings';
 import { bucketAt, bucketCount } from './time-window';
-import { callsNeeded, trialsNeeded } from './trip-rule';
+import { callsNeeded, callsOf, trialsNeeded } from './trip-rule';
 
 /** One place of the window: a call, or a bucket of a time window. `notYet`: nothing has been counted there. */
 export type WindowSlot = 'ok' | 'failed' | 'slow' | 'notYet';
 
-/** The breaker after the last call. A time window removes old results only when the next result is counted. */
+/** The breaker after the last call. A time window removes old results only when it next counts. */
 export type BreakerView = {
   mode: BreakerStateName;
   /** The time of the last change of state. */
@@ -35,7 +35,8 @@ export type BreakerView = {
 /** The view of a breaker. */
 export function viewBreaker(breaker: Breaker): BreakerView {
   const { mode, sinceUs, window, settings, permitsUsed, ignored } = breaker;
-  const { calls, failed, slow } = window;
+  const { failed, slow } = window;
+  const calls = callsOf(window);
   return {
     mode,
     sinceUs,
@@ -68,7 +69,8 @@ function slotOfCall(outcome: number): WindowSlot {
 }
 
 function slotOfBucket(bucket: ReturnType<typeof bucketAt>, settings: BreakerSettings): WindowSlot {
-  const { calls, failed, slow } = bucket;
+  const { failed, slow } = bucket;
+  const calls = callsOf(bucket);
   if (calls === 0) return 'notYet';
   if (failed / calls >= settings.failureRatio) return 'failed';
   return settings.countSlowCalls && slow / calls >= settings.slowRatio ? 'slow' : 'ok';

@@ -51,6 +51,8 @@ const settingsArbitrary: fc.Arbitrary<BreakerSettings> = fc.record({
   windowCalls: fc.integer({ min: 1, max: 8 }),
   windowUs: fc.integer({ min: 50, max: 500 }),
   windowBuckets: fc.integer({ min: 1, max: 7 }),
+  countAtStart: fc.constant(false),
+  keepWindow: fc.constant(false),
   minimumCalls: fc.integer({ min: 0, max: 6 }),
   failureRatio: fc.constantFrom(0.25, 0.5, 0.7),
   threshold: fc.constantFrom('atLeast', 'above'),

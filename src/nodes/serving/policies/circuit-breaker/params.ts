@@ -50,7 +50,7 @@ const tripParams = {
   }),
   windowMs: int({
     title: 'Sliding window',
-    help: 'Rates are computed from the calls that ended within this time.',
+    help: 'Rates are computed from the calls within this time.',
     unit: 'ms',
     min: 10,
     max: 600_000,
@@ -69,6 +69,18 @@ const tripParams = {
     max: 100,
     default: playground.windowBuckets,
     high: 'more buckets need memory and hardly change the result.',
+    when: { param: 'tripRule', is: ['timeWindow'] },
+  }),
+  countAtStart: onOff({
+    title: 'Count calls at their start',
+    help: 'Failures are divided by the calls that have started, as in opossum. Calls that still wait lower the rate.',
+    default: playground.countAtStart,
+    when: { param: 'tripRule', is: ['timeWindow'] },
+  }),
+  keepWindow: onOff({
+    title: 'Keep the window',
+    help: 'The window is not cleared when the breaker closes, as in opossum. If calls count at their start, it includes the rejected calls.',
+    default: playground.keepWindow,
     when: { param: 'tripRule', is: ['timeWindow'] },
   }),
   minimumCalls: int({
