@@ -86,11 +86,16 @@ export const lab: Lab = {
     { target: 'regions.shipEveryMs', range: [0, 5000], section: 'Data' },
     { target: 'regions.fallsBackMs', range: [0, 20_000], section: 'Data' },
     { target: 'regions.backupEveryMs', range: [1000, 60_000], section: 'Data' },
-    { target: 'users.ratePerSec', title: 'Request rate per side', range: [1, 200], section: 'Traffic' },
+    {
+      target: 'users.ratePerSec',
+      title: 'Request rate per client region',
+      range: [1, 200],
+      section: 'Traffic',
+    },
     { target: 'users.writeRatio', section: 'Traffic' },
     {
       target: 'users.ignoreTtl',
-      title: 'Users on each side who ignore the TTL',
+      title: 'Users per region who ignore the TTL',
       range: [0, 20],
       section: 'Deliberate bugs',
     },

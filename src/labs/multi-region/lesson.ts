@@ -43,14 +43,14 @@ export const lesson: FixLesson = {
     button: 'Show the trade-off',
     inputs: [],
     figure: { says: 'servers running in west', metric: 'west.runningServers', stat: 'last' },
-    chart: { says: 'busy and spare servers in west' },
+    chart: { says: 'servers provisioned in west' },
     words: {
       before: 'as a standby',
       now: 'when active',
       during:
         'Nothing is broken now, and both regions are active. Servers that run in {west}: {#figure.before as a standby}, {#figure when active}.',
       outcome:
-        'Trade-off: each region pays for spares, in case the other fails. Busy and spare servers in {west}: {#figure.before as a standby}, {#figure when active}.',
+        'Trade-off: each region pays for spares, in case the other fails. Servers provisioned in {west}: {#figure.before as a standby}, {#figure when active}.',
     },
   },
 };

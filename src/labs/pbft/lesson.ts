@@ -5,7 +5,7 @@ export const lesson: ProtocolLesson = {
     is: 'The primary r1 orders the requests. Each needs the signatures of three of the four replicas.',
     try: 'Let r1 equivocate: give two requests one sequence number.',
   },
-  chart: { says: 'sequence numbers reused', metric: 'rivalsCommitted', stat: 'count', fromSec: 0 },
+  chart: { says: 'conflicting commits', metric: 'rivalsCommitted', stat: 'count', fromSec: 0 },
   broken: { 'pbft-agreement': 'Two requests got one sequence number' },
   holds: {
     title: 'One Byzantine',
@@ -42,6 +42,7 @@ export const lesson: ProtocolLesson = {
     words: {
       breaks: 'pbft-agreement',
       before: 'with four replicas',
+      now: 'with three',
       trouble: 'primary lies to two',
       during:
         'There are only three replicas now, and two signatures are enough. {$leader} equivocates again.',

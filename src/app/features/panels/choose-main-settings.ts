@@ -60,7 +60,7 @@ function rateSetting(state: LabState, group: string, memberCount: number): MainS
   const range = state.lab?.knobs.find((knob) => knob.target === target)?.range ?? [0, maxRate];
   const rate = liveSetting(state, { target, range, title: 'Traffic' });
   if (!rate || !isNumber(rate.spec)) return null;
-  const [unit, help] = memberCount > 1 ? ['req/s per client', `each of ${group}`] : ['req/s', group];
+  const [unit, help] = memberCount > 1 ? ['req/s per source', `each of ${group}`] : ['req/s', group];
   return { ...rate, spec: { ...rate.spec, unit, help: `Requests per second from ${help}.` } };
 }
 

@@ -130,8 +130,8 @@ export const memberParams = {
     ],
   }),
   rumourPatience: int({
-    title: 'Redundant pushes of a rumour',
-    help: 'On average a member stops after it has sent it to this many members that already knew it. With 0 it never stops.',
+    title: 'Rumour mongering: stop after k',
+    help: 'On average a member stops after it has sent it to k members that already knew it. With 0 it never stops.',
     unit: 'members',
     min: 0,
     max: 100,

@@ -44,7 +44,7 @@ const params = {
   }),
   failedChecks: int({
     title: 'Unhealthy threshold',
-    help: 'Number of consecutive health checks after which a region counts as unhealthy, or as healthy again.',
+    help: 'Consecutive failed health checks that mark a region unhealthy. As many passed ones mark it healthy.',
     unit: 'checks',
     min: 1,
     max: 10,

@@ -11,7 +11,7 @@ const OLDER = 16;
 
 const LETTERS: Readonly<Record<Phase, string>> = { empty: ' ', proposed: 's', prepared: 'p', committed: 'c' };
 const LOOKS: Readonly<Record<string, BoardLook>> = {
-  s: { shape: 'ring', says: 'has signed', word: 'signed' },
+  s: { shape: 'ring', says: 'has signed a pre-prepare or prepare', word: 'signed' },
   p: { shape: 'dot', says: 'prepared: has a quorum, and sends commit', word: 'prepared' },
   c: { shape: 'tick', says: 'committed: has a commit quorum', word: 'committed' },
 };
@@ -25,8 +25,8 @@ export function drawBoard(all: Certificates): BoardPicture {
   const hasLie = rows.some(({ marks }) => marks[0].includes('l'));
   return {
     frame: {
-      title: 'Signatures',
-      note: `A request commits when ${all.quorum} of the ${counted(all.members.length, 'replica')} sign it, and then send commit.`,
+      title: 'Prepare and commit',
+      note: `A request commits when ${all.quorum} of the ${counted(all.members.length, 'replica')} sign it (prepare), then send commit.`,
       isUnsafe: 2 * all.quorum - all.members.length <= all.liars,
       verdict: verdictOf(all, shown),
       rowsAre: 'no.',
