@@ -162,7 +162,7 @@ test('by the buttons below the canvas, by keys, by the palette, and by a knob @s
   await expect(clip(page, 'partition')).toBeAttached();
 
   await openTool(page, 'Settings');
-  await choose(page, 'Strategy', 'least connections');
-  await marks(page, 'lb.strategy = leastConnections', 'lb: Strategy → least connections');
+  await choose(page, 'Load-balancing policy', 'least connections');
+  await marks(page, 'lb.strategy = leastConnections', 'lb: Load-balancing policy → least connections');
   await expect(node(page, 'lb')).toContainText('least');
 });

@@ -51,11 +51,13 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
   );
   await button(page, 'Change settings…').click();
   await expect(page.locator('[data-knob="clients.ratePerSec"]')).toHaveCount(0);
-  await choose(page, 'Strategy', 'least connections');
+  await choose(page, 'Load-balancing policy', 'least connections');
   await button(page, 'Try it').click();
   await expect(card).toContainText('Goal met: 0 requests failed.');
   await button(page, 'Your result').click();
-  await expect(page.getByRole('dialog')).toContainText(/Settings: Strategy \(lb\): “least connections”/i);
+  await expect(page.getByRole('dialog')).toContainText(
+    /Settings: Load-balancing policy \(lb\): “least connections”/i,
+  );
   await page.getByLabel('Your name').fill('=Zoë');
   const result = await copied(page, 'Copy as text');
 

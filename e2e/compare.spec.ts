@@ -24,9 +24,9 @@ test('a pinned run stays beside one with another knob, under the same faults, an
   const twin = page.getByRole('region', { name: 'Topology of the pinned run' });
   await expect(twin.getByText('the same settings in both')).toBeVisible();
   await openTool(page, 'Settings');
-  await choose(page, 'Strategy', 'random');
-  await expect(twin.getByText('Strategy: round robin')).toBeVisible();
-  await expect(page.getByText('Strategy: random')).toBeVisible();
+  await choose(page, 'Load-balancing policy', 'random');
+  await expect(twin.getByText('Load-balancing policy: round robin')).toBeVisible();
+  await expect(page.getByText('Load-balancing policy: random')).toBeVisible();
   await clock(page).toBe(4);
   await command(page, 'crash s2');
   await expect(clip(page, 's2 crash')).toBeVisible();
@@ -41,7 +41,7 @@ test('a pinned run stays beside one with another knob, under the same faults, an
 
   await page.getByRole('button', { name: 'Comparison', exact: true }).click();
   const comparison = page.getByRole('region', { name: 'Comparison' });
-  await expect(comparison.getByText('Strategy: round robin → random')).toBeVisible();
+  await expect(comparison.getByText('Load-balancing policy: round robin → random')).toBeVisible();
   await comparison.getByRole('combobox').selectOption({ label: '30 seeds' });
   await comparison.getByRole('button', { name: 'Run many seeds' }).click();
   await expect(comparison.getByText(/^Seeds 1 to 30, each up to/)).toBeVisible();
@@ -71,7 +71,9 @@ test('a sweep fills its chart, saves every run, and opens a point as a run @slow
   await sweep.getByRole('button', { name: 'Start 4 runs' }).click();
   await expect(sweep.getByText('the band holds nine of ten')).toBeVisible();
   await expect(sweep.getByRole('button', { name: /^Arrival rate 60 .*Open as a run$/ })).toBeVisible();
-  await sweep.getByRole('combobox', { name: 'and' }).selectOption({ label: 'Balancing: Strategy' });
+  await sweep
+    .getByRole('combobox', { name: 'and' })
+    .selectOption({ label: 'Balancing: Load-balancing policy' });
   await sweep.getByRole('checkbox', { name: 'round robin' }).uncheck();
   await sweep.getByRole('button', { name: 'Start 36 runs' }).click();
   await expect(sweep.getByRole('button', { name: /^Start/ })).toBeVisible();

@@ -41,7 +41,7 @@ for (const [width, height] of [
     await expect(node(page, 's2')).toContainText('crashed');
     await expect(line(page)).toContainText('s2 crashed.');
     await expect(line(page)).toContainText(/\d+ requests timed out/);
-    await expect(node(page, 'lb')).toContainText('3 of 4 in use');
+    await expect(node(page, 'lb')).toContainText('3 of 4 in rotation');
     expect(await barriers(page)).toEqual([]);
 
     // The bar at the thing offers the fix, and only when it is asked for.
@@ -49,7 +49,7 @@ for (const [width, height] of [
     await node(page, 's2').click();
     await page.getByRole('toolbar', { name: 's2' }).getByRole('button', { name: 'Restart' }).click();
     await expect(line(page)).toContainText('s2 restarted.');
-    await expect(node(page, 'lb')).toContainText('4 of 4 in use');
+    await expect(node(page, 'lb')).toContainText('4 of 4 in rotation');
   });
 }
 

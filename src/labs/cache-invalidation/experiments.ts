@@ -80,7 +80,7 @@ export const experiments: readonly Experiment[] = [
   },
   {
     id: 'versions',
-    title: 'Versioned keys',
+    title: 'Revalidation',
     expect:
       'The instances query the current version of each key. No read is stale although there are no invalidations, but a read takes at least one and a half times as long.',
     knobs: { ...silent, 'apps.versioned': true },

@@ -44,14 +44,14 @@ export const lesson: FixLesson = {
   },
   price: {
     chart: { title: 'Readers blocked' },
-    button: 'Drop that one load',
+    button: 'Drop the cache fill',
     inputs: ['0s do cache expire', '0s..0.3s cut app1->db', '0s..0.3s cut app2->db', '0s..0.3s cut app3->db'],
     figure: { says: 'readers blocked', metric: 'app*.inProgress', stat: 'last', toSec: 2.4 },
     words: {
       trouble: 'the load is lost',
       during: 'The key expires again, and for 0.3 s all loads are lost on their way to {db}.',
       outcome:
-        'Trade-off: when the one load is lost, all readers block. Blocked: {#figure.before without a lock}, {#figure with a lock}.',
+        'Trade-off: when the cache fill is lost, all readers block. Blocked: {#figure.before without a lock}, {#figure with a lock}.',
     },
   },
 };

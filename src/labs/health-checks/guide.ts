@@ -6,7 +6,7 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 5,
-      caption: 'ops probes four servers: are they alive (liveness) and ready (readiness)?',
+      caption: 'The orchestrator, ops, probes four servers for liveness and readiness.',
       text: 'A server that is not ready gets no requests. One that is not alive is restarted.',
       look: { nodes: ['ops'] },
       pace: 2,

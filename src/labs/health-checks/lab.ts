@@ -18,7 +18,7 @@ const LOSSY = servers.map(({ id }) => `5s loss ops<->${id} 5%`);
 
 export const lab: Lab = {
   invitation: {
-    is: 'ops probes four servers and restarts dead ones. lb sends requests to those that are ready.',
+    is: 'The orchestrator, ops, probes four servers and restarts dead ones. lb uses the ready ones.',
     try: 'Crash a server and see how long the restart takes.',
   },
   opening: {

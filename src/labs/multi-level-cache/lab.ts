@@ -24,7 +24,7 @@ const LEVELS = [
   { id: 'proxy', name: 'Proxy' },
   { id: 'apps', name: 'Apps' },
   { id: 'shared', name: 'Shared level' },
-  { id: 'buffer', name: 'Buffer' },
+  { id: 'buffer', name: 'Buffer pool' },
 ] as const;
 
 export const lab: Lab = {
@@ -51,10 +51,12 @@ export const lab: Lab = {
     words: {
       browser: 'on the device',
       cdn: 'in the reader’s city',
-      proxy: 'before the servers',
-      app1: 'in each server',
-      shared1: 'beside the servers',
-      buffer: 'in the database',
+      proxy: 'reverse proxy',
+      app1: 'in-process cache',
+      app2: 'in-process cache',
+      shared1: 'distributed cache',
+      shared2: 'distributed cache',
+      buffer: 'database buffer pool',
     },
   },
   scenario: {
@@ -161,7 +163,7 @@ export const lab: Lab = {
         { label: 'proxy', metric: 'proxy.hits', stat: 'ratio', over: 'reads' },
         { label: 'apps', metric: ['app1.hits', 'app2.hits'], stat: 'ratio', over: 'reads' },
         { label: 'shared', metric: ['shared1.hits', 'shared2.hits'], stat: 'ratio', over: 'reads' },
-        { label: 'buffer', metric: 'buffer.hits', stat: 'ratio', over: 'reads' },
+        { label: 'buffer pool', metric: 'buffer.hits', stat: 'ratio', over: 'reads' },
       ],
     },
     {

@@ -69,9 +69,9 @@ export const lesson: FixLesson = {
       breaks: 'no-stale-read',
       trouble: 'pages are changed',
       picture: { opening: versions },
-      during: 'Now some requests change a page. A change does not reach every cache.',
+      during: 'Now some requests change a page. Not every cache is invalidated.',
       outcome:
-        'Trade-off: a change does not reach every cache. Stale reads: {#total.before without caches}, {#total with caches}.',
+        'Trade-off: not every cache is invalidated. Stale reads: {#total.before without caches}, {#total with caches}.',
     },
   },
 };

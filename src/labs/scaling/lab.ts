@@ -16,7 +16,7 @@ const servers: ScenarioNode[] = Array.from({ length: 8 }, (_, i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each request is sent twice, to compare: to one big server, and to four small ones behind lb.',
+    is: 'Traffic is mirrored, to compare: to one big server, and to four small ones behind lb.',
     try: 'Crash the big one, later a small one, and compare the losses.',
   },
   firstBreak: 'crash big',
@@ -127,8 +127,8 @@ export const lab: Lab = {
     },
     { target: 'lb.strategy', section: 'Servers' },
     { target: 'lb.atOnce', range: [0, 100], section: 'Servers' },
-    { target: 'servers.inMemory', title: 'In-memory sessions, small', section: 'Sessions' },
-    { target: 'big.inMemory', title: 'In-memory sessions, big', section: 'Sessions' },
+    { target: 'servers.inMemory', title: 'In-memory sessions (small servers)', section: 'Sessions' },
+    { target: 'big.inMemory', title: 'In-memory sessions (big server)', section: 'Sessions' },
     { target: 'servers.storeTimeoutMs', section: 'Sessions' },
     { target: 'autoscaler.on', section: 'Autoscaling' },
     { target: 'autoscaler.target', section: 'Autoscaling' },
@@ -174,7 +174,7 @@ export const lab: Lab = {
       knobs: JOB_ALONE,
     },
   ],
-  successes: 'each request is sent twice',
+  successes: 'mirrored traffic',
   charts: [
     {
       id: 'response-time',

@@ -65,7 +65,7 @@ export const guide: Guide = {
     {
       run: { knobs: { 'control.loadsUnchecked': true } },
       atSec: 5,
-      caption: 'We start again. Sidecars need a rule file, and now load it unvalidated.',
+      caption: 'We start again. Sidecars need a proxy config, and now load it unvalidated.',
       look: { views: ['topology'], nodes: ['control'] },
       pace: 3,
       task: { says: 'Push an oversized file.', does: 'do control pushDoubled' },

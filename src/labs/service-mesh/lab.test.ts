@@ -203,12 +203,12 @@ describe('three layers with three tries each', BUSY, () => {
   });
 });
 
-describe('an oversized rule file', BUSY, () => {
+describe('an oversized proxy config', BUSY, () => {
   it('that is pushed to all at once fails 100 %', () => {
     const run = runOf('poison');
     expect(run.count('throughputPerSec', 6.5)).toBe(0);
     expect(run.rate('errorsPerSec', 6.5)).toBeGreaterThan(180);
-    expect(new Set(column(sessionOf('poison'), 'rule file'))).toEqual(new Set(['v2 fails']));
+    expect(new Set(column(sessionOf('poison'), 'config'))).toEqual(new Set(['v2 fails']));
   });
 
   it('that is pushed to one instance first fails only its 10 %, until the automatic stop', () => {
@@ -216,22 +216,22 @@ describe('an oversized rule file', BUSY, () => {
     expect(run.count('errorsPerSec')).toBe(run.count('canary.requests.failed'));
     expect(run.count('errorsPerSec') / run.count('requests.arrived', 6, 9.2)).toBeLessThanOrEqual(0.1);
     expect(run.count('errorsPerSec', 9.5)).toBe(0);
-    expect(new Set(column(sessionOf('poison', true), 'rule file'))).toEqual(new Set(['v1']));
+    expect(new Set(column(sessionOf('poison', true), 'config'))).toEqual(new Set(['v1']));
   });
 
   it('is refused by sidecars that check it, and they keep the last good one across a restart', () => {
     expect(runOf('last-good-file').count('errorsPerSec', 0, 8)).toBe(0);
-    expect(new Set(column(sessionOf('last-good-file'), 'rule file'))).toEqual(new Set(['keeps v1']));
-    expect(column(sessionOf('last-good-file', true), 'rule file')).toContain('none');
+    expect(new Set(column(sessionOf('last-good-file'), 'config'))).toEqual(new Set(['keeps v1']));
+    expect(column(sessionOf('last-good-file', true), 'config')).toContain('none');
   });
 
   it('goes no further when the canary refuses it, and a good file then reaches all', () => {
     const inputs = ['3s do control pushDoubled', '6s do control pushFile'];
     const session = runFor(lab, 7, { inputs, knobs: { 'control.staged': true, 'users.ratePerSec': 100 } });
     expect(runViewOf(session).count('control.rollbacks')).toBe(1);
-    expect(column(session, 'rule file').filter((says) => says !== 'v1')).toEqual(['v3']);
+    expect(column(session, 'config').filter((says) => says !== 'v1')).toEqual(['v3']);
     session.advance(10 * US_PER_S);
-    expect(new Set(column(session, 'rule file'))).toEqual(new Set(['v3']));
+    expect(new Set(column(session, 'config'))).toEqual(new Set(['v3']));
     expect(runViewOf(session).count('errorsPerSec')).toBe(0);
   });
 });

@@ -8,7 +8,7 @@ export const experiments: readonly Experiment[] = [
     id: 'celebrity',
     title: 'A celebrity posts',
     expect:
-      'With push, her photo needs 10 s to reach 100,000 feeds, and other posts of her writer queue behind it; with hybrid no post waits.',
+      'With push, her photo needs 10 s to reach 100,000 feeds, and other posts of her worker queue behind it; with hybrid no post waits.',
     inputs: ['5s do posts celebrity'],
     beside: { title: 'Hybrid', knobs: { 'posts.way': 'hybrid' } },
     untilSec: 18,
@@ -18,16 +18,16 @@ export const experiments: readonly Experiment[] = [
     id: 'fetch',
     title: 'Her readers pull the photo',
     expect:
-      'When readers pull her photo, her writer catches up within two seconds, and each read shows the photo.',
+      'When readers pull her photo, her worker catches up within two seconds, and each read shows the photo.',
     inputs: ['2s do posts celebrity', '7s do posts fetch'],
     untilSec: 12,
     nodes: ['posts', 'w4'],
   },
   {
     id: 'writer-down',
-    title: 'A feed writer is down',
+    title: 'A fan-out worker is down',
     expect:
-      'While a writer is down, the posts of its authors queue up and no request fails; afterwards each post is in its feeds.',
+      'While a worker is down, the posts of its authors queue up and no request fails; afterwards each post is in its feeds.',
     inputs: ['2s..10s crash w1', '10s spike authors 0x 10s'],
     untilSec: 13,
     nodes: ['w1'],

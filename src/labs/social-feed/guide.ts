@@ -9,7 +9,7 @@ export const guide: Guide = {
       atSec: 10,
       caption: 'authors send photos to posts. resizers take jobs, and make smaller sizes.',
       text:
-        'Then writers fan each post out to the feeds of 75 followers: this is push, or fan-out on write. ' +
+        'Then workers fan each post out to the feeds of 75 followers: this is push, or fan-out on write. ' +
         'readers get their feed from feeds, and a profile from users.',
       look: {
         views: ['topology'],
@@ -22,11 +22,11 @@ export const guide: Guide = {
     },
     {
       atSec: 12,
-      caption: 'One of the four writers has begun to fan her photo out to her followers’ feeds.',
-      text: 'She has 100,000, and it writes 10,000 feeds a second. Each writer has a quarter of the authors.',
+      caption: 'One of the four workers has begun to fan her photo out to her followers’ feeds.',
+      text: 'She has 100,000, and it writes 10,000 feeds a second. Each worker has a quarter of the authors.',
       look: { nodes: ['w4'] },
       question: {
-        asks: 'What happens to the posts of the other authors of this writer?',
+        asks: 'What happens to the posts of the other authors of this worker?',
         answers: [
           { text: 'They arrive as usual', when: [{ metric: 'latePosts', stat: 'now', atMost: 1 }] },
           { text: 'They queue up', when: [{ metric: 'latePosts', stat: 'now', atLeast: 2 }] },
@@ -37,7 +37,7 @@ export const guide: Guide = {
     {
       atSec: 17,
       caption: 'They queue behind her photo. No request has failed, but people get stale feeds.',
-      text: 'A writer processes its posts in order. The other writers are on time. Readers could also query posts for her photo: pull, or fan-out on read.',
+      text: 'A worker processes its posts in order. The other workers are on time. Readers could also query posts for her photo: pull, or fan-out on read.',
       look: { nodes: ['w4'] },
       pace: 0.7,
       task: { says: 'Let her readers pull the photo.', does: 'do posts fetch' },
@@ -50,7 +50,7 @@ export const guide: Guide = {
     },
     {
       atSec: 20,
-      caption: 'Her writer has dropped the photo, and no post is late. Her followers still see it.',
+      caption: 'Her worker has dropped the photo, and no post is late. Her followers still see it.',
       text: 'Trade-off: each read queries one more author. The setting hybrid does this for each author with very many followers.',
       look: { nodes: ['w4'] },
       shows: [

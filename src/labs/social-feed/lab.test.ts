@@ -127,13 +127,13 @@ it('the line tells the burst, its fix and its end', () => {
   const lineAt = (sec: number, ...inputs: string[]): string =>
     textOf(narrate(runFor(lab, sec, { inputs: [NOVA, ...inputs] }))?.parts ?? []);
   expect(lineAt(9)).toMatch(
-    /^The celebrity nova posted a photo\. Writer w4 fans it out to 100,000 feeds\. \d+ posts wait/,
+    /^The celebrity nova posted a photo\. Worker w4 fans it out to 100,000 feeds\. \d+ posts wait/,
   );
   expect(lineAt(14)).toContain('The system has recovered');
   expect(lineAt(9, '6s do posts fetch')).toMatch(
-    /It needs no writer, and \d+ readers got it so far\. No post is late/,
+    /It needs no worker, and \d+ readers got it so far\. No post is late/,
   );
-  expect(lineAt(16, '14s do posts fetch')).toContain('Her new photo needs no writer');
+  expect(lineAt(16, '14s do posts fetch')).toContain('Her new photo needs no worker');
 });
 
 it('by follow pushes exactly the follows above the diagonal of the plane', () => {

@@ -5,7 +5,7 @@ import { scenario } from './scenario';
 
 export const lab: Lab = {
   invitation: {
-    is: 'Resizers scale each photo, and writers fan it out to the feeds of 75 followers.',
+    is: 'Resizers scale each photo, and workers fan it out to the feeds of 75 followers.',
     try: 'But nova has 100,000 followers: let her post.',
   },
   firstBreak: 'do posts celebrity',
@@ -16,7 +16,7 @@ export const lab: Lab = {
     { target: 'posts.pullCost', section: 'Feed' },
     { target: 'posts.looksPerPost', section: 'Feed' },
     { target: 'writers.writesPerSec', range: [100, 1_000_000], section: 'Feed' },
-    { target: 'writers.present', title: 'Writers', range: [1, 4], section: 'Feed' },
+    { target: 'writers.present', title: 'Fan-out workers', range: [1, 4], section: 'Feed' },
     { target: 'posts.trustsIds', section: 'Feed' },
     { target: 'posts.showsAnswersEarly', section: 'Feed' },
     { target: 'posts.celebrityFollowers', section: 'Users' },
@@ -53,7 +53,7 @@ export const lab: Lab = {
       id: 'old',
       title: 'Stale feed reads',
       unit: '/s',
-      help: 'All reads, and those while a writer was a second or more behind.',
+      help: 'All reads, and those while a worker was a second or more behind.',
       series: [
         { label: 'all reads', metric: ['f1.looks', 'f2.looks', 'f3.looks'], stat: 'rate', colour: 'muted' },
         { label: 'stale feeds', metric: 'oldLooks', stat: 'rate', colour: 'warn' },
@@ -145,7 +145,7 @@ export const lab: Lab = {
   experiments,
   code: [
     { title: 'Push or pull', file: 'patterns/feed/ways.ts' },
-    { title: 'A writer', file: 'patterns/feed/backlog.ts' },
+    { title: 'A fan-out worker', file: 'patterns/feed/backlog.ts' },
     { title: 'The hot feed', file: 'patterns/feed/hot-feed.ts' },
     { title: 'Posting', file: 'nodes/social/post-store/posting.ts' },
     { title: 'Reading', file: 'nodes/social/post-store/reading.ts' },

@@ -26,22 +26,22 @@ export const lesson: FixLesson = {
     words: {
       atSec: 6,
       before: 'with push',
-      now: 'with pull',
+      now: 'with hybrid',
       during:
-        'Same photo, but each read pulls it. Stale feed reads: {#total.before with push}, {#total with pull}.',
+        'Same photo, but each read pulls it. Stale feed reads: {#total.before with push}, {#total with hybrid}.',
       outcome:
-        'Each read now pulls nova’s photo, so no post waits. Stale feed reads: {#total.before with push}, {#total with pull}.',
+        'Each read now pulls nova’s photo, so no post waits. Stale feed reads: {#total.before with push}, {#total with hybrid}.',
     },
   },
   price: {
     button: 'Show the trade-off',
     inputs: [],
-    figure: { says: 'extra fetches', metric: 'posts.authorsAsked', stat: 'count' },
+    figure: { says: 'extra fetches (read amplification)', metric: 'posts.authorsAsked', stat: 'count' },
     words: {
       during:
-        'Now nova posts nothing, but each read queries her posts. Extra fetches: {#total.before with push}, {#total with pull}.',
+        'Now nova posts nothing, but each read queries her posts. Extra fetches: {#total.before with push}, {#total with hybrid}.',
       outcome:
-        'Trade-off: each read queries her posts, even when she has none. Extra fetches: {#total.before with push}, {#total with pull}.',
+        'Trade-off: read amplification. Each read queries her posts. Extra fetches: {#total.before with push}, {#total with hybrid}.',
     },
   },
 };

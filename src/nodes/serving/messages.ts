@@ -84,9 +84,9 @@ export type MeshMessages = {
 };
 
 export type SidecarReport = {
-  /** The requests since the last report that were served with the present rule file. */
+  /** The requests since the last report that were served with the present proxy config. */
   readonly served: Readonly<Tally>;
-  /** The versions of the rule file in use and of a refused one; 0 for none. */
+  /** The versions of the proxy config in use and of a refused one; 0 for none. */
   readonly file: number;
   readonly refused: number;
   readonly draining: boolean;

@@ -59,16 +59,16 @@ function afterPush({ nodes, count }: NodeActionContext, { id, pushed }: Post): S
   }
   const writers = writersIn(nodes);
   const writer = writers.at(writerOf(CELEBRITY, writers.length));
-  if (!writer?.up) return { says: 'it reaches no feed while her writer is down', tone: 'bad' };
+  if (!writer?.up) return { says: 'it reaches no feed while her worker is down', tone: 'bad' };
   const others = heldUp(diskOf(writer, FEED_WRITER)?.backlog ?? []).length;
   const behind =
     others > 0 ? `. ${counted(others, 'post')} ${waits(others)} behind it, so readers get stale feeds` : '';
-  return { says: `writer {${writer.id}} fans it out to ${feeds}${behind}`, tone: 'bad' };
+  return { says: `worker {${writer.id}} fans it out to ${feeds}${behind}`, tone: 'bad' };
 }
 
 function afterPull({ nodes, count }: NodeActionContext): Sentence {
   const seen = `${counted(count('celebritySeen'), 'reader')} got it so far`;
-  const says = `${count('celebrityPosted') > 0 ? 'her new photo' : 'it'} needs no writer, and ${seen}`;
+  const says = `${count('celebrityPosted') > 0 ? 'her new photo' : 'it'} needs no worker, and ${seen}`;
   return isWell(nodes) ? { says: `${says}. No post is late`, tone: 'good' } : { says, tone: 'calm' };
 }
 
@@ -85,7 +85,7 @@ function afterDeletion({ nodes, count }: NodeActionContext): Sentence {
     };
   if (outboxOf(nodes).some(({ author }) => author === CELEBRITY))
     return {
-      says: 'nobody sees it any more, but her writer still fans its id out to the feeds',
+      says: 'nobody sees it any more, but her worker still fans its id out to the feeds',
       tone: 'warn',
     };
   const left =

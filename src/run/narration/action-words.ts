@@ -79,9 +79,7 @@ function capitalize(word: string): string {
 function describeLinkFault({ action, target, args }: Input): NarrationPart[] {
   const ends = parseLinkTarget(target);
   if (!ends) return say`The link ${target} was changed`;
-  const way = ends.both
-    ? say`between ${node(ends.from)} and ${node(ends.to)}`
-    : say`from ${node(ends.from)} to ${node(ends.to)}`;
+  const way = describeDirection(ends);
   const value = Number(args[0]);
   switch (action) {
     case 'cut':
@@ -167,17 +165,41 @@ export function describeRejection(model: Model, { input, reason }: RejectedActio
 
 /** Says which other faults are still active, since they may contribute to the impact. */
 export function describeOpenFaults(open: readonly Input[]): NarrationPart[] {
-  const [first, ...rest] = open.map(describeOpenFault);
+  const [first, ...rest] = mergeDirections(open).map(describeOpenFault);
   if (rest.length === 0) return first;
   return rest.length === 1
     ? say`${first}, and ${rest[0]}`
     : say`${first}, and ${numberWord(rest.length)} more faults are active`;
 }
 
+/** The same fault in both directions of a link is one fault to the reader. */
+function mergeDirections(open: readonly Input[]): Input[] {
+  const merged = new Map<string, Input>();
+  for (const input of open) {
+    const ends = parseLinkTarget(input.target);
+    const key = [input.action, ...(ends ? [ends.from, ends.to].sort() : [input.target, input.id])].join();
+    const other = merged.get(key);
+    const isTwoWay = ends && other && other.target !== input.target;
+    merged.set(key, isTwoWay ? { ...input, target: `${ends.from}<->${ends.to}` } : input);
+  }
+  return [...merged.values()];
+}
+
+function describeDirection({ from, to, both }: { from: string; to: string; both: boolean }): NarrationPart[] {
+  return both ? say`between ${node(from)} and ${node(to)}` : say`from ${node(from)} to ${node(to)}`;
+}
+
+const OPEN_LINK_WORDS: Readonly<Record<string, string>> = {
+  cut: 'is still cut',
+  latency: 'still has extra latency',
+  loss: 'still loses messages',
+  duplicate: 'still duplicates messages',
+  reorder: 'still reorders messages',
+};
+
 function describeOpenFault({ action, target, args }: Input): NarrationPart[] {
   const ends = parseLinkTarget(target);
-  const how = action === 'cut' ? 'cut' : 'disturbed';
-  if (ends) return say`the link between ${node(ends.from)} and ${node(ends.to)} is still ${how}`;
+  if (ends) return say`the link ${describeDirection(ends)} ${OPEN_LINK_WORDS[action]}`;
   switch (action) {
     case 'pause':
       return say`${node(target)} is still paused`;

@@ -52,6 +52,36 @@ describe('the line', () => {
     );
   });
 
+  it.each([
+    ['latency lb<->s1 50ms', 'between lb and s1 still has extra latency'],
+    ['loss lb->s1 20%', 'from lb to s1 still loses messages'],
+    ['duplicate lb->s1 20%', 'from lb to s1 still duplicates messages'],
+    ['reorder lb->s1 20%', 'from lb to s1 still reorders messages'],
+  ])('names the open fault of a link: %s', (fault, says) => {
+    expect(lineOf(balancing, 4, `2s ${fault}`, '3s crash s2')).toContain(`The link ${says}.`);
+  });
+
+  it('tells a link that is cut in both directions once', () => {
+    expect(lineOf(balancing, 4, '1s cut lb->s1', '2s cut s1->lb', '3s crash s2')).toContain(
+      's2 crashed. The link between lb and s1 is still cut.',
+    );
+  });
+
+  it('counts stale reads once, although an invariant and a metric both report them', async () => {
+    const lab = (await loadLab('multi-level-cache')) ?? expect.fail();
+    const inputs = ['0s set clients.writeRatio 0.1', '0.5s crash shared1'];
+    const counts = [2, 3, 4, 5, 6].map(
+      (sec) => lineOf(lab, sec, ...inputs)?.match(/(was|were) stale/g)?.length ?? 0,
+    );
+    expect(Math.max(...counts)).toBe(1);
+  });
+
+  it('names the window of the error rate', () => {
+    expect(lineOf(balancing, 8, '2s loss clients->lb 30%')).toMatch(
+      /error rate is [\d.]+ % in the last second/,
+    );
+  });
+
   it('also gives the count of the chart, which includes an earlier incident', () => {
     const line = lineOf(balancing, 24, '5s..10s crash s2', '20s crash s3') ?? '';
     const [since, inAll] =

@@ -179,11 +179,13 @@ function hasUsualErrors({ context, sources, now, baseline }: Clients): boolean {
   return count >= usual / 2 && count <= limit(usual) && now.errors <= 2 * limit(baseline.errors);
 }
 
-/** `, and the error rate is 25 %`; empty while the charts' window has no error. */
+/** `, and the error rate is 25 % in the last second`; empty while the charts' window has no error. */
 function describeErrorRate({ now, baseline, from }: Clients): string {
   if (now.errorRate === 0) return '';
+  const windowUs = now.toUs - now.fromUs;
+  const period = windowUs === US_PER_S ? 'second' : `${(1000 * windowUs) / US_PER_S} ms`;
   const before = baseline.errorRate > 0 ? ` (${formatRatio(baseline.errorRate)} before)` : '';
-  return `, and ${from.length > 0 ? 'their' : 'the'} error rate is ${formatRatio(now.errorRate)}${before}`;
+  return `, and ${from.length > 0 ? 'their' : 'the'} error rate is ${formatRatio(now.errorRate)} in the last ${period}${before}`;
 }
 
 /** `12 requests are in flight, the oldest for 2.3 s`; null unless that is much longer than usual. */

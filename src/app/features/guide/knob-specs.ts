@@ -46,7 +46,7 @@ export function formatKnobValue({ spec }: KnobWithSpec, value: Knobs[string]): s
   return spec.type === 'choice' ? `“${text}”` : text;
 }
 
-/** Lists changed knobs by the labels of their controls: `Strategy (lb): “least connections”`. */
+/** Lists changed knobs by the labels of their controls: `Load-balancing policy (lb): “least connections”`. */
 export function describeKnobs(knobs: Knobs): string {
   const phrases = Object.entries(knobs).map(([target, value]) => {
     const knob = withSpecs([{ target }]).at(0);

@@ -45,7 +45,7 @@ export function LogLegend({ entries, epochLabel, hasPins, isLarge }: LogLegendPr
       )}
       {zxid && (
         <li>
-          <b>{zxid[0]}</b> is change {zxid[2]} of {epochLabel} {zxid[1]}
+          <b>{zxid[0]}</b> is a zxid: {epochLabel} {zxid[1]}, counter {zxid[2]}
         </li>
       )}
       {states.map((state) => (

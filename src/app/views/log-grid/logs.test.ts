@@ -71,6 +71,9 @@ describe('an entry', () => {
     expect(describeLog(own, log('s1', [], { followers }))).toBe(
       'Log of s2: 6 entries, 5 known to be committed, 4 in a snapshot, s1 has matchIndex 3 and nextIndex 4 for it',
     );
+    expect(describeLog(own, log('s1', [], { followers }), 'epoch')).toMatch(
+      /snapshot, 3 acknowledged to s1$/,
+    );
   });
 });
 

@@ -113,23 +113,30 @@ export function toLogView(
   epochLabel: string,
 ): LogView {
   const entries = indices.flatMap((at) => toEntryView(log, at, logs, epochLabel) ?? []);
-  return { form: 'row', entries, headline: describeLog(log, leaderOf(logs)) };
+  return { form: 'row', entries, headline: describeLog(log, leaderOf(logs), epochLabel) };
 }
 
-/** Describes a whole log in one sentence. */
+/**
+ * Describes a whole log in one sentence.
+ * @param epochLabel the protocol's word for a term. Only Raft has terms, and with them matchIndex and nextIndex.
+ */
 export function describeLog(
   { id, lastIndex, commitIndex, snapshotIndex }: NodeLog,
   leader: NodeLog | null,
+  epochLabel = 'term',
 ): string {
   const progress = leader?.followers.find((follower) => follower.id === id);
   const parts = [
     lastIndex === 0 ? 'empty' : counted(lastIndex, 'entry', 'entries'),
     `${commitIndex} known to be committed`,
     snapshotIndex > 0 ? `${snapshotIndex} in a snapshot` : '',
-    leader && progress
-      ? `${leader.id} has matchIndex ${progress.match} and nextIndex ${progress.next} for it`
-      : '',
   ];
+  if (leader && progress)
+    parts.push(
+      epochLabel === 'term'
+        ? `${leader.id} has matchIndex ${progress.match} and nextIndex ${progress.next} for it`
+        : `${progress.match} acknowledged to ${leader.id}`,
+    );
   return `Log of ${id}: ${parts.filter((part) => part !== '').join(', ')}`;
 }
 

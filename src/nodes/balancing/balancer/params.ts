@@ -36,7 +36,7 @@ const strategyParams = {
     default: 0.05,
   }),
   strategy: choice({
-    title: 'Strategy',
+    title: 'Load-balancing policy',
     help: 'Which server gets the next request.',
     options: [
       { value: 'roundRobin', title: 'round robin', help: 'each server in turn' },
@@ -139,7 +139,7 @@ const strategyParams = {
     default: 'own',
   }),
   serverTimeoutMs: real({
-    title: 'Server timeout',
+    title: 'Upstream timeout',
     help: 'How long the balancer waits for the response of a server; 0 sets no limit.',
     unit: 'ms',
     min: 0,

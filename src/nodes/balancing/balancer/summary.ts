@@ -24,7 +24,7 @@ export function summary(
   const all = fleet.health.length;
   const usable = usableCount(fleet);
   return {
-    headline: { value: usable, unit: `of ${all} in use`, help: 'servers that get requests' },
+    headline: { value: usable, unit: `of ${all} in rotation`, help: 'servers that get requests' },
     chip: fleet.panic
       ? { text: 'panic: uses all servers', tone: 'bad' }
       : (lookupChip(fleet.lookup, nodes) ?? { text: titleOf(params.strategy), tone: 'muted' }),

@@ -110,7 +110,7 @@ describe('a cache level', () => {
     ).toBeGreaterThan(0);
   });
 
-  it('versioned keys: a level in between passes the question for a version on, and its answer back', () => {
+  it('revalidation: a level in between passes the question for a version on, and its answer back', () => {
     const view = runViewOf(run({ 'app.versioned': true, 'app.around': '' }));
     expect([view.count('errorsPerSec'), view.count('staleReads')]).toEqual([0, 0]);
     expect(view.count('app.hits')).toBeGreaterThan(100);

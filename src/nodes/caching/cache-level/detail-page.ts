@@ -96,9 +96,10 @@ export function versions(seen: Watched): Lent {
   });
   const slots = held.length > 0 ? held : [{ id: 'none', title: 'not cached', state: 'absent' } as const];
   const reach = seen.rate('requests.arrived');
-  const passed = seen.node === storeOf(seen) ? reach : Math.max(0, reach - seen.rate('hits'));
+  const isStore = seen.node === storeOf(seen);
+  const passed = isStore ? reach : Math.max(0, reach - seen.rate('hits'));
   return {
-    setting: seen.names.words?.[seen.node.id] ?? 'has all the data',
+    setting: seen.names.words?.[seen.node.id] ?? (isStore ? 'has all the data' : 'cache'),
     said: NO_NUMBER,
     widgets: [{ is: 'slots', slots, more: 0, funnel: { reach, passed, isQuiet: true } }],
   };

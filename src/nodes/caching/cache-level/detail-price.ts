@@ -11,7 +11,11 @@ const CHOSEN = { first: 0.6, every: 1, ago: 0.35 };
 const CANDIDATES = 30;
 /** In real seconds: so long after a server has sent a write on, its writer has the confirmation. */
 const CONFIRMED_SEC = 0.3;
-const VERBS: Partial<Record<string, string>> = { invalidate: 'forget', tag: 'forget', update: 'update' };
+const VERBS: Partial<Record<string, string>> = {
+  invalidate: 'invalidate',
+  tag: 'invalidate',
+  update: 'update',
+};
 
 /** The last write of a key that a server has passed on to the database. */
 function lastWrite(seen: Watched, key: number): Sent | undefined {
@@ -103,7 +107,7 @@ export function withChange(seen: Watched, slot: Slot): Slot {
   if (write.message.from === id)
     return slot.state === 'held' ? { ...slot, state: 'hit', note: ['changed here'] } : slot;
   const heardUs = newsOf(seen, write).find(({ message }) => message.to === id)?.arrivedUs;
-  if (heardUs === undefined || VERBS[String(params.onNews)] !== 'forget') return slot;
+  if (heardUs === undefined || VERBS[String(params.onNews)] !== 'invalidate') return slot;
   const served = sentOf(seen).findLast(
     (one) => one.message.to === id && one.reply && one.reply.message.sentAtUs < heardUs && keyOf(one) === key,
   );

@@ -68,7 +68,7 @@ function funnel(seen: Level): Slots | null {
   // A level that is off passes everything on. Its rate would repeat the next one, measured a moment earlier.
   const isQuiet = !params.on;
   const percent = Math.round(100 * Math.min(1, hits / Math.max(1, reach)));
-  const slot: Slot = params.on ? { id: 'share', title: `serves ${percent} % of them`, state: 'held' } : OFF;
+  const slot: Slot = params.on ? { id: 'share', title: `hit ratio ${percent} %`, state: 'held' } : OFF;
   return {
     is: 'slots',
     slots: [slot],

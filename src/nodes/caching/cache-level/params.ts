@@ -125,13 +125,13 @@ export const cacheLevelParams = {
     when: { param: 'onNews', is: ['tag'] },
   }),
   forgetsNews: onOff({
-    title: 'Forget invalidations',
+    title: 'Allow stale sets',
     help: 'Deletes an entry, but then caches the next response for its key, even a stale one.',
     default: false,
     breaks: 'a response that was in flight during the write puts the stale value back',
   }),
   versioned: onOff({
-    title: 'Versioned keys',
+    title: 'Revalidate each read',
     help: 'Queries the next level for the current version of a key before each read, and returns only that version.',
     default: false,
   }),

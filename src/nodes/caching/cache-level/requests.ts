@@ -29,7 +29,7 @@ export function serve(ctx: LevelContext, state: CacheLevelState, message: LevelR
   else read(ctx, state, message, 0);
 }
 
-/** Versioned keys: asks the next level for the version of the key, so that an older copy is not used. */
+/** Revalidation: asks the next level for the version of the key, so that an older copy is not used. */
 function askVersion(ctx: LevelContext, state: CacheLevelState, message: LevelRequest): void {
   const { key } = message.body;
   const to = memberFor(ctx, state, key);

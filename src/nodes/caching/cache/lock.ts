@@ -33,7 +33,7 @@ export function lockOf(seen: Watched): Slot[] {
     );
   if (count === 0) return [{ ...place, title, hasLock: true, state: 'dim', note: ['nobody waits'] }];
   const isStuck = users.some((user) => lostLoads(user, seen) > 0);
-  const note = isStuck ? ['its one load is lost', 'load lost'] : ['one loads, others wait', 'one loads'];
+  const note = isStuck ? ['cache fill is lost', 'fill lost'] : ['one fills, others wait', 'one fills'];
   return [
     {
       ...place,

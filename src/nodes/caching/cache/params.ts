@@ -31,11 +31,11 @@ export const cacheParams = {
     logScale: true,
   }),
   ttlMode: choice({
-    title: 'TTL starts at',
+    title: 'Expire after',
     help: 'Whether a hit extends an entry’s TTL (sliding expiry).',
     options: [
-      { value: 'absolute', title: 'the write', help: 'an entry expires even if it is used often' },
-      { value: 'sliding', title: 'the last hit', help: 'a popular entry never expires' },
+      { value: 'absolute', title: 'write', help: 'an entry expires even if it is used often' },
+      { value: 'sliding', title: 'access', help: 'a popular entry never expires' },
     ],
     default: 'absolute',
   }),

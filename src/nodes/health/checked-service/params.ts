@@ -23,7 +23,7 @@ export const checkedServiceParams = {
     logScale: true,
   }),
   checkTimeoutMs: real({
-    title: 'Check timeout',
+    title: 'Dependency check timeout',
     help: 'How long a health check waits for a dependency. The endpoint responds when all checks have ended.',
     unit: 'ms',
     min: 1,

@@ -65,7 +65,7 @@ function probes(seen: Orchestrator): Lanes {
 export const detail = defineDetail<OrchestratorState, OrchestratorContext['params']>({
   kind: ORCHESTRATOR,
   head: ({ params }) => ({
-    setting: `probes each server every ${lasting((params.probeIntervalMs * US_PER_MS) / 2)}`,
+    setting: `orchestrator, probe interval ${lasting(params.probeIntervalMs * US_PER_MS)}`,
     said: NO_NUMBER,
   }),
   parts: { probes },

@@ -5,7 +5,7 @@ import type { Beliefs, Believer, Statement } from '../../serving/view';
 import { membersOf, sidecarOf } from '../sidecars';
 import type { ControlParams, ControlState, Mesh } from './state';
 
-const [ROUTES, FILE, CERTIFICATE] = ['routes', 'rule file', 'certificate'];
+const [ROUTES, FILE, CERTIFICATE] = ['routes', 'config', 'certificate'];
 
 const named = ({ version }: { version: number }): string => `v${version}`;
 

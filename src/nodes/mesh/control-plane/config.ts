@@ -1,4 +1,4 @@
-/** What a control plane tells its sidecars: routes, the rule file, certificates. */
+/** What a control plane tells its sidecars: routes, the proxy config, certificates. */
 import { namesIn, US_PER_MS } from '../../../kernel/index';
 import { issue, type Certificate } from '../../../patterns/certificates/index';
 import { listedIn } from '../../../patterns/registry/index';

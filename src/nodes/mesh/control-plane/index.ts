@@ -1,6 +1,6 @@
 /**
  * The control plane of a service mesh; no request passes through it. It tracks the instances whose sidecars report,
- * distributes routes, policies, a rule file and certificates to them, and evaluates canaries.
+ * distributes routes, policies, a proxy config and certificates to them, and evaluates canaries.
  */
 import { counter, defineNode, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type { Asked, NodeAction, Received, Timer } from '../../../kernel/index';
@@ -138,7 +138,7 @@ export const kind = defineNode({
     goodChecks: counter('checks', 'canary checks that passed'),
     badChecks: counter('checks', 'canary checks that failed'),
     unknownChecks: counter('checks', 'inconclusive canary checks: too few requests'),
-    rollbacks: counter('rollbacks', 'versions and rule files rolled back'),
+    rollbacks: counter('rollbacks', 'versions and proxy configs rolled back'),
   },
   expects: { received: { report: 'wantsCertificate' } },
   traits: [every('sweep', REPORT_US / US_PER_MS, dropSilent, { setsFirst: true, isRoot: false })],
@@ -151,10 +151,10 @@ export const kind = defineNode({
   actions: {
     pushDoubled: fileAction(
       'Push an oversized file',
-      'Publishes a rule file with every rule twice. That is more than a sidecar can hold.',
+      'Publishes a proxy config with every rule twice. That is more than a sidecar can hold.',
       2 * USUAL_RULES,
     ),
-    pushFile: fileAction('Push a good file', 'Publishes a rule file of the usual size.', USUAL_RULES),
+    pushFile: fileAction('Push a good file', 'Publishes a proxy config of the usual size.', USUAL_RULES),
     retryCanary: {
       title: 'Retry the canary',
       help: 'Restores the canary’s traffic weight.',

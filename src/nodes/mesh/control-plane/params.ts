@@ -6,7 +6,7 @@ import { retryParams } from '../../serving/policies/retry/params';
 const canaryParams = {
   canary: ref({
     title: 'Canary',
-    help: 'The instance with a new version. It gets a fraction of the requests to its service, and new rule files first.',
+    help: 'The instance with a new version. It gets a fraction of the requests to its service, and new proxy configs first.',
     talks: false,
   }),
   canaryRatio: real({
@@ -39,7 +39,7 @@ const canaryParams = {
     default: 0.05,
   }),
   checkMs: real({
-    title: 'Check interval',
+    title: 'Canary analysis interval',
     help: 'Time between two checks. Short checks see few requests; long ones let errors go on.',
     unit: 'ms',
     min: 100,
@@ -68,18 +68,18 @@ const canaryParams = {
 const fileParams = {
   staged: onOff({
     title: 'Staged config rollout',
-    help: 'When on, a new rule file goes to all sidecars only after a check has passed. A failed check rolls it back.',
+    help: 'When on, a new proxy config goes to all sidecars only after a check has passed. A failed check rolls it back.',
     default: false,
   }),
   loadsUnchecked: onOff({
     title: 'Skip file validation',
-    help: 'A sidecar loads a rule file without checking its size.',
+    help: 'A sidecar loads a proxy config without checking its size.',
     default: false,
     breaks: 'a file that is too large makes every request fail',
   }),
   forgetsFile: onOff({
-    title: 'Files stay in memory only',
-    help: 'A sidecar does not write its rule file to disk.',
+    title: 'Do not persist config',
+    help: 'A sidecar does not write its last known good config to disk.',
     default: false,
     breaks: 'a sidecar that restarts and rejects the newest file has none',
   }),
@@ -88,7 +88,7 @@ const fileParams = {
 export const controlParams = {
   services: ref({ title: 'Services', help: 'The groups whose sidecars belong to the mesh.', many: true }),
   leaseMs: real({
-    title: 'Sidecar timeout',
+    title: 'Heartbeat timeout',
     help: 'An instance whose sidecar has not reported for this time is removed from the routes. Sidecars report twice a second.',
     unit: 'ms',
     min: 600,
@@ -116,7 +116,7 @@ export const controlParams = {
   ...canaryParams,
   ...fileParams,
   timeoutMs: real({
-    title: 'Call timeout',
+    title: 'Per-try timeout',
     help: 'How long a sidecar waits for the response to one attempt.',
     unit: 'ms',
     min: 1,

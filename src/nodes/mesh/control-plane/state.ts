@@ -16,10 +16,10 @@ export type Mesh = {
   /** The instances whose sidecars report. */
   listing: Listing;
   routes: Routes;
-  /** The rule file for all, and the newest one. They differ during a trial and after a rollback. */
+  /** The proxy config for all, and the newest one. They differ during a trial and after a rollback. */
   file: RuleFile;
   newestFile: RuleFile;
-  /** The trial of the canary's own version, and that of the newest rule file. */
+  /** The trial of the canary's own version, and that of the newest proxy config. */
   trials: { canary: Trial; file: Trial };
 };
 

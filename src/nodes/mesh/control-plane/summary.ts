@@ -39,7 +39,7 @@ export function inspect({ durable: { routes, file, trials }, seen }: ControlStat
 export function machines({ durable: { trials } }: ControlState): MachineView[] {
   return (['canary', 'file'] as const).map((name) => {
     const { mode, sinceUs, last } = trials[name];
-    const title = name === 'file' ? 'Rollout of a rule file' : 'Canary rollout';
+    const title = name === 'file' ? 'Rollout of a proxy config' : 'Canary rollout';
     return { id: `${name} trial`, title, chart: rolloutChart, mode, sinceUs, last };
   });
 }

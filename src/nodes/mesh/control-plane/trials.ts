@@ -1,4 +1,4 @@
-/** The two trials of a control plane: the version that the canary runs, and a new rule file. */
+/** The two trials of a control plane: the version that the canary runs, and a new proxy config. */
 import type { Change } from '../../../patterns/machine/index';
 import {
   addTally,
@@ -68,7 +68,7 @@ export function retryCanary(ctx: ControlContext, state: ControlState): void {
   updateRoutes(ctx, state.durable);
 }
 
-/** Publishes a new rule file: to all, or to the canary first. */
+/** Publishes a new proxy config: to all, or to the canary first. */
 export function publishFile(ctx: ControlContext, { durable: mesh, seen }: ControlState, rules: number): void {
   const { staged, canary } = ctx.params;
   const { file } = mesh.trials;
@@ -76,7 +76,7 @@ export function publishFile(ctx: ControlContext, { durable: mesh, seen }: Contro
   if (!staged) note(ctx, mesh, 'file', refuse(file));
   mesh.newestFile = { $shared: true, version, rules };
   seen.file = createTally();
-  ctx.log(`pushes rule file v${version} with ${counted(rules, 'rule')} to ${staged ? canary : 'all'}`);
+  ctx.log(`pushes proxy config v${version} with ${counted(rules, 'rule')} to ${staged ? canary : 'all'}`);
   if (staged) note(ctx, mesh, 'file', start(file));
   else mesh.file = mesh.newestFile;
   push(ctx, mesh, staged ? [canary] : undefined);

@@ -30,7 +30,7 @@ function movedOf(seen: Server): { came: number[]; left: number[] } {
 
 function stateless({ node, world, params: { store }, named }: Server): Slots | null {
   const slot: Slot = named(store).some((one) => !areConnected(world, node.id, one.id))
-    ? { id: 'store', title: 'finds no session', short: 'no sessions', state: 'missed', isWide: true }
+    ? { id: 'store', title: 'store unreachable', short: 'no store', state: 'missed', isWide: true }
     : { id: 'store', title: `gets sessions from ${store}`, short: 'stateless', state: 'held', isWide: true };
   return store === '' ? null : { is: 'slots', slots: [slot], more: 0 };
 }

@@ -20,5 +20,5 @@ export function logins({ node, world, shows }: Watched): Vessel | null {
     node.up && !isCutOff(world, node)
       ? remark('calm', 'one session store for all', 'session store')
       : remark('hurts', 'no server can reach them');
-  return { ...pile, name: 'logins', level: keys.length, items, note };
+  return { ...pile, name: 'sessions', level: keys.length, items, note };
 }

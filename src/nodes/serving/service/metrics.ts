@@ -32,7 +32,7 @@ export const serviceMetrics = {
     'failed requests whose trace began here and was left out by head sampling',
     'less',
   ),
-  refusedFiles: counter('files', 'rule files that its sidecar rejected', 'less'),
+  refusedFiles: counter('files', 'proxy configs that its sidecar rejected', 'less'),
   concurrencyLimit: gauge(
     'requests',
     'current concurrency limit of the service, if it is adaptive',

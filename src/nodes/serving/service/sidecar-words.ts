@@ -7,11 +7,11 @@ function troubleOf(sidecar: Sidecar | null): readonly [chip: string, says: strin
   if (!sidecar) return null;
   if (!sidecar.routes) return ['no routes', 'the sidecar of {me} has received no routes since its start'];
   if (!sidecar.file)
-    return ['no rule file', 'the sidecar of {me} has no rule file, so it fails every request'];
+    return ['no proxy config', 'the sidecar of {me} has no proxy config, so it fails every request'];
   if (!canServe(sidecar))
     return [
       'file too large',
-      'the rule file is too large for the sidecar of {me}, so it fails every request',
+      'the proxy config is too large for the sidecar of {me}, so it fails every request',
     ];
   return sidecar.leftUs === 0 ? ['no certificate', 'the certificate of {me} has expired'] : null;
 }
@@ -35,8 +35,8 @@ export const SIDECAR_IMPACTS: readonly Impact[] = [
   },
   {
     metric: 'refusedFiles',
-    one: 'sidecar rejected the rule file as too large',
-    many: 'sidecars rejected the rule file as too large',
+    one: 'sidecar rejected the proxy config as too large',
+    many: 'sidecars rejected the proxy config as too large',
   },
 ];
 

@@ -1,4 +1,4 @@
-/** The sidecar of a service and its control plane: it reports, and takes routes, a rule file and a certificate. */
+/** The sidecar of a service and its control plane: it reports, and takes routes, a proxy config and a certificate. */
 import { US_PER_MS, US_PER_S, type Message, type Plain, type Timer } from '../../../kernel/index';
 import { renewalInUs, timeLeftUs, type Certificate } from '../../../patterns/certificates/index';
 import { createTally, type Tally } from '../../../patterns/rollout/tally';
@@ -12,7 +12,7 @@ export type Sidecar = {
   routes: Routes | null;
   file: RuleFile | null;
   certificate: Certificate | null;
-  /** The version of the rule file that it was last sent and has refused; 0 for none. */
+  /** The version of the proxy config that it was last sent and has refused; 0 for none. */
   refused: number;
   configAtUs: number;
   /** The life that its certificate had left at the last look. */
@@ -35,7 +35,7 @@ export const MOST_RULES = 200;
 const CONTROL_PLANE = 'control-plane';
 const HOLDS_US = 200 * US_PER_MS;
 
-/** After a restart the rule file comes from the disk. */
+/** After a restart the proxy config comes from the disk. */
 export function startSidecar(ctx: ServiceContext, state: ServiceState): void {
   if (ctx.params.controlPlane === '') return;
   state.sidecar = {
@@ -102,7 +102,7 @@ function takeFile(ctx: ServiceContext, sidecar: Sidecar, file: RuleFile, loadsUn
   if (rules > MOST_RULES && !loadsUnchecked) {
     sidecar.refused = version;
     ctx.count('refusedFiles');
-    ctx.log(`rejects rule file v${version}, which is too large`);
+    ctx.log(`rejects proxy config v${version}, which is too large`);
   } else {
     sidecar.file = file;
     // Earlier requests say nothing about the new file.

@@ -47,7 +47,7 @@ export type ServiceState = {
   /** The end of a shutdown. */
   stop: EventHandle;
   sidecar: Sidecar | null;
-  /** The last rule file of the sidecar, when it is kept on disk. */
+  /** The last proxy config of the sidecar, when it is kept on disk. */
   durable?: RuleFile;
 };
 

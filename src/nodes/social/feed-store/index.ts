@@ -16,7 +16,7 @@ const params = {
   ...stationParams,
   posts: ref({ title: 'Posts', help: 'The post store that turns ids into posts.' }),
   writers: ref({
-    title: 'Feed writers',
+    title: 'Fan-out workers',
     help: 'The group whose progress tells whether the feeds are stale.',
     talks: false,
   }),

@@ -25,7 +25,7 @@ const params = {
   posts: ref({ title: 'Posts', help: 'The post store that has the posts to write.' }),
   feeds: ref({ title: 'Feeds', help: 'The feed store replicas. Each of them gets every write.' }),
   writesPerSec: real({
-    title: 'Writer throughput',
+    title: 'Worker throughput',
     help: 'Feed writes per second. If it is too low, the backlog of posts keeps growing.',
     unit: '/s',
     min: 10,
@@ -147,7 +147,7 @@ function summary({ durable: { backlog }, isLate }: FeedWriterState): NodeSummary
 
 export const kind = defineNode({
   kind: FEED_WRITER,
-  title: 'Feed writer',
+  title: 'Fan-out worker',
   glyph: 'queue',
   params,
   metrics: feedWriterMetrics,

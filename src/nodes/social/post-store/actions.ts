@@ -51,7 +51,7 @@ export const actions: Record<string, NodeAction<PostStoreState, typeof postStore
   },
   answer: {
     title: 'Let a friend reply to nova',
-    help: 'A friend replies to her newest photo. A tenth of her followers follow him, and he has another writer.',
+    help: 'A friend replies to her newest photo. A tenth of her followers follow him, and he has another worker.',
     done: 'A friend replied to nova’s photo',
     refuse: needsPhoto,
     run: (ctx, state) => {

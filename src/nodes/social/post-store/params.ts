@@ -6,8 +6,8 @@ export const postStoreParams = {
   photos: ref({ title: 'Photos', help: 'The store that gets the original of each photo.' }),
   jobs: ref({ title: 'Resize jobs', help: 'The queue that gets a job for each of the four sizes.' }),
   writers: ref({
-    title: 'Feed writers',
-    help: 'The group that writes posts into feeds. Each author has one writer.',
+    title: 'Fan-out workers',
+    help: 'The group that writes posts into feeds. Each author has one worker.',
     talks: false,
   }),
   way: choice({
@@ -97,7 +97,7 @@ export const postStoreParams = {
     logScale: true,
   }),
   hotFollows: int({
-    title: 'Follows of the hot feed',
+    title: 'Followees of the hot feed',
     help: 'One more reader follows this many authors. The more they are, the more writes go to this one feed. 0 means no such reader.',
     unit: 'authors',
     min: 0,
@@ -106,8 +106,8 @@ export const postStoreParams = {
     logScale: true,
   }),
   followsLimit: int({
-    title: 'Follow limit',
-    help: 'A post is written into the hot feed with probability limit ÷ follows. A low limit leaves many gaps. 0 sets no limit.',
+    title: 'Lossy timeline threshold',
+    help: 'A post is written into the hot feed with probability threshold ÷ followees. A low threshold leaves many gaps. 0 sets none.',
     unit: 'authors',
     min: 0,
     max: 100_000,
@@ -115,7 +115,7 @@ export const postStoreParams = {
     logScale: true,
   }),
   showsAnswersEarly: onOff({
-    title: 'Show replies at once',
+    title: 'No causal consistency',
     help: 'Shows a reply even when its post is not in the feed yet.',
     default: false,
     breaks: 'readers see a reply before its post',

@@ -30,7 +30,7 @@ export const zabServerParams = {
   }),
   silentTicks: int({
     title: 'Sync limit',
-    help: 'After this many ticks without a message, leader and follower consider each other dead. A new leader has twice as long to get ready.',
+    help: 'After this many ticks without a message, leader and follower consider each other dead. A new leader has twice as long for discovery and synchronization.',
     unit: 'ticks',
     min: 2,
     max: 100,
@@ -61,7 +61,7 @@ export const zabServerParams = {
     min: 0,
     max: 10_000,
     default: 0,
-    high: 'a new leader would not get ready in time.',
+    high: 'a new leader would not finish synchronization in time.',
   }),
   keptChanges: int({
     title: 'Transactions kept in the log',

@@ -88,7 +88,7 @@ export function drawShares({ rows, isLevel }: Shares, size: Size): Mark[] {
 export function describeShares({ rows }: Shares): string[] {
   const usedCount = rows.filter(({ share }) => share !== null).length;
   return [
-    `${usedCount} of ${rows.length} in use, with these shares of the requests.`,
+    `${usedCount} of ${rows.length} in rotation, with these shares of the requests.`,
     ...roundShares(rows).map(
       (row) => `${[labelOf(row), ...(row.note?.words.slice(0, 1) ?? [])].join(', ')}.`,
     ),
