@@ -38,11 +38,6 @@ export function curvePoint({ from, controlA, controlB, to }: Curve, t: number): 
   };
 }
 
-/** The point halfway along curves that follow one another. */
-export function middlePoint(curves: readonly Curve[]): Point {
-  return pointOnTrack(trackOf(curves, 0), 0.5, { x: 0, y: 0 });
-}
-
 /** A path sampled at equal distances, so that messages move at constant speed without evaluating curves per frame. */
 export interface Track {
   /** Pairs of x and y. */
