@@ -40,6 +40,16 @@ function column({ sim }: Session, about: string): (string | undefined)[] {
 }
 
 describe('the mesh', BUSY, () => {
+  it('sends the breaker’s optional rules only when they are on, since the trace hash reads the routes', () => {
+    const rulesSent = (knobs: KnobValues) => {
+      const { sim } = runFor(lab, 1, { knobs: { 'control.breaker': true, ...knobs } });
+      const breaker = sidecarOf(sim.node('web'))?.routes?.policies.find(({ id }) => id === 'circuit-breaker');
+      return ['tripRule', 'countAtStart', 'keepWindow'].filter((name) => name in (breaker?.params ?? {}));
+    };
+    expect(rulesSent({})).toEqual(['tripRule']);
+    expect(rulesSent({ 'control.breakerKeepWindow': true })).toEqual(['tripRule', 'keepWindow']);
+  });
+
   it('has ten sidecars, whose calls follow the routes of the control plane', () => {
     expect(instances).toHaveLength(10);
     const run = runViewOf(
