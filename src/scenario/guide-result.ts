@@ -36,6 +36,12 @@ export interface Result {
   acts?: Work['acts'];
 }
 
+/** The released marks of the two Slack outages were computed with words of their facts, and results carry them. */
+const RELEASED_MARKS: Readonly<Partial<Record<string, string>>> = {
+  b6b2e121: '4d93c2dc',
+  '8acf76b3': '803eef8c',
+};
+
 /** Eight digits by which a result names its guide. A lab's guide keeps them when only its words change. */
 export function markOf(guide: Guide | OwnGuide): string {
   if (!('id' in guide)) return digitsOf(sorted([guide.lab, guide.revision, guide.title, guide.stops]));
@@ -48,7 +54,8 @@ export function markOf(guide: Guide | OwnGuide): string {
       onCall.acts.map((act) => act.inputs),
     ],
   ]);
-  return digitsOf([guideRevision(guide), actions]);
+  const digits = digitsOf([guideRevision(guide), actions]);
+  return RELEASED_MARKS[digits] ?? digits;
 }
 
 function sorted(data: unknown): unknown {

@@ -34,7 +34,7 @@ export function guideRevision({ stops }: Guide): string {
     run,
     atSec,
     task?.does,
-    question?.answers.map(({ when }) => when),
+    question?.answers.map(({ when }) => when.map((fact) => ({ ...fact, says: undefined }))),
     ...(goal ? [goal.fromSec, goal.aims.map(({ says: _, ...aim }) => aim), goal.knobs, goal.most] : []),
   ]);
   return digitsOf(parts);

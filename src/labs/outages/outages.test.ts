@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { judgeOutage, OUTAGE_SEEDS } from '../../run/grading/outage';
+import { markOf } from '../../scenario/guide-result';
 import { builtIn, loadParts } from '../../scenario/parts';
 import { OUTAGE_LAB } from '../../scenario/types';
 import { loadGuide } from '../guides';
@@ -17,6 +18,21 @@ async function load(id: string) {
   await loadParts(lab.scenario, lab.invariants);
   return { lab, guide };
 }
+
+it.each([
+  ['dynamodb-2015', 'e71a6296'],
+  ['dynamodb-2025', '9f2a2ff3'],
+  ['github-2018', 'ede15b93'],
+  ['google-cloud-2025', '0accad11'],
+  ['incident-io-2022', 'beffc94d'],
+  ['slack-2021', '803eef8c'],
+  ['slack-2022', '4d93c2dc'],
+  ['twilio-2013', 'b01293ee'],
+])('%s keeps the mark that released results carry, however it is worded', async (id, mark) => {
+  const { guide } = await load(id);
+  const reworded = JSON.stringify(guide, (key, value) => (key === 'says' ? 'other words' : value));
+  expect([markOf(guide), markOf(JSON.parse(reworded))]).toEqual([mark, mark]);
+});
 
 it('names each outage by its company and its year, and by no lab', () => {
   for (const { id, title } of outages) expect(title).toMatch(new RegExp(`^[^,]+, .* ${id.slice(-4)}$`));
