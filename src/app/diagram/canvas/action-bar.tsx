@@ -29,7 +29,7 @@ function FloatingBar({ selection }: { selection: NodeOrLink }) {
     <div ref={bar} className={styles.floating} data-selection-bar>
       {selection.kind === 'node' ? (
         <>
-          <NodeButtons id={selection.id} />
+          <NodeButtons key={selection.id} id={selection.id} />
           {hasValues && <MainValues id={selection.id} />}
         </>
       ) : (

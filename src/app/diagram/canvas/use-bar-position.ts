@@ -6,8 +6,9 @@ import { placeBar, type BarSurroundings } from './place-bar';
 import { boxOf, NODE_SELECTOR, POLL_MS, stageScale } from './use-floating';
 
 const CONTROLS = 'button, a[href], input, summary, [role="slider"]';
+const SHEET = '[data-sheet]';
 /** The top bar with its notices, the narration, and a phone's sheet. */
-const PAGE_PARTS = 'header:not(main *), [aria-label="What happens"], [data-sheet]';
+const PAGE_PARTS = `header:not(main *), [aria-label="What happens"], ${SHEET}`;
 /** These move while the selection stays: the next message, and the selected member within its group's card. */
 const MOVING = '[data-letter], [data-member][data-selected]';
 /** The upper left part of a card, which has the node's name. */
@@ -59,7 +60,7 @@ export function useBarPosition(bar: RefObject<HTMLElement | null>, selection: No
         Math.round(width),
         Math.round(height),
         window,
-        boxesMatching(MOVING),
+        boxesMatching(`${MOVING}, ${SHEET}`),
       ]);
       if (inputs === last?.inputs) return;
       const isSameTarget = last && Math.hypot(last.target.x - target.x, last.target.y - target.y) < 1;

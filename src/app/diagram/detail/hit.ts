@@ -1,10 +1,10 @@
 /** Hit testing on marks, to find the request, the node or the link that the user clicked. */
-import { USUAL_SIZE, widthOf } from '../../../ui/text-width';
 import type { Box, Point } from '../canvas/geometry';
 import { centreOf } from '../canvas/place-card';
 import type { Cable } from '../canvas/scene';
 import type { Card } from '../layout/types';
-import { ORIGIN, type Mark, type Shape, type Text } from '../widgets/marks';
+import { flattenMarks, type Mark, type Shape, type Text } from '../widgets/marks';
+import { boxOf } from '../widgets/text';
 
 /** The space around a node or an arrow that still counts as it. */
 const MARGIN = 4;
@@ -13,12 +13,6 @@ function boundsOfLegs(legs: Shape['legs']): Box {
   const [xs, ys] = [legs.map((leg) => leg[0]), legs.map((leg) => leg[1])];
   const [x, y] = [Math.min(...xs), Math.min(...ys)];
   return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
-}
-
-function boundsOfText(mark: Text): Box {
-  const [width, height] = [widthOf(mark.text, mark), mark.size ?? USUAL_SIZE];
-  const shift = { start: 0, middle: width / 2, end: width }[mark.align ?? 'start'];
-  return { x: mark.x - shift, y: mark.y - height / 2, width, height };
 }
 
 function contains({ x, y, width, height }: Box, point: Point): boolean {
@@ -43,21 +37,8 @@ export function requestAt(marks: readonly Mark[], point: Point, request?: number
   return undefined;
 }
 
-interface PlacedMark {
-  mark: Shape | Text;
-  origin: Point;
-}
-
-function flatten(marks: readonly Mark[], origin: Point): PlacedMark[] {
-  return marks.flatMap((mark) => {
-    if (mark.is === 'group') return flatten(mark.marks, { x: origin.x + mark.x, y: origin.y + mark.y });
-    return mark.is === 'dots' ? [] : [{ mark, origin }];
-  });
-}
-
-function boundsOf({ mark, origin }: PlacedMark): Box {
-  const box = mark.is === 'text' ? boundsOfText(mark) : boundsOfLegs(mark.legs);
-  return { ...box, x: origin.x + box.x, y: origin.y + box.y };
+function boundsOf(mark: Shape | Text): Box {
+  return mark.is === 'text' ? boxOf(mark) : boundsOfLegs(mark.legs);
 }
 
 /**
@@ -65,15 +46,15 @@ function boundsOf({ mark, origin }: PlacedMark): Box {
  * the filled tile that it is written on, unless that has other names too.
  */
 export function nodeBoxes(marks: readonly Mark[], ids: readonly string[]): Map<string, Box> {
-  const placed = flatten(marks, ORIGIN);
+  const placed = flattenMarks(marks).filter((mark) => mark.is !== 'dots');
   const found = placed.flatMap((one) => {
-    const id = one.mark.is === 'text' ? one.mark.text : one.mark.node;
+    const id = one.is === 'text' ? one.text : one.node;
     return id !== undefined && ids.includes(id)
-      ? [{ id, box: boundsOf(one), isName: one.mark.is === 'text' }]
+      ? [{ id, box: boundsOf(one), isName: one.is === 'text' }]
       : [];
   });
   if (found.length === 0) return new Map();
-  const tiles = placed.filter(({ mark }) => mark.is === 'shape' && mark.isClosed && mark.fill).map(boundsOf);
+  const tiles = placed.filter((mark) => mark.is === 'shape' && mark.isClosed && mark.fill).map(boundsOf);
   const boxes = new Map<string, Box>();
   for (const { id, box, isName } of found) {
     if (boxes.has(id)) continue;

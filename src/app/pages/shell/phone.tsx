@@ -46,7 +46,7 @@ export function Phone({ line }: { line?: ReactNode }) {
   const { isOffered } = useLessonProgress();
   const chartPx = isOffered && !isGuided && availablePx >= MIN_HEIGHT_FOR_CHART_PX ? timelinePx : 0;
   useEffect(() => {
-    // The action bar pushes the narration up, which must not hide what was tapped.
+    // When the diagram gets less room, what was tapped must stay in view.
     diagram.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
   }, [availablePx]);
   useEffect(() => {
