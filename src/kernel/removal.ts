@@ -17,6 +17,6 @@ export function removalProblem(node: RemovalFacts, group: readonly RemovalFacts[
   if (scaling !== null) return `${id} is still being ${scaling === 'admitting' ? 'added' : 'removed'}.`;
   if (!up) return `${id} is down.`;
   if (paused) return `${id} is paused.`;
-  const hasOther = group.some((other) => other.id !== id && other.up && other.scaling === null);
+  const hasOther = group.some((one) => one.id !== id && one.up && !one.paused && one.scaling === null);
   return hasOther ? null : `${id} is the last one in service.`;
 }

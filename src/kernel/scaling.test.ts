@@ -59,6 +59,19 @@ describe('scaling a group', () => {
     expect([isPresentAt(4999, 'b'), isPresentAt(5000, 'b')]).toEqual([true, false]);
   });
 
+  it('[K-G7] a node that restarts while it drains is released again', () => {
+    let calls = 0;
+    const inputs = [at(1000, 'remove', 'b'), during(1300, 1350, 'crash', 'b')];
+    const { isPresentAt } = run(inputs, { release: () => ++calls > 0 });
+    expect([isPresentAt(1349, 'b'), calls]).toEqual([true, 1]);
+    expect([isPresentAt(1350, 'b'), calls]).toEqual([true, 2]);
+  });
+
+  it.each(['crash', 'pause'])('[K-G6] a peer is not in service during a %s', (fault) => {
+    const { refusals, isPresentAt } = run([during(1, 500, fault, 'a'), at(2, 'remove', 'b')]);
+    expect([isPresentAt(900, 'b'), refusals]).toEqual([true, ['b is the last one in service.']]);
+  });
+
   it('[K-G5] [K-G6] says why it does nothing', () => {
     const { sim, refusals } = run([
       at(1, 'add', 'a'),

@@ -87,7 +87,11 @@ export function continueScaling(sim: Simulation, node: SimNode): void {
       enterPhase(sim, node, 'draining');
       notifyMembers(sim, node);
     }
-  } else if (!hasRequests(sim, node) || waitedUs >= DRAIN_LIMIT_US) sim.leave(node.id);
+  } else {
+    // A node that has restarted has forgotten that it must take no new work.
+    if (node.sinceUs >= node.scalingSinceUs) release?.(sim.enter(node), node.state, waitedUs);
+    if (!hasRequests(sim, node) || waitedUs >= DRAIN_LIMIT_US) sim.leave(node.id);
+  }
   if (node.scaling !== null) scheduleScalingCheck(sim, node);
 }
 
