@@ -1,12 +1,14 @@
 /** Keeps the cached checkpoints and marks of inactive branches within a memory budget. */
 import { bytesOf, thinCheckpoints, type Checkpoint } from './checkpoints';
 import { limitMarks, type MarkList } from './marks';
+import type { Rejections } from './rejections';
 
-/** What a session caches for a branch: its checkpoints (`list`), the first at time 0, and its timeline marks. */
+/** What a session caches for a branch: its checkpoints (`list`), its timeline marks and its rejected inputs. */
 export interface BranchCache {
-  /** The checkpoints, in order of time. */
+  /** The checkpoints, in order of time, the first at time 0. */
   list: readonly Checkpoint[];
   marks: MarkList;
+  rejections: Rejections;
 }
 
 /** The maximum number of marks of all inactive branches together. */

@@ -7,14 +7,26 @@ interface Rejection {
   sentence: string;
 }
 
+/** The rejections on one branch, by input id. Another branch may accept the same input. */
+export type Rejections = Map<string, Rejection>;
+
+/** The rejections that stay valid when the inputs differ from a time on. The replay decides the later ones again. */
+export function rejectionsBefore(rejections: Rejections, us: number): Rejections {
+  return new Map([...rejections].filter(([, { input }]) => input.atUs < us));
+}
+
 /** A replay rejects the same inputs again, so each is reported only once. */
 export class Refusals {
   private unreported: Rejection[] = [];
   private readonly seenIds = new Set<string>();
-  private readonly byId = new Map<string, Rejection>();
+  private readonly ofCurrentBranch: () => Rejections;
+
+  constructor(ofCurrentBranch: () => Rejections) {
+    this.ofCurrentBranch = ofCurrentBranch;
+  }
 
   record(input: Input, sentence: string): void {
-    this.byId.set(input.id, { input, sentence });
+    this.ofCurrentBranch().set(input.id, { input, sentence });
     if (this.seenIds.has(input.id)) return;
     this.seenIds.add(input.id);
     this.unreported.push({ input, sentence });
@@ -27,12 +39,7 @@ export class Refusals {
 
   /** Why an input was rejected; undefined when it took effect, or has not been reached. */
   reasonFor(id: string): string | undefined {
-    return this.byId.get(id)?.sentence;
-  }
-
-  /** Called when the inputs differ from a time on. The replay decides again which of the later ones are rejected. */
-  invalidateFrom(us: number): void {
-    for (const [id, { input }] of this.byId) if (input.atUs >= us) this.byId.delete(id);
+    return this.ofCurrentBranch().get(id)?.sentence;
   }
 
   /** Called when an input has been edited, so that a new rejection of it is reported. */

@@ -2,6 +2,7 @@
 import { firstDifferenceUs, sameInput } from '../history/difference';
 import type { InputLog } from '../history/log';
 import { marksBefore } from '../history/marks';
+import { rejectionsBefore } from '../history/rejections';
 import type { Session } from '../session';
 import type { BranchCache } from '../history/branch-cache';
 
@@ -34,10 +35,11 @@ function inheritCaches(
     const [best] = (sameBranch.length > 0 ? sameBranch : before.branches)
       .map((branch) => ({ id: branch.id, us: firstDifferenceUs(branch.inputs, inputs) }))
       .sort((a, b) => (a.us === b.us ? 0 : b.us - a.us));
-    const { list, marks } = caches.get(best.id) as BranchCache;
+    const { list, marks, rejections } = caches.get(best.id) as BranchCache;
     inherited.set(id, {
       list: list.filter(({ events, nowUs }) => events === 0 || nowUs < best.us),
       marks: marksBefore(marks, best.us),
+      rejections: rejectionsBefore(rejections, best.us),
     });
   }
   return inherited;

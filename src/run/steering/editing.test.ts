@@ -307,4 +307,21 @@ describe('editing', () => {
     change(session, editLog(session.log, { kind: 'time', id: 'a', atUs: US_PER_S / 2, untilUs: null }));
     expect(session.refusals.take().map((refusal) => refusal.input.id)).toEqual(['a']);
   });
+
+  it('each branch keeps its own rejections, whatever happens on another', () => {
+    const session = openSession(chain, {
+      log: logOf(input('500ms restart front', 'early'), input('2s restart back', 'late')),
+    });
+    const rejected = () => ['early', 'late'].filter((id) => session.refusals.reasonFor(id) !== undefined);
+    const first = session.log.current;
+    session.advance(3 * US_PER_S);
+    session.saveCheckpoint();
+    session.seek(US_PER_S);
+    const { input: crash, forked } = session.act({ action: 'crash', target: 'back', args: [] });
+    session.advance(3 * US_PER_S);
+    expect([forked, rejected()]).toEqual([true, ['early']]);
+    change(session, editLog(session.log, { kind: 'time', id: crash.id, atUs: 1_500_000, untilUs: null }));
+    session.switchBranch(first);
+    expect(rejected()).toEqual(['early', 'late']);
+  });
 });
