@@ -12,6 +12,7 @@ import { firstInputUs } from '../metrics/lesson';
 import type { Span } from '../metrics/signals';
 import type { Session } from '../session';
 import { actionNoun } from './action-words';
+import { affectedNodes } from './group-faults';
 import type { NarrationPart } from './narration';
 import type { UserAction } from './user-action';
 import type { Visibility } from './visibility';
@@ -76,6 +77,14 @@ export class NarrationContext {
 
   kindOf({ index }: SimNode): AnyNodeKind {
     return this.session.model.nodes[index].kind;
+  }
+
+  /** The ids of the nodes that are isolated now. */
+  isolatedIds(): string[] {
+    const { input, healedUs, alsoOpen } = this.action;
+    return [...(healedUs === null ? [input] : []), ...alsoOpen]
+      .filter(({ action }) => action === 'isolate')
+      .flatMap(affectedNodes);
   }
 
   /** The sentence, unless it names a node that is not on screen. */

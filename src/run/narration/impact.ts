@@ -5,7 +5,6 @@ import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { countIn, storedWindows } from '../metrics/signals';
 import type { NarrationContext } from './context';
-import { affectedNodes } from './group-faults';
 import type { NarrationPart, Statement } from './narration';
 import { node, say } from './parts';
 import { countWords } from './quantities';
@@ -31,11 +30,8 @@ interface Measurement {
  */
 export function describeImpact(context: NarrationContext, duration?: Duration): Statement | null {
   if (!duration) return describeImpact(context, 'ongoing') ?? describeImpact(context, 'past');
-  const { input, healedUs, alsoOpen } = context.action;
   // An isolated node has no reliable view of the system.
-  const isolated = [...(healedUs === null ? [input] : []), ...alsoOpen]
-    .filter(({ action }) => action === 'isolate' && duration !== 'permanent')
-    .flatMap(affectedNodes);
+  const isolated = duration === 'permanent' ? [] : context.isolatedIds();
   const nodes = context.nodes.filter(({ id }) => !isolated.includes(id));
   // The square root makes metrics of different sizes comparable.
   const excess = ({ value, usual }: Measurement): number => (value - usual) / Math.sqrt(usual + 1);

@@ -91,11 +91,9 @@ function transitionsSince({ marks, session: { model } }: NarrationContext, since
 
 /** A transition that is still in effect, such as an open breaker. One about the newest fault's target comes first. */
 export function describeTransition(context: NarrationContext): NarrationPart[] | null {
-  const { input, healedUs, alsoOpen } = context.action;
+  const { input, alsoOpen } = context.action;
   // An isolated node considers all others dead, and a node that is down has forgotten its machines.
-  const isolated = [...(healedUs === null ? [input] : []), ...alsoOpen]
-    .filter(({ action }) => action === 'isolate')
-    .flatMap(affectedNodes);
+  const isolated = context.isolatedIds();
   const latest = new Map(
     transitionsSince(context, context.startUs).map((one) => [`${one.me} ${one.machine}`, one]),
   );
