@@ -91,7 +91,7 @@ export function describeWhyHarmless(context: NarrationContext): string | null {
 /** How a node contributes to the impact, in the words of the first that has any. The caller has measured an impact. */
 export function explainImpact(context: NarrationContext): NarrationPart[] | null {
   // A node that has joined is not the cause of an impact.
-  return context.action.input.action === 'join' ? null : askNodes(context, 'explains');
+  return ['join', 'add'].includes(context.action.input.action) ? null : askNodes(context, 'explains');
 }
 
 /** What a second fault would now destroy, such as writes that only a cache has. */

@@ -35,10 +35,10 @@ function faultEndings(clips: readonly Clip[]): Mitigation[] {
 /** A mitigation that reverts the change of a knob or the removal of a node. */
 function revertInput({ model }: Simulation, inputs: readonly Input[], input: Input): Mitigation[] {
   const { action, target, atUs: afterUs } = input;
-  if (action === 'leave')
-    return [
-      { title: `bringing ${target} back`, ends: [], adds: { action: 'join', target, args: [], afterUs } },
-    ];
+  if (action === 'leave' || action === 'remove') {
+    const adds = { action: action === 'leave' ? 'join' : 'add', target, args: [], afterUs };
+    return [{ title: `bringing ${target} back`, ends: [], adds }];
+  }
   const knob = action === 'set' ? parseParamTarget(target) : null;
   const index = model.groups.get(knob?.node ?? '')?.[0];
   if (!knob || index === undefined) return [];

@@ -57,9 +57,9 @@ function wish(type: 'split' | 'retire') {
 const hasPlanner = ({ planner }: ShardContext['params']): boolean => planner !== '';
 
 /** The planner moves the shard's keys away, and then makes it leave. Without a planner the keys are lost. */
-function release(ctx: ShardContext, { rows }: ShardState, waitedUs: number): boolean {
+function release(ctx: ShardContext): boolean {
   if (!hasPlanner(ctx.params)) return true;
-  if (waitedUs === 0 || rows > 0) wish('retire')(ctx);
+  wish('retire')(ctx);
   return false;
 }
 
