@@ -57,7 +57,7 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
     const lost = (): number => Math.round(runViewOf(session).count(metric, 0));
     for (const sec of [5, 7, 9, 11, 13, 16, 20, 24, 32]) {
       const line = lineAt(session, sec);
-      if (lost() > 0) expect(line).not.toMatch(/the system has recovered/i);
+      if (lost() > 0) expect(line).not.toMatch(/the system has recovered|no request (from [^.]* )?fails/i);
       if (sec === 24)
         expect(line.split('. ')[1], line).toMatch(
           /^\d+ .*(lost|twice|half done|incomplete|skipped|missed|overwritten|never arrived|logged out)/,

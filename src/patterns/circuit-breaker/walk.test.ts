@@ -35,11 +35,16 @@ type Sent = {
   atUs: number;
 };
 
+/** The start or the end of a call. Only one of the two counts as a call. */
+type Result = { isCall: boolean; failed: boolean; slow: boolean; atUs: number };
+
 type Twin = {
   mode: string;
   sinceUs: number;
   stretch: number;
-  results: { failed: boolean; slow: boolean; atUs: number }[];
+  results: Result[];
+  /** With `keepWindow`, the results of the closed state while the breaker is open or half-open. */
+  kept: Result[] | null;
   /** Trial calls of this period: all of them, and those that are still open. */
   trials: number;
   out: number;
@@ -51,8 +56,8 @@ const settingsArbitrary: fc.Arbitrary<BreakerSettings> = fc.record({
   windowCalls: fc.integer({ min: 1, max: 8 }),
   windowUs: fc.integer({ min: 50, max: 500 }),
   windowBuckets: fc.integer({ min: 1, max: 7 }),
-  countAtStart: fc.constant(false),
-  keepWindow: fc.constant(false),
+  countAtStart: fc.boolean(),
+  keepWindow: fc.boolean(),
   minimumCalls: fc.integer({ min: 0, max: 6 }),
   failureRatio: fc.constantFrom(0.25, 0.5, 0.7),
   threshold: fc.constantFrom('atLeast', 'above'),
@@ -108,25 +113,31 @@ function verdictOf(twin: Twin, s: BreakerSettings, nowUs: number): 'few' | 'bad'
   else if (s.tripRule === 'consecutive') window = results.slice(-s.failuresInARow);
   else if (s.tripRule === 'countWindow') window = results.slice(-s.windowCalls);
   else window = results.filter(({ atUs }) => bucket(atUs) > bucket(nowUs) - s.windowBuckets);
-  if (window.length < wanted) return 'few';
   const failed = window.filter((result) => result.failed).length;
   const slow = window.filter((result) => result.slow).length;
+  const calls = Math.max(window.filter((result) => result.isCall).length, failed, slow);
+  if (calls < wanted) return 'few';
   const tooManyFailures =
-    s.tripRule === 'consecutive' ? failed === window.length : reaches(failed / window.length, s.failureRatio);
-  return tooManyFailures || (s.countSlowCalls && reaches(slow / window.length, s.slowRatio)) ? 'bad' : 'good';
+    s.tripRule === 'consecutive' ? failed === calls : reaches(failed / calls, s.failureRatio);
+  return tooManyFailures || (s.countSlowCalls && reaches(slow / calls, s.slowRatio)) ? 'bad' : 'good';
 }
 
 function move(twin: Twin, mode: string, nowUs: number): void {
   twin.mode = mode;
   twin.sinceUs = nowUs;
   twin.stretch++;
-  twin.results = [];
+  twin.results = mode === 'closed' ? (twin.kept ?? []) : [];
+  if (mode !== 'open' && mode !== 'halfOpen') twin.kept = null;
   twin.trials = 0;
   twin.out = 0;
 }
 
+const countsAtStart = (s: BreakerSettings): boolean => s.countAtStart && s.tripRule === 'timeWindow';
+
 /** Tells whether the reference allows a call. */
 function twinAdmits(twin: Twin, s: BreakerSettings, nowUs: number): boolean {
+  const counting = twin.mode === 'closed' ? twin.results : twin.kept;
+  if (countsAtStart(s)) counting?.push({ isCall: true, failed: false, slow: false, atUs: nowUs });
   if (twin.mode === 'closed' || twin.mode === 'disabled') return true;
   const over = s.halfOpenBy === 'nextCall' && nowUs >= twin.sinceUs + s.openTimeUs;
   if (twin.mode === 'open' && over) move(twin, 'halfOpen', nowUs);
@@ -142,10 +153,14 @@ function twinEnds(twin: Twin, s: BreakerSettings, call: Sent, failed: boolean, n
   if (call.stretch !== twin.stretch) return false;
   if (twin.mode === 'disabled') return true;
   const slow = s.countSlowCalls && nowUs - call.atUs > s.slowAfterUs;
-  twin.results.push({ failed, slow, atUs: nowUs });
+  const result = { isCall: !countsAtStart(s), failed, slow, atUs: nowUs };
+  twin.results.push(twin.mode === 'closed' ? result : { ...result, isCall: true });
+  twin.kept?.push(result);
   twin.out--;
   if (twin.mode === 'closed' && s.judgeAfter === 'badCalls' && !failed && !slow) return true;
   const verdict = verdictOf(twin, s, nowUs);
+  if (verdict === 'bad' && twin.mode === 'closed' && s.keepWindow && s.tripRule === 'timeWindow')
+    twin.kept = twin.results;
   if (verdict === 'bad') move(twin, 'open', nowUs);
   else if (verdict === 'good' && twin.mode === 'halfOpen') move(twin, 'closed', nowUs);
   return true;
@@ -232,6 +247,7 @@ function step(pair: Pair, input: Input): void {
     else forget(pair, call);
   } else {
     note(pair, actions[input.do](breaker, nowUs));
+    twin.kept = null;
     if (input.do === 'reset' || twin.mode !== byHand[input.do]) move(twin, byHand[input.do], nowUs);
   }
 }
@@ -239,7 +255,7 @@ function step(pair: Pair, input: Input): void {
 /** Applies the same events to a breaker and its reference. @returns the transitions of the breaker */
 function live(settings: BreakerSettings, life: readonly Input[]): string[] {
   const breaker = createBreaker(settings, 0);
-  const twin: Twin = { mode: 'closed', sinceUs: 0, stretch: 0, results: [], trials: 0, out: 0 };
+  const twin: Twin = { mode: 'closed', sinceUs: 0, stretch: 0, results: [], kept: null, trials: 0, out: 0 };
   const pair: Pair = { breaker, twin, settings, nowUs: 0, sent: [], edges: [] };
   for (const input of life) {
     step(pair, input);
