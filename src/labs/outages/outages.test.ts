@@ -30,8 +30,8 @@ it.each([
   ['twilio-2013', 'b01293ee'],
 ])('%s keeps the mark that released results carry, however it is worded', async (id, mark) => {
   const { guide } = await load(id);
-  const reworded = JSON.stringify(guide, (key, value) => (key === 'says' ? 'other words' : value));
-  expect([markOf(guide), markOf(JSON.parse(reworded))]).toEqual([mark, mark]);
+  const reworded = JSON.stringify(guide, (key, value: unknown) => (key === 'says' ? 'other words' : value));
+  expect([markOf(guide), markOf(JSON.parse(reworded) as typeof guide)]).toEqual([mark, mark]);
 });
 
 it('names each outage by its company and its year, and by no lab', () => {

@@ -167,7 +167,9 @@ describe('the first break', () => {
     const session = runFor(lab, 11, { inputs });
     const { frame, rows } = boardOf(session);
     const [won, lost] = rows.slice(-2);
-    expect(frame?.note).toBe('A request commits when 3 of the 4 replicas sign it, and then send commit.');
+    expect(frame?.note).toBe(
+      'A request commits when 3 of the 4 replicas sign it (prepare), then send commit.',
+    );
     expect(frame?.verdict?.text).toMatch(/^Equivocation fails: r1 gave .* Only one got 3 signatures\.$/);
     expect(won).toMatchObject({
       marks: ['l   ', 'ccc '],
