@@ -1,7 +1,6 @@
 /** Decides which nodes the diagram shows in a lab's default layout (its `Opening`). */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
-import { wasClicked } from '../diagram/canvas/anchor';
 import { useLesson } from '../state/lesson/store';
 import { useGuide } from '../state/guide';
 import { activeFaults } from '../state/run/active-faults';
@@ -18,13 +17,11 @@ export function useOpeningCards(opening: Opening | null): readonly string[] | nu
   const hasLesson = useLesson(({ isOffered }) => isOffered);
   const isGuided = useGuide(({ guide }) => guide !== null);
   const needsHiddenNode = useLab((state) => {
-    const { selection, opened } = state;
+    const { selection, selectionClick, opened } = state;
     if (!cards || opening?.view) return false;
     const faultTargets = hasLesson || isGuided ? [] : activeFaults(state).map(({ input }) => input.target);
     const ids =
-      selection?.kind === 'node' && !wasClicked(selection.id)
-        ? [selection.id, ...faultTargets]
-        : faultTargets;
+      selection?.kind === 'node' && !selectionClick ? [selection.id, ...faultTargets] : faultTargets;
     return (opened?.nodes ?? []).some(
       ({ id, group }) => ids.includes(id) && !cards.includes(id) && !cards.includes(group),
     );

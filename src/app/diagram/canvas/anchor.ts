@@ -1,4 +1,5 @@
-/** Finds where the selection is on screen. A node can be drawn in several places, so its click is remembered. */
+/** Finds where the selection is on screen. */
+import { groupOfNode } from '../../state/run/nodes';
 import { select, useLab, type Selection } from '../../state/run/store';
 import { around } from '../widgets/marks';
 import type { Box, Point } from './geometry';
@@ -14,31 +15,11 @@ export interface Anchor {
   pointer: Point | null;
 }
 
-interface Click {
-  key: string;
-  element: Element;
-  /** The position within the element, as fractions of its size, so that it survives zooming and scrolling. */
-  share: Point | null;
-  /** In a drawing, the box of what was clicked, relative to the pointer; null when the element is the thing itself. */
-  spot: Box | null;
-}
-
 /** The size of the box that stands for a spot in a drawing. */
 const SPOT_SIZE = 36;
 
-let lastClick: Click | null = null;
-
 export function keyOf(selection: NodeOrLink): string {
   return selection.kind === 'node' ? selection.id : `${selection.from} ${selection.to}`;
-}
-
-useLab.subscribe(({ selection }) => {
-  if (!selection || selection.kind === 'message' || keyOf(selection) !== lastClick?.key) lastClick = null;
-});
-
-/** Tells whether a node was selected where it is drawn, and not by a key or a link in a text. */
-export function wasClicked(id: string): boolean {
-  return lastClick?.key === id;
 }
 
 interface Pointer {
@@ -51,8 +32,7 @@ function selectClicked(selection: NodeOrLink, element: Element, event: Pointer, 
   const share = { x: (event.clientX - x) / (width || 1), y: (event.clientY - y) / (height || 1) };
   // A click that comes from a key has no position.
   const hasPosition = event.clientX !== 0 || event.clientY !== 0;
-  lastClick = { key: keyOf(selection), element, share: hasPosition ? share : null, spot };
-  select(selection);
+  select(selection, { element, share: hasPosition ? share : null, spot });
 }
 
 /** Selects a node by its card or button. The action bar appears beside that element. */
@@ -77,13 +57,12 @@ function memberSelector(id: string): string {
 /** Selects another member of a group. The action bar goes to that member, or to the card that draws it. */
 export function selectMember(id: string): void {
   const element = document.querySelector(memberSelector(id))?.closest(NODE_SELECTOR);
-  lastClick = element ? { key: id, element, share: null, spot: null } : null;
-  select({ kind: 'node', id });
+  select({ kind: 'node', id }, element ? { element, share: null, spot: null } : undefined);
 }
 
 /** The card or button of a node, or else the card of its group. */
 function drawnNode(id: string): Element | null {
-  const group = useLab.getState().opened?.nodes.find((node) => node.id === id)?.group ?? id;
+  const group = groupOfNode(useLab.getState(), id);
   return (
     elementOf(id) ??
     elementOf(group) ??
@@ -107,8 +86,9 @@ function spotAt(point: Point): Anchor {
 
 /** The place that was clicked, or else where the selection is drawn, or else the lower edge of the views. */
 export function findAnchor(selection: NodeOrLink): Anchor {
-  if (lastClick?.key === keyOf(selection) && lastClick.element.getClientRects().length > 0) {
-    const { element, share, spot } = lastClick;
+  const click = useLab.getState().selectionClick;
+  if (click && click.element.getClientRects().length > 0) {
+    const { element, share, spot } = click;
     const box = boxOf(element);
     const pointer = share && { x: box.x + share.x * box.width, y: box.y + share.y * box.height };
     if (!spot || !pointer) return { element, box, pointer };

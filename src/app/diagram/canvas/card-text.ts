@@ -8,7 +8,7 @@ import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
 import { nameWidth } from '../layout/sizes';
 import type { Card } from '../layout/types';
-import { downLabel } from '../../state/down-labels';
+import { faultLabel, faultOf } from '../../state/fault-labels';
 import { inFlightWhileStuck, windowLabel } from './client-labels';
 
 export type CardSpace = Pick<Card, 'id' | 'level' | 'width'>;
@@ -51,10 +51,8 @@ export function stuckRequestCount({ signals }: SummaryView): number {
 
 /** The status line of a card: a fault if there is one, else the node's state, else its first meter. */
 export function statusOf(summary: SummaryView, fault: string): [text: string, tone: Tone] {
-  if (summary.life === 'down') return [summary.died === '' ? downLabel(summary) : summary.died, 'muted'];
-  if (summary.paused) return ['paused', 'chosen'];
-  if (summary.isolated) return ['isolated', 'chosen'];
-  if (summary.slow > 1) return [`slow ×${formatNumber(summary.slow)}`, 'chosen'];
+  if (summary.life === 'down') return [summary.died === '' ? faultLabel(summary) : summary.died, 'muted'];
+  if (faultOf(summary) !== '') return [faultLabel(summary), 'chosen'];
   if (fault !== '') return [fault, 'chosen'];
   if (stuckRequestCount(summary) > 0) return [`${formatRate(stuckRequestCount(summary))} in flight`, 'warn'];
   if (summary.getsOld) return ['stale reads', 'warn'];

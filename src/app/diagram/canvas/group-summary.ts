@@ -1,5 +1,6 @@
 /** The summary on the card of a collapsed group: its members' metrics aggregated, and their worst status. */
 import type { SummaryView } from '../../../protocol/messages';
+import { faultOf } from '../../state/fault-labels';
 import { combineSignals } from './client-labels';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
@@ -25,14 +26,6 @@ function aggregateHeadline(summaries: readonly SummaryView[], first: SummaryView
   if (/^m?s\b/.test(unit))
     return { value: Math.max(...values), unit, help: `${help}, of the slowest member` };
   return { value: sum(numbers), unit, help: `${help}, summed over all members` };
-}
-
-/** The fault of a node in one word; empty when it has none. */
-export function faultOf({ life, paused, isolated, slow }: SummaryView): string {
-  if (life === 'down') return 'down';
-  if (paused) return 'paused';
-  if (isolated) return 'isolated';
-  return slow > 1 ? 'slow' : '';
 }
 
 /** The least healthy member: one with a fault, else one with an error or a warning, else the first. */

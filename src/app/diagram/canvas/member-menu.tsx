@@ -1,26 +1,18 @@
 /** The name of the selected node in its action bar. For a member of a group, it opens a menu of all members. */
 import { ChevronDown } from 'lucide-react';
 import type { MenuGroup } from '../../../ui/menu';
+import { faultOf } from '../../state/fault-labels';
 import { MenuButton } from '../../state/loading/menus';
-import { isNodePresent } from '../../state/run/nodes';
-import { useLab, type LabState } from '../../state/run/store';
+import { groupOfNode, presentMembers } from '../../state/run/nodes';
+import { useLab } from '../../state/run/store';
 import styles from './action-bar.module.css';
 import { selectMember } from './anchor';
-import { faultOf } from './group-summary';
-
-/** The present members of a node's group. */
-function membersWith(state: LabState, id: string) {
-  const nodes = state.opened?.nodes ?? [];
-  const group = nodes.find((node) => node.id === id)?.group;
-  return nodes.filter((node) => node.group === group && isNodePresent(state, node.id));
-}
 
 function memberMenu(selected: string): MenuGroup[] {
   const state = useLab.getState();
-  const members = membersWith(state, selected);
-  const items = members.map(({ id }) => {
-    const summary = state.summaries[id];
-    const fault = summary ? faultOf(summary) : '';
+  const group = groupOfNode(state, selected);
+  const items = presentMembers(state, group).map((id) => {
+    const fault = faultOf(state.summaries[id]);
     return {
       id,
       title: fault === '' ? id : `${id} · ${fault}`,
@@ -30,11 +22,11 @@ function memberMenu(selected: string): MenuGroup[] {
       },
     };
   });
-  return [{ title: members.at(0)?.group ?? '', items }];
+  return [{ title: group, items }];
 }
 
 export function MemberMenu({ id }: { id: string }) {
-  const isInGroup = useLab((state) => membersWith(state, id).length > 1);
+  const isInGroup = useLab((state) => presentMembers(state, groupOfNode(state, id)).length > 1);
   if (!isInGroup) return <b>{id}</b>;
   return (
     <MenuButton

@@ -15,7 +15,7 @@ import { OpenedDetail } from '../detail/parts';
 import { useIsHighlighted } from '../../state/hovered-link';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import type { Level, Diagram } from '../layout/types';
-import { isNodePresent } from '../../state/run/nodes';
+import { presentMembers } from '../../state/run/nodes';
 import { faultLabelOf } from '../../state/run/active-faults';
 import { NONE, useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
@@ -200,9 +200,7 @@ function Handles() {
 function ExpandButton({ id, isOpened }: { id: string; isOpened: boolean }) {
   // Members that collapse together need only one button, on the first of them.
   const group = useExpandedGroupOf(id);
-  const first = useLab(
-    (state) => state.opened?.nodes.find((node) => node.group === group && isNodePresent(state, node.id))?.id,
-  );
+  const first = useLab((state) => (group === undefined ? undefined : presentMembers(state, group).at(0)));
   if (isOpened && first !== undefined && first !== id) return null;
   const label = `${isOpened ? 'Hide' : 'Show'} internals`;
   const Icon = isOpened ? Minimize2 : Maximize2;

@@ -1,7 +1,7 @@
 /** The state of the context menu. It is apart from `action-menu.tsx`, so that any view can open the menu. */
 import { create } from 'zustand';
 import { controller } from '../../state/run/controller';
-import { useLab, type Selection } from '../../state/run/store';
+import { select, type Selection } from '../../state/run/store';
 
 interface MenuState {
   /** The element for which the menu is open; null while it is closed. */
@@ -15,6 +15,6 @@ export const useActionMenu = create<MenuState>(() => ({ about: null, x: 0, y: 0 
 /** Opens the menu of an element at a screen position. For a message it also pauses the run. */
 export function openActionMenu(about: Selection, x: number, y: number): void {
   if (about.kind === 'message') controller.pause();
-  useLab.setState({ selection: about });
+  select(about);
   useActionMenu.setState({ about, x, y });
 }

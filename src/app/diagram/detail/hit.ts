@@ -2,6 +2,7 @@
 import type { Box, Point } from '../canvas/geometry';
 import { centreOf } from '../canvas/place-card';
 import type { Cable } from '../canvas/scene';
+import { containsPoint, inflateBox } from '../layout/boxes';
 import type { Card } from '../layout/types';
 import { flattenMarks, type Mark, type Shape, type Text } from '../widgets/marks';
 import { boxOf } from '../widgets/text';
@@ -15,21 +16,13 @@ function boundsOfLegs(legs: Shape['legs']): Box {
   return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
 }
 
-function contains({ x, y, width, height }: Box, point: Point): boolean {
-  return point.x >= x && point.x <= x + width && point.y >= y && point.y <= y + height;
-}
-
-function withMargin({ x, y, width, height }: Box): Box {
-  return { x: x - MARGIN, y: y - MARGIN, width: width + 2 * MARGIN, height: height + 2 * MARGIN };
-}
-
 /** The request that has a shape at this point. @param request that of the enclosing group */
 export function requestAt(marks: readonly Mark[], point: Point, request?: number): number | undefined {
   for (const mark of marks) {
     const found =
       mark.is === 'group'
         ? requestAt(mark.marks, { x: point.x - mark.x, y: point.y - mark.y }, mark.request ?? request)
-        : mark.is === 'shape' && contains(boundsOfLegs(mark.legs), point)
+        : mark.is === 'shape' && containsPoint(boundsOfLegs(mark.legs), point)
           ? request
           : undefined;
     if (found !== undefined) return found;
@@ -58,9 +51,11 @@ export function nodeBoxes(marks: readonly Mark[], ids: readonly string[]): Map<s
   const boxes = new Map<string, Box>();
   for (const { id, box, isName } of found) {
     if (boxes.has(id)) continue;
-    const tile = isName && tiles.findLast((one) => one.width >= box.width && contains(one, centreOf(box)));
-    const isOwnTile = tile && !found.some((other) => other.id !== id && contains(tile, centreOf(other.box)));
-    boxes.set(id, isOwnTile ? tile : withMargin(box));
+    const tile =
+      isName && tiles.findLast((one) => one.width >= box.width && containsPoint(one, centreOf(box)));
+    const isOwnTile =
+      tile && !found.some((other) => other.id !== id && containsPoint(tile, centreOf(other.box)));
+    boxes.set(id, isOwnTile ? tile : inflateBox(box, MARGIN));
   }
   return boxes;
 }
@@ -74,7 +69,7 @@ export function arrowTargets(marks: readonly Mark[], cards: readonly Card[], cab
     const cable = cables.find(({ a, b }) => ends.every((end) => end.includes(a) || end.includes(b)));
     const legs = mark.marks.flatMap((one) => (one.is === 'shape' ? one.legs : []));
     return cable && legs.length > 0
-      ? [{ box: withMargin(boundsOfLegs(legs)), from: cable.a, to: cable.b }]
+      ? [{ box: inflateBox(boundsOfLegs(legs), MARGIN), from: cable.a, to: cable.b }]
       : [];
   });
 }

@@ -2,7 +2,7 @@
 import { useStore } from '@xyflow/react';
 import type { MouseEvent } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { isNodePresent } from '../../state/run/nodes';
+import { presentNodes } from '../../state/run/nodes';
 import { useLab } from '../../state/run/store';
 import { keyOf, selectSpot, type NodeOrLink } from '../canvas/anchor';
 import type { Cable } from '../canvas/scene';
@@ -30,11 +30,7 @@ function selectHandlers(selection: NodeOrLink) {
 export function NodeTargets({ marks }: { marks: readonly Mark[] }) {
   const cards = useStore(({ nodes }) => nodes);
   const ids = useLab(
-    useShallow((state) =>
-      (state.opened?.nodes ?? []).flatMap(({ id }) =>
-        cards.some((card) => card.id === id) || !isNodePresent(state, id) ? [] : id,
-      ),
-    ),
+    useShallow((state) => presentNodes(state).filter((id) => !cards.some((card) => card.id === id))),
   );
   const selected = useLab(({ selection }) => (selection?.kind === 'node' ? selection.id : null));
   if (useSide() !== 'own' || ids.length === 0) return null;

@@ -13,7 +13,7 @@ import { closeTool, currentTheme, toggleTheme, usePrefs } from '../../state/stor
 import { restartWithKnobs } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
 import { spikeAction, spikedClients, useSpike } from '../../state/actions/spike';
-import { isNodePresent, isSource } from '../../state/run/nodes';
+import { presentNodes } from '../../state/run/nodes';
 import { takeStep, type StepUnit } from '../../state/run/steps';
 import { startExperimentWithNotice, leaveExperiment, skipToVerdict } from '../../state/run/experiments';
 import { startOver } from '../timeline/start-over';
@@ -168,7 +168,7 @@ function systemCommands(state: LabState): Command[] {
   const make = commandFactory('System');
   const { selection, summaries } = state;
   const node = selection?.kind === 'node' ? selection.id : null;
-  const source = node !== null && isSource(state, node) ? node : spikedClients(state, useSpike.getState());
+  const source = spikedClients(state, useSpike.getState());
   const heal = healEverything();
   const spike = source === undefined ? undefined : spikeAction(source);
   return [
@@ -196,11 +196,6 @@ function systemCommands(state: LabState): Command[] {
       usePartitionTool.setState({ armed: true });
     }),
   ];
-}
-
-/** The ids of the present nodes, in the order of the scenario. */
-function presentNodes(state: LabState): string[] {
-  return (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isNodePresent(state, id));
 }
 
 function selectCommand(name: string, id: string): Command {

@@ -6,7 +6,7 @@ import type { NodeDetails } from '../../../protocol/messages';
 import dialog from '../../../ui/dialog.module.css';
 import { Kbd } from '../../../ui/kbd';
 import { controller } from '../../state/run/controller';
-import { isNodePresent } from '../../state/run/nodes';
+import { presentNodes } from '../../state/run/nodes';
 import { useLab } from '../../state/run/store';
 import type { Command } from '../../state/actions/action';
 import { allCommands } from './commands';
@@ -22,7 +22,7 @@ export function Palette() {
   const [text, setText] = useState(useDialogs.getState().typed);
   // The state at the time of opening, so that the rows do not change while the user types.
   const [state] = useState(useLab.getState);
-  const exampleNodeId = state.opened?.nodes.findLast(({ id }) => isNodePresent(state, id))?.id ?? 's2';
+  const exampleNodeId = presentNodes(state).at(-1) ?? 's2';
   const details = useDetails();
   const commands = useMemo(() => allCommands(state, details), [state, details]);
   const groups = useMemo(() => findCommands(commands, text), [commands, text]);
@@ -109,9 +109,7 @@ function useDetails(): ReadonlyMap<string, NodeDetails> {
   const [details, setDetails] = useState<ReadonlyMap<string, NodeDetails>>(new Map());
   useEffect(() => {
     let isCancelled = false;
-    const state = useLab.getState();
-    const ids = (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isNodePresent(state, id));
-    const requests = ids
+    const requests = presentNodes(useLab.getState())
       .slice(0, MAX_INSPECTED_NODES)
       .map((node) => controller.tryRequest('inspect', { node }));
     void Promise.all(requests).then((responses) => {

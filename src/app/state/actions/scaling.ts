@@ -2,7 +2,7 @@
 import { removalProblem, type RemovalFacts } from '../../../kernel/removal';
 import type { NodeDescription } from '../../../protocol/messages';
 import { OUTAGE_LAB } from '../../../scenario/types';
-import { isNodePresent } from '../run/nodes';
+import { declaredMembers, isNodePresent, presentMembers } from '../run/nodes';
 import type { LabState } from '../run/store';
 import { inputHandler, type Action, type Command } from './action';
 
@@ -15,26 +15,21 @@ export function scalableGroups({ labId, spec, opened }: LabState): string[] {
   );
 }
 
-function nodesOf({ opened }: LabState, name: string): NodeDescription[] {
-  return (opened?.nodes ?? []).filter(({ group }) => group === name);
-}
-
-function nounOf(state: LabState, group: string): string {
-  return nodesOf(state, group).at(0)?.scaling?.noun ?? 'node';
+/** What one member of a group is called, such as `server`. */
+export function nounOf(state: LabState, group: string): string {
+  return declaredMembers(state, group).at(0)?.scaling?.noun ?? 'node';
 }
 
 function sparesOf(state: LabState, group: string): NodeDescription[] {
-  return nodesOf(state, group).filter(({ id }) => !isNodePresent(state, id));
+  return declaredMembers(state, group).filter(({ id }) => !isNodePresent(state, id));
 }
 
 /** The present nodes of a group, each with the reason why it cannot be removed now. */
 function membersOf(state: LabState, group: string): (RemovalFacts & { problem: string | null })[] {
-  const members = nodesOf(state, group)
-    .filter(({ id }) => isNodePresent(state, id))
-    .map(({ id }): RemovalFacts => {
-      const { life = 'up', paused = false, scaling = null } = state.summaries[id] ?? {};
-      return { id, up: life === 'up', paused, scaling };
-    });
+  const members = presentMembers(state, group).map((id): RemovalFacts => {
+    const { life = 'up', paused = false, scaling = null } = state.summaries[id] ?? {};
+    return { id, up: life === 'up', paused, scaling };
+  });
   return members.map((member) => ({ ...member, problem: removalProblem(member, members) }));
 }
 
@@ -45,7 +40,7 @@ type ScalingAction = Action & { target: string };
 export function addAction(state: LabState, group: string): ScalingAction {
   const noun = nounOf(state, group);
   const target = sparesOf(state, group).at(0)?.id ?? '';
-  const most = nodesOf(state, group).length;
+  const most = declaredMembers(state, group).length;
   return {
     id: `add to ${group}`,
     title: `Add ${noun}`,

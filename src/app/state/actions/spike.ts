@@ -22,7 +22,7 @@ export function clientGroups({ opened }: LabState): string[] {
   return [...new Set(sources.map(({ group }) => group))];
 }
 
-/** The clients that a spike hits when none is selected: a whole group, so that its traffic rises by the factor. */
+/** The clients that the button and its key hit: a whole group, so that its traffic rises by the factor. */
 export function spikedClients(state: LabState, { clients }: SpikeChoice): string | undefined {
   const groups = clientGroups(state);
   return groups.find((group) => group === clients) ?? groups.at(0);
@@ -52,7 +52,6 @@ export function spikeAction(clients: string): Action {
   return {
     id: `spike ${clients}`,
     title: `Spike ${spikeSize(useLab.getState(), clients, factor)} for ${seconds} s`,
-    shortcut: 'S',
     run: () => {
       scaleTraffic(clients, factor, seconds);
     },

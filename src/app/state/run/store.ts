@@ -1,5 +1,6 @@
 /** The main store: the open lab, its run, the selection and notices. Per-frame data is on the `FrameBus` instead. */
 import { create } from 'zustand';
+import { shallow } from 'zustand/shallow';
 import type {
   Clip,
   MessageDetailLevel,
@@ -24,6 +25,15 @@ export type Selection =
   | { kind: 'node'; id: string }
   | { kind: 'link'; from: string; to: string }
   | { kind: 'message'; link: number; number: number };
+
+/** The click that made the selection. A node can be drawn in several places, and its actions appear at this one. */
+export interface SelectionClick {
+  element: Element;
+  /** The position within the element, as fractions of its size, so that it survives zooming and scrolling. */
+  share: Record<'x' | 'y', number> | null;
+  /** In a drawing, the box of what was clicked, relative to the pointer; null when the element is the thing itself. */
+  spot: Record<'x' | 'y' | 'width' | 'height', number> | null;
+}
 
 /** A toast message, optionally with a button. The tone `calm` is neutral. */
 export interface Notice {
@@ -123,6 +133,8 @@ export interface LabState {
   /** The narration of the user's latest action; null before the first one. */
   narration: Narration | null;
   selection: Selection | null;
+  /** Null when the selection came from a key or a link in a text. */
+  selectionClick: SelectionClick | null;
   notices: readonly Notice[];
   /** The experiment to which the run on screen belongs. */
   trial: ExperimentState | null;
@@ -154,6 +166,7 @@ export const EMPTY_RUN = {
   stopped: null,
   narration: null,
   selection: null,
+  selectionClick: null,
   overlay: null,
 } as const satisfies Partial<LabState>;
 
@@ -204,8 +217,12 @@ export function dismissNotice(id: number): void {
   useLab.setState((state) => ({ notices: state.notices.filter((notice) => notice.id !== id) }));
 }
 
-export function select(selection: Selection | null): void {
-  useLab.setState({ selection });
+/** Selecting the same thing again keeps its click. */
+export function select(selection: Selection | null, click?: SelectionClick): void {
+  useLab.setState((state) => ({
+    selection,
+    selectionClick: click ?? (shallow(state.selection, selection) ? state.selectionClick : null),
+  }));
 }
 
 /** Splits a knob's target, such as `lb.strategy`, into the node or group and the parameter. */

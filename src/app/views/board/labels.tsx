@@ -4,10 +4,10 @@ import { useShallow } from 'zustand/react/shallow';
 import { widthOf } from '../../../ui/text-width';
 import type { BoardRow } from '../../../nodes/serving/view';
 import { downLabel } from '../../state/down-labels';
+import { faultLabel, faultOf } from '../../state/fault-labels';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
 import { useNodeButton } from '../ring/use-node-button';
-import { faultLabel } from '../ring/words';
 import styles from './board.module.css';
 import {
   countMarksByColumn,
@@ -85,9 +85,7 @@ function usePriorityNodes(): readonly string[] {
   return useLab(
     useShallow(({ selection, summaries }) => [
       ...(selection?.kind === 'node' ? [selection.id] : []),
-      ...Object.values(summaries).flatMap((summary) =>
-        summary.life === 'down' || faultLabel(summary) !== '' ? [summary.id] : [],
-      ),
+      ...Object.values(summaries).flatMap((summary) => (faultOf(summary) !== '' ? [summary.id] : [])),
     ]),
   );
 }

@@ -4,12 +4,12 @@ import { useShallow } from 'zustand/react/shallow';
 import { GlyphMark } from '../../../ui/glyph';
 import type { Box } from '../../diagram/canvas/geometry';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
-import { downLabel } from '../../state/down-labels';
+import { faultLabel } from '../../state/fault-labels';
 import { useLab } from '../../state/run/store';
 import { useLogConflicts } from '../cluster/use-log-conflicts';
 import styles from './ring.module.css';
 import { useNodeButton } from './use-node-button';
-import { faultLabel, describeClients } from './words';
+import { describeClients } from './words';
 
 interface ClientsProps {
   ids: readonly string[];
@@ -87,9 +87,7 @@ function Client({
   style: CSSProperties | undefined;
   children: ReactNode;
 }) {
-  const fault = useLab(({ summaries }) =>
-    summaries[id]?.life === 'down' ? downLabel(summaries[id]) : faultLabel(summaries[id]),
-  );
+  const fault = useLab(({ summaries }) => faultLabel(summaries[id]));
   return (
     <button type="button" style={style} {...useNodeButton(id)} data-fault={fault !== '' || undefined}>
       <span className="visually-hidden">client </span>

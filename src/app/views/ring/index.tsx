@@ -11,7 +11,7 @@ import { ViewScaleButtons } from '../../diagram/canvas/scale-buttons';
 import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { useSize } from '../../../ui/use-size';
 import { currentLessonStep, isHealthy } from '../../state/lesson/store';
-import { isNodePresent } from '../../state/run/nodes';
+import { presentNodes } from '../../state/run/nodes';
 import { activeClips } from '../../state/run/active-faults';
 import { NONE, select, useLab } from '../../state/run/store';
 import { epochColour, epochToken } from '../../../ui/epochs';
@@ -44,9 +44,7 @@ const HIT_RADIUS_PX = 14;
 
 export function View() {
   const opened = useLab((state) => state.opened);
-  const presentIds = useLab((state) =>
-    (state.opened?.nodes ?? []).flatMap(({ id }) => (isNodePresent(state, id) ? [id] : [])).join(' '),
-  );
+  const presentIds = useLab((state) => presentNodes(state).join(' '));
   const nodes = useMemo(() => (presentIds === '' ? [] : presentIds.split(' ')), [presentIds]);
   const snapshots = useViewData<Membership>('membership', null, nodes, POLL_INTERVAL_MS);
   const group = useGroup(opened?.nodes ?? NONE, snapshots);

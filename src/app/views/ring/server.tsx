@@ -8,7 +8,7 @@ import { epochColour } from '../../../ui/epochs';
 import { describeVotes, type Member } from '../cluster/members';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { downLabel } from '../../state/down-labels';
-import { faultLabel } from './words';
+import { faultLabel } from '../../state/fault-labels';
 import { voteDots } from './layout';
 import { useNodeButton } from './use-node-button';
 import styles from './ring.module.css';
@@ -40,7 +40,7 @@ export const Server = memo(function Server({
   const actsNext = useLab((state) => state.step?.next?.node === id);
   const narratedRole = useLab(({ step }) => ['acts', 'sender'][step?.nodes?.indexOf(id) ?? -1]);
   const isDown = summary?.life === 'down';
-  const fault = faultLabel(summary);
+  const fault = isDown ? '' : faultLabel(summary);
   const style: CSSProperties & Record<'--term', string> = {
     left: centre.x - nodeR,
     top: centre.y - nodeR,

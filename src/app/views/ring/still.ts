@@ -7,10 +7,10 @@ import { cross } from '../../diagram/widgets/icons';
 import { fitText } from '../../diagram/widgets/text';
 import { bodyMarks } from '../../diagram/still/condition';
 import { partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../diagram/still/part';
-import { downLabel } from '../../state/down-labels';
+import { faultLabel } from '../../state/fault-labels';
 import { epochInk } from '../../../ui/epochs';
 import { chord, layoutRing } from './layout';
-import { faultLabel, describeClients } from './words';
+import { describeClients } from './words';
 
 interface Server extends NodeSnapshot<Membership> {
   summary: SummaryView;
@@ -26,9 +26,7 @@ export function epochLabelOf({ opened }: RunSnapshot): string {
 }
 
 function roleOf({ summary, mode }: Server): string {
-  return summary.life === 'down'
-    ? downLabel(summary)
-    : faultLabel(summary) || (mode?.title.toLowerCase() ?? '');
+  return faultLabel(summary) || (mode?.title.toLowerCase() ?? '');
 }
 
 function serverMarks(server: Server, radius: number, epochLabel: string): Mark[] {

@@ -11,14 +11,6 @@ import {
 /** The label of the meter in a client's summary that counts its outstanding requests. */
 const IN_FLIGHT_METER = 'in flight';
 
-/** A label for the fault on a node that is up: paused, isolated or slow. Empty for none. */
-export function faultLabel(summary: SummaryView | undefined): string {
-  if (!summary || summary.life === 'down') return '';
-  if (summary.paused) return 'paused';
-  if (summary.isolated) return 'isolated';
-  return summary.slow > 1 ? `slow ×${formatNumber(summary.slow)}` : '';
-}
-
 /**
  * A short status of the clients: the number of requests that are stuck or waiting for a leader, or else the error rate
  * or throughput.

@@ -1,13 +1,17 @@
 /** A node's name as a button, for the headers of views. */
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useIsHighlighted } from '../../state/hovered-link';
-import { select, useLab, type LabState } from '../../state/run/store';
-import { downLabel } from '../../state/down-labels';
+import { select, useLab } from '../../state/run/store';
+import { faultLabel, faultOf } from '../../state/fault-labels';
 import styles from './rows.module.css';
 
 /** Shows the node's current fault, as its card does. A click selects the node, and a right click opens its actions. */
 export function NodeName({ id }: { id: string }) {
-  const fault = useLab((state) => faultOf(state, id));
+  const fault = useLab(({ summaries }) => {
+    const word = faultOf(summaries[id]);
+    // A header has no room for the factor of a slow node.
+    return word === 'down' ? faultLabel(summaries[id]) : word;
+  });
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
   const isPointed = useIsHighlighted(id);
   const props = nodeButtonProps(id);
@@ -28,13 +32,4 @@ export function NodeName({ id }: { id: string }) {
       {fault && ` ${fault}`}
     </button>
   );
-}
-
-function faultOf({ summaries }: LabState, id: string): string {
-  const summary = summaries[id];
-  if (!summary) return '';
-  if (summary.life === 'down') return downLabel(summary);
-  if (summary.paused) return 'paused';
-  if (summary.isolated) return 'isolated';
-  return summary.slow > 1 ? 'slow' : '';
 }
