@@ -124,6 +124,13 @@ describe('a face', () => {
     expect(shown(0, 50, [at(20, 'leave', 'a')])).toMatchObject({ life: 'absent' });
     expect(shown(0, 50, [at(20, 'cut', 'a->b')])).toMatchObject({ isolated: false });
   });
+
+  it('calls a node isolated only for its own fault, not when its neighbours are isolated', () => {
+    const neighbours = [at(20, 'isolate', 'b')];
+    expect(shown(0, 50, neighbours)).toMatchObject({ isolated: false });
+    expect(shown(0, 50, [...neighbours, at(30, 'isolate', 'a')])).toMatchObject({ isolated: true });
+    expect(shown(0, 50, [at(20, 'cut', 'a<->b')])).toMatchObject({ isolated: true });
+  });
 });
 
 describe('looking into a node', () => {

@@ -172,10 +172,18 @@ function isUnknownGauge({ model, world }: Simulation, name: string): boolean {
   return type === 'gauge' && Number.isNaN(world.metrics.gauges[index]);
 }
 
-/** Whether every link of the node is cut, in both directions. */
-function isIsolated(sim: Simulation, node: SimNode): boolean {
-  const links = sim.world.links.filter((link) => link.from === node.index || link.to === node.index);
-  return links.length > 0 && links.every((link) => link.rules.some((rule) => rule.kind === 'cut'));
+/**
+ * Whether every link of the node is cut, in both directions. A cut that isolates a neighbour is that neighbour's fault,
+ * and does not count.
+ */
+function isIsolated({ world }: Simulation, { index }: SimNode): boolean {
+  const links = world.links.filter((link) => link.from === index || link.to === index);
+  const isolatesOther = (id: string): boolean =>
+    world.clips.some((clip) => clip.id === id && clip.action === 'isolate' && clip.node !== index);
+  return (
+    links.length > 0 &&
+    links.every((link) => link.rules.some((rule) => rule.kind === 'cut' && !isolatesOther(rule.clip)))
+  );
 }
 
 /** An action that the user can perform on a node of this kind. */
