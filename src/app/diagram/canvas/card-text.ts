@@ -54,6 +54,7 @@ export function statusOf(summary: SummaryView, fault: string): [text: string, to
   if (summary.life === 'down') return [summary.died === '' ? faultLabel(summary) : summary.died, 'muted'];
   if (faultOf(summary) !== '') return [faultLabel(summary), 'chosen'];
   if (fault !== '') return [fault, 'chosen'];
+  if (summary.chip?.tone === 'chosen') return [summary.chip.text, 'chosen'];
   if (stuckRequestCount(summary) > 0) return [`${formatRate(stuckRequestCount(summary))} in flight`, 'warn'];
   if (summary.getsOld) return ['stale reads', 'warn'];
   if (summary.signals && summary.leads === undefined) return [windowLabel(summary.signals), 'muted'];

@@ -31,14 +31,26 @@ describe('the face of a folded group', () => {
     });
   });
 
-  it('counts the members that are down, leaves them out of the sum, and leads to one of them', () => {
+  it('names a member that is down, leaves it out of the sum, and leads to it', () => {
     const summaries = [
       summary('a', 10, '/s'),
       summary('b', 30, '/s', { life: 'down' }),
       summary('c', 5, '/s'),
     ];
-    expect(cardSummary('g', summaries)).toMatchObject({ headline: { value: 15 }, chip: { text: '1 down' } });
+    expect(cardSummary('g', summaries)).toMatchObject({
+      headline: { value: 15 },
+      chip: { text: 'b crashed' },
+    });
     expect(leastHealthy(summaries)?.id).toBe('b');
+  });
+
+  it('counts the faults of several members', () => {
+    const summaries = [
+      summary('a', 10, '/s', { isolated: true }),
+      summary('b', 30, '/s', { life: 'down' }),
+      summary('c', 5, '/s', { life: 'down', killed: true }),
+    ];
+    expect(cardSummary('g', summaries)?.chip).toEqual({ text: '1 isolated, 2 down', tone: 'chosen' });
   });
 
   it('has no sum while the figure of a member is unknown', () => {

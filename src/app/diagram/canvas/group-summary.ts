@@ -1,6 +1,6 @@
 /** The summary on the card of a collapsed group: its members' metrics aggregated, and their worst status. */
 import type { SummaryView } from '../../../protocol/messages';
-import { faultOf } from '../../state/fault-labels';
+import { faultLabel, faultOf } from '../../state/fault-labels';
 import { combineSignals } from './client-labels';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
@@ -38,12 +38,19 @@ export function leastHealthy(summaries: readonly SummaryView[]): SummaryView | u
   );
 }
 
+/** Names one faulty member, as in "b1 killed", and counts several, as in "2 down, 1 slow". */
+function memberFaultsLabel(faulty: readonly SummaryView[]): string {
+  const [first] = faulty;
+  if (first && faulty.length === 1) return `${first.id} ${faultLabel(first)}`;
+  const faults = faulty.map(faultOf);
+  return [...new Set(faults)]
+    .map((fault) => `${faults.filter((one) => one === fault).length} ${fault}`)
+    .join(', ');
+}
+
 function chipOf(summaries: readonly SummaryView[], worst: SummaryView): SummaryView['chip'] {
-  const fault = faultOf(worst);
-  if (fault !== '') {
-    const sameFaultCount = summaries.filter((summary) => faultOf(summary) === fault).length;
-    return { text: `${sameFaultCount} ${fault}`, tone: 'bad' };
-  }
+  const faulty = summaries.filter((summary) => faultOf(summary) !== '');
+  if (faulty.length > 0) return { text: memberFaultsLabel(faulty), tone: 'chosen' };
   const { chip } = worst;
   return chip?.tone === 'bad' || chip?.tone === 'warn'
     ? chip

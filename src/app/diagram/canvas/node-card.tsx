@@ -134,7 +134,7 @@ export const NodeCard = memo(function NodeCard({
             members={data.members}
             glyph={data.glyph}
             {...{ fault, width, height }}
-            condition={summary ? conditionClasses(summary) : 'unknown'}
+            condition={summary ? `${conditionClasses(summary)} ${summary.chip?.text ?? ''}` : 'unknown'}
           />
           {expandButton}
         </div>

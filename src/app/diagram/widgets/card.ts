@@ -67,7 +67,11 @@ function headerOf({ summary, fault, details, width }: CardInput): Header {
     isFaulty,
     said: summary.life === 'down' ? null : (said ?? headline),
   };
-  if (isFaulty) return { ...header, state, stateStyle: { ink: 'you', isBold: true, size: 15 } };
+  if (isFaulty) {
+    const age = summary.life === 'up' && width >= SHORT_CARD.width ? past?.at(-1) : undefined;
+    const stateStyle: TextStyle = { ink: 'you', isBold: true, size: 15 };
+    return { ...header, state: age === undefined ? state : `${state} · ${age}`, stateStyle };
+  }
   if (past) return { ...header, state: past.at(-1) ?? '', stateStyle: { ink: 'ink', isBold: true } };
   if (!chip) return { ...header, state: setting, stateStyle: {} };
   const stateStyle: TextStyle = { size: 12, ink: summary.leads ? 'on-acc' : 'ink' };
