@@ -85,6 +85,11 @@ test('a member of a large group is chosen by a click or from the bar, and the di
   await page.goto('/#/gossip');
   await page.locator('[data-member="m12"]').click();
   await page.getByRole('toolbar', { name: 'm12' }).getByRole('button', { name: 'Crash host' }).click();
+  // The bar makes way for the effect, and comes back with the next click.
+  await page.mouse.move(0, 0);
+  await expect(bar(page)).toHaveCount(0);
+  await expect(node(page, 'members')).toContainText('m12 crashed');
+  await page.locator('[data-member="m12"]').click();
   await bar(page).getByRole('button', { name: 'm12', exact: true }).click();
   await expect(page.getByRole('menuitemradio', { name: 'm12 · down' })).toBeChecked();
   await page.getByRole('menuitemradio', { name: 'm30' }).click();

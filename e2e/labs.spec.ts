@@ -75,10 +75,11 @@ async function expectActionsOfEachNode(page: Page): Promise<void> {
 
 async function crashAndUndo(page: Page): Promise<void> {
   const bar = page.locator('[data-action-bar]');
+  const clips = await page.locator('[data-clip]').count();
   await bar.getByRole('button', { name: /^Crash/ }).click();
-  await expect(bar.getByRole('button', { name: /^Restart/ })).toBeVisible();
+  await expect(page.locator('[data-clip]')).toHaveCount(clips + 1);
   await press(page, 'ControlOrMeta+z');
-  await expect(bar.getByRole('button', { name: /^Restart/ })).toBeHidden();
+  await expect(page.locator('[data-clip]')).toHaveCount(clips);
   await page.keyboard.press('Escape');
 }
 

@@ -1,5 +1,5 @@
 /** The action bar (crash, slow, cut and so on) of the selected node or link. One bar serves all views. */
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { isSource } from '../../state/run/nodes';
@@ -9,6 +9,7 @@ import styles from './action-bar.module.css';
 import { LinkButtons, NodeButtons } from './action-buttons';
 import { keyOf, type NodeOrLink } from './anchor';
 import { useBarPosition } from './use-bar-position';
+import { useCloseAfterAction } from './use-close-after-action';
 
 const MainValues = lazyComponent('The state', async () => (await import('./main-values')).MainValues, {
   waiting: null,
@@ -17,14 +18,22 @@ const MainValues = lazyComponent('The state', async () => (await import('./main-
 /** It floats above the page, so that no view clips it and no card covers it, and it never shifts the layout. */
 export function ActionBar() {
   const selection = useLab((state) => state.selection);
-  if (!selection || selection.kind === 'message') return null;
-  return createPortal(<FloatingBar selection={selection} />, document.body);
+  // Each click makes a new selection, also of the same node, and so opens the bar again.
+  const [closedFor, setClosedFor] = useState<NodeOrLink | null>(null);
+  if (!selection || selection.kind === 'message' || selection === closedFor) return null;
+  return createPortal(<FloatingBar selection={selection} close={setClosedFor} />, document.body);
 }
 
-function FloatingBar({ selection }: { selection: NodeOrLink }) {
+interface FloatingBarProps {
+  selection: NodeOrLink;
+  close: (selection: NodeOrLink) => void;
+}
+
+function FloatingBar({ selection, close }: FloatingBarProps) {
   const bar = useRef<HTMLDivElement>(null);
   const hasValues = useLab((state) => hasProtocol(state) && !isSource(state, keyOf(selection)));
   useBarPosition(bar, selection);
+  useCloseAfterAction(bar, selection, close);
   return (
     <div ref={bar} className={styles.floating} data-selection-bar>
       {selection.kind === 'node' ? (
