@@ -117,9 +117,7 @@ test('a spike has a size and a length, and hits all clients of its group', async
   await page.getByRole('radio', { name: '20 s' }).check();
   await page.getByRole('button', { name: 'Start the spike' }).click();
   await expect(page.getByRole('button', { name: /^Spike/ })).toHaveText('Spike up to ×3');
-  for (const client of ['c1', 'c2'])
-    await expect(page.locator(`[data-clip][title*="${client} spike ×3"]`)).toHaveAttribute(
-      'title',
-      /\b2[05](\.0+)? s/,
-    );
+  const clips = page.locator('[data-clip][title^="Spike up to ×3"]');
+  await expect(clips.nth(1)).toBeAttached();
+  for (const clip of await clips.all()) await expect(clip).toHaveAttribute('title', /\b2[05](\.0+)? s/);
 });

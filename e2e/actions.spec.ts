@@ -19,10 +19,10 @@ import {
 } from './support';
 
 /** The words are on the timeline, and on the charts as a band or a line. */
-async function marks(page: Page, words: string, title = words): Promise<void> {
+async function marks(page: Page, words: string): Promise<void> {
   await expect(clip(page, words)).toBeAttached();
   await expect(chart(page, 'lesson').getByRole('slider')).toHaveAccessibleDescription(
-    new RegExp(title.replace(/[|+()]/g, '\\$&')),
+    new RegExp(words.replace(/[|+()]/g, '\\$&')),
   );
 }
 
@@ -30,18 +30,18 @@ test('on a node, by its menu', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   const s3 = node(page, 's3');
   const rows: [title: string, chip: string | RegExp, words: string][] = [
-    ['Slow ×5', 'slow ×5', 's3 slow ×5'],
-    ['Heal s3', /^(?!.*slow)/, 's3 heal'],
-    ['Pause', 'paused', 's3 pause'],
-    ['Resume', /^(?!.*paused)/, 's3 resume'],
-    ['Isolate', 'isolated', 's3 isolate'],
-    ['Heal s3', /^(?!.*isolated)/, 's3 heal'],
-    ['Drift clock ×1.1', 'drift ×1.1', 's3 drift ×1.1'],
-    ['Crash', 'crashed', 's3 crash'],
-    ['Restart', /^(?!.*crashed)/, 's3 restart'],
-    ['Kill the process', 'killed', 's3 kill'],
-    ['Restart', /^(?!.*killed)/, 's3 restart'],
-    ['Drain', /./, 's3 drain'],
+    ['Slow ×5', 'slow ×5', 'Slow s3 ×5'],
+    ['Heal s3', /^(?!.*slow)/, 'Heal s3'],
+    ['Pause', 'paused', 'Pause s3'],
+    ['Resume', /^(?!.*paused)/, 'Resume s3'],
+    ['Isolate', 'isolated', 'Isolate s3'],
+    ['Heal s3', /^(?!.*isolated)/, 'Heal s3'],
+    ['Drift clock ×1.1', 'drift ×1.1', 'Clock drift ×1.1 on s3'],
+    ['Crash', 'crashed', 'Crash s3'],
+    ['Restart', /^(?!.*crashed)/, 'Restart s3'],
+    ['Kill the process', 'killed', 'Kill s3'],
+    ['Restart', /^(?!.*killed)/, 'Restart s3'],
+    ['Drain', /./, 'Drain (s3)'],
   ];
   for (const [title, chip, words] of rows) {
     // An input to a run that stands takes effect with its next event.
@@ -50,7 +50,7 @@ test('on a node, by its menu', async ({ page }) => {
     await expect(s3).toContainText(chip);
     await expect(clip(page, words)).toBeAttached();
   }
-  await marks(page, 's3 slow ×5');
+  await marks(page, 'Slow s3 ×5');
   // An input that cannot change anything says so.
   await menu(page, s3, 'Skew clock +0.5 s');
   await press(page, 'n');
@@ -63,17 +63,17 @@ test('on a link, by its menu @slow', async ({ page }) => {
   const cable = link(page, 'clients', 'lb');
   const element = await cable.elementHandle();
   const rows: [title: string, words: string][] = [
-    ['Add 200 ms latency', 'clients ↔ lb latency +200 ms'],
-    ['Lose 20 %', 'clients ↔ lb loss 20 %'],
-    ['Duplicate 20 %', 'clients ↔ lb duplicate 20 %'],
-    ['Reorder 30 %', 'clients ↔ lb reorder 30 %'],
-    ['Cut clients → lb only', 'clients → lb cut'],
-    ['Cut both ways', 'clients ↔ lb cut'],
+    ['Add 200 ms latency', 'Delay clients ↔ lb by 200 ms'],
+    ['Lose 20 %', 'Lose 20 % on clients ↔ lb'],
+    ['Duplicate 20 %', 'Duplicate 20 % on clients ↔ lb'],
+    ['Reorder 30 %', 'Reorder 30 % on clients ↔ lb'],
+    ['Cut clients → lb only', 'Cut clients → lb'],
+    ['Cut both ways', 'Cut clients ↔ lb'],
   ];
   for (const [title, words] of rows) {
     await menu(page, cable, title);
     await press(page, 'n');
-    await expect(cable).toHaveAttribute('aria-label', new RegExp(words.replace('+', '\\+')));
+    await expect(cable).toHaveAttribute('aria-label', new RegExp(words));
     await marks(page, words);
     await menu(page, cable, 'Restore');
     await press(page, 'n');
@@ -89,10 +89,10 @@ test('on a message in flight, by a click on it @slow', async ({ page }) => {
   const [a, b] = [await placeOf(node(page, 'clients')), await placeOf(node(page, 'lb'))];
   const [from, to] = [a.x + a.width, b.x];
   for (const [title, words] of [
-    ['Delay', 'delay +200 ms'],
-    ['Duplicate', 'copy'],
-    ['Deliver now', 'deliver'],
-    ['Drop', 'drop'],
+    ['Delay', 'Delay a message'],
+    ['Duplicate', 'Duplicate a message'],
+    ['Deliver now', 'Deliver a message'],
+    ['Drop', 'Drop a message'],
   ] as const) {
     const panel = page.getByRole('region', { name: 'Inspect', exact: true });
     const button = panel.getByRole('button', { name: title, exact: true });
@@ -131,7 +131,7 @@ test('by the buttons below the canvas, by keys, by the palette, and by a knob @s
   await expect(node(page, 'clients')).toBeFocused();
   await page.getByRole('button', { name: /^Spike ×10/ }).click();
   await expect(node(page, 'clients')).toContainText('spike ×10');
-  await marks(page, 'clients spike ×10');
+  await marks(page, 'Spike ×10');
   const heal = page.getByRole('button', { name: /^Heal everything/ });
   // Traffic is no fault.
   await expect(heal).toBeDisabled();
@@ -139,12 +139,12 @@ test('by the buttons below the canvas, by keys, by the palette, and by a knob @s
   await inspect(page, 's1');
   await page.keyboard.press('x');
   await heal.click();
-  await expect(clip(page, 'heal everything')).toBeAttached();
+  await expect(clip(page, 'Heal everything')).toBeAttached();
   await expect(heal).toBeDisabled();
   await page.keyboard.press('x');
   await expect(node(page, 's1')).toContainText('crashed');
   await page.keyboard.press('x');
-  await expect(clip(page, 's1 restart')).toBeAttached();
+  await expect(clip(page, 'Restart s1')).toBeAttached();
   await expect(node(page, 's1')).not.toContainText('crashed');
   await page.keyboard.press('x');
   await expect(node(page, 's1')).toContainText('crashed');
@@ -153,7 +153,7 @@ test('by the buttons below the canvas, by keys, by the palette, and by a knob @s
 
   await command(page, 'pause s2');
   await expect(node(page, 's2')).toContainText('paused');
-  await marks(page, 's2 pause');
+  await marks(page, 'Pause s2');
   await command(page, 'partition sides');
   const sides = page.getByRole('dialog', { name: 'Partition' });
   await sides.getByRole('radiogroup', { name: 's3' }).getByLabel('Left').check();
@@ -163,6 +163,6 @@ test('by the buttons below the canvas, by keys, by the palette, and by a knob @s
 
   await openTool(page, 'Settings');
   await choose(page, 'Load-balancing policy', 'least connections');
-  await marks(page, 'lb.strategy = leastConnections', 'lb: Load-balancing policy → least connections');
+  await marks(page, 'Load-balancing policy: least connections');
   await expect(node(page, 'lb')).toContainText('least');
 });

@@ -29,7 +29,7 @@ test('a pinned run stays beside one with another knob, under the same faults, an
   await expect(page.getByText('Load-balancing policy: random')).toBeVisible();
   await clock(page).toBe(4);
   await command(page, 'crash s2');
-  await expect(clip(page, 's2 crash')).toBeVisible();
+  await expect(clip(page, 'Crash s2')).toBeVisible();
   await goTo(page, 5);
   await expect(node(page, 's2').first()).toContainText('crashed');
   await expect(twin.locator('.react-flow__node[data-id="s2"]')).toContainText('crashed');

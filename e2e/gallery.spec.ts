@@ -70,7 +70,7 @@ test('a run of the gallery is not kept, and undo still leads to the own run @slo
   await line(page).getByRole('link', { name: 'Open this lab' }).click();
   await isAlive(page);
   await command(page, 'recent runs');
-  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/s3 crash/]);
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/Crash s3/]);
   await page.keyboard.press('Escape');
   await press(page, 'ControlOrMeta+z');
   await expect(node(page, 's3')).toContainText('crashed');

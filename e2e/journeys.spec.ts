@@ -21,7 +21,7 @@ test('crash a server, watch the balancer route around it, and bring it back', MA
   await inspect(page, 's2');
   await action(page, 'Crash').click();
   await expect(node(page, 's2')).toContainText('crashed');
-  await expect(clip(page, 's2 crash')).toBeVisible();
+  await expect(clip(page, 'Crash s2')).toBeVisible();
   await expect(node(page, 'lb')).toContainText('3 of 4');
   await action(page, 'Restart').click();
   await expect(node(page, 's2')).not.toContainText('crashed');

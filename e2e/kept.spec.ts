@@ -32,10 +32,10 @@ test('a run is offered after a reload, opens where it was, and can be deleted', 
   await page.reload();
   await offer(page).getByRole('button', { name: 'All recent runs…' }).click();
   const run = page.getByRole('dialog', { name: 'Recent runs' }).getByRole('listitem');
-  await expect(run).toContainText('s2 crash');
+  await expect(run).toContainText('Crash s2');
   await run.getByRole('button', { name: /^Delete the run of/ }).click();
   await run.getByRole('button', { name: 'Undo' }).click();
-  await expect(run).toContainText('s2 crash');
+  await expect(run).toContainText('Crash s2');
   await run.getByRole('button', { name: /^Delete the run of/ }).click();
   await expect(run).toContainText('is deleted');
   await page.reload();
@@ -55,16 +55,16 @@ test('two tabs of a lab keep a run each, and opening one keeps the run on screen
   await command(page, 'recent runs');
   const runs = page.getByRole('dialog', { name: 'Recent runs' }).getByRole('listitem');
   await expect(runs).toHaveCount(2);
-  await expect(runs.filter({ hasText: 's1 crash' })).toContainText('on screen');
+  await expect(runs.filter({ hasText: 'Crash s1' })).toContainText('on screen');
   await runs
-    .filter({ hasText: 's3 crash' })
+    .filter({ hasText: 'Crash s3' })
     .getByRole('button', { name: /^Open the run of/ })
     .click();
   await expect(node(page, 's3')).toContainText('crash');
   await expect(page.getByRole('status').filter({ hasText: 'Play from here' })).toBeVisible();
   await command(page, 'recent runs');
-  await expect(runs.filter({ hasText: 's3 crash' })).toContainText('on screen');
-  await expect(runs.filter({ hasText: 's1 crash' }).getByRole('button', { name: 'Open' })).toBeVisible();
+  await expect(runs.filter({ hasText: 'Crash s3' })).toContainText('on screen');
+  await expect(runs.filter({ hasText: 'Crash s1' }).getByRole('button', { name: 'Open' })).toBeVisible();
 });
 
 test('a draft that cannot be read is kept as it is, and can be saved as a file @slow', async ({ page }) => {

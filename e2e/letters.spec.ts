@@ -62,7 +62,7 @@ test('a click on a moving message pauses the run and opens its bar @slow', async
   }).toPass({ intervals: [0] });
   await expect(page.getByRole('button', { name: /^Play\b/ }).first()).toBeVisible();
   await bar(page).getByRole('button', { name: 'Duplicate' }).click();
-  await expect(page.locator('[data-clip][title*="copy" i]')).toBeAttached();
+  await expect(page.locator('[data-clip][title^="Duplicate a message"]')).toBeAttached();
 });
 
 test('a click on a server shows its state, and Crash stays one click away @slow', async ({ page }) => {

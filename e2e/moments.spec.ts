@@ -31,7 +31,7 @@ async function changedPast(page: Page): Promise<void> {
   const inputs = ['s2', 's3'].map((server) => [500_000, 'crash', server]);
   const branches = [
     [[0, 1], 3_000_000],
-    [[1, 1], 1_000_000, 0, 1, 'after s3 crash'],
+    [[1, 1], 1_000_000, 0, 1, 'after Crash s3'],
   ];
   await page.goto(momentLink('load-balancing', { i: inputs, b: branches, c: 'b1', t: [1_000_000, 9e9] }));
   await expect(node(page, 's3')).toContainText('crashed');
@@ -75,7 +75,7 @@ test(
     await clock(other).toBe(1);
     await expect(node(other, 's3')).toContainText('crashed');
     await showTimeTools(other);
-    await expect(clip(other, 's3 crash')).toBeAttached();
+    await expect(clip(other, 'Crash s3')).toBeAttached();
     expect(await fact(other, 'trace hash')).toBe(made);
     await other.getByRole('button', { name: 'Play from here' }).click();
     await clock(other).toBeGreaterThan(1);

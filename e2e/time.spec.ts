@@ -54,18 +54,18 @@ test(
     const branches = page.getByRole('dialog', { name: 'Branches' });
     await showTimeTools(page);
     await page.getByRole('button', { name: 'Branches: 2' }).click();
-    const other = branches.getByRole('button', { name: /^after s4 crash/ });
+    const other = branches.getByRole('button', { name: /^after Crash s4/ });
     await other.click();
     await expect(other).toHaveAttribute('aria-current', 'true');
     await page.keyboard.press('Escape');
     await goTo(page, 6);
     await page.getByRole('button', { name: 'Branches: 2' }).click();
     await branches.getByRole('button', { name: 'Compare with main' }).click();
-    await expect(branches.getByText(/They differ from .* in “after s4 crash” you: s4 crash/)).toBeVisible();
+    await expect(branches.getByText(/They differ from .* in “after Crash s4” you: Crash s4/)).toBeVisible();
     await expect(branches.getByText(/The first consequence, at/)).toBeVisible();
     await expect(chart(page, 'lesson')).toContainText('main');
 
-    await branches.getByRole('button', { name: 'Rename after s4 crash' }).click();
+    await branches.getByRole('button', { name: 'Rename after Crash s4' }).click();
     await page.getByLabel('Name of the branch').fill('two servers down');
     await page.keyboard.press('Enter');
     await branches.getByRole('button', { name: /^main/ }).click();
@@ -109,7 +109,7 @@ test('undo leads back to a lab that was left, and redo to the one after it', asy
 test('drag and stretch a clip, and see the run change; undo and redo', async ({ page }) => {
   await runWithCrash(page);
   const first = await hash(page);
-  const bar = clipButton(page, 's2 crash');
+  const bar = clipButton(page, 'Crash s2');
   const box = await placeOf(bar);
   // The end of the clip is drawn back: s2 comes up again before now.
   await page.mouse.move(box.x + box.width - 2, box.y + 7);
@@ -142,7 +142,7 @@ test('drag and stretch a clip, and see the run change; undo and redo', async ({ 
 
 test('a clip by the keyboard and by its menu: move, mute, duplicate, delete @slow', async ({ page }) => {
   await runWithCrash(page);
-  const bar = clipButton(page, 's2 crash').first();
+  const bar = clipButton(page, 'Crash s2').first();
   const first = await bar.getAttribute('aria-label');
   await bar.focus();
   await page.keyboard.press('ArrowRight');
@@ -155,16 +155,16 @@ test('a clip by the keyboard and by its menu: move, mute, duplicate, delete @slo
   await page.keyboard.press('Shift+ArrowLeft');
   await expect(bar).toHaveAttribute('aria-label', /from .* to /);
   await page.keyboard.press('d');
-  await expect(clipButton(page, 's2 crash')).toHaveCount(2);
+  await expect(clipButton(page, 'Crash s2')).toHaveCount(2);
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Delete' }).click();
-  await expect(clipButton(page, 's2 crash')).toHaveCount(1);
-  await clipButton(page, 's2 crash').click({ button: 'right' });
+  await expect(clipButton(page, 'Crash s2')).toHaveCount(1);
+  await clipButton(page, 'Crash s2').click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Mute/ }).click();
-  await expect(clipButton(page, 's2 crash')).toHaveAttribute('aria-label', /muted$/);
-  await clipButton(page, 's2 crash').focus();
+  await expect(clipButton(page, 'Crash s2')).toHaveAttribute('aria-label', /muted$/);
+  await clipButton(page, 'Crash s2').focus();
   await page.keyboard.press('Delete');
-  await expect(clip(page, 's2 crash')).toBeHidden();
+  await expect(clip(page, 'Crash s2')).toBeHidden();
 });
 
 test('bookmark a moment with a note, and come back to it @slow', async ({ page }) => {

@@ -22,7 +22,7 @@ test('finds the broken invariant, and sets the user down a second before it, pau
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   const off = async (): Promise<number> => Math.abs((await seconds(page)) - (Number(atSec) - 1));
   await expect.poll(off).toBeLessThan(0.06);
-  await expect(clip(page, 'cache isolate')).toBeVisible();
+  await expect(clip(page, 'Isolate cache')).toBeVisible();
   const badge = page.getByRole('button', { name: /^Invariant violated at/ });
   await expect(badge).toBeHidden();
   await page.getByRole('button', { name: 'Play', exact: true }).click();

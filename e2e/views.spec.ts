@@ -88,13 +88,13 @@ test('why of a lost request leads to the crash, lit everywhere, and Esc leaves i
   await lost.getByRole('button', { name: /^Why\?/ }).click();
   const why = page.getByRole('region', { name: 'Why' });
   await expect(why.getByText('because s1 crashes')).toBeVisible();
-  await expect(why.getByRole('button', { name: /you: s1 crash/ })).toContainText('You did this.');
+  await expect(why.getByRole('button', { name: /you: Crash s1/ })).toContainText('You did this.');
   await expect(why.getByRole('button', { name: /begins a new request/ })).toContainText(
     'A request of the workload',
   );
   await expect(node(page, 's1').locator('[class*=lit]')).toBeVisible();
   await expect(node(page, 's2').locator('[class*=unlit]')).toBeVisible();
-  await why.getByRole('button', { name: /you: s1 crash/ }).click();
+  await why.getByRole('button', { name: /you: Crash s1/ }).click();
   await clock(page).toBeCloseTo(1.5, 2);
   await expect(why).toBeVisible();
   await page.keyboard.press('Escape');
@@ -109,14 +109,14 @@ test('why of a node and of a change of state @slow', async ({ page }) => {
   await page.getByRole('button', { name: /^Why\? The last change of caller/ }).click();
   const why = page.getByRole('region', { name: 'Why' });
   await expect(why.getByRole('button', { name: /caller: closed → open/ })).toBeVisible();
-  await expect(why.getByRole('button', { name: /you: dependency crash/ })).toBeVisible();
+  await expect(why.getByRole('button', { name: /you: Crash dependency/ })).toBeVisible();
   await why.getByRole('button', { name: 'Leave this chain' }).click();
   await expect(why).toBeHidden();
   await openView(page, 'State machine');
   const history = page.getByRole('region', { name: 'Transitions' });
   await history.getByRole('listitem').last().hover();
   await history.getByRole('button', { name: /^Why\? Closed to Open/i }).click();
-  await expect(why.getByRole('button', { name: /you: dependency crash/ })).toBeVisible();
+  await expect(why.getByRole('button', { name: /you: Crash dependency/ })).toBeVisible();
 });
 
 test('what is seen can be taken away: pictures, a log, a table', async ({ page }) => {

@@ -30,7 +30,7 @@ test('Details lists the events, and an act during a replay is done at the moment
   const replay = page.getByRole('region', { name: 'Replay' });
   await page.keyboard.press('w');
   await replay.getByRole('button', { name: 'Details' }).click();
-  await expect(page.getByRole('region', { name: 'Why' })).toContainText('you: s1 crash');
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText('you: Crash s1');
   await page.keyboard.press('w');
   await expect(replay).toBeVisible();
   await page.keyboard.press('h');

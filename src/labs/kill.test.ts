@@ -112,7 +112,7 @@ describe('kill beside crash', { timeout: 60_000 }, () => {
           .filter(({ root }) => root === 'input')
           .map(({ text }) => text)
           .join(),
-      ).toContain('s2 kill');
+      ).toContain('Kill s2');
     }
   });
 });

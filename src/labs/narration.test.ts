@@ -165,6 +165,8 @@ it.each([
     expect(why?.steps[0].kind).toBe('invariant');
     const others = why?.steps.filter(({ part, depth }) => part === 'reason' && depth === 1) ?? [];
     expect(others.length + 1).toBeGreaterThanOrEqual(least);
-    expect(why?.steps.map(({ text }) => text)).toContain(`you: ${action.split(' ').toReversed().join(' ')}`);
+    expect(why?.steps.map(({ text }) => text)).toContain(
+      `you: ${action.charAt(0).toUpperCase()}${action.slice(1)}`,
+    );
   },
 );

@@ -157,11 +157,11 @@ group('the trace in words', () => {
 
   it('tells of inputs, modes, words, lives and invariants', () => {
     expect(said('input').map((words) => words?.[0])).toEqual([
-      'you: b slow ×3',
-      'you: end of b slow ×3',
-      'you: a → b #5 drop',
-      'you: b → a cut',
-      'you: heal everything',
+      'you: Slow b ×3',
+      'you: end of Slow b ×3',
+      'you: Drop a message a → b',
+      'you: Cut b → a',
+      'you: Heal everything',
     ]);
     expect(said('mode')).toEqual([
       ['a: closed → open (failure, too many)', 'warn', 'a'],

@@ -9,7 +9,7 @@ import type { Model } from '../kernel/model';
 import { SCALING_TIMER } from '../kernel/scaling';
 import type { Note, TraceEntry } from '../kernel/trace';
 import { moveWords, spell, withArticle } from '../scenario/wording';
-import { inputWords } from '../scenario/words';
+import { inputLabel, namingOfModel } from '../scenario/input-label';
 
 /** The policy key of a node's calls to its default dependency. Unlike other keys, it is not the name of a node. */
 export const DEFAULT_CALL_KEY = 'downstream';
@@ -149,7 +149,7 @@ export function describeLocalEvent(model: Model, node: number, subject: Named | 
 }
 
 function describeInput(model: Model, edge: InputEdge): { text: string; tone: Tone; node: string | null } {
-  const words = inputWords(edge.input);
+  const words = inputLabel(edge.input, namingOfModel(model));
   const { target } = edge.input;
   const node = model.nodeIndex.has(target) ? target : null;
   const [startPrefix, endPrefix] = reportsFindings(model)

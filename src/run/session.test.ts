@@ -231,7 +231,7 @@ describe('acting', () => {
     expect(session.branch).toMatchObject({
       parentId: 'b0',
       forkAtUs: 2_500_000,
-      title: 'after back crash',
+      title: 'after Crash back',
       headUs: 2_500_000,
     });
     expect(session.branch.inputs.map(({ id }) => id)).toEqual([first.id, fork.input.id]);

@@ -1,4 +1,5 @@
 /** Functions for numbers, nouns and names in sentences. */
+import type { ParamSpec, ParamValue } from '../kernel/params';
 
 /** A number with its noun: `1 run`, `1,204 runs`. */
 export function counted(count: number, one: string, many = `${one}s`): string {
@@ -20,4 +21,12 @@ export function moveWords({ from, to }: { from: string; to: string }): string {
 /** The words in a name of the code: `callArrives` is `call arrives`. */
 export function spell(name: string, between = ' '): string {
   return name.replace(/[A-Z]/g, (letter) => `${between}${letter.toLowerCase()}`);
+}
+
+/** A value as its control shows it: `120 req/s`, `×2`, `round robin`, `on`. */
+export function valueText(spec: ParamSpec, value: ParamValue): string {
+  if (spec.type === 'switch') return value ? 'on' : 'off';
+  if (spec.type === 'choice') return spec.options.find((option) => option.value === value)?.title ?? '';
+  if (spec.type !== 'number') return String(value);
+  return spec.unit === '×' ? `×${String(value)}` : `${String(value)} ${spec.unit}`.trim();
 }

@@ -33,7 +33,8 @@ export function quoted(word: string): string {
 }
 
 /**
- * An input in a few words for users, without its time: `s3 slow ×5`, `lb ↔ s1 latency +200 ms`, `heal everything`.
+ * An input without its time, as the results of a class quote it: `s3 slow ×5`, `heal everything`. That wording is
+ * released. Anything else takes `inputLabel`.
  */
 export function inputWords({ action, target, args }: Pick<Input, 'action' | 'target' | 'args'>): string {
   if (action === 'set') return `${target} = ${String(args[0])}`;

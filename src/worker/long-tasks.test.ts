@@ -164,7 +164,7 @@ it('branches part where one was acted upon', async () => {
   await rig.ask('act', { action: 'crash', target: 'front', args: [] });
   await rig.ask('runUntil', { us: 5 * SECOND_US });
   const { first, effect } = await rig.ask('diverge', { branch: 'b0' });
-  expect(first).toEqual({ atUs: 4 * SECOND_US + 1, here: 'you: front crash', there: null });
+  expect(first).toEqual({ atUs: 4 * SECOND_US + 1, here: 'you: Crash front', there: null });
   expect(effect?.atUs).toBeGreaterThan(4 * SECOND_US);
 });
 

@@ -1,8 +1,10 @@
 /** Selects the inputs that the charts mark, and labels them. A clip is an input together with its duration. */
 import type { Clip } from '../../protocol/messages';
-import type { RunDescription, NodeDescription } from '../../protocol/opened';
-import { valueText } from '../../ui/value-text';
+import { inputLabel, type Naming } from '../../scenario/input-label';
 import { isMoment } from './slider/range';
+
+/** Each action in a paused run comes a microsecond after the one before. */
+const SAME_TIME_US = 1_000;
 
 /** The clips that get a shaded band. An input that only ends another is omitted, as that band's end shows it. */
 export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
@@ -14,24 +16,54 @@ export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
   );
 }
 
-type Titles = Pick<RunDescription, 'params'> & {
-  nodes: readonly Pick<NodeDescription, 'id' | 'group' | 'kind' | 'actions'>[];
-};
-
-/** The label of a clip. It uses the display title of the action or setting instead of its id. */
-export function titleOf({ input: { action, target, args }, words }: Clip, { nodes, params }: Titles): string {
-  const [name, param = ''] = action === 'set' ? target.split('.') : [target];
-  const node = nodes.find(({ id, group }) => id === name || group === name);
-  const spec = node && params[node.kind]?.[param];
-  const [value] = args;
-  if (spec && value !== undefined) return `${name ?? ''}: ${spec.title} → ${valueText(spec, value)}`;
-  if (action === 'isolate') return `${target} isolated`;
-  const title = action === 'do' ? node?.actions.find((one) => one.name === value)?.title : undefined;
-  return title ? `${target}: ${title}` : words;
+/** Clips that share one label. */
+export interface ClipGroup {
+  clips: Clip[];
+  label: string;
 }
 
-export function titledClips(clips: readonly Clip[], titles: Titles): Clip[] {
-  return clips.map((clip) => ({ ...clip, words: titleOf(clip, titles) }));
+/** Tells whether two clips are the same action at the same time on different nodes, or on different links. */
+function areAlike(a: Clip, b: Clip): boolean {
+  const keyOf = ({ input: { action, target, args, muted } }: Clip): string =>
+    [action, muted, target.includes('->'), ...args].join();
+  const isNear = (x: number | null, y: number | null): boolean =>
+    x === y || Math.abs((x ?? Infinity) - (y ?? Infinity)) < SAME_TIME_US;
+  return (
+    isNear(a.input.atUs, b.input.atUs) &&
+    isNear(a.endsAtUs, b.endsAtUs) &&
+    keyOf(a) === keyOf(b) &&
+    a.input.target !== b.input.target &&
+    // Settings, partitions, messages and *Heal everything* have labels of their own.
+    [a, b].every(({ input }) => input.action !== 'set' && /^[^|#*]+$/.test(input.target))
+  );
+}
+
+/**
+ * Labels the clips, and gives alike ones a common label, such as `Slow 8 nodes ×5`.
+ * @param minSize fewer alike clips than this keep a label each, unless they are one spike on a group of clients
+ */
+export function groupClips(clips: readonly Clip[], naming: Naming, minSize = 2): ClipGroup[] {
+  const groups: Clip[][] = [];
+  for (const clip of clips) {
+    const group = groups.findLast((one) => one.every((member) => areAlike(member, clip)));
+    if (group) group.push(clip);
+    else groups.push([clip]);
+  }
+  return groups
+    .flatMap((group) =>
+      group.length < minSize && group[0]?.input.action !== 'spike' ? group.map((clip) => [clip]) : [group],
+    )
+    .flatMap((group) => {
+      const targets = group.map(({ input }) => input.target);
+      return group[0] ? { clips: group, label: inputLabel(group[0].input, naming, targets) } : [];
+    });
+}
+
+/** One clip for each group, with the group's label. */
+export function titledClips(clips: readonly Clip[], naming: Naming): Clip[] {
+  return groupClips(clips, naming).flatMap(({ clips: [first], label }) =>
+    first ? { ...first, words: label } : [],
+  );
 }
 
 /** Keeps only the clips whose input id is in `names`, and labels each with that name. */

@@ -54,7 +54,7 @@ export function rowOfStep({ lab, session, of }: StepRun): Row {
     ...{ ...setting, range, marks, data: chartRowData(session, ask), other: other ?? undefined },
     clips: isStop
       ? namedClips(clips, markerLabelsOf(of.guide, branch.inputs, false))
-      : titledClips(clips, opened),
+      : titledClips(clips, { ...opened, knobs: lab.knobs, shown: setting.shown }),
     absent: new Set(summaries.flatMap(({ id, life }) => (life === 'absent' ? id : []))),
   });
 }

@@ -18,7 +18,7 @@ it('tells the first event that differs, with what happened before and what happe
   const lines = differenceWith('2s crash payments').split('\n');
   expect(lines[0]).toBe('The first event that differs (- before, + now):');
   const [before, now] = ['-', '+'].map((mark) => lines.filter((line) => line.startsWith(`  ${mark} `)));
-  expect(now[0]).toBe('  + 2.000 s  you: payments crash');
+  expect(now[0]).toBe('  + 2.000 s  you: Crash payments');
   expect(before).toHaveLength(3);
   expect(before[0]).toMatch(/^ {2}- 2\.0\d\d s {2}\S/);
 });
@@ -27,7 +27,7 @@ it('tells what happens now where no sentence is kept any more', () => {
   const lines = differenceWith('15s crash payments').split('\n');
   expect(lines[0]).toBe('The first event that differs is one of these, as they happen now:');
   expect(lines).toHaveLength(17);
-  expect(lines).toContain('  + 15.000 s  you: payments crash');
+  expect(lines).toContain('  + 15.000 s  you: Crash payments');
 });
 
 it('says so when a difference shows in no sentence at first', () => {

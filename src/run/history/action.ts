@@ -11,15 +11,17 @@ export interface ActionRequest {
   target: string;
   args: readonly ParamValue[];
   lastsUs?: number;
+  /** Its label on screen, after which a new branch is named. */
+  label?: string;
 }
 
 /** Returns the log with the action added as an input one microsecond after the playhead. */
 export function logWithAction(
   { model, log, playheadUs }: { model: Model; log: InputLog; playheadUs: number },
-  { action, target, args, lastsUs }: ActionRequest,
+  { action, target, args, lastsUs, label }: ActionRequest,
 ): { input: Input; log: InputLog; forked: boolean } {
   const atUs = playheadUs + 1;
   const untilUs = lastsUs === undefined ? null : atUs + lastsUs;
   const input: Input = { id: freshInputId(log), atUs, untilUs, action, target, args, muted: false };
-  return { input, ...addInput(log, input, playheadUs, onNodes(model, [input])) };
+  return { input, ...addInput(log, input, playheadUs, onNodes(model, [input]), label) };
 }

@@ -39,7 +39,7 @@ describe('the log', () => {
       id: 'b1',
       parentId: 'b0',
       forkAtUs: 3_000_000,
-      title: 'after heal everything',
+      title: 'after Heal everything',
       inputs: [crash, heal],
       headUs: 3_000_000,
     });
@@ -48,8 +48,8 @@ describe('the log', () => {
     const { log: again } = addInput(changeBranch(forked, { headUs: 5_000_000 }), crash, 2_000_000);
     expect(again.branches.map(({ id, parentId, title }) => [id, parentId, title])).toEqual([
       ['b0', null, 'main'],
-      ['b1', 'b0', 'after heal everything'],
-      ['b2', 'b1', 'after s1 crash'],
+      ['b1', 'b0', 'after Heal everything'],
+      ['b2', 'b1', 'after Crash s1'],
     ]);
     expect(currentBranch(again).inputs).toEqual([crash, crash]);
   });
@@ -145,15 +145,15 @@ describe('clips', () => {
   it('of what is done at once begin and end there', () => {
     const clips = clipsOf(inputs('1s slow s1 3', '5s heal'));
     expect(clips.map(({ words, endsAtUs }) => [words, endsAtUs])).toEqual([
-      ['s1 slow ×3', 5_000_000],
-      ['heal everything', 5_000_000],
+      ['Slow s1 ×3', 5_000_000],
+      ['Heal everything', 5_000_000],
     ]);
   });
 
   it('muted inputs neither are clips nor close any', () => {
     const [crash, restart] = inputs('1s crash s1', '5s restart s1');
     expect(clipsOf([crash, { ...restart, muted: true }])).toMatchObject([{ endsAtUs: null }]);
-    expect(clipsOf([{ ...crash, muted: true }, restart]).map(({ words }) => words)).toEqual(['s1 restart']);
+    expect(clipsOf([{ ...crash, muted: true }, restart]).map(({ words }) => words)).toEqual(['Restart s1']);
   });
 
   it('end where the run itself has started their node again', () => {

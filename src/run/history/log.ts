@@ -4,7 +4,7 @@
  * inputs on the timeline. It does not depend on the simulation.
  */
 import { actionSpec, type Input } from '../../kernel/input';
-import { inputWords } from '../../scenario/words';
+import { inputLabel } from '../../scenario/input-label';
 import type { LifecycleEffect, Mark } from './marks';
 
 export interface Branch {
@@ -71,13 +71,14 @@ export function addInput(
   playheadUs: number,
   /** The inputs to store, when `input` expands to several. */
   expandedInputs: readonly Input[] = [input],
+  label = inputLabel(input),
 ): { log: InputLog; forked: boolean } {
   const branch = currentBranch(log);
   if (playheadUs >= branch.headUs) {
     return { log: changeBranch(log, { inputs: [...branch.inputs, ...expandedInputs] }), forked: false };
   }
   const inputs = [...branch.inputs.filter((known) => known.atUs <= playheadUs), ...expandedInputs];
-  return { log: withFork(log, `after ${inputWords(input)}`, inputs, playheadUs), forked: true };
+  return { log: withFork(log, `after ${label}`, inputs, playheadUs), forked: true };
 }
 
 /** Returns the log with a new current branch, forked from the previous one at `atUs`. */
@@ -141,7 +142,7 @@ export function freshInputId(log: InputLog): string {
 /** An input as the timeline draws it, with its actual end. */
 export interface Clip {
   input: Input;
-  /** A short description of the input. */
+  /** The label of the input. It has ids and no titles, until the page labels the clip with the names on screen. */
   words: string;
   /** Whether the action has a duration. Otherwise it is instantaneous. */
   lasts: boolean;
@@ -199,7 +200,7 @@ export function mutedClipsOf(inputs: readonly Input[]): Clip[] {
 function clipOf(input: Input): Clip {
   const lasts = actionSpec(input.action)?.lasts === true;
   const endsAtUs = lasts ? input.untilUs : input.atUs;
-  return { input, words: inputWords(input), lasts, endsAtUs, closedEarly: false };
+  return { input, words: inputLabel(input), lasts, endsAtUs, closedEarly: false };
 }
 
 /** Tells whether an input closes a clip. */

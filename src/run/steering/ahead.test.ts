@@ -44,7 +44,7 @@ describe('running until', () => {
     const session = open();
     expect(run(session, { kind: 'event', what: 'input' })).toEqual({
       state: 'there',
-      says: 'you: back crash',
+      says: 'you: Crash back',
     });
     expect([session.playheadUs, session.sim.world.nodes[2].up]).toEqual([2 * US_PER_S, false]);
     const { events } = session.sim.world;
@@ -55,7 +55,7 @@ describe('running until', () => {
     expect(session.sim.world.events).toBeGreaterThan(events);
     expect(run(session, { kind: 'event', what: 'input' })).toEqual({
       state: 'there',
-      says: 'you: end of back crash',
+      says: 'you: end of Crash back',
     });
     expect(session.playheadUs).toBe(6 * US_PER_S);
   });
@@ -142,7 +142,7 @@ describe('two branches', () => {
 
   it('part at the input that only one has, and its first consequence comes after', () => {
     const { first, effect } = compare([input('1s crash back')], []);
-    expect(first).toEqual({ atUs: US_PER_S, here: 'you: back crash', there: null });
+    expect(first).toEqual({ atUs: US_PER_S, here: 'you: Crash back', there: null });
     expect(effect?.atUs).toBeGreaterThan(US_PER_S);
     expect([effect?.here, effect?.there].join()).toContain('back');
     const other = compare([], [input('1s crash back')]);
@@ -151,7 +151,7 @@ describe('two branches', () => {
 
   it('may differ by something that changes nothing', () => {
     const { first, effect } = compare([input('1s skew clients 500ms')], []);
-    expect([first?.here, effect]).toEqual(['you: clients skew +500 ms', null]);
+    expect([first?.here, effect]).toEqual(['you: Clock skew +500 ms on clients', null]);
   });
 
   it('that are the same part nowhere', () => {

@@ -45,7 +45,7 @@ describe('edits of the log', () => {
     expect(made({ kind: 'delete', id: 'b' }).map(([id]) => id)).toEqual(['a', 'c']);
     const muted = editLog(log, { kind: 'mute', id: 'a', muted: true }).branches[0].inputs;
     expect(clipsOf(muted).map((clip) => clip.input.id)).toEqual(['b', 'c']);
-    expect(mutedClipsOf(muted)).toMatchObject([{ words: 's1 crash', endsAtUs: 4_000_000, lasts: true }]);
+    expect(mutedClipsOf(muted)).toMatchObject([{ words: 'Crash s1', endsAtUs: 4_000_000, lasts: true }]);
   });
 
   it('that make no sense are refused in a sentence', () => {
@@ -76,8 +76,8 @@ describe('branches', () => {
   it('have names that tell what was done', () => {
     expect(log.branches.map(({ title }) => title)).toEqual([
       'main',
-      'after back crash',
-      'after heal everything',
+      'after Crash back',
+      'after Heal everything',
     ]);
     const again = editLog(log, { kind: 'rename', branch: 'b1', title: ' worse \n luck ' });
     expect(again.branches[1].title).toBe('worse luck');

@@ -25,8 +25,8 @@ describe('rows of the log', () => {
   it('give an input to the node that it was given', () => {
     const inputs = all.filter(({ kind }) => kind === 'input');
     expect(inputs.map(({ text, node }) => [text, node])).toEqual([
-      ['you: heal everything', null],
-      ['you: back slow ×3', 'back'],
+      ['you: Heal everything', null],
+      ['you: Slow back ×3', 'back'],
     ]);
   });
 

@@ -29,7 +29,7 @@ describe('why', () => {
     const { steps, cut } = why(session, { about: 'node', node: 'back' });
     expect(steps.map(({ text, part, root }) => [text, part, root])).toEqual([
       ['back crashes', 'itself', null],
-      ['you: back crash', 'cause', 'input'],
+      ['you: Crash back', 'cause', 'input'],
     ]);
     expect(cut).toBeNull();
   });
@@ -39,7 +39,7 @@ describe('why', () => {
     expect(chainOf.steps[0].text).toMatch(/^front: closed → open/);
     const reason = chainOf.steps.find(({ part }) => part === 'reason');
     expect(reason?.text).toMatch(/is lost: the receiver is down$/);
-    expect(rootsOf(chainOf)).toEqual(['input: you: back crash', 'arrival: clients begins a new request']);
+    expect(rootsOf(chainOf)).toEqual(['input: you: Crash back', 'arrival: clients begins a new request']);
   });
 
   it('of a request is how it ended for its source', () => {
@@ -51,7 +51,7 @@ describe('why', () => {
   it('of lost requests is how one of them ended that leads to the crash', () => {
     const { steps } = why(session, { about: 'lost', fromUs: 500_000, toUs: Infinity });
     expect(steps[0].text).toMatch(/^clients /);
-    expect(rootsOf({ steps, cut: null })).toContain('input: you: back crash');
+    expect(rootsOf({ steps, cut: null })).toContain('input: you: Crash back');
     expect(explainWhy(session, { about: 'lost', fromUs: 0, toUs: 100_000 })).toBeNull();
   });
 
@@ -93,7 +93,7 @@ describe('why', () => {
     const { steps } = why(cut, { about: 'node', node: 'front' });
     expect(
       steps.some(
-        ({ text, root }) => root === 'input' && text.startsWith('you: partition clients, front | back'),
+        ({ text, root }) => root === 'input' && text.startsWith('you: Partition back from clients and front'),
       ),
     ).toBe(true);
   });
@@ -104,6 +104,6 @@ describe('why', () => {
     slow.act({ action: 'slow', target: 'back', args: [40] });
     slow.advance(2_000_000);
     const { steps } = why(slow, { about: 'node', node: 'front' });
-    expect(steps.some(({ text, root }) => root === 'input' && text === 'you: back slow ×40')).toBe(true);
+    expect(steps.some(({ text, root }) => root === 'input' && text === 'you: Slow back ×40')).toBe(true);
   });
 });

@@ -3,6 +3,7 @@ import type { ChartRowRequest, ChartRowData } from '../../../protocol/messages';
 import { fixOnScreen } from '../../state/resilience/on-screen';
 import { controller } from '../../state/run/controller';
 import { useForecast } from '../../state/run/forecast';
+import { currentNaming } from '../../state/run/naming';
 import { usePinnedRun } from '../../state/run/pinned-run';
 import { comparisonRunOf, useLab } from '../../state/run/store';
 import { namedClips, titledClips } from '../bands';
@@ -88,7 +89,7 @@ export class RowReader {
       this.lastRow.atUs <= data.atUs;
     const row = rowOf({
       ...{ ...config, range, data, marks, other },
-      clips: script ? namedClips(clips, script.names) : titledClips(clips, config.opened),
+      clips: script ? namedClips(clips, script.names) : titledClips(clips, currentNaming(config.shown)),
       absent: new Set(Object.values(summaries).flatMap(({ id, life }) => (life === 'absent' ? id : []))),
       forecast: previewed && forecast ? { words: previewed.words, data: forecast } : undefined,
       earlier: isContinuation && stepAt(config.subject, us) ? this.lastRow?.first : undefined,

@@ -28,7 +28,7 @@ const MAX_ANCHORS = 24;
 const COVERING_COST = 30;
 const GAP = 3;
 
-function overlap(a: Box, b: Box): boolean {
+export function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
@@ -61,15 +61,17 @@ export class Labels {
     if (label.text !== '') this.placed.push(label);
   }
 
-  putIfFree(label: Label): boolean {
-    const isFree = this.isFree(label);
-    if (isFree) this.put(label);
-    return isFree;
+  /** @param replaced a label that gives way, and is removed if the new one fits */
+  putIfFree(label: Label, replaced?: Label): boolean {
+    if (!this.isFree(label, replaced)) return false;
+    if (replaced) this.placed.splice(this.placed.indexOf(replaced), 1);
+    this.put(label);
+    return true;
   }
 
-  private isFree(label: Label): boolean {
+  private isFree(label: Label, ignored?: Label): boolean {
     const box = this.boxOf(label);
-    return !this.placed.some((other) => overlap(box, this.boxOf(other)));
+    return !this.placed.some((other) => other !== ignored && overlap(box, this.boxOf(other)));
   }
 
   /** Places the label of each series above or below one of its anchors, at the position with the lowest cost. */

@@ -3,7 +3,7 @@ import type { Ink } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import { formatTime, pixelOf } from '../time-axis';
 import type { Chart, Frame } from './chart';
-import { Labels, type Box, type Label } from './labels';
+import { Labels, overlap, type Box, type Label } from './labels';
 
 export interface ChartStyle {
   width: number;
@@ -33,6 +33,8 @@ export interface Layout {
 /** The opacity of the background-coloured overlay that fades incomplete and forecast data. */
 const FADE_OPACITY = 0.6;
 const FAULT_ROWS = 3;
+/** Between the line of a fault and its label. */
+const LINE_GAP = 4;
 
 function plotOf(chart: Chart, { width, height, fontSize, namesFaults }: ChartStyle): Box {
   const axisLabels = [
@@ -75,7 +77,38 @@ function addAxisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, fo
   }
 }
 
-/** Labels the faults, newest first, so that older labels are dropped when space runs out. */
+/** The places for the label of a fault whose line is at `x`, the best first: in each row, after and before the line. */
+function faultLabelPlaces(
+  text: string,
+  x: number,
+  plot: Box,
+  labels: Labels,
+  style: ChartStyle,
+  rows: number,
+) {
+  const width = labels.widthOf(text);
+  const lefts = [Math.min(x + LINE_GAP, style.width - width), x - LINE_GAP - width];
+  return Array.from({ length: rows }, (_, row) => plot.y - 5 + row * (style.fontSize + 6))
+    .filter((y) => y < plot.y + plot.height)
+    .flatMap((y) =>
+      lefts
+        .filter((left) => left >= plot.x)
+        .map((left): Label => ({
+          text,
+          x: left,
+          y,
+          anchor: 'start',
+          ink: 'you',
+          isBold: true,
+          hasHalo: true,
+        })),
+    );
+}
+
+/**
+ * Labels the faults, newest first. A label without a place joins the next newer one, and is dropped if the two are too
+ * long.
+ */
 function addFaultLabels(
   { range, faults, forecast, playheadUs }: Frame,
   plot: Box,
@@ -87,16 +120,31 @@ function addFaultLabels(
     forecast === undefined
       ? faults.toReversed()
       : [{ fromUs: playheadUs, toUs: range.toUs, words: forecast }];
+  let newer: Label | undefined;
   for (const { fromUs, toUs, words } of labelledFaults) {
     if (words === '' || toUs < range.fromUs || fromUs > range.toUs) continue;
-    const text = labels.shortened(words, style.width - plot.x - 4);
-    const preferredX = plot.x + Math.max(0, pixelOf(range, plot.width, fromUs)) + 4;
-    const x = Math.min(preferredX, style.width - labels.widthOf(text));
-    for (let row = 0; row < rows; row++) {
-      const y = plot.y - 5 + row * (style.fontSize + 4);
-      if (labels.putIfFree({ text, x, y, anchor: 'start', ink: 'you', isBold: true, hasHalo: true })) break;
-    }
+    const x = plot.x + Math.max(0, pixelOf(range, plot.width, fromUs));
+    const put = (text: string, replaced?: Label): Label | undefined =>
+      faultLabelPlaces(text, x, plot, labels, style, rows).find((label) => labels.putIfFree(label, replaced));
+    const text = labels.shortened(words, style.width - plot.x - LINE_GAP);
+    newer = put(text) ?? (newer && put(`${text}, ${newer.text}`, newer));
   }
+}
+
+/** The pieces of a vertical line that remain when it is interrupted at each of the boxes. */
+function interrupted(line: Patch, boxes: readonly Box[]): Patch[] {
+  return boxes.reduce(
+    (pieces, box) =>
+      pieces.flatMap((piece) =>
+        overlap(piece, box)
+          ? [
+              { ...piece, height: box.y - piece.y },
+              { ...piece, y: box.y + box.height, height: piece.y + piece.height - box.y - box.height },
+            ].filter(hasArea)
+          : piece,
+      ),
+    [line],
+  );
 }
 
 function hasArea({ width, height }: Box): boolean {
@@ -130,8 +178,8 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
     { ...plot, y: plot.y + plot.height, height: 1, ink: 'line2' },
   ];
   const paleFromUs = forecast === undefined ? chart.paleFromUs : playheadUs;
-  const over: Patch[] = [
-    ...(paleFromUs === undefined
+  const fade: Patch[] =
+    paleFromUs === undefined
       ? []
       : [
           {
@@ -143,7 +191,8 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
             ink: style.ground,
             opacity: FADE_OPACITY,
           },
-        ]),
+        ];
+  const lines = [
     ...faults
       .filter(({ fromUs }) => fromUs >= range.fromUs && fromUs <= range.toUs)
       .map(({ fromUs }) => verticalLine(fromUs, 'you')),
@@ -152,11 +201,8 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
   const labels = new Labels(style.fontSize);
   addAxisLabels(chart, frame, plot, labels, style.fontSize);
   if (style.namesFaults) addFaultLabels(frame, plot, labels, style, chart.notes ? 1 : FAULT_ROWS);
-  labels.labelSeries(
-    chart,
-    range,
-    plot,
-    over.filter(({ opacity }) => opacity === undefined),
-  );
+  labels.labelSeries(chart, range, plot, lines);
+  const boxes = labels.placed.map((label) => labels.boxOf(label));
+  const over = [...fade, ...lines.flatMap((line) => interrupted(line, boxes))];
   return { plot, under: under.filter(hasArea), over: over.filter(hasArea), labels: labels.placed };
 }

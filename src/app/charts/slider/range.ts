@@ -1,4 +1,4 @@
-/** Computes the range, steps, rows and marks of the timeline. */
+/** Computes the range, steps and marks of the timeline. */
 import type { Clip, Mark } from '../../../protocol/messages';
 
 const MIN_RANGE_US = 20_000_000;
@@ -26,21 +26,6 @@ export function stepOf(rangeUs: number): number {
  */
 export function isMoment({ input, endsAtUs }: Clip): boolean {
   return (input.action === 'set' && input.untilUs === null) || endsAtUs === input.atUs;
-}
-
-/**
- * The clips with their rows. Overlapping clips are in different rows, and the number of rows is as small as possible.
- */
-export function rowsOf(clips: readonly Clip[]): { clip: Clip; row: number }[] {
-  const rowEndTimes: number[] = [];
-  return clips
-    .filter((clip) => !isMoment(clip))
-    .map((clip) => {
-      const freeRow = rowEndTimes.findIndex((end) => end <= clip.input.atUs);
-      const row = freeRow < 0 ? rowEndTimes.length : freeRow;
-      rowEndTimes[row] = clip.endsAtUs ?? Infinity;
-      return { clip, row };
-    });
 }
 
 /** Drops routine marks and merges those that would overlap on the timeline, keeping the most severe. */

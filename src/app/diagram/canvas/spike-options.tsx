@@ -2,7 +2,8 @@
 import { useId } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { Button } from '../../../ui/button';
-import { clientGroups, isClosedLoop, useSpike, type SpikeChoice } from '../../state/actions/spike';
+import { clientGroups, useSpike, type SpikeChoice } from '../../state/actions/spike';
+import { isClosedLoop } from '../../state/run/naming';
 import { useLab } from '../../state/run/store';
 import styles from './spike-options.module.css';
 

@@ -4,7 +4,8 @@ import type { SuggestedQuestion, Bookmark, Clip, InputLog } from '../../../proto
 import { currentBranch, sharedUntilUs } from '../../../run/history/log';
 import type { Fact, Goal, Stop } from '../../../scenario/guide';
 import type { Moment } from '../../../scenario/moment';
-import { formatInput, inputWords } from '../../../scenario/words';
+import { inputLabel } from '../../../scenario/input-label';
+import { formatInput } from '../../../scenario/words';
 import { formatSince } from '../../../ui/format';
 import { describeGoal } from './goals';
 
@@ -70,20 +71,10 @@ export function chosenSlides(log: InputLog, choices: SlideChoices): SlideCandida
   );
 }
 
-/** An input as an instruction: `Crash s2`. */
-export function instructionFor(input: Input): string {
-  const { action, target } = input;
-  const text = inputWords(input);
-  if (action === 'do') return text;
-  if (action === 'set') return `Set ${target} to ${String(input.args[0])}`;
-  const rest = text.split(' ').filter((word) => word !== action);
-  return [action.charAt(0).toUpperCase() + action.slice(1), ...rest].join(' ');
-}
-
 function taskOf(input: Input, says: string): Stop['task'] {
   const duration = input.untilUs === null ? '' : ` ${input.untilUs - input.atUs}us`;
   return {
-    says: says.trim() || instructionFor(input),
+    says: says.trim() || inputLabel(input),
     does: formatInput(input).replace(/^\S+ /, '') + duration,
   };
 }

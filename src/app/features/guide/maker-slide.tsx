@@ -5,9 +5,10 @@ import { GUIDE_LIMITS } from '../../../scenario/guide-file';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { formatMoment } from '../../../ui/format';
+import { labelOf } from '../../state/run/naming';
 import { renameBookmark } from '../timeline/bookmark-actions';
 import styles from './dialogs.module.css';
-import { isAuthorGraded, instructionFor, questionKey, type Question } from './make';
+import { isAuthorGraded, questionKey, type Question } from './make';
 import { GoalForm } from './maker-goal';
 import type { SlideRowProps } from './maker-row';
 
@@ -43,10 +44,10 @@ export function SlideRow(props: SlideRowProps) {
             type="checkbox"
             checked={choice.task !== undefined}
             onChange={({ target }) => {
-              setTask(target.checked ? instructionFor(input) : undefined);
+              setTask(target.checked ? labelOf(input) : undefined);
             }}
           />
-          Make “{instructionFor(input)}” a task for the visitor
+          Make “{labelOf(input)}” a task for the visitor
         </label>
       )}
       {input && choice.task !== undefined && (

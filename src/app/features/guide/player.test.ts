@@ -110,7 +110,7 @@ describe('a guide', () => {
     await act('slow', 'back', 5);
     await animate(5);
     await standsAt(1);
-    expect([now().done, notices()]).toEqual([[0], ['The guide goes on with back slow ×50.']]);
+    expect([now().done, notices()]).toEqual([[0], ['The guide goes on with “Slow back ×50”.']]);
   });
 
   it('waits until the knob of a task has its value', async () => {

@@ -6,7 +6,7 @@ import { changeBranch, createLog, currentBranch, type Branch } from '../../../ru
 import { runStartOf, stopSetup, stopUs, taskInput, type Guide } from '../../../scenario/guide';
 import { ENDING, type GuideLab } from '../../../scenario/guide-goal';
 import type { Lab } from '../../../scenario/types';
-import { inputWords } from '../../../scenario/words';
+import { labelOf } from '../../state/run/naming';
 import { controller } from '../../state/run/controller';
 import { runIdentity } from '../../state/run/same-run';
 import { showStep } from '../../state/run/steps';
@@ -356,7 +356,7 @@ function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void 
     // Resume, so that the user sees the effect. A run that the user has paused, or is stepping through, stays paused.
     if (wasAtSlide) controller.play();
   } else if (action === 'task' && task) {
-    if (inputs.at(-1)?.args[0] !== task.args[0]) notify(`The guide goes on with ${inputWords(task)}.`);
+    if (inputs.at(-1)?.args[0] !== task.args[0]) notify(`The guide goes on with “${labelOf(task)}”.`);
     void doTask();
   }
 }

@@ -10,9 +10,9 @@ import {
   isKnobRelevant,
   knobSpec,
   setKnob,
-  THINK_TIME_PARAMS,
   withNodeInTitle,
 } from '../../state/run/knob-spec';
+import { THINK_TIME_PARAMS } from '../../state/run/naming';
 import { activeClips } from '../../state/run/active-faults';
 import { knobValue, splitTarget, useLab, type LabState } from '../../state/run/store';
 

@@ -6,7 +6,7 @@ import { currentBranch } from '../../../run/history/log';
 import { classes } from '../../../ui/classes';
 import { widthOf } from '../../../ui/text-width';
 import { lessonFor } from '../../state/lesson/store';
-import { valueText } from '../../../ui/value-text';
+import { valueText } from '../../../scenario/wording';
 import { knobValue, notify, useLab, type LabState } from '../../state/run/store';
 import { lessonSetting, spikeLabel, trafficSetting, type MainSetting } from './choose-main-settings';
 import styles from './main-settings.module.css';

@@ -17,7 +17,7 @@ import {
   TAP_MS,
   type Setting,
 } from '../../state/run/forecast';
-import { valueText } from '../../../ui/value-text';
+import { valueText } from '../../../scenario/wording';
 import { useHold, useShownValue } from './use-hold';
 
 interface ControlProps {

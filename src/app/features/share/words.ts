@@ -1,7 +1,7 @@
 /** Formats descriptions of moments and autosaved runs, for banners and dialogs. Pure. */
+import { inputLabel } from '../../../scenario/input-label';
 import type { Moment } from '../../../scenario/moment';
 import { counted } from '../../../scenario/wording';
-import { inputWords } from '../../../scenario/words';
 import { formatMoment } from '../../../ui/format';
 import type { Draft } from '../../state/storage/drafts';
 
@@ -42,10 +42,13 @@ export function describeMoment(title: string, moment: DescribedMoment): string {
   return `${title} ${momentPhrases({ ...moment, scenario: null }).join(', ')}`;
 }
 
-/** The last inputs of a run: `s2 crash, clients spike 10× and 3 more`; empty when there are none. */
+/** The last inputs of a run: `Crash s2, Spike ×10 and 3 more`; empty when there are none. */
 export function describeLastInputs({ log }: Pick<DescribedMoment, 'log'>): string {
   const inputs = log.branches.find(({ id }) => id === log.current)?.inputs ?? [];
-  const last = inputs.slice(-MAX_INPUTS_LISTED).map(inputWords).join(', ');
+  const last = inputs
+    .slice(-MAX_INPUTS_LISTED)
+    .map((input) => inputLabel(input))
+    .join(', ');
   const more = inputs.length - MAX_INPUTS_LISTED;
   return more > 0 ? `${last} and ${more} more` : last;
 }

@@ -18,7 +18,7 @@ export function setSpan({ input, words: label }: Clip, span: Span, undoGroup = '
       ? input.untilUs === null
       : input.untilUs !== null && span.untilUs - span.atUs === input.untilUs - input.atUs;
   void changeLog(
-    `${keepsLength ? 'move' : 'stretch'} ${label}`,
+    `${keepsLength ? 'move' : 'stretch'} “${label}”`,
     { kind: 'time', id: input.id, ...span },
     undoGroup,
   );
@@ -27,7 +27,7 @@ export function setSpan({ input, words: label }: Clip, span: Span, undoGroup = '
 /** Moves a clip or one of its ends by a time. Quick repetitions are undone in one step. */
 export function nudge(clip: Clip, part: ClipPart, byUs: number): void {
   if (part === 'end' && !clip.lasts) {
-    notify(`${clip.words} has no duration, so it has no end.`);
+    notify(`“${clip.words}” has no duration, so it has no end.`);
     return;
   }
   const state = useLab.getState();
@@ -37,22 +37,22 @@ export function nudge(clip: Clip, part: ClipPart, byUs: number): void {
 
 export function toggleMute({ input, words: label }: Clip): void {
   const muted = !input.muted;
-  void changeLog(`${muted ? 'mute' : 'unmute'} ${label}`, { kind: 'mute', id: input.id, muted });
+  void changeLog(`${muted ? 'mute' : 'unmute'} “${label}”`, { kind: 'mute', id: input.id, muted });
 }
 
 export function remove({ input, words: label }: Clip): void {
-  void changeLog(`delete ${label}`, { kind: 'delete', id: input.id });
+  void changeLog(`delete “${label}”`, { kind: 'delete', id: input.id });
 }
 
 /** Repeats the clip directly after its end. If the clip has no end, the copy begins one second later. */
 export function duplicate({ input, words: label, endsAtUs }: Clip): void {
   const gapUs = endsAtUs === null || endsAtUs <= input.atUs ? 1_000_000 : endsAtUs - input.atUs;
-  void changeLog(`copy ${label}`, { kind: 'copy', id: input.id, atUs: input.atUs + gapUs });
+  void changeLog(`copy “${label}”`, { kind: 'copy', id: input.id, atUs: input.atUs + gapUs });
 }
 
 export function copyClip({ input, words: label }: Clip): void {
   useClipboard.setState({ id: input.id, words: label });
-  notify(`Copied ${label}. Paste puts it at the playhead.`);
+  notify(`Copied “${label}”. Paste puts it at the playhead.`);
 }
 
 /** Inserts the copied clip at the playhead. */
@@ -63,7 +63,7 @@ export function pasteClip(): void {
     return;
   }
   const atUs = (controller.frames.latest?.position.us ?? useLab.getState().position.us) + 1;
-  void changeLog(`paste ${label}`, { kind: 'copy', id, atUs });
+  void changeLog(`paste “${label}”`, { kind: 'copy', id, atUs });
 }
 
 /** One action on a clip, with its text in the menu. */

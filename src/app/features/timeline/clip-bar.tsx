@@ -5,33 +5,30 @@ import { classes } from '../../../ui/classes';
 import { cssPercent, formatMoment } from '../../../ui/format';
 import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { CLIP_KEYS, onClipKey } from './clip-keys';
+import type { ClipLabel } from './clip-layout';
 import { openClipMenu } from './clip-menu-store';
 import styles from './clips.module.css';
 import { isMoment } from '../../charts/slider/range';
 import { useClipDrag } from './use-clip-drag';
-
-/** The most rows of clips. If more clips overlap in time, some cover others. */
-export const LANES = 3;
-/** A clip shorter than this fraction of the timeline is too narrow for its label. */
-const MIN_LABEL_FRACTION = 0.12;
 
 export const ClipBar = memo(function ClipBar({
   clip,
   row,
   headUs,
   rangeUs,
-  isNewest,
-  name,
+  label,
+  labelSide,
+  labelPx,
 }: {
   clip: Clip;
   row: number;
   /** The provisional end of an open clip. */
   headUs: number;
   rangeUs: number;
-  /** Only the newest clip has space for a label beside it. */
-  isNewest: boolean;
-  /** The visible label. The accessible label uses the input syntax of the command line instead. */
-  name: string;
+  label: string;
+  /** Without it the label is not drawn. */
+  labelSide: ClipLabel['side'] | undefined;
+  labelPx: number;
 }) {
   const isInstant = isMoment(clip);
   const { span, part, handlers } = useClipDrag(clip, headUs, rangeUs, !isInstant);
@@ -41,9 +38,7 @@ export const ClipBar = memo(function ClipBar({
   const atUs = span?.atUs ?? clip.input.atUs;
   const endsAtUs = span ? (span.untilUs ?? (clip.closedEarly ? clip.endsAtUs : null)) : clip.endsAtUs;
   const shownEndUs = endsAtUs === null ? Math.max(headUs, atUs) : Math.min(endsAtUs, rangeUs);
-  const isNamedBeside =
-    isInstant || (isNewest && endsAtUs !== null && endsAtUs - atUs < MIN_LABEL_FRACTION * rangeUs);
-  const label = accessibleLabel(clip, atUs, isInstant ? atUs : endsAtUs);
+  const description = accessibleLabel(clip, atUs, isInstant ? atUs : endsAtUs);
   return (
     <button
       type="button"
@@ -54,16 +49,16 @@ export const ClipBar = memo(function ClipBar({
         span !== null && styles.dragged,
       )}
       style={{
-        ['--row' as string]: row % LANES,
-        ['--after' as string]: 1 - (isInstant ? atUs : shownEndUs) / rangeUs,
+        ['--row' as string]: row,
         left: cssPercent(atUs, rangeUs),
         width: isInstant ? undefined : cssPercent(Math.max(0, shownEndUs - atUs), rangeUs),
       }}
       data-clip={clip.input.id}
+      data-row={row}
       data-part={part ?? undefined}
-      aria-label={label}
+      aria-label={description}
       aria-description={CLIP_KEYS}
-      title={label}
+      title={description}
       {...handlers}
       onPointerDown={(event) => {
         longPress.onPointerDown(event);
@@ -93,8 +88,10 @@ export const ClipBar = memo(function ClipBar({
         openClipMenu(clip.input.id, event.clientX, event.clientY);
       }}
     >
-      {(!isInstant || isNewest) && (
-        <span className={isNamedBeside ? styles.sideLabel : styles.innerLabel}>{name}</span>
+      {labelSide && (
+        <span className={styles.label} data-side={labelSide} style={{ maxWidth: labelPx }}>
+          {label}
+        </span>
       )}
       {span && <span className={styles.tag}>{formatTimeSpan(atUs, isInstant ? atUs : endsAtUs)}</span>}
     </button>

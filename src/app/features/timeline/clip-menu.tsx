@@ -2,11 +2,13 @@
 import { MenuAt } from '../../state/loading/menus';
 import { clipActions } from './clip-actions';
 import { useClipMenu } from './clip-menu-store';
-import { useTimelineClips } from './use-timeline-clips';
+import { useClipGroups } from './use-timeline-clips';
 
 export function ClipMenu() {
   const { open, id, x, y } = useClipMenu();
-  const clip = useTimelineClips().find(({ input }) => input.id === id);
+  const clip = useClipGroups()
+    .flatMap(({ clips }) => clips)
+    .find(({ input }) => input.id === id);
   return (
     <MenuAt
       x={x}

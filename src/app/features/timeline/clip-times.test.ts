@@ -82,5 +82,5 @@ it('a knob that is set for a while is a clip with two ends; for good it is a mom
   expect(isMoment(clip('2s set s1.workers 3'))).toBe(true);
   expect(isMoment(clip('2s..4s set s1.workers 3'))).toBe(false);
   const [muted] = mutedClipsOf([{ ...clip('2s..4s slow s1 2').input, muted: true }]);
-  expect(muted).toMatchObject({ words: 's1 slow ×2', endsAtUs: 4 * SECOND_US });
+  expect(muted).toMatchObject({ words: 'Slow s1 ×2', endsAtUs: 4 * SECOND_US });
 });

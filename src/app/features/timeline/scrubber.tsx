@@ -1,6 +1,7 @@
 /** The timeline's seek bar, with marks for important events. Clicking or dragging moves the playhead. */
 import { useRef, useState, type PointerEvent } from 'react';
 import type { Mark } from '../../../protocol/messages';
+import { drawnName } from '../../../scenario/input-label';
 import { classes } from '../../../ui/classes';
 import { cssPercent, formatMoment } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
@@ -9,12 +10,14 @@ import { formatTime } from '../../charts/time-axis';
 import { thinMarks } from '../../charts/slider/range';
 import { useTimeSlider } from '../../charts/slider/time-slider';
 import styles from './timeline.module.css';
+import { useNaming } from './use-timeline-clips';
 
 export function Scrubber({ rangeUs }: { rangeUs: number }) {
   const bar = useRef<HTMLDivElement>(null);
   const [hoverUs, setHoverUs] = useState<number | null>(null);
   const headUs = useLab((state) => state.headUs);
   const marks = useLab((state) => state.marks);
+  const naming = useNaming();
   const timeAt = (event: PointerEvent): number => {
     const bounds = bar.current?.getBoundingClientRect();
     if (!bounds) return 0;
@@ -28,7 +31,12 @@ export function Scrubber({ rangeUs }: { rangeUs: number }) {
       <div className={styles.past} style={{ width: cssPercent(headUs, rangeUs) }} />
       <ShownRange rangeUs={rangeUs} headUs={headUs} />
       {thinMarks(marks, rangeUs).map((mark) => (
-        <MarkDot key={`${mark.event} ${mark.node} ${mark.text}`} mark={mark} rangeUs={rangeUs} />
+        <MarkDot
+          key={`${mark.event} ${mark.node} ${mark.text}`}
+          mark={mark}
+          name={drawnName(naming, mark.node)}
+          rangeUs={rangeUs}
+        />
       ))}
       <span className={styles.end}>{formatTime(rangeUs)}</span>
       {hoverUs !== null && (
@@ -48,12 +56,12 @@ function ShownRange({ rangeUs, headUs }: { rangeUs: number; headUs: number }) {
   return <div className={styles.chartRange} style={{ left: cssPercent(range.fromUs, rangeUs), width }} />;
 }
 
-function MarkDot({ mark, rangeUs }: { mark: Mark; rangeUs: number }) {
+function MarkDot({ mark, name, rangeUs }: { mark: Mark; name: string; rangeUs: number }) {
   return (
     <span
       className={classes(styles.mark, styles[mark.kind])}
       style={{ left: cssPercent(mark.atUs, rangeUs) }}
-      title={`${formatMoment(mark.atUs)}: ${mark.node} ${mark.text}`}
+      title={`${formatMoment(mark.atUs)}: ${name} ${mark.text}`}
     />
   );
 }

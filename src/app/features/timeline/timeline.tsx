@@ -4,6 +4,7 @@
  */
 import { useEffect, useRef } from 'react';
 import { cssPercent } from '../../../ui/format';
+import { useSize } from '../../../ui/use-size';
 import { controller } from '../../state/run/controller';
 import { divergenceUs } from '../../state/run/divergence';
 import { faultLabelOfStep } from '../../state/lesson/narration';
@@ -14,28 +15,29 @@ import { BookmarkFlags } from './bookmarks';
 import { BranchLines } from './branch-lines';
 import branches from './branches.module.css';
 import { pasteClip } from './clip-actions';
-import { ClipBar, LANES } from './clip-bar';
+import { ClipBar } from './clip-bar';
+import { layoutClips } from './clip-layout';
 import { ClipMenu } from './clip-menu';
-import { titleOf } from '../../charts/bands';
-import { rowsOf } from '../../charts/slider/range';
 import { Scrubber } from './scrubber';
 import { TimelineNotes } from './timeline-notes';
 import styles from './timeline.module.css';
 import { branchesShown, timelineRange } from '../../charts/slider/timeline-range';
-import { useTimelineClips } from './use-timeline-clips';
+import { useClipGroups } from './use-timeline-clips';
 
 export function Timeline() {
   const headUs = useLab((state) => state.headUs);
   const log = useLab((state) => state.log);
   const rangeUs = useLab(timelineRange);
-  const clips = useTimelineClips();
-  const opened = useLab((state) => state.opened);
-  const fault = useLab(currentFaultLabel);
-  const bars = rowsOf(clips);
-  const lanes = Math.min(LANES, 1 + Math.max(0, ...bars.map(({ row }) => row)));
-  const rows = new Map(bars.map(({ clip, row }) => [clip.input.id, row]));
+  const box = useRef<HTMLDivElement>(null);
+  const widthPx = useSize(box)?.width ?? 0;
+  const [groups, fault] = [useClipGroups(), useLab(currentFaultLabel)];
+  const labelled =
+    groups.length === 1 && fault ? groups.map((group) => ({ ...group, label: fault })) : groups;
+  const placed = layoutClips(labelled, { widthPx, rangeUs, headUs });
+  const lanes = 1 + Math.max(0, ...placed.map(({ row }) => row));
   return (
     <div
+      ref={box}
       className={styles.timeline}
       style={{ ['--lanes' as string]: lanes, ['--branches' as string]: branchesShown(log) }}
       role="group"
@@ -50,17 +52,21 @@ export function Timeline() {
       {log && log.branches.length > 1 && <BranchLines log={log} rangeUs={rangeUs} />}
       <DivergenceMark rangeUs={rangeUs} />
       <TimelineNotes rangeUs={rangeUs} />
-      {clips.map((clip) => (
-        <ClipBar
-          key={clip.input.id}
-          clip={clip}
-          row={rows.get(clip.input.id) ?? 0}
-          headUs={clip.endsAtUs === null ? headUs : 0}
-          rangeUs={rangeUs}
-          isNewest={clip === clips.at(-1)}
-          name={(clips.length === 1 ? fault : undefined) ?? (opened ? titleOf(clip, opened) : clip.words)}
-        />
-      ))}
+      {placed.flatMap(({ clips, row, label, place }) =>
+        clips.map((clip) => (
+          <ClipBar
+            key={clip.input.id}
+            clip={clip}
+            row={row}
+            headUs={clip.endsAtUs === null ? headUs : 0}
+            rangeUs={rangeUs}
+            label={label}
+            // The clips of a group lie on top of each other, and the last one has the label.
+            labelSide={clip === clips.at(-1) ? place?.side : undefined}
+            labelPx={place ? Math.round(place.right - place.left) : 0}
+          />
+        )),
+      )}
       <BookmarkFlags rangeUs={rangeUs} />
       <WhyMarks untilUs={rangeUs} />
       <Playhead rangeUs={rangeUs} />

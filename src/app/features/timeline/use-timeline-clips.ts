@@ -1,15 +1,37 @@
-/** A hook that lists the clips of the timeline: the user's inputs, each with the time span in which it applies. */
+/** Hooks that list the clips of the timeline: the user's inputs, each with the time span in which it applies. */
 import { useMemo } from 'react';
-import type { Clip } from '../../../protocol/messages';
 import { mutedClipsOf } from '../../../run/history/log';
+import { inputLabel, type Naming } from '../../../scenario/input-label';
+import { groupClips, type ClipGroup } from '../../charts/bands';
+import { useShownCards } from '../../state/open-views';
+import { currentNaming } from '../../state/run/naming';
 import { useLab } from '../../state/run/store';
+import { MAX_ROWS } from './clip-layout';
 
-/** The clips of the current branch, including muted ones, ordered by their start. */
-export function useTimelineClips(): readonly Clip[] {
+/** The names for labels. They change with the run and with the cards that the diagram shows. */
+export function useNaming(): Naming {
+  const opened = useLab((state) => state.opened);
+  const shown = useShownCards((state) => state.cards);
+  return useMemo(() => ({ ...currentNaming(shown), nodes: opened?.nodes ?? [] }), [opened, shown]);
+}
+
+/**
+ * The clips of the current branch, including muted ones, ordered by their start. Alike clips share a bar and a label
+ * when a row each would fill the timeline.
+ */
+export function useClipGroups(): ClipGroup[] {
   const clips = useLab((state) => state.clips);
   const inputs = useLab(({ log }) => log?.branches.find(({ id }) => id === log.current)?.inputs);
-  return useMemo(
-    () => [...clips, ...mutedClipsOf(inputs ?? [])].sort((a, b) => a.input.atUs - b.input.atUs),
-    [clips, inputs],
-  );
+  const naming = useNaming();
+  return useMemo(() => {
+    const all = [...clips, ...mutedClipsOf(inputs ?? [])].sort((a, b) => a.input.atUs - b.input.atUs);
+    return groupClips(all, naming, MAX_ROWS).map(({ clips: members, label }) => ({
+      label,
+      clips: members.map((clip) => ({
+        ...clip,
+        // The diagram need not draw the single clients of a group.
+        words: clip.input.action === 'spike' ? label : inputLabel(clip.input, naming),
+      })),
+    }));
+  }, [clips, inputs, naming]);
 }

@@ -1,7 +1,7 @@
 /** The traffic spike that the *Spike* button, its key and the menus start, with the size and length that the user chose. */
 import { create } from 'zustand';
 import { controller } from '../run/controller';
-import { isKnobRelevant, knobSpec, THINK_TIME_PARAMS } from '../run/knob-spec';
+import { isClosedLoop } from '../run/naming';
 import { useLab, type LabState } from '../run/store';
 import type { Action } from './action';
 
@@ -26,15 +26,6 @@ export function clientGroups({ opened }: LabState): string[] {
 export function spikedClients(state: LabState, { clients }: SpikeChoice): string | undefined {
   const groups = clientGroups(state);
   return groups.find((group) => group === clients) ?? groups.at(0);
-}
-
-/** Closed-loop clients wait for each response. A spike only divides their think time, so their traffic rises less. */
-export function isClosedLoop(state: LabState, clients: string): boolean {
-  return THINK_TIME_PARAMS.some((param) => {
-    const target = `${clients}.${param}`;
-    const spec = knobSpec(state, { target });
-    return spec !== undefined && isKnobRelevant(state, target, spec);
-  });
 }
 
 /** The size of a spike: `×10`, or `up to ×10` for closed-loop clients. */

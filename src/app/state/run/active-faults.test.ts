@@ -19,7 +19,7 @@ const NOTHING = 'There is nothing to heal.';
 
 it('a card shows the sum of the open shifts of its clock', () => {
   const one = after('1s skew n1 500ms');
-  expect(`n1 ${faultLabelOf(one, 'n1')}`).toBe(one.clips[0].words);
+  expect(faultLabelOf(one, 'n1')).toMatch(/^skew \+500\sms$/);
   const all = after('1s skew n1 500ms', '1s..1.2s skew n1 4s', '1.5s skew n1 -2s', '1s skew n2 1s');
   expect(faultLabelOf(all, 'n1')).toMatch(/^skew -1\.5\ss$/);
 });
@@ -29,7 +29,7 @@ describe('what can be healed', () => {
     expect(whyNothingToHeal(after('1s isolate s1'))).toBeNull();
     expect(whyNothingToHeal(after('1s..3s slow s1 5'))).toBeNull();
     const baseline = after('1s spike clients 10', '1s set s1.workers 2', '1s..1.5s slow s1 5', '3s crash s1');
-    expect(activeClips(baseline).map(({ words }) => words)).toEqual(['clients spike ×10']);
+    expect(activeClips(baseline).map(({ words }) => words)).toEqual(['Spike ×10']);
     expect(activeFaults(baseline)).toEqual([]);
     expect(whyNothingToHeal(baseline)).toBe(NOTHING);
   });
@@ -42,6 +42,6 @@ describe('what can be healed', () => {
 
   it('is over at once when it is healed while the run stands: no card goes on naming it', () => {
     expect(activeClips(after('1s crash s1', '2000001us heal')).filter(({ lasts }) => lasts)).toEqual([]);
-    expect(activeClips(after('2000001us crash s1')).map(({ words }) => words)).toEqual(['s1 crash']);
+    expect(activeClips(after('2000001us crash s1')).map(({ words }) => words)).toEqual(['Crash s1']);
   });
 });

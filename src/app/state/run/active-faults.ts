@@ -1,8 +1,8 @@
 /**
  * Finds the injected faults that are active at the playhead. A `Clip` is an input with its interval on the timeline.
  */
-import { formatDuration } from '../../../kernel/time';
 import type { Clip } from '../../../protocol/messages';
+import { faultTag } from '../../../scenario/input-label';
 import type { LabState } from './store';
 
 /**
@@ -20,10 +20,10 @@ export function activeClips({ clips, position: { us } }: Pick<LabState, 'clips' 
 export function faultLabelOf(state: Pick<LabState, 'clips' | 'position'>, id: string): string {
   const clips = activeClips(state).filter(({ input }) => input.target === id);
   const last = clips.at(-1);
-  if (last?.input.action !== 'skew') return last?.words.slice(id.length + 1) ?? '';
+  if (last?.input.action !== 'skew') return last ? faultTag(last.input) : '';
   // Shifts of a clock add up.
   const us = clips.reduce((sum, { input }) => sum + (input.action === 'skew' ? Number(input.args[0]) : 0), 0);
-  return `skew ${us < 0 ? '' : '+'}${formatDuration(us)}`;
+  return faultTag({ action: 'skew', args: [us] });
 }
 
 /** Faults that can be healed. */

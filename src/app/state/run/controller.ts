@@ -10,12 +10,12 @@ import type {
 } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
 import type { Lab } from '../../../scenario/types';
-import { inputWords } from '../../../scenario/words';
 import { forPrograms, loadForPrograms } from '../programs/load';
 import { isMissingCode, WorkerClient } from './client';
 import { PinnedRun } from './pinned-run';
 import { FrameBus } from './frame-bus';
 import { recordUndoStep, recordLeavingLab } from './history';
+import { labelOf } from './naming';
 import { PlaybackMachine } from './playback';
 import {
   type RunStart,
@@ -322,7 +322,7 @@ export class RunController {
   async act(act: ActionRequest): Promise<void> {
     if (this.leaveReplay) await this.leaveReplay();
     const from = this.frames.latest?.position;
-    const response = await this.request('act', act);
+    const response = await this.request('act', { ...act, label: labelOf(act) });
     if (!response) return;
     this.noteInput(act, response);
     // The input takes effect a microsecond after the playhead, so a paused run would not show it.
@@ -333,7 +333,7 @@ export class RunController {
   /** Stores the log with a new input, and records an undo step. */
   noteInput(act: ActionRequest, { log, before, forked }: ResponseOf<'act'>): void {
     useLab.setState({ log });
-    recordUndoStep({ words: inputWords(act), log: before });
+    recordUndoStep({ words: labelOf(act), log: before });
     if (!forked) return;
     notify('You changed the past. The previous future is kept as a branch.', 'calm', {
       title: 'Return to it',

@@ -6,7 +6,7 @@ import { create } from 'zustand';
 import type { ActionRequest, ParamSpec, ParamValue } from '../../../protocol/messages';
 import { isGuideLeading, useGuide } from '../guide';
 import { controller } from './controller';
-import { valueText } from '../../../ui/value-text';
+import { valueText } from '../../../scenario/wording';
 import { useLab } from './store';
 
 /** What a control shows and changes. */

@@ -4,7 +4,7 @@ import type { ActionRequest, NumberSpec, ParamSpec, ParamValue } from '../../../
 import { OWN_LAB, type LabKnob } from '../../../scenario/types';
 import { controller } from './controller';
 import { restartWithKnobs } from './baseline';
-import { currentKnobs, knobValue, splitTarget, useLab, type LabState } from './store';
+import { currentKnobs, knobValue, siblingValues, splitTarget, useLab, type LabState } from './store';
 
 export const LATENCY_KNOB = 'links.latencyMs';
 
@@ -70,21 +70,9 @@ export function knobSpec(state: LabState, { target, title, range }: LabKnob): Pa
   return { ...titledSpec, min: Math.max(titledSpec.min, range[0]), max: Math.min(titledSpec.max, range[1]) };
 }
 
-/** Closed-loop clients have a think time instead of a rate. A spike divides it. */
-export const THINK_TIME_PARAMS = ['thinkTimeMs', 'thinkMs'];
-
 function paramSpec(state: LabState, name: string, param: string): ParamSpec | undefined {
   const node = state.opened?.nodes.find((one) => one.id === name || one.group === name);
   return node ? state.opened?.params[node.kind]?.[param] : undefined;
-}
-
-/** The current values of the other knobs of the same node. */
-function siblingValues(state: LabState, target: string): Record<string, ParamValue> {
-  const [name] = splitTarget(target);
-  return new Proxy<Record<string, ParamValue>>(
-    {},
-    { get: (_, param) => (typeof param === 'string' ? knobValue(state, `${name}.${param}`) : undefined) },
-  );
 }
 
 /**

@@ -43,10 +43,10 @@ describe('what was changed', () => {
     controller.pause();
 
     expect(useHistory.getState().past.map(({ words }) => words)).toEqual([
-      'back crash',
-      'back.workers = 5',
+      'Crash back',
+      'Workers 5',
       'move back crash',
-      'front slow ×3',
+      'Slow front ×3',
       'rename',
       'start over',
     ]);
@@ -91,7 +91,7 @@ describe('what was changed', () => {
     await done(startExperiment(experiment));
     await animate(10);
     await done(startOver());
-    expect(state()).toMatchObject({ trial: { experiment }, clips: [{ words: 'front crash' }] });
+    expect(state()).toMatchObject({ trial: { experiment }, clips: [{ words: 'Crash front' }] });
     await animate(10);
 
     await done(leaveExperiment());
@@ -165,7 +165,7 @@ describe('what was changed', () => {
     await done(controller.act({ action: 'crash', target: 'back', args: [] }));
     await done(controller.openLab('third', lab));
     await done(controller.openLab('fourth', lab));
-    expect(words()).toEqual(['back crash', `leave ${chain.title}`]);
+    expect(words()).toEqual(['Crash back', `leave ${chain.title}`]);
     expect(useHistory.getState().past.at(-1)?.place).toMatchObject({ labId: 'second' });
     rememberLeaving(null);
     expect(state().labId).toBe('fourth');

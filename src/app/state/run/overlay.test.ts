@@ -12,7 +12,7 @@ it('a branch laid over the charts has a run of its own, which goes when it is no
   await done(controller.seek(500_000));
   await done(controller.act({ action: 'crash', target: 'back', args: [] }));
   await done(compareWith('b0'));
-  expect(state().overlay?.divergence).toMatchObject({ first: { here: 'you: back crash' }, effect: null });
+  expect(state().overlay?.divergence).toMatchObject({ first: { here: 'you: Crash back' }, effect: null });
   controller.play();
   await animate(60);
   controller.pause();
@@ -20,14 +20,14 @@ it('a branch laid over the charts has a run of its own, which goes when it is no
   expect(state().overlay).toMatchObject({
     branch: 'b0',
     title: 'main',
-    divergence: { first: { atUs: 500_001, here: 'you: back crash', there: null } },
+    divergence: { first: { atUs: 500_001, here: 'you: Crash back', there: null } },
   });
   const run = state().overlay?.run ?? 0;
   const charts = await done(controller.request('summary', {}, run));
   expect(charts?.untilUs).toBe(960_000);
   await done(controller.switchBranch('b0'));
   await settle();
-  expect(state().overlay).toMatchObject({ branch: 'b1', title: 'after back crash' });
+  expect(state().overlay).toMatchObject({ branch: 'b1', title: 'after Crash back' });
   expect(worker().got).toContainEqual(expect.objectContaining({ type: 'close', run }));
   end();
 });

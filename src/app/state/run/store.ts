@@ -317,3 +317,12 @@ export function clearRun(): void {
     missing: null,
   });
 }
+
+/** The current values of the other knobs of the same node. */
+export function siblingValues(state: LabState, target: string): Record<string, ParamValue> {
+  const [name] = splitTarget(target);
+  return new Proxy<Record<string, ParamValue>>(
+    {},
+    { get: (_, param) => (typeof param === 'string' ? knobValue(state, `${name}.${param}`) : undefined) },
+  );
+}

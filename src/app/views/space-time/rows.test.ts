@@ -208,6 +208,6 @@ describe('words beside a lifeline', () => {
     expect(shortLabel('lb on s1: healthy → unhealthy (probe fails)', 'lb')).toBe('s1: healthy → unhealthy');
     expect(shortLabel('caller: closed → open (call ends)', 'caller')).toBe('closed → open');
     expect(shortLabel('s1 crashes', 's1')).toBe('crashes');
-    expect(shortLabel('you: heal everything', '')).toBe('heal everything');
+    expect(shortLabel('you: Heal everything', '')).toBe('Heal everything');
   });
 });

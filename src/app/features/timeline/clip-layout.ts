@@ -1,0 +1,94 @@
+/** Gives each clip of the timeline a row, and places its label so that nothing covers or crosses it. Pure. */
+import { widthOf } from '../../../ui/text-width';
+import type { ClipGroup } from '../../charts/bands';
+import { isMoment } from '../../charts/slider/range';
+
+/** The most rows of clips. If more clips overlap in time, newer ones cover older ones. */
+export const MAX_ROWS = 3;
+
+/** Sizes in pixels, as in `clips.module.css`. */
+const PX = { font: 12, ringRadius: 6, minBar: 8, gap: 4, padding: 6 };
+/** A label that would be shortened to fewer pixels says nothing. */
+const MIN_LABEL_PX = 48;
+
+interface Extent {
+  left: number;
+  right: number;
+}
+
+export interface ClipLabel extends Extent {
+  side: 'inside' | 'after' | 'before';
+}
+
+export interface PlacedGroup extends ClipGroup {
+  row: number;
+  /** The bar or ring. */
+  mark: Extent;
+  /** Null when there is no room. The tooltip still names the clip. */
+  place: ClipLabel | null;
+}
+
+interface Scale {
+  widthPx: number;
+  rangeUs: number;
+  /** The provisional end of open clips. */
+  headUs: number;
+}
+
+function placeLabel(text: string, mark: Extent, widthPx: number): ClipLabel | null {
+  const width = Math.ceil(widthOf(text, { size: PX.font }));
+  const [inner, after, before] = [mark.left + PX.gap, mark.right + PX.gap, mark.left - PX.gap];
+  const places: ClipLabel[] = [
+    { side: 'inside', left: inner, right: Math.min(inner + width, mark.right - PX.padding) },
+    { side: 'after', left: after, right: Math.min(after + width, widthPx) },
+    { side: 'before', left: Math.max(0, before - width), right: before },
+  ];
+  const roomOf = ({ left, right }: Extent): number => Math.round(right - left);
+  // The sort is stable, so the first place that holds the whole label wins.
+  const [best] = places.sort((a, b) => roomOf(b) - roomOf(a));
+  return best && roomOf(best) >= Math.min(width, MIN_LABEL_PX) ? best : null;
+}
+
+function overlap(a: Extent | null, b: Extent | null): boolean {
+  return a !== null && b !== null && a.left < b.right && b.left < a.right;
+}
+
+/**
+ * A clip takes the first row that has room for it and its label. Without one it covers the row whose last clip is the
+ * oldest, so the newest clips always keep their labels.
+ * @param groups in the order in which they begin and are drawn
+ */
+export function layoutClips(
+  groups: readonly ClipGroup[],
+  { widthPx, rangeUs, headUs }: Scale,
+): PlacedGroup[] {
+  const xOf = (us: number): number => (widthPx * Math.min(us, rangeUs)) / rangeUs;
+  const placed: PlacedGroup[] = [];
+  const rows = Array.from({ length: MAX_ROWS }, (_, row) => ({ row, right: -Infinity, lastUse: -1 }));
+  for (const group of groups) {
+    const [clip] = group.clips;
+    if (!clip) continue;
+    const [x, isRing] = [xOf(clip.input.atUs), isMoment(clip)];
+    const mark = isRing
+      ? { left: x - PX.ringRadius, right: x + PX.ringRadius }
+      : { left: x, right: Math.max(x + PX.minBar, xOf(clip.endsAtUs ?? headUs)) };
+    const place = placeLabel(group.label, mark, widthPx);
+    // A ring may sit on the end of a bar, as a restart does on its crash.
+    const left = Math.min(x, place?.left ?? x);
+    const free =
+      rows.find(({ right }) => right <= left) ?? rows.reduce((a, b) => (b.lastUse < a.lastUse ? b : a));
+    for (const older of placed)
+      if (older.row === free.row && (overlap(older.place, mark) || overlap(older.place, place)))
+        older.place = null;
+    // An open bar keeps its row to itself, so that later clips do not change rows while it grows.
+    const barEnd = !isRing && clip.endsAtUs === null ? Infinity : mark.right;
+    free.right = Math.max(
+      free.right,
+      barEnd,
+      place && place.side !== 'inside' ? place.right + PX.padding : 0,
+    );
+    free.lastUse = placed.length;
+    placed.push({ ...group, row: free.row, mark, place });
+  }
+  return placed;
+}

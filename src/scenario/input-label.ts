@@ -1,0 +1,215 @@
+/**
+ * The label of an input wherever people see it: on the timeline, in charts, in the log and in notices. A label is plain
+ * words, such as `Crash s1` or `Circuit breaker on`. The syntax that users type is in `words.ts`.
+ */
+import {
+  actionSpec,
+  parseLinkTarget,
+  parseMessageTarget,
+  parseParamTarget,
+  parseSides,
+} from '../kernel/input';
+import type { Input } from '../kernel/input';
+import type { Model } from '../kernel/model';
+import type { ParamSpec, ParamValue } from '../kernel/params';
+import { formatDuration } from '../kernel/time';
+import type { LabKnob } from './types';
+import { spell, valueText } from './wording';
+
+type LabelledInput = Pick<Input, 'action' | 'target' | 'args'>;
+
+interface NamedNode {
+  id: string;
+  group: string;
+  kind: string;
+  /** The title of its kind. */
+  title: string;
+  isSource: boolean;
+  present: boolean;
+  actions: readonly { name: string; title: string }[];
+}
+
+/** What is known about a run's names. With less of it, a label falls back on ids. */
+export interface Naming {
+  nodes: readonly NamedNode[];
+  /** Parameter specs by node kind. */
+  params: Readonly<Record<string, Readonly<Record<string, ParamSpec>> | undefined>>;
+  /** The lab's settings, which may have titles of their own. */
+  knobs?: readonly LabKnob[];
+  /** The nodes and groups that have a card; all when it is null or missing. */
+  shown?: readonly string[] | null;
+  /** Tells whether these clients wait for each response, so that a spike may not reach its factor. */
+  isClosedLoop?: (clients: string) => boolean;
+}
+
+const NO_NAMES: Naming = { nodes: [], params: {} };
+/** More nodes than this are counted, not listed. */
+const MAX_LISTED = 2;
+
+export function namingOfModel({ nodes }: Model): Naming {
+  return {
+    nodes: nodes.map(({ id, group, present, kind: { kind, title, isSource = false, actions = {} } }) => ({
+      ...{ id, group, kind, title, isSource, present },
+      actions: Object.entries(actions).map(([name, action]) => ({ name, title: action.title })),
+    })),
+    params: Object.fromEntries(nodes.map(({ kind }) => [kind.kind, kind.params])),
+  };
+}
+
+function nodesCalled({ nodes }: Naming, name: string): NamedNode[] {
+  return nodes.filter(({ id, group }) => id === name || group === name);
+}
+
+function hasCard(naming: Naming, name: string): boolean {
+  const { shown } = naming;
+  return (
+    !shown || nodesCalled(naming, name).some(({ id, group }) => shown.includes(id) || shown.includes(group))
+  );
+}
+
+/**
+ * A node or group by the name on its card, or else by what it is. One of several servers of a kind keeps its id,
+ * because a view or another card draws it under that name, and nothing else tells it from its peers.
+ */
+export function drawnName(naming: Naming, name: string): string {
+  const [node] = nodesCalled(naming, name);
+  if (hasCard(naming, name) || nodesCalled(naming, name).length === 0) return name;
+  if (node.isSource) {
+    const hasOthers = naming.nodes.some(({ id, isSource }) => isSource && hasCard(naming, id));
+    return node.group !== name ? 'a client' : hasOthers ? 'other clients' : 'the clients';
+  }
+  const hasPeers = naming.nodes.some(({ id, kind }) => kind === node.kind && id !== node.id);
+  return hasPeers ? name : `the ${node.title.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())}`;
+}
+
+/** The group that consists of exactly these nodes, apart from its spares. */
+function wholeGroup({ nodes }: Naming, ids: readonly string[]): string | undefined {
+  const group = nodes.find(({ id }) => id === ids[0])?.group;
+  const members = nodes.filter((node) => node.group === group && (node.present || ids.includes(node.id)));
+  const isWhole = members.length === ids.length && members.every(({ id }) => ids.includes(id));
+  return isWhole && ids.length > 1 ? group : undefined;
+}
+
+function nodeList(naming: Naming, ids: readonly string[]): string {
+  const names = new Set(ids.map((id) => drawnName(naming, id)));
+  return names.size < ids.length || ids.length > MAX_LISTED
+    ? `${ids.length} nodes`
+    : [...names].join(' and ');
+}
+
+function linkName(naming: Naming, ends: { from: string; to: string; both?: boolean }): string {
+  return `${drawnName(naming, ends.from)} ${ends.both ? '↔' : '→'} ${drawnName(naming, ends.to)}`;
+}
+
+/** The nodes or links that one action hits. */
+function targetList(naming: Naming, targets: readonly string[]): string {
+  const links = targets.flatMap((target) => parseLinkTarget(target) ?? []);
+  if (links.length === 0) return nodeList(naming, targets);
+  return links.length > 1 ? `${links.length} links` : linkName(naming, links[0]);
+}
+
+/** The argument of a fault with its unit: `×5`, `200 ms`, `20 %`; empty when it has none. */
+function amountOf({ action, args: [value] }: Omit<LabelledInput, 'target'>): string {
+  const unit = actionSpec(action)?.arg?.unit;
+  if (typeof value !== 'number') return '';
+  const rounded = (number: number): number => Number(number.toPrecision(4));
+  if (unit === 'factor') return `×${rounded(value)}`;
+  if (unit === 'ratio') return `${rounded(100 * value)} %`;
+  if (unit === 'bytes') return value < 1e6 ? `${rounded(value / 1e3)} kB` : `${rounded(value / 1e6)} MB`;
+  return `${action === 'skew' && value >= 0 ? '+' : ''}${formatDuration(value)}`;
+}
+
+/** A fault without its target, for the card of the node that it hits: `slow ×5`. */
+export function faultTag(input: Omit<LabelledInput, 'target'>): string {
+  if (input.action === 'spike' && input.args[0] === 0) return 'no traffic';
+  return `${input.action} ${amountOf(input)}`.trim();
+}
+
+function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** The title and value of a setting as its control shows them. The node is named where others have the setting too. */
+function settingLabel(naming: Naming, { target, args: [value] }: LabelledInput): string {
+  const { node: name, param } = parseParamTarget(target) ?? { node: '', param: target };
+  const specOf = (owner: string, key: string): ParamSpec | undefined => {
+    const specs = naming.params[nodesCalled(naming, owner).at(0)?.kind ?? ''] ?? {};
+    return Object.hasOwn(specs, key) ? specs[key] : undefined;
+  };
+  const titleOf = (knob: LabKnob): string | undefined => {
+    const parts = parseParamTarget(knob.target);
+    return knob.title ?? (parts ? specOf(parts.node, parts.param)?.title : undefined);
+  };
+  const [spec, knob] = [specOf(name, param), naming.knobs?.find((one) => one.target === target)];
+  const title = titleOf(knob ?? { target }) ?? capitalize(spell(param));
+  const isShared = knob
+    ? naming.knobs?.some((other) => other !== knob && titleOf(other) === title)
+    : !spec || naming.nodes.some(({ id, group }) => id !== name && group !== name && specOf(id, param));
+  const text = spec ? valueText(spec, value) : plainValue(value);
+  const owner = isShared && hasCard(naming, name) ? ` (${name})` : '';
+  return `${title}${typeof value === 'string' ? ':' : ''} ${text || 'none'}${owner}`;
+}
+
+function plainValue(value: ParamValue): string {
+  if (typeof value === 'boolean') return value ? 'on' : 'off';
+  return spell(String(value));
+}
+
+/** A kind's own action by the title of its button. The node is named where others offer the action too. */
+function customLabel(naming: Naming, { args: [name, ...details] }: LabelledInput, ids: string[]): string {
+  const offerOf = ({ actions }: NamedNode) => actions.find((action) => action.name === name);
+  const title = nodesCalled(naming, ids[0]).map(offerOf).at(0)?.title ?? capitalize(spell(String(name)));
+  // A longer argument is a whole query or message.
+  const words = details.map(String).filter((detail) => /^[\w-]{1,12}$/.test(detail));
+  const isNamed = naming.nodes.filter(offerOf).length !== 1 && ids.every((id) => hasCard(naming, id));
+  return `${title}${words.length > 0 ? `: ${words.join(' ')}` : ''}${isNamed ? ` (${nodeList(naming, ids)})` : ''}`;
+}
+
+/** The clients are named only where the diagram shows others beside them. */
+function spikeLabel(naming: Naming, input: LabelledInput, targets: string[]): string {
+  const others = naming.nodes.filter(
+    ({ id, group, isSource, present }) =>
+      isSource && present && hasCard(naming, id) && !targets.includes(id) && !targets.includes(group),
+  );
+  const isNamed = others.length > 0 && targets.every((target) => hasCard(naming, target));
+  const from = isNamed ? ` from ${wholeGroup(naming, targets) ?? nodeList(naming, targets)}` : '';
+  const factor = Number(input.args[0]);
+  if (factor <= 1) return factor === 0 ? `No traffic${from}` : `Traffic ${amountOf(input)}${from}`;
+  return `Spike ${naming.isClosedLoop?.(targets[0]) ? 'up to ' : ''}${amountOf(input)}${from}`;
+}
+
+function partitionLabel(naming: Naming, sides: readonly string[][]): string {
+  const [smaller, larger] = sides.toSorted((a, b) => a.length - b.length);
+  const rest = larger.length > MAX_LISTED && smaller.length + larger.length >= naming.nodes.length;
+  return `Partition ${nodeList(naming, smaller)} from ${rest ? 'the rest' : nodeList(naming, larger)}`;
+}
+
+/** `@` is the target and `#` the amount. Any other action is its name and its target. */
+const TEMPLATES: Readonly<Partial<Record<string, string>>> = {
+  slow: 'Slow @ #',
+  skew: 'Clock skew # on @',
+  drift: 'Clock drift # on @',
+  memory: 'Limit @ to #',
+  latency: 'Delay @ by #',
+  loss: 'Lose # on @',
+  duplicate: 'Duplicate # on @',
+  reorder: 'Reorder # on @',
+  drop: 'Drop a message @',
+  delay: 'Delay a message @ by #',
+  deliver: 'Deliver a message @ now',
+  copy: 'Duplicate a message @',
+};
+
+/** @param targets the targets of all inputs that the label stands for, when one action has hit several */
+export function inputLabel(input: LabelledInput, naming = NO_NAMES, targets = [input.target]): string {
+  const { action, target } = input;
+  const [sides, message] = [parseSides(target), parseMessageTarget(target)];
+  if (action === 'set') return settingLabel(naming, input);
+  if (action === 'do') return customLabel(naming, input, targets);
+  if (action === 'spike') return spikeLabel(naming, input, targets);
+  if (action === 'heal' && (target === '' || target === '*')) return 'Heal everything';
+  if (sides) return action === 'heal' ? 'Heal the partition' : partitionLabel(naming, sides);
+  const where = message ? linkName(naming, message) : targetList(naming, targets);
+  const template = TEMPLATES[action] ?? `${capitalize(action)} @`;
+  return template.replace(/[@#]/g, (sign) => (sign === '@' ? where : amountOf(input)));
+}
