@@ -2,6 +2,7 @@
 import type { Sent } from '../../kernel/index';
 import type { Arrow } from '../serving/details/arrows';
 import type { Watched } from '../serving/details/contract';
+import { euros } from '../serving/phrases';
 import type { Payment, PaymentMessages } from './messages';
 
 export interface Charge {
@@ -20,6 +21,7 @@ interface Leg extends Pick<Arrow, 'fate'> {
   link: number;
   key: string | null;
   attempt: number;
+  sentUs: number;
 }
 
 export interface SeenPayment {
@@ -87,7 +89,7 @@ export function paymentsSeen({ recent }: Watched): SeenPayment[] {
     const leg = one.legs.find((known) => known.message === number && known.link === link);
     const key = isTry ? message.body.key : null;
     if (kind === 'send')
-      one.legs.push({ message: number, link, key, attempt: one.tries, fate: 'on-its-way' });
+      one.legs.push({ message: number, link, key, attempt: one.tries, sentUs: atUs, fate: 'on-its-way' });
     else if (leg) leg.fate = kind === 'drop' ? 'lost' : undefined;
     if (isTry) continue;
     if (kind === 'send') one.receipts++;
@@ -117,6 +119,10 @@ export function followedIn(
     since(HELD_SEC.calm, 1).at(0) ??
     all.at(-1)
   );
+}
+
+export function paymentWords({ payment }: SeenPayment): string {
+  return `order ${payment.order} for ${euros(payment.cents)}`;
 }
 
 /** The places of the arrows: the first try, its answer, the last try, its answer. */

@@ -134,9 +134,19 @@ function presentArrows(session: Session, { seen, arrows, period }: Draft, isPast
   });
 }
 
+/** The placeholder of a defence that is off says how the node acts without it, and a dead node does not act. */
+function withoutPlaceholder(widget: Widget): Widget {
+  if (widget.is !== 'log') return widget;
+  return widget.form === 'row'
+    ? { ...widget, rows: widget.rows.filter(({ off }) => !off) }
+    : { ...widget, off: undefined };
+}
+
 function presentDetail(session: Session, { id, detail }: Draft, past: Past | undefined): CardDetail {
   const isDown = deathOfAll(presentNodesNamed(session, id)) !== undefined;
-  const widgets = detail.widgets.filter(({ is }) => !(isDown && ACTIVITY.includes(is)));
+  const widgets = isDown
+    ? detail.widgets.filter(({ is }) => !ACTIVITY.includes(is)).map(withoutPlaceholder)
+    : detail.widgets;
   if (!past) return { ...detail, widgets };
   // Beside a screen, the other widgets show the node's present state.
   return widgets.some(({ is }) => is === 'screen')
@@ -149,7 +159,7 @@ export function heldToPresent(session: Session, all: readonly Draft[]): Draft[] 
   const drafts = all.map((draft) => withoutGoneUser(session, draft));
   return drafts.map((draft) => {
     const { follows } = draft.detail;
-    const alike = drafts.filter((one) => one === draft || (follows && one.detail.follows === follows));
+    const alike = all.filter((one) => one.id === draft.id || (follows && one.detail.follows === follows));
     const past = pastOf(
       session,
       draft,

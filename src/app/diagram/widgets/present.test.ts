@@ -97,9 +97,12 @@ function flawsOfCards(session: Session, details: DetailsView, lookSec: number): 
     const showsSuccess = card.widgets.some(
       (one) => one.is === 'screen' && one.verdict?.stress === 'calm' && one.items.length > 0 && !one.past,
     );
+    const hasPlaceholder = card.widgets.some(
+      (one) => one.is === 'log' && (one.form === 'row' ? one.rows : [one]).some(({ off }) => off),
+    );
     const isLongCutOff = isCut(session, id, id) && lookSec > LAST_FAULT_SEC + 3;
     return [
-      ...(isDead(session, id) && isLit ? [`${id} is down, and looks active`] : []),
+      ...(isDead(session, id) && (isLit || hasPlaceholder) ? [`${id} is down, and looks active`] : []),
       ...((isDead(session, id) || isLongCutOff) && showsSuccess
         ? [`${id} gets nothing, and shows success`]
         : []),

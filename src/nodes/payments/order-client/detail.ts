@@ -3,7 +3,7 @@ import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { counted, lasting, euros } from '../../serving/phrases';
-import { followedIn, paymentsSeen, ROWS, shortKey, type SeenPayment } from '../payments-seen';
+import { followedIn, paymentsSeen, paymentWords, ROWS, shortKey, type SeenPayment } from '../payments-seen';
 
 type Clients = Watched<{ users: number }>;
 
@@ -57,7 +57,7 @@ function arrows(seen: Clients): Arrow[] {
   const one = followedOf(seen);
   if (!one) return [];
   const { payment, client, service, legs } = one;
-  const all = legs.map(({ key, fate, attempt }): Arrow => {
+  const all = legs.map(({ key, fate, attempt, sentUs }): Arrow => {
     if (key === null) {
       const note = fate === 'lost' ? 'response lost|lost' : undefined;
       return { from: service, to: client, text: 'paid', look: 'answers', fate, note };
@@ -68,7 +68,9 @@ function arrows(seen: Clients): Arrow[] {
       : `${pay}|pay`;
     const note =
       fate === 'lost' ? 'request lost|lost' : isAgain ? 'timed out, so it retries|retries' : undefined;
-    return { from: client, to: service, text, look: isAgain ? 'repeat' : 'asks', fate, note, order: attempt };
+    const sent = { from: client, to: service, text, fate, note, order: attempt };
+    // The time tells whether a killed service has refused it.
+    return { ...sent, look: isAgain ? 'repeat' : 'asks', ...(fate === 'lost' && { sentUs }) };
   });
   const shown = all.length > ROWS.length ? [...all.slice(0, 2), ...all.slice(-2)] : all;
   return shown.map((arrow, i) => ({ ...arrow, at: ROWS[i] }));
@@ -79,8 +81,8 @@ function hasKeys({ named }: Clients, service: string): boolean {
 }
 
 function follows(seen: Clients): string | undefined {
-  const payment = followedOf(seen)?.payment;
-  return payment && `order ${payment.order} for ${euros(payment.cents)}`;
+  const one = followedOf(seen);
+  return one && paymentWords(one);
 }
 
 export const detail = defineDetail({ kind: 'order-client', lasting: { screen }, follows, arrows });

@@ -4,11 +4,11 @@
 import { diskOf } from '../../../kernel/index';
 import type { KeyStore } from '../../../patterns/idempotency/index';
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Period, type Seen, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
 import { euros } from '../../serving/phrases';
 import { ACCOUNT_LEDGER } from '../kinds';
-import { followedIn, LEVELS, LISTED, paymentsSeen, ROWS, shortKey, type SeenPayment } from '../payments-seen';
+import { followedIn, LEVELS, LISTED, paymentsSeen, paymentWords, ROWS, shortKey, type SeenPayment } from '../payments-seen';
 import type { PaymentServiceState, ServiceContext } from './index';
 import { recharge, rechargeArrows, rechargeHead, statement } from './detail-recharging';
 
@@ -73,11 +73,29 @@ function arrows(seen: Watched): Arrow[] {
   }));
 }
 
+/** The followed payment, once its client is down and can no longer try it again. */
+function abandoned(seen: Watched): SeenPayment | undefined {
+  const one = followedIn(paymentsSeen(seen), seen);
+  return one?.service === seen.node.id && seen.named(one.client).every(({ up }) => !up) ? one : undefined;
+}
+
+function follows(seen: Watched): string | undefined {
+  const one = abandoned(seen);
+  return one && paymentWords(one);
+}
+
+function period(seen: Watched): Period | undefined {
+  const one = abandoned(seen);
+  return one && { fromUs: one.sinceUs, untilUs: one.legs.at(-1)?.sentUs };
+}
+
 export const detail = defineDetail<PaymentServiceState, ServiceContext['params']>({
   kind: 'payment-service',
   head: (seen) =>
     seen.params.balances === '' ? { setting: 'takes payments', said: NO_NUMBER } : rechargeHead(seen),
   parts: { keys, recharge },
   lends: { statement },
+  follows,
+  period,
   arrows: (seen) => (seen.params.balances === '' ? arrows(seen) : rechargeArrows(seen)),
 });
