@@ -32,8 +32,7 @@ export const lesson: FixLesson = {
         'Items piled up at {writer} until it ran out of memory. {#total items} are lost, although they were accepted.',
     },
   },
-  chart: { title: 'Items lost at writer' },
-  impact: { says: 'items lost', metric: 'writer.itemsLost', stat: 'count', toSec: 5 },
+  impact: { says: 'items lost', metric: '{reader,parser,writer}.itemsLost', stat: 'count', toSec: 5 },
   cure: {
     button: 'Add backpressure',
     knobs: { 'reader.policy': 'shed', 'inner.policy': 'credits' },

@@ -53,7 +53,7 @@ function lost({ node, params, world }: Watched<StageContext['params']>): Vessel 
   if (node.up || level === 0) return null;
   return {
     is: 'vessel',
-    name: 'items lost',
+    name: 'lost in this failure',
     holds: 'items',
     level,
     limit: null,

@@ -63,27 +63,25 @@ function head(seen: Database): Pick<CardDetail, 'setting' | 'said'> {
   if (!shows.includes('seats'))
     return shows.includes('values') ? { setting: 'the database', said: NO_NUMBER } : { setting, said };
   if (state.station.busy === 0) return { setting, said: { value: '', says: 'idle' } };
-  const { key, inside, refused, fromUs } = hottest(seen);
+  const { key, inside } = hottest(seen);
   if (inside === 0 || (inside === 1 && state.station.busy > 1)) return { setting, said };
-  // The chart counts from the fault on, so this number names its own period.
-  const period = refused > 0 ? `in ${((seen.nowUs - fromUs) / US_PER_S).toFixed(1)} s` : 'now';
-  const says = `${inside + refused === 1 ? 'load' : 'loads'} of ${keyWord(seen, key)} ${period}`;
-  return {
-    setting,
-    said: { value: inside + refused, says, stress: inside > params.workers ? 'hurts' : 'calm' },
+  const says = `${inside === 1 ? 'load' : 'loads'} of ${keyWord(seen, key)} now`;
+  return { setting, said: { value: inside, says, stress: inside > params.workers ? 'hurts' : 'calm' },
   };
 }
 
 /** The reads that have found no place in the queue. */
 function failures(seen: Database): Slots | null {
-  const { key, refused } = hottest(seen);
+  const { key, refused, fromUs } = hottest(seen);
   if (seen.shows.length === 0 || refused === 0) return null;
   const items = Array.from({ length: refused }, () => ({ text: keyWord(seen, key), look: 'wrong' }) as const);
+  // The chart counts from the fault on, so this number names its own period.
+  const note = `in ${((seen.nowUs - fromUs) / US_PER_S).toFixed(1)} s`;
   return {
     is: 'slots',
     slots: [],
     more: 0,
-    lists: [{ title: `${refused} rejected: full`, stress: 'hurts', items }],
+    lists: [{ title: `${refused} rejected: full`, note, stress: 'hurts', items }],
   };
 }
 

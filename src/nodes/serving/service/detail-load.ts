@@ -110,8 +110,8 @@ function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): R
     return isRefusing
       ? remark(
           'hurts',
-          `out of ${word}s: new requests are rejected`,
-          `out of ${word}s: it rejects`,
+          `requests that find no free ${word} are rejected`,
+          'rejects whenever all are busy',
           'requests are rejected',
         )
       : remark('calm');

@@ -105,7 +105,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   },
   backpressure: (broken, cured, price) => {
     expect(broken.pile('writer')).toMatchObject({
-      name: 'items lost',
+      name: 'lost in this failure',
       level: broken.count('writer.itemsLost'),
     });
     expect(cured.pile('writer').level).toBeLessThanOrEqual(12);

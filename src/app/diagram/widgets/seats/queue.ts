@@ -23,7 +23,7 @@ export function queueLabelMarks({ length, gone, limit }: Queue, { x, y, width }:
     says: stress === 'warns' ? 'in the queue: full' : 'in the queue',
     stress,
   };
-  const abandoned = ['whose callers have timed out', 'timed out'].map((says): LabelledValue => ({
+  const abandoned = ['whose callers have timed out', 'in queue timed out', 'timed out'].map((says): LabelledValue => ({
     value: gone,
     says: gone === 1 ? says.replace('callers have', 'caller has') : says,
     stress: 'hurts',
