@@ -40,7 +40,7 @@ const STUCK_SEC = 1.8;
 export const PAYMENTS = 7;
 
 /** So many of the last payments are shown. */
-const NEWEST = 100;
+export const NEWEST = 100;
 
 /** The last events that move money, numbered among those. None unless the system has exactly one store. */
 function lastPayments({ world }: Watched): { at: number; event: StoredEvent }[] {

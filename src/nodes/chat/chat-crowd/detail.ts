@@ -20,7 +20,7 @@ function screen({ node, members, world, nowUs }: Watched): Screen | null {
     is: 'screen',
     title: 'Your chat',
     of: '',
-    who: `one of ${grouped(client.share)} clients`,
+    who: members.every(({ up }) => up) ? `one of ${grouped(client.share)} clients` : `a client of ${node.id}`,
   } as const;
   const canReach = members.some(({ id }) => areConnected(world, id, client.gateway));
   if (!client.isOffline && !canReach)
@@ -44,11 +44,13 @@ function screen({ node, members, world, nowUs }: Watched): Screen | null {
       ? { text: 'Rejected', small: `by ${client.gateway}` }
       : { text: 'No connection', small: `to ${client.gateway}` };
   if (next?.isAgain) items.push({ form: 'row', ...failure, state: 'harm' });
+  // Without jitter, a client waits only because it takes a missed heartbeat to notice a silent loss.
+  const waitsFor = node.params.jitterSec === 0 ? 'Notices the loss in' : 'Reconnects in';
   items.push(
     next
       ? {
           form: 'value',
-          small: next.isAgain ? 'Retries in' : 'Reconnects in',
+          small: next.isAgain ? 'Retries in' : waitsFor,
           text: seconds(next.atUs - nowUs),
           isLarge: true,
           state: 'waits',

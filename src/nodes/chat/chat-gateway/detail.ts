@@ -43,7 +43,7 @@ function door(seen: Gateway): Crowd {
   const gone = world.nodes.find(({ kind, present, up }) => kind === CHAT_GATEWAY && present && !up);
   const goneUs = gone ? nowUs - gone.sinceUs : 0;
   const partOf = (): CrowdPart => {
-    if (count === 0) return { state: 'calm', count, says: ['clients are offline', 'offline'] };
+    if (count === 0) return { state: 'calm', count, says: ['clients wait to connect', 'wait'] };
     if (isPressed) return { state: 'harmed', count, says: ['are offline, and retry in waves', 'offline'] };
     if (!isReachable(seen))
       return { state: 'waits', count, says: ['are offline, and cannot reach it', 'offline'] };

@@ -2,7 +2,7 @@
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { counted, euros, lasting } from '../../serving/phrases';
+import { euros, grouped, lasting } from '../../serving/phrases';
 import { accountSeen, balanceOf, type SeenAccount } from '../account-seen';
 
 function endOf({
@@ -41,18 +41,18 @@ function screen(seen: Watched): Screen {
   const empty = { is: 'screen', title: 'Your account', of: '', who: 'one user' } as const;
   const account = accountSeen(seen);
   if (account?.user !== seen.node.id || !('cents' in account.body)) return { ...empty, items: [] };
-  const { kind, cents } = account.body;
+  const { kind, cents, stream } = account.body;
   const [items, verdict] = endOf(account);
   const small =
     account.answer?.accepted === false ? 'Rejected' : kind === 'deposit' ? 'You deposit' : 'You withdraw';
   const text = kind === 'deposit' ? `+${euros(cents)}` : euros(-cents);
-  return { ...empty, items: [{ form: 'value', small, text }, ...items], verdict };
+  return { ...empty, who: `the user of ${stream}`, items: [{ form: 'value', small, text }, ...items], verdict };
 }
 
 /** What the store has sent to a service that did not know the account. */
 function loadOf({ load, store, service, isSlow }: SeenAccount): Arrow[] {
   if (!load) return [];
-  const events = counted(load.events.length, 'event');
+  const events = `${grouped(load.events.length)} ${load.events.length === 1 ? 'event' : 'events'}`;
   const text = load.snapshot ? `the snapshot and ${events}|${events}` : `all ${events}|${events}`;
   return [{ from: store, to: service, text, look: isSlow ? 'wrong' : 'answers', across: 0.35 }];
 }

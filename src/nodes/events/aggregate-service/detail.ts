@@ -64,7 +64,7 @@ function doubledRows(
 }
 
 function rowsOf(account: SeenAccount | undefined): LogRow[] {
-  if (!account) return [{ name: 'replayed', entries: [] }];
+  if (!account) return [{ name: 'replayed', entries: [], empty: 'nothing now' }];
   const { load, snapshot } = account;
   return load && snapshot?.hasVersion === false ? doubledRows(account, snapshot) : [rowOf(account)];
 }
@@ -83,7 +83,7 @@ function change(seen: Watched): LogRows | null {
     text: `accepted ${amount}, and stored it as an event|accepted ${amount}`,
     state: 'settled',
   } as const;
-  return { is: 'log', form: 'row', rows: [{ entries: own ? [entry] : [] }], most: 1 };
+  return { is: 'log', form: 'row', rows: [{ entries: own ? [entry] : [], empty: 'no recent change' }], most: 1 };
 }
 
 function head(seen: Watched) {
@@ -91,7 +91,7 @@ function head(seen: Watched) {
   const account = ownAccount(seen);
   if (!account?.answer) return { said: NO_NUMBER };
   const value = balanceOf(account.answer.balanceCents);
-  return { said: { value, says: 'in memory', stress: account.isWrong ? 'hurts' : 'calm' } as const };
+  return { said: { value, says: `in memory at ${account.service}`, stress: account.isWrong ? 'hurts' : 'calm' } as const };
 }
 
 export const detail = defineDetail({

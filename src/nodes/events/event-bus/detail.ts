@@ -3,7 +3,7 @@ import { diskOf } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
 import { EVENT_BUS } from '../kinds';
-import { amountOf, followedChange, paymentsSeen } from '../own-change';
+import { amountOf, followedChange, NEWEST, paymentsSeen } from '../own-change';
 
 function underWay(seen: Watched): LogList {
   const own = followedChange(seen);
@@ -27,6 +27,10 @@ function underWay(seen: Watched): LogList {
     name: own?.isMissing ? 'at your read' : 'not delivered',
     entries,
     empty: 'no payment',
+    // The bus also holds other events, and events for other subscribers.
+    ...(entries.length > 1 && {
+      said: { value: entries.length < NEWEST ? entries.length : `${NEWEST}+`, says: 'payments' },
+    }),
   };
 }
 

@@ -38,7 +38,7 @@ function snapshotRow({ world }: Watched, snapshot: SeenAccount['snapshot']): Log
   const note = snapshot.hasVersion
     ? { words: [`the stored sum of events 1 to ${grouped(snapshot.events)}`, 'their sum'] }
     : ({
-        words: ['it does not say which events it includes', 'no version'],
+        words: [`the sum of events 1 to ${grouped(snapshot.events)}, but it does not say so`, 'it does not say which events it includes', 'no version'],
         stress: 'hurts',
       } as const);
   return { name, entries, note: { from: 1, to: 1, ...note } };
@@ -53,15 +53,14 @@ function account(seen: Watched): LogRows | null {
     isMany,
     state: 'settled',
   }));
-  const rows = [{ name: 'events', entries }, snapshotRow(seen, one?.snapshot)];
+  const rows = [{ name: 'events', entries, empty: 'no account is in use|none' }, snapshotRow(seen, one?.snapshot)];
   return { is: 'log', form: 'row', rows, ...ACCOUNT_COLUMNS };
 }
 
 function head(seen: Watched) {
-  return {
-    setting: hasModels(seen) ? 'event store of all users' : 'the events of your account, oldest first',
-    said: NO_NUMBER,
-  };
+  if (hasModels(seen)) return { setting: 'event store of all users', said: NO_NUMBER };
+  const stream = accountSeen(seen)?.body.stream;
+  return { setting: stream ? `the events of ${stream}, oldest first` : 'event store', said: NO_NUMBER };
 }
 
 export const detail = defineDetail({ kind: EVENT_STORE, head, lasting: { events, account } });
