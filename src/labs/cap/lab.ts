@@ -82,7 +82,9 @@ function section(title: string, node: string, params: readonly string[]): LabKno
 }
 
 const knobs: readonly LabKnob[] = [
-  ...section('CP: rejects', 'cp', ['whenSplit', 'silenceMs']),
+  // The overview shows this setting beside the AP store too.
+  { target: 'cp.whenSplit', title: 'Policy of the CP store', section: 'CP: rejects' },
+  ...section('CP: rejects', 'cp', ['silenceMs']),
   ...section('AP: merges', 'ap', ['conflicts', 'settlesConflicts', 'settleMs']),
   ...section('CA: stops', 'ca', ['whenSplit', 'silenceMs']),
   ...section('Clients, the same for all', 'clients', ['sessions', 'thinkTimeMs', 'writeRatio', 'keys']),

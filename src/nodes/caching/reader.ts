@@ -75,7 +75,7 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
       verdict:
         waitedUs > LONG_SEC * seen.secondUs
           ? { text: 'Waits far too long.', stress: 'hurts' }
-          : { text: 'Waits a moment.', stress: 'warns' },
+          : { text: 'Still waits.', stress: 'warns' },
     };
   const item: ScreenItem = seen.names.values ? valueItem(seen, read) : { form: 'photo', text: name };
   const thing = seen.names.words?.thing ?? 'page';

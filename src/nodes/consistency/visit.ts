@@ -2,6 +2,7 @@
 import { diskOf, type Message, type SeenWorld } from '../../kernel/index';
 import { isNewer, type Write } from '../../patterns/consistency/index';
 import type { Watched } from '../serving/details/contract';
+import { areConnected } from '../serving/details/reach';
 import { PEER_REPLICA, ROAMING_CLIENT } from './kinds';
 import type { Findings, LoggedOperation } from './roaming-client/told';
 
@@ -51,15 +52,21 @@ export function followedVisit(seen: Watched): Visit | undefined {
   const [{ world, nowUs, secondUs }, waits] = [seen, waitsOf(seen)];
   const stepUs = HELD.sec * secondUs;
   const stepOf = ({ then }: Visit): number => Math.floor(then.toldUs / stepUs);
-  const all = world.nodes.flatMap((node) => {
+  const recent = world.nodes.flatMap((node) => {
     const findings = diskOf(node, ROAMING_CLIENT)?.findings;
     const visits = findings ? visitsOf(node.id, findings, nowUs - HELD.times * stepUs) : [];
     return visits.map((one) => ({ ...one, waitedUs: waits.get(one.then.request) ?? 0 }));
   });
+  // A good visit to a replica that is out of reach now says nothing about the present.
+  const possible = recent.filter(
+    ({ client, first, then, isHarmed }) =>
+      isHarmed || [first, then].every(({ replica }) => areConnected(world, client, replica)),
+  );
+  const all = possible.length > 0 ? possible : recent;
   const own = all.filter(({ first }) => first.kind === 'write');
   const moved = own.filter(({ first, then }) => first.replica !== then.replica);
   const waited = moved.filter(({ waitedUs, first, then }) => waitedUs > 0 && first.value === then.value);
-  const asked = all.find(({ then }) => then.request === seen.asked);
+  const asked = recent.find(({ then }) => then.request === seen.asked);
   if (asked) return asked;
   // The copy from one replica to the other can be drawn only between neighbours.
   const placeOf = (id: string): number => world.nodes.findIndex((node) => node.id === id);

@@ -7,6 +7,7 @@ import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useUnreachableNodes } from '../cluster/use-unreachable-nodes';
 import { Aside } from '../frame';
 import { showBeside } from '../../state/open-views';
+import { useLab } from '../../state/run/store';
 import { arcsOf, INNER_RADIUS, keyCoordinates, coordinatesAt } from './geometry';
 import styles from './overview.module.css';
 import { movedFrom, ownerOf, describeFormula, describeScheme, pickHighlight, type Highlight } from './model';
@@ -19,7 +20,10 @@ interface Props {
 
 /** Draws the ring with the nodes of interest highlighted. For a scheme without a ring, it shows the formula instead. */
 export function Overview({ picture, nodeStyles, router }: Props & { router: string }) {
-  const highlight = pickHighlight(picture, useUnreachableNodes(router));
+  const summaries = useLab((state) => state.summaries);
+  // The picture can name a node that has just joined before its summary does.
+  const unreachable = useUnreachableNodes(router).filter((id) => summaries[id].life !== 'absent');
+  const highlight = pickHighlight(picture, unreachable);
   const showsFormula = !picture.points && highlight.tone !== 'bad';
   return (
     <Aside label="Hash ring" title={describeScheme(picture)}>

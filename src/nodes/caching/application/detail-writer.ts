@@ -3,6 +3,7 @@ import { stateOf } from '../../../kernel/index';
 import { unflushed } from '../../../patterns/caching-strategies/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
+import { NO_NUMBER } from '../../serving/details/notes';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/details/sent';
 import { keyWord, rowOf, valueWord } from '../../serving/details/slots';
@@ -120,6 +121,7 @@ export function writer(seen: Watched): Lent {
   const items = rows.map((write) => itemOf(seen, write));
   const verdict = first && verdictOf(seen, writes, thing);
   return {
+    said: NO_NUMBER,
     widgets: [{ is: 'screen', title: `Your new ${thing}s`, of: '', who, items, verdict }],
     follows: writes.map(({ key, price }) => `${keyWord(seen, key)} for ${price}`).join(', '),
     arrows: first && arrowsOf(seen, first),

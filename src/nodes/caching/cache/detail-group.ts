@@ -17,7 +17,8 @@ const EMPTIED = 0.4;
 
 function slotOf(node: SeenNode, isStuck: boolean): Slot {
   const state = stateOf(node, CACHE);
-  const [held, room] = [state ? sizeOf(state.cache) : 0, Number(node.params.capacity)];
+  if (!state) return { id: node.id, title: node.id, state: 'off', note: ['down'] };
+  const [held, room] = [sizeOf(state.cache), Number(node.params.capacity)];
   return {
     id: node.id,
     title: node.id,
@@ -31,7 +32,12 @@ function slotOf(node: SeenNode, isStuck: boolean): Slot {
 
 export function group(seen: Watched): Lent {
   const { members, node, rate } = seen;
-  const hits = rate('lookups') > 0 ? rate('hits') / rate('lookups') : 1;
+  if (rate('lookups') === 0) {
+    const slots = members.map((one) => slotOf(one, false));
+    const caption = remark('calm', 'no lookup arrives');
+    return { setting: 'the cache', said: NO_NUMBER, widgets: [{ is: 'slots', slots, more: 0, caption }] };
+  }
+  const hits = rate('hits') / rate('lookups');
   const isCold = hits < WARM;
   const isStuck = isCold && rate('fills') === 0;
   const caption = isStuck

@@ -198,7 +198,7 @@ function losses(seen: Watched<Params>): Slots {
         }
       : {
           words: [
-            `${strategyOf(seen)?.title ?? 'no write waited here'}: no acked write is lost`,
+            ...(seen.names.values ? [`${strategyOf(seen)?.title ?? 'down'}: no acked write is lost`] : []),
             `${strategyOf(seen)?.title ?? 'down'}: only the cache is lost`,
             'only the cache is lost',
           ],

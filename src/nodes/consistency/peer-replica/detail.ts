@@ -59,8 +59,12 @@ function log(seen: Watched<Params>): LogRows {
     const state = cameLater ? (at === had ? 'gap' : 'due') : stamp <= reach[site] ? here : 'due';
     return { at, text: valueWords(names, at), state, isFollowed };
   });
+  const lastHeld = entries.findLastIndex(({ state }) => state !== 'due');
+  const missing = ['not replicated here yet', 'not here yet'];
   const note =
-    (visit && noteOf(seen, visit, had, got)) ?? noteOver(entries.slice(-1), 'due', ['replication lag']);
+    (visit && noteOf(seen, visit, had, got)) ??
+    noteOver(entries.slice(lastHeld + 1), 'due', missing) ??
+    noteOver(entries.filter(({ state }) => state === 'due').slice(-1), 'due', missing);
   return { is: 'log', form: 'row', group: params.group, rows: [{ entries, note }], most: COLUMNS };
 }
 

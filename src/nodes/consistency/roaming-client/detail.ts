@@ -81,11 +81,13 @@ function arrows(seen: Clients): Arrow[] {
       ? { fate: 'on-its-way', note: 'replication lag|lag' }
       : { note: waitedUs > 0 ? `lag: waited ${lasting(waitedUs)}|came late` : 'came in time' }),
   };
+  // A newer write can answer the read, although this one has not arrived.
+  const isCopyKnown = isImpacted || waitedUs > 0 || got === had;
   return [
     before,
     { from: client, to: then.replica, text: reload, look: 'asks', order: 2 },
     { from: then.replica, to: client, text: got, look: isImpacted ? 'wrong' : 'answers', note, order: 3 },
-    ...(first.kind === 'write' && first.replica !== then.replica ? [copy] : []),
+    ...(first.kind === 'write' && first.replica !== then.replica && isCopyKnown ? [copy] : []),
   ];
 }
 

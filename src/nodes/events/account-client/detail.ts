@@ -46,7 +46,12 @@ function screen(seen: Watched): Screen {
   const small =
     account.answer?.accepted === false ? 'Rejected' : kind === 'deposit' ? 'You deposit' : 'You withdraw';
   const text = kind === 'deposit' ? `+${euros(cents)}` : euros(-cents);
-  return { ...empty, who: `the user of ${stream}`, items: [{ form: 'value', small, text }, ...items], verdict };
+  return {
+    ...empty,
+    who: `the user of ${stream}`,
+    items: [{ form: 'value', small, text }, ...items],
+    verdict,
+  };
 }
 
 /** What the store has sent to a service that did not know the account. */

@@ -83,7 +83,12 @@ function change(seen: Watched): LogRows | null {
     text: `accepted ${amount}, and stored it as an event|accepted ${amount}`,
     state: 'settled',
   } as const;
-  return { is: 'log', form: 'row', rows: [{ entries: own ? [entry] : [], empty: 'no recent change' }], most: 1 };
+  return {
+    is: 'log',
+    form: 'row',
+    rows: [{ entries: own ? [entry] : [], empty: 'no recent change' }],
+    most: 1,
+  };
 }
 
 function head(seen: Watched) {
@@ -91,7 +96,13 @@ function head(seen: Watched) {
   const account = ownAccount(seen);
   if (!account?.answer) return { said: NO_NUMBER };
   const value = balanceOf(account.answer.balanceCents);
-  return { said: { value, says: `in memory at ${account.service}`, stress: account.isWrong ? 'hurts' : 'calm' } as const };
+  return {
+    said: {
+      value,
+      says: `in memory at ${account.service}`,
+      stress: account.isWrong ? 'hurts' : 'calm',
+    } as const,
+  };
 }
 
 export const detail = defineDetail({

@@ -38,7 +38,11 @@ function snapshotRow({ world }: Watched, snapshot: SeenAccount['snapshot']): Log
   const note = snapshot.hasVersion
     ? { words: [`the stored sum of events 1 to ${grouped(snapshot.events)}`, 'their sum'] }
     : ({
-        words: [`the sum of events 1 to ${grouped(snapshot.events)}, but it does not say so`, 'it does not say which events it includes', 'no version'],
+        words: [
+          `the sum of events 1 to ${grouped(snapshot.events)}, but it does not say so`,
+          'it does not say which events it includes',
+          'no version',
+        ],
         stress: 'hurts',
       } as const);
   return { name, entries, note: { from: 1, to: 1, ...note } };
@@ -53,7 +57,10 @@ function account(seen: Watched): LogRows | null {
     isMany,
     state: 'settled',
   }));
-  const rows = [{ name: 'events', entries, empty: 'no account is in use|none' }, snapshotRow(seen, one?.snapshot)];
+  const rows = [
+    { name: 'events', entries, empty: 'no account is in use|none' },
+    snapshotRow(seen, one?.snapshot),
+  ];
   return { is: 'log', form: 'row', rows, ...ACCOUNT_COLUMNS };
 }
 

@@ -4,7 +4,8 @@ import type { Gossip } from '../../../patterns/gossip/index';
 import type { Circle, CircleTone } from '../../serving/details/circle';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/log';
-import { areConnected } from '../../serving/details/reach';
+import { areConnected, isCutOff } from '../../serving/details/reach';
+import { listed } from '../../serving/phrases';
 import { GOSSIP_MEMBER } from '../kinds';
 import { countdownOf } from './countdown';
 import type { MemberParams, MemberState } from './state';
@@ -70,24 +71,36 @@ function tellings(
   });
 }
 
-/** The requests of clients that members have lately passed to one of them, since it went down. */
-function requestsTo({ id, sinceUs }: SeenNode, { recent, nowUs, secondUs }: Group): Arrow[] {
+/** The requests of clients that members have lately passed to one of them, since it went down, and would again. */
+function requestsTo({ id, sinceUs }: SeenNode, { recent, named, nowUs, secondUs }: Group): Arrow[] {
   return recent().flatMap(({ kind, subject, atUs }): Arrow[] => {
     if (kind !== 'send' || atUs < Math.max(sinceUs, nowUs - SHOWN_SEC.request * secondUs)) return [];
     const { type, from, to } = subject as Message;
-    return type === 'serve' && to === id ? [{ from, to, tone: 'fault' }] : [];
+    if (type !== 'serve' || to !== id) return [];
+    const wouldAgain = named(from).some((one) => one.up && beliefOf(one, id)?.standing !== 'dead');
+    return wouldAgain ? [{ from, to, tone: 'fault' }] : [];
   });
 }
 
 function truthOf(
   { id, up, pauses }: SeenNode,
-  isCutOff: boolean,
+  isApart: boolean,
   hasObjected: boolean,
 ): Circle['lines'][number] {
   if (!up) return { says: `${id} is really down`, tone: 'fault' };
   if (pauses > 0) return { says: `${id} is alive, only paused`, tone: 'fault' };
-  if (isCutOff) return { says: `${id} is alive, but cut off`, tone: 'fault' };
+  if (isApart) return { says: `${id} is alive, but cut off`, tone: 'fault' };
   return { says: hasObjected ? `${id} refutes: “I am alive”` : `${id} is alive`, tone: 'good' };
+}
+
+/** The circle follows one member, so the faults of the others get one line. */
+function otherFaultsLine(others: readonly SeenNode[], { world }: Group): Circle['lines'] {
+  const faults = others.flatMap((one) =>
+    one.up ? (isCutOff(world, one) ? `${one.id} is cut off` : []) : `${one.id} is down`,
+  );
+  if (faults.length === 0) return [];
+  const says = faults.length > 2 ? `${faults.length} others are down or cut off` : `Also, ${listed(faults)}`;
+  return [{ says, tone: 'fault' }];
 }
 
 function countdownLine(id: string, members: readonly SeenNode[], seen: Group): Circle['lines'] {
@@ -112,7 +125,7 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
   const own = stateOf(subject, GOSSIP_MEMBER)?.durable.incarnation ?? 0;
   const accused = accusedIn(heard, id);
   const toneOf = (member: SeenNode): CircleTone => {
-    if (isStill(member)) return 'fault';
+    if (isStill(member) || isCutOff(seen.world, member)) return 'fault';
     const { standing = 'alive', incarnation = own } = beliefOf(member, id) ?? {};
     if (standing !== 'alive') return TONES[standing];
     return incarnation > accused ? 'good' : 'calm';
@@ -122,8 +135,8 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
     const count = tones.filter((one) => one === tone).length;
     return count > 0 ? [{ count, says, tone }] : [];
   };
-  const peers = members.filter((one) => one !== subject && one.up);
-  const isCutOff = peers.some((peer) => !areConnected(seen.world, id, peer.id));
+  const peers = members.filter((one) => one !== subject && one.up && !isCutOff(seen.world, one));
+  const isApart = peers.some((peer) => !areConnected(seen.world, id, peer.id));
   const told = tellings(heard, members, id, seen.nowUs - SHOWN_SEC.news * seen.secondUs);
   const asker =
     isStill(subject) && heard.find(({ gossip }) => gossip.type === 'pingFor' && gossip.target === id);
@@ -139,11 +152,15 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
     })),
     arrows: lost.length > 0 ? lost : [...told, ...missed],
     lines: [
-      truthOf(subject, isCutOff, tones.includes('good')),
+      truthOf(subject, isApart, tones.includes('good')),
       ...counted('hurts', `say that ${id} is dead`),
       ...counted('good', 'have heard its refutation'),
       ...counted('warns', up ? 'only suspect it, and wait' : 'only suspect it, and still send it requests'),
       ...counted('calm', 'have heard nothing yet'),
+      ...otherFaultsLine(
+        members.filter((one) => one !== subject),
+        seen,
+      ),
       ...countdownLine(id, members, seen),
       ...missed.map(({ from, tone }) => ({
         isArrow: true,

@@ -9,7 +9,7 @@ import {
   type Watched,
 } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
-import { isCutOff } from '../../serving/details/reach';
+import { areConnected, isCutOff } from '../../serving/details/reach';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import type { List, Slot, Slots } from '../../serving/details/slots';
 import { counted, lasting } from '../../serving/phrases';
@@ -33,6 +33,11 @@ const WORDS: Readonly<Record<Source, { rows: string; of?: 'user' | 'post' | 'aut
 const MOST_ITEMS = 200;
 const POSTS_SHOWN = 4;
 const KEYS_SHOWN = 3;
+const PHONE = { is: 'screen', title: 'The feed', of: '', who: 'one of the readers' } as const;
+const NO_PAGE: Pick<Screen, 'items' | 'verdict'> = {
+  items: [{ form: 'hole', text: 'The page did not load' }],
+  verdict: { text: 'Gets an error.', stress: 'hurts' },
+};
 
 function keyText(source: Source, key: number): string {
   return WORDS[source].of === 'post' ? titleOf(key) : nameOf(key);
@@ -45,9 +50,15 @@ function textOf({ source, keys }: Statement): string {
   return of === 'post' ? rows : `${rows} of ${nameOf(keys[0])}`;
 }
 
+/** A round needs the results of the one before it, so a run that failed may not have begun them all. */
+function roundsBegun({ plan, rounds, error }: Run): Run['plan']['rounds'] {
+  return error === '' ? plan.rounds : plan.rounds.slice(0, rounds.length);
+}
+
 /** The SQL queries of a run in the order in which they stand in line. */
-function queriesOf({ plan, rounds, error }: Run): { text: string; isAnswered: boolean }[] {
-  return plan.rounds.flatMap((statements, round) =>
+function queriesOf(run: Run): { text: string; isAnswered: boolean }[] {
+  const { rounds, error } = run;
+  return roundsBegun(run).flatMap((statements, round) =>
     statements.map((one, place) => ({
       text: textOf(one),
       isAnswered: error === '' || typeof rounds.at(round)?.sent.at(place)?.toUs === 'number',
@@ -86,6 +97,7 @@ function mixUp({ plan, error }: Run): List[] {
 function levels({ state: { last }, params }: Server): Slots {
   const slots = (last?.plan.rounds ?? []).map((statements, id): Slot => {
     const [{ rows, of }, count] = [WORDS[statements[0].source], statements.length];
+    if (last && id >= roundsBegun(last).length) return { id, title: `${rows}: not queried`, state: 'absent' };
     const isEach = count > 1 && of !== undefined;
     return {
       id,
@@ -139,13 +151,21 @@ function line(seen: Watched): Lent {
         }
       : { title: `${deadline}: met`, isCut: true, items: [] };
   const first: List = { title: `${queries(done.length)} completed`, items: itemsOf(done, 'asks') };
+  const idle: List = { title: 'No query arrives', items: [] };
   return {
     setting: 'the database',
     follows: last?.plan.text,
     period: periodOf(last),
-    said: { value: Math.round(Number(node.params.serviceTimeMs) * node.slow), says: 'ms/query' },
+    said: last
+      ? { value: Math.round(Number(node.params.serviceTimeMs) * node.slow), says: 'ms/query' }
+      : NO_NUMBER,
     widgets: [
-      { is: 'slots', slots: [], more: 0, lists: last ? [first, ...(mixed.length > 0 ? mixed : [rest])] : [] },
+      {
+        is: 'slots',
+        slots: [],
+        more: 0,
+        lists: last ? [first, ...(mixed.length > 0 ? mixed : [rest])] : [idle],
+      },
     ],
   };
 }
@@ -166,26 +186,22 @@ function postsOf(value: unknown, path: string, wrong: readonly string[]): Screen
 }
 
 function screenOf({ server, last }: ReturnType<typeof lastOf>): Screen {
-  const screen = { is: 'screen', title: 'The feed', of: '', who: 'one of the readers' } as const;
-  if (!last && server?.up) return { ...screen, items: [] };
-  if (last?.error !== '')
-    return {
-      ...screen,
-      items: [{ form: 'hole', text: 'The page did not load' }],
-      verdict: { text: 'Gets an error.', stress: 'hurts' },
-    };
+  if (!last && server?.up) return { ...PHONE, items: [] };
+  if (last?.error !== '') return { ...PHONE, ...NO_PAGE };
   const wrong = last.plan.mistakes.map(({ path }) => `.data.${path}`);
   const items = postsOf(JSON.parse(last.plan.json), '', wrong).slice(0, POSTS_SHOWN);
   const verdict: Screen['verdict'] =
     wrong.length > 0
       ? { text: 'Gets rows that are mixed up.', stress: 'hurts' }
       : { text: 'Gets the page.', stress: 'calm' };
-  return { ...screen, items, verdict };
+  return { ...PHONE, items, verdict };
 }
 
 /** The card is that of the clients. All their pages ask the same query, so the phone follows the last one. */
 function phone(seen: Watched): Lent {
   const { server, last } = lastOf(seen);
+  if (server?.up && seen.node.up && !areConnected(seen.world, seen.node.id, server.id))
+    return { widgets: [{ ...PHONE, ...NO_PAGE }] };
   const widgets = [screenOf({ server, last })];
   if (!server || !last) return { widgets };
   const [from, api, db, all] = [seen.node.id, server.id, String(server.params.database), queriesOf(last)];
@@ -215,7 +231,10 @@ export const detail = defineDetail<ServerState, ServerParams>({
   kind: GRAPHQL_SERVER,
   head: ({ state: { last } }) => ({
     setting: 'a GraphQL server',
-    said: last ? { value: last.plan.rounds.flat().length, says: 'queries per page' } : NO_NUMBER,
+    said:
+      last && roundsBegun(last).length === last.plan.rounds.length
+        ? { value: last.plan.rounds.flat().length, says: 'queries per page' }
+        : NO_NUMBER,
   }),
   parts: { levels },
   follows: (seen) => lastOf(seen).last?.plan.text,

@@ -6,6 +6,7 @@ import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { CardDetail, LabelledValue } from '../../serving/details/widgets';
 import type { LogEntry, LogList } from '../../serving/details/log';
 import { entriesOf } from '../../serving/details/own-entries';
+import { trueTimeUs } from '../../serving/details/times';
 import { FENCED_STORAGE, LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
 import type { StorageAnswer, StorageRequest } from '../messages';
 import { CASE_SEC, holdersIn, showsTokens } from '../timeline';
@@ -94,10 +95,13 @@ function amount(value: number, { names: { words = {} } }: Storage): string {
 
 const hasLeaders = ({ world }: Storage): boolean => world.nodes.some(({ kind }) => kind === LEASE_CANDIDATE);
 
-/** Tells whether a lock service names the writer as its holder. */
-function isHolder({ world }: Storage, writer: string): boolean {
-  const locks = world.nodes.flatMap((node) => [...(diskOf(node, LOCK_SERVICE)?.locks.values() ?? [])]);
-  return locks.some(({ owner }) => owner.split('#')[0] === writer);
+/** Tells whether the writer has a lease that has not run out. A lock service that is down still has an expired one. */
+function isHolder({ world, nowUs }: Storage, writer: string): boolean {
+  return world.nodes.some((node) =>
+    [...(diskOf(node, LOCK_SERVICE)?.locks.values() ?? [])].some(
+      ({ owner, untilUs }) => owner.split('#')[0] === writer && trueTimeUs(node, untilUs) > nowUs,
+    ),
+  );
 }
 
 function entryOf(

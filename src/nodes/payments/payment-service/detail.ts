@@ -8,7 +8,16 @@ import { defineDetail, type Period, type Seen, type Watched } from '../../servin
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
 import { euros } from '../../serving/phrases';
 import { ACCOUNT_LEDGER } from '../kinds';
-import { followedIn, LEVELS, LISTED, paymentsSeen, paymentWords, ROWS, shortKey, type SeenPayment } from '../payments-seen';
+import {
+  followedIn,
+  LEVELS,
+  LISTED,
+  paymentsSeen,
+  paymentWords,
+  ROWS,
+  shortKey,
+  type SeenPayment,
+} from '../payments-seen';
 import type { PaymentServiceState, ServiceContext } from './index';
 import { recharge, rechargeArrows, rechargeHead, statement } from './detail-recharging';
 

@@ -1,10 +1,13 @@
 /** The detail view of a topic. It keeps nothing, so it only says what it does. */
 import { kindName } from '../../../kernel/index';
-import { defineDetail } from '../../serving/details/contract';
+import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
+import { isCutOff } from '../../serving/details/reach';
 import type { Slots } from '../../serving/details/slots';
 
-function rule(): Slots {
+function rule({ world, node }: Watched): Slots {
+  if (isCutOff(world, node))
+    return { is: 'slots', slots: [{ id: 'rule', title: 'gets no messages', state: 'absent' }], more: 0 };
   const note = ['to all but the sender', 'to the others'];
   return {
     is: 'slots',

@@ -2,6 +2,7 @@
 import { stateOf, type SeenNode } from '../../../kernel/index';
 import type { Watched } from '../../serving/details/contract';
 import type { LogEntry, LogList, LogStep } from '../../serving/details/log';
+import { areConnected } from '../../serving/details/reach';
 import { QUORUM_NODE } from '../kinds';
 import { hasReceived } from '../read-seen';
 import { detectsSplits, heldBy, isSplit, sharedWordsFor, sidesOf, writtenBy, type Side } from '../sides-seen';
@@ -34,13 +35,17 @@ function actionOf({ node, params }: Node, isMinority: boolean): LogStep {
     : { text: 'Quorum: serves|Serves', state: 'good' };
 }
 
+function hasClient({ world, node }: Node, sides: readonly Side[]): boolean {
+  return sides.some(({ client, server }) => server === node.id && areConnected(world, client, server));
+}
+
 function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
   const { node } = seen;
   const own = heldBy(node, sides);
   const wrote = sides.find(({ server }) => server === node.id)?.wrote;
   const newest = Math.max(0, ...sides.flatMap(({ values }) => values));
   const isBehind = newest > (own ?? 0);
-  const isServed = isBehind && isSplit(node) && takenBy(node) === 'all';
+  const isServed = isBehind && isSplit(node) && takenBy(node) === 'all' && hasClient(seen, sides);
   const state = isServed ? 'harm' : isBehind ? 'settled' : 'fresh';
   const held: LogEntry = {
     at: 1,
@@ -79,6 +84,8 @@ export function side(seen: Node): LogList | null {
     ...list,
     name: `${standing} ${reached} of ${length}`,
     above: { text: RULES[params.whenSplit], state: 'late' },
-    below: actionOf(seen, isMinority),
+    below: hasClient(seen, sides)
+      ? actionOf(seen, isMinority)
+      : { text: 'Gets no requests|Idle', state: 'settled' },
   };
 }

@@ -49,7 +49,9 @@ const goneBeside = ({ world }: Watched, { kind }: SeenNode): SeenNode[] =>
 
 function signals(seen: Scaler): Slots {
   const { state, params, named } = seen;
-  const servers = named(params.group).filter((one) => one.kind === SERVICE && Number(one.params.cores) > 0);
+  const servers = named(params.group).filter(
+    (one) => one.up && one.kind === SERVICE && Number(one.params.cores) > 0,
+  );
   if (params.rule === 'backlog' || servers.length === 0) {
     const [title, value] =
       params.rule === 'backlog' ? ['backlog', String(state.backlog)] : ['busy', percent(state.utilisation)];
@@ -114,6 +116,7 @@ function serverSlot(node: SeenNode): Slot {
 /** All places of the group: servers at work, on their way, broken and removed. */
 function servers(seen: Watched): Lent {
   const { members, node, rate } = seen;
+  const running = members.filter(({ up }) => up).length;
   const { coming = new Set<string>(), broken = [] } = scalerOf(seen) ?? {};
   const gone = goneBeside(seen, node).filter(({ id }) => !coming.has(id));
   const slots = [
@@ -133,8 +136,8 @@ function servers(seen: Watched): Lent {
       : remark('calm', 'each request holds one thread');
   return {
     said: isRefusing
-      ? { value: members.length, says: 'servers up: too few', stress: 'hurts' }
-      : { value: members.length, says: 'servers up' },
+      ? { value: running, says: 'servers up: too few', stress: 'hurts' }
+      : { value: running, says: 'servers up' },
     widgets: [{ is: 'slots', slots, more: 0, caption }],
   };
 }
@@ -147,11 +150,16 @@ function users(seen: Watched): Lent {
   );
   const ms = mean('responseTimeMs') || 0;
   const isRefused = refused / (refused + answered) >= MANY;
-  const caption = isRefused
-    ? remark('hurts', 'rejected: no free thread', 'rejected')
-    : ms > SLOW_MS
+  const served =
+    ms > SLOW_MS
       ? remark('warns', `served slowly, in ${(ms / 1000).toFixed(1)} s`, 'served slowly')
       : remark('calm', `served in ${Math.round(ms)} ms`);
+  const isServed = answered > 0 && ms > 0;
+  const caption = isRefused
+    ? remark('hurts', 'rejected: no free thread', 'rejected')
+    : isServed
+      ? served
+      : undefined;
   const to = world.nodes.find(({ kind }) => kind === AUTOSCALER)?.params.group;
   const back: Pick<Arrow, 'text' | 'look'> = isRefused
     ? { text: 'rejected', look: 'wrong' }
@@ -160,10 +168,10 @@ function users(seen: Watched): Lent {
     said: NO_NUMBER,
     widgets: [{ is: 'slots', slots: [], more: 0, caption, lists: [outcomesOf(seen)] }],
     arrows:
-      typeof to === 'string'
+      typeof to === 'string' && node.up
         ? [
             { from: node.id, to, text: 'requests', look: 'asks' },
-            { ...back, from: to, to: node.id },
+            ...(isRefused || isServed ? [{ ...back, from: to, to: node.id }] : []),
           ]
         : [],
   };

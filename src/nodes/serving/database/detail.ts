@@ -66,8 +66,7 @@ function head(seen: Database): Pick<CardDetail, 'setting' | 'said'> {
   const { key, inside } = hottest(seen);
   if (inside === 0 || (inside === 1 && state.station.busy > 1)) return { setting, said };
   const says = `${inside === 1 ? 'load' : 'loads'} of ${keyWord(seen, key)} now`;
-  return { setting, said: { value: inside, says, stress: inside > params.workers ? 'hurts' : 'calm' },
-  };
+  return { setting, said: { value: inside, says, stress: inside > params.workers ? 'hurts' : 'calm' } };
 }
 
 /** The reads that have found no place in the queue. */

@@ -5,7 +5,7 @@ import { clientFields } from '../../serving/client-fields';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogRow } from '../../serving/details/log';
-import { hasFaultyLink } from '../../serving/details/notes';
+import { areConnected } from '../../serving/details/reach';
 import { answerOf, sentOf } from '../../serving/details/sent';
 import { counted, listed } from '../../serving/phrases';
 import { VOTE_INTAKE, VOTE_TALLY } from '../kinds';
@@ -59,8 +59,10 @@ export function openedLog(seen: Watched): Lent {
     members.length === world.nodes.filter(({ kind, present }) => kind === node.kind && present).length;
   const arrows = tallies.flatMap((tally): Arrow[] => {
     const partitions = [...(diskOf(tally, VOTE_TALLY)?.keys() ?? [])];
-    const isReading = isAll && node.up && tally.up && partitions.length > 0 && !hasFaultyLink(world, tally);
-    return isReading ? [{ from: node.id, to: tally.id, text: wordsFor(partitions), look: 'asks' }] : [];
+    const broker = members.find(({ id }) => areConnected(world, id, tally.id));
+    return isAll && broker && partitions.length > 0
+      ? [{ from: broker.id, to: tally.id, text: wordsFor(partitions), look: 'asks' }]
+      : [];
   });
   return {
     setting: count > 1 ? `${count} partitions, keyed by ${by}` : counted(count, 'partition'),

@@ -44,7 +44,14 @@ function arrows({ node, world }: Watched): Arrow[] {
     world.nodes.find(({ kind }) => kind === one),
   );
   const isCounting = node.up && (diskOf(node, VOTE_TALLY)?.size ?? 0) > 0;
-  if (!isCounting || !store?.up || !display?.up || hasFaultyLink(world, store)) return [];
+  if (
+    !isCounting ||
+    !store?.up ||
+    !display?.up ||
+    hasFaultyLink(world, store, node) ||
+    hasFaultyLink(world, store, display)
+  )
+    return [];
   return [{ from: node.id, to: display.id, text: 'its count|count', look: 'answers' }];
 }
 

@@ -26,13 +26,14 @@ async function sceneAfter(id: string, action: string, target: string, laterSec: 
   });
   const request = detailsRequestOf(lab, session, lab.opening?.opened ?? []);
   const own = request.cards.some((card) => card.id === target) ? [] : [{ id: target }];
-  const { cards } = await detailsAt(session, { ...request, cards: [...request.cards, ...own] });
+  const { cards, arrows } = await detailsAt(session, { ...request, cards: [...request.cards, ...own] });
   const nodes: readonly SeenNode[] = session.sim.world.nodes;
   const logs = (card: string) => cards[card]?.widgets.filter((one) => one.is === 'log') ?? [];
   return {
     action,
     target,
     cards,
+    arrows,
     nodes,
     node: (name: string) => nodes.filter((node) => node.id === name)[0],
     words: (card: string) => JSON.stringify(cards[card] ?? {}),
@@ -51,8 +52,25 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
   cap: [
     'a replica holds no write that never reached it, and an AP store speaks of no majority',
     ['south-ap', 'north-ap', 'ap2'],
-    ({ words }) => {
+    ({ words, target }) => {
       for (const id of ['ap1', 'ap2', 'ap3']) expect(words(id)).not.toMatch(/in doubt|rejected|M..ority/);
+      expect(words(target === 'north-ap' ? 'ap1' : 'ap2')).not.toContain('Serves');
+    },
+  ],
+  'graphql-n-plus-one': [
+    'no query is drawn that needs the result of one that failed',
+    ['db'],
+    ({ cards, words }) => {
+      expect(cards.api?.widgets).toMatchObject([{ slots: [{}, { state: 'absent' }, { state: 'absent' }] }]);
+      expect(words('db')).not.toContain('ms/query');
+    },
+  ],
+  gossip: [
+    'no member sends requests to one that it knows to be dead',
+    ['m1'],
+    ({ words }) => {
+      expect(words('members')).toContain('say that m1 is dead');
+      if (!words('members').includes('heard nothing')) expect(words('members')).not.toContain('a request is');
     },
   ],
   cqrs: [
@@ -136,9 +154,11 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
     },
   ],
   'leader-lease': [
-    'the storage says that there is no leader only when there is none',
-    ['storage', 'n1'],
-    ({ nodes, words }) => {
+    'the storage says that there is no leader only when there is none, and an expired lease is no lease',
+    ['storage', 'n1', 'store'],
+    ({ nodes, words, arrows, target }) => {
+      if (target === 'store' && words('store').includes('expired'))
+        expect(arrows.map(({ note }) => note)).not.toContain('with the lease');
       const isLed = nodes.some((node) => stateOf(node, LEASE_CANDIDATE)?.leasing.lease.mode === 'holding');
       expect(isLed && words('storage').includes('No leader')).toBe(false);
     },

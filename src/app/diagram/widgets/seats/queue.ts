@@ -23,11 +23,13 @@ export function queueLabelMarks({ length, gone, limit }: Queue, { x, y, width }:
     says: stress === 'warns' ? 'in the queue: full' : 'in the queue',
     stress,
   };
-  const abandoned = ['whose callers have timed out', 'in queue timed out', 'timed out'].map((says): LabelledValue => ({
-    value: gone,
-    says: gone === 1 ? says.replace('callers have', 'caller has') : says,
-    stress: 'hurts',
-  }));
+  const abandoned = ['whose callers have timed out', 'in queue timed out', 'timed out'].map(
+    (says): LabelledValue => ({
+      value: gone,
+      says: gone === 1 ? says.replace('callers have', 'caller has') : says,
+      stress: 'hurts',
+    }),
+  );
   const wordings = [[all, { ...all, says: 'queued' }], ...(gone > 0 ? [abandoned] : [])].slice(-lines);
   return wordings.flatMap((some, i) => {
     const said = some.find((one) => labelledValueWidth(one, 20) <= width);

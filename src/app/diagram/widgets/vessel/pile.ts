@@ -166,7 +166,10 @@ export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   const fits = level <= Math.min(items.length, placesIn(cell)) || items.length === 0;
   const rowsBelowCount = Math.max(0, Math.floor((high - 4 - MORE_HEIGHT) / cell.height));
   const shown = items.slice(0, fits ? level : across * rowsBelowCount);
-  const moreAt = { x: width / 2, y: placeOf(Math.max(0, shown.length - 1)).y - cell.height / 2 - MORE_HEIGHT / 2 };
+  const moreAt = {
+    x: width / 2,
+    y: placeOf(Math.max(0, shown.length - 1)).y - cell.height / 2 - MORE_HEIGHT / 2,
+  };
   const more = fits ? [] : fitText([`${formatNumber(level - shown.length)} more`], moreAt, wide, MORE_STYLE);
   const widgetItems = shown.map((item, i) =>
     group(
