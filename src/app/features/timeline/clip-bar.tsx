@@ -56,7 +56,8 @@ export const ClipBar = memo(function ClipBar({
       data-clip={clip.input.id}
       data-row={row}
       data-part={part ?? undefined}
-      aria-label={description}
+      // Without the prefix, it would sound like the button that injects the fault.
+      aria-label={`On the timeline: ${description}`}
       aria-description={CLIP_KEYS}
       title={description}
       {...handlers}
