@@ -1,6 +1,20 @@
 /** Groups that fold, and parts that open as their own lab, with the social feed. */
 import type { Page } from '@playwright/test';
-import { barriers, clock, expect, goTo, link, menu, node, openLab, openTool, test } from './support';
+import {
+  barriers,
+  clock,
+  command,
+  expect,
+  goTo,
+  link,
+  menu,
+  node,
+  openAt,
+  openLab,
+  openTool,
+  openView,
+  test,
+} from './support';
 
 async function openWhole(page: Page): Promise<void> {
   await openLab(page, 'social-feed');
@@ -9,8 +23,6 @@ async function openWhole(page: Page): Promise<void> {
 }
 
 test('a group opens where one looks, and folds with the fault of its member', async ({ page }) => {
-  // In a lower window the members do not fit, and the group stays one card.
-  await page.setViewportSize({ width: 1440, height: 900 });
   await openWhole(page);
   await expect(page.locator('.react-flow__node')).toHaveCount(12);
   await expect(node(page, 'writers')).toContainText('×4');
@@ -28,6 +40,19 @@ test('a group opens where one looks, and folds with the fault of its member', as
   await expect(node(page, 'writers')).toContainText('1 down');
   await node(page, 'writers').click();
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
+});
+
+test('a collapsed group of the pinned run shows the faults of that run', async ({ page }) => {
+  await openAt(page, 'social-feed', 3);
+  await command(page, 'pin as baseline');
+  await command(page, 'crash w2');
+  await goTo(page, 4);
+  await openView(page, 'Side by side');
+  const writersIn = (name: string) =>
+    page.getByRole('region', { name, exact: true }).locator('.react-flow__node[data-id="writers"]');
+  await expect(writersIn('Topology')).toContainText('1 down');
+  await expect(writersIn('Topology of the pinned run')).toContainText('s behind');
+  await expect(writersIn('Topology of the pinned run')).not.toContainText('down');
 });
 
 test('the link of one member can be cut while its group is folded @slow', async ({ page }) => {

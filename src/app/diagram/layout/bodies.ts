@@ -73,7 +73,8 @@ export function expandedGroupBody(
   const width = Math.max(...members.map((node) => cardSize(node, 'line', 0, false).width));
   const cells = { ...smallCells(members), heading: EXPANDED_GROUP.heading };
   if (room.isPhone) return framedGrid(members, room, cells);
-  const columns = members.length > EXPANDED_GROUP.mostInColumn ? 2 : 1;
+  // Tiles are the last resort, and their small cells fit side by side where a column is too tall.
+  const columns = sizeClass === 'tile' || members.length > EXPANDED_GROUP.mostInColumn ? 2 : 1;
   return framedGrid(members, room, {
     ...cells,
     across: columns,

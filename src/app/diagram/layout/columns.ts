@@ -30,7 +30,7 @@ interface Column {
   high: number;
 }
 
-/** `withBar` leaves room for the action bar between two cards. */
+/** `withBar` lets the floating action bar lie between two cards, so that it covers neither. */
 const GAPS = { withBar: 46, linked: 28, least: 8, most: 72 };
 /** Room for the outline of a selected card. */
 const INSET = 12;
