@@ -4,11 +4,11 @@ import { expect, node, openReleased, press, test } from './support';
 test('+ and − change a pool while it runs, keep its fault, and can be undone', async ({ page }) => {
   await openReleased(page, 'load-balancing');
   await page.getByRole('button', { name: 'Crash s2' }).click();
-  await page
-    .getByRole('group', { name: 'Size of servers' })
-    .getByRole('button', { name: 'Add server' })
-    .click();
+  const size = page.getByRole('group', { name: 'Size of servers' });
+  await expect(size).toHaveText('4 servers');
+  await size.getByRole('button', { name: 'Add server' }).click();
   await expect(node(page, 's5')).toBeVisible();
+  await expect(size).toHaveText('5 servers');
 
   await press(page, 'Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('remove server');

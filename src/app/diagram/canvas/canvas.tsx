@@ -55,7 +55,8 @@ import { sceneOf, type Scene } from './scene';
 import { SideContext, useSide, type Side } from './side';
 import { useSize, type Size } from '../../../ui/use-size';
 import { useLongPress } from './use-long-press';
-import { boxesOf, useDiagram } from './use-diagram';
+import { boxesOf, NARROW_WIDTH, useDiagram } from './use-diagram';
+import { useScalePlaces } from './use-scale-places';
 
 const nodeTypes = { card: NodeCard };
 const edgeTypes = { link: LinkEdgeView };
@@ -99,9 +100,6 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
   const { diagram: laidOut, dragged, drag, drop } = useDiagram(labId, size, corner, options);
   const diagram = useOverlay(({ instead }) => (instead?.of === laidOut ? instead.picture : laidOut));
   const boxes = useMemo(() => boxesOf(diagram), [diagram]);
-  useEffect(() => {
-    if (size) onPlaced?.(diagram, size);
-  }, [onPlaced, diagram, size]);
   const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
   const flow = useReactFlow();
   // In a small window, touch and wheel gestures scroll the page instead of panning or zooming.
@@ -139,6 +137,8 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
     () => corner && size && { x: 0, y: size.height - corner.height, ...corner },
     [corner, size],
   );
+  const scalePlaces = useScalePlaces(diagram, covered, !isWide && (size?.width ?? 0) < NARROW_WIDTH);
+  usePlacedReport(onPlaced, diagram, scalePlaces, size);
   const menus = useMenus(diagram, messageAt, paused);
   return (
     <section
@@ -193,7 +193,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           }}
         >
           <Backdrop diagram={diagram} />
-          {isCurrentRun && <DiagramScaleButtons diagram={diagram} corner={covered} />}
+          {isCurrentRun && <DiagramScaleButtons places={scalePlaces} />}
         </ReactFlow>
       </div>
       {isCurrentRun && (
@@ -208,6 +208,19 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
       <OpenedWires diagram={diagram} scene={scene} opened={options.opened} />
     </section>
   );
+}
+
+/** Reports the diagram with the height that it needs, which includes buttons below its cards. */
+function usePlacedReport(
+  onPlaced: CanvasProps['onPlaced'],
+  diagram: Diagram,
+  buttons: readonly Box[],
+  size: Size | null,
+): void {
+  const height = Math.max(diagram.height, ...buttons.map((box) => box.y + box.height));
+  useEffect(() => {
+    if (size) onPlaced?.({ ...diagram, height }, size);
+  }, [onPlaced, diagram, height, size]);
 }
 
 /** `NextMessage` under pan and zoom. It avoids the headings and the covered corner. */

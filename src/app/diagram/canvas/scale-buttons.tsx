@@ -1,49 +1,38 @@
 /** The buttons + and − of a group, which add and remove members while the run goes on. */
 import { ViewportPortal } from '@xyflow/react';
 import { Minus, Plus } from 'lucide-react';
-import { use, type CSSProperties } from 'react';
-import { useShallow } from 'zustand/react/shallow';
+import type { CSSProperties } from 'react';
 import { IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { addAction, removeAction, scalableGroups } from '../../state/actions/scaling';
+import { addAction, removeAction, sizeLabel } from '../../state/actions/scaling';
+import { groupOfNode } from '../../state/run/nodes';
 import { useLab } from '../../state/run/store';
-import type { Diagram } from '../layout/types';
-import { CanScale } from './can-scale';
-import type { Box } from './geometry';
 import styles from './scale-buttons.module.css';
-import { placeScaleButtons } from './scale-place';
+import { useScalableGroups, type ScalePlaces } from './use-scale-places';
 
-function useScalableGroups(): string[] {
-  const canScale = use(CanScale);
-  return useLab(useShallow((state) => (canScale ? scalableGroups(state) : [])));
-}
-
-/** The buttons of each group that the diagram draws. @param corner the area that the toolbar covers */
-export function DiagramScaleButtons({ diagram, corner }: { diagram: Diagram; corner: Box | null }) {
-  const groups = useScalableGroups();
-  const nodes = useLab((state) => state.opened?.nodes);
+/** The buttons of each group that the diagram draws. */
+export function DiagramScaleButtons({ places }: { places: ScalePlaces }) {
   return (
     <ViewportPortal>
-      {groups.map((group) => {
-        const members = (nodes ?? []).filter((node) => node.group === group).map(({ id }) => id);
-        const box = placeScaleButtons(diagram, members, corner);
-        return box && <Buttons key={group} group={group} style={{ left: box.x, top: box.y }} />;
-      })}
+      {places.map(({ group, isStacked, x, y, width }) => (
+        <Buttons key={group} group={group} isStacked={isStacked} style={{ left: x, top: y, width }} />
+      ))}
     </ViewportPortal>
   );
 }
 
 /** The buttons of a view that draws a group itself. They are in the lower right corner of the nearest positioned element. */
-export function ViewScaleButtons({ member }: { member: string | undefined }) {
+export function ViewScaleButtons({ member = '' }: { member: string | undefined }) {
   const groups = useScalableGroups();
-  const group = useLab(({ opened }) => opened?.nodes.find(({ id }) => id === member)?.group ?? '');
-  return groups.includes(group) && <Buttons group={group} style={{ right: 4, bottom: 4 }} />;
+  const group = useLab((state) => groupOfNode(state, member));
+  return groups.includes(group) && <Buttons group={group} isStacked style={{ right: 4, bottom: 4 }} />;
 }
 
-function Buttons({ group, style }: { group: string; style: CSSProperties }) {
+function Buttons({ group, isStacked, style }: { group: string; isStacked: boolean; style: CSSProperties }) {
+  const label = useLab((state) => sizeLabel(state, group));
   return (
     <div
-      className={classes(styles.buttons, 'nopan')}
+      className={classes(styles.buttons, isStacked && styles.stacked, 'nopan')}
       style={style}
       role="group"
       aria-label={`Size of ${group}`}
@@ -53,6 +42,7 @@ function Buttons({ group, style }: { group: string; style: CSSProperties }) {
       }}
     >
       <ScaleButton group={group} actionOf={removeAction} Icon={Minus} />
+      <span className={styles.label}>{label}</span>
       <ScaleButton group={group} actionOf={addAction} Icon={Plus} />
     </div>
   );

@@ -1,43 +1,93 @@
-/** Finds room for the buttons + and − at a group. */
+/** Finds room for the buttons + and − of a group, and their label. Pure. */
+import { widthOf } from '../../../ui/text-width';
+import { cheapest, inflateBox, unionOfBoxes } from '../layout/boxes';
 import type { Diagram } from '../layout/types';
 import { boxesOverlap, type Box } from './geometry';
+import { clamp, coveredArea } from './place-card';
+import { boxesAlong } from './tag-place';
 
-const SIZE = { width: 56, height: 26 };
-const GAP = 4;
+export interface ScalableGroup {
+  members: readonly string[];
+  /** The longest label that it can get, so that the buttons stay under the pointer when the count changes. */
+  label: string;
+}
+
+export interface ScalePlace extends Box {
+  /** The label is above the buttons, and not between them. */
+  isStacked: boolean;
+}
+
+/** Sizes that mirror `scale-buttons.module.css`. */
+const PX = { button: 26, gap: 4, label: 16 };
+/** Costs, relative to one pixel of distance from the group. Those of cards and links are per covered square pixel. */
+const COST = { card: 10, link: 0.1, stacked: 12, fromCorner: 0.02 };
+
+function formsOf(label: string): Omit<ScalePlace, 'x' | 'y'>[] {
+  const [text, buttons] = [Math.ceil(widthOf(label, { size: 12, isBold: true })), 2 * PX.button + PX.gap];
+  return [
+    { width: text + buttons + PX.gap, height: PX.button, isStacked: false },
+    { width: Math.max(text, buttons), height: PX.label + PX.button, isStacked: true },
+  ];
+}
+
+function gapBetween(a: Box, b: Box): number {
+  return Math.hypot(
+    Math.max(0, a.x - b.x - b.width, b.x - a.x - a.width),
+    Math.max(0, a.y - b.y - b.height, b.y - a.y - a.height),
+  );
+}
+
+/** The positions along one axis at which a length adjoins one of the spans, or lines up with it. */
+function positionsAt(spans: readonly (readonly [number, number])[], length: number, room: number): number[] {
+  const all = spans.flatMap(([from, to]) => [to + PX.gap, from - PX.gap - length, to - length, from]);
+  return [...new Set(all.map((at) => clamp(at, 0, room - length)))];
+}
+
+function placeAt(diagram: Diagram, { members, label }: ScalableGroup, taken: readonly Box[], height: number) {
+  const own: Box[] = [...diagram.cards, ...diagram.frames].filter(({ nodes }) =>
+    nodes.some((id) => members.includes(id)),
+  );
+  if (own.length === 0) return null;
+  const group = own.reduce(unionOfBoxes);
+  const obstacles = [...diagram.cards, ...(diagram.headings ?? []), ...taken];
+  const links = diagram.lines.flatMap(({ curves }) => curves.flatMap(boxesAlong));
+  const edges = [group, ...obstacles];
+  const across = edges.map(({ x, width }) => [x, x + width] as const);
+  const down = edges.map((box) => [box.y, box.y + box.height] as const);
+  const places = formsOf(label).flatMap((form) =>
+    positionsAt(down, form.height, height).flatMap((y) =>
+      positionsAt(across, form.width, diagram.width).map((x): ScalePlace => ({ ...form, x, y })),
+    ),
+  );
+  const free = places.filter((place) => !obstacles.some((one) => boxesOverlap(inflateBox(one, 1), place)));
+  const costOf = (place: ScalePlace): number =>
+    gapBetween(place, group) +
+    COST.card * coveredArea(place, obstacles) +
+    COST.link * coveredArea(place, links) +
+    (place.isStacked ? COST.stacked : 0) +
+    COST.fromCorner *
+      Math.hypot(group.x + group.width - place.x - place.width, group.y + group.height - place.y);
+  const costs = (free.length > 0 ? free : places).map((place) => ({ place, cost: costOf(place) }));
+  return cheapest(costs)?.place ?? null;
+}
 
 /**
- * A box next to the group's cards that covers no card. Links arrive at the sides of cards, so the places below and above
- * come first. Where none is free, it lies in the lower right corner of the last card.
- * @returns null when no member is drawn
+ * For each group the nearest place that covers no card, and if possible no link.
+ * @param corner the area that the toolbar covers
+ * @param canGrow whether the canvas takes its height from its content, so that there is room below the diagram
+ * @returns null for a group of which no member is drawn
  */
 export function placeScaleButtons(
   diagram: Diagram,
-  members: readonly string[],
+  groups: readonly ScalableGroup[],
   corner: Box | null,
-): Box | null {
-  const isOfGroup = ({ nodes }: { nodes: readonly string[] }): boolean =>
-    nodes.some((id) => members.includes(id));
-  const last = diagram.cards.findLast(isOfGroup);
-  if (!last) return null;
-  const own = [...diagram.cards, ...diagram.frames].filter(isOfGroup);
-  const left = Math.min(...own.map(({ x }) => x));
-  const top = Math.min(...own.map(({ y }) => y));
-  const right = Math.max(...own.map(({ x, width }) => x + width));
-  const bottom = Math.max(...own.map(({ y, height }) => y + height));
-  const { width, height } = SIZE;
-  const obstacles = [...diagram.cards, ...(diagram.headings ?? []), ...(corner ? [corner] : [])];
-  const isFree = (box: Box): boolean =>
-    box.x >= 0 &&
-    box.y >= 0 &&
-    box.x + width <= diagram.width &&
-    box.y + height <= diagram.height &&
-    !obstacles.some((obstacle) => boxesOverlap(obstacle, box));
-  const places = [
-    ...[bottom + GAP, top - GAP - height].flatMap((y) => [right - width, left].map((x) => ({ x, y }))),
-    ...[right + GAP, left - GAP - width].flatMap((x) => [bottom - height, top].map((y) => ({ x, y }))),
-    // A ring or a grid with a short last row leaves its corner free.
-    { x: right - width - GAP, y: bottom - height - GAP },
-  ];
-  const onCard = { x: last.x + last.width - width - GAP, y: last.y + last.height - height - GAP, ...SIZE };
-  return places.map((place) => ({ ...place, ...SIZE })).find(isFree) ?? onCard;
+  canGrow: boolean,
+): (ScalePlace | null)[] {
+  const taken = corner ? [corner] : [];
+  const height = diagram.height + (canGrow ? groups.length * (PX.button + PX.gap) : 0);
+  return groups.map((group) => {
+    const place = placeAt(diagram, group, taken, height);
+    if (place) taken.push(place);
+    return place;
+  });
 }

@@ -12,7 +12,8 @@ const CORNER_CLEARANCE = 14;
 const LINK_CLEARANCE = 8;
 const SEGMENTS = 16;
 
-function boxesAlong(curve: Curve): Box[] {
+/** Boxes that cover a link, with its clearance. */
+export function boxesAlong(curve: Curve): Box[] {
   return Array.from({ length: SEGMENTS }, (_, i) => {
     const [a, b] = [curvePoint(curve, i / SEGMENTS), curvePoint(curve, (i + 1) / SEGMENTS)];
     const [x, y] = [Math.min(a.x, b.x) - LINK_CLEARANCE, Math.min(a.y, b.y) - LINK_CLEARANCE];

@@ -12,7 +12,7 @@ import { loadPositions, savePositions } from './stored-positions';
 import { useAbsentIds } from './side';
 
 /** Below this width the layout runs top to bottom, as on a phone. */
-const NARROW_WIDTH = 560;
+export const NARROW_WIDTH = 560;
 const NARROW_HEIGHT = 320;
 /** Kept free between the cards and what covers the corner. */
 const CORNER_CLEARANCE = 14;

@@ -2,6 +2,7 @@
 import { removalProblem, type RemovalFacts } from '../../../kernel/removal';
 import type { NodeDescription } from '../../../protocol/messages';
 import { OUTAGE_LAB } from '../../../scenario/types';
+import { counted } from '../../../scenario/wording';
 import { declaredMembers, isNodePresent, presentMembers } from '../run/nodes';
 import type { LabState } from '../run/store';
 import { inputHandler, type Action, type Command } from './action';
@@ -15,9 +16,17 @@ export function scalableGroups({ labId, spec, opened }: LabState): string[] {
   );
 }
 
-/** What one member of a group is called, such as `server`. */
-export function nounOf(state: LabState, group: string): string {
+function nounOf(state: LabState, group: string): string {
   return declaredMembers(state, group).at(0)?.scaling?.noun ?? 'node';
+}
+
+/** The size of a group in words, such as `3 servers`. */
+export function sizeLabel(
+  state: LabState,
+  group: string,
+  count = presentMembers(state, group).length,
+): string {
+  return counted(count, nounOf(state, group));
 }
 
 function sparesOf(state: LabState, group: string): NodeDescription[] {
