@@ -1,5 +1,6 @@
 /** The simple panel of the event stream view: an account's balance, and how far each read model has got. */
 import type { StreamPicture } from '../../../nodes/events/view';
+import { NodeName } from '../rows/node-name';
 import styles from './event-stream.module.css';
 import type { Reader } from './text';
 
@@ -23,7 +24,7 @@ export function BalancePanel({
       <ul aria-label="Progress of the read models">
         {readers.map(({ id, version }) => (
           <li key={id}>
-            <b>{id}</b> has read {version}
+            <NodeName id={id} /> has read {version}
           </li>
         ))}
       </ul>

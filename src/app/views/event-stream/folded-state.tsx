@@ -3,6 +3,7 @@ import type { StreamPicture } from '../../../nodes/events/view';
 import { Button } from '../../../ui/button';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
+import { NodeName } from '../rows/node-name';
 import styles from './event-stream.module.css';
 import { describeReplay, type Reader } from './text';
 
@@ -57,7 +58,7 @@ export function FoldedState({
         <ul aria-label="Progress of the read models">
           {readers.map(({ id, version }) => (
             <li key={id}>
-              <span className={styles.reader}>{id}</span>{' '}
+              <NodeName id={id} />{' '}
               {version === lastVersion ? 'up to date' : `at ${version} of ${lastVersion}`}
             </li>
           ))}

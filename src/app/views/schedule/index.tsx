@@ -4,6 +4,7 @@
 import type { CSSProperties } from 'react';
 import type { Schedule, ScheduleRow } from '../../../nodes/scheduling/view';
 import { counted } from '../../../scenario/wording';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';
 import styles from './schedule.module.css';
@@ -29,16 +30,8 @@ export function View() {
         </div>
         <div className={styles.row}>
           <span className={styles.name}>leader</span>
-          {leaderSpans(board).map(({ leader, length }, index) => (
-            <span
-              key={index}
-              className={styles.leaderSpan}
-              data-nobody={leader === '' || undefined}
-              style={{ gridColumn: `span ${length}` }}
-            >
-              {leader === '' ? length > 2 && 'no leader' : leader}
-              {leader !== '' && length > 2 && <span className={styles.wideText}> launches the jobs</span>}
-            </span>
+          {leaderSpans(board).map((span, index) => (
+            <LeaderSpan key={index} {...span} />
           ))}
         </div>
         {rows
@@ -64,6 +57,20 @@ export function View() {
         </p>
       </div>
     </Aside>
+  );
+}
+
+function LeaderSpan({ leader, length }: { leader: string; length: number }) {
+  const props = { className: styles.leaderSpan, style: { gridColumn: `span ${length}` } };
+  return leader === '' ? (
+    <span {...props} data-nobody>
+      {length > 2 && 'no leader'}
+    </span>
+  ) : (
+    <button type="button" {...props} {...nodeButtonProps(leader)}>
+      {leader}
+      {length > 2 && <span className={styles.wideText}> launches the jobs</span>}
+    </button>
   );
 }
 

@@ -1,5 +1,6 @@
 /** The key space as a horizontal strip, coloured by the shard that owns each range. */
 import { cssPercent, formatNumber, formatPercent } from '../../../ui/format';
+import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import type { RecentRequest, KeyRange } from './model';
 import styles from './shard-map.module.css';
 
@@ -56,6 +57,7 @@ export function Strip({
               backgroundColor: unreachable.includes(owner) ? 'var(--bad)' : colours.get(owner),
             }}
             title={`${owner}, epoch ${epoch}`}
+            {...nodeButtonProps(owner)}
           >
             {to - from >= MIN_LABELLED_SHARE && (
               <span>
