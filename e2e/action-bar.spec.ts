@@ -1,7 +1,21 @@
 /** Whatever is drawn can be broken in the same way: a click shows its actions right beside it. */
 import type { Locator, Page } from '@playwright/test';
 import { isLong } from '../src/kernel/testing/effort';
-import { expect, node, openAt, placeOf, test, testedLabs } from './support';
+import {
+  choose,
+  clip,
+  command,
+  expect,
+  goTo,
+  node,
+  openAt,
+  openTool,
+  openView,
+  placeOf,
+  press,
+  test,
+  testedLabs,
+} from './support';
 
 const WINDOWS = [
   { width: 1440, height: 900 },
@@ -77,6 +91,63 @@ test('on the stage the bar is beside its node', async ({ page }) => {
   await page.goto('/#/raft/stage');
   await expect(page.getByRole('main', { name: 'Stage' })).toHaveAttribute('aria-busy', 'false');
   await expectActionsBeside(page, node(page, 's3'), 'on the stage');
+});
+
+test('on the stage a partition falls where its line is drawn', async ({ page }) => {
+  await page.goto('/#/raft/stage');
+  await expect(page.getByRole('main', { name: 'Stage' })).toHaveAttribute('aria-busy', 'false');
+  await command(page, 'draw partition');
+  await expect(page.getByText('Draw a line between the two sides.')).toBeVisible();
+  const [upper, lower] = [await placeOf(node(page, 's2')), await placeOf(node(page, 's3'))];
+  const y = (upper.y + upper.height + lower.y) / 2;
+  await page.mouse.move(lower.x - 60, y);
+  await page.mouse.down();
+  await page.mouse.move(lower.x + 60, y, { steps: 4 });
+  await page.mouse.up();
+  await expect(page.getByRole('button', { name: /^Heal the partition s3,s4 \|/ })).toBeAttached();
+});
+
+test('a row of local views has the actions of its node', async ({ page }) => {
+  await openAt(page, 'service-discovery', 5);
+  await expectActionsOfEachSort(page, await openView(page, 'Local views'), 'in the local views');
+});
+
+test('an arc of the hash ring has the actions of its owner', async ({ page }) => {
+  await openAt(page, 'consistent-hashing', 5);
+  await openTool(page, 'Settings');
+  await choose(page, 'Hashing scheme', 'hash ring');
+  await goTo(page, 6);
+  const arc = page.getByRole('region', { name: 'Hash ring' }).locator('path', { hasText: 'node-3' });
+  // The middle of an arc's bounding box is not on the arc.
+  const { x, y } = await arc.evaluate((path: SVGPathElement) => {
+    const box = path.getBoundingClientRect();
+    for (let y = Math.ceil(box.top); y < box.bottom; y += 2)
+      for (let x = Math.ceil(box.left); x < box.right; x += 2)
+        if (document.elementFromPoint(x, y) === path) return { x, y };
+    throw new Error('The arc is covered.');
+  });
+  await page.mouse.click(x, y);
+  await page.getByRole('toolbar', { name: 'node-3' }).getByRole('button', { name: 'Crash host' }).click();
+  await expect(clip(page, 'node-3 crash')).toBeAttached();
+});
+
+test('the key S hits the clients that the Spike button names, whatever is selected', async ({ page }) => {
+  await openAt(page, 'zab', 5);
+  await command(page, 'select c2');
+  await expect(page.getByRole('toolbar', { name: 'c2' })).toBeVisible();
+  await press(page, 's');
+  for (const client of ['c1', 'c2']) await expect(clip(page, `${client} spike ×10`)).toBeAttached();
+});
+
+test('only the node that was isolated offers Reconnect, not the neighbour that it cuts off', async ({
+  page,
+}) => {
+  await openAt(page, 'retries', 5, [2_000_000, 'isolate', 'clients']);
+  await command(page, 'select api');
+  await expect(page.getByRole('toolbar', { name: 'api' })).toContainText('Isolate');
+  await command(page, 'select clients');
+  await page.getByRole('toolbar', { name: 'clients' }).getByRole('button', { name: 'Reconnect' }).click();
+  await expect(page.getByRole('toolbar', { name: 'clients' })).toContainText('Isolate');
 });
 
 test('a member of a large group is chosen by a click or from the bar, and the diagram stays', async ({

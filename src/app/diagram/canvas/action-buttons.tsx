@@ -5,6 +5,7 @@ import { Tip } from '../../../ui/tip';
 import { classes } from '../../../ui/classes';
 import { inputHandler } from '../../state/actions/action';
 import { CRASH_HELP, KILL_HELP } from '../../state/down-labels';
+import { hasIsolateFault } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
 import styles from './action-bar.module.css';
@@ -25,6 +26,7 @@ interface Choice {
 /** The actions are always in the same order. One that needs a value replaces the buttons with its choices. */
 export function NodeButtons({ id }: { id: string }) {
   const summary = useLab((state) => state.summaries[id]);
+  const isIsolated = useLab((state) => hasIsolateFault(state, id));
   const [choosingFactorOf, setChoosingFactorOf] = useState<string | null>(null);
   if (!summary) return null;
   const isDown = summary.life === 'down';
@@ -72,7 +74,7 @@ export function NodeButtons({ id }: { id: string }) {
             setChoosingFactorOf(id);
           },
         },
-    summary.isolated
+    isIsolated
       ? { title: 'Reconnect', run: inputHandler('heal', id) }
       : { title: 'Isolate', run: inputHandler('isolate', id) },
     { title: 'Why?', run: () => void askWhy({ about: 'node', node: id }) },
@@ -172,48 +174,50 @@ export function ButtonBar({ about, name, choices, onMore, onBack }: ButtonBarPro
   return (
     <div className={styles.bar} data-action-bar role="toolbar" aria-label={about}>
       {name !== undefined && <span className={styles.name}>{name}</span>}
-      {onBack && (
-        <button type="button" className={styles.icon} aria-label="Back" title="Back" onClick={onBack}>
-          <ChevronLeft size={16} aria-hidden="true" />
-        </button>
-      )}
-      {choices.map(({ title, object, help, refusal, run }, i) => {
-        const isFirst = i === 0 && !onBack;
-        const tip = refusal ?? help;
-        const isDisabled = typeof refusal === 'string';
-        const button = (
-          <button
-            // Keyed by position, so that the button keeps the focus when Crash becomes Restart.
-            key={i}
-            type="button"
-            className={classes(isFirst && styles.primary)}
-            aria-disabled={isDisabled || undefined}
-            onClick={isDisabled ? undefined : run}
-          >
-            {title}
-            {object !== undefined && <span className={styles.object}> {object}</span>}
+      <span className={styles.choices}>
+        {onBack && (
+          <button type="button" className={styles.icon} aria-label="Back" title="Back" onClick={onBack}>
+            <ChevronLeft size={16} aria-hidden="true" />
           </button>
-        );
-        return tip !== undefined ? (
-          <Tip key={i} text={tip}>
-            {button}
-          </Tip>
-        ) : (
-          button
-        );
-      })}
-      {onMore && (
-        <button
-          type="button"
-          className={styles.icon}
-          aria-label={`More actions: ${about}`}
-          title="More actions"
-          aria-haspopup="menu"
-          onClick={onMore}
-        >
-          <Ellipsis size={20} aria-hidden="true" />
-        </button>
-      )}
+        )}
+        {choices.map(({ title, object, help, refusal, run }, i) => {
+          const isFirst = i === 0 && !onBack;
+          const tip = refusal ?? help;
+          const isDisabled = typeof refusal === 'string';
+          const button = (
+            <button
+              // Keyed by position, so that the button keeps the focus when Crash becomes Restart.
+              key={i}
+              type="button"
+              className={classes(isFirst && styles.primary)}
+              aria-disabled={isDisabled || undefined}
+              onClick={isDisabled ? undefined : run}
+            >
+              {title}
+              {object !== undefined && <span className={styles.object}> {object}</span>}
+            </button>
+          );
+          return tip !== undefined ? (
+            <Tip key={i} text={tip}>
+              {button}
+            </Tip>
+          ) : (
+            button
+          );
+        })}
+        {onMore && (
+          <button
+            type="button"
+            className={styles.icon}
+            aria-label={`More actions: ${about}`}
+            title="More actions"
+            aria-haspopup="menu"
+            onClick={onMore}
+          >
+            <Ellipsis size={20} aria-hidden="true" />
+          </button>
+        )}
+      </span>
     </div>
   );
 }

@@ -6,7 +6,7 @@ import type { ActionRequest, NodeDetails, SummaryView } from '../../../protocol/
 import { CRASH_HELP, KILL_HELP } from '../down-labels';
 import { controller } from '../run/controller';
 import { isSource } from '../run/nodes';
-import { whyNothingToHeal, activeFaults } from '../run/active-faults';
+import { whyNothingToHeal, activeFaults, hasIsolateFault } from '../run/active-faults';
 import { actOnMessage } from '../run/steps';
 import { useLab } from '../run/store';
 import { useShare } from '../share';
@@ -50,7 +50,7 @@ function faultActions(summary: SummaryView, downReason: string | null): Action[]
       id: `isolate ${id}`,
       title: 'Isolate',
       keywords: [`isolate ${id}`, `cut off ${id}`, `partition ${id}`],
-      refusal: summary.isolated ? `${id} is already isolated.` : null,
+      refusal: hasIsolateFault(useLab.getState(), id) ? `${id} is already isolated.` : null,
       run: inputHandler('isolate', id),
     },
     {

@@ -31,6 +31,11 @@ export function activeFaults(state: Pick<LabState, 'clips' | 'position'>): Clip[
   return activeClips(state).filter(({ input, lasts }) => lasts && input.action !== 'spike');
 }
 
+/** Whether *Isolate* was applied to this very node. Faults of its links or neighbours can cut it off too. */
+export function hasIsolateFault(state: Pick<LabState, 'clips' | 'position'>, id: string): boolean {
+  return activeFaults(state).some(({ input }) => input.action === 'isolate' && input.target === id);
+}
+
 /** The reason why there is nothing to heal; null when there is a fault. */
 export function whyNothingToHeal(state: Pick<LabState, 'clips' | 'position' | 'summaries'>): string | null {
   const { clips, summaries, position } = state;
