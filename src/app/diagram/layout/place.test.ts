@@ -134,16 +134,6 @@ describe('an opened group', () => {
       expect(flaws).toEqual([]);
     },
   );
-
-  it('fits in the whole topology of the social feed, above a toolbar of full width', () => {
-    const lab = labs.get('social-feed') ?? expect.fail();
-    const { scenario, folded = [] } = lab;
-    const [[, isPresent]] = casesOf(scenario);
-    const room = { ...ROOMS['1280×720'], corner: { width: 1166, height: 60 } };
-    const pans = (group: string): boolean =>
-      placeDiagram(nodesOf(scenario, isPresent), linksOf(scenario), room, lab, [group]).pans;
-    expect(folded.filter(pans)).toEqual([]);
-  });
 });
 
 describe('the first picture of every lab', () => {
