@@ -37,7 +37,7 @@ test('a group opens where one looks, and folds with the fault of its member', as
 
   await page.getByRole('button', { name: 'Collapse writers' }).click();
   await expect(node(page, 'w2')).toHaveCount(0);
-  await expect(node(page, 'writers')).toContainText('1 down');
+  await expect(node(page, 'writers')).toContainText('w2 crashed');
   await node(page, 'writers').click();
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
 });
@@ -50,9 +50,9 @@ test('a collapsed group of the pinned run shows the faults of that run', async (
   await openView(page, 'Side by side');
   const writersIn = (name: string) =>
     page.getByRole('region', { name, exact: true }).locator('.react-flow__node[data-id="writers"]');
-  await expect(writersIn('Topology')).toContainText('1 down');
+  await expect(writersIn('Topology')).toContainText('w2 crashed');
   await expect(writersIn('Topology of the pinned run')).toContainText('s behind');
-  await expect(writersIn('Topology of the pinned run')).not.toContainText('down');
+  await expect(writersIn('Topology of the pinned run')).not.toContainText('crashed');
 });
 
 test('the link of one member can be cut while its group is folded @slow', async ({ page }) => {
