@@ -6,7 +6,7 @@ import { cancelCall, startCall } from './calls';
 import type { CallOptions, Context, StateChange, PolicyUse } from './contract';
 import { sample, sampleZipf, type Distribution, type ZipfTable } from './distributions';
 import { restartProcess } from './faults';
-import { localTimeUs } from './lifecycle';
+import { localTimeUs, OUT_OF_MEMORY } from './lifecycle';
 import type { Message, NodeId, Status, Timer } from './message';
 import { observeValue, setGauge } from './metrics';
 import { createStateChange } from './state-change';
@@ -188,7 +188,7 @@ export class NodeContext implements Context {
   allocate(bytes: number): void {
     const { node } = this;
     node.memoryBytes += bytes;
-    if (node.memoryBytes > node.memoryLimitBytes) this.sim.die(node, 'out of memory');
+    if (node.memoryBytes > node.memoryLimitBytes) this.sim.die(node, OUT_OF_MEMORY);
   }
 
   free(bytes: number): void {

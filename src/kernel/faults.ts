@@ -15,6 +15,7 @@ import {
   setClockRate,
   setSlow,
   skewClock,
+  OUT_OF_MEMORY,
 } from './lifecycle';
 import { findInFlight, applyMessageAction } from './network';
 import { combinationProblem, coerceValue, type ParamValue } from './params';
@@ -170,7 +171,7 @@ function applyCombinedClips(sim: Simulation, node: SimNode, action: string): voi
   else if (action === 'memory') {
     const scenarioLimit = sim.model.nodes[node.index].memoryLimitBytes;
     node.memoryLimitBytes = Math.min(scenarioLimit, ...openClips.map((clip) => Number(clip.value)));
-    if (node.memoryBytes > node.memoryLimitBytes) sim.die(node, 'out of memory');
+    if (node.memoryBytes > node.memoryLimitBytes) sim.die(node, OUT_OF_MEMORY);
   } else if (action === 'spike') {
     node.trafficFactor = product;
     if (node.up) sim.kindOf(node).onParams?.(sim.enter(node), node.state);

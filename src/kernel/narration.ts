@@ -13,6 +13,10 @@ export interface Impact {
   many: string;
   /** A permanent loss, which no recovery undoes. The narration reports it before any good news. */
   stays?: true;
+  /** A second counter, which is added to the first. */
+  plus?: string;
+  /** The gauge is about the whole system: it is summed over the nodes of the kind, and told even if they are not drawn. */
+  isShared?: true;
 }
 
 /**
@@ -31,13 +35,15 @@ export interface HealthyState {
 export interface FaultContext<S, P> {
   /** The id of the node. */
   me: string;
-  /** Null while the node is down. */
+  /** Null while the node is down, or isolated, since then nobody notices what it does. */
   state: S | null;
   params: P;
   /** The node that the fault has hit, or the other end of this node's faulty link; otherwise empty. */
   it: string;
   /** `it` does not respond at all. */
   isGone: boolean;
+  /** The nodes that do not respond because of earlier faults. */
+  alsoGone: readonly string[];
   /** Clients call this node directly. */
   facesClients: boolean;
   /** The time on the clock of this node. */

@@ -1,14 +1,18 @@
 /** Laws of the narration in free play: every lab as it opens, with its cards and charts, and two random faults. */
 import { beforeAll, expect, it } from 'vitest';
+import { OUT_OF_MEMORY } from '../kernel/lifecycle';
 import { createStreams, nextBelow, streamOffset } from '../kernel/random';
 import { isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/time';
+import { signalSourcesOf } from '../run/metrics/scope';
+import { signalsNow, type Signals } from '../run/metrics/signals';
 import { narrate } from '../run/narration/index';
 import type { Narration } from '../run/narration/narration';
 import { textOf } from '../run/narration/parts';
 import type { Session } from '../run/session';
 import { loadAllParts } from '../scenario/parts';
-import { scopeOf, type SignalScope } from '../scenario/signals';
+import { formatRate } from '../scenario/signal-format';
+import { PLAIN_GRID, scopeOf, type SignalScope } from '../scenario/signals';
 import { loadLab } from './index';
 import { loadLesson } from './lessons';
 import { falsehoodsOf } from './testing/narration';
@@ -51,7 +55,10 @@ function wrongSubjects(session: Session, { parts, aboutInput }: Narration, scope
     ({ atUs, untilUs }) => atUs <= playheadUs && playheadUs < (untilUs ?? 0),
   );
   const groupOf = (id: string): string | undefined => model.nodes.find((node) => node.id === id)?.group;
-  const hitGroups = branch.inputs.flatMap(({ target }) => target.split('<->')).map(groupOf);
+  const hitGroups = branch.inputs
+    .filter(({ action }) => action !== 'spike')
+    .flatMap(({ target }) => target.split('<->'))
+    .map(groupOf);
   const hidden = parts
     .flatMap(({ link }) => (link && 'node' in link ? [link.node] : []))
     .filter((id) => !isDrawn(session, scope, id) && !hitGroups.includes(groupOf(id)));
@@ -64,6 +71,41 @@ function wrongSubjects(session: Session, { parts, aboutInput }: Narration, scope
       ? []
       : [`rejection: ${reason}`]),
   ];
+}
+
+/** While a fault is active, the narration tells what the diagram shows of clients and of deaths, and a spike's rate. */
+function omissions(session: Session, { parts, aboutInput }: Narration, scope: SignalScope): string[] {
+  const { sim, branch, playheadUs, refusals } = session;
+  const about = branch.inputs.find(({ id }) => id === aboutInput);
+  if (!about || playheadUs >= (about.untilUs ?? Infinity) || refusals.reasonFor(aboutInput)) return [];
+  const text = textOf(parts);
+  const drawn = sim.world.nodes.filter(({ id, present }) => present && isDrawn(session, scope, id));
+  const charted = signalSourcesOf(session.model, scope).nodes.map((index) => sim.world.nodes[index]);
+  const signalsOf = (id: string): Signals => signalsNow(session, { victims: [id] }, PLAIN_GRID);
+  const offered = /traffic(?: from (\S+))? is (?:only )?(\S+) req\/s/.exec(text);
+  const spiked =
+    offered?.at(1) === undefined ? signalsNow(session, scope, PLAIN_GRID) : signalsOf(offered[1]);
+  const failing = drawn.filter(
+    (one) =>
+      sim.kindOf(one).isSource === true &&
+      one.up &&
+      !charted.includes(one) &&
+      signalsOf(one.id).errorRate === 1,
+  );
+  const problems: [boolean, string][] = [
+    [
+      drawn.some(({ died }) => died === OUT_OF_MEMORY) && !text.includes('ran out of memory'),
+      'out of memory',
+    ],
+    [failing.some(({ id }) => !new RegExp(`from [^.]*${id}`).test(text)), 'other clients fail'],
+    [
+      charted.every(({ up }) => !up) && !/sends? (requests|nothing) now|are sent/.test(text),
+      'no client runs',
+    ],
+    [about.action === 'spike' && !/^(A|The) spike/.test(text), 'a spike began'],
+    [offered !== null && offered[2] !== formatRate(spiked.offered), 'the chart shows another rate'],
+  ];
+  return problems.flatMap(([isSo, problem]) => (isSo ? [problem] : []));
 }
 
 beforeAll(loadAllParts, 120_000);
@@ -80,9 +122,11 @@ it.each(testedLabs.map(({ id }) => id))(
       return LOOKS_SEC.flatMap((sec) => {
         session.advance(sec * US_PER_S);
         const narration = narrate(session, { scope, step: null }) ?? expect.fail('There is no narration.');
-        return [...falsehoodsOf(session, narration, scope), ...wrongSubjects(session, narration, scope)].map(
-          (problem) => `${inputs.join(', ')}, at ${sec} s: “${textOf(narration.parts)}” But: ${problem}`,
-        );
+        return [falsehoodsOf, wrongSubjects, omissions]
+          .flatMap((law) => law(session, narration, scope))
+          .map(
+            (problem) => `${inputs.join(', ')}, at ${sec} s: “${textOf(narration.parts)}” But: ${problem}`,
+          );
       });
     });
     expect(problems).toEqual([]);
@@ -99,4 +143,51 @@ it('says nothing of the second system of a comparison while that is not drawn', 
   });
   expect(first).toMatch(/^cp3 crashed\.(?!.*ap\d)/);
   expect(second).toMatch(/^cp1 crashed\. cp3 is still down\.(?!.*ap\d)/);
+});
+
+/** Two faults at the pace of a visitor, and the narration 4.3 s after the second, with the lab's cards and charts. */
+it.each([
+  [
+    'cascading-failure',
+    'crash buyers',
+    'kill reviews',
+    /No request from readers succeeds\. \d+ requests from buyers/,
+  ],
+  ['rate-limiting', 'crash clients', 'isolate api', /No request from bot succeeds\./],
+  ['backpressure', 'spike clients 10x', 'spike clients 10x', /^A spike began: .* writer ran out of memory\./],
+  ['circuit-breaker', 'spike clients 10x', 'spike clients 10x', /^A spike began: /],
+  [
+    'load-balancing',
+    'spike clients 10x',
+    'crash clients',
+    /no client sends requests now\. \d+ calls are queued/,
+  ],
+  ['replication', 'isolate db2', 'kill db3', /new writes exist only on db1/],
+  ['observability', 'crash front', 'crash collector', /No trace is kept any more\.(?!.*alert)/],
+  ['health-checks', 'kill ops', 'crash s3', /lb still routes to s3\./],
+  ['service-discovery', 'crash s2', 'isolate s1', /registry .* still lists s1/],
+  ['work-queue', 'spike producers 10x', 'isolate c1', /jobs were lost .* Without acks/],
+  [
+    'pbft',
+    'isolate r2',
+    'kill r1',
+    /^r1 was killed\. A request needs 3 signatures, and only 2 can come\. r2 is/,
+  ],
+  ['live-voting', 'kill tally2', 'crash tally1', /No request fails: a tally without a partition/],
+  ['multi-level-cache', 'spike clients 2x', 'crash disk', /^disk crashed\.(?!.*Caches serve)/],
+  ['leader-lease', 'crash store', 'kill n1', /No request fails: requests do not need the leader/],
+  ['sharding', 'kill s1', 'crash s4', /No other shard has the keys of s4/],
+  ['chat', 'crash gateway1', 'isolate gateway2', /No other gateway is left/],
+  ['cqrs', 'crash store', 'kill bus', /^bus was killed\.(?!.*still stored)/],
+  ['cap', 'spike clients 2x', 'isolate ap2', /^ap2 was isolated\.(?!.*ap2 responds)/],
+  ['leader-lease', 'kill n3', 'spike web 10x', /^A spike began: traffic is \d+ req\/s\./],
+])('tells the effect of the second fault in %s: %s, then %s', async (id, first, second, says) => {
+  const lab = (await loadLab(id)) ?? expect.fail();
+  const during = (sec: number, fault: string): string =>
+    `${sec}s${fault.startsWith('spike') ? `..${sec + 5}s` : ''} ${fault}`;
+  const knobs = { ...(await loadLesson(id))?.opening };
+  const session = sessionOf(lab, { knobs, inputs: [during(5.75, first), during(10, second)] });
+  session.advance(14.3 * US_PER_S);
+  const scope = scopeOf(lab, lab.opening?.cards);
+  expect(textOf(narrate(session, { scope, step: null })?.parts ?? [])).toMatch(says);
 });

@@ -1,6 +1,7 @@
 /** The line agrees with the counters where the visitor would see a contradiction: lasting losses, and spikes. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
+import { lessonChartData } from '../run/metrics/lesson';
 import { runViewOf } from '../run/metrics/view';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
@@ -54,14 +55,18 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
     if (metric === undefined) return;
     const [{ id: first }] = (await openLab(id)).lab.scenario.nodes;
     const session = await opened(id, [...inputs, `25s..26s slow ${first} 1`]);
+    const figure = lesson && 'impact' in lesson ? lesson.impact : expect.fail();
     const lost = (): number => Math.round(runViewOf(session).count(metric, 0));
     for (const sec of [5, 7, 9, 11, 13, 16, 20, 24, 32]) {
       const line = lineAt(session, sec);
       if (lost() > 0) expect(line).not.toMatch(/the system has recovered|no request (from [^.]* )?fails/i);
-      if (sec === 24)
-        expect(line.split('. ')[1], line).toMatch(
-          /^\d+ .*(lost|twice|half done|incomplete|skipped|missed|overwritten|never arrived|logged out)/,
-        );
+      if (sec !== 24) continue;
+      // The lesson's chart may add up several counters, or count only one node of a kind.
+      const { value } = lessonChartData(session, {}, { figure }, { fromUs: 0, toUs: session.playheadUs });
+      expect(line).toMatch(new RegExp(`\\b${value}\\b`));
+      expect(line.split('. ')[1], line).toMatch(
+        /^\d+ .*(lost|twice|half done|incomplete|skipped|missed|overwritten|never arrived|logged out)/,
+      );
     }
     expect(lost()).toBeGreaterThan(0);
   });
@@ -89,9 +94,7 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
       count(`${source}.requests.arrived`, 2),
     ];
     const isWeak = usual >= 2 && sent < 5 * usual;
-    expect(line).toMatch(
-      isWeak ? /^(Only \w+ times|The traffic .* does not rise).*: a client waits/ : /^Ten times/,
-    );
+    expect(line).toMatch(isWeak ? /^A spike began, but .*: each client waits/ : /^A spike began: /);
   });
 });
 
@@ -102,8 +105,10 @@ it('the line says why the traffic of a client does not rise behind a cut', async
     '17s crash c1',
     '18s spike c1 10x',
   ]);
-  expect(lineAt(session, 16)).toMatch(/^The traffic from c1 does not rise: a client waits for each response/);
-  expect(lineAt(session, 19)).toMatch(/^The traffic from c1 does not rise: it does not run/);
+  expect(lineAt(session, 16)).toMatch(
+    /^A spike began, but traffic from c1 is only \d req\/s: each client waits/,
+  );
+  expect(lineAt(session, 19)).toMatch(/^The spike has no effect\. c1 is still down/);
 });
 
 it.each([

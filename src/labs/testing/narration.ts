@@ -44,6 +44,9 @@ function wrongStates(session: Session, { parts, rule }: Narration, scope: Signal
   const text = textOf(parts);
   const linked = parts.flatMap(({ link }) => (link && 'asked' in link ? [{ victims: link.from }] : []));
   const now = signalsNow(session, linked.at(0) ?? scope, PLAIN_GRID);
+  const silent = [...text.matchAll(/no request (?:from ([^.:]*) )?succeeds/gi)].map((found) =>
+    found.at(1) === undefined ? (linked.at(0) ?? scope) : { victims: found[1].split(/, | and /) },
+  );
   const [lately] = signalsIn(session, scope, [{ fromUs: nowUs - 4 * US_PER_S, toUs: nowUs + 1 }]);
   const saysWell = /requests succeed|no request (from [^.]* )?fails|the system has recovered/i.test(text);
   const isRecovered = /the system has recovered/i.test(text);
@@ -65,7 +68,7 @@ function wrongStates(session: Session, { parts, rule }: Narration, scope: Signal
   const problems: [boolean, string][] = [
     [saysWell && lately.throughput === 0, 'no request has succeeded for 4 s'],
     [saysWell && now.errors > 0, 'the chart shows errors'],
-    [/no request (from [^.]* )?succeeds/i.test(text) && now.throughput > 0, 'the chart shows successes'],
+    [silent.some((one) => signalsNow(session, one, PLAIN_GRID).throughput > 0), 'the chart shows successes'],
     [isRecovered && (isViolated || isLost), 'the damage stays'],
     [
       rule === 'recovered' && summaries.some(({ life, paused }) => life === 'down' || paused),

@@ -17,11 +17,12 @@ export function serviceIsBack({ gone, count }: DowntimeContext): string | null {
     : null;
 }
 
-export function withoutBus({ nodes, count }: DowntimeContext): string | null {
+export function withoutBus({ gone, nodes, count }: DowntimeContext): string | null {
   const taken = nodes.flatMap((node) => diskOf(node, READ_MODEL)?.model.taken ?? []);
   const behind = storedIn(nodes) - Math.min(...taken);
   if (behind <= 0) return null;
   const missed = nodes.reduce((sum, node) => sum + count(node, 'ownMissing'), 0);
-  const says = `changes are still stored, but the read models are ${counted(behind, 'event')} behind`;
+  const isWritable = nodes.every((node) => node.up || node === gone);
+  const says = `${isWritable ? 'changes are still stored, but ' : ''}the read models are ${counted(behind, 'event')} behind`;
   return missed > 0 ? `${says}. Users did not see their own change ${counted(missed, 'time')}` : says;
 }

@@ -19,10 +19,9 @@ export function withoutConsumer({ gone, nodes, count }: DowntimeContext): string
   const results = nodes.find(({ kind }) => kind === RESULTS);
   const repeats = results ? count(results, 'repeats') : 0;
   const skipped = results ? count(results, 'skipped') : 0;
-  const tookOver = `all partitions were reassigned among ${linked(group.members.map(({ id }) => id))}`;
-  if (skipped > 0)
-    return `${tookOver}. ${counted(skipped, 'record was', 'records were')} skipped: committed, but not processed`;
-  if (repeats === 0) return `${tookOver}, who resume from the last commits`;
+  const tookOver = `all partitions were reassigned ${group.members.length > 1 ? 'among' : 'to'} ${linked(group.members.map(({ id }) => id))}`;
+  if (skipped > 0) return `it had committed records before it processed them, and ${tookOver}`;
+  if (repeats === 0) return `${tookOver}. Reading resumes from the last commits`;
   return `${tookOver}. ${counted(repeats, 'record was', 'records were')} processed twice, because {${gone.id}} had not committed its last reads`;
 }
 

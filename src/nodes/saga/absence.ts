@@ -14,9 +14,9 @@ export function withoutOrchestrator({ gone, nodes }: DowntimeContext): string | 
   const holdings = payments && diskOf(payments, SAGA_PARTICIPANT)?.books.holdings;
   // The money may be captured already, although the orchestrator has not heard of it.
   const paid = open.filter((id) => ['held', 'taken'].includes(holdings?.get(id)?.state ?? '')).length;
-  const stuck = `${counted(open.length, 'order is', 'orders are')} stuck halfway`;
-  if (paid === 0) return stuck;
-  return `${stuck}, ${paid === open.length ? '' : `${paid} `}with the customer’s money held or taken`;
+  const waiting = `${counted(open.length, 'open order waits', 'open orders wait')} for it`;
+  if (paid === 0) return waiting;
+  return `${waiting}, ${paid === open.length ? '' : `${paid} `}with the customer’s money held or taken`;
 }
 
 export function orchestratorIsBack({ gone, count }: DowntimeContext): string | null {
@@ -24,11 +24,11 @@ export function orchestratorIsBack({ gone, count }: DowntimeContext): string | n
   return resumed > 0 ? `it found ${counted(resumed, 'open order')} in its log, and resumed from there` : null;
 }
 
-export function withoutService({ nodes }: DowntimeContext): string {
+export function withoutService({ gone, nodes }: DowntimeContext): string {
   const sagas = nodes
     .filter(({ params }) => params.compensates !== false)
     .flatMap((node) => [...(stateOf(node, SAGA_ORCHESTRATOR)?.sagas.values() ?? [])]);
   const undoing = sagas.filter(({ mode }) => mode === 'compensating').length;
-  const stuck = 'even orders that were accepted get stuck at its step';
+  const stuck = `even accepted orders cannot get past {${gone.id}}`;
   return undoing > 0 ? `${stuck}. The orchestrator tries to compensate ${undoing} of them` : stuck;
 }

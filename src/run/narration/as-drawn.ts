@@ -18,7 +18,7 @@ function isRouterHit({ name, nodes }: DrawnCard, faults: readonly Input[]): bool
 }
 
 function diagramNameOf(
-  { spec: { scenario } }: Session,
+  { spec: { scenario }, model }: Session,
   faults: readonly Input[],
   name: string,
 ): NarrationPart[] | null {
@@ -31,7 +31,10 @@ function diagramNameOf(
   }
   if (node) return null;
   if (scenario.nodes.some(({ zone }) => zone === name)) return say`the zone ${name}`;
-  return card ? say`the group ${name}` : null;
+  if (!card) return null;
+  // The name of a group of clients is a plural already.
+  const areClients = model.groups.get(name)?.every((index) => model.nodes[index].kind.isSource === true);
+  return areClients === true ? [link(name, { node: card.front.id })] : say`the group ${name}`;
 }
 
 const nameIn = (part?: NarrationPart): string => (part?.link && 'node' in part.link ? part.link.node : '');

@@ -46,12 +46,13 @@ export class NarrationContext {
   readonly nodes: readonly SimNode[];
   /** The node that the action targets; undefined when it targets something else, such as a link. */
   readonly target: SimNode | undefined;
-  /** The sentences of node kinds assume a single fault, and call its target "it". So they need this to be true. */
+  /** No other fault is open, and the narration begins with this action. */
   readonly isSingleFault: boolean;
+  /** The narration begins with a rejected input, and not with the action. */
+  readonly followsRejection: boolean;
   /** The marks up to the playhead. After a rewind, the session also holds later ones. */
   readonly marks: readonly Mark[];
 
-  /** @param followsRejection the narration begins with a rejected input, and not with the action */
   constructor(
     session: Session,
     action: UserAction,
@@ -71,6 +72,7 @@ export class NarrationContext {
     this.sinceUs = playheadUs - (action.healedUs ?? action.input.atUs);
     this.nodes = sim.world.nodes.filter(({ id, present }) => present && visibility.isRelated(id));
     this.target = sim.world.nodes.find(({ id }) => id === action.input.target);
+    this.followsRejection = followsRejection;
     this.isSingleFault = action.alsoOpen.length === 0 && !followsRejection;
     this.marks = session.marks.filter(({ event }) => event <= sim.world.events);
   }
@@ -85,6 +87,11 @@ export class NarrationContext {
     return [...(healedUs === null ? [input] : []), ...alsoOpen]
       .filter(({ action }) => action === 'isolate')
       .flatMap(affectedNodes);
+  }
+
+  /** The ids of the nodes that other open faults keep from responding. */
+  othersUnavailable(): string[] {
+    return this.action.alsoOpen.filter(makesUnavailable).flatMap(affectedNodes);
   }
 
   /** The sentence, unless it names a node that is not on screen. */

@@ -6,12 +6,13 @@ import { describeImpact, hasPermanentLoss } from './impact';
 import type { NarrationPart, Statement } from './narration';
 import { link, node, say } from './parts';
 
-/** A violation is news for this long. After that, a count of the losses says more than their first case. */
+/** A violation is news for this long. */
 const NEWS_US = 6 * US_PER_S;
 
 interface Violation {
   atUs: number;
   parts: NarrationPart[];
+  firstCase: NarrationPart;
 }
 
 /** The violated invariant or the permanent loss since the first fault; null when there is none. */
@@ -25,8 +26,11 @@ export function describeDamage(context: NarrationContext): Statement | null {
   }
   const violations = violationsOf(context).filter(({ atUs }) => atUs >= startUs);
   const news = violations.find(({ atUs }) => atUs >= action.input.atUs && nowUs - atUs < NEWS_US);
-  if (news) return { rule: 'invariant', tone: 'bad', parts: news.parts };
-  const parts = describeImpact(context, 'permanent')?.parts ?? violations.at(0)?.parts;
+  // The count of a loss is on the chart, whereas its first case may be a request or a key that nothing shows.
+  const loss = describeImpact(context, 'permanent')?.parts;
+  if (news) return { rule: 'invariant', tone: 'bad', parts: say`${loss ?? news.parts} ${news.firstCase}` };
+  const [first] = violations.map(({ parts, firstCase }) => say`${parts} ${firstCase}`);
+  const parts = loss ?? (violations.length > 0 ? first : null);
   return parts ? { rule: 'loss', tone: 'bad', parts } : null;
 }
 
@@ -50,7 +54,7 @@ function violationsOf({ world, session, visibility }: NarrationContext): Violati
     const clause = session.model.nodeIndex.has(subject)
       ? say`${node(subject)}${words.slice(subject.length)}`
       : words;
-    return [{ atUs, parts: say`${clause} ${link('(see the first case)', { event })}` }];
+    return [{ atUs, parts: say`${clause}`, firstCase: link('(see the first case)', { event }) }];
   });
   return violations.sort((a, b) => a.atUs - b.atUs);
 }

@@ -16,6 +16,7 @@ import type { NarrationPart, Statement } from './narration';
 import { node, say, textOf } from './parts';
 import {
   describeLeadership,
+  describeOutOfMemory,
   describeProtocolEvents,
   describeTransition,
   describeUnrecoveredMachine,
@@ -33,12 +34,28 @@ type Candidate = Statement | null | false;
 export function describeEffects(context: NarrationContext): Statement[] {
   const { healedUs, alsoOpen } = context.action;
   const candidates =
-    healedUs !== null && alsoOpen.length === 0 ? afterHealing(context) : duringFault(context);
+    healedUs !== null && alsoOpen.length === 0
+      ? afterHealing(context)
+      : [describeOutOfMemory(context), ...duringFault(context)];
   return candidates.filter((one) => one !== null && one !== false).slice(0, MAX_STATEMENTS);
+}
+
+/** The statements without the last, if that is a backlog, or a third one that tells no more than errors or a cause. */
+export function withoutDetail(statements: readonly Statement[]): readonly Statement[] {
+  const rule = statements.at(-1)?.rule;
+  const isDetail =
+    (statements.length > 1 && rule === 'impact') ||
+    (statements.length === MAX_STATEMENTS &&
+      (rule === 'errors' || rule === 'errorsStopped' || rule === 'reaction'));
+  return isDetail ? statements.slice(0, -1) : statements;
 }
 
 function reaction(parts: NarrationPart[] | null): Statement | null {
   return parts && { rule: 'reaction', tone: 'warn', parts };
+}
+
+function aboutTarget(parts: NarrationPart[] | null): Statement | null {
+  return parts && { rule: 'reaction', tone: 'warn', parts, followsAction: true };
 }
 
 /** Whether the signals show something wrong at the playhead. */
@@ -62,9 +79,11 @@ function duringFault(context: NarrationContext): Candidate[] {
   // A kind knows only its own nodes, so its good news must not hide a problem elsewhere.
   const custom = describeCustomAction(context);
   const isContradicted = custom?.tone === 'good' && (damage !== null || isTroubled(requests));
-  const ofKind = (isContradicted ? null : custom) ?? reaction(describeDowntime(context));
-  const repeatsDamage = damage && ofKind && textOf(ofKind.parts).includes(textOf(damage.parts).split(':')[0]);
-  if (ofKind && !repeatsDamage) return [damage, ofKind, hasErrors && requests];
+  const ofKind = (isContradicted ? null : custom) ?? aboutTarget(describeDowntime(context));
+  const repeatsDamage =
+    damage && ofKind && textOf(ofKind.parts).includes(textOf(damage.parts).split(/:| since | \(/)[0]);
+  if (ofKind && !repeatsDamage)
+    return [damage, ofKind, (hasErrors || requests.rule === 'pending') && requests];
   const protocol =
     describeLeadership(context) ??
     reaction(describeProtocolEvents(context)) ??
@@ -76,7 +95,11 @@ function duringFault(context: NarrationContext): Candidate[] {
   const isExplained = isTroubled(requests) && (damage ?? response) !== null;
   if (hasErrors || isTroubled(requests))
     return [damage, response, requests, cause ?? (!isExplained && impact)];
+  // The backlog is work for clients that are gone, which makes sense only beside that news.
+  if (requests.rule === 'idle') return [damage, response, requests, describeImpact(context, 'ongoing')];
   if (damage ?? impact) return [damage, response, impact, cause];
+  if (response?.rule === 'leaderless' && requests.rule === 'noImpact')
+    return [response, { ...requests, parts: say`${requests.parts}: requests do not need the leader` }];
   // "Not noticed yet" adds nothing to a reaction.
   if (response) return [response, requests.rule !== 'tooEarly' && requests];
   const why = requests.rule === 'noImpact' && describeWhyHarmless(context);

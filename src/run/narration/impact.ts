@@ -3,6 +3,7 @@ import type { Impact } from '../../kernel/narration';
 import { gaugeMean } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
+import { grouped } from '../../nodes/serving/phrases';
 import { countIn, storedWindows } from '../metrics/signals';
 import type { NarrationContext } from './context';
 import type { NarrationPart, Statement } from './narration';
@@ -13,6 +14,8 @@ import { countWords } from './quantities';
 const MIN_BACKLOG = 5;
 /** An impact is ongoing if there was some within this time. */
 const ONGOING_US = 2 * US_PER_S;
+
+const MAX_SHARES = 3;
 
 type Duration = 'permanent' | 'ongoing' | 'past';
 
@@ -75,31 +78,69 @@ function measure(
 ): Measurement | null {
   const place = placeOf(context, one, impact.metric);
   if (!place) return null;
-  if (place.type === 'gauge') return measureGauge(context, one, place.index, impact);
-  // Counters are summed over all nodes of the kind, so the first node stands for them.
-  const peers = nodes.filter(({ kind }) => kind === one.kind);
-  if (peers[0] !== one) return null;
-  const counters = peers.flatMap((peer) => placeOf(context, peer, impact.metric)?.index ?? []);
-  return measureCounters(context, [...new Set(counters)], impact);
+  const isOwn = context.session.model.catalog.places.has(`${one.id}.${impact.metric}`);
+  if (place.type === 'gauge' && isOwn && !impact.isShared) {
+    const isDrawn = context.visibility.isDrawn(one.id);
+    // The backlog of a node that is not drawn matches no number on screen.
+    if (!isDrawn && !impact.stays) return null;
+    return measureGauges(context, [place.index], impact, isDrawn ? say` at ${node(one.id)}` : []);
+  }
+  // Everything else is summed over all nodes of the kind, so the first node stands for them.
+  if (nodes.find(({ kind }) => kind === one.kind) !== one) return null;
+  const peers = (impact.isShared ? context.nodes : nodes).filter(({ kind }) => kind === one.kind);
+  const indices = indicesOf(context, peers, impact);
+  return place.type === 'gauge'
+    ? measureGauges(context, indices, impact, [])
+    : measureCounters(
+        context,
+        indices,
+        impact,
+        isOwn && impact.stays ? describeShares(context, peers, impact) : [],
+      );
+}
+
+function indicesOf(context: NarrationContext, nodes: readonly SimNode[], { metric, plus }: Impact): number[] {
+  const metrics = plus === undefined ? [metric] : [metric, plus];
+  return [
+    ...new Set(nodes.flatMap((one) => metrics.flatMap((name) => placeOf(context, one, name)?.index ?? []))),
+  ];
+}
+
+/** Where a loss happened, if nodes with cards of their own share the kind: a chart or card may count only one. */
+function describeShares(
+  context: NarrationContext,
+  peers: readonly SimNode[],
+  impact: Impact,
+): NarrationPart[] {
+  const groups = new Set(peers.map(({ index }) => context.session.model.nodes[index].group));
+  const shares = peers
+    .map((one) => ({ id: one.id, count: context.total(indicesOf(context, [one], impact)) }))
+    .filter(({ count }) => count > 0);
+  if (groups.size < 2 || shares.length === 0 || shares.length > MAX_SHARES) return [];
+  const [first, ...rest] = shares.map(({ id, count }) => say`${grouped(count)} at ${node(id)}`);
+  const parts =
+    rest.length === 0
+      ? say` at ${node(shares[0].id)}`
+      : say` (${rest.reduce((all, one) => say`${all}, ${one}`, first)})`;
+  return context.ifDrawn(parts) ?? [];
 }
 
 function isUnusual(value: number, usual: number): boolean {
   return value >= (usual > 0 ? 2 * usual + 2 : 1);
 }
 
-function measureGauge(
-  context: NarrationContext,
-  one: SimNode,
-  index: number,
+function measureGauges(
+  { world, startUs, nowUs, baseline }: NarrationContext,
+  gauges: readonly number[],
   impact: Impact,
+  where: NarrationPart[],
 ): Measurement | null {
-  const { world, startUs, nowUs, baseline, session, visibility } = context;
+  const sum = (read: (index: number) => number): number =>
+    gauges.reduce((all, index) => all + (read(index) || 0), 0);
   const mean = (fromUs: number, toUs: number): number =>
-    gaugeMean(world.metrics, index, fromUs, toUs, nowUs) || 0;
-  const value = Math.round(world.metrics.gauges[index]);
-  const words = countWords(value, impact.one, impact.many);
-  const isOwn = session.model.catalog.places.has(`${one.id}.${impact.metric}`);
-  const parts = isOwn && visibility.isDrawn(one.id) ? say`${words} at ${node(one.id)}` : say`${words}`;
+    sum((index) => gaugeMean(world.metrics, index, fromUs, toUs, nowUs));
+  const value = Math.round(sum((index) => world.metrics.gauges[index]));
+  const parts = say`${countWords(value, impact.one, impact.many)}${where}`;
   if (impact.stays) {
     const usual = mean(Math.max(0, baseline.toUs - US_PER_S), baseline.toUs);
     return value - usual >= 1 ? { duration: 'permanent', value, usual, parts } : null;
@@ -112,7 +153,12 @@ function measureGauge(
     : null;
 }
 
-function measureCounters(context: NarrationContext, counters: number[], impact: Impact): Measurement | null {
+function measureCounters(
+  context: NarrationContext,
+  counters: number[],
+  impact: Impact,
+  where: NarrationPart[],
+): Measurement | null {
   const { session, startUs, nowUs, baseline } = context;
   const value = context.total(counters);
   if (value === 0) return null;
@@ -126,6 +172,6 @@ function measureCounters(context: NarrationContext, counters: number[], impact: 
     : isUnusual(recent, usualPerUs * ONGOING_US)
       ? 'ongoing'
       : 'past';
-  const parts = say`${countWords(value, impact.one, impact.many)}${context.periodWords(counters)}`;
+  const parts = say`${countWords(value, impact.one, impact.many)}${where}${context.periodWords(counters)}`;
   return { duration, value, usual, parts };
 }

@@ -9,18 +9,20 @@ import type { Session } from '../session';
 import { describeInput, describeLatestAction, describeOpenFaults, describeRejection } from './action-words';
 import { withDiagramNames } from './as-drawn';
 import { NarrationContext } from './context';
-import { describeEffects } from './effects';
+import { describeEffects, withoutDetail } from './effects';
 import type { Narration, NarrationPart, Statement } from './narration';
-import { capitalizeSentence, say } from './parts';
+import { capitalizeSentence, say, textOf } from './parts';
 import { formatSeconds } from './quantities';
 import { findSelfHealing } from './reactions';
-import { describeWeakSpike } from './spike';
+import { describeSpike } from './spike';
 import { newestActions, type UserAction } from './user-action';
 import { Visibility } from './visibility';
 
 const TONES_WORST_FIRST = ['bad', 'warn', 'good', 'calm'] as const;
 /** The rules that the page acts on. If any statement has one, the narration has it, whatever comes first. */
 const LEADING_RULES: readonly Narration['rule'][] = ['invariant', 'outage', 'errors', 'notRecovered'];
+/** About as many characters as fit into three lines. */
+const MAX_LENGTH = 205;
 
 /** The narration at the playhead; null before the first action. */
 export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): Narration | null {
@@ -34,17 +36,22 @@ export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): N
     ? describeRejection(session.model, rejection)
     : context && describeAction(context);
   const open = action ? otherOpenFaults(action, rejection !== null) : [];
-  const sentences = [
-    opening ?? [],
-    ...(open.length > 0 ? [describeOpenFaults(open)] : []),
-    ...statements.map(({ parts }) => parts),
-  ];
   const faults = [subject.input, ...(action?.alsoOpen ?? [])];
+  const textWith = (told: readonly Statement[]): NarrationPart[] =>
+    [
+      opening ?? [],
+      ...told.filter(({ followsAction }) => followsAction).map(({ parts }) => parts),
+      ...(open.length > 0 ? [describeOpenFaults(open)] : []),
+      ...told.filter(({ followsAction }) => !followsAction).map(({ parts }) => parts),
+    ]
+      .map((parts) =>
+        capitalizeSentence(withDiagramNames(session, faults, visibility.withoutHiddenClients(parts))),
+      )
+      .reduce((text, parts, i) => say`${text}${i > 0 ? ' ' : ''}${parts}.`, []);
+  const whole = textWith(statements);
   const rules = statements.map(({ rule }) => rule);
   return {
-    parts: sentences
-      .map((parts) => capitalizeSentence(withDiagramNames(session, faults, parts)))
-      .reduce((text, parts, i) => say`${text}${i > 0 ? ' ' : ''}${parts}.`, []),
+    parts: textOf(whole).length > MAX_LENGTH ? textWith(withoutDetail(statements)) : whole,
     rule:
       LEADING_RULES.find((rule) => rules.includes(rule)) ??
       (rejection ? 'rejected' : rules.at(0)) ??
@@ -60,7 +67,7 @@ function describeAction(context: NarrationContext): NarrationPart[] {
   const healing = findSelfHealing(context);
   return healing
     ? say`${describeInput(session.model, action.input)}, and ${healing.parts} after ${formatSeconds(healing.atUs - action.input.atUs)}`
-    : (describeWeakSpike(context) ?? describeLatestAction(session.model, action));
+    : (describeSpike(context) ?? describeLatestAction(session.model, action));
 }
 
 /** The active faults that the first sentence does not tell. */

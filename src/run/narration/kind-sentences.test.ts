@@ -23,10 +23,10 @@ it.each([
     'saga',
     16,
     '11s crash orchestrator',
-    /\d orders are stuck halfway, .*money held or taken\. \d+ requests timed out/,
+    /\d open orders wait for it, .*money held or taken\. \d+ requests timed out/,
   ],
   ['saga', 24, '11s..16s crash orchestrator', /It found \d open orders in its log/],
-  ['saga', 16, '10s crash payments', /stuck at its step\. The orchestrator tries to compensate \d+/],
+  ['saga', 16, '10s crash payments', /cannot get past payments\. The orchestrator tries to compensate \d+/],
   ['partitioned-log', 11.5, '10.8s crash c2', /Nobody reads p2 and p3/],
   ['partitioned-log', 16, '10.8s crash c2', /reassigned among c1 and c3\. \d records were processed twice/],
   ['partitioned-log', 10.5, '10s crash b1', /Nobody can write or read p0 and p3/],
@@ -50,7 +50,7 @@ it('line and card agree on how far a read model is behind without its bus', asyn
 
 it.each([
   ['two-phase-commit', /voted yes and must wait/],
-  ['saga', /orders are stuck/],
+  ['saga', /open orders wait for it/],
 ])('the first break of %s shows its lesson whenever it is asked for', async (id, says) => {
   const lab = await labOf(id);
   const { firstBreak = '', firstBreakWhen } = lab;

@@ -1,14 +1,48 @@
-/** Asks node kinds for their own sentences. They are written for a single fault, so none is used beside a second. */
+/** Asks node kinds for their own sentences. They tell the effect of the newest fault. */
 import { parseLinkTarget } from '../../kernel/input';
 import { localTimeUs } from '../../kernel/lifecycle';
+import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { makesUnavailable, type NarrationContext } from './context';
 import type { NarrationPart, Statement } from './narration';
 import { fillTemplate, node, say, withLinks } from './parts';
 
-/** The target of a single fault that keeps it from responding, or did so until it was healed. */
-function victimOf({ target, action, isSingleFault }: NarrationContext): SimNode | undefined {
-  return isSingleFault && makesUnavailable(action.input) ? target : undefined;
+/** A system still served requests when a fault hit it, if one succeeded within this time before. */
+const SERVING_US = 2 * US_PER_S;
+/** Responses that were on their way can arrive for this long after a fault. */
+const IN_TRANSIT_US = US_PER_S / 2;
+
+/**
+ * Whether the kinds' sentences apply. They assume a system that works but for the newest fault. Beside other faults
+ * that holds only if those took whole nodes out, which kinds can see, and requests still succeeded.
+ */
+function mayAskKinds(context: NarrationContext): boolean {
+  const { input, healedUs, alsoOpen } = context.action;
+  if (context.isSingleFault) return true;
+  if (context.followsRejection || healedUs !== null || !makesUnavailable(input)) return false;
+  if (!alsoOpen.every((one) => makesUnavailable(one) || one.action === 'spike')) return false;
+  const fromUs = Math.max(input.atUs - SERVING_US, ...alsoOpen.map(({ atUs }) => atUs + IN_TRANSIT_US));
+  return (
+    fromUs < input.atUs &&
+    context.nodes.some(
+      (one) =>
+        context.kindOf(one).isSource === true &&
+        context.count(`${one.id}.requests.completed`, fromUs, input.atUs) > 0,
+    )
+  );
+}
+
+/** The target of a fault that keeps it from responding, or did so until it was healed. */
+function victimOf(context: NarrationContext): SimNode | undefined {
+  return makesUnavailable(context.action.input) && mayAskKinds(context) ? context.target : undefined;
+}
+
+/** The nodes as `gone` leaves them. One that another fault has isolated or paused is as good as down. */
+function nodesBeside(context: NarrationContext, gone: SimNode): SimNode[] {
+  const unavailable = context.othersUnavailable();
+  return context.nodes.map((one) =>
+    one !== gone && unavailable.includes(one.id) ? { ...one, up: false } : one,
+  );
 }
 
 function countSinceAction(context: NarrationContext, metric: string): number {
@@ -62,19 +96,23 @@ function askKind(
 ): NarrationPart[] | null {
   const says = context.kindOf(speaker).narration?.[hook]?.({
     gone,
-    nodes: context.nodes,
+    nodes: nodesBeside(context, gone),
     count: ({ id }, metric) => countSinceAction(context, `${id}.${metric}`),
   });
   return says ? context.ifDrawn(withLinks(says)) : null;
 }
 
-function hasRunningPeer({ nodes }: NarrationContext, victim: SimNode): boolean {
-  return nodes.some((one) => one !== victim && one.kind === victim.kind && one.up && one.pauses === 0);
+function hasRunningPeer(context: NarrationContext, victim: SimNode): boolean {
+  return nodesBeside(context, victim).some(
+    (one) => one !== victim && one.kind === victim.kind && one.up && one.pauses === 0,
+  );
 }
 
 /** The target's work that is not being done, when no other node of its kind can do it. */
 export function describeMissedWork(context: NarrationContext): NarrationPart[] | null {
-  const victim = victimOf(context);
+  const { target, action, followsRejection } = context;
+  // That stays true whatever else has failed.
+  const victim = !followsRejection && action.healedUs === null && makesUnavailable(action.input) && target;
   const says = victim && !hasRunningPeer(context, victim) && context.kindOf(victim).narration?.missed;
   return says ? say`${says}` : null;
 }
@@ -84,7 +122,8 @@ export function describeWhyHarmless(context: NarrationContext): string | null {
   const victim = victimOf(context);
   if (!victim) return null;
   const { spare, neededOnly } = context.kindOf(victim).narration ?? {};
-  if (neededOnly !== undefined) return `it is needed only ${neededOnly}`;
+  // Beside another fault, "it" would be ambiguous.
+  if (neededOnly !== undefined) return context.isSingleFault ? `it is needed only ${neededOnly}` : null;
   return hasRunningPeer(context, victim) ? (spare ?? null) : null;
 }
 
@@ -100,20 +139,23 @@ export function describeRisk(context: NarrationContext): NarrationPart[] | null 
 }
 
 function askNodes(context: NarrationContext, hook: 'explains' | 'atRisk'): NarrationPart[] | null {
-  if (!context.isSingleFault) return null;
+  if (!mayAskKinds(context)) return null;
   const { input } = context.action;
   const ends = parseLinkTarget(input.target);
   const isGone = makesUnavailable(input) || input.action === 'cut';
   const clients = context.nodes.filter((one) => context.kindOf(one).isSource === true);
-  for (const one of context.nodes) {
+  const isolated = context.isolatedIds();
+  const others = context.othersUnavailable();
+  for (const one of context.nodes.filter(({ id }) => !others.includes(id))) {
     const { id: me, params, up } = one;
     const it = context.target?.id ?? (ends?.from === me ? ends.to : ends?.to === me ? ends.from : '');
     const says = context.kindOf(one).narration?.[hook]?.({
       me,
-      state: up ? one.state : null,
+      state: up && !isolated.includes(me) ? one.state : null,
       params,
       it,
       isGone: isGone && it !== '',
+      alsoGone: others,
       facesClients: clients.some((client) => sendsTo(context, client, one)),
       clockUs: localTimeUs(one, context.nowUs),
       count: (metric) => countSinceAction(context, `${me}.${metric}`),

@@ -55,6 +55,8 @@ export interface Statement {
   rule: NarrationRule;
   tone: NarrationTone;
   parts: NarrationPart[];
+  /** It calls the action's target "it", so no other sentence may come between. */
+  followsAction?: true;
 }
 
 export interface Narration {

@@ -1,4 +1,5 @@
 /** Finds what the system did by itself: changes of leader, counted protocol events, and transitions of state machines. */
+import { OUT_OF_MEMORY } from '../../kernel/lifecycle';
 import type { SimNode } from '../../kernel/world';
 import { machinesOf } from '../cards/summaries';
 import type { NarrationContext } from './context';
@@ -6,6 +7,8 @@ import { affectedNodes } from './group-faults';
 import type { NarrationPart, Statement } from './narration';
 import { fillTemplate, node, nodes, say } from './parts';
 import { countWords, formatSeconds } from './quantities';
+
+const MAX_NAMED = 3;
 
 /** A new leader, a stale one beside it, or the lack of one; null when the faults have not changed who leads. */
 export function describeLeadership(context: NarrationContext): Statement | null {
@@ -65,6 +68,17 @@ export function describeProtocolEvents(context: NarrationContext): NarrationPart
     if (count > 0) return say`${countWords(count, one, many)}`;
   }
   return null;
+}
+
+/** The drawn nodes that have run out of memory since the first fault, even if they have restarted since. */
+export function describeOutOfMemory({ marks, startUs, visibility }: NarrationContext): Statement | null {
+  const deaths = marks.filter(
+    ({ life, text, atUs }) => life === 'ends' && text.endsWith(OUT_OF_MEMORY) && atUs >= startUs,
+  );
+  const ids = [...new Set(deaths.map((mark) => mark.node))].filter((id) => visibility.isDrawn(id)).sort();
+  if (ids.length === 0) return null;
+  const who = ids.length > MAX_NAMED ? countWords(ids.length, 'node') : nodes(ids);
+  return { rule: 'reaction', tone: 'bad', parts: say`${who} ran out of memory` };
 }
 
 /** A transition for which a kind or a policy declares a sentence, with the node ids for `{me}` and `{it}`. */

@@ -16,7 +16,7 @@ import {
 } from '../metrics/signals';
 import type { NarrationContext } from './context';
 import type { NarrationPart, Statement } from './narration';
-import { link, nodes, say } from './parts';
+import { capitalizeSentence, link, nodes, say } from './parts';
 import { countWords } from './quantities';
 
 /** Errors have stopped after this long without any. The charts' last complete window then has none either. */
@@ -49,22 +49,41 @@ interface Clients {
   expectedMs: number;
 }
 
-/** The state of the requests that the charts count. If those are fine, that of other clients on screen with errors. */
+/** The state of the requests that the charts count, and the errors of other clients on screen. */
 export function describeRequests(context: NarrationContext): Statement {
-  const { session, charts, visibility } = context;
   // In a lab with queues the chart shows the latency of jobs. The kinds' backlogs tell that part.
-  const scope = { ...charts.scope, waits: undefined };
-  const charted = describeClients(clientsOf(context, scope));
-  if (charted.rule !== 'noImpact' && charted.rule !== 'tooEarly') return charted;
+  const onChart = clientsOf(context, { ...context.charts.scope, waits: undefined });
+  const charted = describeClients(onChart);
+  const others = otherVictims(onChart);
+  if (!others) return charted;
+  const theirs = describeClients(others);
+  const isFailing = ({ rule }: Statement): boolean => rule === 'outage' || rule === 'errors';
+  if (charted.rule === 'noImpact' || charted.rule === 'tooEarly')
+    return isFailing(theirs) || theirs.rule === 'errorsStopped' ? theirs : charted;
+  const { from, now } = others;
+  if (!isFailing(theirs) || now.errorRate === 0) return charted;
+  // No chart has their count, so a second one would only confuse.
+  const brief =
+    theirs.rule === 'outage'
+      ? say`no request${from} succeeds`
+      : say`${formatRatio(now.errorRate)} of the requests${from} fail`;
+  return isFailing(charted)
+    ? { ...charted, parts: say`${charted.parts}. ${capitalizeSentence(brief)}` }
+    : { ...theirs, parts: say`${brief}. ${capitalizeSentence(charted.parts)}` };
+}
+
+/** The clients on screen that the charts do not count, and that have had errors; null when there are none. */
+function otherVictims({ context, sources }: Clients): Clients | null {
+  const { session, visibility } = context;
   const victims = context.nodes
-    .filter((one) => context.kindOf(one).isSource === true && visibility.isDrawn(one.id))
+    .filter((one) => context.kindOf(one).isSource === true && !sources.nodes.includes(one.index))
     .map(({ id }) => id)
     .filter(
       (id) =>
+        visibility.isDrawn(id) &&
         context.total(endCounters(signalSourcesOf(session.model, { victims: [id] }), ERROR_REASONS)) > 0,
     );
-  const others = victims.length > 0 && describeClients(clientsOf(context, { victims }));
-  return others && ['outage', 'errors', 'errorsStopped'].includes(others.rule) ? others : charted;
+  return victims.length > 0 ? clientsOf(context, { victims }) : null;
 }
 
 function clientsOf(context: NarrationContext, scope: SignalScope): Clients {

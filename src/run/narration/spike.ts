@@ -1,45 +1,66 @@
-/** Detects a traffic spike that falls short of its factor, so that the narration reports the real traffic. */
-import { cohortsBetween } from '../../kernel/request-cohorts';
+/** Tells a traffic spike by the traffic that was measured, since clients that wait for responses fall short of it. */
 import { US_PER_S } from '../../kernel/time';
-import { affectedNodes } from './group-faults';
+import { formatRate } from '../../scenario/signal-format';
+import { gridAt } from '../../scenario/signals';
+import { signalSourcesOf } from '../metrics/scope';
+import { signalsNow, type Span } from '../metrics/signals';
 import { baselineBefore, type NarrationContext } from './context';
-import { node, say } from './parts';
-import { numberWord } from './quantities';
+import { affectedNodes } from './group-faults';
 import type { NarrationPart } from './narration';
+import { node, say } from './parts';
 
 /** A shortfall among fewer expected requests than this may be noise. */
 const MIN_EXPECTED = 20;
 /** A spike counts as delivered when this share of its requests is sent. */
 const DELIVERED_SHARE = 0.5;
-/** Below this factor the traffic has not risen. */
-const MIN_RISE = 1.5;
 
-/** Says how and why an active spike is smaller than requested; null when it is not, or that is not known yet. */
-export function describeWeakSpike(context: NarrationContext): NarrationPart[] | null {
-  const { input, healedUs } = context.action;
-  const factor = Number(input.args[0]);
-  if (input.action !== 'spike' || healedUs !== null || factor <= MIN_RISE) return null;
-  const it = node(input.target);
+/** The sentence for an active spike; null for any other action. */
+export function describeSpike(context: NarrationContext): NarrationPart[] | null {
+  const { action, session, charts, nowUs, visibility } = context;
+  const { input, healedUs } = action;
+  if (input.action !== 'spike' || healedUs !== null || Number(input.args[0]) <= 1) return null;
   const sources = context.nodes.filter(({ id }) => affectedNodes(input).includes(id));
-  const flat = say`The traffic from ${it} does not rise`;
-  if (sources.length > 0 && sources.every(({ up, pauses }) => !up || pauses > 0))
-    return say`${flat}: it does not run`;
-  const metrics = sources.map(({ id }) => `${id}.requests.arrived`);
-  const perSec = metrics.reduce((sum, metric) => sum + context.rate(metric, baselineBefore(input.atUs)), 0);
-  const baseline = (perSec * context.sinceUs) / US_PER_S;
+  const running = sources.filter(({ up, pauses }) => up && pauses === 0).map(({ id }) => id);
+  if (sources.length > 0 && running.length === 0) return say`The spike has no effect`;
+  // Clients that are not drawn cannot be named, so the rate must be that of the chart.
+  const charted = signalSourcesOf(session.model, charts.scope).nodes;
+  const isUnnamed = sources.every(({ id, index }) => !visibility.isDrawn(id) && charted.includes(index));
+  const from = isUnnamed ? [] : say` from ${node(input.target)}`;
+  const now = signalsNow(
+    session,
+    isUnnamed ? charts.scope : { victims: running },
+    gridAt(charts.step, nowUs),
+  );
+  if (now.fromUs < input.atUs - 1 || now.toUs > nowUs) return say`A spike in traffic${from} began`;
+  const rate = `${formatRate(now.offered)} req/s`;
+  return fallsShort(context, running)
+    ? say`A spike began, but traffic${from} is only ${rate}: each client waits for its response`
+    : say`A spike began: traffic${from} is ${rate}`;
+}
+
+/** Whether the clients have sent far fewer requests than the factor asks for. */
+function fallsShort(context: NarrationContext, ids: readonly string[]): boolean {
+  const { input } = context.action;
+  const baseline = baselineWithoutSpikes(context);
+  const isChanged = context.session.branch.inputs.some(
+    ({ action, atUs, muted }) =>
+      action === 'set' && !muted && atUs > baseline.fromUs && atUs <= context.nowUs,
+  );
+  const metrics = ids.map((id) => `${id}.requests.arrived`);
+  const perSec = metrics.reduce((sum, metric) => sum + context.rate(metric, baseline), 0);
+  const expected = (Number(input.args[0]) * perSec * context.sinceUs) / US_PER_S;
   const sent = metrics.reduce((sum, metric) => sum + context.count(metric, input.atUs), 0);
-  if (factor * baseline < MIN_EXPECTED || sent >= DELIVERED_SHARE * factor * baseline) return null;
-  const times = numberWord(Math.round(sent / baseline));
-  const size =
-    sent < MIN_RISE * baseline
-      ? flat
-      : say`Only ${times} times the traffic from ${it}, not ${numberWord(factor)}`;
-  const isWaiting = sources.some(({ index }) => {
-    const { asked, answered, givenUp } = cohortsBetween(context.world.metrics, 0, Infinity, index);
-    return asked > answered + givenUp;
-  });
-  // A source that works in rounds may be idle between two of them.
-  return sent > 0 || isWaiting
-    ? say`${size}: a client waits for each response before its next request`
-    : size;
+  const hasRun = context.nodes.every(({ id, sinceUs }) => !ids.includes(id) || sinceUs <= input.atUs);
+  return hasRun && !isChanged && expected >= MIN_EXPECTED && sent < DELIVERED_SHARE * expected;
+}
+
+/** The last baseline before the action into which no earlier spike reaches. */
+function baselineWithoutSpikes({ session, action }: NarrationContext): Span {
+  return session.branch.inputs
+    .filter(({ action, muted }) => action === 'spike' && !muted)
+    .reduceRight(
+      (span, { atUs, untilUs }) =>
+        atUs < span.toUs && (untilUs ?? Infinity) > span.fromUs ? baselineBefore(atUs) : span,
+      baselineBefore(action.input.atUs),
+    );
 }

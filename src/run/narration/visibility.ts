@@ -3,6 +3,7 @@ import type { Input } from '../../kernel/input';
 import type { Session } from '../session';
 import { affectedNodes } from './group-faults';
 import type { NarrationPart } from './narration';
+import { say } from './parts';
 
 export class Visibility {
   /** Nodes that no chain of links connects to a drawn one, such as the second system of a comparison. */
@@ -17,13 +18,19 @@ export class Visibility {
     for (const index of related)
       for (const { from, to } of sim.world.links)
         if (from === index || to === index) related.add(from).add(to);
-    // A view beside the cards draws more nodes. Where the user could hit one, its group is on screen.
-    const hit = branch.inputs.filter(({ atUs }) => atUs <= playheadUs + 1).flatMap(affectedNodes);
+    // A view beside the cards draws more nodes. Where the user could hit one, its group is on screen. A spike
+    // proves nothing, since its button chooses the clients.
+    const hit = branch.inputs
+      .filter(({ atUs, action }) => atUs <= playheadUs + 1 && action !== 'spike')
+      .flatMap(affectedNodes);
     const hitGroups = model.nodes.filter(({ id }) => hit.includes(id)).map(({ group }) => group);
     for (const [index, { id, group }] of model.nodes.entries()) {
       if (!related.has(index)) this.unrelated.add(id);
       if (!related.has(index) || !(drawn.has(index) || hitGroups.includes(group))) this.hidden.add(id);
     }
+    for (const [name, members] of model.groups)
+      if (members.length > 0 && members.every((index) => this.hidden.has(model.nodes[index].id)))
+        this.hidden.add(name);
   }
 
   isRelated(id: string): boolean {
@@ -37,6 +44,15 @@ export class Visibility {
   /** Whether a fault can affect anything on screen. */
   concerns(fault: Input): boolean {
     return affectedNodes(fault).some((id) => this.isRelated(id));
+  }
+
+  /** The sentence with `traffic` in place of `traffic from users`, if those clients are not drawn. */
+  withoutHiddenClients(parts: readonly NarrationPart[]): NarrationPart[] {
+    const at = parts.findIndex(
+      (part, i) => i > 0 && parts[i - 1].text.endsWith('traffic from ') && this.hiddenIn([part]).length > 0,
+    );
+    if (at < 0) return [...parts];
+    return say`${parts.slice(0, at - 1)}${parts[at - 1].text.replace(/ from $/, '')}${parts.slice(at + 1)}`;
   }
 
   /** The hidden nodes that a sentence names. In plain text, only an id such as `c1` differs from an ordinary word. */

@@ -66,7 +66,7 @@ describe('a shop whose writes call a bank', () => {
 
   it('names harm that no request shows', () => {
     const { harms: impacts, also } = row(report, 'mailer crashes silently');
-    expect([impacts, also]).toEqual([false, expect.stringMatching(/^\d+ messages are queued$/)]);
+    expect([impacts, also]).toEqual([false, expect.stringMatching(/^\d+ jobs are queued$/)]);
   });
 
   it('finds the slowness and the load at which the bank is full, and does not blame its caller', () => {

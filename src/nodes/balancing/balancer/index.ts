@@ -1,6 +1,6 @@
 /** A load balancer: picks a server for each request with the configured strategy, and avoids unhealthy servers. */
 import { defineNode, isGood, US_PER_MS } from '../../../kernel/index';
-import type { CallEnd, Probe, Received, Timer } from '../../../kernel/index';
+import type { CallEnd, FaultContext, Probe, Received, Timer } from '../../../kernel/index';
 import { createBalancer, observe, pick, type BalancerState } from '../../../patterns/balancing/index';
 import { getsRequests, requestEnded } from '../../../patterns/health/index';
 import { policy as breakerPolicy } from '../../serving/policies/circuit-breaker/index';
@@ -30,7 +30,6 @@ import {
   serves,
   showHealthy,
   type BalancerContext,
-  type Fleet,
 } from './fleet';
 import { LOST, noteEnded, noteSent } from './in-flight';
 import { balancerMetrics } from './metrics';
@@ -287,8 +286,20 @@ function onMembers(ctx: BalancerContext, state: BalancerNodeState): void {
   callNext(ctx, state);
 }
 
-function isHealthy({ candidates, health }: Fleet, server: string): boolean {
-  return candidates.some(({ id }, i) => id === server && health[i].mode === 'healthy');
+function explains({
+  state,
+  params,
+  it,
+  isGone,
+}: FaultContext<BalancerNodeState, BalancerContext['params']>): string | null {
+  if (!state) return null;
+  const { lookup, candidates, health, ready } = state.fleet;
+  if (lookup) return staleCopy(lookup, it, isGone);
+  const isHealthy = candidates.some(({ id }, i) => id === it && health[i].mode === 'healthy');
+  if (!isHealthy || ready?.includes(it) === false || params.breaker) return null;
+  return params.probes && !isGone
+    ? '{it} still passes its health checks, so {me} keeps routing to it'
+    : '{me} still routes to {it}';
 }
 
 export const kind = defineNode({
@@ -324,12 +335,7 @@ export const kind = defineNode({
   machines: machinesOf,
   inspect,
   narration: {
-    explains: ({ state, it, isGone }) => {
-      if (state?.fleet.lookup) return staleCopy(state.fleet.lookup, it, isGone);
-      return !isGone && state && isHealthy(state.fleet, it)
-        ? '{it} still passes its health checks, so {me} keeps routing to it'
-        : null;
-    },
+    explains,
     answers: {
       ...LOOKUP_ANSWERS,
       unhealthy: '{me} stopped routing to {it}, which failed the health checks',

@@ -95,7 +95,7 @@ export const kind = defineNode({
     explains: ({ params: { cache, database, strategy }, it, isGone }) => {
       if (it === database) return 'keys that leave the cache cannot be loaded from {it} in time';
       if (!isGone || it !== cache) return null;
-      if (strategy === 'cacheAside') return `every read times out at {it}, then goes to ${database}`;
+      if (strategy === 'cacheAside') return `every read fails at {it}, then goes to ${database}`;
       return strategy === 'readThrough'
         ? `{me} reads only through {it}; only its writes go straight to ${database}`
         : null;

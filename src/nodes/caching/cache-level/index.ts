@@ -138,7 +138,9 @@ export const kind = defineNode({
   noteMeaning: () => 'news',
   narration: {
     explains: ({ params, it, isGone }) =>
-      isGone && it === params.next ? 'caches serve only the keys that they hold, until those expire' : null,
+      params.on && isGone && it === params.next
+        ? 'caches serve only the keys that they hold, until those expire'
+        : null,
   },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {

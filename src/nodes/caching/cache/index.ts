@@ -226,8 +226,8 @@ export const kind = defineNode({
       const writes = counted(dirty, 'acknowledged write exists', 'acknowledged writes exist');
       return dirty > 0 ? `${writes} only in the memory of {me}` : null;
     },
-    explains: ({ params, it, isGone }) =>
-      isGone && it === params.database ? '{me} can serve only the keys that it still holds' : null,
+    explains: ({ state, params, it, isGone }) =>
+      state && isGone && it === params.database ? '{me} can serve only the keys that it still holds' : null,
   },
   unaffectedBy: { skew: 'measures the age of entries, not the time of day' },
   steps: {

@@ -22,7 +22,10 @@ describe('one load at a time', () => {
 
   it('breaks when everyone loads, with the second load', () => {
     const run = watch(oneLoadAtATime, nodesOf({ loading: 'everyone' }), asks);
-    expect(verdictOf(run)).toEqual({ brokenAtMs: 26, says: 'Key 1 was loaded 2 times at once.' });
+    expect(verdictOf(run)).toEqual({
+      brokenAtMs: 26,
+      says: 'Key 1 was loaded several times at once. The peak was 2 loads.',
+    });
   });
 
   it('does not count a load whose server has died', () => {

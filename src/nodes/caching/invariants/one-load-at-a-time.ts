@@ -53,5 +53,5 @@ export const invariant = defineRawInvariant<Memo>({
   says: ({ loads, most, key }) =>
     most <= 1
       ? `${counted(loads, 'load')}, never two of a key at the same time.`
-      : `Key ${key} was loaded ${counted(most, 'time')} at once.`,
+      : `Key ${key} was loaded several times at once. The peak was ${counted(most, 'load')}.`,
 });

@@ -212,8 +212,9 @@ export const kind = defineNode({
     connected: Object.fromEntries(state.shares.map(({ gateway, open }) => [gateway, open])),
   }),
   narration: {
-    impact: [{ metric: 'offline', one: 'client is offline', many: 'clients are offline' }],
-    whileGone: () => 'its clients are gone, and will all reconnect at once when it is back',
+    impact: [{ metric: 'offline', one: 'client is offline', many: 'clients are offline', isShared: true }],
+    whileGone: ({ gone }) =>
+      gone.up ? null : 'its clients send nothing now, and will all reconnect at once when it is back',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {

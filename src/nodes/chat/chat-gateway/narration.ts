@@ -51,6 +51,8 @@ export const narration: KindNarration = {
     return { says: `the system has recovered${why}`, tone: 'good' };
   },
   whileGone: ({ gone, nodes, count }) => {
+    if (!nodes.some((node) => node !== gone && stateOf(node, CHAT_GATEWAY)))
+      return 'no other gateway is left for its clients';
     if (isKilled(gone))
       return areOffline(nodes) ? 'its connections closed together, so its clients all reconnect' : null;
     if (!nodes.some((node) => node.kind === CHAT_CROWD && count(node, 'cutOff') > 0)) {

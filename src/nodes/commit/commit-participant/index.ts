@@ -383,7 +383,7 @@ export const kind = defineNode({
   steps: participantSteps,
   narration: {
     whileGone: withoutParticipant,
-    impact: [{ metric: 'blocked', one: 'transaction is blocked', many: 'transactions are blocked' }],
+    impact: [{ metric: 'blocked', one: 'lock is blocked', many: 'locks are blocked', isShared: true }],
   },
   unaffectedBy: { skew: 'compares no clocks' },
 });

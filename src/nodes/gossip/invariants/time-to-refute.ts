@@ -26,7 +26,7 @@ export const invariant = defineInvariant<Memo>({
     const hadMs = (entry.atUs - sinceUs) / US_PER_MS;
     const runs = world.nodes.some(({ id, up }) => id === about && up);
     if (runs && hadMs < Math.min(periodMs, now.periodMs))
-      memo.broken ||= `Although ${about} has not crashed, ${observer} declared it dead and gave it ${hadMs === 0 ? 'no time' : `only ${hadMs.toFixed(0)} ms`} to refute.`;
+      memo.broken ||= `${observer} declared ${about} dead while it was running, and gave it ${hadMs === 0 ? 'no time' : `only ${hadMs.toFixed(0)} ms`} to refute.`;
   },
   holds: () => 'No running member was declared dead without time to refute.',
 });

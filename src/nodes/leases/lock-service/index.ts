@@ -186,9 +186,7 @@ export const kind = defineNode({
     params.showsLease ? leaseSummary(state.durable, clockUs) : summary(state, params),
   narration: {
     whileGone: ({ gone }) =>
-      gone.params.showsLease === true
-        ? 'nobody can renew or acquire the lease. The leader steps down at its renew deadline, and then there is no leader'
-        : null,
+      gone.params.showsLease === true ? 'nobody can renew or acquire the lease' : null,
     missed: 'nobody can acquire or renew the lock, so whoever obeys it stops working',
     spare: 'a majority of the lock servers is enough',
   },

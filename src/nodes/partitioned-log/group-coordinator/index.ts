@@ -307,7 +307,14 @@ export const kind = defineNode({
   inspect,
   pictures: [picture],
   narration: {
-    impact: [{ metric: 'lag', one: 'record is not consumed yet', many: 'records are not consumed yet' }],
+    impact: [
+      {
+        metric: 'lag',
+        one: 'record is not consumed yet',
+        many: 'records are not consumed yet',
+        isShared: true,
+      },
+    ],
     missed: 'nobody stores the committed offsets',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

@@ -217,8 +217,8 @@ export const kind = defineNode({
     impact: [
       {
         metric: 'skipped',
-        one: 'record was skipped: committed, but not processed',
-        many: 'records were skipped: committed, but not processed',
+        one: 'committed record was skipped',
+        many: 'committed records were skipped',
         stays: true,
       },
       { metric: 'repeats', one: 'record was processed twice', many: 'records were processed twice' },

@@ -81,7 +81,7 @@ export const kind = defineNode({
   narration: {
     explains: ({ state, params, it, isGone }) =>
       isGone && params.ejectAfter === 0 && params.copies === 1 && state?.nodes.some(({ id }) => id === it)
-        ? 'their keys belong to {it}, and {me} still sends them there'
+        ? '{me} still sends {it} the requests for its keys'
         : null,
   },
   unaffectedBy: { slow: 'forwards requests and does no processing of its own', skew: 'compares no clocks' },

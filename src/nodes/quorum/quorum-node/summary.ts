@@ -1,7 +1,6 @@
 import type { NodeSummary, Plain, Tone, FaultContext } from '../../../kernel/index';
 import { clockOf, hintCount, showClock, type Version } from '../../../patterns/quorum/index';
 import type { Taken } from '../../../patterns/partition-detector/index';
-import { counted } from '../../serving/phrases';
 import { takenNow } from './splitting';
 import { needsOf, replicaCount, type QuorumNodeState, type QuorumParams } from './state';
 
@@ -102,6 +101,6 @@ export function explains({
   const { read, write } = needsOf(params, n);
   const needed = Math.max(read, write);
   return needed < n
-    ? `${facesClients ? 'clients' : 'callers'} still try {it} now and then; all other servers respond, since ${needed} of ${counted(n, 'replica is', 'replicas are')} enough`
+    ? `${facesClients ? 'clients' : 'callers'} still try {it} now and then, although ${needed} of ${n} replicas ${needed === 1 ? 'is' : 'are'} enough`
     : null;
 }

@@ -116,10 +116,7 @@ export const narration: KindNarration<RegionState, RegionContext['params']> = {
   answers: { fenced: '{me} accepts no more writes' },
   explains: ({ state, count }) => {
     if (state?.role === 'fenced') return '{me} rejects writes: it has no lease from the witness';
-    const refused = count('overloaded');
-    return refused > 0
-      ? `{me} rejected ${counted(refused, 'request')} while all its servers were busy`
-      : null;
+    return count('overloaded') > 0 ? '{me} rejected requests while all its servers were busy' : null;
   },
   whileGone,
 };

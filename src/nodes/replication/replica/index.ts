@@ -75,6 +75,14 @@ export const kind = defineNode({
         many: 'writes cannot be read yet',
       },
     ],
+    atRisk: ({ state, it, isGone, alsoGone }) => {
+      const followers = state?.role === 'primary' && isGone ? [...state.followers] : [];
+      const isAlone = followers.every(
+        ([id, { match }]) =>
+          (id === it || alsoGone.includes(id)) && match < (state?.durable.acknowledged ?? 0),
+      );
+      return followers.length > 0 && isAlone ? 'no replica is left, so new writes exist only on {me}' : null;
+    },
     leads: { mode: 'primary', says: 'accepts the writes' },
     answers: { fenced: '{me} accepts no more writes' },
   },

@@ -300,6 +300,7 @@ export const kind = defineNode({
     impact: [
       {
         metric: 'abandoned',
+        plus: 'sagasToPerson',
         one: 'order was left incomplete',
         many: 'orders were left incomplete',
         stays: true,

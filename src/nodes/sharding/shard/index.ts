@@ -108,8 +108,7 @@ export const kind = defineNode({
   inspect,
   pictures: [picture],
   narration: {
-    explains: ({ me, it, isGone }) =>
-      isGone && me === it ? 'their keys are on {it}, and no other shard has a replica' : null,
+    explains: ({ me, it, isGone }) => (isGone && me === it ? 'no other shard has the keys of {it}' : null),
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'has no timers' },
   steps: {

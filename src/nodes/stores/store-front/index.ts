@@ -126,7 +126,7 @@ export const kind = defineNode({
     committedButUnconfirmed: durable.committed.size,
   }),
   narration: {
-    explains: ({ me, it, isGone }) => (isGone && me === it ? 'they are the tasks on {it}' : null),
+    explains: ({ me, it, isGone }) => (isGone && me === it ? 'the tasks on {it} get no result' : null),
     untilBack,
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

@@ -16,7 +16,6 @@ import type { Context, Ended, MetricSpec, Picture, Status } from '../../../kerne
 import { beginPath, FAMILIES, PEOPLE, sameRules, takeAnswer } from '../../../patterns/access-paths/index';
 import type { Rules, Task } from '../../../patterns/access-paths/index';
 import { advise } from '../../../patterns/choice/index';
-import { counted } from '../../serving/phrases';
 import { beginAsking, goOn, noUsers, userParams, users } from '../../serving/traits/users';
 import { timeout } from '../../serving/traits/timeout';
 import { TASK_CLIENT } from '../kinds';
@@ -216,10 +215,6 @@ export const kind = defineNode({
         stays: true,
       },
     ],
-    explains: ({ count }) =>
-      count('halfTransfers') > 0
-        ? `${counted(count('halfTransfers'), 'transfer')} without a transaction stopped halfway`
-        : null,
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
 });

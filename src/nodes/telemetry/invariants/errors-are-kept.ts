@@ -37,7 +37,7 @@ export const invariant = defineInvariant<Memo>({
     }
     const oldest = memo.due.entries().next().value;
     if (oldest && world.nowUs - oldest[1] > longestWaitUs(world) + ON_THE_WAY_US) {
-      memo.broken ||= `Request ${oldest[0]} failed, and no trace of it was kept.`;
+      memo.broken ||= `A request failed, and no trace of it was kept. It was request ${oldest[0]}.`;
       blameTimes(memo.trail, oldest[1]);
     }
   },

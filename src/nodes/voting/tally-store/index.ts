@@ -80,8 +80,8 @@ export const kind = defineNode({
     impact: [
       {
         metric: 'votesWaiting',
-        one: 'vote in the log waits to be shown',
-        many: 'votes in the log wait to be shown',
+        one: 'vote is not counted yet',
+        many: 'votes are not counted yet',
       },
     ],
     missed: 'the display keeps its stale numbers',

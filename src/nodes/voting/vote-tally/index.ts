@@ -141,6 +141,7 @@ export const kind = defineNode({
         ? `a tally counts at most ${counted(params.votesPerSec, 'vote')} a second, so the display lags`
         : null,
     whileGone: withoutTally,
+    spare: 'a tally without a partition has no votes to count',
     afterAction: () => ({
       says: 'its counts start at zero, and replaying the log restores every vote',
       tone: 'calm',

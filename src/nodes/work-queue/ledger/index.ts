@@ -100,7 +100,7 @@ export const kind = defineNode<typeof ledgerParams, LedgerState, QueueMessages>(
     ],
     explains: ({ me, it, isGone }) =>
       isGone && it === me
-        ? 'without {it} every attempt fails; after its last attempt a message goes to the dead-letter queue'
+        ? 'without {it} every attempt fails; after its last attempt a job goes to the dead-letter queue'
         : null,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },

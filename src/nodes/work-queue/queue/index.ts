@@ -350,14 +350,18 @@ export const kind = defineNode({
   summary,
   inspect: (state: QueueState, { order }, clockUs) => inspectQueue(state, order === 'groups', clockUs),
   narration: {
+    explains: ({ state, params, isGone, count }) =>
+      state && isGone && params.delivery === 'atMostOnce' && count('losses') > 0
+        ? 'without acks, a job that its consumer did not finish is not delivered again'
+        : null,
     impact: [
       { metric: 'lost', one: 'job was lost', many: 'jobs were lost', stays: true },
-      { metric: 'waiting', one: 'message is queued', many: 'messages are queued' },
-      { metric: 'postponed', one: 'message waits for a retry', many: 'messages wait for a retry' },
+      { metric: 'waiting', one: 'job is queued', many: 'jobs are queued' },
+      { metric: 'postponed', one: 'job waits for a retry', many: 'jobs wait for a retry' },
       {
         metric: 'dead',
-        one: 'message failed too often and is in the dead-letter queue',
-        many: 'messages failed too often and are in the dead-letter queue',
+        one: 'job failed too often and is in the dead-letter queue',
+        many: 'jobs failed too often and are in the dead-letter queue',
         stays: true,
       },
     ],

@@ -113,6 +113,10 @@ type Claim = readonly [pattern: string, holds: (sample: NarrationSample, ...word
 const CLAIMS: readonly Claim[] = [
   [`(${NUMBER}) times (?:slower|the traffic)`, (sample, n) => wasGiven(sample, numberOf(n))],
   [
+    String.raw`traffic from (\S+) is (?:only )?(${NUMBER}) req/s`,
+    (sample, name, rate) => rate === formatRate(arrivals(sample, name, lastSecond(sample))),
+  ],
+  [
     `loses (${NUMBER}) in (${NUMBER}) messages`,
     (sample, a, b) => wasGiven(sample, numberOf(a) / numberOf(b)),
   ],
