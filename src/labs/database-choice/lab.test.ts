@@ -123,7 +123,9 @@ describe('money', BUSY, () => {
   it('and its cause are in the line four seconds after the first break', () => {
     const session = runFor(lab, 10, { inputs: ['10s crash shard2'] });
     session.advance(14 * US_PER_S);
-    expect(textOf(narrate(session)?.parts ?? [])).toMatch(/lost \d+ coins.*without a transaction/);
+    expect(textOf(narrate(session)?.parts ?? [])).toMatch(
+      /\d+ transfers? without a transaction .* half done \(see the first case\)/,
+    );
   });
 });
 

@@ -115,7 +115,11 @@ function describeClients(clients: Clients): Statement {
     rule: 'idle',
     tone: 'calm',
     parts: andErrors(
-      from.length > 0 ? say`no requests are sent${from} now` : say`no client sends requests now`,
+      from.length === 0
+        ? say`no client sends requests now`
+        : errors
+          ? say`no more are sent`
+          : say`no requests are sent${from} now`,
     ),
   };
   if (!isRunning) return idle;

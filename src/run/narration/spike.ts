@@ -35,7 +35,7 @@ export function describeSpike(context: NarrationContext): NarrationPart[] | null
   const rate = `${formatRate(now.offered)} req/s`;
   return fallsShort(context, running)
     ? say`A spike began, but traffic${from} is only ${rate}: each client waits for its response`
-    : say`A spike began: traffic${from} is ${rate}`;
+    : say`A spike began: offered traffic${from} is ${rate}`;
 }
 
 /** Whether the clients have sent far fewer requests than the factor asks for. */

@@ -210,8 +210,8 @@ export const kind = defineNode({
     impact: [
       {
         metric: 'halfTransfers',
-        one: 'transfer was left half done',
-        many: 'transfers were left half done',
+        one: 'transfer without a transaction was left half done',
+        many: 'transfers without a transaction were left half done',
         stays: true,
       },
     ],
