@@ -110,6 +110,7 @@ export const lab: Lab = {
   },
   knobs: [
     { target: 'clients.ratePerSec', range: [0, 400], section: 'Traffic' },
+    { target: 'clients.mirrors', title: 'Mirror traffic to the big server', section: 'Traffic' },
     { target: 'clients.shape', section: 'Traffic' },
     { target: 'clients.peak', range: [1, 10], section: 'Traffic' },
     { target: 'clients.periodSec', section: 'Traffic' },
@@ -174,7 +175,7 @@ export const lab: Lab = {
       knobs: JOB_ALONE,
     },
   ],
-  successes: 'mirrored traffic',
+  successes: 'of all servers',
   charts: [
     {
       id: 'response-time',

@@ -2,6 +2,7 @@ import type { FixLesson } from '../../scenario/lesson';
 
 export const lesson: FixLesson = {
   opening: {
+    'clients.mirrors': false,
     'servers.inMemory': true,
     'big.inMemory': true,
     'lb.strategy': 'ipHash',

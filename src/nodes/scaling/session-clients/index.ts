@@ -50,10 +50,10 @@ function dueInUs({ nowUs }: ClientsContext, { nextUs }: ClientsState): number {
 function arrive(ctx: ClientsContext, state: ClientsState, timer: Timer): void {
   drawArrival(ctx, state, state.nextUs);
   state.arrival = state.nextUs < Infinity ? ctx.repeatTimer(timer, dueInUs(ctx, state)) : NO_EVENT;
-  const { to, alsoTo, clients } = ctx.params;
+  const { to, alsoTo, mirrors, clients } = ctx.params;
   const client = clients > 1 ? ctx.below('clients', clients) : 0;
   ask(ctx, state, 0, to, client);
-  if (alsoTo !== '') ask(ctx, state, 1, alsoTo, client);
+  if (mirrors && alsoTo !== '') ask(ctx, state, 1, alsoTo, client);
 }
 
 /** A logical request to one of the systems. */
@@ -104,8 +104,8 @@ function beginArrivals(ctx: ClientsContext, state: ClientsState): void {
   state.arrival = state.nextUs < Infinity ? ctx.setTimer('arrival', dueInUs(ctx, state)) : NO_EVENT;
 }
 
-function summary({ inFlight }: ClientsState, { alsoTo }: ClientsContext['params']): NodeSummary {
-  const twice = alsoTo !== '';
+function summary({ inFlight }: ClientsState, { alsoTo, mirrors }: ClientsContext['params']): NodeSummary {
+  const twice = mirrors && alsoTo !== '';
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate', times: twice ? 0.5 : 1 },

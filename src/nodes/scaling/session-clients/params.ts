@@ -1,4 +1,4 @@
-import { ref } from '../../../kernel/index';
+import { onOff, ref } from '../../../kernel/index';
 import { sourceParams } from '../../serving/traffic-source/params';
 
 const { ratePerSec, shape, peak, periodSec, clients, timeoutMs } = sourceParams;
@@ -9,6 +9,11 @@ export const sessionClientsParams = {
     title: 'Also sends to',
     help: 'A second system that gets the same requests, for comparison. Empty means none.',
     restarts: true,
+  }),
+  mirrors: onOff({
+    title: 'Mirror traffic',
+    help: 'Sends a copy of each request to the second system. Throughput and errors then count both.',
+    default: true,
   }),
   ratePerSec: { ...ratePerSec, when: [] },
   shape: { ...shape, when: [] },
