@@ -34,6 +34,10 @@ async function stateOf(labId: string): Promise<LabState> {
 const ids = [...testedLabs.map(({ id }) => id), ...outages.map(({ id }) => `outages/${id}`)];
 
 describe('the settings of the first screen', () => {
+  it.each(['sync', 'async'])('set the traffic of %s while only those clients are drawn', async (clients) => {
+    expect(trafficSetting(await stateOf('sync-vs-async'), [clients, 'stock'])).toMatchObject({ clients });
+  });
+
   it.each(ids)('are Traffic and another one in %s, and each slider has valid, rising values', async (id) => {
     const state = await stateOf(id);
     const [traffic, lesson] = [trafficSetting(state), lessonSetting(state)];

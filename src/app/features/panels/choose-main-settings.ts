@@ -91,18 +91,21 @@ function trafficFactorSetting(state: LabState, group: string): MainSetting | nul
   };
 }
 
-/** The traffic of the clients whose requests the charts count, or else of the first ones; null without clients. */
-export function trafficSetting(state: LabState): MainSetting | null {
+/**
+ * The traffic of the lab's victims, or else of the first clients on screen; null without clients.
+ * @param shown the nodes and groups that have a card; null for all
+ */
+export function trafficSetting(state: LabState, shown: readonly string[] | null = null): MainSetting | null {
   const { lab, opened } = state;
   const sources = (opened?.nodes ?? []).filter(({ isSource, present }) => isSource && present);
-  const measuredSources = sources.filter(({ id, group }) =>
-    lab?.victims?.some((name) => [id, group].includes(name)),
-  );
+  const among = (names?: readonly string[] | null): typeof sources =>
+    sources.filter(({ id, group }) => names?.some((name) => [id, group].includes(name)));
+  const measuredSources = [...among(lab?.victims), ...(shown ? among(shown) : sources)];
   for (const { group } of [...measuredSources, ...sources]) {
     const memberCount = sources.filter((source) => source.group === group).length;
     const setting = rateSetting(state, group, memberCount) ?? trafficFactorSetting(state, group);
     if (!setting) continue;
-    // The charts then include traffic that this slider does not control, so its title names the group.
+    // The screen then has traffic that this slider does not control, so its title names the group.
     const hasOthers = (measuredSources.length > 0 ? measuredSources : sources).some(
       (source) => source.group !== group,
     );

@@ -7,6 +7,7 @@ import { classes } from '../../../ui/classes';
 import { widthOf } from '../../../ui/text-width';
 import { lessonFor } from '../../state/lesson/store';
 import { valueText } from '../../../scenario/wording';
+import { useShownCards } from '../../state/open-views';
 import { knobValue, notify, useLab, type LabState } from '../../state/run/store';
 import { lessonSetting, spikeLabel, trafficSetting, type MainSetting } from './choose-main-settings';
 import styles from './main-settings.module.css';
@@ -58,10 +59,13 @@ function selectDependencies(state: LabState) {
  */
 export function MainSettings({ availablePx }: { availablePx?: number }) {
   const dependencies = useLab(useShallow(selectDependencies));
+  const shown = useShownCards(({ cards }) => cards);
   const all = useMemo(() => {
     const state = { ...useLab.getState(), ...dependencies };
-    return [trafficSetting(state), lessonSetting(state)].flatMap((main) => (main ? toSettingView(main) : []));
-  }, [dependencies]);
+    return [trafficSetting(state, shown), lessonSetting(state)].flatMap((main) =>
+      main ? toSettingView(main) : [],
+    );
+  }, [dependencies, shown]);
   const fitting = all.filter(
     (_, i) =>
       all.slice(0, i + 1).reduce((sum, { minWidthPx }) => sum + minWidthPx, 0) <= (availablePx ?? Infinity),
