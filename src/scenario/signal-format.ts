@@ -1,7 +1,16 @@
 /** Writes the signals, so that charts, cards and narration round them alike. */
 
+/** Fewer requests in flight than this are normal at any rate. */
+const MIN_PILE = 10;
+
 export function formatRate(perSec: number): string {
   return perSec < 10 ? String(Number(perSec.toPrecision(2))) : Math.round(perSec).toLocaleString('en-US');
+}
+
+/** Throughput counts only successes. Its unit says so where they are not the whole traffic: some fail, or pile up. */
+export function throughputUnit(signals: Record<'throughput' | 'errors' | 'inFlight', number>): string {
+  const { throughput, errors, inFlight } = signals;
+  return errors > 0 || inFlight > Math.max(MIN_PILE, 2 * throughput) ? 'ok/s' : 'req/s';
 }
 
 /** A dash where there is no latency. */

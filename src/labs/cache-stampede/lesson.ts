@@ -30,6 +30,7 @@ export const lesson: FixLesson = {
       atSec: 1,
     },
   },
+  chart: { title: 'Queries to db, rejected ones too' },
   impact: { says: 'db queries', metric: 'db.requests.arrived', stat: 'count' },
   cure: {
     button: 'Lock the key while it loads',

@@ -37,7 +37,7 @@ export const lesson: FixLesson = {
       outcome: 'A call works only while the other side is up. Without {stock}, {#total orders} failed.',
     },
   },
-  impact: { says: 'orders failed', metric: '{sync,async}.failures', stat: 'count' },
+  impact: { says: 'orders failed', metric: 'errorsPerSec', stat: 'count' },
   cure: {
     button: 'Send the orders through a queue',
     knobs: { 'sync.ratePerSec': 0, 'async.ratePerSec': 10 },

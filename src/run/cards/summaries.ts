@@ -16,14 +16,26 @@ import type { SimNode } from '../../kernel/world';
 import { gridAt, type StepGrid } from '../../scenario/signals';
 import { measure } from '../metrics/measure';
 import { lookUpMetric } from '../metrics/metrics-of';
-import { signalsNow, type Signals } from '../metrics/signals';
+import { signalSourcesOf } from '../metrics/scope';
+import {
+  countIn,
+  endCounters,
+  ERROR_REASONS,
+  signalsNow,
+  storedWindows,
+  type MeasuredRun,
+  type Signals,
+} from '../metrics/signals';
 
 /** The window over which a summary's metrics are computed. It is long enough to give steady numbers. */
 const READING_WINDOW_US = 2_500_000;
+const RECENT_ERRORS_US = 5_000_000;
 
 /** A client's signals in the charts' current window. The values of several clients can be summed. */
 export interface ClientSignals extends Pick<Signals, 'throughput' | 'errors' | 'inFlight' | 'waitingMs'> {
   windowUs: number;
+  /** Requests have failed in the last seconds, though perhaps not in this window. */
+  hasRecentErrors?: boolean;
 }
 
 /** A node's summary with every metric reference resolved to a number. NaN means that there is no data. */
@@ -113,7 +125,9 @@ export function viewOfSummary(
     })),
     slots: summary.slots ?? null,
     note: summary.note ?? '',
-    ...(kind.isSource && { signals: clientSignals(currentSignals()) }),
+    ...(kind.isSource && {
+      signals: clientSignals({ model: sim.model, sim, playheadUs }, node, currentSignals()),
+    }),
     ...(kind.isSource &&
       !kind.data?.onlyWrites?.(node.params) &&
       readsStaleData(sim, node) && { getsOld: true }),
@@ -130,8 +144,11 @@ function readsStaleData(sim: Simulation, reader: SimNode): boolean {
   return staleNodes.some((node) => reached.includes(node));
 }
 
-function clientSignals({ throughput, errors, inFlight, waitingMs, fromUs, toUs }: Signals): ClientSignals {
-  return { throughput, errors, inFlight, waitingMs, windowUs: toUs - fromUs };
+function clientSignals(run: MeasuredRun, { id }: SimNode, signals: Signals): ClientSignals {
+  const { throughput, errors, inFlight, waitingMs, fromUs, toUs } = signals;
+  const counters = endCounters(signalSourcesOf(run.model, { node: id }), ERROR_REASONS);
+  const hasRecentErrors = countIn(storedWindows(run, run.playheadUs - RECENT_ERRORS_US), counters) > 0;
+  return { throughput, errors, inFlight, waitingMs, windowUs: toUs - fromUs, hasRecentErrors };
 }
 
 function isHitRatio(value: number | string | Reading): boolean {

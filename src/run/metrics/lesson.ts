@@ -81,8 +81,19 @@ export function lessonChartData(
   return { sinceUs, points: [...points, endUs, at(endUs)], value: at(playheadUs) };
 }
 
+/**
+ * Only an event closes a window, so in an idle system the last one reaches up to the playhead. Its change happened before
+ * it was due to close, and the curve is flat from then on.
+ */
+function flatWhileIdle<P extends { us: number }>({ sim }: ReplayableRun, points: P[]): P[] {
+  const { closesAtUs } = sim.world.metrics;
+  const last = points[points.length - 1];
+  const isIdle = last.us > closesAtUs && (points.at(-2)?.us ?? 0) < closesAtUs;
+  return isIdle ? points.toSpliced(-1, 0, { ...last, us: closesAtUs }) : points;
+}
+
 function runningTotal(run: ReplayableRun, counters: number[], sinceUs: number, range: Span): LessonChartData {
-  const totals = [{ us: sinceUs, total: 0 }, ...totalsSince(run, counters, sinceUs)];
+  const totals = flatWhileIdle(run, [{ us: sinceUs, total: 0 }, ...totalsSince(run, counters, sinceUs)]);
   const inRange = totals.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
   return {
     sinceUs,
@@ -120,8 +131,9 @@ function gaugeSeries(
     all.every(Number.isNaN) ? NaN : Math.max(...all.map((one) => one || 0)),
   );
   const value = highest[highest.length - 1];
+  const points = windows.map(({ toUs }, i) => ({ us: toUs, level: highest[i] }));
   return {
-    points: windows.flatMap(({ toUs }, i) => (toUs <= range.toUs ? [toUs, highest[i]] : [])),
+    points: flatWhileIdle(run, points).flatMap(({ us, level }) => (us <= range.toUs ? [us, level] : [])),
     value,
     ...(ids.length > 0 && {
       member: { named, fullest: ids[Math.max(0, levels[levels.length - 1].indexOf(value))] },

@@ -12,7 +12,15 @@ import {
   type LessonChartData,
 } from './lesson';
 import { signalSourcesOf } from './scope';
-import { signalsIn, signalsNow, singleLatencies, windowsOf, type Signals, type Span } from './signals';
+import {
+  signalsIn,
+  signalsNow,
+  singleLatencies,
+  windowsOf,
+  type Signals,
+  type SingleLatencies,
+  type Span,
+} from './signals';
 
 export interface ChartRowRequest {
   range: Span;
@@ -32,8 +40,7 @@ export interface SignalData {
   now: Signals;
   /** The signals before the first input, over at most the first ten seconds. */
   baseline: Signals;
-  /** See `singleLatencies`. */
-  latencies: number[] | null;
+  latencies: SingleLatencies | null;
   /** The names of the clients that are counted. Empty when all are. */
   whose: readonly string[];
   hasCache: boolean;

@@ -202,26 +202,34 @@ export function windowsOf(run: MeasuredRun, grid: Grid, range: Span, maxCount = 
   return spans;
 }
 
+/** Pairs of end time and milliseconds. */
+export type SingleLatencies = Record<'ok' | 'timedOut', number[]>;
+
 /**
- * The individual latencies in a range, reconstructed from the histograms, as pairs of end time and milliseconds. Null
- * when there are more than `maxCount`.
+ * The individual latencies in a range, reconstructed from the histograms. The longest of a window are taken to be its
+ * timeouts. Null when there are more than `maxCount`.
  */
 export function singleLatencies(
   run: MeasuredRun,
   scope: SignalScope,
   range: Span,
   maxCount: number,
-): number[] | null {
+): SingleLatencies | null {
   const sources = signalSourcesOf(run.model, scope);
-  const pairs: number[] = [];
+  const timeoutCounters = scope.waits ? [] : endCounters(sources, ['timedOut']);
+  const all: SingleLatencies = { ok: [], timedOut: [] };
   for (const window of storedWindows(run, range.fromUs)) {
     if (window.fromUs >= range.toUs) break;
     const { base, counts, count, min, max } = latenciesIn([window], sources);
     const endedUs = (window.fromUs + Math.min(window.toUs, run.sim.world.metrics.closesAtUs)) / 2;
-    if (pairs.length / 2 + count > maxCount) return null;
+    if ((all.ok.length + all.timedOut.length) / 2 + count > maxCount) return null;
+    let okLeft = count - countIn([window], timeoutCounters);
     for (const [i, samples] of counts.entries())
       for (let left = samples; left > 0; left--)
-        pairs.push(endedUs, Math.min(max, Math.max(min, bucketMiddle(base + i))));
+        all[okLeft-- > 0 ? 'ok' : 'timedOut'].push(
+          endedUs,
+          Math.min(max, Math.max(min, bucketMiddle(base + i))),
+        );
   }
-  return pairs;
+  return all;
 }

@@ -1,10 +1,11 @@
 /** Lists the signals (request metrics such as throughput and latency) that the current run offers. */
+import { currentBranch } from '../../../run/history/log';
 import { signalFiguresOf, type SignalFigure } from '../../../scenario/signal-figures';
-import { hasHitRatio, scopeOf, type SignalScope } from '../../../scenario/signals';
+import { hasHitRatio, type SignalScope } from '../../../scenario/signals';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';
 import { useShownCards } from '../../state/open-views';
-import { NONE, useLab } from '../../state/run/store';
-import { hasRequests } from '../model/request';
+import { NONE, useLab, type LabState } from '../../state/run/store';
+import { chartScope, hasOutage, hasRequests } from '../model/request';
 import { subjectOf } from '../model/subject';
 
 /** The available signals, and the scope of the requests that the charts count. */
@@ -13,15 +14,21 @@ export interface SignalsView {
   figures: readonly SignalFigure[];
 }
 
+/** Whether the run on screen has an outage among its inputs. */
+export function isAfterOutage({ log }: Pick<LabState, 'log'>): boolean {
+  return log !== null && hasOutage(currentBranch(log).inputs);
+}
+
 export function availableSignals(): SignalsView {
   const state = useLab.getState();
   const { lab, opened } = state;
   if (!lab || !opened) return { scope: {}, figures: NONE };
-  const { figure } = subjectOf(lab, lessonFor(state), currentLessonStep(state));
+  const subject = subjectOf(lab, lessonFor(state), currentLessonStep(state));
+  const shown = useShownCards.getState().cards;
   const isCache = ({ id, glyph }: (typeof opened.nodes)[number]): boolean =>
     glyph === 'cache' && hasHitRatio(id, (metric) => opened.metrics.some(({ name }) => name === metric));
   return {
-    scope: scopeOf(lab, useShownCards.getState().cards, figure?.metric),
+    scope: chartScope({ lab, opened, subject, shown, isAfterOutage: isAfterOutage(state) }),
     figures: signalFiguresOf({
       requests: hasRequests(opened),
       cache: lab.hits?.metric !== undefined || opened.nodes.some(isCache),

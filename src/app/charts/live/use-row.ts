@@ -8,6 +8,7 @@ import type { RowConfig } from '../model/request';
 import type { Row } from '../model/row';
 import { subjectOf } from '../model/subject';
 import { subscribeToRow, RowReader, type ScriptedRun } from './feed';
+import { isAfterOutage } from './signal-figures';
 
 /** What the charts of the run on screen depend on; null while there is no run. */
 export function useRowConfig(charts: RowConfig['charts']): RowConfig | null {
@@ -19,6 +20,7 @@ export function useRowConfig(charts: RowConfig['charts']): RowConfig | null {
   const lesson = useLesson((state) => (state.lab === lab ? state.lesson : null));
   const exitedStepIndex = useLab((state) => Math.max(0, state.spec ? (lessonStepNumber() ?? 0) - 1 : 0));
   const shown = useShownCards((state) => state.cards);
+  const hasOutage = useLab(isAfterOutage);
   const node = useLab(({ selection }) =>
     charts === 'all' && selection?.kind === 'node' ? selection.id : undefined,
   );
@@ -30,10 +32,11 @@ export function useRowConfig(charts: RowConfig['charts']): RowConfig | null {
         opened,
         subject: subjectOf(lab, lesson, lessonStep, exitedStepIndex),
         shown,
+        isAfterOutage: hasOutage,
         charts,
         node,
       },
-    [lab, opened, lesson, lessonStep, exitedStepIndex, shown, charts, node],
+    [lab, opened, lesson, lessonStep, exitedStepIndex, shown, hasOutage, charts, node],
   );
 }
 

@@ -126,8 +126,10 @@ export class Labels {
           if (baseline < 0.8 * this.fontSize || baseline > plot.y + plot.height - 2 || !this.isFree(one))
             return [];
           const box = this.boxOf(one);
-          const covers = [...seriesBoxes, ...faultLines].some((other) => overlap(box, other));
-          return { one, cost: i + penalty * (COVERING_COST / 3) + (covers ? COVERING_COST : 0) };
+          const covered = [seriesBoxes, faultLines].filter((all) => all.some((other) => overlap(box, other)));
+          const margin = { ...box, x: box.x - this.fontSize, width: box.width + 2 * this.fontSize };
+          const crowds = this.placed.some((other) => other.isBold && overlap(margin, this.boxOf(other)));
+          return { one, cost: i + COVERING_COST * (penalty / 3 + covered.length + Number(crowds) / 2) };
         });
       });
       const [best] = placements.sort((a, b) => a.cost - b.cost);

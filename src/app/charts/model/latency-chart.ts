@@ -1,5 +1,5 @@
 /** The chart of latency: p99 and p50, and the longest wait while requests are stuck. */
-import type { Signals } from '../../../protocol/messages';
+import type { SignalData, Signals } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
 import { formatLatency, formatRate } from '../../../scenario/signal-format';
 import type { Chart, Point, Reading, Series } from './chart';
@@ -15,6 +15,8 @@ import {
 
 const MIN_TOP_MS = 10;
 const MAX_SERIES = 3;
+const MIN_STALL_MS = 500;
+const RECENT_WINDOWS = 3;
 
 /** The latency formatter of a lab. A lab with a compressed clock displays each simulated second as a minute. */
 export function latencyFormat({ waits }: LabSignals): (ms: number) => string {
@@ -29,13 +31,25 @@ function differsByHalf(a: number, b: number): boolean {
 
 /** Detects stalled requests. Percentiles cover only completed requests, so they hide a stall until a timeout fires. */
 function isStuck({ data, lab }: SignalInput, { waitingMs, p99Ms }: Signals): boolean {
-  return !lab.waits && waitingMs > 1.2 * (p99Ms || 0) && waitingMs > 2 * (data.baseline.p50Ms || Infinity);
+  const usualMs = Math.max(2 * data.baseline.p50Ms, data.baseline.p99Ms) || Infinity;
+  return !lab.waits && waitingMs > 1.2 * (p99Ms || 0) && waitingMs > usualMs;
 }
 
 /** Also checks the last complete window, so that one slow request does not make the number flicker. */
 function isStuckNow(input: SignalInput): boolean {
   const { now, windows } = input.data;
   return isStuck(input, now) && isStuck(input, windows.findLast(({ toUs }) => toUs === now.toUs) ?? now);
+}
+
+/** Whether requests have lately waited far longer than any did before `sinceUs`, for two windows in a row. */
+export function hasStalled({ windows, baseline }: SignalData, sinceUs: number): boolean {
+  const isLate = windows.map(
+    ({ fromUs, waitingMs }) =>
+      fromUs >= sinceUs && waitingMs > Math.max(MIN_STALL_MS, 2 * (baseline.p99Ms || Infinity)),
+  );
+  // The last window may have only just begun.
+  const recent = isLate.slice(-1 - RECENT_WINDOWS, -1);
+  return recent.some((late, i) => late && recent[i - 1]);
 }
 
 function pendingSeries(input: SignalInput): Series[] {
@@ -59,16 +73,27 @@ function pendingSeries(input: SignalInput): Series[] {
 
 function p99Series(input: SignalInput): Series[] {
   const { data, atUs, lab } = input;
-  const perRequest = hasFewRequests(data) && data.latencies ? pointsFromPairs(data.latencies) : null;
-  const all = perRequest?.toReversed() ?? anchorsOf(data.windows, ({ p99Ms }) => p99Ms);
-  const peak = highest(all);
-  const isPeak = peak > 2 * (data.now.p99Ms || Infinity);
-  const label = isPeak
-    ? { text: `peak ${latencyFormat(lab)(peak)}`, anchors: all.filter(({ value }) => value === peak) }
-    : { text: perRequest ? 'per request' : 'p99', anchors: all };
-  if (perRequest) return [{ id: 'requests', ink: 'acc', points: dots(perRequest), stroke: 6, label }];
-  const points = steps(data.windows, ({ p99Ms }) => p99Ms, atUs);
-  return [{ id: 'p99', ink: 'acc', points, fill: 'tint', stroke: 2, label }];
+  const read = ({ p99Ms }: Signals): number => p99Ms;
+  // The peak is that of the windows also where dots are drawn, so that it stays the same when the traffic rises.
+  const peak = highest(anchorsOf(data.windows, read));
+  const labelOf = (text: string, anchors: Point[]): Series['label'] => {
+    const top = highest(anchors);
+    return peak > 2 * (data.now.p99Ms || Infinity)
+      ? { text: `peak ${latencyFormat(lab)(peak)}`, anchors: anchors.filter(({ value }) => value === top) }
+      : { text, anchors };
+  };
+  if (!hasFewRequests(data) || !data.latencies) {
+    const [points, label] = [steps(data.windows, read, atUs), labelOf('p99', anchorsOf(data.windows, read))];
+    return [{ id: 'p99', ink: 'acc', points, fill: 'tint', stroke: 2, label }];
+  }
+  const [ok, timedOut] = [pointsFromPairs(data.latencies.ok), pointsFromPairs(data.latencies.timedOut)];
+  const requests: Series = { id: 'requests', ink: 'acc', points: dots(ok), stroke: 6 };
+  if (timedOut.length === 0) return [{ ...requests, label: labelOf('per request', ok.toReversed()) }];
+  const label = { text: 'timed out', anchors: timedOut.toReversed() };
+  return [
+    { id: 'timeouts', ink: 'bad', points: dots(timedOut), stroke: 6, label },
+    { ...requests, label: { text: 'ok', anchors: ok.toReversed() } },
+  ];
 }
 
 function p50Series({ data, atUs }: SignalInput): Series[] {

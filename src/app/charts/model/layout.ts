@@ -54,10 +54,15 @@ function addAxisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, fo
   const { range, playheadUs, forecast } = frame;
   const y = plot.y + plot.height + fontSize + 3;
   const xOf = (us: number): number => plot.x + pixelOf(range, plot.width, us);
-  const yOf = (value: number): number => plot.y + plot.height * (1 - value / chart.top) + fontSize * 0.35;
   const isNow =
     forecast === undefined && playheadUs <= range.toUs && xOf(playheadUs) > plot.x + plot.width * 0.9;
-  labels.put({ text: chart.topLabel, x: plot.x - 6, y: yOf(chart.top), anchor: 'end', ink: 'ink3' });
+  labels.put({
+    text: chart.topLabel,
+    x: plot.x - 6,
+    y: plot.y + fontSize * 0.35,
+    anchor: 'end',
+    ink: 'ink3',
+  });
   labels.put({ text: formatTime(range.fromUs), x: plot.x, y, anchor: 'start', ink: 'ink3' });
   labels.put({
     text: isNow ? 'now' : formatTime(range.toUs),
@@ -68,12 +73,28 @@ function addAxisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, fo
   });
   if (forecast !== undefined)
     labels.putIfFree({ text: 'now', x: xOf(playheadUs), y, anchor: 'middle', ink: 'ink2' });
+}
+
+/** Labels the lanes of a chart, and their bars. */
+function addNotes(chart: Chart, { range }: Frame, plot: Box, labels: Labels, fontSize: number): void {
+  const xOf = (us: number): number => plot.x + pixelOf(range, plot.width, us);
+  const yOf = (value: number): number => plot.y + plot.height * (1 - value / chart.top) + fontSize * 0.35;
   const rowPx = plot.height / chart.top;
   for (const { text, value, ink, us, withinUs = 0 } of chart.notes ?? []) {
-    const fits =
-      widthOf(text, { size: fontSize, isBold: true }) + 4 < xOf(withinUs) - xOf(0) && rowPx >= fontSize;
+    const barPx = xOf(withinUs) - xOf(0);
+    const widthIn = (words: string): number => widthOf(words, { size: fontSize, isBold: true }) + 4;
+    const [short = text] = text.split(',');
+    const inside = [text, short].find((words) => widthIn(words) < barPx);
     if (us === undefined) labels.putIfFree({ text, x: plot.x - 6, y: yOf(value), anchor: 'end', ink });
-    else if (fits) labels.put({ text, x: xOf(us), y: yOf(value), anchor: 'middle', ink, isBold: true });
+    else if (rowPx < fontSize) continue;
+    else if (inside)
+      labels.put({ text: inside, x: xOf(us), y: yOf(value), anchor: 'middle', ink, isBold: true });
+    else {
+      // The label of a short bar stands before it. A sliver gets none.
+      const x = xOf(us) - barPx / 2 - 3;
+      if (barPx >= 2 * fontSize && x - widthIn(short) > plot.x)
+        labels.putIfFree({ text: short, x, y: yOf(value), anchor: 'end', ink: 'ink2', hasHalo: true });
+    }
   }
 }
 
@@ -200,6 +221,7 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
   ];
   const labels = new Labels(style.fontSize);
   addAxisLabels(chart, frame, plot, labels, style.fontSize);
+  addNotes(chart, frame, plot, labels, style.fontSize);
   if (style.namesFaults) addFaultLabels(frame, plot, labels, style, chart.notes ? 1 : FAULT_ROWS);
   labels.labelSeries(chart, range, plot, lines);
   const boxes = labels.placed.map((label) => labels.boxOf(label));

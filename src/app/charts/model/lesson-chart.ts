@@ -15,6 +15,8 @@ import { stepAt, type ChartedStep, type Subject } from './subject';
 export interface LessonInput {
   subject: Subject;
   data: LessonChartData;
+  /** For a count of requests, the clients that sent them; empty where that is obvious. */
+  whose: string;
   frame: Frame;
   atUs: number;
   /** The comparison run, used outside lesson steps. */
@@ -30,7 +32,8 @@ interface Curve {
   words: string;
 }
 
-const FAILED_REQUESTS: Counted = { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' };
+export const FAILED_REQUESTS: Counted = { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' };
+export const IN_FLIGHT: Counted = { says: 'requests in flight', metric: 'inFlight', stat: 'last' };
 const MIN_TOP = 4;
 
 /** During a lesson step the chart plots the same samples from which the narration is written. */
@@ -152,7 +155,7 @@ export function lessonChart(input: LessonInput): Chart {
   return {
     id: 'lesson',
     title: title.charAt(0).toUpperCase() + title.slice(1),
-    subtitle: recovery ? 'now' : subtitleOf(metric, data, frame),
+    subtitle: recovery ? 'now' : [input.whose, subtitleOf(metric, data, frame)].filter(Boolean).join(', '),
     help: 'The key metric of this lab. A total counts from the first fault or change.',
     isLesson: true,
     readings: readings.sort((a, b) => (b.value ?? 0) - (a.value ?? 0) || 0),

@@ -1,6 +1,6 @@
 /** Builds the request that the row of charts sends to the worker for its data. */
-import type { RunDescription, ChartRowRequest } from '../../../protocol/messages';
-import { currentChartId, gridAt, PLAIN_GRID, scopeOf } from '../../../scenario/signals';
+import type { Clip, RunDescription, ChartRowRequest } from '../../../protocol/messages';
+import { currentChartId, gridAt, PLAIN_GRID, scopeOf, type SignalScope } from '../../../scenario/signals';
 import type { ChartSpec, Lab } from '../../../scenario/types';
 import type { Range } from '../time-axis';
 import type { ChartedStep, Subject } from './subject';
@@ -14,6 +14,8 @@ export interface RowConfig {
   subject: Subject;
   /** The ids of the visible nodes and groups; null if all are visible. */
   shown: readonly string[] | null;
+  /** See `hasOutage`. */
+  isAfterOutage?: boolean;
   /** Which charts to build: the main row, the row plus *More charts*, or only the chart with this id. */
   charts: 'row' | 'all' | { id: string };
   /** The selected node. *More charts* shows its metrics. */
@@ -25,6 +27,35 @@ const LAB_CHARTS_IN_ROW = 3;
 
 export function hasRequests({ nodes }: Pick<RunDescription, 'nodes'>): boolean {
   return nodes.some(({ isSource }) => isSource);
+}
+
+/** Whether the inputs of a run take a node down, or isolate one. */
+export function hasOutage(inputs: readonly Clip['input'][]): boolean {
+  return inputs.some(({ action, muted }) => !muted && ['crash', 'kill', 'isolate'].includes(action));
+}
+
+type ScopeConfig = Omit<RowConfig, 'charts'>;
+
+/**
+ * The groups of clients on screen that count besides the lab's victims. Those are the victims of the lesson's fault. An
+ * outage of the user's choice can hit any client.
+ */
+export function addedClients({ lab, opened, subject, shown, isAfterOutage }: ScopeConfig): string[] {
+  const { victims } = scopeOf(lab, shown, subject.figure?.metric);
+  if (!victims || !isAfterOutage || subject.step) return [];
+  const added = opened.nodes.filter(
+    ({ id, group, isSource }) =>
+      isSource &&
+      !victims.some((name) => name === id || name === group) &&
+      (shown?.some((name) => name === id || name === group) ?? true),
+  );
+  return [...new Set(added.map(({ group }) => group))];
+}
+
+/** Whose requests the charts count. */
+export function chartScope(config: ScopeConfig): SignalScope {
+  const scope = scopeOf(config.lab, config.shown, config.subject.figure?.metric);
+  return { ...scope, victims: scope.victims && [...scope.victims, ...addedClients(config)] };
 }
 
 /** The chart of the successes and rejections that a lesson counts in addition to its main metric (`figure`). */
@@ -79,12 +110,12 @@ export function rowRequestOf(
   playheadUs: number,
   isForecast = false,
 ): ChartRowRequest {
-  const { lab, subject, shown, charts } = config;
+  const { subject, charts } = config;
   const { figure, step } = subject;
   return {
     range: { fromUs: range.fromUs, toUs: range.toUs },
     grid: isForecast ? PLAIN_GRID : gridAt(step?.grid, playheadUs),
-    scope: scopeOf(lab, shown, figure?.metric),
+    scope: chartScope(config),
     lesson: {
       figure: figure && { metric: figure.metric, stat: figure.stat },
       pressUs: step?.staged.now.atUs,

@@ -18,7 +18,7 @@ export interface RolesInput {
 const BAR_HEIGHT: Readonly<Record<string, number>> = {
   leader: 0.84,
   down: 0.84,
-  candidate: 0.5,
+  candidate: 0.6,
   preCandidate: 0.3,
 };
 const DEFAULT_BAR_HEIGHT = 0.1;
@@ -68,11 +68,12 @@ function barOf(lane: Lane, span: Span): { ink: Ink; isHatched: boolean; thick: n
   if (span.down || span.paused)
     return { ink: 'ink3', isHatched: true, thick: BAR_HEIGHT.down ?? 0, text: span.down ? 'down' : 'paused' };
   const leaderLabel = `${lane.words?.leader ?? 'leader'}${epoch === null ? '' : `, ${family?.epoch ?? ''} ${epoch}`}`;
+  const stateLabel = lane.words?.roles[span.mode]?.says.split(':')[0] ?? span.mode;
   return {
     ink: epochInk(epoch ?? 0),
     isHatched: false,
     thick: BAR_HEIGHT[roleStyle] ?? DEFAULT_BAR_HEIGHT,
-    text: roleStyle === 'leader' ? leaderLabel : '',
+    text: roleStyle === 'leader' ? leaderLabel : roleStyle === 'candidate' ? stateLabel : '',
   };
 }
 
@@ -116,13 +117,13 @@ export function rolesChart(input: RolesInput): Chart {
   return {
     id: 'lesson',
     title: `${leader.charAt(0).toUpperCase()}${leader.slice(1)} and ${epoch}`,
-    subtitle: `total since ${formatTime(sinceUs)}`,
+    subtitle: 'of each server',
     help: `A thick bar is a ${leader}, a thinner one takes part in an election, and a line is a follower. Each ${epoch} has a colour. An isolated server may still hold the role.`,
     isLesson: true,
     readings: [
       {
         number,
-        words: `without a ${leader}`,
+        words: `without a ${leader} since ${sinceUs > 0 ? formatTime(sinceUs) : 'the start'}`,
         ink: leaderlessUs > 0 && sinceUs > 0 ? 'bad' : 'ink',
         value: lanes.length,
       },

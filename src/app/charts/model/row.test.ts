@@ -18,12 +18,13 @@ import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal
 import { describeRun } from '../../../worker/opened';
 import { lessonStepSentence } from '../../state/lesson/narration';
 import { pixelOf } from '../time-axis';
-import { rowRequestOf } from './request';
+import { hasOutage, rowRequestOf } from './request';
 import { Labels } from './labels';
 import { layoutChart } from './layout';
 import { rangeAt } from './ranges';
 import { readoutAt } from './readout';
 import { rowOf, type Row } from './row';
+import { pointsFromPairs, valueAt } from './shapes';
 import { subjectOf, type Subject } from './subject';
 
 const labs = await Promise.all(
@@ -33,7 +34,16 @@ const labs = await Promise.all(
 function rowAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session) {
   const { model, playheadUs, branch, marks, sim } = session;
   const node = model.nodes.find(({ kind }) => !kind.isSource)?.id;
-  const setting = { lab, opened: describeRun(model, []), subject, shown: null, charts: 'all', node } as const;
+  const [opened, isAfterOutage] = [describeRun(model, []), hasOutage(branch.inputs)];
+  const setting = {
+    lab,
+    opened,
+    subject,
+    shown: lab.opening?.cards ?? null,
+    isAfterOutage,
+    charts: 'all',
+    node,
+  } as const;
   const range = rangeAt(subject, playheadUs);
   const ask = rowRequestOf(setting, range, playheadUs);
   const data = chartRowData(session, ask);
@@ -171,6 +181,18 @@ describe.each(labs)('the charts of $id', ({ lab, lesson: ownLesson }) => {
     },
   );
 
+  it('keep a total flat once nothing runs', () => {
+    const ids = lab.scenario.nodes.filter(({ present }) => present !== false).map(({ id }) => id);
+    const session = sessionOf(lab, {
+      inputs: ids.map((id) => `2.05s crash ${id}`),
+      knobs: ownLesson?.opening,
+    });
+    session.advance(9_000_000);
+    const { failed } = rowAt(session, lab, subjectOf(lab, ownLesson, null)).data;
+    const points = pointsFromPairs(failed?.points ?? expect.fail('no total'));
+    expect(valueAt(points, 2_100_000)).toBe(failed?.value);
+  });
+
   it.runIf(ownLesson).each([0, 1, 2])('end step %i at the number of the narration', (index) => {
     if (!ownLesson) return;
     const ask = { lesson: ownLesson, index, press: { seed: lab.scenario.seed, atSec: 5.13 } };
@@ -210,24 +232,58 @@ it.skipIf(process.env.FAULTLINE_LABS)('has compared signals of the narration wit
   expect(quotes).toBeGreaterThan(0);
 });
 
-describe('the narration and the lesson chart after one fault', () => {
-  async function after(id: string, fault: string) {
+describe('the narration and the lesson chart after a fault', () => {
+  async function after(id: string, ...faults: string[]) {
     const [lab, lesson] = [(await loadLab(id)) ?? expect.fail(id), await loadLesson(id)];
-    const session = sessionOf(lab, { inputs: [`5s ${fault}`], knobs: lesson?.opening });
+    const session = sessionOf(lab, { inputs: faults.map((fault) => `5s ${fault}`), knobs: lesson?.opening });
     session.advance(10_500_000);
     const { row, scope } = rowAt(session, lab, subjectOf(lab, lesson, null));
     expectQuotedFromCharts(row, session, scope);
-    const { parts } = narrate(session, { scope, step: null }) ?? expect.fail(fault);
+    const { parts } = narrate(session, { scope, step: null }) ?? expect.fail(id);
     return { row, lesson: row.first[0], text: textOf(parts) };
   }
 
-  it('count only the victims, although other clients fail too', async () => {
-    const { lesson, text } = await after('api-gateway', 'crash gateway');
-    expect(text).toContain(`No request from users succeeds: ${lesson.readings[0].number} requests timed out`);
+  it('count only the victims, although clients that are not drawn fail too', async () => {
+    const { row, lesson, text } = await after('api-gateway', 'crash gateway');
+    expect(row.signals.whose).toEqual(['users']);
+    expect(text).toContain(`succeeds: ${lesson.readings[0].number} requests timed out`);
   });
 
   it('speak of no other clients where the charts count none', async () => {
     expect((await after('retries', 'crash clients')).text).toMatch(/no requests are sent from clients now/i);
+  });
+
+  it.each([
+    ['rate-limiting', 'crash clients', 'isolate api'],
+    ['cascading-failure', 'kill buyers', 'kill shop'],
+  ])('count all the clients on screen after an outage in %s', async (id, ...faults) => {
+    const { row, lesson, text } = await after(id, ...faults);
+    expect(row.signals.now.errorRate).toBe(1);
+    expect(lesson.title).toBe('Requests failed');
+    expect(text).toContain(`${lesson.readings[0].number} requests`);
+  });
+
+  it('count only the victims while a limit rejects the requests of others', async () => {
+    const { row } = await after('rate-limiting', 'set gateways.limiter true', 'spike bot 10x 9s');
+    expect(row.signals.whose).toEqual(['clients']);
+  });
+
+  it('show no maximum latency of successes beside a p99 with timeouts', async () => {
+    expect((await after('event-sourcing', 'crash service-1')).lesson.title).toBe('Requests failed');
+  });
+
+  it('show the requests in flight where those pile up and none fails', async () => {
+    const { row, lesson } = await after('replication', 'isolate db2', 'isolate db3');
+    expect(lesson.title).toBe('Requests in flight');
+    expect(lesson.readings[0].value).toBe(row.signals.now.inFlight);
+  });
+
+  it('draw a dot of another colour for each request that timed out', async () => {
+    const { row, lesson } = await after('rate-limiting', 'isolate clients');
+    const dots = row.first.at(-1)?.series.find(({ ink }) => ink === 'bad')?.points ?? [];
+    // A dot has three points.
+    expect(dots.length / 3).toBe(lesson.readings[0].value);
+    expect(dots.length).toBeGreaterThan(0);
   });
 
   it('keep the labels of the series off the line of the fault', async () => {

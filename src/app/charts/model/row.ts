@@ -1,14 +1,14 @@
 /** Builds the row of charts for one point in time. Pure: the page, exported videos and story pages all use it. */
-import type { Clip, Mark, ChartRowData, SignalData } from '../../../protocol/messages';
-import { currentChartId } from '../../../scenario/signals';
+import type { Clip, Mark, ChartRowData, LessonChartData, SignalData } from '../../../protocol/messages';
+import { currentChartId, victimOf } from '../../../scenario/signals';
 import { bandsFor } from '../bands';
 import { isMoment } from '../slider/range';
 import type { Range } from '../time-axis';
-import { hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
+import { addedClients, hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
 import type { Chart, Fault, Frame } from './chart';
 import { labChart } from './lab-chart';
-import { latencyChart } from './latency-chart';
-import { lessonChart } from './lesson-chart';
+import { hasStalled, latencyChart } from './latency-chart';
+import { FAILED_REQUESTS, IN_FLIGHT, lessonChart } from './lesson-chart';
 import { rolesChart } from './roles-chart';
 import { highest, pointsFromPairs } from './shapes';
 import { hitRatioChart, inFlightChart, throughputChart, type SignalInput } from './signal-charts';
@@ -43,6 +43,7 @@ export interface Row {
 
 /** A chart that is shown alone has space for more lines. */
 const MAX_LINES = { inRow: 3, alone: 6 };
+const MAX_NAMED_CLIENTS = 2;
 
 function faultsOf({ clips, subject, data }: RowInput): Fault[] {
   const { step, figure } = subject;
@@ -66,6 +67,14 @@ function faultsOf({ clips, subject, data }: RowInput): Fault[] {
   });
 }
 
+/** The clients whose requests count, unless they are a single group and there are no others. */
+function whoseRequests({ data: { signals }, opened }: RowInput): string {
+  const groups = new Set(opened.nodes.flatMap(({ isSource, group }) => (isSource ? group : [])));
+  const names = signals.whose.length > 0 ? signals.whose : groups.size > 1 ? [...groups] : [];
+  if (names.length <= MAX_NAMED_CLIENTS) return names.join(' + ');
+  return signals.whose.length > 0 ? `${names.length} clients` : 'all clients';
+}
+
 function signalInput(
   input: RowInput,
   frame: Frame,
@@ -80,6 +89,7 @@ function signalInput(
       frame,
       atUs: (forecast?.data ?? data).atUs,
       lab: prefix === '' ? input.lab : {},
+      whose: prefix === '' ? whoseRequests(input) : '',
       present: forecast && pick(data)?.now,
       other:
         other && compared
@@ -91,23 +101,45 @@ function signalInput(
   );
 }
 
+/**
+ * What the first chart plots. A fault that the lab does not anticipate may leave its figure at zero, or outside of what
+ * the figure covers. Then the chart counts the requests that fail, or else those that pile up.
+ */
+function plottedOf(input: RowInput, data: ChartRowData): 'lesson' | 'failed' | 'inFlight' {
+  const { figure, step } = input.subject;
+  const { lesson, failed, signals } = data;
+  if (!lesson || step) return 'lesson';
+  if (victimOf(figure?.metric) !== '' && addedClients(input).length > 0) return 'failed';
+  if (lesson.sinceUs === 0) return 'lesson';
+  const isZero = !(highest(pointsFromPairs(lesson.points)) > 0 || lesson.value > 0);
+  // This histogram has only successes, so its maximum would be below a p99 with timeouts.
+  if ((failed?.value ?? 0) > 0) return isZero || figure?.metric === 'responseTimeMs' ? 'failed' : 'lesson';
+  return isZero && hasStalled(signals, lesson.sinceUs) ? 'inFlight' : 'lesson';
+}
+
+function inFlightData({ signals, atUs }: ChartRowData, sinceUs: number): LessonChartData {
+  const points = signals.windows.flatMap(({ toUs, inFlight }) => [Math.min(toUs, atUs), inFlight]);
+  return { sinceUs, points, value: signals.now.inFlight };
+}
+
 function lessonOf(input: RowInput, frame: Frame): Chart[] {
   const { subject, forecast, other, opened, marks, earlier } = input;
-  const { lesson, failed, atUs } = forecast?.data ?? input.data;
+  const data = forecast?.data ?? input.data;
+  const { lesson, atUs } = data;
   if (!lesson) return [];
   // A forecast does not record role changes.
   if (subject.showsRoles && !forecast)
     return [rolesChart({ nodes: opened.nodes, marks, frame, sinceUs: lesson.sinceUs })];
-  // A fault that the lab does not anticipate may leave its main metric at zero. Plot failed requests instead.
-  const isUnaffected =
-    !subject.step && lesson.sinceUs > 0 && !(highest(pointsFromPairs(lesson.points)) > 0 || lesson.value > 0);
-  const showsFailed = isUnaffected && failed !== null && failed.value > 0;
-  const compared =
-    other?.isFirstRun === false && !forecast ? other.data[showsFailed ? 'failed' : 'lesson'] : null;
+  const plotted = plottedOf(input, data);
+  const read = (one: ChartRowData): LessonChartData | null =>
+    plotted === 'inFlight' ? inFlightData(one, lesson.sinceUs) : one[plotted];
+  const figure = { lesson: subject.figure, failed: FAILED_REQUESTS, inFlight: IN_FLIGHT }[plotted];
+  const compared = other?.isFirstRun === false && !forecast ? read(other.data) : null;
   return [
     lessonChart({
-      subject: showsFailed ? { ...subject, figure: null } : subject,
-      data: showsFailed ? failed : lesson,
+      subject: { ...subject, figure },
+      data: read(data) ?? lesson,
+      whose: plotted === 'lesson' && figure ? '' : whoseRequests(input),
       frame,
       atUs,
       other: other && compared ? { name: other.name, data: compared } : undefined,
@@ -140,7 +172,7 @@ function declaredCharts(input: RowInput, frame: Frame): { own: Chart[]; ofNode: 
 }
 
 function nodeSignals(input: RowInput, frame: Frame): Chart[] {
-  const signals = signalInput(input, frame, ({ node }) => node && { ...node, whose: [] }, 'node-');
+  const signals = signalInput(input, frame, ({ node }) => node, 'node-');
   if (!signals) return [];
   const { hasCache, hasLatency } = signals.data;
   return [

@@ -2,7 +2,7 @@
 import type { SignalData, Signals } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
 import type { Ink } from '../../../ui/colours';
-import { formatRate, formatRatio } from '../../../scenario/signal-format';
+import { formatRate, formatRatio, throughputUnit } from '../../../scenario/signal-format';
 import { formatTime } from '../time-axis';
 import type { Chart, Frame, Reading, Series } from './chart';
 import { anchorsOf, bars, steps, axisMaxOf } from './shapes';
@@ -14,6 +14,8 @@ export interface SignalInput {
   /** The simulated time up to which there is data. */
   atUs: number;
   lab: LabSignals;
+  /** The clients whose requests count; empty where that is obvious. */
+  whose: string;
   /** During a forecast, the current signals of the actual run. */
   present?: Signals;
   /** The comparison run. If it is that of a lesson step (`isFirstRun`), only its p99 is plotted. */
@@ -133,7 +135,12 @@ function outcomeBars({ data }: SignalInput): Series[] {
       onTop.length > 0 ? onTop : nonEmpty,
       (window) => window.throughput + window.errors,
     );
-    return { id, ink, points, fill: 'solid', label: { text: id, anchors } };
+    const peak = Math.max(...nonEmpty.map((window) => window[id]));
+    // The large numbers tell nothing of a burst of errors that is over.
+    const isBurst =
+      id === 'errors' && block === undefined && data.now.errors === 0 && peak > data.baseline.offered;
+    const text = isBurst ? `errors, peak ${formatRate(peak)}/s` : id;
+    return { id, ink, points, fill: 'solid', label: { text, anchors } };
   });
 }
 
@@ -160,6 +167,12 @@ export function comparisonSeries({ other, atUs }: SignalInput, read: (window: Si
   return [{ id: 'other', ink: 'ink2', points: steps(windows, read), stroke: 1.5, dash: '4 4', label }];
 }
 
+/** What became of the requests in a window without errors. */
+function outcomeWords({ throughput, fallback }: Signals): string {
+  if (fallback > 0) return `${formatRatio(fallback / throughput)} fallbacks`;
+  return throughput > 0 ? 'no errors' : 'none completed';
+}
+
 export function throughputChart(input: SignalInput): Chart {
   const { data, frame, present, lab, other } = input;
   const outcomes = outcomeBars(input);
@@ -174,10 +187,11 @@ export function throughputChart(input: SignalInput): Chart {
     throughput * secondsOf(data.now),
     data.baseline.throughput * secondsOf(data.now),
   ];
+  const unit = throughputUnit({ throughput, errors, inFlight: data.now.inFlight });
   const readings: Reading[] = [
     {
       number: formatRate(throughput),
-      words: present || errors > 0 ? 'req/s' : throughput > 0 ? 'req/s, no errors' : 'req/s, none completed',
+      words: present || errors > 0 ? unit : `${unit}, ${outcomeWords(data.now)}`,
       ink: readingInk(
         input,
         errors > 0 || clearlyExceeds(count, baselineCount) || clearlyExceeds(baselineCount, count),
@@ -191,7 +205,7 @@ export function throughputChart(input: SignalInput): Chart {
   return {
     id: 'throughput',
     title: 'Throughput',
-    subtitle: windowSubtitle(input, lab.successes ?? data.whose.join(', '), true),
+    subtitle: windowSubtitle(input, lab.successes ?? input.whose, true),
     help:
       'Successful requests per second, fallbacks included. A request counts when it completes. The error rate ' +
       'is the fraction of completed requests that are errors.',

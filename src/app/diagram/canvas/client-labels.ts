@@ -1,7 +1,7 @@
 /** Aggregates and formats client metrics (throughput, error rate, requests in flight) for cards. Pure. */
 import type { ClientSignals, SummaryView } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/signals';
-import { formatRate, formatRatio } from '../../../scenario/signal-format';
+import { formatRate, formatRatio, throughputUnit } from '../../../scenario/signal-format';
 
 /** The combined signals of all clients among these nodes; undefined when there are no clients. */
 export function combineSignals(summaries: readonly SummaryView[]): ClientSignals | undefined {
@@ -9,12 +9,13 @@ export function combineSignals(summaries: readonly SummaryView[]): ClientSignals
   return (
     first &&
     others.reduce(
-      (sum, { throughput, errors, inFlight, waitingMs }) => ({
+      (sum, { throughput, errors, inFlight, waitingMs, hasRecentErrors }) => ({
         windowUs: sum.windowUs,
         throughput: sum.throughput + throughput,
         errors: sum.errors + errors,
         inFlight: sum.inFlight + inFlight,
         waitingMs: Math.max(sum.waitingMs, waitingMs),
+        hasRecentErrors: sum.hasRecentErrors === true || hasRecentErrors,
       }),
       first,
     )
@@ -29,14 +30,16 @@ export function inFlightWhileStuck(signals: ClientSignals | undefined): number {
   return signals && signals.waitingMs >= STUCK_MS ? signals.inFlight : 0;
 }
 
-export function throughputLabel({ throughput }: ClientSignals): string {
-  return `${formatRate(throughput)} req/s`;
+export function throughputLabel(signals: ClientSignals): string {
+  return `${formatRate(signals.throughput)} ${throughputUnit(signals)}`;
 }
 
 export function errorRateLabel(signals: ClientSignals): string {
   if (signals.errors > 0) return `${formatRatio(errorRateOf(signals))} errors`;
   // While every request is still being retried, "no errors" would read as good news.
-  return signals.throughput === 0 && signals.inFlight > 0 ? 'pending' : 'no errors';
+  if (signals.throughput === 0 && signals.inFlight > 0) return 'pending';
+  // One window without errors does not show that they have stopped.
+  return signals.hasRecentErrors ? 'recent errors' : 'no errors';
 }
 
 /** A long label with throughput and error rate, and a short one with whichever matters more. */

@@ -1,6 +1,6 @@
 /** The metrics on the card of a client node. */
 import type { ClientSignals as Signals } from '../../../protocol/messages';
-import { formatRate } from '../../../scenario/signal-format';
+import { formatRate, throughputUnit } from '../../../scenario/signal-format';
 import styles from './client-signals.module.css';
 import { errorRateLabel } from './client-labels';
 
@@ -9,7 +9,7 @@ export function ClientSignals({ signals }: { signals: Signals }) {
   return (
     <p className={styles.signals}>
       <span>
-        <b>{formatRate(signals.throughput)}</b> req/s
+        <b>{formatRate(signals.throughput)}</b> {throughputUnit(signals)}
       </span>{' '}
       <span className={signals.errors > 0 ? styles.errors : undefined}>{errorRateLabel(signals)}</span>
     </p>

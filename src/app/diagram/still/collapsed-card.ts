@@ -1,7 +1,7 @@
 /** Draws a collapsed node card for a static image, with the same text as on the page. Pure. */
 import type { Glyph, SummaryView } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/signals';
-import { formatRate, formatRatio } from '../../../scenario/signal-format';
+import { formatRate, formatRatio, throughputUnit } from '../../../scenario/signal-format';
 import { afterNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
 import { formatReading } from '../canvas/card-text';
@@ -45,7 +45,11 @@ export function cardMetricsOf({ summary, nowUs }: Pick<CollapsedCard, 'summary' 
     const value = formatReading(headline.value, headline.unit);
     return [{ value, unit: afterNumber(value, headline.unit), ink: 'ink' }];
   }
-  const throughput: CardMetric = { value: formatRate(signals.throughput), unit: 'req/s', ink: 'ink' };
+  const throughput: CardMetric = {
+    value: formatRate(signals.throughput),
+    unit: throughputUnit(signals),
+    ink: 'ink',
+  };
   if (signals.errors === 0) return [throughput];
   return [{ value: formatRatio(errorRateOf(signals)), unit: 'errors', ink: 'bad' }, throughput];
 }

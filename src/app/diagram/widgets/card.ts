@@ -1,5 +1,5 @@
 /** Draws the detail of an expanded card: its header, and its widgets side by side. Pure. */
-import { formatRate } from '../../../scenario/signal-format';
+import { formatRate, throughputUnit } from '../../../scenario/signal-format';
 import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from '../../../protocol/messages';
 import { formatReading, statusOf } from '../canvas/card-text';
 import type { Box } from '../canvas/geometry';
@@ -59,7 +59,7 @@ function headerOf({ summary, fault, details, width }: CardInput): Header {
   // A client's own rate uses a different time window from the charts, and would contradict them.
   const headline =
     summary.signals && unit === '/s'
-      ? { value: formatRate(summary.signals.throughput), says: 'req/s' }
+      ? { value: formatRate(summary.signals.throughput), says: throughputUnit(summary.signals) }
       : { value: formatReading(value, unit), says: unit };
   const isFaulty = summary.life === 'down' || tone === 'chosen';
   const header = {

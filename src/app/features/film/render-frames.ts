@@ -4,7 +4,8 @@
  */
 import { create } from 'zustand';
 import type { Narration } from '../../../protocol/messages';
-import { scopeOf } from '../../../scenario/signals';
+import { isAfterOutage } from '../../charts/live/signal-figures';
+import { chartScope } from '../../charts/model/request';
 import { RowReader } from '../../charts/live/feed';
 import { Plot } from '../../charts/live/lazy-plot';
 import type { Row } from '../../charts/model/row';
@@ -70,15 +71,16 @@ export async function prepareFilm(filmSpec: FilmSpec, root: HTMLElement): Promis
   overrideTheme(filmSpec.theme);
   const at = { branch: spec.log.current, us: fromUs, events: Number.MAX_SAFE_INTEGER };
   if (!(await controller.open({ spec, at, playing: false }))) throw new Error('The run was not opened.');
-  const scope = scopeOf(lab, shown.cards, subject.figure?.metric);
+  const { opened, labId } = useLab.getState();
+  const config = opened && { lab, opened, subject, shown: shown.cards, isAfterOutage: isAfterOutage(spec) };
+  const scope = config ? chartScope(config) : {};
   await controller.request('chartContext', { context: { scope, step: subject.step?.grid ?? null } });
   await Promise.all([Plot.preload(), ...shown.open.map(async (id) => VIEWS[id]?.preload())]);
-  const { opened, labId } = useLab.getState();
   useLab.setState({ lab, selection });
   setOpenViews(labId, shown.opening ? [] : shown.open);
   const cards = openedNodes(opened?.nodes ?? [], shown.opening?.opened ?? []);
   const detailsRequest = cards.length > 0 ? { opened: { cards, names: lab.names ?? {} } } : {};
-  const charts = opened && new RowReader({ lab, opened, subject, shown: shown.cards, charts: 'row' });
+  const charts = config && new RowReader({ ...config, charts: 'row' });
   return async (us, pen) => {
     const isFirst = useFilmFrame.getState().shot === null;
     const snapshot = await controller.request('still', { us, speed, ...detailsRequest });

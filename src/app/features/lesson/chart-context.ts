@@ -1,6 +1,6 @@
 /** Keeps the worker informed of what the charts measure. */
 import { stepGridOf } from '../../../scenario/lesson';
-import { availableSignals } from '../../charts/live/signal-figures';
+import { availableSignals, isAfterOutage } from '../../charts/live/signal-figures';
 import { currentLessonStep, lessonFor, useLesson } from '../../state/lesson/store';
 import { useShownCards } from '../../state/open-views';
 import { controller } from '../../state/run/controller';
@@ -16,7 +16,14 @@ export function followChartContext(): void {
     const state = useLab.getState();
     const { lab, opened, baseline } = state;
     const [lesson, lessonStep] = [lessonFor(state), currentLessonStep(state)];
-    const dependencies = [opened, lesson, lessonStep, baseline?.run, useShownCards.getState().cards];
+    const dependencies = [
+      opened,
+      lesson,
+      lessonStep,
+      baseline?.run,
+      useShownCards.getState().cards,
+      isAfterOutage(state),
+    ];
     if (!lab || !opened || dependencies.every((one, i) => one === lastDependencies[i])) return;
     lastDependencies = dependencies;
     const step = lesson && lessonStep && stepGridOf(lab, lesson, lessonStep.now.atUs, lessonStep.endUs);

@@ -1,5 +1,5 @@
 /** One row with the total throughput and errors of all clients in the diagram. */
-import { formatRate } from '../../../scenario/signal-format';
+import { formatRate, throughputUnit } from '../../../scenario/signal-format';
 import { errorRateLabel, combineSignals, windowLabel } from '../../diagram/canvas/client-labels';
 import { NONE, useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
@@ -19,7 +19,7 @@ export function ClientsRow() {
   return (
     <div className={styles.clients} role="group" aria-label="Requests of the clients">
       <span>
-        <b>{formatRate(signals.throughput)}</b> req/s
+        <b>{formatRate(signals.throughput)}</b> {throughputUnit(signals)}
       </span>
       <span className={signals.errors > 0 ? styles.failed : undefined}>{errorRateLabel(signals)}</span>
       <small>all clients, {windowLabel(signals)}</small>
