@@ -27,7 +27,21 @@ function currentKeyContext(): KeyContext {
   };
 }
 
+/** The main button, if it has the focus from a click and not from the keyboard. */
+let clickedButton: HTMLElement | null = null;
+
+function onPointerDown({ target }: PointerEvent): void {
+  clickedButton = target instanceof Element ? target.closest<HTMLElement>('[data-main-button]') : null;
+}
+
+/** After a click on the main button, Space is meant to pause the run, and not to press the button again. */
+function releaseClickedButton({ key }: KeyboardEvent): void {
+  if (key === ' ' && usePrefs.getState().singleKeys) clickedButton?.blur();
+  if (key === ' ' || key === 'Tab' || key === 'Enter') clickedButton = null;
+}
+
 function onKeyDown(event: KeyboardEvent): void {
+  releaseClickedButton(event);
   moveActionBarFocus(event);
   // A control that uses the key itself has called `preventDefault`.
   if (event.defaultPrevented || event.isComposing) return;
@@ -46,7 +60,9 @@ function onKeyDown(event: KeyboardEvent): void {
 export function listenToKeys(): () => void {
   window.addEventListener('keydown', onKeyDown);
   window.addEventListener('keyup', moveActionBarFocus);
+  window.addEventListener('pointerdown', onPointerDown, true);
   return () => {
+    window.removeEventListener('pointerdown', onPointerDown, true);
     window.removeEventListener('keyup', moveActionBarFocus);
     window.removeEventListener('keydown', onKeyDown);
   };
