@@ -68,7 +68,7 @@ test('a protocol holds, stops and loses a rule; another act leaves the lesson st
   await expect(line(page)).toContainText('there is no leader');
   await page.getByRole('button', { name: 'Heal everything' }).click();
   await expect(step(page)).toHaveCount(0);
-  await button(page, 'Reset to “No quorum”').click();
+  await button(page, 'Back to the lesson').click();
   await expect(step(page)).toHaveText('2No quorum');
   await button(page, 'Step 3: Split brain').click();
   await expect(

@@ -9,17 +9,17 @@ import { Button } from '../../../ui/button';
 import { usePreviewTarget } from '../../diagram/canvas/previewed-target';
 import narrationStyles from '../narration/narration-bar.module.css';
 import { useLab } from '../../state/run/store';
-import { fixTitle, stepTitles } from '../../state/lesson/narration';
+import { fixTitle } from '../../state/lesson/narration';
 import { playLessonStep } from './player';
 import { useLessonProgress } from '../../state/lesson/store';
 
 /**
- * Plays the next lesson step, returns to the lesson, or opens the next lab. It is the same element in all three cases,
- * so it keeps the focus. Hovering over it outlines the target of the step.
+ * Plays the next lesson step, or opens the next lab. It is the same element in both cases, so it keeps the focus.
+ * Hovering over it outlines the target of the step.
  */
 export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   const [isHovered, setHovered] = useState(false);
-  const { lesson, staged: currentStep, isHealthy, next, isBusy, isOffered } = useLessonProgress();
+  const { lesson, isHealthy, next, isBusy } = useLessonProgress();
   const nextLabEntry = useLab(({ labId }) => labEntries.find(({ id }) => id === nextLab(labId)));
   const isRestart = staysInLab && lesson !== null && next >= lessonStepsOf(lesson).length;
   const index = isRestart ? 0 : next;
@@ -48,21 +48,14 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
       </Button>
     );
   }
-  const hasLeftLesson = isOffered && !currentStep && !isHealthy;
   const isFix = 'impact' in lesson && lessonStep.id === 'cure';
-  const Icon =
-    hasLeftLesson || isFix || isRestart
-      ? Rewind
-      : 'impact' in lesson && lessonStep.id === 'price'
-        ? Scale
-        : Zap;
+  const Icon = isFix || isRestart ? Rewind : 'impact' in lesson && lessonStep.id === 'price' ? Scale : Zap;
   const title = isRestart ? 'From the start' : isFix ? fixTitle(lesson.cure) : lessonStep.button;
   return (
     <Button
       className={narrationStyles.mainButton}
       data-main-button
       aria-busy={isBusy}
-      title={hasLeftLesson ? 'Resets the run to this step of the lesson, without your changes' : undefined}
       onClick={ignoreDoubleClick(() => void playLessonStep(index))}
       onPointerEnter={() => {
         setHovered(true);
@@ -71,8 +64,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
         setHovered(false);
       }}
     >
-      <Icon size={18} aria-hidden="true" />{' '}
-      {hasLeftLesson ? `Reset to “${stepTitles(lesson)[next] ?? ''}”` : title}
+      <Icon size={18} aria-hidden="true" /> {title}
     </Button>
   );
 }

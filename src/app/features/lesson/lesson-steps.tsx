@@ -1,14 +1,29 @@
 /** The stepper that shows the user's progress through a lesson. */
-import { Check } from 'lucide-react';
+import { Check, Rewind } from 'lucide-react';
 import styles from './lesson-steps.module.css';
 import { stepTitles } from '../../state/lesson/narration';
 import { playLessonStep } from './player';
 import { useLessonProgress } from '../../state/lesson/store';
 
-/** The three steps of a lesson as a stepper: done, current, next or later. A click plays one. */
+/**
+ * The three steps of a lesson as a stepper: done, current, next or later. A click plays one. After an action of the
+ * user's own, only a quiet way back remains.
+ */
 export function LessonSteps() {
-  const { lesson, staged: currentStep, next, seen: seenSteps, isOffered } = useLessonProgress();
+  const { lesson, staged: currentStep, next, seen: seenSteps, isOffered, isOnLesson } = useLessonProgress();
   if (!lesson) return null;
+  if (isOffered && !isOnLesson)
+    return (
+      <nav className={styles.steps} aria-label="Steps of this lab">
+        <button
+          type="button"
+          title={`Resets the run to the step “${stepTitles(lesson)[next] ?? ''}”, without your changes`}
+          onClick={() => void playLessonStep(next)}
+        >
+          <Rewind size={14} aria-hidden="true" /> Back to the lesson
+        </button>
+      </nav>
+    );
   return (
     <nav className={styles.steps} aria-label="Steps of this lab">
       {stepTitles(lesson).map((title, index) => {

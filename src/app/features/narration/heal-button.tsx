@@ -7,14 +7,10 @@ import { select, useLab, type LabState } from '../../state/run/store';
 import styles from './narration-bar.module.css';
 
 /** Ends all active faults. Unlike *Undo*, it does not change the run's history. */
-export function HealButton({ isMain = true }: { isMain?: boolean }) {
+export function HealButton() {
   const title = useLab(healTitleOf);
   return (
-    <Button
-      className={isMain ? styles.mainButton : undefined}
-      data-main-button={isMain || undefined}
-      onClick={healAll}
-    >
+    <Button className={styles.mainButton} data-main-button onClick={healAll}>
       <HeartPulse size={18} aria-hidden="true" /> {title}
     </Button>
   );

@@ -41,6 +41,9 @@ const OwnSystemIntro = lazyComponent(
   },
 );
 
+/** A narration with more characters is set in smaller type, so that it takes less height from the diagram. */
+const LONG_TEXT = 130;
+
 export function NarrationBar() {
   useEffect(followNarration, []);
   const narration = useHeldNarration(({ held }) => held?.narration ?? null);
@@ -68,7 +71,7 @@ function Intro() {
   const isLoading = useLab(({ missing }) => !hasArrived && !missing);
   const invitation = useInvitation();
   const hasProtocol = useLab((state) => state.opened?.hasProtocol);
-  const { isOffered } = useLessonProgress();
+  const { isOffered, isOnLesson } = useLessonProgress();
   const reportRun = useReportRun((state) => state.opened);
   const isReportRun = useLab((state) => reportRun !== null && isReportRunOnScreen(state));
   // No fault button here: another fault would change the run that the user has opened from the report.
@@ -80,9 +83,11 @@ function Intro() {
         {invitation ? (
           <>
             <GlossaryTerms text={invitation.is} />{' '}
-            <span className={styles.try}>
-              <GlossaryTerms text={invitation.try} />
-            </span>
+            {(isOnLesson || !isOffered) && (
+              <span className={styles.try}>
+                <GlossaryTerms text={invitation.try} />
+              </span>
+            )}
           </>
         ) : lab && isOwnSystem ? (
           <OwnSystemIntro />
@@ -92,7 +97,7 @@ function Intro() {
       </p>
       <Buttons>
         {hasProtocol ? <StepByStepButton /> : <ShowMe />}
-        {isOffered ? <LessonButton /> : <BreakButton isFirst />}
+        {isOffered ? <MainButton /> : <BreakButton isFirst />}
       </Buttons>
     </>
   );
@@ -100,7 +105,6 @@ function Intro() {
 
 function ActionNarration({ narration }: { narration: Narration }) {
   const undoLabel = useHistory(({ past }) => past.at(-1)?.words);
-  const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
   // A lesson step has its own narration, so the action is taken from the narration of the run.
   const runNarration = useLab((state) => (narration.rule === 'lessonStep' ? state.narration : narration));
   const { isOffered, staged } = useLessonProgress();
@@ -108,13 +112,13 @@ function ActionNarration({ narration }: { narration: Narration }) {
   const onWhy = staged
     ? staged.now.inputs.length > 0 && (() => void askWhy(null))
     : runNarration && whyHandlerOf(runNarration);
+  const isLong = !staged && narration.parts.reduce((sum, { text }) => sum + text.length, 0) > LONG_TEXT;
   return (
     <>
-      <p className={styles.text}>
+      <p className={classes(styles.text, isLong && styles.long)}>
         <NarrationText parts={narration.parts} isBad={narration.tone === 'bad'} />
       </p>
       <Buttons>
-        {isOffered && !isHealed && !staged && <HealButton isMain={false} />}
         {undoLabel !== undefined && (
           <Button
             onClick={() => void undo()}
@@ -132,10 +136,19 @@ function ActionNarration({ narration }: { narration: Narration }) {
         )}
         {runNarration && <NoReturnButton narration={runNarration} />}
         {runNarration && <StepThroughButton input={runNarration.aboutInput} />}
-        {isOffered ? <LessonButton /> : isHealed ? <BreakButton /> : <HealButton />}
+        <MainButton />
       </Buttons>
     </>
   );
+}
+
+/** The lesson's next step while the user follows it. After a fault of their own, the button heals that fault. */
+function MainButton() {
+  const { isOffered, isOnLesson } = useLessonProgress();
+  const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
+  if (isOnLesson) return <LessonButton />;
+  if (!isHealed) return <HealButton />;
+  return !isOffered && <BreakButton />;
 }
 
 /** The buttons of the narration, below the lesson's steps. */

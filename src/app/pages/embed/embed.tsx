@@ -121,11 +121,11 @@ function PlaybackControls() {
 /** The buttons that inject or heal a fault. */
 function FaultControls() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
-  const { isOffered, staged, isHealthy, isBusy } = useLessonProgress();
+  const { isOnLesson } = useLessonProgress();
   const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
   if (hasGuide) return null;
   // An embed does not list the lesson steps, so it offers no way back to them after another action.
-  if (isOffered && (staged || isHealthy || isBusy))
+  if (isOnLesson)
     return (
       <span className={styles.break}>
         <LessonButton staysInLab />

@@ -40,7 +40,9 @@ export function TopBar({ labId, title, own }: { labId: string; title: string; ow
         className={styles.skip}
         onClick={(event) => {
           event.preventDefault();
-          focusMainButton();
+          // After an action of the user's own that left nothing to heal, there is no main button.
+          if (!focusMainButton())
+            document.querySelector<HTMLElement>('[aria-label="What happens"] button')?.focus();
         }}
       >
         Skip to the main button

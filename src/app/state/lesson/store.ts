@@ -121,13 +121,16 @@ export function lessonStepNarration(state: LabState): Narration | null {
   return lesson && staged && lessonStepSentence(lesson, staged, state.position.us);
 }
 
-/** The user's progress in the lesson. */
+/** The user's progress in the lesson. `isOnLesson` ends with an action of their own, such as a fault. */
 export function useLessonProgress() {
-  const { isOffered, last, seen, isBusy } = useLesson();
+  const { isOffered: isRequested, last, seen, isBusy } = useLesson();
   const lesson = useLab((state) => (state.trial ? null : lessonFor(state)));
   const [staged, baseline] = [useLab(currentLessonStep), useLab(isHealthy)];
   const next = staged ? staged.index + 1 : baseline ? 0 : (last?.index ?? 0);
-  return { lesson, staged, isHealthy: baseline, next, seen, isBusy, isOffered: isOffered && lesson !== null };
+  const isOffered = isRequested && lesson !== null;
+  // While a step is opening, the run matches no step for a moment.
+  const isOnLesson = isOffered && (staged !== null || baseline || isBusy);
+  return { lesson, staged, isHealthy: baseline, next, seen, isBusy, isOffered, isOnLesson };
 }
 
 /**
