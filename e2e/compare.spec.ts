@@ -21,7 +21,7 @@ test('a pinned run stays beside one with another knob, under the same faults, an
   await openAt(page, 'load-balancing', 4);
   await (await openTool(page, 'More')).getByRole('button', { name: 'Compare', exact: true }).click();
   await page.getByRole('menuitem', { name: /^Side by side/ }).click();
-  const twin = page.getByRole('region', { name: 'Topology of the pinned run' });
+  const twin = page.locator('[data-panel="twin"]');
   await expect(twin.getByText('the same settings in both')).toBeVisible();
   await openTool(page, 'Settings');
   await choose(page, 'Load-balancing policy', 'random');
@@ -39,7 +39,8 @@ test('a pinned run stays beside one with another knob, under the same faults, an
   await expect(page.getByRole('tooltip')).toContainText(/^7 to 8 s.*throughput, .+\d+ req\/s/);
   await goTo(page, 5);
 
-  await page.getByRole('button', { name: 'Comparison', exact: true }).click();
+  await command(page, 'compare');
+  await page.getByRole('option', { name: /^Comparison/ }).click();
   const comparison = page.getByRole('region', { name: 'Comparison' });
   await expect(comparison.getByText('Load-balancing policy: round robin → random')).toBeVisible();
   await comparison.getByRole('combobox').selectOption({ label: '30 seeds' });

@@ -6,6 +6,11 @@ export const TOPOLOGY = 'topology';
 /** The views that compare runs. Every lab has them as soon as the user needs them. */
 export const COMPARISON_VIEWS: readonly string[] = ['twin', 'comparison', 'sweep'];
 
+/** Tells whether a view is offered under *Compare*, and not among the lab's views. */
+export function isUnderCompare(id: string): boolean {
+  return id === 'side-by-side' || COMPARISON_VIEWS.includes(id);
+}
+
 /** The views of the default layout, from left to right. */
 export function defaultViews({ view, beside = TOPOLOGY }: Opening): string[] {
   if (!view) return [TOPOLOGY];

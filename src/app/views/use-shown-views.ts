@@ -33,7 +33,6 @@ export interface OpenViews {
 export function useShownViews(): OpenViews {
   const lab = useLab((state) => state.lab);
   const labId = useLab((state) => state.labId);
-  const hasBaseline = useLab((state) => state.baseline !== null);
   const fitsTwoViews = useMedia(FITS_TWO_VIEWS);
   const chosen = useOpenViews();
   const stored = usePrefs((prefs) => prefs.views[labId]);
@@ -41,7 +40,7 @@ export function useShownViews(): OpenViews {
   const all = [
     TOPOLOGY,
     ...(lab?.views ?? []).filter((id) => VIEWS[id]),
-    ...COMPARISON_VIEWS.filter((id) => requestedIds.includes(id) || (hasBaseline && id !== 'sweep')),
+    ...COMPARISON_VIEWS.filter((id) => requestedIds.includes(id)),
   ];
   const userViews = knownViews(requestedIds, all).slice(0, fitsTwoViews ? 2 : 1);
   const hasStep = useLab((state) => state.step !== null);

@@ -30,6 +30,9 @@ const RunCaption = lazyComponent(
   },
 );
 
+/** The toolbar is narrower than this beside a tool. */
+const NARROW_BAR_PX = 1100;
+
 interface ViewAreaProps {
   tools: ReactNode;
   /** Rendered at the right end of the toolbar. `availablePx` is the width that the buttons leave free. */
@@ -72,15 +75,13 @@ export function ViewArea({ tools, Settings }: ViewAreaProps) {
           cards={cards}
           isResizable={!opening}
           className={styles.group}
-          canvas={{
-            corner: isBarOverlaid ? barSize : null,
-            caption: open.includes('twin') ? <RunCaption side="own" /> : undefined,
-          }}
+          caption={open.includes('twin') ? <RunCaption side="own" /> : undefined}
+          canvas={{ corner: isBarOverlaid ? barSize : null }}
         />
       </CanScale>
       <div ref={bar} className={classes(styles.bar, Settings && styles.fullWidthBar)}>
         <SystemButtons />
-        <ViewButtons {...views} />
+        <ViewButtons {...views} isNarrow={isWideScreen && (barSize?.width ?? Infinity) < NARROW_BAR_PX} />
         {tools}
         <Legend />
         <BarEnd Settings={Settings} />

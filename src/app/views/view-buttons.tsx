@@ -2,7 +2,7 @@
 import { ArrowLeft, ChevronDown } from 'lucide-react';
 import type { MenuItem } from '../../ui/menu';
 import { MenuButton } from '../state/loading/menus';
-import { COMPARISON_VIEWS } from '../state/view-choice';
+import { isUnderCompare } from '../state/view-choice';
 import type { OpenViews } from './use-shown-views';
 import { viewTitle } from './titles';
 import styles from './view-area.module.css';
@@ -10,11 +10,23 @@ import styles from './view-area.module.css';
 /** With more additional views than this, their buttons collapse into a menu. */
 const MAX_BUTTONS = 2;
 
-/** A toggle for each of the lab's views, and a button that restores the default layout. */
-export function ViewButtons({ all, others, open, opening, toggle, showDefault }: OpenViews) {
-  const isLabView = (id: string): boolean => !COMPARISON_VIEWS.includes(id);
-  const offeredIds = opening ? others : all;
-  const inMenu = others.filter(isLabView).length > MAX_BUTTONS ? offeredIds.filter(isLabView) : [];
+/**
+ * A toggle for each of the lab's views, and a button that restores the default layout.
+ * @param isNarrow the toolbar has no room for the toggles beside that button, so they collapse too
+ */
+export function ViewButtons({
+  all,
+  others,
+  open,
+  opening,
+  toggle,
+  showDefault,
+  isNarrow,
+}: OpenViews & { isNarrow: boolean }) {
+  const isLabView = (id: string): boolean => !isUnderCompare(id);
+  const offeredIds = (opening ? others : all).filter(isLabView);
+  const collapses = others.filter(isLabView).length > MAX_BUTTONS || (isNarrow && !opening);
+  const inMenu = collapses ? offeredIds : [];
   const itemOf = (id: string): MenuItem => ({
     id,
     title: viewTitle(id),

@@ -1,5 +1,5 @@
 /** Lays out the open views side by side or stacked. The lab page, the stage, embeds, films and the gallery use it. */
-import { Fragment, useCallback, useState, type ComponentProps } from 'react';
+import { Fragment, useCallback, useState, type ComponentProps, type ReactNode } from 'react';
 import type { Opening } from '../../scenario/types';
 import { classes } from '../../ui/classes';
 import { Separator } from '../../ui/panels';
@@ -9,6 +9,7 @@ import { FULL_DIAGRAM_HEIGHT } from '../state/embed-height';
 import { ErrorGuard } from '../state/loading/guard';
 import { useLab } from '../state/run/store';
 import { TOPOLOGY } from '../state/view-choice';
+import { Captioned } from './captioned';
 import styles from './picture.module.css';
 import { VIEWS } from './views';
 
@@ -34,11 +35,22 @@ interface ViewLayoutProps extends DiagramContent {
   /** The user can move the border between the views. */
   isResizable?: boolean;
   className?: string;
-  canvas?: Pick<ComponentProps<typeof Canvas>, 'caption' | 'corner' | 'opens'>;
+  /** Shown above the node diagram. */
+  caption?: ReactNode;
+  canvas?: Pick<ComponentProps<typeof Canvas>, 'corner' | 'opens'>;
 }
 
 /** Style sheets select each view by `data-panel`, and read the height that the cards need from `--picture`. */
-export function ViewLayout({ open, opening, cards, width, isResizable, className, canvas }: ViewLayoutProps) {
+export function ViewLayout({
+  open,
+  opening,
+  cards,
+  width,
+  isResizable,
+  className,
+  caption,
+  canvas,
+}: ViewLayoutProps) {
   // Until the run has opened, a view would wrongly report that the system lacks the nodes it shows.
   const hasRunOpened = useLab(({ opened }) => opened !== null);
   const reflows = width !== undefined;
@@ -70,7 +82,9 @@ export function ViewLayout({ open, opening, cards, width, isResizable, className
             >
               {id === TOPOLOGY && (
                 <ErrorGuard what="The topology">
-                  <Canvas cards={cards} opens={{ opening }} onPlaced={onPlaced} {...canvas} />
+                  <Captioned caption={caption}>
+                    <Canvas cards={cards} opens={{ opening }} onPlaced={onPlaced} {...canvas} />
+                  </Captioned>
                 </ErrorGuard>
               )}
               {View && hasRunOpened && <View />}

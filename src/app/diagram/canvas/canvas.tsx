@@ -11,15 +11,7 @@ import {
   type EdgeChange,
   type NodeChange,
 } from '@xyflow/react';
-import {
-  useCallback,
-  useEffect,
-  useMemo,
-  useRef,
-  type MouseEvent,
-  type ReactNode,
-  type RefObject,
-} from 'react';
+import { useCallback, useEffect, useMemo, useRef, type MouseEvent, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Clip } from '../../../protocol/messages';
 import type { Opening } from '../../../scenario/types';
@@ -66,8 +58,6 @@ const MESSAGE_HIT_RADIUS = 14;
 interface CanvasProps {
   /** The run that the canvas shows. The pinned run is read-only. */
   side?: Side;
-  /** The caption that names the run, when two runs are visible. */
-  caption?: ReactNode;
   /** The size of the lower left corner that something else covers. */
   corner?: Size | null;
   /** Ids of the nodes and groups to show; null for all. */
@@ -91,7 +81,7 @@ export function Canvas({ side = 'own', ...props }: CanvasProps) {
 }
 
 function Topology(props: Omit<CanvasProps, 'side'>) {
-  const { caption, corner = null, cards = null, opens, onPlaced } = props;
+  const { corner = null, cards = null, opens, onPlaced } = props;
   const isCurrentRun = useSide() === 'own';
   const labId = useLab((state) => state.labId);
   const area = useRef<HTMLDivElement>(null);
@@ -147,7 +137,6 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
       aria-label={isCurrentRun ? 'Topology' : 'Topology of the pinned run'}
       {...(isCurrentRun && menus)}
     >
-      {caption !== undefined && <div className={styles.caption}>{caption}</div>}
       <div ref={area} className={styles.layoutArea} />
       <MessageLayer diagram={diagram} scene={scene} boxes={boxes} />
       <div className={styles.flow}>

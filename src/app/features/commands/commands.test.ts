@@ -252,6 +252,15 @@ describe('finding commands', () => {
     expect(`${first.title} ${first.context ?? ''}`.trim()).toBe(title);
   });
 
+  it('lists Compare once, and finds its choices by their own names', () => {
+    for (const text of ['', 'comp', 'Compare'])
+      expect(found(text).filter((title) => /^Compar|baseline|^Side by side|^Sweep/.test(title))).toEqual([
+        'Compare…',
+      ]);
+    expect(found('sweep')[0]).toBe('Sweep one or two settings');
+    expect(found('comparison')[0]).toBe('Comparison, with many seeds');
+  });
+
   it('says that a lab lacks the view that was searched for', () => {
     const [group] = findCommands(allCommands(stateWith(), nobody), 'xstate');
     expect(group.commands[0]).toMatchObject({ refusal: 'This lab does not have this view.' });

@@ -4,7 +4,7 @@ import { labEntries } from '../../../labs/index';
 import type { NodeDetails } from '../../../protocol/messages';
 import { OWN_LAB } from '../../../scenario/types';
 import { requestFit } from '../../diagram/canvas/fit';
-import { compareCommands } from '../compare/compare-commands';
+import { compareCommands, compareEntry } from '../compare/compare-commands';
 import { disarmPartition, usePartitionTool } from '../../diagram/canvas/partition-tool';
 import { formatSpeed } from '../../../ui/format';
 import { guideCommands } from '../guide/guide-commands';
@@ -100,11 +100,11 @@ export function allCommands(state: LabState, details: ReadonlyMap<string, NodeDe
     ...experimentCommands(state),
     ...failureSearchCommands(state),
     ...presetCommands(state),
-    ...compareCommands(state),
     ...shareCommands(),
     ...whyCommands(state),
     ...exportCommands(state),
     ...viewCommands(state),
+    compareEntry(state),
     ...pageCommands(),
     ...labCommands(state),
     ...selectCommands(state),

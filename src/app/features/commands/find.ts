@@ -31,7 +31,9 @@ export interface CommandGroup {
 export function findCommands(commands: readonly Command[], text: string): CommandGroup[] {
   const query = text.trim();
   if (query === '') return groupCommands(commands.filter(({ group }) => !SEARCH_ONLY_GROUPS.has(group)));
-  const textScores = commands.map((command) => ({ command, score: scoreOf(command, query) }));
+  const textScores = commands
+    .flatMap((command) => entryOrChoices(command, query))
+    .map((command) => ({ command, score: scoreOf(command, query) }));
   // A query that starts with a command's first word means that command, even with a typo later, so labs rank below it.
   const verb = `${query.toLowerCase().split(' ')[0] ?? ''} `;
   const verbMatches = textScores.filter(
@@ -48,6 +50,13 @@ export function findCommands(commands: readonly Command[], text: string): Comman
   const threshold = Math.max(MIN_SCORE, (scored[0]?.score ?? 0) * MIN_RELATIVE_SCORE);
   const found = scored.filter(({ score }) => score >= threshold).slice(0, MAX_RESULTS);
   return groupCommands(found.map(({ command }) => command));
+}
+
+/** A command with choices is one result while the query is its name. Otherwise its choices are found by theirs. */
+function entryOrChoices(command: Command, query: string): readonly Command[] {
+  return command.choices && !command.title.toLowerCase().startsWith(query.toLowerCase())
+    ? command.choices
+    : [command];
 }
 
 /** Scores by the id of the command that opens a lab. A lab must match most of the words, so `crash s9` finds none. */

@@ -25,13 +25,24 @@ export function Palette() {
   const exampleNodeId = presentNodes(state).at(-1) ?? 's2';
   const details = useDetails();
   const commands = useMemo(() => allCommands(state, details), [state, details]);
-  const groups = useMemo(() => findCommands(commands, text), [commands, text]);
+  const [choices, setChoices] = useState<Command['choices']>();
+  const groups = useMemo(() => findCommands(choices ?? commands, text), [choices, commands, text]);
   const input = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLDivElement>(null);
   // After each change of the text, the best match is selected.
   useEffect(() => {
     list.current?.scrollTo({ top: 0 });
-  }, [text]);
+  }, [text, choices]);
+  const choose = (command: Command): void => {
+    if (command.choices) {
+      setChoices(command.choices);
+      setText('');
+      input.current?.focus();
+    } else {
+      closeDialogs();
+      command.run();
+    }
+  };
   return (
     <Dialog.Root
       open
@@ -55,16 +66,23 @@ export function Palette() {
             <Menu.Input
               ref={input}
               className={styles.input}
-              placeholder={`Type a command, such as “crash ${exampleNodeId}”.`}
+              placeholder={
+                choices
+                  ? 'Choose one. Backspace goes back.'
+                  : `Type a command, such as “crash ${exampleNodeId}”.`
+              }
               value={text}
               onValueChange={setText}
+              onKeyDown={({ key }) => {
+                if (key === 'Backspace' && text === '') setChoices(undefined);
+              }}
             />
             <Menu.List ref={list} className={styles.list} label="Commands">
               <Menu.Empty className={styles.empty}>No command matches “{text.trim()}”.</Menu.Empty>
               {groups.map((group) => (
                 <Menu.Group key={group.title} className={styles.group} heading={group.title}>
                   {group.commands.map((command) => (
-                    <Item key={`${command.group} ${command.id}`} command={command} />
+                    <Item key={`${command.group} ${command.id}`} command={command} onChoose={choose} />
                   ))}
                 </Menu.Group>
               ))}
@@ -77,7 +95,7 @@ export function Palette() {
 }
 
 /** A disabled command can still get the focus, so that the user can read why it is disabled (`refusal`). */
-function Item({ command }: { command: Command }) {
+function Item({ command, onChoose }: { command: Command; onChoose: (command: Command) => void }) {
   const { title, context, help, refusal, shortcut } = command;
   const isDisabled = typeof refusal === 'string';
   const subtitle = isDisabled ? refusal : help;
@@ -87,9 +105,7 @@ function Item({ command }: { command: Command }) {
       value={`${command.group} ${command.id}`}
       data-refused={isDisabled || undefined}
       onSelect={() => {
-        if (isDisabled) return;
-        closeDialogs();
-        command.run();
+        if (!isDisabled) onChoose(command);
       }}
     >
       <span className={styles.text}>

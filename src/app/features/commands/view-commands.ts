@@ -3,7 +3,7 @@ import type { Command } from '../../state/actions/action';
 import { chooseViews, showBeside } from '../../state/open-views';
 import type { LabState } from '../../state/run/store';
 import { showCanvas } from '../../state/sheet';
-import { TOPOLOGY } from '../../state/view-choice';
+import { isUnderCompare, TOPOLOGY } from '../../state/view-choice';
 import { viewTitle } from '../../views/titles';
 import { VIEWS } from '../../views/views';
 
@@ -12,7 +12,7 @@ const GROUP = 'Views';
 const COMMON_VIEWS = ['statechart', 'space-time'];
 
 export function viewCommands({ lab, labId }: LabState): Command[] {
-  const available = (lab?.views ?? []).filter((id) => VIEWS[id]);
+  const available = (lab?.views ?? []).filter((id) => VIEWS[id] && !isUnderCompare(id));
   const showOnly = (views: readonly string[]) => () => {
     chooseViews(labId, views);
     showCanvas();

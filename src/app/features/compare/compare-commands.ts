@@ -8,6 +8,18 @@ import { openComparison, openSideBySide, openSweep, openTwin, pin } from '../../
 
 const GROUP = 'Compare';
 
+/** The palette's one entry for all ways to compare. */
+export function compareEntry(state: LabState): Command {
+  return {
+    id: 'compare',
+    group: 'Views',
+    title: 'Compare…',
+    help: 'With a baseline, side by side, over many seeds, or over the values of a setting.',
+    choices: compareCommands(state),
+    run: openComparison,
+  };
+}
+
 /** The commands for comparing runs that are available now. */
 export function compareCommands(state: LabState): Command[] {
   const { baseline, overlay, trial } = state;
@@ -66,6 +78,6 @@ export function compareCommands(state: LabState): Command[] {
     ...one,
     group: GROUP,
     shortcut: shortcutOf(one.id),
-    keywords: ['compare', 'baseline'],
+    keywords: ['baseline'],
   }));
 }

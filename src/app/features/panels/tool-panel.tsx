@@ -33,19 +33,25 @@ const CONTENTS: Readonly<Record<ToolId, ComponentType>> = {
 /** These are reached through *More*. */
 const TOOLS_UNDER_MORE: readonly ToolId[] = ['inspect', 'code', 'log', 'interview'];
 
+interface ToolProps {
+  id: ToolId;
+  /** Of several open tools, only one shows the causal chain. */
+  showsChain?: boolean;
+}
+
 /** A tool's content without the panel frame, below the highlighted causal chain if there is one. */
-export function ToolContent({ id }: { id: ToolId }) {
+export function ToolContent({ id, showsChain = true }: ToolProps) {
   const Content = CONTENTS[id];
   return (
     <ErrorGuard what={`The panel “${TOOL_TITLES[id]}”`}>
-      <WhySection />
+      {showsChain && <WhySection />}
       <Content />
     </ErrorGuard>
   );
 }
 
 /** An open tool, to the right of the diagram. */
-export function ToolPanel({ id }: { id: ToolId }) {
+export function ToolPanel({ id, showsChain }: ToolProps) {
   const title = TOOL_TITLES[id];
   const pinned = usePrefs((prefs) => prefs.pinned.includes(id));
   return (
@@ -84,7 +90,7 @@ export function ToolPanel({ id }: { id: ToolId }) {
         />
       </header>
       <div className={styles.body}>
-        <ToolContent id={id} />
+        <ToolContent id={id} showsChain={showsChain} />
       </div>
     </section>
   );

@@ -9,13 +9,13 @@ import { NarrationBar } from '../../features/narration/narration-bar';
 import { ErrorGuard } from '../../state/loading/guard';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { Transport } from '../../features/timeline/transport';
-import { ExportMenu } from '../../features/export/export-menu';
 import { ViewArea } from '../../views/view-area';
 import { ReplaySlot } from '../../features/why/replay-slot';
 import { ClientsRow } from './clients-row';
 import { useSheet } from '../../state/sheet';
 import styles from './shell.module.css';
 import { VerdictSheet } from './time-sheet';
+import { ViewTools } from './view-tools';
 
 const Sheet = lazyComponent('This panel', async () => (await import('./phone-sheet')).Sheet, {
   waiting: null,
@@ -64,7 +64,7 @@ export function Phone({ line }: { line?: ReactNode }) {
         style={{ ['--narration-height' as string]: `${narrationPx + chartPx}px` }}
       >
         <div ref={diagram} className={styles.diagram}>
-          <ViewArea tools={<ExportMenu />} />
+          <ViewArea tools={<ViewTools />} />
         </div>
         <div
           className={styles.below}

@@ -13,12 +13,19 @@ import styles from './shell.module.css';
 export function TimeSheet() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const isGuided = useGuide(isGuideLeading);
+  const narration = useRef<HTMLDivElement>(null);
+  const narrationPx = useSize(narration)?.height ?? 0;
   const timeline = useRef<HTMLDivElement>(null);
   const timelinePx = useSize(timeline)?.height ?? 0;
   return (
-    <div className={styles.timeSheet} style={{ ['--timeline' as string]: `${timelinePx}px` }}>
+    <div
+      className={styles.timeSheet}
+      style={{ ['--timeline' as string]: `${timelinePx}px`, ['--narration' as string]: `${narrationPx}px` }}
+    >
       {hasGuide && <GuideCard />}
-      <ErrorGuard what="The narration">{!isGuided && <NarrationBar />}</ErrorGuard>
+      <div ref={narration}>
+        <ErrorGuard what="The narration">{!isGuided && <NarrationBar />}</ErrorGuard>
+      </div>
       <div ref={timeline}>
         <ErrorGuard what="The timeline">{!isGuided && <Transport />}</ErrorGuard>
       </div>

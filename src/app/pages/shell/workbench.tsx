@@ -8,17 +8,23 @@ import { ToolPanel } from '../../features/panels/tool-panel';
 import { usePrefs } from '../../state/storage/prefs';
 import { useLab } from '../../state/run/store';
 import { isRegularLab } from '../../features/share/title';
-import { ExportMenu } from '../../features/export/export-menu';
 import { ViewArea } from '../../views/view-area';
+import { useMedia } from '../../../ui/use-media';
+import type { ToolId } from '../../state/tools';
 import { usePanelSizes } from './panel-sizes';
 import styles from './shell.module.css';
 import { TimeSheet, VerdictSheet } from './time-sheet';
+import { ViewTools } from './view-tools';
 
 const MainSettings = lazyComponent(
   'The settings',
   async () => (await import('../../features/panels/main-settings')).MainSettings,
   { waiting: null },
 );
+
+const TOOL_WIDTH_PX = 320;
+/** What one tool leaves of a window of 1280 px. Further tools share its column, rather than leave less. */
+const MIN_RUN_WIDTH_PX = 960;
 
 /** Tools that only labs have, and user-built systems do not. */
 const LAB_ONLY_TOOLS = ['story', 'code', 'interview'];
@@ -33,7 +39,7 @@ export function RunColumn({ line }: { line?: ReactNode }) {
   return (
     <div className={styles.middle}>
       <ErrorGuard what="The system">
-        <ViewArea tools={<ExportMenu />} Settings={hasCharts ? MainSettings : undefined} />
+        <ViewArea tools={<ViewTools />} Settings={hasCharts ? MainSettings : undefined} />
       </ErrorGuard>
       {line ? (
         <div className={styles.verdictSheet}>
@@ -50,17 +56,38 @@ export function RunColumn({ line }: { line?: ReactNode }) {
 export function Workbench() {
   const isLab = useLab(isRegularLab);
   const tools = usePrefs((prefs) => prefs.tools).filter((id) => isLab || !LAB_ONLY_TOOLS.includes(id));
-  const columns = usePanelSizes('faultline.tools', ['middle', ...tools]);
+  const fitSideBySide = useMedia(`(min-width: ${MIN_RUN_WIDTH_PX + tools.length * TOOL_WIDTH_PX}px)`);
+  const columnIds = fitSideBySide ? tools : tools.slice(0, 1);
+  const columns = usePanelSizes('faultline.tools', ['middle', ...columnIds]);
   return (
     <Group className={styles.workbench} orientation="horizontal" {...columns}>
       <Panel id="middle" minSize="480px">
         <RunColumn />
       </Panel>
-      {tools.map((id) => (
+      {columnIds.map((id) => (
         <Fragment key={id}>
           <Separator aria-label="Resize the panel" />
-          <Panel id={id} defaultSize="320px" minSize="260px" maxSize="560px">
-            <ToolPanel id={id} />
+          <Panel id={id} defaultSize={`${TOOL_WIDTH_PX}px`} minSize="260px" maxSize="560px">
+            <ToolColumn ids={fitSideBySide ? [id] : tools} chainIn={tools.at(-1)} />
+          </Panel>
+        </Fragment>
+      ))}
+    </Group>
+  );
+}
+
+/**
+ * Tools one above the other.
+ * @param chainIn the one tool of the page that shows the causal chain of *Why?*
+ */
+function ToolColumn({ ids, chainIn }: { ids: readonly ToolId[]; chainIn?: ToolId }) {
+  return (
+    <Group orientation="vertical">
+      {ids.map((id, index) => (
+        <Fragment key={id}>
+          {index > 0 && <Separator aria-label="Resize the stacked panels" />}
+          <Panel id={`${id} row`} minSize="88px">
+            <ToolPanel id={id} showsChain={id === chainIn} />
           </Panel>
         </Fragment>
       ))}

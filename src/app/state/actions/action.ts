@@ -31,6 +31,8 @@ export interface Command extends Action {
   group: string;
   /** The target of the command, shown beside the title. */
   context?: string;
+  /** The palette lists these in place of running the command. */
+  choices?: readonly Command[];
   /** Further words by which a search finds the command. */
   keywords?: readonly string[];
 }

@@ -52,7 +52,7 @@ function refOf({ node, machine }: MachineOfNode): MachineRef {
 function NoStateMachines() {
   return (
     <Empty label="State machine">
-      <p>No node of this lab has a state machine.</p>
+      <p>With these settings, no node has a state machine.</p>
       <p>A circuit breaker has one, and so does the health of servers behind a balancer.</p>
     </Empty>
   );
