@@ -18,6 +18,8 @@ export interface Visit {
 
 /** A visit is followed for so many real seconds, and is at most so many times as old. */
 const HELD = { sec: 3, times: 3 };
+/** The first visit after a fault is followed for so many real seconds, which is less than it takes to look past. */
+const FIRST_SEC = 7.5;
 
 /** The reads since a time, each with the last write of its session to that key, or else its last read. */
 function visitsOf(client: string, { told }: Findings, fromUs: number): Omit<Visit, 'waitedUs'>[] {
@@ -93,7 +95,7 @@ export function followedVisit(seen: Watched): Visit | undefined {
     .find(({ length }) => length > 0);
   // A break and its fix drift apart with every wait, so the first case after the trouble is the most alike in both.
   const first = some?.find(({ then }) => then.toldUs > (seen.troubleUs ?? Infinity));
-  if (first && nowUs - (seen.troubleUs ?? 0) < HELD.times * stepUs) return first;
+  if (first && nowUs - (seen.troubleUs ?? 0) < FIRST_SEC * secondUs) return first;
   return some?.find((one) => stepOf(one) === stepOf(some[some.length - 1]));
 }
 

@@ -72,7 +72,7 @@ function servers(seen: Watched): Slots | null {
     tasks.some(({ heldUpSinceUs }) => heldUpSinceUs >= 0) && seen.node.params.loading !== 'everyone';
   const above: Slot = {
     id: 'cache',
-    title: isHeld ? 'blocked' : 'at the cache',
+    title: isHeld ? 'blocked' : 'ask the cache',
     state: isHeld ? 'warns' : 'held',
     dots: [{ look: isHeld ? 'repeat' : 'asks', count: others }],
   };

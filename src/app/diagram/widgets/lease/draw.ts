@@ -164,8 +164,16 @@ function drawRow(lease: Lease, context: DrawContext<Lease>): Mark[] {
       : marks;
   }
   const isIdle = lease.spans.every(({ untilUs }) => untilUs <= nowUs);
-  if (isIdle && lease.idle)
-    marks.push(...fitText([lease.idle], { x: now + 8, y: middle }, width - now - 8, { size: 15 }));
+  if (isIdle && lease.idle) {
+    const after = fitText([lease.idle], { x: now + 8, y: middle }, width - now - 8, { size: 15 });
+    // While the picture waits at a case, the present moves to its right edge.
+    const freeFrom = xOf(Math.max(incidentStartUs ?? 0, ...lease.spans.map(({ untilUs }) => untilUs)));
+    const before = fitText([lease.idle], { x: now - 8, y: middle }, now - freeFrom - 16, {
+      size: 15,
+      align: 'end',
+    });
+    marks.push(...(after.length > 0 ? after : before));
+  }
   const isStale =
     lease.side === 'belief' && lease.spans.some(({ stale, untilUs }) => stale && untilUs > nowUs);
   if (!isStale) marks.push(verticalLine(now, 0, y + height + 2, 'ink'));
