@@ -22,7 +22,7 @@ interface Props {
 export function Overview({ picture, nodeStyles, router }: Props & { router: string }) {
   const summaries = useLab((state) => state.summaries);
   // The picture can name a node that has just joined before its summary does.
-  const unreachable = useUnreachableNodes(router).filter((id) => summaries[id].life !== 'absent');
+  const unreachable = useUnreachableNodes(router).filter((id) => summaries[id]?.life !== 'absent');
   const highlight = pickHighlight(picture, unreachable);
   const showsFormula = !picture.points && highlight.tone !== 'bad';
   return (

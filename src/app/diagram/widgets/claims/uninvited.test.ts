@@ -65,14 +65,6 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
       expect(words('db')).not.toContain('ms/query');
     },
   ],
-  gossip: [
-    'no member sends requests to one that it knows to be dead',
-    ['m1'],
-    ({ words }) => {
-      expect(words('members')).toContain('say that m1 is dead');
-      if (!words('members').includes('heard nothing')) expect(words('members')).not.toContain('a request is');
-    },
-  ],
   cqrs: [
     'the bus holds no payment that it never received, and the phone shows no success',
     ['bus', 'store', 'writer'],
@@ -130,11 +122,12 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
     },
   ],
   gossip: [
-    'the first line tells what has happened to the member',
-    ['m3'],
-    ({ words, action }) => {
+    'the first line tells what has happened to the member, and nobody who knows that it is dead sends it requests',
+    ['m1', 'm3'],
+    ({ words, action, target }) => {
+      if (!words('members').includes('heard nothing')) expect(words('members')).not.toContain('a request is');
       expect(words('members')).toContain(
-        action === 'isolate' ? 'm3 is alive, but cut off' : 'm3 is really down',
+        action === 'isolate' ? `${target} is alive, but cut off` : `${target} is really down`,
       );
     },
   ],

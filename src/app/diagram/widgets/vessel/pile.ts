@@ -23,7 +23,6 @@ const MIN_FULL_HEIGHT = 110;
 const MAX_WIDTH = 330;
 /** The line above a pile that counts the items that are not drawn. */
 const MORE_HEIGHT = 22;
-const MORE_STYLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
 
 const isFull = ({ level, limit }: Vessel): boolean => limit !== null && level >= limit;
 
@@ -130,6 +129,12 @@ function overflowMarks(says: string, { x, y: top, width }: Box, y: number): Mark
   ];
 }
 
+function moreMarks(count: number, { x, width }: Box, pileTop: number): Mark[] {
+  const at = { x: x + width / 2, y: pileTop - MORE_HEIGHT / 2 };
+  const textStyle = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
+  return fitText([`${formatNumber(count)} more`], at, width - 8, textStyle);
+}
+
 export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   const { width, height } = context;
   if (height < MIN_FULL_HEIGHT)
@@ -166,11 +171,7 @@ export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   const fits = level <= Math.min(items.length, placesIn(cell)) || items.length === 0;
   const rowsBelowCount = Math.max(0, Math.floor((high - 4 - MORE_HEIGHT) / cell.height));
   const shown = items.slice(0, fits ? level : across * rowsBelowCount);
-  const moreAt = {
-    x: width / 2,
-    y: placeOf(Math.max(0, shown.length - 1)).y - cell.height / 2 - MORE_HEIGHT / 2,
-  };
-  const more = fits ? [] : fitText([`${formatNumber(level - shown.length)} more`], moreAt, wide, MORE_STYLE);
+  const pileTop = placeOf(Math.max(0, shown.length - 1)).y - cell.height / 2;
   const widgetItems = shown.map((item, i) =>
     group(
       item.id,
@@ -187,7 +188,7 @@ export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
     vesselOutline(body, { stroke: isFull(data) ? 'warn' : 'ink3', thick: 2.5 }),
     { is: 'dots', places: free.flatMap(({ x, y }) => [x, y]), radius: 1.5, fill: 'link' },
     ...widgetItems,
-    ...more,
+    ...(fits ? [] : moreMarks(level - shown.length, body, pileTop)),
     ...(hasWorkers ? workerMarks(data, width, floor + 21) : []),
     ...(state && !data.workers && labelledValueWidth(state, 15) <= width + 14
       ? labelledValueMarks(state, { x: width / 2, y: floor + 15 }, 15, 'middle')
@@ -200,6 +201,6 @@ export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   if (limit !== null || !mark) return marks;
   const textStyle = { ink: 'you', isBold: true, size: 15, align: 'middle' } as const;
   const y = body.y + 14;
-  const isFree = fits && placeOf(Math.max(0, shown.length - 1)).y - cell.height / 2 >= y + 10;
+  const isFree = fits && pileTop >= y + 10;
   return [...marks, ...(isFree ? fitText([mark.says], { x: width / 2, y }, inner, textStyle) : [])];
 }
