@@ -75,7 +75,7 @@ export function testWhy({ lab }: OpenedLab): void {
     expect(lost.length).toBeGreaterThan(0);
     for (const row of lost) {
       const roots = why(session, row).steps.filter(({ root }) => root === 'input');
-      expect(roots.map(({ text }) => text).join()).toMatch(/crash|cut/);
+      expect(roots.map(({ text }) => text).join()).toMatch(/crash|cut/i);
     }
   });
 
