@@ -128,14 +128,17 @@ function linesOf(ballots: Ballots): Line[] {
   const contest = linesIn(ballots, pinned);
   // An old slot that nobody has contested tells nothing.
   const isPlain = contest.length === 1 && contest[0].poll !== undefined && pinned <= newestSlot - ROWS;
-  const all = isPlain ? [] : contest;
+  // Once the log has moved on, a candidate that cannot win takes only one row, for its latest ballot.
+  const isLeftBehind = pinned <= newestSlot - ROWS && ballots.brokenSlot === 0;
+  const isFutile = isLeftBehind && contest.at(0)?.asking?.wanted === '' && !contest[0].poll;
+  const all = isPlain ? [] : isFutile ? contest.slice(0, 1) : contest;
   const isChosen = (poll?: Poll): boolean => poll !== undefined && poll.voters.length >= tally.quorum;
   // When there are too many, the chosen ones stay, then those whose vote binds another, then the highest.
   const weight = ({ poll, ballot }: Line): number =>
     2 * Number(isChosen(poll)) +
     Number(all.slice(0, 2).some(({ poll: other }) => other?.boundBy && isSame(other.boundBy.ballot, ballot)));
   const kept = [...all.slice(0, 1), ...all.slice(1).sort((a, b) => weight(b) - weight(a))];
-  kept.length = Math.min(kept.length, newestSlot > pinned ? ROWS : ROWS + 1);
+  kept.length = Math.min(kept.length, isLeftBehind ? ROWS - 1 : newestSlot > pinned ? ROWS : ROWS + 1);
   const newest: Line[] = [];
   for (let slot = newestSlot; slot > Math.max(0, newestSlot - ROWS); slot--)
     if (slot !== pinned && newest.length + kept.length < ROWS) {
@@ -227,7 +230,10 @@ function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
     inFull: {
       name: poll || wanted !== '' ? slotsText(slot) : 'election',
       by: `ballot ${ballot.round} by ${ballot.by}`,
-      remark: poll || wanted !== '' ? why.slice(2) || undefined : `${ballot.by} is a candidate`,
+      remark:
+        poll || wanted !== ''
+          ? why.slice(2) || (isOld ? 'an old slot' : undefined)
+          : `${ballot.by} is a candidate`,
     },
     marks: [
       layer((id) => (isHigher(promised.get(id) ?? ballot, ballot) ? 'h' : ' ')),
