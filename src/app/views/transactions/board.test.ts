@@ -70,7 +70,14 @@ describe('the board', () => {
     expect(board?.transactions.map(outcomeOf)).toEqual(['under way', 'all booked']);
     expect(board?.participants).toEqual([{ id: 'car', up: false }]);
     expect(board?.transactions).toEqual([
-      { id: 2, row: 3, atUs: 60, blockedSinceUs: 60, cells: [{ standing: 'blocked', says: 'voted yes' }] },
+      {
+        id: 2,
+        row: 3,
+        atUs: 60,
+        blockedSinceUs: 60,
+        isOnlyOnDisk: true,
+        cells: [{ standing: 'blocked', says: 'voted yes' }],
+      },
       { id: 1, row: 0, atUs: 50, cells: [{ standing: 'committed', says: 'committed' }] },
     ]);
   });

@@ -31,6 +31,8 @@ export interface TransactionRow {
   atUs: number;
   /** Only while a participant is blocked: the time of the first yes. */
   blockedSinceUs?: number;
+  /** Only participants that are down wait for the decision, so no running node has a blocked lock. */
+  isOnlyOnDisk?: true;
   /** The coordinator is down, and participants that had voted yes have decided the outcome among themselves. */
   isResolvedByPeers?: true;
   /** One cell per node, in the order of the board. */
@@ -132,15 +134,15 @@ function transactionsOf(nodeData: readonly NodeData[], firstId: number | null): 
   const isCoordinatorDown = nodeData.some(({ role, up }) => role === 'coordinator' && !up);
   const all = [...rows].map(([id, { row, atUs }]): TransactionRow => {
     const cells = known.map((states) => states.get(id) ?? NONE);
-    const isBlocked = cells.some(
-      ({ standing }) => standing === 'blocked' || (isCoordinatorDown && standing === 'doubt'),
+    const blocked = nodeData.filter(
+      (_, i) => cells[i].standing === 'blocked' || (isCoordinatorDown && cells[i].standing === 'doubt'),
     );
     const isDecided = ({ standing }: Cell): boolean => standing === 'committed' || standing === 'aborted';
     const hasVotes = nodeData.some((one) => one.role === 'participant' && one.voted?.includes(id));
     const isAgreed = cells.slice(1).every((cell) => isDecided(cell) && cell.standing === cells[1]?.standing);
     if (isCoordinatorDown && hasVotes && cells[0] === NONE && isAgreed)
       return { id, row, atUs, isResolvedByPeers: true, cells: cells.with(0, UNDECIDED) };
-    if (!isBlocked) return { id, row, atUs, cells };
+    if (blocked.length === 0) return { id, row, atUs, cells };
     if (isCoordinatorDown && isDecided(cells[0] ?? NONE) && !cells.slice(1).some(isDecided))
       cells[0] = DECISION_NOT_SENT;
     const votes = nodeData.flatMap(({ log }) =>
@@ -151,6 +153,7 @@ function transactionsOf(nodeData: readonly NodeData[], firstId: number | null): 
       row,
       atUs,
       blockedSinceUs: Math.min(atUs, ...votes.map((vote) => vote.atUs)),
+      ...(blocked.every(({ up }) => !up) && { isOnlyOnDisk: true }),
       cells: cells.map((cell, i) =>
         cell === NONE && nodeData[i]?.role === 'coordinator' ? UNDECIDED : cell,
       ),

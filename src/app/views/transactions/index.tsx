@@ -135,7 +135,7 @@ function LockHolder({ claimants, followed }: { claimants: readonly Claimant[]; f
   return (
     <span
       className={styles.pill}
-      data-status={holder.standing}
+      data-status={holder.standing === 'blocked' ? 'blocked' : 'doubt'}
       data-followed={holder.name === `trip ${String(followed)}` || undefined}
       title={claimants.map(({ name }) => name).join(', then ')}
     >
@@ -146,7 +146,7 @@ function LockHolder({ claimants, followed }: { claimants: readonly Claimant[]; f
 }
 
 function TransactionListItem({ trip, isShown }: { trip: TransactionRow; isShown: boolean }) {
-  const { id, row, atUs, blockedSinceUs } = trip;
+  const { id, row, atUs, blockedSinceUs, isOnlyOnDisk } = trip;
   const outcome = outcomeOf(trip);
   const isBad = blockedSinceUs !== undefined || outcome === 'partly booked';
   return (
@@ -158,7 +158,11 @@ function TransactionListItem({ trip, isShown }: { trip: TransactionRow; isShown:
       >
         trip {id}
       </button>
-      {blockedSinceUs === undefined ? outcome : <ElapsedTime sinceUs={blockedSinceUs}>blocked</ElapsedTime>}
+      {blockedSinceUs === undefined ? (
+        outcome
+      ) : (
+        <ElapsedTime sinceUs={blockedSinceUs}>{isOnlyOnDisk ? 'in doubt' : 'blocked'}</ElapsedTime>
+      )}
     </li>
   );
 }

@@ -40,7 +40,7 @@ export function arrowOf({ from, to, says, fate }: Hop, hasPreCommit: boolean): A
 interface Item {
   round: Round;
   hop?: Hop;
-  /** The column of the node that crashes here. */
+  /** The column of the node that goes down here. */
   crashed?: number;
   at: number;
 }
@@ -167,7 +167,7 @@ function lifelineMarks(column: number, layout: DiagramLayout): Mark[] {
   const sentNoDecision = column === 0 && !own.some(({ hop }) => hop && isDecision(hop));
   const hasDecided = says === 'decided, not sent' || standing === 'committed';
   const crashLabels = sentNoDecision
-    ? [hasDecided ? 'decides, then crashes' : 'crashes before it decides']
+    ? [hasDecided ? 'decides, then goes down' : 'goes down before it decides']
     : [];
   const direction = column === 0 ? 1 : -1;
   const textStyle = {
@@ -179,7 +179,7 @@ function lifelineMarks(column: number, layout: DiagramLayout): Mark[] {
   return [
     ...marks,
     ...cross({ x, y: endY }, 7, 'you'),
-    ...fitText([...crashLabels, 'crashes'], { x: x + 13 * direction, y: endY }, gap - 18, textStyle),
+    ...fitText([...crashLabels, 'goes down'], { x: x + 13 * direction, y: endY }, gap - 18, textStyle),
   ];
 }
 
