@@ -28,7 +28,7 @@ export const lab: Lab = {
     { target: 'replicas.statusMs', section: 'Cluster', range: [20, 5000] },
     ...REPLICAS.slice(0, 4).map((id) => ({
       target: `${id}.behaviour`,
-      title: `Behaviour of ${id}`,
+      title: `Usual behaviour of ${id}`,
       section: 'Byzantine faults',
     })),
     { target: 'clients.users', section: 'Clients', range: [0, 20] },

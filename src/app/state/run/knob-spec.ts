@@ -104,9 +104,15 @@ export function knobAdvice(state: LabState, target: string, spec: ParamSpec): st
   return value === undefined ? '' : adviceOn(spec, value, siblingValues(state, target)).join(' ');
 }
 
-/** Tells whether a knob has an effect with the current values of the other knobs of its node. */
+/** Tells whether a knob has an effect with the current values of the other knobs of its node and group. */
 export function isKnobRelevant(state: LabState, target: string, spec: ParamSpec): boolean {
-  return isRelevant(spec, siblingValues(state, target));
+  const node = state.opened?.nodes.find(({ id }) => id === splitTarget(target)[0]);
+  const isLeftOut =
+    node !== undefined &&
+    Object.hasOwn(state.summaries, node.id) &&
+    state.summaries[node.id].life === 'absent' &&
+    state.lab?.knobs.some((knob) => knob.target === `${node.group}.present`) === true;
+  return !isLeftOut && isRelevant(spec, siblingValues(state, target));
 }
 
 /** The input that gives a knob a value; null with a pinned run, or for a parameter that cannot change during a run. */

@@ -131,8 +131,8 @@ function LogCard({
   const showsPins = size.width >= WIDE_PX || logs.some(({ id }) => id === selected);
   const followerProgress = (showsPins ? leaderOf(logs)?.followers : null) ?? NONE;
   const outline = epochColour(Math.max(election?.epoch ?? 0, ...logs.map(({ epoch }) => epoch)));
-  // Votes and their reasons are shown during an election, while stepping, and while a node is selected.
-  const hasVotes = nextNode !== undefined || selected !== null || leaderOf(logs)?.epoch !== election?.epoch;
+  // Votes and their reasons are shown during an election, and while stepping.
+  const hasVotes = nextNode !== undefined || leaderOf(logs)?.epoch !== election?.epoch;
   const conflictCounts =
     nextNode === undefined ? conflictSides(logs, conflicts, election?.counts.at(0)?.needs ?? null) : [];
   const rows = sortBySide(logs, conflictCounts).map((log): LogRow => {
