@@ -1,6 +1,7 @@
 /** What has become of the recent orders and their events, as an observer sees it. */
 import { diskOf, isGood, stateOf, type Message, type Sent } from '../../kernel/index';
 import type { Watched } from '../serving/details/contract';
+import { isCutOff } from '../serving/details/reach';
 import { LEDGER, QUEUE } from '../work-queue/kinds';
 import type { QueueMessages } from '../work-queue/messages';
 import { OUTBOX_DATABASE, PUBLISHING_SERVICE } from './kinds';
@@ -120,10 +121,15 @@ export function ordersSeen(seen: Watched): SeenOrders {
     return { orders: all.slice(first, first + COLUMNS), troubled, followed };
   }
   const [from, to] = [troubled[0], troubled[troubled.length - 1]].map((one) => all.indexOf(one));
+  // The invariant names the first order that the service has lost, and so does the narration.
+  const isServiceGone = seen.world.nodes.some(
+    (node) => node.kind === PUBLISHING_SERVICE && (!node.up || isCutOff(seen.world, node)),
+  );
+  const firstLost = isServiceGone ? troubled.toSorted((a, b) => a.storedUs - b.storedUs).at(0) : undefined;
   return {
     orders: all.slice(Math.max(0, from - 1), Math.max(to + 2, from - 1 + COLUMNS)),
     troubled,
     // An outbox also holds up orders from just before the trouble. A run without one shares only the later ones.
-    followed: own ?? troubled.find(({ storedUs }) => storedUs > (troubleUs ?? 0)) ?? troubled[0],
+    followed: own ?? firstLost ?? troubled.find(({ storedUs }) => storedUs > (troubleUs ?? 0)) ?? troubled[0],
   };
 }

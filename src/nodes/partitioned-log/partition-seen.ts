@@ -2,6 +2,7 @@
 import { diskOf } from '../../kernel/index';
 import type { Watched } from '../serving/details/contract';
 import type { LogEntry, LogRow, LogRows } from '../serving/details/log';
+import { ago } from '../serving/details/slots';
 import { GROUP_COORDINATOR, LOG_BROKER, RESULTS } from './kinds';
 
 export interface SeenPartition {
@@ -14,8 +15,8 @@ export interface SeenPartition {
   isDown: boolean;
   done: number;
   committed: number;
-  /** The reader that began at the commit, and the end of its work. */
-  next?: { reader: string; done: number };
+  /** The reader that began at the commit, the end of its work, and when it began. */
+  next?: { reader: string; done: number; sinceUs: number };
   /** The record of the customer. */
   followed: number;
 }
@@ -44,7 +45,7 @@ export function partitionSeen(
     const end = Math.max(passed, ...logs.map(({ marks }) => marks.at(partition) ?? 0));
     const isLate = handover && handover.atUs > nowUs - HELD_SEC * secondUs;
     const one = isLate
-      ? { ...handover, next: { reader, done: handover.reached } }
+      ? { ...handover, next: { reader, done: handover.reached, sinceUs: handover.atUs } }
       : { reader, done: passed, committed: Math.max(0, offset), next: undefined };
     return { ...one, partition, end, isDown: nodes.some(({ id, up }) => id === one.reader && !up) };
   });
@@ -70,6 +71,11 @@ export function partitionSeen(
 /** Tells whether the next reader has more to do again than the last record or two. */
 export function isRepeating({ done, committed }: Pick<SeenPartition, 'done' | 'committed'>): boolean {
   return done - committed > 2;
+}
+
+/** Says which moment the cards show, while they hold a change of readers. */
+export function momentOf({ nowUs }: Watched, one: SeenPartition | undefined): string | undefined {
+  return one?.next && `when ${one.next.reader} took over, ${ago(nowUs - one.next.sinceUs)}`;
 }
 
 /** Rows whose columns all cards of the partition share. */

@@ -8,6 +8,8 @@ import type { ReplicationMessages } from './messages';
 export interface Saved {
   entry: Entry;
   copy: Copy;
+  /** The router that the user has asked. */
+  router: string;
   askedUs: number;
   toldUs: number;
   /** The time from sending its copy to answering; 0 when the primary answered first. */
@@ -37,7 +39,7 @@ function savedOf({ world, recent }: Watched, copy: Copy): Saved[] {
     if (role !== 'reply' || !entry || !askedUs || !status || !isGood(status)) continue;
     if (kind === 'send' && from === copy.id) waited.set(request, atUs - (shipped.get(request) ?? atUs));
     if (kind === 'deliver' && routers.includes(from))
-      found.push({ entry, copy, askedUs, toldUs: atUs, waitedUs: waited.get(request) ?? 0 });
+      found.push({ entry, copy, router: from, askedUs, toldUs: atUs, waitedUs: waited.get(request) ?? 0 });
   }
   return found.sort((a, b) => a.entry.index - b.entry.index);
 }
@@ -55,7 +57,10 @@ function writeAtRisk(seen: Watched, { primary, former, fork }: Copies): Saved | 
 export function followedWrite(seen: Watched, copies: Copies): Saved | undefined {
   const stepUs = HELD_SEC * seen.secondUs;
   const untilUs = Math.floor(seen.nowUs / stepUs) * stepUs;
+  // A phone shows no write that went through another router. The replicas follow the phone of the first.
+  const own = [seen.node, ...seen.world.nodes].find(({ kind }) => kind === 'replica-router')?.id;
   return (
-    writeAtRisk(seen, copies) ?? savedOf(seen, copies.primary).findLast(({ toldUs }) => toldUs <= untilUs)
+    writeAtRisk(seen, copies) ??
+    savedOf(seen, copies.primary).findLast((one) => one.toldUs <= untilUs && one.router === own)
   );
 }

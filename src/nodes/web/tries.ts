@@ -4,6 +4,7 @@ import { headerOf, jsonObjectOf, type HttpResponse } from '../../patterns/edge/i
 import { fateOf, ORDERS } from '../../patterns/web-defences/index';
 import { httpRequestIn, httpResponseIn } from '../serving/http';
 import type { Watched } from '../serving/details/contract';
+import { WEB_USERS } from './kinds';
 import { formOf, type CommentView, type WebQuestion } from './messages';
 
 /** An attack stays in sight for so many real seconds. */
@@ -12,7 +13,13 @@ export const SHOWN_SEC = 10;
 /** A longer text does not fit a pill. */
 export const LETTERS = 14;
 
-export type Exchange = { from: string; atUs: number; request: WebQuestion; response: HttpResponse };
+export type Exchange = {
+  from: string;
+  to: string;
+  atUs: number;
+  request: WebQuestion;
+  response: HttpResponse;
+};
 
 /** The requests that were answered lately, the oldest first. One that was forwarded is there for each hop. */
 export function exchangesOf({ recent, nowUs, secondUs }: Watched): Exchange[] {
@@ -23,7 +30,7 @@ export function exchangesOf({ recent, nowUs, secondUs }: Watched): Exchange[] {
     const { role, from, to, call, body } = message;
     if (role === 'request') asked.set(`${from} ${call}`, httpRequestIn(message));
     const [request, response] = [asked.get(`${to} ${call}`), httpResponseIn(body)];
-    if (role === 'reply' && request && response) all.push({ from: to, atUs, request, response });
+    if (role === 'reply' && request && response) all.push({ from: to, to: from, atUs, request, response });
   }
   return all;
 }
@@ -60,10 +67,12 @@ export function breakable(html: string): string {
 /** The last search before this second in which a user has found an order. It changes slowly, so that it can be read. */
 export function usualSearch(
   exchanges: readonly Exchange[],
-  { nowUs, secondUs }: Watched,
+  { nowUs, secondUs, named }: Watched,
 ): Exchange | undefined {
   return exchanges.findLast(
-    ({ request, response, atUs }) =>
+    ({ from, request, response, atUs }) =>
+      // Only the hop to the browser counts, so that the shop and the phone show the same search.
+      named(from).some(({ kind }) => kind === WEB_USERS) &&
       atUs <= nowUs - (nowUs % secondUs) &&
       !request.attack &&
       request.target.startsWith('/search') &&

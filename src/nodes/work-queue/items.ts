@@ -3,8 +3,9 @@ import type { Message } from '../../kernel/index';
 import type { Item } from '../serving/details/widgets';
 import type { DeliveryBody } from '../serving/messages';
 
+/** A number too long for its place keeps its last digits, and says so. */
 export function messageName(id: number): string {
-  return String(id % 1000);
+  return id < 10_000 ? String(id) : `…${String(id).slice(-3)}`;
 }
 
 export function deliveryItem({ body }: Message): Pick<Item, 'text' | 'look'> {

@@ -3,6 +3,7 @@ import { US_PER_MS, type Message, type SeenNode } from '../../../kernel/index';
 import { leaseEndUs } from '../../../patterns/registry/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import { NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
+import { areConnected, isCutOff } from '../../serving/details/reach';
 import { trueTimeUs } from '../../serving/details/times';
 import type { Lanes } from '../../serving/details/tries';
 import { lasting } from '../../serving/phrases';
@@ -18,18 +19,24 @@ const AHEAD_SEC = 12;
 const EXPIRED = remark('warns', 'lease expired: evicted from the list', 'lease expired: evicted', 'evicted');
 
 /** @param leftUs of its lease; null when it is not listed */
-function noteOf(instance: SeenNode, leftUs: number | null): Remark {
+function noteOf({ node, world }: Registry, instance: SeenNode, leftUs: number | null): Remark {
+  const isIsolated = isCutOff(world, instance);
   if (leftUs === null)
-    return conditionOf(instance) === 'runs'
+    return conditionOf(instance) === 'runs' && !isIsolated
       ? remark('hurts', 'healthy, but evicted from the list', 'healthy, but evicted')
       : remark('warns', 'no heartbeats: evicted from the list', 'evicted from the list');
-  if (!isGone(instance)) return remark('calm', 'in the list');
-  const gone = instance.up ? 'paused' : 'dead';
   const until = leftUs > 0 ? 'its lease expires' : 'the next sweep';
+  if (!isGone(instance) && !isIsolated)
+    return areConnected(world, node.id, instance.id)
+      ? remark('calm', 'in the list')
+      : remark('warns', `no heartbeats arrive: listed until ${until}`, 'no heartbeats arrive');
+  const gone = !instance.up ? 'dead' : isIsolated ? 'isolated' : 'paused';
   return remark('hurts', `${gone}, but listed until ${until}`, `${gone}, but still listed`);
 }
 
-function leases({ node, state: { listing }, params, world, nowUs, secondUs, recent }: Registry): Lanes {
+function leases(seen: Registry): Lanes {
+  const { node, state, params, world, nowUs, secondUs, recent } = seen;
+  const { listing } = state;
   const spanUs = PAST_SEC * secondUs;
   const heard = recent().flatMap(({ kind, subject, atUs }) => {
     if (kind !== 'deliver') return [];
@@ -46,7 +53,7 @@ function leases({ node, state: { listing }, params, world, nowUs, secondUs, rece
     const [lastUs, endUs] = [listing.beats.get(id)?.lastUs, leaseEndUs(listing, id)];
     if (lastUs !== undefined && endUs !== null) {
       const lease = { fromUs: trueTimeUs(node, lastUs), untilUs: trueTimeUs(node, endUs) };
-      return { name: id, signs, lease, note: noteOf(instance, lease.untilUs - nowUs) };
+      return { name: id, signs, lease, note: noteOf(seen, instance, lease.untilUs - nowUs) };
     }
     const fromUs = signs.at(-1)?.atUs ?? -Infinity;
     const untilUs = fromUs + params.leaseMs * US_PER_MS;
@@ -54,7 +61,7 @@ function leases({ node, state: { listing }, params, world, nowUs, secondUs, rece
     return {
       name: id,
       signs,
-      note: hasRunOut && conditionOf(instance) !== 'runs' ? EXPIRED : noteOf(instance, null),
+      note: hasRunOut && conditionOf(instance) !== 'runs' ? EXPIRED : noteOf(seen, instance, null),
       ...(hasRunOut && { lease: { fromUs, untilUs } }),
     };
   });

@@ -3,9 +3,9 @@
  */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
-import type { LogList } from '../../serving/details/log';
-import { NO_NUMBER } from '../../serving/details/notes';
-import { areConnected } from '../../serving/details/reach';
+import type { LogEntry, LogList } from '../../serving/details/log';
+import { NO_NUMBER, remark } from '../../serving/details/notes';
+import { areConnected, isCutOff } from '../../serving/details/reach';
 import { sentOf } from '../../serving/details/sent';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
 import { ORDER_DESK } from '../kinds';
@@ -13,17 +13,29 @@ import type { DeskContext, DeskState } from './state';
 
 const FAILURES = ['requests.failed', 'requests.rejected', 'requests.timedOut'];
 
-function direct(seen: Watched): CardDetail {
-  const { node, world, count, nowUs, secondUs } = seen;
-  const clients = world.nodes.filter(({ params }) => params.to === node.id);
-  const isFailing = sentOf(seen).some(
-    ({ reply }) =>
-      reply?.message.from === node.id &&
-      reply.message.status !== 'completed' &&
-      reply.message.sentAtUs > nowUs - 2 * secondUs,
-  );
+function callStep({ node, world }: Watched): LogEntry {
   const callees = String(node.params.calls).split(' ');
-  const down = callees.find((id) => !areConnected(world, node.id, id));
+  const unreachable = callees.filter((id) => !areConnected(world, node.id, id));
+  if (unreachable.length === 0) return { at: 2, text: '2. Wait for the response|2. Wait', state: 'settled' };
+  const who = unreachable.length < callees.length ? unreachable[0] : 'any service';
+  return { at: 2, text: `2. Get no response from ${who}|2. No response`, state: 'waits' };
+}
+
+function returnStep(seen: Watched): LogEntry {
+  const { node, world, nowUs, secondUs } = seen;
+  if (isCutOff(world, node)) return { at: 3, text: '3. Cannot respond', state: 'waits' };
+  const replies = sentOf(seen).flatMap(({ reply }) =>
+    reply?.message.from === node.id && reply.message.sentAtUs > nowUs - 2 * secondUs ? reply.message : [],
+  );
+  const failed = replies.filter(({ status }) => status !== 'completed').length;
+  if (failed === 0) return { at: 3, text: '3. Return “done”', state: 'settled' };
+  const text = failed < replies.length ? '3. Return “done” or “failed”|3. Some fail' : '3. Return “failed”';
+  return { at: 3, text, state: 'harm' };
+}
+
+function direct(seen: Watched): CardDetail {
+  const { node, world, count, nowUs } = seen;
+  const clients = world.nodes.filter(({ params }) => params.to === node.id);
   const steps: LogList = {
     is: 'log',
     form: 'list',
@@ -32,21 +44,19 @@ function direct(seen: Watched): CardDetail {
     isSpread: true,
     entries: [
       { at: 1, text: '1. Make each call|1. Call', state: 'settled' },
-      down
-        ? { at: 2, text: `2. Get no response from ${down}|2. No response`, state: 'waits' }
-        : { at: 2, text: '2. Wait for the response|2. Wait', state: 'settled' },
-      isFailing
-        ? { at: 3, text: '3. Return “failed”', state: 'harm' }
-        : { at: 3, text: '3. Return “done”', state: 'settled' },
+      callStep(seen),
+      returnStep(seen),
     ],
   };
   const sumOf = (metrics: string[]): number =>
     Math.round(metrics.reduce((sum, one) => sum + count(one, nowUs), 0));
   // The chart has the clients' count, which also includes orders that never reached the shop.
-  const level = Math.min(sumOf(clients.map(({ id }) => `${id}.failures`)), sumOf(FAILURES));
+  const all = sumOf(clients.map(({ id }) => `${id}.failures`));
+  const level = Math.min(all, sumOf(FAILURES));
   const lost: Vessel = {
     is: 'vessel',
-    name: 'orders failed',
+    name: level < all ? 'failed here' : 'orders failed',
+    ...(level < all && { note: remark('hurts', `${all - level} more failed without its response`) }),
     holds: 'items',
     level,
     limit: null,

@@ -2,7 +2,14 @@
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogRow } from '../../serving/details/log';
 import { GROUP_COORDINATOR } from '../kinds';
-import { entriesOf, isRepeating, logOf, partitionSeen, type SeenPartition } from '../partition-seen';
+import {
+  entriesOf,
+  isRepeating,
+  logOf,
+  momentOf,
+  partitionSeen,
+  type SeenPartition,
+} from '../partition-seen';
 
 function committedRow(one: SeenPartition): LogRow[] {
   const { reader, done, committed, isDown, next } = one;
@@ -30,6 +37,12 @@ function committedRow(one: SeenPartition): LogRow[] {
 
 export const detail = defineDetail({
   kind: GROUP_COORDINATOR,
-  head: () => ({ setting: 'group coordinator: stores the offsets', said: NO_NUMBER }),
+  head: (seen) => {
+    const moment = momentOf(seen, partitionSeen(seen));
+    return {
+      setting: moment ? `the committed offset ${moment}` : 'group coordinator: stores the offsets',
+      said: NO_NUMBER,
+    };
+  },
   lasting: { committed: (seen: Watched) => logOf(partitionSeen(seen), committedRow) },
 });

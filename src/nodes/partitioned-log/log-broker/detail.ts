@@ -3,7 +3,7 @@ import { diskOf } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogRows } from '../../serving/details/log';
 import { LOG_BROKER } from '../kinds';
-import { entriesOf, logOf, partitionSeen } from '../partition-seen';
+import { entriesOf, logOf, momentOf, partitionSeen } from '../partition-seen';
 
 function records(seen: Watched): LogRows | null {
   const followed = partitionSeen(seen);
@@ -22,7 +22,8 @@ function records(seen: Watched): LogRows | null {
 
 function head(seen: Watched) {
   const one = partitionSeen(seen);
-  return one ? { setting: `one of ${one.partitions} partitions, oldest record first`, said: NO_NUMBER } : {};
+  const part = momentOf(seen, one) ?? 'oldest record first';
+  return one ? { setting: `one of ${one.partitions} partitions, ${part}`, said: NO_NUMBER } : {};
 }
 
 export const detail = defineDetail({ kind: LOG_BROKER, head, lasting: { records } });

@@ -1,13 +1,13 @@
 /**
  * The detail view of a broker: the last messages of its topic, and those that it keeps for subscribers who are away.
  */
-import { diskOf } from '../../../kernel/index';
+import { diskOf, type SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import { hasFaultyLink } from '../../serving/details/notes';
 import { areConnected } from '../../serving/details/reach';
-import { listed } from '../../serving/phrases';
+import { counted, listed } from '../../serving/phrases';
 import { COLUMNS, copiesFor, publishedBy } from '../copies-seen';
 import { BROKER } from '../kinds';
 
@@ -28,7 +28,7 @@ function keptRow(seen: Watched): LogRow {
   const [entries, names] = [[...kept.values()].sort((a, b) => a.at - b.at), listed([...whom])];
   const { length } = entries.filter(({ state }) => state === 'waits');
   const note =
-    noteOver(entries, 'waits', [`${length} messages queued for ${names}`, 'backlog'], 'warns') ??
+    noteOver(entries, 'waits', [`${counted(length, 'message')} queued for ${names}`, 'backlog'], 'warns') ??
     noteOver(entries, 'good', [`kept for ${names}, and sent later`, 'sent later']);
   return { name: 'kept', entries, note };
 }
@@ -47,8 +47,11 @@ function topic(seen: Watched): LogRows {
 /** The messages that come in, and their copies. A link with a fault, or to a node that is down, stays as it is. */
 function arrows({ node, world, named }: Watched): Arrow[] {
   const subscriptions = diskOf(node, BROKER)?.subscriptions;
+  const isPublisher = ({ params: { to } }: SeenNode): boolean =>
+    typeof to === 'string' && named(to).some(({ id }) => id === node.id);
+  const isFed = world.nodes.some((one) => isPublisher(one) && areConnected(world, one.id, node.id));
   return world.nodes.flatMap((other): Arrow | [] => {
-    if (!node.up || !other.present || !other.up || hasFaultyLink(world, node, other)) return [];
+    if (!isFed || !other.present || !other.up || hasFaultyLink(world, node, other)) return [];
     if (subscriptions?.get(other.id)?.connected)
       return {
         from: node.id,
@@ -57,9 +60,7 @@ function arrows({ node, world, named }: Watched): Arrow[] {
         look: 'asks',
         across: 0.5,
       };
-    const { to } = other.params;
-    const isPublisher = typeof to === 'string' && named(to).some(({ id }) => id === node.id);
-    return isPublisher ? { from: other.id, to: node.id, text: 'messages', look: 'asks' } : [];
+    return isPublisher(other) ? { from: other.id, to: node.id, text: 'messages', look: 'asks' } : [];
   });
 }
 

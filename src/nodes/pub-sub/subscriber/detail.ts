@@ -3,6 +3,7 @@ import { defineDetail, type Watched } from '../../serving/details/contract';
 import { keptAround, NO_NUMBER, noteOver, type LogRows } from '../../serving/details/log';
 import { areConnected } from '../../serving/details/reach';
 import { COLUMNS, copiesFor } from '../copies-seen';
+import { counted } from '../../serving/phrases';
 import { SUBSCRIBER } from '../kinds';
 
 type Subscriber = Watched<{ broker: string; subscription: keyof typeof SETTINGS }>;
@@ -25,7 +26,7 @@ function copies(seen: Subscriber): LogRows {
     noteOver(
       entries,
       'gap',
-      [`${count('gap')} messages are lost for good`, `${count('gap')} lost`],
+      [`${counted(count('gap'), 'message is', 'messages are')} lost for good`, `${count('gap')} lost`],
       'hurts',
     ) ??
     noteOver(entries, 'late', ['they came late, but none is lost', 'came late']) ??
@@ -34,7 +35,7 @@ function copies(seen: Subscriber): LogRows {
       : noteOver(
           entries,
           'due',
-          [`${count('due')} are not received yet: queued in ${params.broker}`, `${count('due')} queued`],
+          [`${count('due')} not received yet: queued in ${params.broker}`, `${count('due')} queued`],
           'warns',
         ));
   const isLate = note && note.to > (entries.at(-1)?.at ?? 0) - HELD;

@@ -2,7 +2,7 @@
 import { stateOf, US_PER_MS } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
-import type { Crowd } from '../../serving/details/crowd';
+import type { Crowd, CrowdPart } from '../../serving/details/crowd';
 import type { Strip } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/log';
 import { areConnected } from '../../serving/details/reach';
@@ -18,14 +18,25 @@ function canReach({ members, world }: Watched, region: string): boolean {
 }
 
 function addresses(seen: Users): Crowd[] {
-  const { members, named, params } = seen;
+  const { members, named, params, world } = seen;
   const size = members.flatMap((node) => stateOf(node, REGION_USERS)?.addresses ?? []).length;
   return named(params.regions).map(({ id }) => {
-    const count = usersAt(members, id);
-    const isImpacted = !canReach(seen, id) && count > 0;
-    const says = isImpacted ? [`still call ${id}, and fail`, `still call ${id}`, `at ${id}`] : [`call ${id}`];
-    const state = isImpacted ? 'harmed' : 'reached';
-    return { is: 'crowd', noun: 'users', size, form: 'spreads', parts: [{ state, count, says }] };
+    const failing = usersAt(
+      members.filter((one) => !areConnected(world, one.id, id)),
+      id,
+    );
+    const served: CrowdPart = {
+      state: 'reached',
+      count: usersAt(members, id) - failing,
+      says: [`call ${id}`],
+    };
+    const harmed: CrowdPart = {
+      state: 'harmed',
+      count: failing,
+      says: [`still call ${id}, and fail`, `still call ${id}`, `at ${id}`],
+    };
+    const parts = failing === 0 ? [served] : served.count === 0 ? [harmed] : [served, harmed];
+    return { is: 'crowd', noun: 'users', size, form: 'spreads', parts };
   });
 }
 
@@ -51,7 +62,7 @@ function arrows(seen: Watched<Users['params']>): Arrow[] {
       {
         from: node.id,
         to: down.id,
-        text: 'stale address|call',
+        text: other ? 'stale address|call' : 'call',
         look: 'wrong',
         fate: 'lost',
         note: 'timed out',

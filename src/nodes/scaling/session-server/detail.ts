@@ -8,6 +8,7 @@ import { areConnected } from '../../serving/details/reach';
 import { seatsOf, type Seats } from '../../serving/details/seats';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { waitingCount } from '../../serving/station';
 import { followedVisits, LATELY_SEC, visitsOf } from '../visits';
 import type { ServerContext, SessionServerState } from './index';
 
@@ -65,6 +66,8 @@ function seats({ state, params, nowUs }: Server): Seats {
 function loginsLabel(seen: Server): LabelledValue {
   const { came, left } = movedOf(seen);
   if (came.length > 0) return { value: came.length, says: 'users logged out', stress: 'hurts' };
+  const queued = waitingCount(seen.state.station);
+  if (queued > seen.params.workers) return { value: queued, says: 'calls queued', stress: 'warns' };
   if (left.length > 0) return { value: left.length, says: 'sessions left behind', stress: 'warns' };
   return { value: seen.state.sessions.size, says: 'local sessions' };
 }

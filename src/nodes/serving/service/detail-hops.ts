@@ -107,7 +107,7 @@ function servers(seen: Watched, trip?: Trip): Slots {
     );
     const [tile, errors] = [{ id: server.id, title: server.id, column }, bars.filter(hasFailed).length];
     if (!server.up || isCutOff(seen.world, server))
-      return { ...tile, state: 'off', note: [server.up ? 'cut off' : 'down'] };
+      return { ...tile, state: 'off', note: [server.up ? 'isolated' : 'down'] };
     if (errors > 0)
       return { ...tile, state: 'stale', note: [errors > 1 ? `fails ${errors} times` : 'fails'] };
     if (!isWell(server)) return { ...tile, state: 'off', note: ['degraded'] };

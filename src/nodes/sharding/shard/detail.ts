@@ -2,10 +2,11 @@
  * The detail view of a shard: its load, and those of the last requests that came to it. All shards share their columns.
  */
 import { diskOf } from '../../../kernel/index';
-import { keepsOrder } from '../../../patterns/sharding/index';
+import { keepsOrder, sayPart } from '../../../patterns/sharding/index';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
+import { isCutOff } from '../../serving/details/reach';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { waitingCount } from '../../serving/station';
 import { SHARD } from '../kinds';
@@ -19,7 +20,6 @@ function slotOf(seen: Watched, one: Routed): Slot {
   const end = ends.get(seen.node.id);
   const named = type === 'scan' ? { id, title: 'report' } : { id, title: rowWord(seen), value: String(key) };
   if (refusersOf(one).includes(seen.node.id)) return { ...named, state: 'stale', note: ['rejected'] };
-  if (!end && !seen.node.up) return { ...named, state: 'missed', note: ['timed out', 'lost'] };
   if (!end) return { ...named, state: 'warns', note: ['queued'] };
   if (type !== 'scan') return { ...named, state: 'held' };
   const map = diskOf(seen.node, SHARD)?.map;
@@ -27,7 +27,21 @@ function slotOf(seen: Watched, one: Routed): Slot {
   return isSpread ? { ...named, state: 'warns' } : { ...named, state: 'loading' };
 }
 
+function partOf(seen: Watched): string {
+  const map = diskOf(seen.node, SHARD)?.map;
+  const part = map ? sayPart(map, seen.node.id) : '';
+  if (part === '') return '';
+  if (map?.scheme === 'range') return `${rowWord(seen)}s ${part.replaceAll('–', 'to')}`;
+  return map?.scheme === 'hash' ? `shard for ${rowWord(seen)}s by their hash` : part;
+}
+
 function requests(seen: Watched<Params>): Slots {
+  // The header shows the fault in place of the keys.
+  if ((!seen.node.up || isCutOff(seen.world, seen.node)) && partOf(seen) !== '') {
+    const title = `${partOf(seen)}: unavailable`;
+    const slot: Slot = { id: 'keys', title, short: 'unavailable', state: 'missed' };
+    return { is: 'slots', slots: [{ ...slot, column: 0 }], more: 0, columns: 1 };
+  }
   const slots = lastRouted(seen).flatMap((one, column) =>
     one.ends.has(seen.node.id) && !one.missed.has(seen.node.id) ? { ...slotOf(seen, one), column } : [],
   );
@@ -47,14 +61,8 @@ function requests(seen: Watched<Params>): Slots {
 
 function head(seen: Seen<ShardState, Params>): Pick<CardDetail, 'setting' | 'said'> {
   const { state, params, count, secondUs } = seen;
-  const { map, leaving } = state.durable;
-  const part =
-    map?.scheme === 'range'
-      ? `${rowWord(seen)}s ${state.part.replaceAll('–', 'to')}`
-      : map?.scheme === 'hash'
-        ? `shard for ${rowWord(seen)}s by their hash`
-        : state.part;
-  const setting = leaving ? `moves keys to ${leaving.transfer.to}` : state.part === '' ? 'has no keys' : part;
+  const { leaving } = state.durable;
+  const setting = leaving ? `moves keys to ${leaving.transfer.to}` : partOf(seen) || 'has no keys';
   if (waitingCount(state.station) > params.queueCapacity / 2)
     return { setting, said: { value: '', says: 'overloaded', stress: 'hurts' } };
   const isIdle = count('requests.arrived', 2 * secondUs) === 0;

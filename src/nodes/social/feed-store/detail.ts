@@ -6,10 +6,13 @@ import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Lent, type Watched } from '../../serving/details/contract';
 import type { Crowd, CrowdPart } from '../../serving/details/crowd';
 import { NO_NUMBER } from '../../serving/details/log';
+import { isCutOff } from '../../serving/details/reach';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { answerOf, hasFailed, sentOf } from '../../serving/details/sent';
 import type { Slot } from '../../serving/details/slots';
+import { counted } from '../../serving/phrases';
 import { FEED_STORE, FEED_WRITER, POST_STORE } from '../kinds';
+import { lateIn } from '../post-store/outbox';
 import type { FeedStoreState } from './state';
 
 type Feeds = Watched<{ posts: string }>;
@@ -78,9 +81,14 @@ function shownOf(seen: Feeds, { state }: CrowdPart): Pick<Screen, 'items' | 'ver
   const isOld = stateOf(seen.node, FEED_STORE)?.isOld === true;
   const isStuck =
     isOld || seen.world.nodes.some((node) => heldUp(diskOf(node, FEED_WRITER)?.backlog ?? []).length > 0);
+  const isFirst = seen.world.nodes.find(({ kind }) => kind === FEED_STORE) === seen.node;
   const feed: ScreenItem = isStuck
     ? { form: 'hole', text: 'Posts of some friends are late' }
-    : { form: 'row', text: 'Posts of friends', small: 'pushed to the feed' };
+    : {
+        form: 'row',
+        text: 'Posts of friends',
+        small: isFirst ? 'pushed to the feed' : `from another store, ${seen.node.id}`,
+      };
   const stale = { text: 'My feed is stale.', stress: 'hurts' } as const;
   if (!photoOf(seen) && state === 'calm')
     return { items: [feed], verdict: isOld ? stale : { text: 'A read needs one fetch.', stress: 'calm' } };
@@ -125,9 +133,10 @@ function wayOf(seen: Feeds, { state }: CrowdPart): Arrow[] {
   ];
 }
 
-/** The first feed store, for the cards of other nodes. */
+/** The first feed store that readers can reach, for the cards of other nodes. */
 function feedsOf(seen: Watched): Feeds {
-  const node = seen.world.nodes.find(({ kind }) => kind === FEED_STORE) ?? seen.node;
+  const stores = seen.world.nodes.filter(({ kind, present }) => kind === FEED_STORE && present);
+  const node = stores.find((one) => one.up && !isCutOff(seen.world, one)) ?? stores.at(0) ?? seen.node;
   return { ...seen, node, params: { posts: String(node.params.posts) } };
 }
 
@@ -165,9 +174,19 @@ function phone(readers: Watched): Lent {
 
 /** The one photo, for the card of the post store. */
 function photo(posts: Watched): Lent {
+  const books = diskOf(posts.node, POST_STORE);
+  const late = books && posts.node.up ? lateIn(books, posts.nowUs) : 0;
   const slot: Slot = photoOf(feedsOf(posts))
     ? { id: 'photo', title: 'nova’s photo', state: 'hit', isWide: true, note: ['stored once'] }
-    : { id: 'photo', title: 'no new post by nova', state: 'absent' };
+    : late > 0
+      ? {
+          id: 'late',
+          title: `${counted(late, 'post')} late`,
+          state: 'stale',
+          isWide: true,
+          note: ['not in all feeds yet'],
+        }
+      : { id: 'photo', title: 'no new post by nova', state: 'absent' };
   return {
     setting: 'has each post once',
     said: NO_NUMBER,

@@ -12,7 +12,7 @@ function slotOf(node: SeenNode, copies: readonly string[], world: SeenWorld): Sl
   const { id, up, slow } = node;
   const place = { id, title: id };
   if (!up) return { ...place, state: 'off', note: ['down'] };
-  if (isCutOff(world, node)) return { ...place, state: 'off', note: ['cut off'] };
+  if (isCutOff(world, node)) return { ...place, state: 'off', note: ['isolated'] };
   if (copies.includes(id)) return { ...place, state: 'warns', note: ['+ hedges', 'hedges'] };
   return slow > 1 ? { ...place, state: 'off', note: [`slow ×${slow}`, 'slow'] } : { ...place, state: 'held' };
 }

@@ -87,7 +87,10 @@ function trace(seen: Collector): Parts {
   const spanUs =
     Math.max(1, Math.ceil((shown.root.toUs - shown.root.fromUs) / stepOfScaleUs)) * stepOfScaleUs;
   const [row, ageUs] = [rowOf(shown.spans, shown.root), nowUs - shown.root.toUs];
-  const notes = ageUs > RECENT_SEC * secondUs ? [`its newest trace, ${ago(ageUs)}`, ago(ageUs)] : row.notes;
+  const isOld = row.hasFailed
+    ? ageUs > RECENT_SEC * secondUs
+    : shown.root.toUs < (seen.troubleUs ?? 0) || shown.root.toUs < untilUs - stepUs;
+  const notes = isOld ? [`an old trace, from ${ago(ageUs)}`, ago(ageUs)] : row.notes;
   return { ...form, spanUs, rows: [{ ...row, notes }] };
 }
 

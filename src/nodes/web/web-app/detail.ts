@@ -118,7 +118,7 @@ function servedBy(seen: Shop): Exchange[] {
     seen.named(from).some((one) => one.up && !isCutOff(seen.world, one)),
   );
   const isServing = all.some(
-    ({ atUs, response }) => response.status < 500 && atUs > seen.nowUs - IDLE_SEC * seen.secondUs,
+    ({ to, atUs }) => to === seen.node.id && atUs > seen.nowUs - IDLE_SEC * seen.secondUs,
   );
   return isServing ? all : [];
 }

@@ -6,7 +6,8 @@ import { US_PER_MS, type Message } from '../../../kernel/index';
 import type { Entry } from '../../../patterns/work-queue/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { Item } from '../../serving/details/widgets';
-import { NO_NUMBER } from '../../serving/details/notes';
+import { NO_NUMBER, remark } from '../../serving/details/notes';
+import { areConnected } from '../../serving/details/reach';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
 import { lasting } from '../../serving/phrases';
 import { QUEUE } from '../kinds';
@@ -64,10 +65,13 @@ function kept({ state, params }: Queue): Vessel {
 function impact(seen: Queue): Vessel[] {
   const [{ dead }, lost] = [booksOf(seen.state), lostJobs(seen.state)];
   const wrong = (id: number): Item => ({ id, text: messageName(id), look: 'wrong' });
+  const consumers = seen.named(seen.params.consumers).filter(({ present }) => present);
   const isDown = seen.named(seen.params.consumers).some(({ up }) => !up);
+  const unreachable = consumers.filter(({ id }) => !areConnected(seen.world, seen.node.id, id));
+  const note = unreachable.length === 1 ? remark('hurts', `sent to ${unreachable[0].id}`) : undefined;
   const piles = [
     pileOf('in the DLQ', dead, (entry) => itemOf(entry, 'wrong')),
-    ...(isDown ? [] : [pileOf('jobs lost', lost, wrong)]),
+    ...(isDown ? [] : [{ ...pileOf('jobs lost', lost, wrong), note }]),
   ];
   return piles
     .filter(({ level }) => level > 0)

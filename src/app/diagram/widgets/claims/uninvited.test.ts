@@ -118,6 +118,7 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
     'the phone calls the feed stale while a writer is behind',
     ['w1', 'w4'],
     ({ words, count }) => {
+      if (count('oldLooks') > 0) expect(words('posts')).toMatch(/\d posts? late/);
       expect(words('readers').includes('My feed is stale.')).toBe(count('oldLooks') > 0);
     },
   ],
@@ -140,10 +141,12 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
     },
   ],
   sharding: [
-    'a shard shows no request that never reached it',
+    'a shard shows the keys that are unavailable, and no request that never reached it',
     ['s1', 's4'],
     ({ cards, target }) => {
-      expect(cards[target]?.widgets).toMatchObject([{ slots: [] }]);
+      expect(cards[target]?.widgets).toMatchObject([
+        { slots: [{ title: expect.stringMatching(/^orders \d+ to \d+/) as string }] },
+      ]);
     },
   ],
   'leader-lease': [
@@ -173,6 +176,28 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
       const pile = cards.chain?.widgets.find((one) => one.is === 'vessel');
       const own = ['failed', 'rejected', 'timedOut'].map((end) => count(`chain.requests.${end}`));
       expect(pile?.level).toBeLessThanOrEqual(own.reduce((sum, one) => sum + one));
+      expect(pile?.name === 'orders failed').toBe(pile?.level === count('sync.failures'));
+    },
+  ],
+  'web-attacks': [
+    'the shop shows no search while no user reaches it',
+    ['users', 'shop'],
+    ({ words }) => {
+      expect(words('shop')).not.toContain('searched by');
+    },
+  ],
+  observability: [
+    'a trace from before the fault says its age',
+    ['front'],
+    ({ words }) => {
+      expect(words('collector')).toMatch(/an old trace, from|It has no trace/);
+    },
+  ],
+  'service-discovery': [
+    'the registry does not show a server as healthy that cannot send heartbeats',
+    ['s1'],
+    ({ words }) => {
+      expect(words('registry')).toMatch(/(dead|isolated), but still listed/);
     },
   ],
   'event-sourcing': [
@@ -185,9 +210,10 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
   ],
   'multi-region': [
     'users fail at a region that they cannot reach',
-    ['east', 'west'],
-    ({ words, target }) => {
-      expect(words('users')).toContain(`still call ${target}, and fail`);
+    ['east', 'west', 'east-users'],
+    ({ words, target, action }) => {
+      const isFailing = target !== 'east-users' || action === 'isolate';
+      expect(words('users').includes(`still call ${target.slice(0, 4)}, and fail`)).toBe(isFailing);
     },
   ],
   'database-choice': [
