@@ -99,6 +99,16 @@ describe.each([3, 5])('GT P-4: a duel among %i servers, the second rival half a 
   });
 });
 
+it.each(['s1', 's2', 's3', 's4', 's5'])('the board keeps up with the log while %s is isolated', (id) => {
+  const session = sessionOf(lab, { inputs: [`3s isolate ${id}`] });
+  const newestSlotAt = (sec: number): number => {
+    session.advance(sec * US_PER_S);
+    return Math.max(...rowsOf(session).map(({ of = '' }) => Number(/\d+/.exec(of)?.[0] ?? 0)));
+  };
+  const earlier = newestSlotAt(7);
+  expect(newestSlotAt(9)).toBeGreaterThan(earlier);
+});
+
 describe('two rivals on the board', () => {
   const boardOf = (id: string) => rowsOf(sharedRun(lab, experimentOf(lab, id)));
 

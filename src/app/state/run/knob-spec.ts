@@ -109,8 +109,7 @@ export function isKnobRelevant(state: LabState, target: string, spec: ParamSpec)
   const node = state.opened?.nodes.find(({ id }) => id === splitTarget(target)[0]);
   const isLeftOut =
     node !== undefined &&
-    Object.hasOwn(state.summaries, node.id) &&
-    state.summaries[node.id].life === 'absent' &&
+    state.summaries[node.id]?.life === 'absent' &&
     state.lab?.knobs.some((knob) => knob.target === `${node.group}.present`) === true;
   return !isLeftOut && isRelevant(spec, siblingValues(state, target));
 }

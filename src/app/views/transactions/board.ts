@@ -135,7 +135,7 @@ function transactionsOf(nodeData: readonly NodeData[], firstId: number | null): 
   const all = [...rows].map(([id, { row, atUs }]): TransactionRow => {
     const cells = known.map((states) => states.get(id) ?? NONE);
     const blocked = nodeData.filter(
-      (_, i) => cells[i].standing === 'blocked' || (isCoordinatorDown && cells[i].standing === 'doubt'),
+      (_, i) => cells[i]?.standing === 'blocked' || (isCoordinatorDown && cells[i]?.standing === 'doubt'),
     );
     const isDecided = ({ standing }: Cell): boolean => standing === 'committed' || standing === 'aborted';
     const hasVotes = nodeData.some((one) => one.role === 'participant' && one.voted?.includes(id));

@@ -29,6 +29,8 @@ function movedOf(seen: Server): { came: number[]; left: number[] } {
   return { came: clientsOf(true), left: clientsOf(false) };
 }
 
+const isBacklogged = ({ state, params }: Server): boolean => waitingCount(state.station) > params.workers;
+
 function stateless({ node, world, params: { store }, named }: Server): Slots | null {
   const slot: Slot = named(store).some((one) => !areConnected(world, node.id, one.id))
     ? { id: 'store', title: 'store unreachable', short: 'no store', state: 'missed', isWide: true }
@@ -51,7 +53,7 @@ function logins(seen: Server): Vessel | Slots | null {
     level: seen.state.sessions.size,
     limit: null,
     items,
-    isCounted: true,
+    isCounted: !isBacklogged(seen),
     ringed: came.length + left.length > 0 ? followedVisits(seen).at(0)?.client : undefined,
   };
 }
@@ -66,8 +68,8 @@ function seats({ state, params, nowUs }: Server): Seats {
 function loginsLabel(seen: Server): LabelledValue {
   const { came, left } = movedOf(seen);
   if (came.length > 0) return { value: came.length, says: 'users logged out', stress: 'hurts' };
-  const queued = waitingCount(seen.state.station);
-  if (queued > seen.params.workers) return { value: queued, says: 'calls queued', stress: 'warns' };
+  if (isBacklogged(seen))
+    return { value: waitingCount(seen.state.station), says: 'calls queued', stress: 'warns' };
   if (left.length > 0) return { value: left.length, says: 'sessions left behind', stress: 'warns' };
   return { value: seen.state.sessions.size, says: 'local sessions' };
 }
