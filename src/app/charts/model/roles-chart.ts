@@ -123,7 +123,7 @@ export function rolesChart(input: RolesInput): Chart {
     readings: [
       {
         number,
-        words: `without a ${leader} since ${sinceUs > 0 ? formatTime(sinceUs) : 'the start'}`,
+        words: `without a ${leader}, in total${sinceUs > 0 ? ` after ${formatTime(sinceUs)}` : ''}`,
         ink: leaderlessUs > 0 && sinceUs > 0 ? 'bad' : 'ink',
         value: lanes.length,
       },
