@@ -39,7 +39,7 @@ export const lesson: FixLesson = {
       outcome: 'Nobody undoes the earlier steps. {#total orders} are stuck, with their money held.',
     },
   },
-  chart: { title: 'Orders incomplete or to fix manually' },
+  chart: { title: 'Orders left incomplete' },
   impact: { says: 'stuck orders', metric: '*.{abandoned,sagasToPerson}', stat: 'count' },
   cure: {
     button: 'Compensate earlier steps',

@@ -250,7 +250,9 @@ describe('the narration and the lesson chart after a fault', () => {
   });
 
   it('speak of no other clients where the charts count none', async () => {
-    expect((await after('retries', 'crash clients')).text).toMatch(/no requests are sent from clients now/i);
+    expect((await after('retries', 'crash clients')).text).toMatch(
+      /from clients were lost so far, and no more are sent/,
+    );
   });
 
   it.each([
@@ -272,8 +274,11 @@ describe('the narration and the lesson chart after a fault', () => {
     expect((await after('event-sourcing', 'crash service-1')).lesson.title).toBe('Requests failed');
   });
 
-  it('show the requests in flight where those pile up and none fails', async () => {
-    const { row, lesson } = await after('replication', 'isolate db2', 'isolate db3');
+  it.each([
+    ['replication', ['isolate db2', 'isolate db3']],
+    ['load-balancing', ['crash s1']],
+  ])('show the requests in flight where those pile up and none fails, in %s', async (id, faults) => {
+    const { row, lesson } = await after(id, ...faults);
     expect(lesson.title).toBe('Requests in flight');
     expect(lesson.readings[0].value).toBe(row.signals.now.inFlight);
   });

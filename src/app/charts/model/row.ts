@@ -44,6 +44,8 @@ export interface Row {
 /** A chart that is shown alone has space for more lines. */
 const MAX_LINES = { inRow: 3, alone: 6 };
 const MAX_NAMED_CLIENTS = 2;
+/** The busiest server of a group has a queue of up to this length now and then, also without a fault. */
+const USUAL_BACKLOG = 8;
 
 function faultsOf({ clips, subject, data }: RowInput): Fault[] {
   const { step, figure } = subject;
@@ -111,10 +113,12 @@ function plottedOf(input: RowInput, data: ChartRowData): 'lesson' | 'failed' | '
   if (!lesson || step) return 'lesson';
   if (victimOf(figure?.metric) !== '' && addedClients(input).length > 0) return 'failed';
   if (lesson.sinceUs === 0) return 'lesson';
-  const isZero = !(highest(pointsFromPairs(lesson.points)) > 0 || lesson.value > 0);
+  const isCalm =
+    Math.max(highest(pointsFromPairs(lesson.points)), lesson.value || 0) <=
+    (lesson.member ? USUAL_BACKLOG : 0);
   // This histogram has only successes, so its maximum would be below a p99 with timeouts.
-  if ((failed?.value ?? 0) > 0) return isZero || figure?.metric === 'responseTimeMs' ? 'failed' : 'lesson';
-  return isZero && hasStalled(signals, lesson.sinceUs) ? 'inFlight' : 'lesson';
+  if ((failed?.value ?? 0) > 0) return isCalm || figure?.metric === 'responseTimeMs' ? 'failed' : 'lesson';
+  return isCalm && hasStalled(signals, lesson.sinceUs) ? 'inFlight' : 'lesson';
 }
 
 function inFlightData({ signals, atUs }: ChartRowData, sinceUs: number): LessonChartData {
