@@ -44,10 +44,11 @@ import { Faults } from './faults';
 import { useOverlay } from './overlay';
 import { DiagramScaleButtons } from './scale-buttons';
 import { sceneOf, type Scene } from './scene';
+import { Scroller } from './scroller';
 import { SideContext, useSide, type Side } from './side';
 import { useSize, type Size } from '../../../ui/use-size';
 import { useLongPress } from './use-long-press';
-import { boxesOf, NARROW_WIDTH, useDiagram } from './use-diagram';
+import { boxesOf, NARROW_WIDTH, overflowOf, useDiagram } from './use-diagram';
 import { useScalePlaces } from './use-scale-places';
 
 const nodeTypes = { card: NodeCard };
@@ -123,21 +124,18 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
     if (found) void selectMessage(found, at);
     return found !== null;
   };
-  const covered = useMemo(
-    () => corner && size && { x: 0, y: size.height - corner.height, ...corner },
-    [corner, size],
-  );
+  const covered = useCoveredBox(corner, size);
   const scalePlaces = useScalePlaces(diagram, covered, !isWide && (size?.width ?? 0) < NARROW_WIDTH);
   usePlacedReport(onPlaced, diagram, scalePlaces, size);
   const menus = useMenus(diagram, messageAt, paused);
-  return (
+  const overflow = isWide ? overflowOf(diagram, size, corner) : null;
+  const canvas = (
     <section
       ref={whole}
       className={styles.canvas}
       aria-label={isCurrentRun ? 'Topology' : 'Topology of the pinned run'}
       {...(isCurrentRun && menus)}
     >
-      <div ref={area} className={styles.layoutArea} />
       <MessageLayer diagram={diagram} scene={scene} boxes={boxes} />
       <div className={styles.flow}>
         <ReactFlow
@@ -167,7 +165,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
             !(options.opening?.columns ?? options.opening?.rows)
           }
           panOnDrag={isWide || diagram.width > (size?.width ?? 0) + 1}
-          preventScrolling={isLargeScreen}
+          preventScrolling={isLargeScreen && !overflow}
           nodesFocusable={isCurrentRun}
           edgesFocusable={isCurrentRun}
           nodeDragThreshold={4}
@@ -197,6 +195,16 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
       <OpenedWires diagram={diagram} scene={scene} opened={options.opened} />
     </section>
   );
+  return (
+    <Scroller area={area} overflow={overflow}>
+      {canvas}
+    </Scroller>
+  );
+}
+
+/** The lower left corner, in the coordinates of the diagram. */
+function useCoveredBox(corner: Size | null, size: Size | null): Box | null {
+  return useMemo(() => corner && size && { x: 0, y: size.height - corner.height, ...corner }, [corner, size]);
 }
 
 /** Reports the diagram with the height that it needs, which includes buttons below its cards. */

@@ -104,3 +104,25 @@ export function useDiagram(
 export function boxesOf({ cards }: Diagram): Map<string, Box> {
   return new Map(cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
 }
+
+/** What the canvas needs in order to scroll to all cards of a diagram. */
+export interface Overflow extends Size {
+  /** The height at the lower edge that it leaves to the toolbar. */
+  bottom: number;
+}
+
+/**
+ * Null when the diagram fits. The width is 0 if only the height does not.
+ * @param corner the area at the lower left that the toolbar covers
+ */
+export function overflowOf(diagram: Diagram, size: Size | null, corner: Size | null): Overflow | null {
+  if (!size) return null;
+  const bottom = corner ? corner.height + CORNER_CLEARANCE : 0;
+  const isCovered = diagram.cards.some(
+    ({ x, y, height }) =>
+      corner && x < corner.width && y + height > size.height - bottom + CORNER_CLEARANCE / 2,
+  );
+  const width = diagram.width > size.width + 1 ? diagram.width : 0;
+  const isHigher = isCovered || diagram.height > size.height + 1;
+  return isHigher || width > 0 ? { width, height: diagram.height, bottom } : null;
+}
