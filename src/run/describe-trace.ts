@@ -24,7 +24,7 @@ export function messagePhrase(message: Message): string {
   const request = message.request > 0 ? ` of request ${message.request}` : '';
   if (message.connection) return `“connection ${message.connection}”${request}`;
   if (message.role === 'reply') return `${STATUS_ADJECTIVES[message.status ?? 'completed']} reply${request}`;
-  return `${message.type}${request}`;
+  return `${spell(message.type)}${request}`;
 }
 
 const STATUS_ADJECTIVES = {

@@ -1,6 +1,7 @@
 /** The inspector panel: the description, state and available actions of the selected node, link or message. */
 import type { ReactNode } from 'react';
 import type { MessageDetails, NodeDetails } from '../../../protocol/messages';
+import { valueText } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
 import { Chip } from '../../../ui/chip';
 import { GlyphMark } from '../../../ui/glyph';
@@ -9,6 +10,7 @@ import { useMessage } from '../../diagram/canvas/letter/use-message';
 import type { ActionGroup } from '../../state/actions/action';
 import { linkActions, messageActions, nodeActions } from '../../state/actions/actions';
 import { formatMoment, formatNumber, formatSpan, formatWithUnit } from '../../../ui/format';
+import { knobSpec } from '../../state/run/knob-spec';
 import { NONE, select, useLab } from '../../state/run/store';
 import { WhyButton } from '../../views/why-button';
 import { counterLabel } from './counter-labels';
@@ -198,15 +200,20 @@ function Settings({ id, details }: { id: string; details: NodeDetails | null }) 
   const changed = (details?.params ?? []).filter(({ value, original }) => value !== original);
   return (
     <section className={styles.section}>
-      {changed.map(({ name, value, original }) => (
-        <p key={name} className={styles.row}>
-          <span>{name}</span>
-          <span>
-            {formatNumber(typeof value === 'boolean' ? String(value) : value)}
-            <s>{formatNumber(typeof original === 'boolean' ? String(original) : original)}</s>
-          </span>
-        </p>
-      ))}
+      {changed.map(({ name, value, original }) => {
+        const spec = knobSpec(useLab.getState(), { target: `${id}.${name}` });
+        return (
+          spec && (
+            <p key={name} className={styles.row}>
+              <span>{spec.title}</span>
+              <span>
+                {valueText(spec, value)}
+                <s>{valueText(spec, original)}</s>
+              </span>
+            </p>
+          )
+        );
+      })}
       <details className={styles.details}>
         <summary>All settings of {id}</summary>
         <div className={styles.fold}>

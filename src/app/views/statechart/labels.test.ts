@@ -18,8 +18,8 @@ describe('labelForms', () => {
   it('says the same in lines, stacked, and without guards', () => {
     const forms = labelForms(part, measure);
     expect(forms.map(({ rows, short }) => ({ texts: rows.map(({ text }) => text), short }))).toEqual([
-      { texts: ['ends [tooMany]', 'ends [tooSlow]', 'timer'], short: false },
-      { texts: ['ends', '[tooMany]', '[tooSlow]', 'timer'], short: false },
+      { texts: ['ends [too many]', 'ends [too slow]', 'timer'], short: false },
+      { texts: ['ends', '[too many]', '[too slow]', 'timer'], short: false },
       { texts: ['ends […]', 'timer'], short: true },
     ]);
     for (const { rows } of forms) expect(rows.flatMap(({ keys }) => keys)).toEqual(part.edges.map(edgeKey));
@@ -28,11 +28,11 @@ describe('labelForms', () => {
   it('is as wide as its widest row, with room for the mark of a guard', () => {
     const [lines, stacked, short] = labelForms(part, measure);
     const half = LABEL_PX / 2;
-    expect(lines.w).toBe(14 * half + MARK_PX + 2 * PAD_PX);
-    expect(stacked.w).toBe(9 * half + MARK_PX + 2 * PAD_PX);
+    expect(lines.w).toBe(15 * half + MARK_PX + 2 * PAD_PX);
+    expect(stacked.w).toBe(10 * half + MARK_PX + 2 * PAD_PX);
     expect(short.w).toBe(8 * half + 2 * PAD_PX);
     expect(textBesideMark('ends […]')).toBe('ends');
-    expect(textBesideMark('ends [tooMany]')).toBe('ends [tooMany]');
+    expect(textBesideMark('ends [too many]')).toBe('ends [too many]');
   });
 
   it('says plain words once, and long ones in two rows', () => {

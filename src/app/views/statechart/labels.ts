@@ -1,4 +1,5 @@
 /** Builds the label of an arrow in several forms of different widths, from which the layout picks one that fits. */
+import { spell } from '../../../scenario/wording';
 import type { ChartArrow } from './arrows';
 import { edgeKey } from './arrows';
 
@@ -98,11 +99,16 @@ function splitInTwo(text: string, width: WidthOf): string[] {
     .reduce((best, rows) => (widest(rows) < widest(best) ? rows : best), [text]);
 }
 
+/** `event [guard]` in words, for an edge that has no description. */
+export function triggerText({ event, guard }: ChartArrow['edges'][number]): string {
+  return spell(guard === '' ? event : `${event} [${guard}]`);
+}
+
 /** Each row is `event [guard]`. */
 function inlineGuardRows(arrow: ChartArrow, width: WidthOf): LabelRow[] {
   const rows = new Map<string, string[]>();
   for (const edge of arrow.edges) {
-    const text = edge.guard === '' ? edge.event : `${edge.event} [${edge.guard}]`;
+    const text = triggerText(edge);
     rows.set(text, [...(rows.get(text) ?? []), edgeKey(edge)]);
   }
   return [...rows].map(([text, keys]) =>
@@ -116,8 +122,8 @@ function stackedGuardRows(arrow: ChartArrow, width: WidthOf): LabelRow[] {
     const unguarded = edges.filter(({ guard }) => guard === '');
     const guarded = edges.filter(({ guard }) => guard !== '');
     return [
-      rowOf(event, unguarded.map(edgeKey), width, 0, null),
-      ...guarded.map((edge) => rowOf(`[${edge.guard}]`, [edgeKey(edge)], width, MARK_PX, 0)),
+      rowOf(spell(event), unguarded.map(edgeKey), width, 0, null),
+      ...guarded.map((edge) => rowOf(`[${spell(edge.guard)}]`, [edgeKey(edge)], width, MARK_PX, 0)),
     ];
   });
 }
@@ -126,8 +132,8 @@ function stackedGuardRows(arrow: ChartArrow, width: WidthOf): LabelRow[] {
 function eventOnlyRows(arrow: ChartArrow, width: WidthOf): LabelRow[] {
   return eventsOf(arrow).map(({ event, edges }) => {
     const guarded = edges.some(({ guard }) => guard !== '');
-    const text = guarded ? event + GUARD_LEFT_OUT : event;
-    return rowOf(text, edges.map(edgeKey), width, 0, guarded ? width(event) + 4 : null);
+    const text = spell(event) + (guarded ? GUARD_LEFT_OUT : '');
+    return rowOf(text, edges.map(edgeKey), width, 0, guarded ? width(spell(event)) + 4 : null);
   });
 }
 

@@ -62,10 +62,12 @@ describe('the last change of a machine', () => {
 
   it('names events and guards where a machine has no words', () => {
     const bare = { ...breakerChart, edges: breakerChart.edges.map((edge) => ({ ...edge, says: undefined })) };
-    expect(describeChange(bare, opened)).toBe('closed → open at 8.412 s: callEnds, tooManyFailures');
-    expect(describeChange(bare, refused)).toBe('still closed at 8.412 s: callEnds, but every guard is false');
-    expect(describeRejections(bare, opened)).toEqual(['callEnds: guard tooFewCalls is false']);
-    expect(describeEdge(bare, bare.edges[1])).toBe('callEnds [tooManyFailures] to open');
+    expect(describeChange(bare, opened)).toBe('closed → open at 8.412 s: call ends, too many failures');
+    expect(describeChange(bare, refused)).toBe(
+      'still closed at 8.412 s: call ends, but every guard is false',
+    );
+    expect(describeRejections(bare, opened)).toEqual(['call ends: guard “too few calls” is false']);
+    expect(describeEdge(bare, bare.edges[1])).toBe('call ends [too many failures] to open');
   });
 
   it('has nothing to light before anything has happened', () => {

@@ -1,7 +1,9 @@
 /** Finds the edges that a machine's last event highlights, and describes that event and edges in words. Pure. */
 import type { ChartEdge, StateChange, StateChart } from '../../../protocol/messages';
+import { spell } from '../../../scenario/wording';
 import { formatMoment } from '../../../ui/format';
 import { edgeKey } from './arrows';
+import { triggerText } from './labels';
 
 /** The highlighted edges. */
 export interface EdgeHighlights {
@@ -58,13 +60,13 @@ export function describeChange(chart: StateChart, last: StateChange | null): str
   if (!last) return `Nothing has happened yet: ${stateLabel(chart, chart.initial)}.`;
   const { from, to, event, guard, atUs } = last;
   const timeText = formatMoment(atUs);
-  const cause = takenEdge(chart, last)?.says ?? (guard === '' ? event : `${event}, ${guard}`);
+  const cause = takenEdge(chart, last)?.says ?? spell(guard === '' ? event : `${event}, ${guard}`);
   if (from !== to) return `${stateLabel(chart, from)} → ${stateLabel(chart, to)} at ${timeText}: ${cause}`;
   const isTaken = takenEdge(chart, last) !== null;
   if (!isTaken && chart.edges.some(({ says }) => says !== undefined))
     return `still ${stateLabel(chart, to)} at ${timeText}`;
   const isRejected = !isTaken && last.refused.length > 0;
-  return `still ${stateLabel(chart, to)} at ${timeText}: ${isRejected ? `${event}, but every guard is false` : cause}`;
+  return `still ${stateLabel(chart, to)} at ${timeText}: ${isRejected ? `${spell(event)}, but every guard is false` : cause}`;
 }
 
 /** A description of each guard that rejected the last event. */
@@ -73,7 +75,7 @@ export function describeRejections(chart: StateChart, last: StateChange | null):
   const texts = last.refused.flatMap((rejection) => {
     const edge = takenEdge(chart, { ...last, ...rejection });
     if (!edge) return [];
-    if (edge.says === undefined) return `${last.event}: guard ${rejection.guard} is false`;
+    if (edge.says === undefined) return `${spell(last.event)}: guard “${spell(rejection.guard)}” is false`;
     return edge.says === takenEdge(chart, last)?.says ? [] : `guard is false: ${edge.says}`;
   });
   return [...new Set(texts)];
@@ -91,8 +93,9 @@ export function maxRejections({ edges }: StateChart): number {
 }
 
 /** An edge in words, beginning with its event. */
-export function describeEdge(chart: StateChart, { from, event, guard, to, says }: ChartEdge): string {
+export function describeEdge(chart: StateChart, edge: ChartEdge): string {
+  const { from, to, says } = edge;
   const where = from === to ? `stays ${stateLabel(chart, to)}` : `to ${stateLabel(chart, to)}`;
   if (says !== undefined) return `${says}: ${where}`;
-  return `${guard === '' ? event : `${event} [${guard}]`} ${where}`;
+  return `${triggerText(edge)} ${where}`;
 }
