@@ -16,7 +16,7 @@ export interface Anchor {
 }
 
 /** The size of the box that stands for a spot in a drawing. */
-const SPOT_SIZE = 36;
+const SPOT_SIZE = 32;
 
 export function keyOf(selection: NodeOrLink): string {
   return selection.kind === 'node' ? selection.id : `${selection.from} ${selection.to}`;
