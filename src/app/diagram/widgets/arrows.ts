@@ -246,7 +246,19 @@ function areNeighbours(one: Card, other: Card, cards: readonly Card[]): boolean 
     isHorizontal
       ? x >= a.x + a.width && x + width <= b.x
       : y >= a.y + a.height && y + height <= b.y && x < a.x + a.width && x + width > a.x;
-  return !cards.some(isBetween);
+  const isCrossed = (card: Card): boolean => isHorizontal && card !== a && card !== b && crosses(a, b, card);
+  return !cards.some((card) => isBetween(card) || isCrossed(card));
+}
+
+/** Whether an arrow from the right edge of `a` to the left edge of `b` runs through a card. */
+function crosses(a: Box, b: Box, card: Box): boolean {
+  const [left, right] = [Math.max(a.x + a.width, card.x), Math.min(b.x, card.x + card.width)];
+  if (left >= right) return false;
+  const [atA = 0, atB = 0] = spansOf([a.y, a.y + a.height], [b.y, b.y + b.height], 1).map(
+    ([top, bottom]) => (top + bottom) / 2,
+  );
+  const ys = [left, right].map((x) => atA + ((atB - atA) * (x - a.x - a.width)) / (b.x - a.x - a.width));
+  return Math.max(...ys) > card.y && Math.min(...ys) < card.y + card.height;
 }
 
 function inOrder(a: Card, b: Card): [Card, Card] {
