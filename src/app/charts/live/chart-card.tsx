@@ -55,7 +55,10 @@ export function ChartCard({
       data-chart={chart.id}
       aria-labelledby={id}
     >
-      <div className={styles.head} title={`${chart.title}: ${chart.subtitle}. ${chart.help}`}>
+      <div
+        className={styles.head}
+        title={`${chart.node ?? ''} ${chart.title}: ${chart.subtitle}. ${chart.help}`.trim()}
+      >
         <h2 id={id}>
           {chart.node !== undefined && <span className={styles.node}>{chart.node} </span>}
           {chart.title}

@@ -65,6 +65,12 @@ export function statusOf(summary: SummaryView, fault: string): [text: string, to
   return [`${reading} ${afterNumber(reading, `${meter.unit} ${meter.label}`.trim())}`.trim(), 'muted'];
 }
 
+/** Names the members of a group that are down, or counts them where the card is too narrow for that. */
+export function downLabel(ids: readonly string[], cardWidth: number): string {
+  const named = `${ids.join(', ')} down`;
+  return smallWidth(named) <= cardWidth - PX.edges ? named : `${ids.length} down`;
+}
+
 export function fitsStatus(
   { level, width }: CardSpace,
   { headline, signals }: SummaryView,

@@ -23,6 +23,7 @@ import { usePreviewedTarget } from './previewed-target';
 import { useBlamed } from './blamed';
 import {
   slotsPlacement,
+  downLabel,
   fitsStatus,
   needsSmallerFont,
   stuckRequestCount,
@@ -157,7 +158,7 @@ export const NodeCard = memo(function NodeCard({
               {summary && level !== 'team' && <Status summary={summary} space={space} fault={fault} />}
             </header>
             {level === 'team' ? (
-              <GroupHealth members={data.members} />
+              <GroupHealth members={data.members} width={width} />
             ) : (
               summary && <Body summary={summary} space={space} />
             )}
@@ -306,14 +307,14 @@ function Body({ summary, space }: CardContentProps) {
 }
 
 /** A collapsed group: how many members are up, and which are down. */
-function GroupHealth({ members }: { members: readonly string[] }) {
+function GroupHealth({ members, width }: { members: readonly string[]; width: number }) {
   const down = useSummaries(members).flatMap(({ id, life }) => (life === 'up' ? [] : id));
   return (
-    <div className={styles.row}>
+    <div>
       <p className={styles.headline}>
         {members.length - down.length} <small>of {members.length} up</small>
       </p>
-      {down.length > 0 && <span className={styles.bad}>{down.join(', ')} down</span>}
+      {down.length > 0 && <p className={classes(styles.state, styles.bad)}>{downLabel(down, width)}</p>}
     </div>
   );
 }

@@ -52,7 +52,9 @@ function TableRow({ row: { name, cells }, columns }: { row: Row; columns: number
       <th scope="row">{isNode ? <NodeName id={name} /> : name}</th>
       {cells.map(({ says, tone }, index) => (
         <td key={index} colSpan={columns / cells.length}>
-          <span data-tone={tone}>{says}</span>
+          <span data-tone={tone} title={says}>
+            {says}
+          </span>
         </td>
       ))}
     </tr>

@@ -167,11 +167,21 @@ function RowLabels({
           style={{ left: left + frame.columns.length * cellW + layout.tallyW }}
         >
           <b data-tone={edge.tone}>{edge.text}</b>
-          {edge.detail !== undefined && hasTwoLines && <small>{edge.detail}</small>}
+          {hasTwoLines && fitsWithDetail(edge, layout) && <small>{edge.detail}</small>}
         </span>
       )}
     </>
   );
+}
+
+/** Whether a row is high enough for its status and the detail below it, wrapped to the width of their column. */
+function fitsWithDetail({ text, detail }: NonNullable<BoardRow['edge']>, layout: BoardLayout): boolean {
+  if (detail === undefined) return false;
+  const { statusW, cellH, isNarrow } = layout;
+  const [size, padding] = isNarrow ? [12, 4] : [15, 16];
+  const linesOf = (width: number): number => Math.ceil(width / (statusW - padding));
+  const statusHeight = 1.2 * size * linesOf(widthOf(text, { size, isBold: true }));
+  return statusHeight + LINE_PX * linesOf(widthOf(detail, SMALL)) <= cellH;
 }
 
 function valueStyle(colour: number): CSSProperties {

@@ -78,7 +78,7 @@ export const Row = memo(function Row({
         </>
       ) : (
         <>
-          <span className={styles.eventText}>
+          <span className={styles.eventText} title={type}>
             <strong>{type}</strong>
           </span>
           <span className={styles.change}>{change || text}</span>

@@ -50,7 +50,7 @@ export function RowStatus({ log, election, sizes, hasVotes, hasGaps }: RowStatus
   return (
     <p className={styles.statusText} data-stacked={sizes.lines > 1 || undefined}>
       <b data-tone={isUp ? (isAsked ? 'strong' : 'quiet') : 'bad'}>{isUp ? says : downText}</b>
-      <small>{why}</small>
+      <small title={why}>{why}</small>
     </p>
   );
 }

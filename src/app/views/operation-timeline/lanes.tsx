@@ -144,18 +144,26 @@ function LaneName({ id, node }: LaneHead) {
   );
 }
 
+/** The widths of a character of a tick's label, and of the gap before the label. */
+const [TICK_CHAR_PX, TICK_PADDING_PX] = [7.2, 5];
+
 function Ruler({ window, width }: { window: TimeWindow; width: number }) {
+  const hasRoomForLabel = (us: number): boolean =>
+    (1 - fractionOfWindow(us, window)) * width >=
+    TICK_PADDING_PX + tickText(us, window).length * TICK_CHAR_PX;
   return (
     <div className={styles.ruler} aria-hidden="true">
-      {ticksIn(window, width / TICK_EVERY_PX).map((us) => (
-        <span
-          key={us}
-          className={styles.tick}
-          style={{ left: `${(fractionOfWindow(us, window) * 100).toFixed(3)}%` }}
-        >
-          {tickText(us, window)}
-        </span>
-      ))}
+      {ticksIn(window, width / TICK_EVERY_PX)
+        .filter(hasRoomForLabel)
+        .map((us) => (
+          <span
+            key={us}
+            className={styles.tick}
+            style={{ left: `${(fractionOfWindow(us, window) * 100).toFixed(3)}%` }}
+          >
+            {tickText(us, window)}
+          </span>
+        ))}
     </div>
   );
 }

@@ -44,7 +44,9 @@ export function ShardTable({
                 {id}
               </button>
             </th>
-            <td className={styles.keysLabel}>{keysLabel === '' ? 'nothing yet' : keysLabel}</td>
+            <td className={styles.keysLabel} title={keysLabel}>
+              {keysLabel === '' ? 'nothing yet' : keysLabel}
+            </td>
             <td className={styles.number}>{rowCount === null ? '' : formatNumber(rowCount)}</td>
             {unreachable.includes(id) ? (
               <td className={styles.load}>unreachable</td>
