@@ -1,6 +1,7 @@
 /** Whatever is drawn can be broken in the same way: a click shows its actions right beside it. */
 import type { Locator, Page } from '@playwright/test';
 import { isLong } from '../src/kernel/testing/effort';
+import { DRAWN, flawsBeside } from './bar-flaws';
 import {
   choose,
   clip,
@@ -32,28 +33,8 @@ const SAMPLE = [
   'paxos',
   'partitioned-log',
 ];
-/** Each way in which a node or a link is drawn. */
-const DRAWN = ['.react-flow__node', '[data-member]', '[data-link]', '[data-selects]'];
 
 const bar = (page: Page) => page.locator('[data-action-bar]');
-
-/** Runs in the page. The browser calls a button visible even when something lies over it, or an edge cuts it off. */
-function flawsBeside(clicked: Element): string[] {
-  const whole = document.querySelector('[data-selection-bar]');
-  if (!whole) return ['there is no bar'];
-  const flaws = [...whole.querySelectorAll<HTMLElement>('button, b')].flatMap((part) => {
-    const { left, right, top, bottom } = part.getBoundingClientRect();
-    const isHit = (x: number): boolean => part.contains(document.elementFromPoint(x, (top + bottom) / 2));
-    const isWhole = [left + 3, right - 3].every(isHit) && part.scrollWidth <= part.clientWidth + 1;
-    return isWhole ? [] : `${part.ariaLabel ?? part.innerText} is covered or clipped`;
-  });
-  // A small group gives way to the cards of its members.
-  const drawn = clicked.isConnected ? clicked : document.querySelector('.react-flow__node.selected');
-  if (!drawn) return [...flaws, 'it is no longer drawn'];
-  const [a, b] = [whole.getBoundingClientRect(), drawn.getBoundingClientRect()];
-  const gap = Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
-  return gap > 24 ? [...flaws, `the bar is ${gap} px away`] : flaws;
-}
 
 async function expectActionsBeside(page: Page, thing: Locator, where: string): Promise<void> {
   const element = await thing.elementHandle();

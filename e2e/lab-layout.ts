@@ -9,36 +9,59 @@ export const SMALL_WINDOWS = [
 ];
 export const LEAST_PICTURE = 388;
 
-/** What is wrong with the picture: too low, beyond the window, a card that is cut off, or words under 12 px. */
-function flaws(page: Page): Promise<string[]> {
-  return page.getByRole('main').evaluate((main, least) => {
-    const room = main.getBoundingClientRect();
-    const found = room.height < least ? [`the picture has ${room.height} px`] : [];
-    if (room.right > innerWidth + 1) found.push('the picture is wider than the window');
-    const cards = [...main.querySelectorAll<HTMLElement>('.react-flow__node, [data-node]')];
-    const bar = main.querySelector('[aria-label="Views"]')?.parentElement?.getBoundingClientRect();
-    for (const card of cards) {
-      const { left, top, right, bottom } = card.getBoundingClientRect();
-      const edge = card.closest('[data-panel]')?.getBoundingClientRect() ?? room;
-      if (Math.max(edge.left - left, edge.top - top, right - edge.right, bottom - edge.bottom) > 1)
-        found.push(`${card.dataset.id ?? ''} is cut off`);
-      if (bar && bottom > bar.top + 1 && left < bar.right)
-        found.push(`${card.dataset.id ?? ''} is under buttons`);
-    }
-    for (const one of main.querySelectorAll(':not(.visually-hidden, .visually-hidden *)')) {
-      const hasWords = [...one.childNodes].some((child) => child instanceof Text && child.data.trim() !== '');
-      if (hasWords && one.checkVisibility() && parseFloat(getComputedStyle(one).fontSize) < 12)
-        found.push(`"${one.textContent}" is under 12 px`);
-    }
-    return found;
-  }, LEAST_PICTURE);
+/**
+ * What is wrong with the picture: too low, beyond the window, a card that is cut off, or words under 12 px.
+ * @param isCrowded panels and views take its space, so it may be low, and may have scroll bars that lead to its cards
+ */
+export function pictureFlaws(page: Page, isCrowded = false): Promise<string[]> {
+  return page.getByRole('main').evaluate(
+    (main, [least, mayScroll]) => {
+      const room = main.getBoundingClientRect();
+      const found = room.height < least ? [`the picture has ${room.height} px`] : [];
+      if (room.right > innerWidth + 1) found.push('the picture is wider than the window');
+      const cards = [...main.querySelectorAll<HTMLElement>('.react-flow__node, [data-node]')];
+      const bar = main.querySelector('[aria-label="Views"]')?.parentElement?.getBoundingClientRect();
+      const scrollerOf = ({ parentElement: parent }: Element): Element | null =>
+        !parent || parent === main
+          ? null
+          : getComputedStyle(parent).overflowY === 'auto'
+            ? parent
+            : scrollerOf(parent);
+      for (const card of cards) {
+        const { left, top, right, bottom } = card.getBoundingClientRect();
+        const scroller = mayScroll ? scrollerOf(card) : null;
+        const frame = (scroller ?? card.closest('[data-panel]'))?.getBoundingClientRect() ?? room;
+        const edge = scroller
+          ? new DOMRect(
+              frame.x - scroller.scrollLeft,
+              frame.y - scroller.scrollTop,
+              scroller.scrollWidth,
+              scroller.scrollHeight,
+            )
+          : frame;
+        if (Math.max(edge.left - left, edge.top - top, right - edge.right, bottom - edge.bottom) > 1)
+          found.push(`${card.dataset.id ?? ''} is cut off`);
+        if (bar && (scroller ? Math.min(bottom, frame.bottom) : bottom) > bar.top + 1 && left < bar.right)
+          found.push(`${card.dataset.id ?? ''} is under buttons`);
+      }
+      for (const one of main.querySelectorAll(':not(.visually-hidden, .visually-hidden *)')) {
+        const hasWords = [...one.childNodes].some(
+          (child) => child instanceof Text && child.data.trim() !== '',
+        );
+        if (hasWords && one.checkVisibility() && parseFloat(getComputedStyle(one).fontSize) < 12)
+          found.push(`"${one.textContent}" is under 12 px`);
+      }
+      return found;
+    },
+    [isCrowded ? 0 : LEAST_PICTURE, isCrowded] as const,
+  );
 }
 
 export async function expectFitInSmallWindows(page: Page): Promise<void> {
   for (const size of SMALL_WINDOWS) {
     await page.setViewportSize(size);
     await expect(async () => {
-      expect([...(await flaws(page)), ...(await spoiltWords(page))]).toEqual([]);
+      expect([...(await pictureFlaws(page)), ...(await spoiltWords(page))]).toEqual([]);
     }, `${size.width} × ${size.height}`).toPass({ timeout: 30_000 });
     await expect(page.getByRole('region', { name: 'What happens' })).toBeInViewport({ ratio: 0.99 });
     await expect(page.locator('[data-main-button]')).toBeInViewport({ ratio: 0.99 });

@@ -170,7 +170,7 @@ export async function storeAllFiles(page: Page): Promise<void> {
 
 /** The simulated time on the clock, in seconds. */
 export async function seconds(page: Page): Promise<number> {
-  const text = await page.getByLabel('Simulated time').textContent();
+  const text = await page.getByLabel('Simulated time', { exact: true }).textContent();
   return Number((text ?? '0').replace(' s', ''));
 }
 

@@ -1,0 +1,159 @@
+/** What the random user does. A move is a few actions that belong together, and does nothing where it is not offered. */
+import { DRAWN } from '../bar-flaws';
+import { goTo, openTool, seconds } from '../support';
+import { settle } from './screen';
+import type { User } from './user';
+
+type Move = (user: User) => Promise<void>;
+
+const NODES = `main :is(${DRAWN.join()}, [data-node][data-id]):not([data-link], [class*="clientButtons"] *)`;
+const LINKS = 'main :is(.react-flow__edge, [data-link])';
+const BAR = '[data-action-bar] button:not([data-members])';
+const MENU_ITEMS = '[role^="menuitem"]';
+/** These play the run in real time, or leave the lab. */
+const NOT_NOW = /^(Why\?|Open in|Back$)/;
+const PANELS = ['Story', 'Settings', 'More', 'Inspect', 'Code', 'Log', 'Interview'];
+
+async function goToSecond(user: User, verb: string, second: number): Promise<void> {
+  const blur = () => user.page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+  // A slider with the focus would take the key that opens the form.
+  await blur();
+  await user.act(`${verb} to ${second} s`, () => goTo(user.page, second));
+  // The form gives the focus to its button, whose tooltip then covers others.
+  await blur();
+}
+
+async function runOn(user: User): Promise<void> {
+  await goToSecond(user, 'run on', (await seconds(user.page)) + user.pick([0.5, 2, 3, 5]));
+}
+
+async function rewind(user: User): Promise<void> {
+  const now = await seconds(user.page);
+  if (now > 0) await goToSecond(user, 'rewind', Math.max(0, now - user.pick([1, 2.5, 6])));
+}
+
+/** Chooses from the open menu, or closes it if it offers nothing. */
+async function chooseFromMenu(user: User): Promise<void> {
+  await user.page.getByRole('menu').waitFor();
+  await user.page.evaluate(settle);
+  if ((await user.click(MENU_ITEMS, NOT_NOW)) === undefined) await user.page.keyboard.press('Escape');
+}
+
+/** Selects one of the things that are drawn, takes one of its actions, and lets that take effect. */
+async function breakOneOf(user: User, things: string): Promise<void> {
+  const target = await user.find(things);
+  if (!target) return;
+  const clicked = await user.page.evaluateHandle(
+    ([{ x, y }, selector]) => document.elementFromPoint(x, y)?.closest(selector) ?? null,
+    [target, things] as const,
+  );
+  await user.act(`select ${target.name}`, () => user.clickAt(target), clicked);
+  const action = await user.click(BAR, NOT_NOW);
+  if (action === undefined) throw new Error(`${target.name} has no action that can be clicked.`);
+  if (action.startsWith('More actions')) await chooseFromMenu(user);
+  else if ((await user.find(`${BAR}[aria-label="Back"]`)) !== undefined) await user.click(BAR, NOT_NOW);
+  await runOn(user);
+}
+
+const breakNode: Move = (user) => breakOneOf(user, NODES);
+const breakLink: Move = (user) => breakOneOf(user, LINKS);
+
+/** Spikes the traffic, heals everything, or adds or removes a member. */
+async function changeSystem(user: User): Promise<void> {
+  const buttons = ':is([aria-label="The whole system"], [role="group"][aria-label^="Size of"]) button';
+  if ((await user.click(buttons, /^(Partition|Size and length)/)) !== undefined) await runOn(user);
+}
+
+async function changeSetting(user: User): Promise<void> {
+  const { page } = user;
+  await user.act('open Settings', () => openTool(page, 'Settings'));
+  const knobs = await page
+    .getByRole('region', { name: 'Settings', exact: true })
+    .locator('[data-knob]')
+    .all();
+  const knob = user.pick(knobs);
+  const target = await knob.getAttribute('data-knob');
+  const control = knob.locator('[type="range"], button').first();
+  if ((await control.getAttribute('type')) === 'range') {
+    const most = Number(await control.getAttribute('max'));
+    // The upper end of a rate or a size takes long to simulate.
+    const step = Number(await control.inputValue()) + user.pick([-8, -3, -1, 1, 3]);
+    const place = String(Math.min(most, Math.abs(step)));
+    await user.act(`move ${target ?? ''} to its stop ${place}`, () => control.fill(place));
+  } else {
+    const isMenu = (await control.getAttribute('role')) !== 'switch';
+    await user.act(`click ${target ?? ''}`, async () => {
+      await control.click();
+      await page.mouse.move(0, 0);
+    });
+    if (isMenu) await chooseFromMenu(user);
+  }
+  await runOn(user);
+}
+
+/** Opens a panel. Now and then the one before it stays, which makes two. */
+async function openPanel(user: User): Promise<void> {
+  const isPinned = (await user.find('[aria-label^="Unpin "]')) !== undefined;
+  if (!isPinned && user.pick([true, false])) await user.click('[aria-label$=" open beside others"]');
+  const open = await user.page.locator('section > header > h2').allTextContents();
+  const name = user.pick(PANELS.filter((one) => !open.includes(one)));
+  await user.act(`open ${name}`, async () => {
+    await openTool(user.page, name);
+    await user.page.mouse.move(0, 0);
+  });
+}
+
+async function closePanel(user: User): Promise<void> {
+  await user.click('section > header > [aria-label^="Close "]');
+}
+
+async function changeView(user: User): Promise<void> {
+  if ((await user.click('[aria-label="Views"] button')) === 'Other views') await chooseFromMenu(user);
+}
+
+/** Shows or hides the internals of a card, or the further charts. */
+async function unfold(user: User): Promise<void> {
+  await user.click('[data-opener], footer button[aria-expanded][class*="more"]');
+}
+
+/** Reads the tooltip of the last two windows of time. The charts' readings are about one of them. */
+async function readChart(user: User): Promise<void> {
+  const plot = user.page.getByRole('slider', { name: 'Cursor of Throughput', exact: true });
+  if (!(await plot.isVisible())) return;
+  for (const key of ['End', 'ArrowLeft'])
+    await user.act(`press ${key} on the throughput chart`, () => plot.press(key));
+  await plot.blur();
+}
+
+async function undo(user: User): Promise<void> {
+  await user.click('[aria-label="What happens"] [aria-label="Undo"]');
+}
+
+const MOVES: readonly Move[] = [
+  breakNode,
+  breakNode,
+  breakLink,
+  changeSystem,
+  changeSetting,
+  openPanel,
+  openPanel,
+  closePanel,
+  changeView,
+  changeView,
+  unfold,
+  readChart,
+  rewind,
+  undo,
+];
+
+/** Makes each move once per round, in a random order. */
+export async function play(user: User, rounds: number): Promise<void> {
+  await user.arrive();
+  let left: Move[] = [];
+  for (let number = 0; number < rounds * MOVES.length; number++) {
+    user.beginMove(number);
+    if (left.length === 0) left = [...MOVES];
+    const [move] = left.splice(user.pick([...left.keys()]), 1);
+    await move(user);
+  }
+}
