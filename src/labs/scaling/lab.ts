@@ -181,7 +181,7 @@ export const lab: Lab = {
       id: 'response-time',
       title: 'p95 latency by system',
       unit: 'ms',
-      help: 'Time from a client’s request to its successful response, including links, queues and the read of the session. Both systems get the same requests.',
+      help: 'Time from a client’s request to its successful response, including links, queues and the read of the session. With mirrored traffic, both systems get the same requests.',
       scale: 'log',
       series: [
         { label: 'big', metric: 'clients.otherTimeMs', stat: 'p95', colour: 'warn' },

@@ -1,13 +1,15 @@
 import type { FixLesson } from '../../scenario/lesson';
 
+const STICKY_SESSIONS = {
+  'servers.inMemory': true,
+  'big.inMemory': true,
+  'lb.strategy': 'ipHash',
+  'autoscaler.on': false,
+};
+
 export const lesson: FixLesson = {
-  opening: {
-    'clients.mirrors': false,
-    'servers.inMemory': true,
-    'big.inMemory': true,
-    'lb.strategy': 'ipHash',
-    'autoscaler.on': false,
-  },
+  opening: { 'clients.mirrors': false, ...STICKY_SESSIONS },
+  formerly: { opening: STICKY_SESSIONS, inputs: ['0s join s5'] },
   invitation: {
     is: 'Sticky sessions: each user goes to one of four servers, which keeps the session in memory.',
     try: 'Add a fifth server. What can go wrong?',

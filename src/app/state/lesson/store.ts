@@ -112,7 +112,11 @@ export function isHealthy(state: LabState): boolean {
   const { spec, log, trial } = state;
   const lesson = lessonFor(state);
   if (!lesson || !spec || !log || trial || currentLessonStep(state)) return false;
-  return sameKnobs(spec.knobs, lesson.opening ?? {}) && currentBranch(log).inputs.length === 0;
+  // A link from an earlier release has the initial knobs of that release.
+  const openings = [lesson.opening ?? {}, 'formerly' in lesson && lesson.formerly?.opening];
+  return (
+    openings.some((knobs) => knobs && sameKnobs(spec.knobs, knobs)) && currentBranch(log).inputs.length === 0
+  );
 }
 
 /** The narration of the lesson step on screen; null where the run's general narration applies. */
