@@ -12,7 +12,6 @@ import {
   openAt,
   openLab,
   openTool,
-  openView,
   test,
 } from './support';
 
@@ -47,7 +46,7 @@ test('a collapsed group of the pinned run shows the faults of that run', async (
   await command(page, 'pin as baseline');
   await command(page, 'crash w2');
   await goTo(page, 4);
-  await openView(page, 'Side by side');
+  await command(page, 'Show the baseline beside this run');
   const writersIn = (name: string) =>
     page.getByRole('region', { name, exact: true }).locator('.react-flow__node[data-id="writers"]');
   await expect(writersIn('Topology')).toContainText('w2 crashed');

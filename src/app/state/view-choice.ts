@@ -51,5 +51,5 @@ export function toggleView(
   }
   if (!fitsTwo && id === TOPOLOGY && !opening.view && !opening.cards) return [];
   if (!fitsTwo || (chosen.length === 0 && id === TOPOLOGY)) return [id];
-  return [chosen[0] ?? (id === 'twin' ? TOPOLOGY : mainView), id];
+  return [chosen[0] ?? mainView, id];
 }

@@ -4,7 +4,14 @@ import { shortcutOf } from '../../state/actions/keys';
 import { goToDivergence, swapWithBaseline, unpinBaseline } from '../../state/run/baseline';
 import { divergenceUs } from '../../state/run/divergence';
 import type { LabState } from '../../state/run/store';
-import { openComparison, openSideBySide, openSweep, openTwin, pin } from '../../views/comparison/open';
+import {
+  openComparison,
+  openSideBySide,
+  openSweep,
+  openTwin,
+  pin,
+  showBaseline,
+} from '../../views/comparison/open';
 
 const GROUP = 'Compare';
 
@@ -47,6 +54,13 @@ export function compareCommands(state: LabState): Command[] {
       help: 'The same seed and faults, but different settings.',
       refusal: busyReason,
       run: () => void openTwin(),
+    },
+    {
+      id: 'show baseline',
+      title: 'Show the baseline beside this run',
+      help: 'Each keeps its own faults.',
+      refusal: noBaselineReason,
+      run: showBaseline,
     },
     {
       id: 'comparison',

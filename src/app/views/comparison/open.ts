@@ -31,6 +31,11 @@ export function openSweep(): void {
   showBeside('sweep');
 }
 
+/** Shows the baseline beside the current run, each with its own faults. */
+export function showBaseline(): void {
+  showBeside('twin');
+}
+
 /** Shows two runs side by side, with the same seed and the same faults. */
 export async function openTwin(): Promise<void> {
   if (useLab.getState().baseline) await shareInputs(true);
