@@ -28,7 +28,11 @@ export function describeDamage(context: NarrationContext): Statement | null {
   const news = violations.find(({ atUs }) => atUs >= action.input.atUs && nowUs - atUs < NEWS_US);
   // The count of a loss is on the chart, whereas its first case may be a request or a key that nothing shows.
   const loss = describeImpact(context, 'permanent')?.parts;
-  if (news) return { rule: 'invariant', tone: 'bad', parts: say`${loss ?? news.parts} ${news.firstCase}` };
+  if (news) {
+    // Among several violations, the loss may belong to another one.
+    const words = (violations.length === 1 ? loss : null) ?? news.parts;
+    return { rule: 'invariant', tone: 'bad', parts: say`${words} ${news.firstCase}` };
+  }
   const [first] = violations.map(({ parts, firstCase }) => say`${parts} ${firstCase}`);
   const parts = loss ?? (violations.length > 0 ? first : null);
   return parts ? { rule: 'loss', tone: 'bad', parts } : null;

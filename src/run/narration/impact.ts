@@ -55,11 +55,14 @@ export function describeImpact(context: NarrationContext, duration?: Duration): 
 /** Whether something was permanently lost at any time of the run. */
 export function hasPermanentLoss(context: NarrationContext): boolean {
   return context.nodes.some((one) =>
-    context.kindOf(one).narration?.impact?.some(({ metric, stays }) => {
-      const place = stays && placeOf(context, one, metric);
+    context.kindOf(one).narration?.impact?.some((impact) => {
+      const place = impact.stays && placeOf(context, one, impact.metric);
       if (!place) return false;
       const { gauges } = context.world.metrics;
-      return (place.type === 'gauge' ? gauges[place.index] : context.total([place.index], 0)) > 0;
+      return (
+        (place.type === 'gauge' ? gauges[place.index] : context.total(indicesOf(context, [one], impact), 0)) >
+        0
+      );
     }),
   );
 }
