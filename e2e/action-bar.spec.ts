@@ -151,6 +151,16 @@ test('a member of a large group is chosen by a click or from the bar, and the di
   await expect(page.locator('.react-flow__node')).toHaveCount(1);
 });
 
+test('Enter opens the bar again after it has closed', async ({ page }) => {
+  await openAt(page, 'load-balancing', 5);
+  await node(page, 's2').click();
+  await bar(page).getByRole('button', { name: 'Crash host' }).click();
+  await page.mouse.move(0, 0);
+  await expect(bar(page)).toHaveCount(0);
+  await node(page, 's2').press('Enter');
+  await expect(bar(page).getByRole('button', { name: 'Restart' })).toBeFocused();
+});
+
 test('a link of the ring has its actions where it was clicked', async ({ page }) => {
   await openAt(page, 'raft', 5);
   const [a, b] = [await placeOf(node(page, 's3')), await placeOf(node(page, 's4'))];

@@ -75,11 +75,11 @@ async function expectActionsOfEachNode(page: Page): Promise<void> {
 
 async function crashAndUndo(page: Page): Promise<void> {
   const bar = page.locator('[data-action-bar]');
-  const clips = await page.locator('[data-clip]').count();
-  await bar.getByRole('button', { name: /^Crash/ }).click();
-  await expect(page.locator('[data-clip]')).toHaveCount(clips + 1);
+  // After a key, unlike after a click, the bar stays wherever the pointer is.
+  await bar.getByRole('button', { name: /^Crash/ }).press('Enter');
+  await expect(bar.getByRole('button', { name: /^Restart/ })).toBeVisible();
   await press(page, 'ControlOrMeta+z');
-  await expect(page.locator('[data-clip]')).toHaveCount(clips);
+  await expect(bar.getByRole('button', { name: /^Restart/ })).toBeHidden();
   await page.keyboard.press('Escape');
 }
 

@@ -147,8 +147,8 @@ export class RunController {
       this.frames.clear();
       // Until the first frame, the requested position counts, because a new worker may need it.
       const position = at ?? EMPTY_RUN.position;
-      const selection = selectionForNewRun(opened.nodes);
-      useLab.setState({ ...EMPTY_RUN, spec, opened, position, selection, log: spec.log });
+      const selected = selectionForNewRun(opened.nodes);
+      useLab.setState({ ...EMPTY_RUN, spec, opened, position, ...selected, log: spec.log });
       if (before > 0) this.closeRun(before);
       this.playback.send({ type: 'opened', playing });
       this.ticker.start();

@@ -24,7 +24,7 @@ export function currentNaming(shown = useShownCards.getState().cards): Naming {
     params: state.opened?.params ?? {},
     knobs: state.lab?.knobs,
     shown,
-    isClosedLoop: (clients) => isClosedLoop(state, clients),
+    isClosedLoop: (clients) => isClosedLoop(useLab.getState(), clients),
   };
 }
 

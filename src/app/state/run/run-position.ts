@@ -91,6 +91,7 @@ function withHead(log: InputLog, frame: Frame | null): InputLog {
 
 /** The selection, if the new run has the same node; otherwise none. */
 export function selectionForNewRun(nodes: readonly { id: string }[]) {
-  const { selection } = useLab.getState();
-  return selection?.kind === 'node' && nodes.some((node) => node.id === selection.id) ? selection : null;
+  const { selection, selectionClick } = useLab.getState();
+  const isKept = selection?.kind === 'node' && nodes.some((node) => node.id === selection.id);
+  return isKept ? { selection, selectionClick } : { selection: null, selectionClick: null };
 }
