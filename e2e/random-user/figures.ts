@@ -130,7 +130,7 @@ function figuresOf(texts: SignalTexts, scope: Scope): Record<string, Record<stri
     'error rate': {
       chart: errorRate(charts.throughput),
       cards: combined(cards.map(errorRate), 'mean'),
-      narration: figure(narration, 'error rate is # %'),
+      narration: figure(narration, 'error rate was # %'),
       tooltip: figure(readout, 'error rate # %'),
     },
     p99: {

@@ -9,9 +9,10 @@ import { signalsNow, type Signals } from '../run/metrics/signals';
 import { narrate } from '../run/narration/index';
 import type { Narration } from '../run/narration/narration';
 import { textOf } from '../run/narration/parts';
+import { countWords } from '../run/narration/quantities';
+import { chartedErrors } from '../run/narration/testing/figures';
 import type { Session } from '../run/session';
 import { loadAllParts } from '../scenario/parts';
-import { formatRate } from '../scenario/signal-format';
 import { PLAIN_GRID, scopeOf, type SignalScope } from '../scenario/signals';
 import { loadLab } from './index';
 import { loadLesson } from './lessons';
@@ -73,7 +74,7 @@ function wrongSubjects(session: Session, { parts, aboutInput }: Narration, scope
   ];
 }
 
-/** While a fault is active, the narration tells what the diagram shows of clients and of deaths, and a spike's rate. */
+/** While a fault is active, the narration tells what the diagram shows of clients and of deaths, and a spike. */
 function omissions(session: Session, { parts, aboutInput }: Narration, scope: SignalScope): string[] {
   const { sim, branch, playheadUs, refusals } = session;
   const about = branch.inputs.find(({ id }) => id === aboutInput);
@@ -82,9 +83,6 @@ function omissions(session: Session, { parts, aboutInput }: Narration, scope: Si
   const drawn = sim.world.nodes.filter(({ id, present }) => present && isDrawn(session, scope, id));
   const charted = signalSourcesOf(session.model, scope).nodes.map((index) => sim.world.nodes[index]);
   const signalsOf = (id: string): Signals => signalsNow(session, { victims: [id] }, PLAIN_GRID);
-  const offered = /traffic(?: from (\S+))? is (?:only )?(\S+) req\/s/.exec(text);
-  const spiked =
-    offered?.at(1) === undefined ? signalsNow(session, scope, PLAIN_GRID) : signalsOf(offered[1]);
   const failing = drawn.filter(
     (one) =>
       sim.kindOf(one).isSource === true &&
@@ -103,7 +101,7 @@ function omissions(session: Session, { parts, aboutInput }: Narration, scope: Si
       'no client runs',
     ],
     [about.action === 'spike' && !/^(A|The) spike/.test(text), 'a spike began'],
-    [offered !== null && offered[2] !== formatRate(spiked.offered), 'the chart shows another rate'],
+    [/traffic[^.]* req\/s/.test(text), 'cards and charts show the throughput, not the offered rate'],
   ];
   return problems.flatMap(([isSo, problem]) => (isSo ? [problem] : []));
 }
@@ -133,6 +131,29 @@ it.each(testedLabs.map(({ id }) => id))(
   },
 );
 
+it.each(testedLabs.map(({ id }) => id))(
+  'the narration of %s tells what a spike did, from the first moment after its end',
+  { timeout: 60_000 },
+  async (id) => {
+    const lab = (await loadLab(id)) ?? expect.fail(id);
+    const knobs = { ...(await loadLesson(id))?.opening };
+    const scope = scopeOf(lab, lab.opening?.cards);
+    const { model, sim } = sessionOf(lab, { knobs });
+    const client = signalSourcesOf(model, scope).nodes.find((index) => sim.world.nodes[index].present);
+    const session = sessionOf(lab, { knobs, inputs: [`2s..5s spike ${model.nodes[client ?? 0].id} 10x`] });
+    for (const sec of [5, 5.5, 6.5, 8.5]) {
+      session.advance(sec * US_PER_S);
+      const narration = narrate(session, { scope, step: null }) ?? expect.fail('There is no narration.');
+      const text = textOf(narration.parts);
+      const errors = chartedErrors(session, scope.victims, 2 * US_PER_S);
+      expect(text).toMatch(/^The spike [^.]* has ended\. ./);
+      if (errors > 0) expect(text).toContain(countWords(errors, 'request'));
+      else if (narration.tone !== 'bad') expect(text).toMatch(/request|req\/s|latency/);
+      expect(falsehoodsOf(session, narration, scope), text).toEqual([]);
+    }
+  },
+);
+
 it('says nothing of the second system of a comparison while that is not drawn', async () => {
   const lab = (await loadLab('cap')) ?? expect.fail();
   const session = sessionOf(lab, { inputs: ['2s crash cp3', '2s crash ap3', '5s crash cp1'] });
@@ -154,8 +175,13 @@ it.each([
     /No request from readers succeeds\. \d+ requests from buyers/,
   ],
   ['rate-limiting', 'crash clients', 'isolate api', /No request from bot succeeds\./],
-  ['backpressure', 'spike clients 10x', 'spike clients 10x', /^A spike began: .* writer ran out of memory\./],
-  ['circuit-breaker', 'spike clients 10x', 'spike clients 10x', /^A spike began: /],
+  ['backpressure', 'spike clients 10x', 'spike clients 10x', /^A spike in .* writer ran out of memory\./],
+  [
+    'circuit-breaker',
+    'spike clients 10x',
+    'spike clients 10x',
+    /^A spike in .* began\. While it overlapped another, their factors multiplied/,
+  ],
   [
     'load-balancing',
     'spike clients 10x',
@@ -180,7 +206,7 @@ it.each([
   ['chat', 'crash gateway1', 'isolate gateway2', /No other gateway is left/],
   ['cqrs', 'crash store', 'kill bus', /^bus was killed\.(?!.*still stored)/],
   ['cap', 'spike clients 2x', 'isolate ap2', /^ap2 was isolated\.(?!.*ap2 responds)/],
-  ['leader-lease', 'kill n3', 'spike web 10x', /^A spike began: offered traffic is \d+ req\/s\./],
+  ['leader-lease', 'kill n3', 'spike web 10x', /^A spike in traffic began\./],
 ])('tells the effect of the second fault in %s: %s, then %s', async (id, first, second, says) => {
   const lab = (await loadLab(id)) ?? expect.fail();
   const during = (sec: number, fault: string): string =>

@@ -94,7 +94,9 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
       count(`${source}.requests.arrived`, 2),
     ];
     const isWeak = usual >= 2 && sent < 5 * usual;
-    expect(line).toMatch(isWeak ? /^A spike began, but .*: each client waits/ : /^A spike began: /);
+    expect(line).toMatch(
+      isWeak ? /^A spike in [^.]* began, but each client waits/ : /^A spike in [^.]* began\./,
+    );
   });
 });
 
@@ -105,9 +107,7 @@ it('the line says why the traffic of a client does not rise behind a cut', async
     '17s crash c1',
     '18s spike c1 10x',
   ]);
-  expect(lineAt(session, 16)).toMatch(
-    /^A spike began, but traffic from c1 is only \d req\/s: each client waits/,
-  );
+  expect(lineAt(session, 16)).toMatch(/^A spike in traffic from c1 began, but each client waits/);
   expect(lineAt(session, 19)).toMatch(/^The spike has no effect\. c1 is still down/);
 });
 

@@ -9,6 +9,7 @@ import {
   describeDowntime,
   describeMissedWork,
   describeRisk,
+  describeWhyErrorsStopped,
   describeWhyHarmless,
   explainImpact,
 } from './kind-sentences';
@@ -23,6 +24,7 @@ import {
 } from './reactions';
 import { describeRequests } from './requests';
 import { describeRetryStorm } from './retries';
+import { isSpike } from './spike';
 
 /** More statements than this are not read. */
 const MAX_STATEMENTS = 3;
@@ -32,22 +34,38 @@ const CHART_LAG_US = US_PER_S;
 type Candidate = Statement | null | false;
 
 export function describeEffects(context: NarrationContext): Statement[] {
-  const { healedUs, alsoOpen } = context.action;
-  const candidates =
-    healedUs !== null && alsoOpen.length === 0
-      ? afterHealing(context)
-      : [describeOutOfMemory(context), ...duringFault(context)];
-  return candidates.filter((one) => one !== null && one !== false).slice(0, MAX_STATEMENTS);
+  const { input, healedUs, alsoOpen } = context.action;
+  // A spike ends by itself, perhaps before the user has read what it did.
+  const isOver =
+    healedUs !== null && alsoOpen.length === 0 && !(isSpike(input) && context.sinceUs < CHART_LAG_US);
+  const candidates = isOver ? afterHealing(context) : [describeOutOfMemory(context), ...duringFault(context)];
+  const statements = candidates.filter((one) => one !== null && one !== false).slice(0, MAX_STATEMENTS);
+  return isSpike(input) ? withSpikeOutcome(context, statements) : statements;
 }
 
-/** The statements without the last, if that is a backlog, or a third one that tells no more than errors or a cause. */
+/** Adds what became of the requests of a spike, unless the statements tell it. No other effect may displace that. */
+function withSpikeOutcome(context: NarrationContext, statements: Statement[]): Statement[] {
+  const requests = describeRequests(context);
+  const told = statements.find(({ parts }) => textOf(parts).startsWith(textOf(requests.parts)));
+  if (told) return statements.map((one) => (one === told ? { ...one, isEssential: true } : one));
+  const isServed = requests.rule === 'noImpact' || requests.rule === 'tooEarly';
+  // Beside a loss, that no request fails would read as a contradiction.
+  if (isServed && statements.some(({ tone }) => tone === 'bad')) return statements;
+  return [...statements.slice(0, MAX_STATEMENTS - 1), { ...requests, isEssential: true }];
+}
+
+/**
+ * The statements without the last that is not essential, if that is a backlog, or one of three that tells no more than
+ * errors or a cause.
+ */
 export function withoutDetail(statements: readonly Statement[]): readonly Statement[] {
-  const rule = statements.at(-1)?.rule;
+  const last = statements.findLast(({ isEssential }) => !isEssential);
+  const rule = last?.rule;
   const isDetail =
-    (statements.length > 1 && rule === 'impact') ||
+    (statements.length > 1 && rule === 'impact' && last === statements.at(-1)) ||
     (statements.length === MAX_STATEMENTS &&
       (rule === 'errors' || rule === 'errorsStopped' || rule === 'reaction'));
-  return isDetail ? statements.slice(0, -1) : statements;
+  return isDetail ? statements.filter((one) => one !== last) : statements;
 }
 
 function reaction(parts: NarrationPart[] | null): Statement | null {
@@ -89,10 +107,13 @@ function duringFault(context: NarrationContext): Candidate[] {
     reaction(describeProtocolEvents(context)) ??
     (isTroubled(requests) ? reaction(describeRetryStorm(context)) : null) ??
     reaction(describeMissedWork(context) ?? describeRisk(context));
-  const cause = isAffected && !protocol ? reaction(explainImpact(context)) : null;
+  // Causes are in the present tense, and most of them explain errors.
+  const isPast = requests.rule === 'errorsStopped' && damage === null;
+  const cause = isAffected && !isPast && !protocol ? reaction(explainImpact(context)) : null;
   const response = protocol ?? (cause ? null : reaction(describeTransition(context)));
   // Beside present errors and their reason, a backlog is a detail.
   const isExplained = isTroubled(requests) && (damage ?? response) !== null;
+  if (isPast && !response) return [withReason(requests, describeWhyErrorsStopped(context)), impact];
   if (hasErrors || isTroubled(requests))
     return [damage, response, requests, cause ?? (!isExplained && impact)];
   // The backlog is work for clients that are gone, which makes sense only beside that news.
@@ -102,8 +123,11 @@ function duringFault(context: NarrationContext): Candidate[] {
     return [response, { ...requests, parts: say`${requests.parts}: requests do not need the leader` }];
   // "Not noticed yet" adds nothing to a reaction.
   if (response) return [response, requests.rule !== 'tooEarly' && requests];
-  const why = requests.rule === 'noImpact' && describeWhyHarmless(context);
-  return [why ? { ...requests, parts: say`${requests.parts}: ${why}` } : requests];
+  return [requests.rule === 'noImpact' ? withReason(requests, describeWhyHarmless(context)) : requests];
+}
+
+function withReason(statement: Statement, why: string | NarrationPart[] | null): Statement {
+  return why ? { ...statement, parts: say`${statement.parts}: ${why}` } : statement;
 }
 
 /** All faults have ended. The system has recovered only if the signals are back, and nothing was lost. */

@@ -4,8 +4,10 @@ import { localTimeUs } from '../../kernel/lifecycle';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { makesUnavailable, type NarrationContext } from './context';
+import { affectedNodes } from './group-faults';
 import type { NarrationPart, Statement } from './narration';
 import { fillTemplate, node, say, withLinks } from './parts';
+import { isSpike } from './spike';
 
 /** A system still served requests when a fault hit it, if one succeeded within this time before. */
 const SERVING_US = 2 * US_PER_S;
@@ -119,12 +121,23 @@ export function describeMissedWork(context: NarrationContext): NarrationPart[] |
 
 /** Why a fault has no impact. The caller has measured that it has none. */
 export function describeWhyHarmless(context: NarrationContext): string | null {
+  const { input, healedUs } = context.action;
+  const isUp = ({ id, up }: SimNode): boolean => up && affectedNodes(input).includes(id);
+  if (isSpike(input) && healedUs === null && context.nodes.some(isUp))
+    return 'the system keeps up with the load';
   const victim = victimOf(context);
   if (!victim) return null;
   const { spare, neededOnly } = context.kindOf(victim).narration ?? {};
   // Beside another fault, "it" would be ambiguous.
   if (neededOnly !== undefined) return context.isSingleFault ? `it is needed only ${neededOnly}` : null;
   return hasRunningPeer(context, victim) ? (spare ?? null) : null;
+}
+
+/** Why errors have stopped although the target is still unavailable. The caller has measured successes since. */
+export function describeWhyErrorsStopped(context: NarrationContext): NarrationPart[] | null {
+  const { target, action } = context;
+  if (!target || action.healedUs !== null || !makesUnavailable(action.input)) return null;
+  return context.kindOf(target).isSource === true ? null : say`new ones succeed without ${node(target.id)}`;
 }
 
 /** How a node contributes to the impact, in the words of the first that has any. The caller has measured an impact. */

@@ -77,9 +77,7 @@ describe('the line', () => {
   });
 
   it('names the window of the error rate', () => {
-    expect(lineOf(balancing, 8, '2s loss clients->lb 30%')).toMatch(
-      /error rate is [\d.]+ % in the last second/,
-    );
+    expect(lineOf(balancing, 8, '2s loss clients->lb 30%')).toMatch(/error rate was [\d.]+ % at 7–8 s/);
   });
 
   it('also gives the count of the chart, which includes an earlier incident', () => {

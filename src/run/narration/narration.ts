@@ -57,6 +57,8 @@ export interface Statement {
   parts: NarrationPart[];
   /** It calls the action's target "it", so no other sentence may come between. */
   followsAction?: true;
+  /** It stays when the narration is too long. */
+  isEssential?: true;
 }
 
 export interface Narration {

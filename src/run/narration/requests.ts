@@ -136,18 +136,17 @@ function describeClients(clients: Clients): Statement {
     if (now.inFlight === 0) return idle;
   }
   const isUsual = errors !== null && hasUsualErrors(clients);
+  const quiet = quietUs < US_PER_S ? '' : `, none in the last ${Math.floor(quietUs / US_PER_S)} s`;
   if (isFailing && !isUsual)
-    return { rule: 'errors', tone: 'bad', parts: say`${errors}${describeErrorRate(clients)}` };
+    return { rule: 'errors', tone: 'bad', parts: say`${errors}${describeErrorRate(clients) || quiet}` };
   if (pending) return { rule: 'pending', tone: 'warn', parts: andErrors(pending) };
   const degraded = describeFallbacks(clients) ?? describeLatency(clients) ?? describeThroughput(clients);
   if (degraded) return { rule: 'degraded', tone: 'warn', parts: andErrors(degraded) };
   if (isUsual) return { rule: 'usualErrors', tone: 'calm', parts: say`${errors}, about as often as before` };
   // Without a success since the last error or the action, the absence of errors proves nothing.
   const isProven = lastEndUs(clients, ['completed']) > context.nowUs - Math.min(quietUs, context.sinceUs);
-  if (errors) {
-    const parts = say`${errors}, none in the last ${Math.floor(quietUs / US_PER_S)} s`;
-    return { rule: isProven ? 'errorsStopped' : 'pending', tone: 'warn', parts };
-  }
+  if (errors)
+    return { rule: isProven ? 'errorsStopped' : 'pending', tone: 'warn', parts: say`${errors}${quiet}` };
   return isProven && context.sinceUs >= Math.max(QUIET_US, 2 * expectedMs * US_PER_MS)
     ? { rule: 'noImpact', tone: 'calm', parts: say`no request${from} fails` }
     : { rule: 'tooEarly', tone: 'calm', parts: say`no request${from} has failed so far` };
@@ -202,13 +201,12 @@ function hasUsualErrors({ context, sources, now, baseline }: Clients): boolean {
   return count >= usual / 2 && count <= limit(usual) && now.errors <= 2 * limit(baseline.errors);
 }
 
-/** `, and the error rate is 25 % in the last second`; empty while the charts' window has no error. */
+/** `, and the error rate was 25 % at 7–8 s`, which is the charts' window; empty while that has no error. */
 function describeErrorRate({ now, baseline, from }: Clients): string {
   if (now.errorRate === 0) return '';
-  const windowUs = now.toUs - now.fromUs;
-  const period = windowUs === US_PER_S ? 'second' : `${(1000 * windowUs) / US_PER_S} ms`;
+  const period = `${now.fromUs / US_PER_S}–${now.toUs / US_PER_S} s`;
   const before = baseline.errorRate > 0 ? ` (${formatRatio(baseline.errorRate)} before)` : '';
-  return `, and ${from.length > 0 ? 'their' : 'the'} error rate is ${formatRatio(now.errorRate)} in the last ${period}${before}`;
+  return `, and ${from.length > 0 ? 'their' : 'the'} error rate was ${formatRatio(now.errorRate)} at ${period}${before}`;
 }
 
 /** `12 requests are in flight, the oldest for 2.3 s`; null unless that is much longer than usual. */

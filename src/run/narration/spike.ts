@@ -1,11 +1,11 @@
-/** Tells a traffic spike by the traffic that was measured, since clients that wait for responses fall short of it. */
+/** Tells a traffic spike. It gives no rate: cards and charts show the throughput, which is another number. */
+import type { Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
-import { formatRate } from '../../scenario/signal-format';
-import { gridAt } from '../../scenario/signals';
-import { signalSourcesOf } from '../metrics/scope';
-import { signalsNow, type Span } from '../metrics/signals';
+import { clipsOf, type Clip } from '../history/log';
+import type { Span } from '../metrics/signals';
+import { describeHealing } from './action-words';
 import { baselineBefore, type NarrationContext } from './context';
-import { affectedNodes } from './group-faults';
+import { affectedNodes, inputsIn } from './group-faults';
 import type { NarrationPart } from './narration';
 import { node, say } from './parts';
 
@@ -14,28 +14,39 @@ const MIN_EXPECTED = 20;
 /** A spike counts as delivered when this share of its requests is sent. */
 const DELIVERED_SHARE = 0.5;
 
-/** The sentence for an active spike; null for any other action. */
+export function isSpike({ action, args }: Input): boolean {
+  return action === 'spike' && Number(args[0]) > 1;
+}
+
+/** The sentence for a spike that has begun or ended; null for any other action. */
 export function describeSpike(context: NarrationContext): NarrationPart[] | null {
-  const { action, session, charts, nowUs, visibility } = context;
-  const { input, healedUs } = action;
-  if (input.action !== 'spike' || healedUs !== null || Number(input.args[0]) <= 1) return null;
+  const { input, healedUs, alsoHealed } = context.action;
+  if (!isSpike(input) || alsoHealed.length > 0) return null;
+  const overlap = describeOverlap(context);
+  if (healedUs !== null) return say`${describeHealing(input)}${overlap}`;
   const sources = context.nodes.filter(({ id }) => affectedNodes(input).includes(id));
   const running = sources.filter(({ up, pauses }) => up && pauses === 0).map(({ id }) => id);
   if (sources.length > 0 && running.length === 0) return say`The spike has no effect`;
-  // Clients that are not drawn cannot be named, so the rate must be that of the chart.
-  const charted = signalSourcesOf(session.model, charts.scope).nodes;
-  const isUnnamed = sources.every(({ id, index }) => !visibility.isDrawn(id) && charted.includes(index));
-  const from = isUnnamed ? [] : say` from ${node(input.target)}`;
-  const now = signalsNow(
-    session,
-    isUnnamed ? charts.scope : { victims: running },
-    gridAt(charts.step, nowUs),
+  const limit = ', but each client waits for its response, which limits the rate';
+  return say`A spike in traffic from ${node(input.target)} began${fallsShort(context, running) ? limit : overlap}`;
+}
+
+/** Explains the burst while two spikes hit the same clients; empty when no other spike has overlapped this one. */
+function describeOverlap({ session, marks, action: { input }, nowUs }: NarrationContext): string {
+  const own = inputsIn(input).map(({ id }) => id);
+  const begun = session.branch.inputs.filter(({ atUs }) => atUs <= nowUs + 1);
+  const spikes = clipsOf(begun, marks).filter(
+    (clip) => isSpike(clip.input) && affectedNodes(input).includes(clip.input.target),
   );
-  if (now.fromUs < input.atUs - 1 || now.toUs > nowUs) return say`A spike in traffic${from} began`;
-  const rate = `${formatRate(now.offered)} req/s`;
-  return fallsShort(context, running)
-    ? say`A spike began, but traffic${from} is only ${rate}: each client waits for its response`
-    : say`A spike began: offered traffic${from} is ${rate}`;
+  const endOf = ({ endsAtUs }: Clip): number => endsAtUs ?? Infinity;
+  const ownEndUs = Math.max(...spikes.filter((clip) => own.includes(clip.input.id)).map(endOf));
+  const ends = spikes
+    .filter((clip) => !own.includes(clip.input.id) && clip.input.atUs < ownEndUs && endOf(clip) > input.atUs)
+    .map((clip) => Math.min(ownEndUs, endOf(clip)));
+  if (ends.length === 0) return '';
+  return Math.max(...ends) > nowUs + 1
+    ? '. The factors of overlapping spikes multiply'
+    : '. While it overlapped another, their factors multiplied';
 }
 
 /** Whether the clients have sent far fewer requests than the factor asks for. */

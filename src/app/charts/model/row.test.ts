@@ -142,7 +142,7 @@ function expectQuotedFromCharts({ first, more, signals }: Row, session: Session,
   const whose = (word: string) => (names.length > 0 ? ` ${word} ${ids}` : '');
   const charted: [pattern: string, number: string | undefined][] = [
     [
-      `${whose('from')} [a-z ]+, and ${names.length > 0 ? 'their' : 'the'} error rate is ([\\d.]+ %)`,
+      `${whose('from')} [a-z ]+, and ${names.length > 0 ? 'their' : 'the'} error rate was ([\\d.]+ %)`,
       readings('throughput').at(1)?.number,
     ],
     [`p99 latency${whose('of requests from')} is ([\\d.]+ m?s)`, formatLatency(signals.now.p99Ms)],

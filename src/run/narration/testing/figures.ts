@@ -113,10 +113,6 @@ type Claim = readonly [pattern: string, holds: (sample: NarrationSample, ...word
 const CLAIMS: readonly Claim[] = [
   [`(${NUMBER}) times (?:slower|the traffic)`, (sample, n) => wasGiven(sample, numberOf(n))],
   [
-    String.raw`traffic from (\S+) is (?:only )?(${NUMBER}) req/s`,
-    (sample, name, rate) => rate === formatRate(arrivals(sample, name, lastSecond(sample))),
-  ],
-  [
     `loses (${NUMBER}) in (${NUMBER}) messages`,
     (sample, a, b) => wasGiven(sample, numberOf(a) / numberOf(b)),
   ],
@@ -148,8 +144,10 @@ const CLAIMS: readonly Claim[] = [
       ) === 0,
   ],
   [
-    String.raw`error rate is ([\d.]+ %)`,
-    (sample, rate) => rate === formatRatio(errorRateIn(sample, lastSecond(sample))),
+    String.raw`error rate was ([\d.]+ %) at (\d+–\d+) s`,
+    (sample, rate, window) =>
+      window === lastSecond(sample).join('–') &&
+      rate === formatRatio(errorRateIn(sample, lastSecond(sample))),
   ],
   [
     String.raw`\(([\d.]+ %) before\)`,
