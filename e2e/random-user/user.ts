@@ -85,7 +85,7 @@ export class User {
     });
   }
 
-  protected async judge(flaws: () => Promise<string[]>): Promise<void> {
+  private async judge(flaws: () => Promise<string[]>): Promise<void> {
     // The first look is outside the poll: on a busy machine it alone can take longer than the patience.
     if ((await flaws()).length > 0) await expect.poll(flaws, { timeout: PATIENCE_MS }).toEqual([]);
   }

@@ -163,10 +163,17 @@ function spansOf(a: Span, b: Span, count: number): [Span, Span] {
 }
 
 /** The arrows between two cards, of which `a` is the left or the upper one. */
-function arrowsBetween(a: Box, b: Box, arrows: readonly (ArrowView & { isBack: boolean })[]): Mark[] {
+function arrowsBetween(
+  a: Box,
+  b: Box,
+  arrows: readonly (ArrowView & { isBack: boolean })[],
+  cards: readonly Card[],
+): Mark[] {
   const isHorizontal = a.x + a.width <= b.x;
   const edge = ({ x, y, width, height }: Box): Span => (isHorizontal ? [y, y + height] : [x, x + width]);
-  const spans = spansOf(edge(a), edge(b), arrows.length);
+  // Fewer level arrows are better than slanted ones that run through another card.
+  const isBlocked = isHorizontal && cards.some((card) => crosses(a, b, card, arrows.length));
+  const spans = spansOf(edge(a), edge(b), isBlocked ? 1 : arrows.length);
   const edgeLength = Math.min(...spans.map(([first, last]) => last - first));
   const clearance = isHorizontal && arrows.some(({ isFaulty }) => isFaulty) ? FAULT_CLEARANCE : 0;
   const shown = arrows.slice(-Math.max(1, Math.floor((edgeLength - 2 * clearance) / ROW.least)));
@@ -246,15 +253,15 @@ function areNeighbours(one: Card, other: Card, cards: readonly Card[]): boolean 
     isHorizontal
       ? x >= a.x + a.width && x + width <= b.x
       : y >= a.y + a.height && y + height <= b.y && x < a.x + a.width && x + width > a.x;
-  const isCrossed = (card: Card): boolean => isHorizontal && card !== a && card !== b && crosses(a, b, card);
+  const isCrossed = (card: Card): boolean => isHorizontal && crosses(a, b, card, 1);
   return !cards.some((card) => isBetween(card) || isCrossed(card));
 }
 
-/** Whether an arrow from the right edge of `a` to the left edge of `b` runs through a card. */
-function crosses(a: Box, b: Box, card: Box): boolean {
+/** Whether `count` arrows from the right edge of `a` to the left edge of `b` run through a card. */
+function crosses(a: Box, b: Box, card: Box, count: number): boolean {
   const [left, right] = [Math.max(a.x + a.width, card.x), Math.min(b.x, card.x + card.width)];
   if (left >= right) return false;
-  const [atA = 0, atB = 0] = spansOf([a.y, a.y + a.height], [b.y, b.y + b.height], 1).map(
+  const [atA = 0, atB = 0] = spansOf([a.y, a.y + a.height], [b.y, b.y + b.height], count).map(
     ([top, bottom]) => (top + bottom) / 2,
   );
   const ys = [left, right].map((x) => atA + ((atB - atA) * (x - a.x - a.width)) / (b.x - a.x - a.width));
@@ -276,7 +283,7 @@ export function drawArrows(arrows: readonly ArrowView[], cards: readonly Card[])
     const pairArrows = [...(pairs.get(`${a.id} ${b.id}`)?.own ?? []), { ...arrow, isBack: from === b }];
     pairs.set(`${a.id} ${b.id}`, { a, b, own: pairArrows });
   }
-  return [...pairs.values()].flatMap(({ a, b, own: pairArrows }) => arrowsBetween(a, b, pairArrows));
+  return [...pairs.values()].flatMap(({ a, b, own: pairArrows }) => arrowsBetween(a, b, pairArrows, cards));
 }
 
 const FATE_SENTENCES = {
