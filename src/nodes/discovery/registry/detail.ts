@@ -1,5 +1,5 @@
 /** The detail view of a registry: the heartbeats of each instance, and the lease that keeps it in the list. */
-import { US_PER_MS, type Message, type SeenNode } from '../../../kernel/index';
+import { US_PER_MS, type SeenNode } from '../../../kernel/index';
 import { leaseEndUs } from '../../../patterns/registry/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import { NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
@@ -10,6 +10,7 @@ import { lasting } from '../../serving/phrases';
 import { REGISTRY } from '../kinds';
 import { conditionOf, isGone } from '../parties';
 import { plans } from './detail-plans';
+import { heardAt } from './heard';
 import type { RegistryParams, RegistryState } from './state';
 
 type Registry = Seen<RegistryState, RegistryParams>;
@@ -35,21 +36,17 @@ function noteOf({ node, world }: Registry, instance: SeenNode, leftUs: number | 
 }
 
 function leases(seen: Registry): Lanes {
-  const { node, state, params, world, nowUs, secondUs, recent } = seen;
+  const { node, state, params, world, nowUs, secondUs } = seen;
   const { listing } = state;
   const spanUs = PAST_SEC * secondUs;
-  const heard = recent().flatMap(({ kind, subject, atUs }) => {
-    if (kind !== 'deliver') return [];
-    const { to, from, type } = subject as Message;
-    const isHeard = to === node.id && (type === 'heartbeat' || type === 'register');
-    return isHeard && atUs > nowUs - spanUs ? { from, atUs, hasFailed: false } : [];
-  });
   const instances = world.nodes.filter(
     (one) => one.params.registersAt === node.id && (one.present || listing.beats.has(one.id)),
   );
   const rows = instances.map((instance): Lanes['rows'][number] => {
     const { id } = instance;
-    const signs = heard.filter(({ from }) => from === id);
+    const signs = heardAt(world, node.id, id)
+      .filter((atUs) => atUs > nowUs - spanUs)
+      .map((atUs) => ({ atUs, hasFailed: false }));
     const [lastUs, endUs] = [listing.beats.get(id)?.lastUs, leaseEndUs(listing, id)];
     if (lastUs !== undefined && endUs !== null) {
       const lease = { fromUs: trueTimeUs(node, lastUs), untilUs: trueTimeUs(node, endUs) };

@@ -17,6 +17,7 @@ import { noteListing } from '../../serving/listed';
 import type { RegistryMessages } from '../../serving/messages';
 import { REGISTRY } from '../kinds';
 import { beliefs } from './beliefs';
+import { noteHeard } from './heard';
 import { noteAction } from './recent-actions';
 import { registryParams } from './params';
 import { afterChange, delayUpdate, onLateUpdate, onRound, setRounds, updateAnswer } from './rounds';
@@ -57,6 +58,7 @@ function onMessage(ctx: RegistryContext, state: RegistryState, message: Received
     else ctx.reply(message, 'completed', { instances });
     return;
   }
+  if (message.type === 'register' || message.type === 'heartbeat') noteHeard(ctx, from);
   if (message.type === 'register') {
     if (register(listing, from, message.body.everyMs * US_PER_MS, leaseUs, ctx.clockUs()))
       noteListing(ctx, from, 'registered', true);
