@@ -7,7 +7,7 @@ type Hops = Map<number, (Omit<Hop, 'fate'> & { hasArrived: boolean })[]>;
 type Noting = Pick<Context, 'id' | 'nowUs' | 'observer'>;
 
 /** So many transactions are kept: those that have sent last. */
-const KEPT = 40;
+const KEPT = 120;
 /** A message that has not arrived after this time is shown as lost. */
 const LOST_US = 3 * US_PER_S;
 

@@ -110,17 +110,25 @@ export function boardOf(
   nodeData.sort((a, b) => ranks[a.role] - ranks[b.role]);
   const participants = nodeData.filter((one) => one.role === 'participant');
   const identityOf = ({ id, up }: NodeData) => ({ id, up });
+  const hops = new Map(nodeData.flatMap((one) => (one.role === 'coordinator' ? (one.hops ?? []) : [])));
   return {
     nodes: nodeData.map(identityOf),
     participants: participants.map(identityOf),
-    transactions: transactionsOf(nodeData, firstId),
+    transactions: transactionsOf(nodeData, hops, firstId),
     locks: locksOf(participants),
     hasPreCommit: nodeData.some((one) => one.role === 'coordinator' && one.hasPreCommit),
-    hops: new Map(nodeData.flatMap((one) => (one.role === 'coordinator' ? (one.hops ?? []) : []))),
+    hops,
   };
 }
 
-function transactionsOf(nodeData: readonly NodeData[], firstId: number | null): TransactionRow[] {
+/** The outcome that a node has confirmed, for a transaction that is too old to be in its list of ended ones. */
+function confirmedBy(id: string, hops: readonly Hop[] = []): Cell {
+  if (!hops.some(({ from, says }) => from === id && says === 'done')) return NONE;
+  const decision = hops.find(({ to, says }) => to === id && (says === 'commit' || says === 'abort'));
+  return (decision && CELL_BY_STATE[decision.says === 'commit' ? 'committed' : 'aborted']) ?? NONE;
+}
+
+function transactionsOf(nodeData: readonly NodeData[], hops: Board['hops'], firstId: number | null): TransactionRow[] {
   const rows = new Map<number, { row: number; atUs: number }>();
   const recordRow = (id: number, row: number, atUs: number): void => {
     const previous = rows.get(id);
@@ -133,7 +141,7 @@ function transactionsOf(nodeData: readonly NodeData[], firstId: number | null): 
   const known = nodeData.map(cellsOf);
   const isCoordinatorDown = nodeData.some(({ role, up }) => role === 'coordinator' && !up);
   const all = [...rows].map(([id, { row, atUs }]): TransactionRow => {
-    const cells = known.map((states) => states.get(id) ?? NONE);
+    const cells = known.map((states, i) => states.get(id) ?? confirmedBy(nodeData[i]?.id ?? '', hops.get(id)));
     const blocked = nodeData.filter(
       (_, i) => cells[i]?.standing === 'blocked' || (isCoordinatorDown && cells[i]?.standing === 'doubt'),
     );
