@@ -29,7 +29,22 @@ function movedOf(seen: Server): { came: number[]; left: number[] } {
   return { came: clientsOf(true), left: clientsOf(false) };
 }
 
-const isBacklogged = ({ state, params }: Server): boolean => waitingCount(state.station) > params.workers;
+/** The card shows its queue in place of its sessions. Logouts come first, unless the server rejects calls. */
+function showsQueue(seen: Server): boolean {
+  const { state, params, count, secondUs } = seen;
+  if (waitingCount(state.station) <= params.workers) return false;
+  return movedOf(seen).came.length === 0 || count('requests.rejected', secondUs) > 0;
+}
+
+function queued({ state }: Server): Vessel {
+  const level = waitingCount(state.station);
+  const items = Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, i): Item => ({
+    id: `call ${i}`,
+    text: '',
+    look: 'repeat',
+  }));
+  return { is: 'vessel', name: 'calls queued', holds: 'items', level, limit: null, items, isCounted: true };
+}
 
 function stateless({ node, world, params: { store }, named }: Server): Slots | null {
   const slot: Slot = named(store).some((one) => !areConnected(world, node.id, one.id))
@@ -40,6 +55,7 @@ function stateless({ node, world, params: { store }, named }: Server): Slots | n
 
 function logins(seen: Server): Vessel | Slots | null {
   if (!seen.params.inMemory) return stateless(seen);
+  if (showsQueue(seen)) return queued(seen);
   const { came, left } = movedOf(seen);
   const items = [...seen.state.sessions].slice(-MOST_ITEMS).map((id): Item => ({
     id,
@@ -53,7 +69,7 @@ function logins(seen: Server): Vessel | Slots | null {
     level: seen.state.sessions.size,
     limit: null,
     items,
-    isCounted: !isBacklogged(seen),
+    isCounted: true,
     ringed: came.length + left.length > 0 ? followedVisits(seen).at(0)?.client : undefined,
   };
 }
@@ -67,9 +83,9 @@ function seats({ state, params, nowUs }: Server): Seats {
 
 function loginsLabel(seen: Server): LabelledValue {
   const { came, left } = movedOf(seen);
-  if (came.length > 0) return { value: came.length, says: 'users logged out', stress: 'hurts' };
-  if (isBacklogged(seen))
+  if (showsQueue(seen))
     return { value: waitingCount(seen.state.station), says: 'calls queued', stress: 'warns' };
+  if (came.length > 0) return { value: came.length, says: 'new logins here', stress: 'hurts' };
   if (left.length > 0) return { value: left.length, says: 'sessions left behind', stress: 'warns' };
   return { value: seen.state.sessions.size, says: 'local sessions' };
 }

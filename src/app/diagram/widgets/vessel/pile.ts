@@ -43,7 +43,10 @@ function drawRow(data: Vessel, { width, height }: DrawContext<Vessel>): Mark[] {
   const said = [state ?? countOf(data), countOf(data)].find((one) => labelledValueWidth(one, 17) <= width);
   const top = height >= 46 && said && !data.isCounted ? 22 : 0;
   const isPlain = items.every(({ text: words }) => words === '');
-  const size = Math.min(isPlain ? 13 : 24, height - top - 2);
+  const holdsAll = (dot: number): boolean =>
+    Math.floor((height - top) / (dot + 3)) * Math.floor(width / (dot + 3)) >= items.length;
+  // Dots shrink before any is left out, because a reader counts them.
+  const size = Math.min(isPlain ? ([13, 11, 9, 7].find(holdsAll) ?? 13) : 24, height - top - 2);
   const pitch = Math.max(size, ...items.map((item) => (isPlain ? 0 : itemWidth(item, size)))) + 3;
   const rows = Math.max(1, Math.floor((height - top) / (size + 3)));
   const showsText = items.length <= rows * Math.floor(width / pitch);
