@@ -24,11 +24,11 @@ function writersIn(nodes: readonly SeenNode[]): SeenNode[] {
   return nodes.filter(({ kind }) => kind === FEED_WRITER);
 }
 
-export function withoutWriter({ gone, nodes }: DowntimeContext): string {
-  const writers = writersIn(nodes);
-  const own = outboxOf(nodes).filter(({ author }) => writers[writerOf(author, writers.length)] === gone);
-  const waiting = own.length > 0 ? `. ${counted(own.length, 'post')} ${waits(own.length)} for it` : '';
-  return `new posts of its authors reach no feed, so readers get stale feeds${waiting}`;
+export function withoutWriter({ nodes }: DowntimeContext): string {
+  const { length } = writersIn(nodes);
+  return length > 1
+    ? `it is one of ${length} writers: posts of its authors reach no feed, so their followers get stale feeds`
+    : 'new posts reach no feed, so readers get stale feeds';
 }
 
 export function withoutCopy({ gone, nodes }: DowntimeContext): string | null {

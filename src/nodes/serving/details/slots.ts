@@ -46,8 +46,8 @@ export type Shelf = {
 };
 
 /** The requests a second that reach a level, and those that go on to the next one. `limit`: the most that it can serve.
- * `isQuiet`: its number stands elsewhere already. */
-export type Funnel = { reach: number; passed: number; limit?: number; isQuiet?: boolean };
+ * `isQuiet`: its number stands elsewhere already. `overSec`: the time over which `reach` is averaged. */
+export type Funnel = { reach: number; passed: number; limit?: number; isQuiet?: boolean; overSec?: number };
 
 /** Items side by side under a heading. Those that do not fit are counted. */
 export type List = {

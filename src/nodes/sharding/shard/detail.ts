@@ -55,7 +55,7 @@ function requests(seen: Watched<Params>): Slots {
     slots,
     more: 0,
     columns: ROUTED_SHOWN,
-    funnel: { reach, passed: Math.min(reach, limit), limit },
+    funnel: { reach, passed: Math.min(reach, limit), limit, overSec: seen.steadySec },
   };
 }
 

@@ -184,7 +184,7 @@ function photo(posts: Watched): Lent {
           title: `${counted(late, 'post')} late`,
           state: 'stale',
           isWide: true,
-          note: ['not in all feeds yet'],
+          note: ['across all writers', 'all writers'],
         }
       : { id: 'photo', title: 'no new post by nova', state: 'absent' };
   return {

@@ -30,7 +30,7 @@ function entryOf({ spread, written }: Waiting, at: number, isStuck: boolean): Lo
   return {
     at,
     text: `${name}, for ${feeds}|${name}`,
-    end: isStuck ? 'stuck' : 'next',
+    end: isStuck ? 'stuck' : 'queued',
     state: isStuck ? 'harm' : 'fresh',
   };
 }
@@ -73,7 +73,7 @@ export const detail = defineDetail<FeedWriterState, Writer['params']>({
   kind: FEED_WRITER,
   head: ({ params }) => ({
     noun: 'writer',
-    setting: `${grouped(params.writesPerSec)} feed writes/s`,
+    setting: `up to ${grouped(params.writesPerSec)} writes/s`,
     said: NO_NUMBER,
   }),
   parts: { backlog },

@@ -91,6 +91,7 @@ export const kind = defineNode({
       { metric: 'latePosts', one: 'post is late for its feeds', many: 'posts are late for their feeds' },
       QUEUED,
     ],
+    whileGone: () => 'a feed has only the ids of its posts, so no feed loads without it',
     afterAction,
   },
   unaffectedBy: { skew: 'compares no clocks' },

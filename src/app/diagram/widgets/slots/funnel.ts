@@ -17,17 +17,18 @@ export const LOAD_HEIGHT = 28;
 const CAPACITY_FRACTION = 0.6;
 
 /** Draws the request rate as a bar, with a marker at the capacity. */
-export function loadMarks({ reach: incoming, limit = incoming }: Funnel, width: number): Mark[] {
+export function loadMarks({ reach: incoming, limit = incoming, overSec }: Funnel, width: number): Mark[] {
   const [x, isOverloaded] = [width * CAPACITY_FRACTION, incoming > limit];
   const bar = { x: 2, y: 16, width: width - 4, height: 8 };
   const filled = Math.min(bar.width, (x * incoming) / Math.max(1, limit));
   const [rate, capacity] = [incoming, limit].map((one) => formatNumber(Math.round(one)));
   const textStyle: TextStyle = { ...NUMBER, align: 'start', ink: isOverloaded ? 'bad' : 'ink' };
+  const scoped = overSec === undefined ? [] : [`${rate} req/s, mean of ${overSec} s`];
   return [
     box(bar, 4, { fill: 'hover' }),
     ...(filled >= 1 ? [box({ ...bar, width: filled }, 4, { fill: isOverloaded ? 'bad' : 'acc' })] : []),
     box({ x, y: 0, width: 2, height: 27 }, 1, { fill: 'ink' }),
-    ...fitText([`${rate} req/s`, `${rate}/s`], { x: 2, y: 7 }, x - 8, textStyle),
+    ...fitText([...scoped, `${rate} req/s`, `${rate}/s`], { x: 2, y: 7 }, x - 8, textStyle),
     ...fitText([`capacity: ${capacity}/s`, `${capacity}/s`], { x: x + 8, y: 7 }, width - x - 8),
   ];
 }
