@@ -30,7 +30,7 @@ import { dataWay } from './plan';
 import { showLimit, takeNext } from './serving';
 import { isConfig, onReportTimer, REPORT, startSidecar, takeConfig } from './sidecar';
 import { admits, HELD } from './sidecar-calls';
-import { inspectSidecar, SIDECAR_IMPACTS, sidecarImpact } from './sidecar-words';
+import { inspectSidecar, SIDECAR_IMPACTS, sidecarImpact, withoutInstance } from './sidecar-words';
 
 function onMessage(ctx: ServiceContext, state: ServiceState, message: Message): void {
   const { sidecar } = state;
@@ -159,6 +159,7 @@ export const kind = defineNode({
       state.station.busy >= workers && waitingCount(state.station) > 0
         ? state.station.workers.map((_, worker) => awaitedBy(state, worker))
         : [],
+    whileGone: withoutInstance,
     answers: LOOKUP_ANSWERS,
     impact: [QUEUED, ...SIDECAR_IMPACTS],
   },

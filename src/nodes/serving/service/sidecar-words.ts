@@ -1,5 +1,6 @@
 /** What the card, the inspector and the narration say of a sidecar. */
-import { US_PER_S, type NodeSummary, type Impact, type Plain } from '../../../kernel/index';
+import { stateOf, US_PER_S, type DowntimeContext, type NodeSummary, type Impact, type Plain } from '../../../kernel/index';
+import { SERVICE } from '../kinds';
 import { canServe, type Sidecar } from './sidecar';
 
 /** Why requests fail here: a chip, and a sentence. */
@@ -25,6 +26,18 @@ export function sidecarChip(sidecar: Sidecar | null): NodeSummary['chip'] {
 
 export function sidecarImpact(sidecar: Sidecar | null): string | null {
   return troubleOf(sidecar)?.[1] ?? null;
+}
+
+/** Why calls no longer fail at an instance that is gone; null while a sidecar still routes to it. */
+export function withoutInstance({ gone, nodes }: DowntimeContext): string | null {
+  if (gone.params.controlPlane === '' || gone.params.isEdge === true) return null;
+  const routes = nodes.flatMap((node) =>
+    node !== gone && node.up ? (stateOf(node, SERVICE)?.sidecar?.routes?.services ?? []) : [],
+  );
+  const isRouted = routes.some(({ instances, canary }) => canary === gone.id || instances.includes(gone.id));
+  return routes.length === 0 || isRouted
+    ? null
+    : 'it sends no heartbeats, so the sidecars no longer route to it';
 }
 
 export const SIDECAR_IMPACTS: readonly Impact[] = [

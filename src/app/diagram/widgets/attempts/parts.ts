@@ -2,6 +2,7 @@
  * The `parts` form of the attempts widget: a few requests with a lane for each sub-request. All start at the left edge,
  * so the sub-request that determines the latency ends furthest right.
  */
+import { US_PER_S } from '../../../../kernel/time';
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber, formatSpan } from '../../../../ui/format';
 import type { WidgetData } from '../renderers';
@@ -41,15 +42,17 @@ function inkOf({ end, try: attempt }: Lane['bars'][number], { isLate }: Lane): I
   return end === 'cancelled' ? 'link' : 'acc';
 }
 
-/** Alternative wordings of a request's outcome and its reason. */
-function headingOf({ fromUs, untilUs, hasFailed, notes }: Row, isTimed = true): string[] {
+/**
+ * Alternative wordings of a request's outcome and its reason.
+ * @param nowUs for a request that stays on screen: the heading then tells its age
+ */
+function headingOf({ fromUs, untilUs, hasFailed, notes }: Row, isTimed = true, nowUs?: number): string[] {
   const tookUs = Math.round(((untilUs ?? 0) - fromUs) / 1000) * 1000;
-  const end = hasFailed
-    ? 'failed'
-    : untilUs === undefined
-      ? 'pending'
-      : `succeeded${isTimed ? ` in ${formatSpan(tookUs)}` : ''}`;
-  const short = hasFailed || untilUs === undefined ? end : 'succeeded';
+  const short = hasFailed ? 'failed' : untilUs === undefined ? 'pending' : 'succeeded';
+  const duration = isTimed && short === 'succeeded' ? ` in ${formatSpan(tookUs)}` : '';
+  const ageUs = (nowUs ?? 0) - (untilUs ?? Infinity);
+  const age = ageUs >= US_PER_S ? ` ${Math.round(ageUs / US_PER_S)} s ago` : '';
+  const end = short + duration + age;
   return [
     ...notes.flatMap((note) => [`Request ${end}: ${note}`, `Request ${short}: ${note}`]),
     ...notes,
@@ -224,7 +227,7 @@ function sidecarMarks(
   const xOf = (position: number): number =>
     left + ((right - left) * position) / (isByCallee ? callees : bars).length;
   const scale = { xOf, left, width: right, lane: high - 4, nowUs };
-  const heading = { words: headingOf(row, false), stress: row.hasFailed ? 'hurts' : 'calm' } as const;
+  const heading = { words: headingOf(row, false, nowUs), stress: row.hasFailed ? 'hurts' : 'calm' } as const;
   const calls = [
     ...barsMarks({ ...one, bars }, { ...row, fromUs: 0 }, scale, y),
     ...(one.said ? labelledValueMarks(one.said, { x: width, y }, 24, 'end') : []),
