@@ -137,6 +137,11 @@ function explains({
 
 export const narration: KindNarration<GatewayState, GatewayParams> = {
   explains,
+  // Under load some records are always on their way, so only a fault of the audit log makes them news.
+  atRisk: ({ state, params, it }) =>
+    state && it !== '' && it === params.audit && state.durable.records.length > 0
+      ? `{me} buffers ${counted(state.durable.records.length, 'audit record')} for {it}`
+      : null,
   impact: [
     {
       metric: 'undecided',
@@ -144,7 +149,6 @@ export const narration: KindNarration<GatewayState, GatewayParams> = {
       many: 'requests passed without a decision',
     },
     { metric: 'unrecorded', one: 'request has no audit record', many: 'requests have no audit record' },
-    { metric: 'records', one: 'audit record is buffered', many: 'audit records are buffered' },
     { metric: 'oldDecisions', one: 'request got a cached decision', many: 'requests got a cached decision' },
   ],
 };

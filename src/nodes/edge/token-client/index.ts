@@ -188,6 +188,10 @@ export const kind = defineNode({
   }),
   pictures: [exchanges],
   narration: {
+    whileGone: ({ gone, nodes }) =>
+      nodes.some((one) => one !== gone && one.kind === gone.kind && one.up)
+        ? 'none of its requests reach the gateway now, only those of the other clients'
+        : null,
     explains: ({ state, count }) =>
       state?.theft?.isRefused === false && count('stolenAnswers') > 0
         ? 'the gateway still accepts the stolen token'

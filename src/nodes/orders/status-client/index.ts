@@ -128,6 +128,10 @@ export const kind = defineNode({
   }),
   inspect: ({ rate, open }) => ({ ratePerSec: rate, endUnknown: open }),
   narration: {
+    explains: ({ me, it, isGone, params, count }) =>
+      it === me && !isGone && count('requests.rejected') > 0
+        ? `the load exceeds the capacity of ${params.to}`
+        : null,
     impact: [
       {
         metric: 'wronglyDone',
