@@ -129,8 +129,8 @@ export const lab: Lab = {
     },
   ],
   opening: {
-    cards: ['users', 'balancer', 'instances', 'registry'],
-    columns: [1, 1, 1, 1],
+    cards: ['users', 'balancer', 'app', 'instances', 'registry'],
+    columns: [1, 2, 1, 1],
     opened: [
       { id: 'balancer', isSpare: true },
       { id: 'registry', wide: 1.9, hasLanes: true },

@@ -128,7 +128,11 @@ function confirmedBy(id: string, hops: readonly Hop[] = []): Cell {
   return (decision && CELL_BY_STATE[decision.says === 'commit' ? 'committed' : 'aborted']) ?? NONE;
 }
 
-function transactionsOf(nodeData: readonly NodeData[], hops: Board['hops'], firstId: number | null): TransactionRow[] {
+function transactionsOf(
+  nodeData: readonly NodeData[],
+  hops: Board['hops'],
+  firstId: number | null,
+): TransactionRow[] {
   const rows = new Map<number, { row: number; atUs: number }>();
   const recordRow = (id: number, row: number, atUs: number): void => {
     const previous = rows.get(id);
@@ -141,7 +145,9 @@ function transactionsOf(nodeData: readonly NodeData[], hops: Board['hops'], firs
   const known = nodeData.map(cellsOf);
   const isCoordinatorDown = nodeData.some(({ role, up }) => role === 'coordinator' && !up);
   const all = [...rows].map(([id, { row, atUs }]): TransactionRow => {
-    const cells = known.map((states, i) => states.get(id) ?? confirmedBy(nodeData[i]?.id ?? '', hops.get(id)));
+    const cells = known.map(
+      (states, i) => states.get(id) ?? confirmedBy(nodeData[i]?.id ?? '', hops.get(id)),
+    );
     const blocked = nodeData.filter(
       (_, i) => cells[i]?.standing === 'blocked' || (isCoordinatorDown && cells[i]?.standing === 'doubt'),
     );

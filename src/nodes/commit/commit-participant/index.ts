@@ -384,7 +384,9 @@ export const kind = defineNode({
   narration: {
     whileGone: withoutParticipant,
     explains: ({ isGone, count }) =>
-      !isGone && count('lockTimeouts') > 0 ? 'requests wait too long for the locks that transactions hold' : null,
+      !isGone && count('lockTimeouts') > 0
+        ? 'requests wait too long for the locks that transactions hold'
+        : null,
     impact: [{ metric: 'blocked', one: 'lock is blocked', many: 'locks are blocked', isShared: true }],
   },
   unaffectedBy: { skew: 'compares no clocks' },

@@ -1,5 +1,12 @@
 /** What the card, the inspector and the narration say of a sidecar. */
-import { stateOf, US_PER_S, type DowntimeContext, type NodeSummary, type Impact, type Plain } from '../../../kernel/index';
+import {
+  stateOf,
+  US_PER_S,
+  type DowntimeContext,
+  type NodeSummary,
+  type Impact,
+  type Plain,
+} from '../../../kernel/index';
 import { SERVICE } from '../kinds';
 import { canServe, type Sidecar } from './sidecar';
 

@@ -101,7 +101,9 @@ function requests(seen: FanOut): Parts {
     limitUs,
     ...(params.replicas > 1 && { defence: { says, isOff } }),
     rows: old.length > 0 ? old : rows,
-    ...(rows.length === 0 && seen.troubleUs !== null && seen.count('asked', 2 * secondUs) === 0 && { missing: 'No request arrives' }),
+    ...(rows.length === 0 &&
+      seen.troubleUs !== null &&
+      seen.count('asked', 2 * secondUs) === 0 && { missing: 'No request arrives' }),
   };
 }
 
