@@ -5,7 +5,6 @@ import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { hasFaultyLink } from '../../serving/details/notes';
 import { areConnected } from '../../serving/details/reach';
-import { grouped } from '../../serving/phrases';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
 import { typicalClient } from '../typical-client';
 
@@ -20,7 +19,7 @@ function screen({ node, members, world, nowUs }: Watched): Screen | null {
     is: 'screen',
     title: 'Your chat',
     of: '',
-    who: members.every(({ up }) => up) ? `one of ${grouped(client.share)} clients` : `a client of ${node.id}`,
+    who: members.every(({ up }) => up) ? 'one of the idle clients' : `a client of ${node.id}`,
   } as const;
   const canReach = members.some(({ id }) => areConnected(world, id, client.gateway));
   if (!client.isOffline && !canReach)
@@ -44,13 +43,11 @@ function screen({ node, members, world, nowUs }: Watched): Screen | null {
       ? { text: 'Rejected', small: `by ${client.gateway}` }
       : { text: 'No connection', small: `to ${client.gateway}` };
   if (next?.isAgain) items.push({ form: 'row', ...failure, state: 'harm' });
-  // Without jitter, a client waits only because it takes a missed heartbeat to notice a silent loss.
-  const waitsFor = node.params.jitterSec === 0 ? 'Notices the loss in' : 'Reconnects in';
   items.push(
     next
       ? {
           form: 'value',
-          small: next.isAgain ? 'Retries in' : waitsFor,
+          small: next.isAgain ? 'Retries in' : 'Tries to connect in',
           text: seconds(next.atUs - nowUs),
           isLarge: true,
           state: 'waits',

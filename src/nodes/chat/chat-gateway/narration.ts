@@ -2,6 +2,7 @@
 import {
   isKilled,
   stateOf,
+  type DowntimeContext,
   type NodeActionContext,
   type SeenNode,
   type KindNarration,
@@ -39,6 +40,14 @@ function whileOffline({ actor, nodes, count }: NodeActionContext): { says: strin
   };
 }
 
+function afterKill({ gone, nodes }: DowntimeContext): string {
+  const next = nodes.find((node) => node !== gone && stateOf(node, CHAT_GATEWAY));
+  if (!next || !nodes.some((node) => stateOf(node, CHAT_CROWD)?.isRefused))
+    return 'its connections closed together, so its clients must all reconnect';
+  const limit = grouped(Number(next.params.handshakesPerSec));
+  return `its connections closed together. {${next.id}} opens only ${limit} a second and rejects the rest, so clients are still offline`;
+}
+
 export const narration: KindNarration = {
   afterAction: (acted) => {
     const { actor, nodes, isAlone, count } = acted;
@@ -50,11 +59,11 @@ export const narration: KindNarration = {
       : '';
     return { says: `the system has recovered${why}`, tone: 'good' };
   },
-  whileGone: ({ gone, nodes, count }) => {
+  whileGone: (downtime) => {
+    const { gone, nodes, count } = downtime;
     if (!nodes.some((node) => node !== gone && stateOf(node, CHAT_GATEWAY)))
       return 'no other gateway is left for its clients';
-    if (isKilled(gone))
-      return areOffline(nodes) ? 'its connections closed together, so its clients all reconnect' : null;
+    if (isKilled(gone)) return areOffline(nodes) ? afterKill(downtime) : null;
     if (!nodes.some((node) => node.kind === CHAT_CROWD && count(node, 'cutOff') > 0)) {
       const shares = nodes.flatMap((node) => stateOf(node, CHAT_CROWD)?.shares ?? []);
       return shares.some(({ gateway, taken }) => gateway === gone.id && taken > 0)
