@@ -7,6 +7,7 @@ import { lessonStepsOf } from '../scenario/lesson';
 import { builtIn, loadDetails } from '../scenario/parts';
 import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';
+import { runFor } from './testing/runs';
 
 const PRESS_SEC = 12.7;
 
@@ -41,6 +42,19 @@ it('in a split, one user of AP sees a stale price, and the northern user of CP n
   expect(cp.says('north-cp')).toContain('Rejected');
   // The newest write of this run is from the south.
   expect(cp.says('south-cp')).toContain('Your change is saved.');
+});
+
+it('a request that its client cancels in a spike shows as no failure', async () => {
+  const [{ lab }, lesson] = await Promise.all([openLab('cap'), loadLesson('cap')]);
+  await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
+  const session = runFor(lab, 3, { knobs: lesson?.opening, inputs: ['3s..8s spike clients 10x'] });
+  const cards = lesson?.picture?.opening?.opened ?? [];
+  for (let ms = 3500; ms < 9000; ms += 250) {
+    session.advance(ms * 1000);
+    const shown = JSON.stringify(viewOfDetails(session, { cards, names: lab.names ?? {} }).cards);
+    expect(shown).toContain('In the north');
+    expect(shown).not.toMatch(/rejected|timed out|no response|failed/i);
+  }
 });
 
 it('a balance is wrong only after a snapshot without a version', async () => {

@@ -7,6 +7,8 @@ import type { QuorumNodeState } from '../../nodes/quorum/quorum-node/index';
 import type { StoreScore } from '../../nodes/quorum/view';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
+import { narrate } from '../../run/narration/index';
+import { textOf } from '../../run/narration/parts';
 import type { Lab } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -67,6 +69,11 @@ describe('the same clients', BUSY, () => {
       expect(ap.slice(0, count)).toEqual(cp.slice(0, count));
       expect(ca.slice(0, count)).toEqual(cp.slice(0, count));
     }
+  });
+
+  it('cancel most requests in a spike, which the narration tells', () => {
+    const session = runFor(lab, 7, { inputs: ['3s..8s spike clients 10x'] });
+    expect(textOf(narrate(session)?.parts ?? [])).toContain('Most requests are cancelled');
   });
 });
 

@@ -64,15 +64,30 @@ export function sharedWordsFor({ world, names }: Watched, value: number | undefi
 }
 
 /**
+ * A client's last operations, without those that it cancelled to start the next of its script. They say nothing about
+ * the store.
+ */
+function endedOf(client: SeenNode): OperationRecord[] {
+  const disk = diskOf(client, STORE_CLIENT);
+  if (!disk) return [];
+  const { history, open } = disk;
+  const ended = history.items.slice(Math.max(0, history.length - LOOKED_BACK), history.length);
+  const starts = new Set([
+    ...ended.map((one) => `${one.client} ${one.invokedUs}`),
+    ...open.flatMap((one) => (one ? `${one.session} ${one.invokedUs}` : [])),
+  ]);
+  return ended.filter((one) => one.outcome === 'ok' || !starts.has(`${one.client} ${one.endedUs}`));
+}
+
+/**
  * The sides at the newest write that is older than the timeout. That one has ended in every store, so all follow it.
  * @param store the group of its nodes
  */
 export function sidesOf({ world, named, nowUs }: Watched, store: unknown): Side[] {
   const all = world.nodes.flatMap((node) => {
-    const history = diskOf(node, STORE_CLIENT)?.history;
-    const server = history && named(String(node.params.to)).at(0);
-    if (!history || !server || server.params.group !== store) return [];
-    const ended = history.items.slice(Math.max(0, history.length - LOOKED_BACK), history.length);
+    const server = diskOf(node, STORE_CLIENT) && named(String(node.params.to)).at(0);
+    if (!server || server.params.group !== store) return [];
+    const ended = endedOf(node);
     const ofKey = ended.filter(({ operation }) => operation.key === KEY);
     const untilUs = nowUs - Number(node.params.timeoutMs) * US_PER_MS;
     const writes = ofKey.filter((one) => writtenBy(one) !== undefined && one.invokedUs < untilUs);

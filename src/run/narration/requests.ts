@@ -140,7 +140,11 @@ function describeClients(clients: Clients): Statement {
   if (isFailing && !isUsual)
     return { rule: 'errors', tone: 'bad', parts: say`${errors}${describeErrorRate(clients) || quiet}` };
   if (pending) return { rule: 'pending', tone: 'warn', parts: andErrors(pending) };
-  const degraded = describeFallbacks(clients) ?? describeLatency(clients) ?? describeThroughput(clients);
+  const degraded =
+    describeCancelled(clients) ??
+    describeFallbacks(clients) ??
+    describeLatency(clients) ??
+    describeThroughput(clients);
   if (degraded) return { rule: 'degraded', tone: 'warn', parts: andErrors(degraded) };
   if (isUsual) return { rule: 'usualErrors', tone: 'calm', parts: say`${errors}, about as often as before` };
   // Without a success since the last error or the action, the absence of errors proves nothing.
@@ -221,6 +225,15 @@ function describePending(clients: Clients): NarrationPart[] | null {
 function shows({ context, now, previous }: Clients, isSo: (signals: Signals) => boolean): boolean {
   const isHealed = context.action.healedUs !== null;
   return now.toUs > context.startUs && isSo(now) && (isHealed || isSo(previous));
+}
+
+/** Cancelled requests are neither successes nor errors, so they leave a gap below the offered traffic. */
+function describeCancelled({ context, sources, now, from }: Clients): NarrationPart[] | null {
+  const windows = storedWindows(context.session, now.fromUs).filter(({ fromUs }) => fromUs < now.toUs);
+  const cancelled = countIn(windows, endCounters(sources, ['cancelled']));
+  return 2 * cancelled > countIn(windows, sources.requests)
+    ? say`most requests${from} are cancelled: their client sends the next before the response arrives`
+    : null;
 }
 
 function describeFallbacks({ now, baseline, from }: Clients): NarrationPart[] | null {

@@ -95,7 +95,7 @@ export function explains({
   facesClients,
 }: FaultContext<QuorumNodeState, QuorumParams>): string | null {
   if (state?.split?.side.length === 1 && takenNow(state, params) === 'all')
-    return '{me} responds alone, with stale data';
+    return '{me} reaches no other replica, and responds from its own';
   if (!isGone || state?.split !== null || state.silent.size !== 1 || !state.silent.has(it)) return null;
   const n = replicaCount(state, params);
   const { read, write } = needsOf(params, n);

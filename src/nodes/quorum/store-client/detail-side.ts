@@ -1,5 +1,5 @@
 /** The user on one side of a store that detects partitions: one who sets the key, or else reads it. */
-import type { SeenNode } from '../../../kernel/index';
+import { US_PER_MS, type SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Period, Watched } from '../../serving/details/contract';
 import { hasFaultyLink } from '../../serving/details/notes';
@@ -7,7 +7,7 @@ import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { isUnanswered } from '../read-seen';
 import { detectsSplits, heldBy, sharedWordsFor, sidesOf, writtenBy, type Side } from '../sides-seen';
 
-export type Clients = Watched<{ to: string; script: number }>;
+export type Clients = Watched<{ to: string; script: number; timeoutMs: number }>;
 
 export const titleOf = ({ names }: Clients): string => names.words?.title ?? 'Key 0';
 export const nounOf = ({ names }: Clients): string => names.words?.noun ?? 'value';
@@ -30,7 +30,14 @@ function shownOn({ values }: Side, seen: Clients): string {
   return values.map((value) => sharedWordsFor(seen, value)).join(' or ') || sharedWordsFor(seen, undefined);
 }
 
-function asWriter(seen: Clients, { wrote }: Side): Pick<Screen, 'items' | 'verdict'> {
+/** What became of a write that was not confirmed. */
+function failureOf({ params }: Clients, { wrote }: Side): string {
+  if (!wrote || wrote.outcome === 'failed') return 'rejected';
+  return wrote.endedUs - wrote.invokedUs >= params.timeoutMs * US_PER_MS ? 'timed out' : 'failed';
+}
+
+function asWriter(seen: Clients, own: Side): Pick<Screen, 'items' | 'verdict'> {
+  const { wrote } = own;
   const text = sharedWordsFor(seen, writtenBy(wrote));
   const item = { form: 'value', small: `You set the ${nounOf(seen)}`, text, isLarge: true } as const;
   if (wrote?.outcome === 'ok')
@@ -40,7 +47,7 @@ function asWriter(seen: Clients, { wrote }: Side): Pick<Screen, 'items' | 'verdi
     };
   const isRefused = wrote?.outcome === 'failed';
   return {
-    items: [{ ...item, end: isRefused ? 'rejected' : 'timed out', state: 'waits' }],
+    items: [{ ...item, end: failureOf(seen, own), state: 'waits' }],
     verdict: { text: isRefused ? 'Nothing changed. Try again later.' : 'Try again later.', stress: 'warns' },
   };
 }
@@ -48,7 +55,7 @@ function asWriter(seen: Clients, { wrote }: Side): Pick<Screen, 'items' | 'verdi
 function asReader(seen: Clients, own: Side, all: readonly Side[]): Pick<Screen, 'items' | 'verdict'> {
   const [small, noun] = [titleOf(seen), nounOf(seen)];
   if (own.isRefused) {
-    const text = isUnanswered(seen, seen.node) ? 'Timed out' : 'Rejected';
+    const text = isUnanswered(seen, seen.node) ? 'No response' : 'Rejected';
     return {
       items: [{ form: 'value', small, text, end: 'try again later', state: 'waits' }],
       verdict: { text: `You get no ${noun}.`, stress: 'warns' },
@@ -97,9 +104,9 @@ export function sideArrows(seen: Clients): Arrow[] {
     { from: own.client, to: own.server },
     { from: own.server, to: own.client },
   ];
-  const failed = isUnanswered(seen, seen.node)
-    ? ({ look: 'refused', fate: 'lost', note: 'timed out' } as const)
-    : ({ look: 'refused', fate: 'turned-back', note: 'rejected' } as const);
+  const note = isWriter(own) ? failureOf(seen, own) : isUnanswered(seen, seen.node) ? 'no response' : 'rejected';
+  const isSilent = note === 'timed out' || note === 'no response';
+  const failed = { look: 'refused', fate: isSilent ? 'lost' : 'turned-back', note } as const;
   if (isWriter(own)) {
     const value = sharedWordsFor(seen, writtenBy(own.wrote));
     const set = { ...there, text: `set ${value}|${value}` };
