@@ -115,7 +115,6 @@ export function describeTransition(context: NarrationContext): NarrationPart[] |
   const current = newestFirst.filter(
     ({ me, it, atUs }) =>
       !isolated.includes(me) &&
-      context.visibility.isDrawn(me) &&
       context.visibility.isDrawn(it) &&
       context.nodes.some(({ id, up, sinceUs }) => id === me && up && sinceUs <= atUs),
   );
@@ -123,11 +122,23 @@ export function describeTransition(context: NarrationContext): NarrationPart[] |
   const about = hit.flatMap((fault) =>
     current.filter(({ it, atUs }) => atUs >= fault.atUs && affectedNodes(fault).includes(it)),
   );
-  const chosen = about.at(0) ?? current.find(({ it }) => !hit.flatMap(affectedNodes).includes(it));
+  const isDrawn = ({ me }: { me: string }): boolean => context.visibility.isDrawn(me);
+  const chosen =
+    about.find(isDrawn) ??
+    current.filter(isDrawn).find(({ it }) => !hit.flatMap(affectedNodes).includes(it)) ??
+    about.find(({ me }) => soleNodeName(context, me) !== null);
   if (!chosen) return null;
   // One sentence names all nodes to which the same was done: `ops marked s1, s2 and s3 not ready`.
   const same = current.filter(({ says, me }) => says === chosen.says && me === chosen.me);
-  return fillTemplate(chosen.says, { me: chosen.me, it: same.map(({ it }) => it).sort() });
+  const says = isDrawn(chosen) ? chosen.says : chosen.says.replaceAll('{me}', `${soleNodeName(context, chosen.me)}`);
+  return fillTemplate(says, { me: chosen.me, it: same.map(({ it }) => it).sort() });
+}
+
+/** What to call a node that is not drawn, such as `the load balancer`; null if that would be ambiguous. */
+function soleNodeName(context: NarrationContext, id: string): string | null {
+  const one = context.nodes.find((other) => other.id === id);
+  if (!one || context.nodes.some((other) => other !== one && other.kind === one.kind)) return null;
+  return `the ${context.kindOf(one).title.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())}`;
 }
 
 /** The transition with which the system has ended the fault, such as a restart by an orchestrator; else null. */

@@ -39,6 +39,15 @@ function noteOf({ node, names, shows }: Watched, visit: Visit, had: number, got:
   return node.id === first.replica ? { from: had, to: had, words } : undefined;
 }
 
+/** Writes of different replicas arrive independently, so the missing ones need not be adjacent. */
+function noteOnMissing(entries: readonly LogEntry[]): LogRow['note'] {
+  const due = entries.filter(({ state }) => state === 'due');
+  const words = due.every(({ at }, i) => at === due[0].at + i)
+    ? ['not replicated here yet', 'not here yet']
+    : ['some are not replicated here yet', 'some missing'];
+  return noteOver(due, 'due', words);
+}
+
 function log(seen: Watched<Params>): LogRows {
   const { node, world, names, params } = seen;
   const visit = followedVisit(seen);
@@ -59,12 +68,7 @@ function log(seen: Watched<Params>): LogRows {
     const state = cameLater ? (at === had ? 'gap' : 'due') : stamp <= reach[site] ? here : 'due';
     return { at, text: valueWords(names, at), state, isFollowed };
   });
-  const lastHeld = entries.findLastIndex(({ state }) => state !== 'due');
-  const missing = ['not replicated here yet', 'not here yet'];
-  const note =
-    (visit && noteOf(seen, visit, had, got)) ??
-    noteOver(entries.slice(lastHeld + 1), 'due', missing) ??
-    noteOver(entries.filter(({ state }) => state === 'due').slice(-1), 'due', missing);
+  const note = (visit && noteOf(seen, visit, had, got)) ?? noteOnMissing(entries);
   return { is: 'log', form: 'row', group: params.group, rows: [{ entries, note }], most: COLUMNS };
 }
 
