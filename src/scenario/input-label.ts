@@ -75,8 +75,10 @@ export function drawnName(naming: Naming, name: string): string {
   const [node] = nodesCalled(naming, name);
   if (hasCard(naming, name) || nodesCalled(naming, name).length === 0) return name;
   if (node.isSource) {
-    const hasOthers = naming.nodes.some(({ id, isSource }) => isSource && hasCard(naming, id));
-    return node.group !== name ? 'a client' : hasOthers ? 'other clients' : 'the clients';
+    if (node.group !== name) return 'a client';
+    const others = naming.nodes.filter(({ group, isSource }) => isSource && group !== name);
+    if (others.length === 0) return 'the clients';
+    return others.some(({ id }) => hasCard(naming, id)) ? 'other clients' : 'some clients';
   }
   const hasPeers = naming.nodes.some(({ id, kind }) => kind === node.kind && id !== node.id);
   return hasPeers ? name : `the ${node.title.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())}`;

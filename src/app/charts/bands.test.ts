@@ -79,6 +79,11 @@ describe('labels', () => {
       'Pause the clients',
     ]);
   });
+
+  it('do not call some of the clients “the clients”', async () => {
+    const naming = { ...(await namingOf('api-gateway')), shown: ['gateway', 'auth'] };
+    expect(labelsOf(naming, '1s crash bot')).toEqual(['Crash some clients']);
+  });
 });
 
 /** Any action on any of its targets in a lab. */

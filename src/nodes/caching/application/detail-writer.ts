@@ -120,9 +120,10 @@ export function writer(seen: Watched): Lent {
   const [first, rows] = [writes.at(0), writes.toSorted((a, b) => a.key - b.key)];
   const items = rows.map((write) => itemOf(seen, write));
   const verdict = first && verdictOf(seen, writes, thing);
+  const title = cacheOf(seen) ? `Your new ${thing}s` : 'Before the outage';
   return {
     said: NO_NUMBER,
-    widgets: [{ is: 'screen', title: `Your new ${thing}s`, of: '', who, items, verdict }],
+    widgets: [{ is: 'screen', title, of: '', who, items, verdict }],
     follows: writes.map(({ key, price }) => `${keyWord(seen, key)} for ${price}`).join(', '),
     arrows: first && arrowsOf(seen, first),
   };

@@ -78,7 +78,7 @@ function servers(seen: Watched): Slots | null {
   };
   const below: Slot = {
     id: 'loads',
-    title: loads > 1 ? 'all load it' : loads > 0 ? 'one loads it' : 'nobody loads',
+    title: loads > 1 ? 'all load it' : loads > 0 ? 'one loads it' : 'nobody waits for a load',
     state: loads > 1 ? 'stale' : loads > 0 ? 'loading' : 'absent',
     ...(loads > 0 && { dots: [{ look: loads > 1 ? 'wrong' : 'asks', count: loads }] }),
   };

@@ -144,6 +144,7 @@ export const kind = defineNode({
         metric: 'hiddenFailures',
         one: 'failure counted as a success',
         many: 'failures counted as successes',
+        stays: true,
       },
       {
         metric: 'overwrites',
