@@ -115,8 +115,8 @@ export const lab: Lab = {
       },
     },
   ],
-  // The router also counts a lookup that no cache answers.
-  hits: { metric: 'router.hits', over: 'router.lookups' },
+  // The router counts only reads that succeed, which leaves out the misses that an overloaded database fails.
+  hits: { metric: 'node-*.hits', over: 'node-*.lookups' },
   charts: [
     {
       id: 'moved',

@@ -1,10 +1,13 @@
 /** The detail view of a hash router: the keys of each node, and those of them that the last change has moved there. */
+import { stateOf } from '../../../kernel/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { areConnected } from '../../serving/details/reach';
 import type { Slot, Slots } from '../../serving/details/slots';
+import { DATABASE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
+import { waitingCount } from '../../serving/station';
 import { HASH_ROUTER } from '../kinds';
 import type { HashRouterState, RouterContext } from './state';
 
@@ -27,6 +30,28 @@ function head({ state: { layout }, params }: Router): Pick<CardDetail, 'setting'
 function faultOf({ node, world, named }: Router, id: string): string | undefined {
   if (areConnected(world, node.id, id)) return undefined;
   return named(id).some(({ up }) => up) ? 'cut off' : 'down';
+}
+
+/** Tells whether the database behind the caches has its queue more than half full. */
+function isDatabaseOverloaded({ named, params }: Router): boolean {
+  const databases = named(params.nodes).flatMap((node) =>
+    typeof node.params.database === 'string' ? named(node.params.database) : [],
+  );
+  return databases.some((node) => {
+    const station = stateOf(node, DATABASE)?.station;
+    return station !== undefined && 2 * waitingCount(station) > Number(node.params.queueCapacity);
+  });
+}
+
+function troubleOf(seen: Router, stranded: number): string[] {
+  const unreachable = [
+    `${counted(stranded, 'key has', 'keys have')} an owner that cannot be reached`,
+    `${stranded} unreachable`,
+  ];
+  if (!isDatabaseOverloaded(seen)) return stranded > 0 ? unreachable : [];
+  return stranded > 0
+    ? [`${unreachable[0]}. Misses overload the database.`, ...unreachable]
+    : ['Misses overload the database behind the caches', 'Database overloaded'];
 }
 
 function owners(seen: Router): Slots {
@@ -60,11 +85,8 @@ function owners(seen: Router): Slots {
     };
   });
   const stranded = layout.owners.filter((owner) => owner >= 0 && slots[owner].state === 'off').length;
-  const words = [
-    `${counted(stranded, 'key has', 'keys have')} an owner that cannot be reached`,
-    `${stranded} unreachable`,
-  ];
-  const caption = stranded > 0 ? ({ words, stress: 'hurts' } as const) : captionOf(counts, most, mean);
+  const words = troubleOf(seen, stranded);
+  const caption = words.length > 0 ? ({ words, stress: 'hurts' } as const) : captionOf(counts, most, mean);
   return { is: 'slots', slots, more: 0, caption };
 }
 
