@@ -137,7 +137,7 @@ describe('the line', () => {
     const lab = (await loadLab('cache-patterns')) ?? expect.fail();
     const knobs = { ...(await loadLesson('cache-patterns'))?.opening };
     expect(textOf(narrate(runFor(lab, 9, { knobs, inputs: ['5s kill db'] }))?.parts ?? [])).toMatch(
-      /^db was killed\. \d+ acknowledged writes exist only in the memory of cache\. No request fails\.$/,
+      /^db was killed\. \d+ acknowledged values exist only in the memory of cache\. No request fails\.$/,
     );
   });
 

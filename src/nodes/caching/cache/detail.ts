@@ -3,7 +3,6 @@ import { stateOf, US_PER_MS, type Message, type ParamsOf, type SeenNode } from '
 import { peek, sizeOf } from '../../../patterns/cache/index';
 import { factsOf } from '../../../patterns/cache-refresh/index';
 import {
-  dirtyCount,
   STRATEGIES,
   unflushed,
   type CachingStrategy,
@@ -117,11 +116,11 @@ function strategyOf(seen: Watched): (typeof STRATEGIES)[CachingStrategy] | undef
 function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
   const strategy = strategyOf(seen);
   if (!strategy || !database || !hasValues(seen, database)) return undefined;
-  const [{ title }, dirty] = [strategy, dirtyCount(seen.state.buffer)];
+  const [{ title }, dirty] = [strategy, seen.state.buffer.newest.size];
   if (!database.up || isCutOff(seen.world, database)) {
     const fault = `${database.id} is ${database.up ? 'cut off' : 'down'}`;
     const effect =
-      dirty > 0 ? `${counted(dirty, 'key exists', 'keys exist')} only in the cache` : 'no write reaches it';
+      dirty > 0 ? `${counted(dirty, 'new value is', 'new values are')} only here` : 'no write reaches it';
     return { words: [`${fault}: ${effect}`, fault], stress: 'hurts' };
   }
   if (dirty > 0 || strategy === STRATEGIES.writeBehind)

@@ -222,9 +222,9 @@ export const kind = defineNode({
       },
     ],
     atRisk: ({ state, params, it, isGone }) => {
-      const dirty = state && isGone && it === params.database ? dirtyCount(state.buffer) : 0;
-      const writes = counted(dirty, 'acknowledged write exists', 'acknowledged writes exist');
-      return dirty > 0 ? `${writes} only in the memory of {me}` : null;
+      const dirty = state && isGone && it === params.database ? state.buffer.newest.size : 0;
+      const values = counted(dirty, 'acknowledged value exists', 'acknowledged values exist');
+      return dirty > 0 ? `${values} only in the memory of {me}` : null;
     },
     explains: ({ state, params, it, isGone }) =>
       state && isGone && it === params.database ? '{me} can serve only the keys that it still holds' : null,

@@ -4,6 +4,7 @@ import { clientFields } from '../client-fields';
 import type { Seen, Watched } from '../details/contract';
 import type { Wire } from '../details/widgets';
 import { isWell, remark, type Remark } from '../details/notes';
+import { isCutOff } from '../details/reach';
 import type { Seat, Seats, Wall } from '../details/seats';
 import { sentOf } from '../details/sent';
 import type { Slot, Slots } from '../details/slots';
@@ -144,11 +145,11 @@ export function isUnused({ params, state, count, secondUs }: Service): boolean {
 }
 
 /** How the service is, in one tile. It is shown only on request. */
-export function health({ node, params, shows, count, secondUs }: Service): Slots | null {
+export function health({ node, world, params, shows, count, secondUs }: Service): Slots | null {
   if (!shows.includes('health')) return null;
   const calls = count('requests.arrived', secondUs) > 0 ? 'Calls arrive.' : 'No call arrives.';
   const tile: Slot = isWell(node)
-    ? { id: 'health', title: 'It is healthy.', state: 'held', note: [calls] }
+    ? { id: 'health', title: isCutOff(world, node) ? 'It is cut off.' : 'It is healthy.', state: 'held', note: [calls] }
     : {
         id: 'health',
         title: params.hangRatio === 1 ? 'It never responds.' : 'It is degraded.',

@@ -112,7 +112,7 @@ function draw(screen: Screen, { signals, ...size }: DrawContext<Screen>): Mark[]
     box(frame, 26, { fill: 'ground', stroke: 'link', thick: 2 }),
     ...screenMarks(screen, frame),
     ...fitText([screen.who], { x: size.width / 2, y: bottom - 9 }, size.width, { align: 'middle' }),
-    ...(signals ? signalsLine(signals, 'all', size.width / 2, size.height - 8, size.width) : []),
+    ...(signals ? signalsLine(signals, 'all here', size.width / 2, size.height - 8, size.width) : []),
   ];
 }
 
