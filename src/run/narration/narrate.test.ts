@@ -133,6 +133,15 @@ describe('the line', () => {
     expect(orders + entries).not.toContain('recovered');
   });
 
+  it('sees no retry storm in a spike from clients that never retry', async () => {
+    const lab = (await loadLab('api-design')) ?? expect.fail();
+    const knobs = { ...(await loadLesson('api-design'))?.opening };
+    const inputs = ['12s isolate db', '16s..21s spike shoppers 10x'];
+    const line = textOf(narrate(runFor(lab, 20.5, { knobs, inputs }))?.parts ?? []);
+    expect(line).toContain('counted as successes');
+    expect(line).not.toContain('retry storm');
+  });
+
   it('tells of writes that only the cache has, although no request fails', async () => {
     const lab = (await loadLab('cache-patterns')) ?? expect.fail();
     const knobs = { ...(await loadLesson('cache-patterns'))?.opening };

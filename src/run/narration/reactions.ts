@@ -130,7 +130,9 @@ export function describeTransition(context: NarrationContext): NarrationPart[] |
   if (!chosen) return null;
   // One sentence names all nodes to which the same was done: `ops marked s1, s2 and s3 not ready`.
   const same = current.filter(({ says, me }) => says === chosen.says && me === chosen.me);
-  const says = isDrawn(chosen) ? chosen.says : chosen.says.replaceAll('{me}', `${soleNodeName(context, chosen.me)}`);
+  const says = isDrawn(chosen)
+    ? chosen.says
+    : chosen.says.replaceAll('{me}', `${soleNodeName(context, chosen.me)}`);
   return fillTemplate(says, { me: chosen.me, it: same.map(({ it }) => it).sort() });
 }
 

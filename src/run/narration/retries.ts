@@ -48,8 +48,11 @@ export function describeRetryStorm(context: NarrationContext): NarrationPart[] |
       const [own, callers] = [ratesOf(to), ratesOf(incoming.map(({ from }) => from).filter(mayRetry))];
       // A cold cache raises the calls too, but not above one for each request.
       const callsEach = Math.max(1, own.usual / Math.max(1, callers.usual));
+      // More traffic from callers that never retry is no storm.
+      const others = ratesOf(incoming.map(({ from }) => from).filter((one) => !mayRetry(one)));
+      const attempts = own.now - Math.max(0, others.now - others.usual);
       const isRetried =
-        own.now > Math.max(MIN_PER_SEC, AMPLIFICATION * own.usual, AMPLIFICATION * callsEach * callers.now);
+        attempts > Math.max(MIN_PER_SEC, AMPLIFICATION * own.usual, AMPLIFICATION * callsEach * callers.now);
       return isRetried && own.usual >= 1 ? [{ who: describeReceiver(context, name, to), ...own }] : [];
     },
   );

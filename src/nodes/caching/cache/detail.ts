@@ -2,11 +2,7 @@
 import { stateOf, US_PER_MS, type Message, type ParamsOf, type SeenNode } from '../../../kernel/index';
 import { peek, sizeOf } from '../../../patterns/cache/index';
 import { factsOf } from '../../../patterns/cache-refresh/index';
-import {
-  STRATEGIES,
-  unflushed,
-  type CachingStrategy,
-} from '../../../patterns/caching-strategies/index';
+import { STRATEGIES, unflushed, type CachingStrategy } from '../../../patterns/caching-strategies/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineDetail, type KindDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';

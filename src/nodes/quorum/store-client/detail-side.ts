@@ -104,7 +104,11 @@ export function sideArrows(seen: Clients): Arrow[] {
     { from: own.client, to: own.server },
     { from: own.server, to: own.client },
   ];
-  const note = isWriter(own) ? failureOf(seen, own) : isUnanswered(seen, seen.node) ? 'no response' : 'rejected';
+  const note = isWriter(own)
+    ? failureOf(seen, own)
+    : isUnanswered(seen, seen.node)
+      ? 'no response'
+      : 'rejected';
   const isSilent = note === 'timed out' || note === 'no response';
   const failed = { look: 'refused', fate: isSilent ? 'lost' : 'turned-back', note } as const;
   if (isWriter(own)) {

@@ -149,7 +149,12 @@ export function health({ node, world, params, shows, count, secondUs }: Service)
   if (!shows.includes('health')) return null;
   const calls = count('requests.arrived', secondUs) > 0 ? 'Calls arrive.' : 'No call arrives.';
   const tile: Slot = isWell(node)
-    ? { id: 'health', title: isCutOff(world, node) ? 'It is cut off.' : 'It is healthy.', state: 'held', note: [calls] }
+    ? {
+        id: 'health',
+        title: isCutOff(world, node) ? 'It is cut off.' : 'It is healthy.',
+        state: 'held',
+        note: [calls],
+      }
     : {
         id: 'health',
         title: params.hangRatio === 1 ? 'It never responds.' : 'It is degraded.',
