@@ -25,7 +25,7 @@ export function withoutParticipant({ nodes, count }: DowntimeContext): string | 
   const coordinator = nodes.find(({ kind }) => kind === COMMIT_COORDINATOR);
   if (!coordinator || coordinator.params.majority === true) return null;
   const aborted = count(coordinator, 'aborted');
-  const says = 'nothing can commit without its vote';
+  const says = 'no new transaction can commit without its vote';
   return aborted > 0 ? `${says}: {${coordinator.id}} has aborted ${counted(aborted, 'transaction')}` : says;
 }
 

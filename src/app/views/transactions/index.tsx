@@ -97,7 +97,8 @@ function TransactionBoard({ board, followed }: { board: Board; followed: Followe
         <b className={styles.locks} data-bad={isBlocked || undefined}>
           Locks
         </b>
-        {nodes.map(({ id, up }) => {
+        {nodes.map(({ id, up }, i) => {
+          const isLocked = board.transactions.some(({ cells }) => cells[i]?.standing === 'blocked');
           const claimants = queues[participants.findIndex((one) => one.id === id)];
           return (
             <div key={id}>
@@ -106,7 +107,7 @@ function TransactionBoard({ board, followed }: { board: Board; followed: Followe
                 (up ? (
                   <LockHolder claimants={claimants} followed={followed.id} />
                 ) : (
-                  <span className={styles.pill}>down</span>
+                  <span className={styles.pill}>{isLocked ? 'down, still locked' : 'down'}</span>
                 ))}
             </div>
           );

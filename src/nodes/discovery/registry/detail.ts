@@ -73,10 +73,14 @@ export const detail = defineDetail<RegistryState, RegistryParams>({
   }),
   parts: { leases },
   lends: { plans },
+  // The links of all callers meet at the registry, so one label stands for them.
   wires: (_, { node, world }) =>
-    world.nodes.flatMap(({ id, params }) =>
-      params.looksUpAt === node.id
-        ? { from: node.id, to: id, items: [{ id: 'list', text: 'cached list', look: 'note' } as const] }
-        : [],
-    ),
+    world.nodes
+      .filter(({ up, params }) => up && params.looksUpAt === node.id)
+      .slice(0, 1)
+      .map(({ id }) => ({
+        from: node.id,
+        to: id,
+        items: [{ id: 'list', text: 'cached list', look: 'note' } as const],
+      })),
 });

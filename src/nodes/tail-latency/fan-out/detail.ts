@@ -29,7 +29,7 @@ function notesOf(parts: readonly Bar[][], last: readonly Bar[], isLate: boolean)
     ];
   const copy = last.find((bar) => bar.try > 1 && bar.end === 'answer');
   if (copy) return [`${last[0].to} was late, ${copy.to} served the hedge`, `${copy.to} served the hedge`];
-  return isLate ? [`the response waits for ${last[0].to}`, `waits for ${last[0].to}`] : [];
+  return isLate ? [`the response had to wait for ${last[0].to}`, `${last[0].to} was late`] : [];
 }
 
 /** @param asked the try of its user */
@@ -53,7 +53,7 @@ function rowOf(tries: readonly Try[], asked: Bar, nowUs: number): Row {
         : bar.end === 'cancelled'
           ? { ...bar, says: 'cancelled' }
           : isLate && bar === last[0] && bar.end !== 'answer'
-            ? { ...bar, says: 'still pending' }
+            ? { ...bar, says: end === undefined ? 'still pending' : 'no response' }
             : bar,
     ],
     isLate: isLate && bar === last[0],

@@ -207,9 +207,9 @@ export const kind = defineNode({
   }),
   noteMeaning: () => 'refusal',
   narration: {
-    explains: ({ me, it, count, params }) =>
+    explains: ({ me, it, alsoGone, count, params }) =>
       it !== '' && it !== me && count('asked') > 0
-        ? `{me} needs every shard${params.hedge ? '' : ', and does not hedge'}`
+        ? `{me} needs every shard${params.hedge || alsoGone.length > 0 ? '' : ', and does not hedge'}`
         : null,
   },
   unaffectedBy: { slow: 'forwards requests and does no processing of its own', skew: 'compares no clocks' },
