@@ -8,7 +8,7 @@ export const lesson: FixLesson = {
     is: 'A service stores an order, then publishes its event for shipping: a dual write.',
     try: 'Crash broker. Is every order shipped?',
   },
-  chart: { says: 'orders never shipped' },
+  chart: { says: 'orders without an event' },
   broken: { 'no-event-lost': 'An order was stored, but never published' },
   break: {
     button: 'Crash the broker for 2 s',

@@ -2,11 +2,12 @@
  * An outbox relay: reads events from an outbox, publishes them to a broker, and marks the acknowledged ones as done. It
  * stores nothing. After a crash it reads all unmarked events again, so some are published twice.
  */
-import { counter, defineNode, gauge, histogram, ignore, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Ended, NodeSummary, Timer } from '../../../kernel/index';
+import { counter, defineNode, diskOf, gauge, histogram, ignore, isGood, US_PER_MS } from '../../../kernel/index';
+import type { DowntimeContext, Ended, NodeSummary, Timer } from '../../../kernel/index';
 import { createReading } from '../../../patterns/outbox/index';
+import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
-import { RELAY } from '../kinds';
+import { OUTBOX_DATABASE, RELAY } from '../kinds';
 import type { OutboxMessages } from '../messages';
 import { confirm, followLog, noteLog } from './log';
 import { relayParams } from './params';
@@ -90,6 +91,16 @@ function summary({ hand }: RelayState, { reads }: RelayContext['params']): NodeS
   };
 }
 
+function whileGone({ gone, nodes }: DowntimeContext): string | null {
+  const database = nodes.find(({ id }) => id === gone.params.database);
+  const pending = (database && diskOf(database, OUTBOX_DATABASE)?.outbox.size) ?? 0;
+  const hasSpare = nodes.some(
+    (one) => one !== gone && one.up && one.kind === RELAY && one.params.database === gone.params.database,
+  );
+  if (pending === 0 || hasSpare) return null;
+  return `${counted(pending, 'event is', 'events are')} pending, safe in the outbox until {${gone.id}} is back`;
+}
+
 export const kind = defineNode({
   kind: RELAY,
   title: 'Relay',
@@ -122,10 +133,7 @@ export const kind = defineNode({
     published: reading.published.size,
     inFlight: [...hand.keys()].slice(0, 10),
   }),
-  narration: {
-    explains: ({ me, it, isGone }) =>
-      isGone && it === me ? 'they are safe in the outbox until {me} is back' : null,
-  },
+  narration: { whileGone, neededOnly: 'for events in an outbox' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['read'],
   steps: { events: { read: 'it is time for {me} to read the outbox' } },
