@@ -37,9 +37,11 @@ export function orderSeen({ world, nowUs, secondUs, asked }: Watched): SeenOrder
   const stepUs = HELD_SEC.calm * secondUs;
   const saga =
     all.find(({ id }) => id === asked) ??
-    late.find(({ steps }) => steps.includes('stuck')) ??
+    // An order whose last step is stuck may be complete for its buyer, so it shows the trouble least.
+    late.find(({ steps }) => steps.slice(0, -1).includes('stuck')) ??
     late.find(({ steps }) => steps.includes('refused')) ??
     late.find(({ steps }) => steps.includes('unknown')) ??
+    late.find(({ steps }) => steps.includes('stuck')) ??
     all.find(({ beganAtUs }) => beganAtUs >= Math.floor(nowUs / stepUs) * stepUs) ??
     all.at(-1);
   if (!saga) return undefined;

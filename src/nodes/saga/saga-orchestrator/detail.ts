@@ -27,6 +27,24 @@ function endOf({ saga: { mode, steps } }: SeenOrder): LogStep | undefined {
   return { text: 'Compensation undoes them|Compensation', state: 'good' };
 }
 
+/** What the service of this role really has of the order. */
+function holdingOf(role: string, order: SeenOrder, { world }: Watched): ReturnType<typeof holdingAt> {
+  return holdingAt(
+    world.nodes.find(({ params }) => params.role === role),
+    order,
+  );
+}
+
+function isConfirmed(order: SeenOrder, seen: Watched): boolean {
+  return order.saga.mode === 'done' || holdingOf('orders', order, seen) === 'taken';
+}
+
+/** The orchestrator has given up on a last step that its service has done all the same. */
+function isDoneUnheard(at: number, order: SeenOrder, seen: Watched): boolean {
+  const step = ORDER_SAGA[at];
+  return step.does === 'settle' && order.saga.steps[at] === 'stuck' && holdingOf(step.at, order, seen) === 'taken';
+}
+
 function steps(seen: Watched<Record<string, unknown>>): LogList {
   const order = orderSeen(seen);
   const states = order?.saga.steps ?? [];
@@ -34,6 +52,7 @@ function steps(seen: Watched<Record<string, unknown>>): LogList {
     at,
     text: `${taskOf({ step: at, undo: false })}|${ORDER_SAGA[at].id}`,
     ...LOOKS[state],
+    ...(order && isDoneUnheard(at, order, seen) && { state: 'waits', end: 'done, no reply' }),
   }));
   const list = {
     is: 'log',
@@ -48,17 +67,16 @@ function steps(seen: Watched<Record<string, unknown>>): LogList {
   return { ...list, below: order && endOf(order) };
 }
 
-function fateOf(order: SeenOrder, { world }: Watched): [ScreenItem, Screen['verdict']] {
+function fateOf(order: SeenOrder, seen: Watched): [ScreenItem, Screen['verdict']] {
   const { saga, price, isAbandoned } = order;
   const money = { form: 'value', small: 'Your money', text: price, isLarge: true } as const;
-  const payments = world.nodes.find(({ params }) => params.role === 'payments');
-  const held = holdingAt(payments, order);
+  const held = holdingOf('payments', order, seen);
   const isStuck = isAbandoned || saga.mode === 'needsPerson';
-  if (held === 'taken')
-    return [
-      { ...money, end: 'paid' },
-      { text: 'Bought.', stress: 'calm' },
-    ];
+  if (held === 'taken') {
+    const paid = { ...money, end: 'paid' };
+    if (isConfirmed(order, seen)) return [paid, { text: 'Bought.', stress: 'calm' }];
+    return [paid, isStuck ? { text: 'Your order is stuck.', stress: 'hurts' } : undefined];
+  }
   if (held === 'back')
     return [
       { ...money, end: 'given back', state: 'good' },
@@ -88,7 +106,7 @@ function buyer(seen: Watched): Lent {
   if (!order) return { said: NO_NUMBER, widgets: [empty] };
   const { id, mode, steps: states } = order.saga;
   const isOff = states.includes('refused') || mode === 'compensating' || mode === 'compensated';
-  const small = isOff ? 'no delivery' : mode === 'done' ? 'confirmed' : 'pending';
+  const small = isOff ? 'no delivery' : isConfirmed(order, seen) ? 'confirmed' : 'pending';
   const [money, verdict] = fateOf(order, seen);
   const items = [{ form: 'row', text: `Order ${id}`, small } as const, money];
   return { said: NO_NUMBER, widgets: [{ ...empty, items, verdict }], period: period(seen) };

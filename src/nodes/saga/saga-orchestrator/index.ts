@@ -297,6 +297,13 @@ export const kind = defineNode({
   narration: {
     whileGone: withoutOrchestrator,
     whenBack: orchestratorIsBack,
+    events: [
+      {
+        metric: 'retries',
+        one: 'retry followed a step that timed out or failed',
+        many: 'retries followed steps that timed out or failed',
+      },
+    ],
     impact: [
       {
         metric: 'abandoned',
