@@ -24,6 +24,8 @@ export interface SeenPartition {
 /** A change of readers stays in sight for so many real seconds. */
 const HELD_SEC = 6;
 const COLUMNS = 8;
+/** More than a batch holds, so that the cells add up to the count beside them. */
+const MAX_OFFSETS = 1000;
 
 function range(from: number, to: number): number[] {
   return Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i);
@@ -57,7 +59,7 @@ export function partitionSeen(
   const { end, ...one } = own.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a), baseline);
   const [low, high] = [Math.min(one.done, one.committed), Math.max(one.done, one.committed)];
   const to = Math.min(end, Math.max(high + 2, low - 2 + COLUMNS));
-  const offsets = range(Math.max(0, Math.min(low - 2, to - COLUMNS)), to).slice(0, 200);
+  const offsets = range(Math.max(0, Math.min(low - 2, to - COLUMNS)), to).slice(0, MAX_OFFSETS);
   const rescued = Math.min(Math.max(one.done, one.committed + 1), (one.next?.done ?? one.done) - 1);
   const isImpacted = (one.isDown || one.next) && (one.done < one.committed || (one.next && isRepeating(one)));
   return {
@@ -75,7 +77,9 @@ export function isRepeating({ done, committed }: Pick<SeenPartition, 'done' | 'c
 
 /** Says which moment the cards show, while they hold a change of readers. */
 export function momentOf({ nowUs }: Watched, one: SeenPartition | undefined): string | undefined {
-  return one?.next && `when ${one.next.reader} took over, ${ago(nowUs - one.next.sinceUs)}`;
+  if (!one?.next) return undefined;
+  const { reader, sinceUs } = one.next;
+  return `when ${reader} ${reader === one.reader ? 'resumed' : 'took over'}, ${ago(nowUs - sinceUs)}`;
 }
 
 /** Rows whose columns all cards of the partition share. */

@@ -21,7 +21,8 @@ function readerRow(one: SeenPartition): LogRow {
   const skipped = counted(committed - done, 'record');
   // The records count as skipped only when the next reader has passed them.
   const fate = `${skipped} ${next ? 'skipped' : 'committed, not done'}`;
-  const words = [`${reader} ${left} before processing: ${fate}`, fate];
+  const cause = `${reader} ${left} before processing: ${fate}`;
+  const words = [`${cause} in this partition`, cause, fate];
   const note = committed > done ? noteOver(entries, 'gap', words, 'hurts') : undefined;
   return { name: `done by ${reader}`, entries, note };
 }
@@ -44,7 +45,7 @@ function nextRow(one: SeenPartition, { members }: Watched): LogRow {
   });
   const began = `${next.reader} resumed after the commit`;
   const twice = counted(done - committed, 'record');
-  const words = isSafe ? [`${began}: none is skipped`, 'none is skipped'] : [began];
+  const words = isSafe ? [`${began}: no gap in this partition`, 'no gap here'] : [began];
   const note = noteOver(
     entries,
     'harm',

@@ -158,7 +158,17 @@ export const kind = defineNode({
   }),
   pictures: [picture],
   noteMeaning: () => 'news',
-  narration: { whileGone: withoutConsumer, spare: 'the others read its partitions' },
+  narration: {
+    whileGone: withoutConsumer,
+    spare: 'the others read its partitions',
+    events: [
+      {
+        metric: 'hangs',
+        one: 'batch exceeded the max poll interval, so its consumer left the group',
+        many: 'batches exceeded the max poll interval, so their consumers left the group',
+      },
+    ],
+  },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
     events: {

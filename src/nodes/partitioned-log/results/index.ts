@@ -97,7 +97,8 @@ function noteReader(
 ): void {
   const last = readers.get(partition);
   if (!last) readers.set(partition, { reader });
-  else if (last.reader !== reader)
+  // A reader that has left the group and rejoined can skip records too.
+  else if (last.reader !== reader || from > done)
     readers.set(partition, {
       reader,
       handover: { reader: last.reader, done, committed: from, reached: to, atUs: nowUs },
@@ -223,6 +224,7 @@ export const kind = defineNode({
       },
       { metric: 'repeats', one: 'record was processed twice', many: 'records were processed twice' },
     ],
+    missed: 'the consumers cannot finish any record',
   },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: { messages: MESSAGE_NAMES, events: { writing: '{me} finishes a write' } },
