@@ -11,7 +11,7 @@ import {
   isUnanswered,
   US_PER_MS,
 } from '../../../kernel/index';
-import type { Context, NodeSummary, Status } from '../../../kernel/index';
+import type { Context, DowntimeContext, NodeSummary, Status } from '../../../kernel/index';
 import { isTooLate } from '../../../patterns/retrying/index';
 import { living } from '../../serving/routing';
 import { skippingDead } from '../../serving/traits/skipping-dead';
@@ -261,6 +261,13 @@ function summary({ lead, note: problem }: ReplicaRouterState): NodeSummary {
   };
 }
 
+/** The charts count the users of all application servers, also of those that are not drawn. */
+function whileGone({ gone, nodes }: DowntimeContext): string | null {
+  const hasOwnUsers = nodes.some(({ params }) => params.to === gone.id);
+  const hasPeer = nodes.some((one) => one !== gone && one.up && one.kind === gone.kind);
+  return hasOwnUsers && hasPeer ? 'its users cannot reach it; the others use another application server' : null;
+}
+
 export const kind = defineNode({
   kind: 'replica-router',
   title: 'Application server',
@@ -286,7 +293,14 @@ export const kind = defineNode({
   onMessage,
   onCancel: cancelPassed,
   onOutcome,
-  narration: { retries: true },
+  narration: {
+    retries: true,
+    whileGone,
+    explains: ({ state, it, isGone, count }) =>
+      state && isGone && it !== state.lead.primary && state.avoided.has(it) && count('askedAgain') > 0
+        ? 'reads sent to {it} get no response, and are retried at another database'
+        : null,
+  },
   summary,
   inspect: ({ lead, avoided, open, note: problem }: ReplicaRouterState) => ({
     primary: lead.primary,
