@@ -249,8 +249,8 @@ export const kind = defineNode({
   }),
   narration: {
     impact: [
-      { metric: 'lost', one: 'message was lost', many: 'messages were lost', stays: true },
-      { metric: 'waiting', one: 'message is queued', many: 'messages are queued' },
+      { metric: 'lost', one: 'copy for a subscriber was lost', many: 'copies for subscribers were lost', stays: true },
+      { metric: 'waiting', one: 'copy is queued', many: 'copies are queued' },
     ],
   },
   unaffectedBy: { slow: 'does no processing of its own', skew: 'compares no clocks' },

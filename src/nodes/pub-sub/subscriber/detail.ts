@@ -22,7 +22,14 @@ function copies(seen: Subscriber): LogRows {
   const broker = world.nodes.find(({ id }) => id === params.broker);
   const entries = broker ? copiesFor(node.id, broker, seen) : [];
   const count = (state: string): number => entries.filter((one) => one.state === state).length;
+  const newest = entries.slice(-COLUMNS);
+  // A subscriber that is far behind has none of the messages in sight, so its row would be empty.
+  const isBehind =
+    areConnected(world, node.id, params.broker) &&
+    newest.length === COLUMNS &&
+    newest.every(({ state }) => state === 'due');
   const note =
+    (isBehind ? noteOver(newest, 'due', ['not received yet: it is behind', 'behind'], 'warns') : undefined) ??
     noteOver(
       entries,
       'gap',
@@ -44,7 +51,7 @@ function copies(seen: Subscriber): LogRows {
     is: 'log',
     form: 'row',
     group: params.broker,
-    rows: [{ name: 'received', entries: entries.filter(({ state }) => state !== 'due'), note }],
+    rows: [{ name: 'received', entries: entries.filter(({ state }) => isBehind || state !== 'due'), note }],
     keep,
     ...(isLate && { until: note.to + 1 }),
     most: COLUMNS,
