@@ -6,7 +6,10 @@ export const lesson: FixLesson = {
     is: 'The broker sends a copy of each message to its subscribers, mail and screen.',
     try: 'Crash screen. What does it miss?',
   },
-  chart: { says: 'messages found missing by screen', opposite: { says: 'deliveries to screen', metric: 'screen.got' } },
+  chart: {
+    says: 'messages that screen knows it missed',
+    opposite: { says: 'deliveries to screen', metric: 'screen.got' },
+  },
   break: {
     button: 'Crash screen for 4 s',
     inputs: ['0s..4s crash screen'],

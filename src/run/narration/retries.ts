@@ -60,6 +60,6 @@ export function describeRetryStorm(context: NarrationContext): NarrationPart[] |
   if (!most) return null;
   const [now, usual] = [most.now, most.usual].map((rate) => grouped(Math.round(rate)));
   return context.ifDrawn(
-    say`a retry storm keeps the load high: ${most.who} ${now} attempts/s instead of ${usual}`,
+    say`a retry storm keeps the load high: ${most.who} ${now} attempts/s instead of ${usual}, on average over the last seconds`,
   );
 }

@@ -23,7 +23,9 @@ export class Visibility {
     const hit = branch.inputs
       .filter(({ atUs, action }) => atUs <= playheadUs + 1 && action !== 'spike')
       .flatMap(affectedNodes);
-    const hitGroups = model.nodes.filter(({ id }) => hit.includes(id)).map(({ group }) => group);
+    const hitGroups = model.nodes
+      .filter(({ id }, index) => hit.includes(id) && !drawn.has(index))
+      .map(({ group }) => group);
     for (const [index, { id, group }] of model.nodes.entries()) {
       if (!related.has(index)) this.unrelated.add(id);
       if (!related.has(index) || !(drawn.has(index) || hitGroups.includes(group))) this.hidden.add(id);

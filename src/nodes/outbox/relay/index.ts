@@ -2,7 +2,16 @@
  * An outbox relay: reads events from an outbox, publishes them to a broker, and marks the acknowledged ones as done. It
  * stores nothing. After a crash it reads all unmarked events again, so some are published twice.
  */
-import { counter, defineNode, diskOf, gauge, histogram, ignore, isGood, US_PER_MS } from '../../../kernel/index';
+import {
+  counter,
+  defineNode,
+  diskOf,
+  gauge,
+  histogram,
+  ignore,
+  isGood,
+  US_PER_MS,
+} from '../../../kernel/index';
 import type { DowntimeContext, Ended, NodeSummary, Timer } from '../../../kernel/index';
 import { createReading } from '../../../patterns/outbox/index';
 import { counted } from '../../serving/phrases';

@@ -249,7 +249,12 @@ export const kind = defineNode({
   }),
   narration: {
     impact: [
-      { metric: 'lost', one: 'copy for a subscriber was lost', many: 'copies for subscribers were lost', stays: true },
+      {
+        metric: 'lost',
+        one: 'copy for a subscriber was lost',
+        many: 'copies for subscribers were lost',
+        stays: true,
+      },
       { metric: 'waiting', one: 'copy is queued', many: 'copies are queued' },
     ],
   },

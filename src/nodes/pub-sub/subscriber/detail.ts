@@ -29,7 +29,9 @@ function copies(seen: Subscriber): LogRows {
     newest.length === COLUMNS &&
     newest.every(({ state }) => state === 'due');
   const note =
-    (isBehind ? noteOver(newest, 'due', ['not received yet: it is behind', 'behind'], 'warns') : undefined) ??
+    (isBehind
+      ? noteOver(entries, 'due', ['not received yet: it is behind', 'behind'], 'warns')
+      : undefined) ??
     noteOver(
       entries,
       'gap',

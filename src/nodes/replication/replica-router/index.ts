@@ -265,7 +265,9 @@ function summary({ lead, note: problem }: ReplicaRouterState): NodeSummary {
 function whileGone({ gone, nodes }: DowntimeContext): string | null {
   const hasOwnUsers = nodes.some(({ params }) => params.to === gone.id);
   const hasPeer = nodes.some((one) => one !== gone && one.up && one.kind === gone.kind);
-  return hasOwnUsers && hasPeer ? 'its users cannot reach it; the others use another application server' : null;
+  return hasOwnUsers && hasPeer
+    ? 'its users cannot reach it; the others use another application server'
+    : null;
 }
 
 export const kind = defineNode({

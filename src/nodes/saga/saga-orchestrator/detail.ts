@@ -42,7 +42,9 @@ function isConfirmed(order: SeenOrder, seen: Watched): boolean {
 /** The orchestrator has given up on a last step that its service has done all the same. */
 function isDoneUnheard(at: number, order: SeenOrder, seen: Watched): boolean {
   const step = ORDER_SAGA[at];
-  return step.does === 'settle' && order.saga.steps[at] === 'stuck' && holdingOf(step.at, order, seen) === 'taken';
+  return (
+    step.does === 'settle' && order.saga.steps[at] === 'stuck' && holdingOf(step.at, order, seen) === 'taken'
+  );
 }
 
 function steps(seen: Watched<Record<string, unknown>>): LogList {
