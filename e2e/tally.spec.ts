@@ -5,7 +5,7 @@ test('live-voting: a tally is crashed from its card, and the display names its p
   page,
 }) => {
   await openReleased(page, 'live-voting');
-  await expect(node(page, 'display')).toContainText('Up to date.');
+  await expect(node(page, 'display')).toContainText('Updates live.');
   await menu(page, node(page, 'tally1'), 'Crash');
   await expect(node(page, 'tally1')).toContainText('crashed');
   await expect(node(page, 'display')).toContainText('No report of p1.');

@@ -66,7 +66,7 @@ describe('live voting', { timeout: 60_000 }, () => {
     const parts = crowds.flatMap((one) => (one?.is === 'crowd' ? one.parts : []));
     expect(total(parts.map(({ count }) => count))).toBe(charted);
     session.advance(16 * US_PER_S);
-    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'Up to date.' } });
+    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'Updates live.' } });
   });
 
   it('by option, 12 partitions do the work of 1.7; by voter, of nearly 12', () => {

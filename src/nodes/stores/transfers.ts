@@ -1,5 +1,5 @@
 /** The last transfers of each database, as an observer notes them for the picture. */
-import type { Status } from '../../kernel/index';
+import type { SeenWorld, Status } from '../../kernel/index';
 
 export type Transfer = {
   readonly $shared: true;
@@ -17,6 +17,17 @@ export type Transfer = {
 
 /** By database. `halfDone` counts all that were given up between their two writes. */
 export type Transfers = Map<string, { last: Transfer[]; halfDone: number }>;
+
+/** What the invariant has counted. */
+export interface CoinCount {
+  /** By database, once its sum has been wrong. */
+  missingCoins: Map<string, number>;
+}
+
+export function coinsMissingIn({ invariants }: SeenWorld, database: string): number {
+  const counts = invariants.flatMap(({ memo }) => (memo as Partial<CoinCount> | null)?.missingCoins ?? []);
+  return counts.at(0)?.get(database) ?? 0;
+}
 
 export const TRANSFERS = 'transfers';
 const KEPT = 40;

@@ -137,10 +137,12 @@ export const kind = defineNode({
   }),
   noteMeaning: () => 'news',
   narration: {
-    explains: ({ params, it, isGone }) =>
-      params.on && isGone && it === params.next
-        ? 'caches serve only the keys that they hold, until those expire'
-        : null,
+    explains: ({ params, it, isGone }) => {
+      if (!isGone || it !== params.next) return null;
+      if (params.on) return 'caches serve only the keys that they hold, until those expire';
+      return params.around === '' ? '{me} has no copies and no way around {it}' : null;
+    },
+    spare: 'the level above sends its requests to another node',
   },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {

@@ -200,8 +200,11 @@ function screenOf({ server, last }: ReturnType<typeof lastOf>): Screen {
 /** The card is that of the clients. All their pages ask the same query, so the phone follows the last one. */
 function phone(seen: Watched): Lent {
   const { server, last } = lastOf(seen);
-  if (server?.up && seen.node.up && !areConnected(seen.world, seen.node.id, server.id))
-    return { widgets: [{ ...PHONE, ...NO_PAGE }] };
+  if (server?.up && seen.node.up && !areConnected(seen.world, seen.node.id, server.id)) {
+    // The arrow that the cut stops marks the last page as past on the other cards.
+    const arrows: Arrow[] = [{ from: seen.node.id, to: server.id, text: 'get the page|get', look: 'asks' }];
+    return { widgets: [{ ...PHONE, ...NO_PAGE }], follows: last?.plan.text, arrows };
+  }
   const widgets = [screenOf({ server, last })];
   if (!server || !last) return { widgets };
   const [from, api, db, all] = [seen.node.id, server.id, String(server.params.database), queriesOf(last)];

@@ -89,8 +89,9 @@ function explains({
       ? 'all users share the loaders of {me}'
       : '{me} trusts the order in which the rows come';
   if (state.pool.line.length < state.pool.size) return null;
-  const needs = counted(rounds.flat().length, 'SQL query', 'SQL queries');
-  return `${needs} per request exhaust the pool of {me}, so all pages wait`;
+  // The diagram counts the queries that were sent, which are fewer than planned when a page fails.
+  const cause = rounds.flat().length > rounds.length ? 'N+1 queries' : 'SQL queries';
+  return `${cause} exhaust the connection pool of {me}, so all pages wait`;
 }
 
 export const kind = defineNode({

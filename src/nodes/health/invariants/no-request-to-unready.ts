@@ -42,7 +42,7 @@ export const invariant = defineInvariant<{ sent: number; trail: Trail }>({
     const supervisor = supervisorsOf(world).find(({ watched }) => watched.some(({ id }) => id === to));
     if (supervisor === undefined || world.nowUs - sinceUs <= announcedUs(supervisor)) return;
     if (trustsNobody(supervisor)) return;
-    memo.broken = `${from} sent a request to ${to}, which could not serve for ${inSeconds(world.nowUs - sinceUs)}; removal should take at most ${inSeconds(announcedUs(supervisor))}.`;
+    memo.broken = `${from} still sent requests to ${to} after the ${inSeconds(announcedUs(supervisor))} allowed for its removal.`;
     blameTimes(memo.trail, sinceUs);
   },
   blames,

@@ -26,7 +26,7 @@ describe('promises about health checks', { timeout: 60_000 }, () => {
   it('no request to who cannot serve: unless nobody is taken out', () => {
     expect(broken(DATABASE, { 'ops.keepsUnready': true })).toEqual({
       'no-request-to-unready': expect.stringMatching(
-        /^lb sent a request to s\d, which could not serve for 2\.9 s; removal should take at most 2\.9 s\.$/,
+        /^lb still sent requests to s\d after the 2\.9 s allowed for its removal\.$/,
       ) as string,
     });
   });

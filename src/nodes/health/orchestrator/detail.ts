@@ -65,7 +65,8 @@ function probes(seen: Orchestrator): Lanes {
 export const detail = defineDetail<OrchestratorState, OrchestratorContext['params']>({
   kind: ORCHESTRATOR,
   head: ({ params }) => ({
-    setting: `orchestrator, probe interval ${lasting(params.probeIntervalMs * US_PER_MS)}`,
+    // Liveness and readiness probes alternate, and a row shows both.
+    setting: `orchestrator, 2 probes every ${lasting(params.probeIntervalMs * US_PER_MS)}`,
     said: NO_NUMBER,
   }),
   parts: { probes },

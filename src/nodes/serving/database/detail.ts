@@ -127,7 +127,7 @@ function values(seen: Watched<Params>): Slots {
 }
 
 /** The end of a chain of caches. */
-function funnel({ rate, shows, params }: Database): Slots | null {
+function funnel({ rate, shows, params, steadySec }: Database): Slots | null {
   if (shows.length === 0) return null;
   const [reach, limit] = [
     rate('requests.arrived'),
@@ -137,12 +137,12 @@ function funnel({ rate, shows, params }: Database): Slots | null {
   const slot: Slot =
     reach > limit
       ? { id: 'limit', title: `overloaded: can serve ${most}`, short: 'overloaded', state: 'stale' }
-      : { id: 'limit', title: `keeps up: can serve ${most}`, short: 'keeps up', state: 'dim' };
+      : { id: 'limit', title: `capacity: ${most}`, short: most, state: 'dim' };
   return {
     is: 'slots',
     slots: [slot],
     more: 0,
-    funnel: { reach, passed: Math.min(reach, limit), limit },
+    funnel: { reach, passed: Math.min(reach, limit), limit, overSec: steadySec },
   };
 }
 

@@ -5,17 +5,16 @@ import { blame, blames, createTrail, mark, type Trail } from '../../serving/inva
 import type { Matrix } from '../../serving/view';
 import { STORE_FRONT, STORE_SHARD, TASK_CLIENT } from '../kinds';
 import type { Measures } from '../measures';
+import type { CoinCount } from '../transfers';
 import { tableOf } from './support/table';
 
-interface Memo {
+interface Memo extends CoinCount {
   /** Transfers whose bookings do not add up to 0, by their request. */
   uneven: Map<number, { database: string; amount: number }>;
   /** Requests with a query on its way to a database. */
   flying: Set<number>;
   /** The number of the last booking of each shard. */
   seen: Map<string, number>;
-  /** By database, once its sum has been wrong. */
-  missing: Map<string, number>;
   measures: Measures[];
   trail: Trail;
 }
@@ -50,7 +49,7 @@ function noteBookings(memo: Memo, world: SeenWorld, only: number): void {
 
 const picture: Picture<Matrix, Memo> = {
   name: 'matrix',
-  draw: ({ measures, missing }) => (measures.length === 0 ? null : tableOf(measures, missing)),
+  draw: ({ measures, missingCoins }) => (measures.length === 0 ? null : tableOf(measures, missingCoins)),
 };
 
 export const invariant = defineRawInvariant<Memo>({
@@ -62,7 +61,7 @@ export const invariant = defineRawInvariant<Memo>({
     uneven: new Map(),
     flying: new Set(),
     seen: new Map(),
-    missing: new Map(),
+    missingCoins: new Map(),
     measures: [],
     trail: createTrail(),
   }),
@@ -78,13 +77,13 @@ export const invariant = defineRawInvariant<Memo>({
     for (const [request, { database, amount }] of memo.uneven) {
       if (isUnderWay(memo, world, request)) continue;
       memo.uneven.delete(request);
-      memo.missing.set(database, (memo.missing.get(database) ?? 0) - amount);
+      memo.missingCoins.set(database, (memo.missingCoins.get(database) ?? 0) - amount);
       blame(memo.trail, world, request);
     }
-    return memo.missing.size === 0;
+    return memo.missingCoins.size === 0;
   },
   blames,
-  says: ({ missing }) => {
+  says: ({ missingCoins: missing }) => {
     if (missing.size === 0) return 'The sum of the accounts is right in every database.';
     const wrong = [...missing].filter(([, coins]) => coins !== 0).sort();
     if (wrong.length === 0)

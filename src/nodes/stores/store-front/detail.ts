@@ -6,7 +6,7 @@ import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { areConnected } from '../../serving/details/reach';
 import { STORE_FRONT } from '../kinds';
-import { TRANSFERS, type Transfer, type Transfers } from '../transfers';
+import { coinsMissingIn, TRANSFERS, type Transfer, type Transfers } from '../transfers';
 import type { FrontContext, FrontState } from './state';
 
 type Params = FrontContext['params'];
@@ -106,6 +106,17 @@ function verdictOf(seen: Watched<Params>, transfer: Transfer): Coins['verdict'] 
     : { words: [`${calls} to shards`, calls], stress: 'calm' };
 }
 
+/** When the response to its first write is lost, the client does not know that a transfer is partial. */
+function lostOf(seen: Watched<Params>): Coins['lost'] {
+  const known = transfersOf(seen).get(seen.node.id)?.halfDone ?? 0;
+  const value = known || Math.max(0, coinsMissingIn(seen.world, seen.node.id) / AMOUNT);
+  return {
+    value,
+    says: `${value > known ? 'unnoticed ' : ''}partial ${value === 1 ? 'transfer' : 'transfers'}`,
+    stress: value > 0 ? 'hurts' : 'calm',
+  };
+}
+
 function transfer(seen: Watched<Params>): Coins {
   const one = followed(seen);
   const isOn = one?.isTransaction ?? seen.params.transactions;
@@ -115,7 +126,6 @@ function transfer(seen: Watched<Params>): Coins {
     place: shard?.id ?? 'a shard',
     isDown: shard?.up === false,
   });
-  const value = transfersOf(seen).get(seen.node.id)?.halfDone ?? 0;
   return {
     is: 'coins',
     amount: AMOUNT,
@@ -136,12 +146,8 @@ function transfer(seen: Watched<Params>): Coins {
     })),
     verdict: one
       ? verdictOf(seen, one)
-      : { words: [isIdle(seen) ? 'No transfer' : 'No transfer yet'], stress: 'calm' },
-    lost: {
-      value,
-      says: `partial ${value === 1 ? 'transfer' : 'transfers'}`,
-      stress: value > 0 ? 'hurts' : 'calm',
-    },
+      : { words: [isIdle(seen) ? 'No transfer now' : 'No transfer yet'], stress: 'calm' },
+    lost: lostOf(seen),
   };
 }
 

@@ -22,7 +22,7 @@ function verdictOf({ state, world }: Seen<DisplayState>): Screen['verdict'] {
   const usual = Number(world.nodes.find(({ kind }) => kind === VOTE_TALLY)?.params.votesPerSec ?? 0);
   return waiting > usual
     ? { text: `${grouped(waiting)} votes behind.`, stress: 'hurts' }
-    : { text: 'Up to date.', stress: 'calm' };
+    : { text: 'Updates live.', stress: 'calm' };
 }
 
 /** A tally knows only its own voters. Split by option, a voter who changes sides counts in two partitions. */

@@ -48,7 +48,7 @@ function arrow(from: Point, x: number, stroke: Ink): Mark[] {
   ];
 }
 
-function accountMarks({ amount, purses, are }: Coins, { width, height }: Size): Mark[] {
+function accountMarks({ amount, purses, are, steps }: Coins, { width, height }: Size): Mark[] {
   const showsLocations = height >= 84;
   const nameSize = showsLocations && width >= 160 ? 15 : 13;
   const floor = height - (showsLocations ? 43 : 17);
@@ -82,6 +82,7 @@ function accountMarks({ amount, purses, are }: Coins, { width, height }: Size): 
     );
     return [...accounts, coins, word];
   }
+  if (steps.every(({ items }) => items.length === 0)) return accounts;
   const label = are === 'given' ? `${amount} coins` : 'coins stay';
   return [
     ...accounts,

@@ -35,7 +35,7 @@ export function loadMarks({ reach: incoming, limit = incoming, overSec }: Funnel
 
 export function funnelMarks(
   { slots }: Slots,
-  { reach: incoming, passed: forwarded, limit, isQuiet }: Funnel,
+  { reach: incoming, passed: forwarded, limit, isQuiet, overSec }: Funnel,
   context: DrawContext<Slots>,
 ): Mark[] {
   const { width, height, alike } = context;
@@ -68,7 +68,16 @@ export function funnelMarks(
   );
   const rate = formatNumber(Math.round(incoming));
   const at = { x: numberRoom - 4, y: half };
-  const number = isQuiet ? [] : fitText([`${rate} req/s`, `${rate}/s`], at, numberRoom, NUMBER);
+  const rates = [`${rate} req/s`, `${rate}/s`];
+  // The clients' rate has another window, so this one names its own where there is room.
+  const number = isQuiet
+    ? []
+    : isWide && overSec !== undefined
+      ? [
+          ...fitText(rates, { ...at, y: half - 9 }, numberRoom, NUMBER),
+          ...fitText([`mean of ${formatNumber(overSec)} s`], { ...at, y: half + 9 }, numberRoom, { align: 'end' }),
+        ]
+      : fitText(rates, at, numberRoom, NUMBER);
   const left = middle + maxHalfWidth + 10;
   return [shape, ...number, ...gridMarks(slots, 0, { x: left, y: 0, width: width - left, height }, Infinity)];
 }
