@@ -23,6 +23,6 @@ export function withoutBus({ gone, nodes, count }: DowntimeContext): string | nu
   if (behind <= 0) return null;
   const missed = nodes.reduce((sum, node) => sum + count(node, 'ownMissing'), 0);
   const isWritable = nodes.every((node) => node.up || node === gone);
-  const says = `${isWritable ? 'changes are still stored, but ' : ''}the read models are ${counted(behind, 'event')} behind`;
-  return missed > 0 ? `${says}. Users did not see their own change ${counted(missed, 'time')}` : says;
+  const says = `${isWritable ? 'changes are still stored, but ' : ''}the read models are ${counted(behind, 'event')} behind (payments and other changes)`;
+  return missed > 0 ? `${says}, so users miss their own writes` : says;
 }

@@ -29,8 +29,19 @@ function heardIn({ recent }: Group): Heard[] {
   });
 }
 
-/** The member that most others doubt, or else one that stands still. */
-function subjectOf(members: readonly SeenNode[]): SeenNode | undefined {
+/** When a member went down or was cut off; −1 if it is neither. */
+function goneSinceUs(member: SeenNode, { world }: Group): number {
+  if (!member.up) return member.sinceUs;
+  if (!isCutOff(world, member)) return -1;
+  const cut = world.links.find(({ to }) => to === member.index)?.rules.find(({ kind }) => kind === 'cut');
+  return world.clips.find(({ id }) => id === cut?.clip)?.sinceUs ?? 0;
+}
+
+/** The member that has gone last, as in the narration. Else the one that most others doubt, or that stands still. */
+function subjectOf(members: readonly SeenNode[], seen: Group): SeenNode | undefined {
+  const times = members.map((one) => goneSinceUs(one, seen));
+  const newestUs = Math.max(...times);
+  if (newestUs > 0) return members[times.indexOf(newestUs)];
   const weights = members.map(
     (one) =>
       members.filter((other) => (beliefOf(other, one.id)?.standing ?? 'alive') !== 'alive').length +
@@ -177,7 +188,7 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
 
 function beliefs(seen: Group): Circle {
   const members = seen.named(String(seen.node.params.group));
-  const subject = subjectOf(members);
+  const subject = subjectOf(members, seen);
   if (subject) return beliefsIn(subject, members, seen);
   const sinceUs = seen.nowUs - SHOWN_SEC.probe * seen.secondUs;
   const probes = heardIn(seen).filter(({ gossip, atUs }) => gossip.type === 'ping' && atUs > sinceUs);

@@ -29,9 +29,16 @@ function noteOf(
   return remark('warns', `${words}: gets no requests`, words);
 }
 
+/** Under heavy traffic the recent events cover less time, and the rows must not claim more. */
+function spanOf({ recent, nowUs, secondUs }: Orchestrator): number {
+  const oldestUs = recent().at(0)?.atUs ?? 0;
+  const coveredSec = oldestUs < secondUs ? SPAN_SEC : Math.floor((nowUs - oldestUs) / secondUs);
+  return Math.max(1, Math.min(SPAN_SEC, coveredSec)) * secondUs;
+}
+
 function probes(seen: Orchestrator): Lanes {
-  const { node, state, params, nowUs, secondUs } = seen;
-  const spanUs = SPAN_SEC * secondUs;
+  const { node, state, params, nowUs } = seen;
+  const spanUs = spanOf(seen);
   const sent = triesOf(seen, ({ from, sentAtUs }) => from === node.id && sentAtUs > nowUs - spanUs);
   const all = state.watched.map(({ known }) => known);
   const isKept = params.keepsUnready || doubtsItself(all, params.doubtsBelow);

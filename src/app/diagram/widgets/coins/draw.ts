@@ -82,7 +82,7 @@ function accountMarks({ amount, purses, are, steps }: Coins, { width, height }: 
     );
     return [...accounts, coins, word];
   }
-  if (steps.every(({ items }) => items.length === 0)) return accounts;
+  if (steps.every(({ items }) => items.length === 0)) return [...accounts, coins];
   const label = are === 'given' ? `${amount} coins` : 'coins stay';
   return [
     ...accounts,
