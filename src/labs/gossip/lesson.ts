@@ -28,7 +28,7 @@ export const lesson: FixLesson = {
     },
   },
   // The metric counts entries of all lists, about any member, whether it is alive or not.
-  chart: { title: 'Declared dead' },
+  chart: { title: 'Dead entries in all member lists' },
   impact: { says: 'list entries marked dead', metric: 'turnedDead', stat: 'count' },
   cure: {
     button: 'Add a suspicion timeout',

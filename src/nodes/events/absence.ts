@@ -6,7 +6,7 @@ import { READ_MODEL } from './kinds';
 
 export function withoutService({ gone }: DowntimeContext): string | null {
   return gone.up
-    ? null
+    ? 'the requests for its accounts get no response'
     : 'its accounts are gone from memory and cannot change, but the store has all their events';
 }
 

@@ -89,7 +89,8 @@ function pastOf(session: Session, draft: Draft, path: readonly Arrow[]): Past | 
     const obstacle = newestObstacle(path.map(({ from, to }) => obstacleBetween(session, from, to)));
     // A request that was in flight at the fault may have begun after it at the next node.
     const isLast = nowUs - untilUs > SILENT_SEC * secondUs;
-    if (obstacle && (obstacle.sinceUs > fromUs || isLast) && !isTrouble) return pastLabel(nowUs, untilUs, obstacle);
+    if (obstacle && (obstacle.sinceUs > fromUs || isLast) && !isTrouble)
+      return pastLabel(nowUs, untilUs, obstacle);
     if (nowUs - untilUs > OLD_SEC * secondUs) return pastLabel(nowUs, untilUs);
   }
   return isGoodNews ? pastOfSilence(session, draft) : undefined;

@@ -69,7 +69,7 @@ function LeaderSpan({ leader, length }: { leader: string; length: number }) {
   ) : (
     <button type="button" {...props} {...nodeButtonProps(leader)}>
       {leader}
-      {length > 2 && <span className={styles.wideText}> holds the lease</span>}
+      {length > 2 && <span className={styles.wideText}>’s lease</span>}
     </button>
   );
 }

@@ -53,7 +53,7 @@ export const scheduleStill: ViewStill = (snapshot, width) => {
     text(label, { x: 0, y: (row + 0.5) * ROW_PITCH_PX - 3 }, NAME_STYLE);
   let column = 0;
   const leaderMarks = leaderSpans(board).flatMap(({ leader, length }) => {
-    const wordings = leader === '' ? ['no leader', 'none'] : [`${leader} holds the lease`, leader];
+    const wordings = leader === '' ? ['no leader', 'none'] : [`${leader}’s lease`, leader];
     return cellMarks(
       leader === '' ? 'gap' : 'fresh',
       wordings,

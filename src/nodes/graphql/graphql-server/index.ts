@@ -90,7 +90,7 @@ function explains({
       : '{me} trusts the order in which the rows come';
   if (state.pool.line.length < state.pool.size) return null;
   // The diagram counts the queries that were sent, which are fewer than planned when a page fails.
-  const cause = rounds.flat().length > rounds.length ? 'N+1 queries' : 'SQL queries';
+  const cause = rounds.flat().length > rounds.length ? 'unbatched SQL queries' : 'SQL queries';
   return `${cause} exhaust the connection pool of {me}, so all pages wait`;
 }
 

@@ -3,6 +3,7 @@ import { US_PER_MS } from '../../../kernel/index';
 import { doubtsItself, type SupervisionStateName } from '../../../patterns/health-checks/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
+import { isCutOff } from '../../serving/details/reach';
 import { triesOf, type Lanes } from '../../serving/details/tries';
 import { lasting } from '../../serving/phrases';
 import { ORCHESTRATOR } from '../kinds';
@@ -12,6 +13,7 @@ import type { OrchestratorState } from './state';
 type Orchestrator = Seen<OrchestratorState, OrchestratorContext['params']>;
 
 const SPAN_SEC = 10;
+const IS_KEPT = remark('hurts', 'fails probes, but stays in rotation', 'in rotation');
 const SUSPECT = remark('warns', 'failed its last probe, still in rotation', 'failed a probe');
 
 function noteOf(
@@ -21,10 +23,11 @@ function noteOf(
   isKept: boolean,
 ): Remark {
   if (mode === 'ready') return remark('calm', 'passes its probes', 'ready');
-  if (isKept) return remark('hurts', 'fails probes, but stays in rotation', 'in rotation');
+  if (isKept && !isCutOff(world, node)) return IS_KEPT;
   const server = world.nodes.find((one) => one.id === id);
   if (server?.up && hasFaultyLink(world, node, server))
     return remark('hurts', 'works, but its probes are lost', 'probes are lost');
+  if (isKept) return IS_KEPT;
   const words = { unready: 'fails readiness', doomed: 'fails liveness', starting: 'starting' }[mode];
   return remark('warns', `${words}: gets no requests`, words);
 }

@@ -153,7 +153,8 @@ export const kind = defineNode<typeof storageParams, FencedStorageState, Storage
     ),
   }),
   narration: {
-    explains: ({ me, it, isGone }) => (isGone && it === me ? 'no write reaches {me}, whoever holds the lease' : null),
+    explains: ({ me, it, isGone }) =>
+      isGone && it === me ? 'no write reaches {me}, whoever holds the lease' : null,
     impact: [
       { metric: 'updatesLost', one: 'write was overwritten', many: 'writes were overwritten', stays: true },
       {

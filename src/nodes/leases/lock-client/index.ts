@@ -199,9 +199,11 @@ function onParams(ctx: ClientContext, state: LockClientState): void {
 /** The stall behind a holder that cannot release its lock. An owner is a client's id, `#`, and a number. */
 function whileGone({ gone, nodes }: DowntimeContext): string | null {
   const locks = nodes.flatMap((node) => [...(diskOf(node, LOCK_SERVICE)?.locks.values() ?? [])]);
-  return locks.some(({ owner }) => owner.startsWith(`${gone.id}#`))
-    ? 'it still holds the lock, so the others wait until its lease expires'
-    : null;
+  if (locks.some(({ owner }) => owner.startsWith(`${gone.id}#`)))
+    return 'it still holds the lock, so the others wait until its lease expires';
+  const isRestUp = nodes.every((node) => node.up || node.id === gone.id);
+  const hasOthers = nodes.some(({ id, kind }) => kind === gone.kind && id !== gone.id);
+  return isRestUp && hasOthers ? 'it does not hold the lock, so it blocks no other client' : null;
 }
 
 export const kind = defineNode({

@@ -217,6 +217,10 @@ export const kind = defineNode({
     keysDrawn: durable.keysDrawn,
     chanceThatTwoAreEqual: collisionProbability(keyBits, durable.keysDrawn),
   }),
+  narration: {
+    explains: ({ state, isGone, count }) =>
+      state && isGone && count('retries') > 0 ? 'payments without a receipt are retried' : null,
+  },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['think'],
   steps: {

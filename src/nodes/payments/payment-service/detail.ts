@@ -36,11 +36,11 @@ function stepsOf(
   if (charges.length === 0) return {};
   const [first, last] = [sent[0], sent[sent.length - 1]].map(shortKey);
   const name = hasKeys ? `Key ${first}` : `Order ${payment.order}`;
-  const above = { text: `${name} is new: charge`, state: 'fresh' } as const;
-  const why = hasKeys && sent.length > 1 ? `Key ${last} is new` : 'It looks new';
-  if (charges.length > 1) return { above, below: { text: `${why}: charge again`, state: 'harm' } };
+  const above = { text: `${name} was new: charged`, state: 'fresh' } as const;
+  const why = hasKeys && sent.length > 1 ? `Key ${last} was new` : 'It looked new';
+  if (charges.length > 1) return { above, below: { text: `${why}: charged again`, state: 'harm' } };
   if (receipts < 2 || !hasKeys) return { above };
-  return { above, below: { text: `Key ${last} is known: no charge`, state: 'good' } };
+  return { above, below: { text: `Key ${last} was known: no charge`, state: 'good' } };
 }
 
 function keys(seen: Service): LogList | null {

@@ -75,7 +75,9 @@ export function funnelMarks(
     : isWide && overSec !== undefined
       ? [
           ...fitText(rates, { ...at, y: half - 9 }, numberRoom, NUMBER),
-          ...fitText([`mean of ${formatNumber(overSec)} s`], { ...at, y: half + 9 }, numberRoom, { align: 'end' }),
+          ...fitText([`mean of ${formatNumber(overSec)} s`], { ...at, y: half + 9 }, numberRoom, {
+            align: 'end',
+          }),
         ]
       : fitText(rates, at, numberRoom, NUMBER);
   const left = middle + maxHalfWidth + 10;
