@@ -57,6 +57,19 @@ it('a request that its client cancels in a spike shows as no failure', async () 
   }
 });
 
+it('no write is called safe in a database that was cut off before the cache crashed', async () => {
+  const [{ lab }, lesson] = await Promise.all([openLab('cache-patterns'), loadLesson('cache-patterns')]);
+  await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
+  const session = runFor(lab, 20.6, {
+    knobs: lesson?.opening,
+    inputs: ['12s isolate db', '16.3s crash cache'],
+  });
+  const cards = { ...lab, ...lesson?.picture }.opening?.opened ?? [];
+  const shown = JSON.stringify(viewOfDetails(session, { cards, names: lab.names ?? {} }).cards);
+  expect(shown).toContain('flush did not arrive');
+  expect(shown).not.toMatch(/safe in db|saved in db/);
+});
+
 it('a balance is wrong only after a snapshot without a version', async () => {
   expect((await told('event-sourcing', 1)).says('users')).toContain('A fast response.');
   expect((await told('event-sourcing', 2)).says('users')).toContain('The balance is wrong.');

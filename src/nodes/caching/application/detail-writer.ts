@@ -12,10 +12,11 @@ import { LOSSES, type Losses } from '../cache/state';
 import { SLOW_WRITE_SEC } from '../copies';
 import { CACHE } from '../kinds';
 import { bodyOf } from '../reader';
+import { isStranded } from '../stranded';
 import type { ApplicationContext } from './state';
 
 type Params = ApplicationContext['params'];
-type End = 'lost' | 'slow' | 'open' | 'failed' | 'cached' | 'saved';
+type End = 'lost' | 'stranded' | 'slow' | 'open' | 'failed' | 'cached' | 'saved';
 type Write = { sent: Sent; key: number; price: string; end: End };
 
 const SHOWN = 4;
@@ -31,6 +32,9 @@ function endOf(seen: Watched, sent: Sent): End {
   const lost = (seen.world.notes.get(LOSSES) as Losses | undefined)?.get(sent.message.to)?.writes ?? [];
   if (lost.some((one) => one.key === key && one.value === value)) return 'lost';
   if (hasFailed(seen, sent)) return 'failed';
+  const database = seen.named((seen.params as Params).database).at(0);
+  const isStored = database !== undefined && rowOf(database, key).value === value;
+  if (sent.reply && !cache && !isStored && isStranded(seen.world, database, key)) return 'stranded';
   if (sent.reply) return cache && unflushed(cache.buffer, key) ? 'cached' : 'saved';
   if (!cache && sent.message.to === (seen.params as Params).cache) return 'failed';
   return seen.nowUs - sent.message.sentAtUs > SLOW_WRITE_SEC * seen.secondUs ? 'slow' : 'open';
@@ -66,6 +70,7 @@ function itemOf(seen: Watched, { sent, key, price, end }: Write): ScreenItem {
   const isStored = seen.named(database).some((node) => rowOf(node, key).value === bodyOf(sent.message).value);
   const words: Record<End, Partial<ScreenItem>> = {
     lost: { small: '“saved”, but lost', state: 'harm' },
+    stranded: { small: `“saved”, but not in ${database}`, state: 'waits' },
     slow: { small: `saving for ${lasting(seen.nowUs - sent.message.sentAtUs)} …`, state: 'waits' },
     open: { small: 'saving …' },
     failed: isStored ? { small: `in ${database}, not acked` } : { small: 'not acked: retry', state: 'waits' },
@@ -78,6 +83,7 @@ function itemOf(seen: Watched, { sent, key, price, end }: Write): ScreenItem {
 function verdictOf(seen: Watched, writes: readonly Write[], thing: string): Screen['verdict'] {
   const has = (end: End): boolean => writes.some((one) => one.end === end);
   if (has('lost')) return { text: `These new ${thing}s are lost.`, stress: 'hurts' };
+  if (has('stranded')) return { text: 'Not all are stored.', stress: 'hurts' };
   if (has('slow')) return { text: 'Has to wait.', stress: 'warns' };
   if (!cacheOf(seen)) return { text: `No acked ${thing} is lost.`, stress: 'calm' };
   return has('failed')

@@ -30,6 +30,7 @@ import {
   usersOf,
 } from '../copies';
 import { APPLICATION, CACHE } from '../kinds';
+import { isStranded } from '../stranded';
 import { evictionOptions } from './eviction-options';
 import { aside, clients, group } from './detail-group';
 import { reader } from './detail-reader';
@@ -164,6 +165,8 @@ function losses(seen: Watched<Params>): Slots {
   const slots = firstKeys([...writes.map(({ key }) => key), ...keysAsked(seen)], KEYS_SHOWN).map(
     (key): Slot => {
       const [title, lost] = [keyWord(seen, key), writes.findLast((one) => one.key === key)];
+      if (!lost && isStranded(seen.world, databaseOf(seen), key))
+        return { id: key, title, state: 'warns', note: ['flush did not arrive', 'not stored'] };
       if (!lost)
         return {
           id: key,
@@ -180,6 +183,13 @@ function losses(seen: Watched<Params>): Slots {
       };
     },
   );
+  if (slots.some(({ state }) => state === 'warns'))
+    return {
+      is: 'slots',
+      slots,
+      more: 0,
+      caption: { words: ['acked writes are not stored'], stress: 'hurts' },
+    };
   const lost = `${counted(count, 'acked write is', 'acked writes are')} lost`;
   const caption: Slots['caption'] =
     count > 0
