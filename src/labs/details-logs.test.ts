@@ -47,7 +47,8 @@ it('in a split, one user of AP sees a stale price, and the northern user of CP n
 it('a request that its client cancels in a spike shows as no failure', async () => {
   const [{ lab }, lesson] = await Promise.all([openLab('cap'), loadLesson('cap')]);
   await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
-  const session = runFor(lab, 3, { knobs: lesson?.opening, inputs: ['3s..8s spike clients 10x'] });
+  const inputs = ['3s..8s spike north-ap 10x', '3s..8s spike south-ap 10x'];
+  const session = runFor(lab, 3, { knobs: lesson?.opening, inputs });
   const cards = lesson?.picture?.opening?.opened ?? [];
   for (let ms = 3500; ms < 9000; ms += 250) {
     session.advance(ms * 1000);
@@ -55,6 +56,7 @@ it('a request that its client cancels in a spike shows as no failure', async () 
     expect(shown).toContain('In the north');
     expect(shown).not.toMatch(/rejected|timed out|no response|failed/i);
   }
+  expect(runViewOf(session).count('north-ap.requests.cancelled')).toBeGreaterThan(20);
 });
 
 it('no write is called safe in a database that was cut off before the cache crashed', async () => {

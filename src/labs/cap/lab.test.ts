@@ -72,7 +72,8 @@ describe('the same clients', BUSY, () => {
   });
 
   it('cancel most requests in a spike, which the narration tells', () => {
-    const session = runFor(lab, 7, { inputs: ['3s..8s spike clients 10x'] });
+    const inputs = STORES.flatMap((store) => SIDES.map((side) => `3s..8s spike ${side}-${store} 10x`));
+    const session = runFor(lab, 7, { inputs });
     expect(textOf(narrate(session)?.parts ?? [])).toContain('Most requests are cancelled');
   });
 });
