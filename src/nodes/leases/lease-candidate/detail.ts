@@ -67,9 +67,14 @@ function leases(seen: Candidate): Lease {
 function arrows(seen: Candidate): Arrow[] {
   // Each member is asked too, beside the card of all.
   if (seen.members.length < 2) return [];
-  return seen.members.flatMap((node): Arrow[] => {
-    if (!stateOf(node, LEASE_CANDIDATE) || !silenceOf({ ...seen, node })) return [];
-    const text = `${node.id} tries to renew|${node.id} renews`;
+  const silent = seen.members.filter(
+    (node) => stateOf(node, LEASE_CANDIDATE) && silenceOf({ ...seen, node }),
+  );
+  const names = silent.map(({ id }) => id).join(', ');
+  // Several arrows would lie on top of each other, so one names all.
+  return silent.slice(0, 1).flatMap((node): Arrow[] => {
+    const text =
+      silent.length > 1 ? `${names} try to renew|${names} renew` : `${names} tries to renew|${names} renews`;
     return [
       {
         from: node.id,
