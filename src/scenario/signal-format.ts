@@ -3,6 +3,9 @@
 /** Fewer requests in flight than this are normal at any rate. */
 const MIN_PILE = 10;
 
+/** Requests count as stuck once the oldest one in flight has waited this long. */
+export const STUCK_MS = 2_500;
+
 export function formatRate(perSec: number): string {
   return perSec < 10 ? String(Number(perSec.toPrecision(2))) : Math.round(perSec).toLocaleString('en-US');
 }

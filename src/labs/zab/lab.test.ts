@@ -209,8 +209,8 @@ it('the line names each phase after the crash of the leader', () => {
   });
   expect(lines).toEqual([
     's5 crashed. No write is committed without the leader. Its followers notice only after 1 s of silence.',
-    's5 crashed. The others elect a new leader, and serve no client meanwhile. 4 requests are in flight, the oldest for 1.1 s.',
-    's5 crashed. s4 is elected, but accepts no write until a majority has its log. No request succeeds: 4 requests are in flight, the oldest for 1.4 s.',
+    's5 crashed. The others elect a new leader, and serve no client meanwhile. The oldest request has been in flight for 1.1 s.',
+    's5 crashed. s4 is elected, but accepts no write until a majority has its log. No request succeeds: the oldest request has been in flight for 1.4 s.',
     expect.stringMatching(/^s5 crashed\. s4 is the leader after 1\.5 s\.(?!.*(failed|timed out))/),
   ]);
 });

@@ -101,7 +101,12 @@ function duringFault(context: NarrationContext): Candidate[] {
   const repeatsDamage =
     damage && ofKind && textOf(ofKind.parts).includes(textOf(damage.parts).split(/:| since | \(/)[0]);
   if (ofKind && !repeatsDamage)
-    return [damage, ofKind, (hasErrors || requests.rule === 'pending') && requests];
+    // A kind tells only the newest fault, and an older one may have left a backlog.
+    return [
+      damage,
+      ofKind,
+      hasErrors || requests.rule === 'pending' ? requests : !context.isSingleFault && impact,
+    ];
   const protocol =
     describeLeadership(context) ??
     reaction(describeProtocolEvents(context)) ??

@@ -1,7 +1,7 @@
 /** Describes what clients observe, with the signals of the charts: the same clients, windows, counts and rounding. */
 import { lastCountUs } from '../../kernel/readings';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
-import { formatLatency, formatRate, formatRatio } from '../../scenario/signal-format';
+import { formatLatency, formatRate, formatRatio, STUCK_MS } from '../../scenario/signal-format';
 import { gridAt, type SignalScope } from '../../scenario/signals';
 import { signalSourcesOf, type SignalSources } from '../metrics/scope';
 import {
@@ -217,6 +217,9 @@ function describeErrorRate({ now, baseline, from }: Clients): string {
 function describePending(clients: Clients): NarrationPart[] | null {
   const { now, baseline, expectedMs } = clients;
   if (now.inFlight === 0 || now.waitingMs <= 2 * Math.max(expectedMs, baseline.waitingMs)) return null;
+  // Until the cards count them too, only the age is on screen.
+  if (now.waitingMs < STUCK_MS)
+    return say`the oldest request${clients.from} has been in flight for ${formatLatency(now.waitingMs)}`;
   const verb = now.inFlight === 1 ? 'has been in flight' : 'are in flight, the oldest';
   return say`${linkedCount(clients, now.inFlight)} ${verb} for ${formatLatency(now.waitingMs)}`;
 }

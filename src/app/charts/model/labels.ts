@@ -2,7 +2,7 @@
 import type { Ink } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import { pixelOf, type Range } from '../time-axis';
-import type { Chart, Point } from './chart';
+import type { Chart, Point, Series } from './chart';
 
 export interface Box {
   x: number;
@@ -80,7 +80,7 @@ export class Labels {
       x: plot.x + pixelOf(range, plot.width, us),
       y: plot.y + plot.height * (1 - Math.min(1, value / chart.top)),
     });
-    const seriesBoxes = chart.series.flatMap(({ points, fill, stroke = 1 }) =>
+    const boxesOf = ({ points, fill, stroke = 1 }: Series): Box[] =>
       points.flatMap((point, i): Box | [] => {
         const before = points[i - 1];
         if (!before || Number.isNaN(before.value + point.value)) return [];
@@ -92,8 +92,10 @@ export class Labels {
           width: b.x - a.x + stroke,
           height: bottom - Math.min(a.y, b.y) + stroke,
         };
-      }),
-    );
+      });
+    const seriesBoxes = chart.series.flatMap(boxesOf);
+    // Text is harder to read across a bar than across a line, so a bar counts twice.
+    const barBoxes = chart.series.filter(({ fill }) => fill === 'solid').flatMap(boxesOf);
     for (const { label, ink } of chart.series) {
       if (!label) continue;
       const text = this.shortened(label.text, plot.width);
@@ -126,7 +128,9 @@ export class Labels {
           if (baseline < 0.8 * this.fontSize || baseline > plot.y + plot.height - 2 || !this.isFree(one))
             return [];
           const box = this.boxOf(one);
-          const covered = [seriesBoxes, faultLines].filter((all) => all.some((other) => overlap(box, other)));
+          const covered = [seriesBoxes, barBoxes, faultLines].filter((all) =>
+            all.some((other) => overlap(box, other)),
+          );
           const margin = { ...box, x: box.x - this.fontSize, width: box.width + 2 * this.fontSize };
           const crowds = this.placed.some((other) => other.isBold && overlap(margin, this.boxOf(other)));
           return { one, cost: i + COVERING_COST * (penalty / 3 + covered.length + Number(crowds) / 2) };

@@ -131,7 +131,7 @@ export function latencyChart(input: SignalInput): Chart {
         ink: readingInk(input, differsByHalf(now.p99Ms, data.baseline.p99Ms)),
         before: present && format(present.p99Ms),
       };
-  const p99 = Number.isNaN(now.p99Ms) ? p99Caption(input) : `p99 ${format(now.p99Ms)}`;
+  const p99 = Number.isNaN(now.p99Ms) ? undefined : `p99 ${format(now.p99Ms)}`;
   const top = axisMaxOf(series, frame.range, Math.max(MIN_TOP_MS, input.leastTop('latency')));
   return {
     id: 'latency',

@@ -1,5 +1,5 @@
 /** Builds the lesson chart of a leader-based protocol: each server's role over time, and the time without a leader. */
-import type { Mark, RunDescription } from '../../../protocol/messages';
+import type { Clip, Mark, RunDescription } from '../../../protocol/messages';
 import type { Ink } from '../../../ui/colours';
 import { epochInk } from '../../../ui/epochs';
 import { epochOf, familyOf, roleStyleOf } from '../roles/roles';
@@ -10,6 +10,7 @@ import type { Chart, Frame, Point, Series } from './chart';
 export interface RolesInput {
   nodes: RunDescription['nodes'];
   marks: readonly Mark[];
+  clips: readonly Clip[];
   frame: Frame;
   sinceUs: number;
 }
@@ -36,13 +37,29 @@ function serverLanes({ nodes, marks }: RolesInput): Lane[] {
     .map((lane) => ({ ...lane, words: nodes.find(({ id }) => id === lane.node)?.cluster }));
 }
 
-/** The periods of a range in which no running server has the role of the leader. */
-function leaderlessPeriods(lanes: readonly Lane[], { fromUs, toUs }: Range): Range[] {
+/** The parts of a span in which a node is not isolated. */
+function whileReachable(span: Range, node: string, clips: readonly Clip[]): Range[] {
+  return clips
+    .filter(({ input }) => input.action === 'isolate' && input.target === node && !input.muted)
+    .reduce(
+      (parts, { input, endsAtUs }) =>
+        parts
+          .flatMap(({ fromUs, toUs }) => [
+            { fromUs, toUs: Math.min(toUs, input.atUs) },
+            { fromUs: Math.max(fromUs, endsAtUs ?? Infinity), toUs },
+          ])
+          .filter(({ fromUs, toUs }) => fromUs < toUs),
+      [span],
+    );
+}
+
+/** The periods of a range in which no running server that others can reach has the role of the leader. */
+function leaderlessPeriods(lanes: readonly Lane[], clips: readonly Clip[], { fromUs, toUs }: Range): Range[] {
   const leaderSpans = lanes
     .flatMap((lane) =>
-      spansIn(lane, fromUs, toUs, toUs).filter(
-        (span) => !span.paused && roleStyleOf(span, familyOf(lane)) === 'leader',
-      ),
+      spansIn(lane, fromUs, toUs, toUs)
+        .filter((span) => !span.paused && roleStyleOf(span, familyOf(lane)) === 'leader')
+        .flatMap((span) => whileReachable(span, lane.node, clips)),
     )
     .sort((a, b) => a.fromUs - b.fromUs);
   const gaps: Range[] = [];
@@ -78,10 +95,13 @@ function barOf(lane: Lane, span: Span): { ink: Ink; isHatched: boolean; thick: n
 }
 
 export function rolesChart(input: RolesInput): Chart {
-  const { frame, sinceUs } = input;
+  const { frame, sinceUs, clips } = input;
   const { range, playheadUs } = frame;
   const lanes = serverLanes(input);
-  const gaps = leaderlessPeriods(lanes, { fromUs: range.fromUs, toUs: Math.min(range.toUs, playheadUs) });
+  const gaps = leaderlessPeriods(lanes, clips, {
+    fromUs: range.fromUs,
+    toUs: Math.min(range.toUs, playheadUs),
+  });
   const series = new Map<string, Series & { points: Point[] }>();
   series.set('', {
     id: 'no leader',
@@ -104,12 +124,12 @@ export function rolesChart(input: RolesInput): Chart {
     });
     return [{ text: lane.node, value, ink: 'ink2' }, ...barLabels];
   });
-  const leaderlessUs = leaderlessPeriods(lanes, { fromUs: sinceUs, toUs: playheadUs }).reduce(
+  const leaderlessUs = leaderlessPeriods(lanes, clips, { fromUs: sinceUs, toUs: playheadUs }).reduce(
     (sum, gap) => sum + gap.toUs - gap.fromUs,
     0,
   );
   const { leader = 'leader', epoch = 'term' } = lanes[0]?.words ?? {};
-  const number = `${Number((leaderlessUs / 1e6).toFixed(leaderlessUs < 1e6 ? 2 : 1))} s`;
+  const number = `${Number((leaderlessUs / 1e6).toFixed(leaderlessUs < 1e5 ? 2 : 1))} s`;
   const edges = gaps.flatMap(({ fromUs, toUs }) => [
     { us: fromUs, value: 0 },
     { us: toUs, value: 1 },
@@ -118,7 +138,7 @@ export function rolesChart(input: RolesInput): Chart {
     id: 'lesson',
     title: `${leader.charAt(0).toUpperCase()}${leader.slice(1)} and ${epoch}`,
     subtitle: 'of each server',
-    help: `A thick bar is a ${leader}, a thinner one takes part in an election, and a line is a follower. Each ${epoch} has a colour. An isolated server may still hold the role.`,
+    help: `A thick bar is a ${leader}, a thinner one takes part in an election, and a line is a follower. Each ${epoch} has a colour. An isolated server may still hold the role, but that counts as time without a ${leader}.`,
     isLesson: true,
     readings: [
       {

@@ -149,7 +149,7 @@ function expectQuotedFromCharts({ first, more, signals }: Row, session: Session,
     [`p50 latency${whose('of requests from')} is ([\\d.]+ m?s)`, formatLatency(signals.now.p50Ms)],
     [`([\\d,]+) requests?${whose('from')} (?:are|has been) in flight`, readings('in-flight')[0].number],
     [
-      `requests${whose('from')} are in flight, the oldest for ([\\d.]+ m?s)`,
+      `requests?${whose('from')} (?:are in flight, the oldest|has been in flight) for ([\\d.]+ m?s)`,
       formatLatency(signals.now.waitingMs),
     ],
   ];

@@ -133,7 +133,7 @@ function lessonOf(input: RowInput, frame: Frame): Chart[] {
   if (!lesson) return [];
   // A forecast does not record role changes.
   if (subject.showsRoles && !forecast)
-    return [rolesChart({ nodes: opened.nodes, marks, frame, sinceUs: lesson.sinceUs })];
+    return [rolesChart({ nodes: opened.nodes, marks, clips: input.clips, frame, sinceUs: lesson.sinceUs })];
   const plotted = plottedOf(input, data);
   const read = (one: ChartRowData): LessonChartData | null =>
     plotted === 'inFlight' ? inFlightData(one, lesson.sinceUs) : one[plotted];

@@ -18,9 +18,9 @@ async function labelsAt(input: string, seconds: number[]): Promise<string[]> {
 it('says “no errors” only once the errors have stopped for a while', async () => {
   expect(await labelsAt('3.2s..4.5s kill lb', [3, 3.9, 4.1, 7.5, 12])).toEqual([
     expect.stringMatching(/ req\/s, no errors$/),
-    expect.stringMatching(/ req\/s, recent errors$/),
+    expect.stringMatching(/ req\/s$/),
     expect.stringMatching(/ ok\/s, \d+ % errors$/),
-    expect.stringMatching(/ req\/s, recent errors$/),
+    expect.stringMatching(/ req\/s$/),
     expect.stringMatching(/ req\/s, no errors$/),
   ]);
 });

@@ -1,7 +1,7 @@
 /** Aggregates and formats client metrics (throughput, error rate, requests in flight) for cards. Pure. */
 import type { ClientSignals, SummaryView } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/signals';
-import { formatRate, formatRatio, throughputUnit } from '../../../scenario/signal-format';
+import { formatRate, formatRatio, STUCK_MS, throughputUnit } from '../../../scenario/signal-format';
 
 /** The combined signals of all clients among these nodes; undefined when there are no clients. */
 export function combineSignals(summaries: readonly SummaryView[]): ClientSignals | undefined {
@@ -22,9 +22,6 @@ export function combineSignals(summaries: readonly SummaryView[]): ClientSignals
   );
 }
 
-/** Requests count as stuck once the oldest one in flight has waited this long. */
-const STUCK_MS = 2_500;
-
 /** The requests in flight while some are stuck; otherwise 0. */
 export function inFlightWhileStuck(signals: ClientSignals | undefined): number {
   return signals && signals.waitingMs >= STUCK_MS ? signals.inFlight : 0;
@@ -36,16 +33,16 @@ export function throughputLabel(signals: ClientSignals): string {
 
 export function errorRateLabel(signals: ClientSignals): string {
   if (signals.errors > 0) return `${formatRatio(errorRateOf(signals))} errors`;
+  // The chart's window has no error, but one just before or after it may be on screen.
+  if (signals.hasRecentErrors) return '';
   // While every request is still being retried, "no errors" would read as good news.
-  if (signals.throughput === 0 && signals.inFlight > 0) return 'pending';
-  // One window without errors does not show that they have stopped.
-  return signals.hasRecentErrors ? 'recent errors' : 'no errors';
+  return signals.throughput === 0 && signals.inFlight > 0 ? 'pending' : 'no errors';
 }
 
 /** A long label with throughput and error rate, and a short one with whichever matters more. */
 export function signalLabels(signals: ClientSignals): [string, string] {
   const [throughput, errors] = [throughputLabel(signals), errorRateLabel(signals)];
-  return [`${throughput}, ${errors}`, signals.errors > 0 ? errors : throughput];
+  return [errors === '' ? throughput : `${throughput}, ${errors}`, signals.errors > 0 ? errors : throughput];
 }
 
 export function windowLabel({ windowUs }: ClientSignals): string {

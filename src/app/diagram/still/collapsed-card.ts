@@ -58,7 +58,7 @@ export function cardMetricsOf({ summary, nowUs }: Pick<CollapsedCard, 'summary' 
 function unitsOf({ summary: { signals, life } }: CollapsedCard, metric?: CardMetric): string[] {
   if (!metric || !signals || life !== 'up') return [metric?.unit ?? ''];
   const other = signals.errors > 0 ? throughputLabel(signals) : errorRateLabel(signals);
-  return [`${metric.unit}, ${other}`, metric.unit];
+  return other === '' ? [metric.unit] : [`${metric.unit}, ${other}`, metric.unit];
 }
 
 /** The name, with its icon if there is room. @param align of both together */

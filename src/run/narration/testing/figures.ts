@@ -131,6 +131,11 @@ const CLAIMS: readonly Claim[] = [
     },
   ],
   [
+    `oldest request (?:from [^.:]+? )?has been in flight for ${TIME}`,
+    ({ session, text }, time) =>
+      time === formatLatency(signalsNow(session, { victims: namedIn(text) }, PLAIN_GRID).waitingMs),
+  ],
+  [
     String.raw`\((${NUMBER}) in all\)`,
     ({ session, text }, n) => chartedErrors(session, namedIn(text), 0) === numberOf(n),
   ],
