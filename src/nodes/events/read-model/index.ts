@@ -207,10 +207,7 @@ export const kind = defineNode({
   inspect,
   pictures: [picture],
   noteMeaning: () => 'answer',
-  narration: {
-    impact: [{ metric: 'lag', one: 'event is missing', many: 'events are missing' }],
-    explains: ({ me, it, isGone }) => (isGone && it === me ? 'no read that goes to {me} succeeds' : null),
-  },
+  narration: { impact: [{ metric: 'lag', one: 'event is missing', many: 'events are missing' }] },
   unaffectedBy: {
     skew: 'uses versions, not time',
     drift: 'receives its events from the bus and measures no time',
