@@ -14,7 +14,7 @@ import { select, useLab, type ResumePoint } from '../../state/run/store';
 import {
   currentLessonStep,
   lessonFor,
-  isHealthy,
+  isHealthy, sameKnobs,
   isRunOf,
   noteLessonStep,
   useLesson,
@@ -51,7 +51,10 @@ export async function playLessonStep(index: number): Promise<void> {
     select(null);
     const undoLabel = `“${lessonStepsOf(lesson)[index]?.button ?? ''}”`;
     const startsAtPlayhead =
-      index === 0 && isHealthy(useLab.getState()) && startUsOf(staged) === resumePoint.position.us;
+      index === 0 &&
+      isHealthy(useLab.getState()) &&
+      sameKnobs(resumePoint.spec.knobs, staged.now.knobs) &&
+      startUsOf(staged) === resumePoint.position.us;
     if (startsAtPlayhead) await injectStepInputs(undoLabel, staged, resumePoint);
     else {
       await animateRewind(resumePoint.position.us, startUsOf(staged), isStillCurrent);
