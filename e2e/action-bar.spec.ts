@@ -39,6 +39,7 @@ const bar = (page: Page) => page.locator('[data-action-bar]');
 async function expectActionsBeside(page: Page, thing: Locator, where: string): Promise<void> {
   const element = await thing.elementHandle();
   await element.click();
+  await expect(page.locator('[data-selection-bar]'), where).toBeVisible();
   await expect.poll(() => element.evaluate(flawsBeside), { message: where }).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(bar(page)).toHaveCount(0);

@@ -79,7 +79,7 @@ async function crashAndUndo(page: Page): Promise<void> {
   await bar.getByRole('button', { name: /^Crash/ }).press('Enter');
   await expect(bar.getByRole('button', { name: /^Restart/ })).toBeVisible();
   await press(page, 'ControlOrMeta+z');
-  await expect(bar.getByRole('button', { name: /^Restart/ })).toBeHidden();
+  await expect(bar.getByRole('button', { name: /^Crash/ })).toBeVisible();
   await page.keyboard.press('Escape');
 }
 
