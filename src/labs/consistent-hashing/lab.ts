@@ -115,8 +115,6 @@ export const lab: Lab = {
       },
     },
   ],
-  // The router counts only reads that succeed, which leaves out the misses that an overloaded database fails.
-  hits: { metric: 'node-*.hits', over: 'node-*.lookups' },
   charts: [
     {
       id: 'moved',

@@ -44,9 +44,7 @@ function describeCluster(context: NarrationContext, members: readonly SimNode[])
   const newest = elections.findLast((mark) => leaders.includes(mark.node));
   if (!newest || newest.atUs < startUs || (before?.node === newest.node && leaders.length === 1)) return null;
   const stale = leaders.filter((id) => id !== newest.node);
-  // An isolated leader steps down later, so the time since the fault is not the chart's time without a leader.
-  const hasSteppedDown = action.input.action === 'isolate' && stale.length === 0;
-  const isDirect = startUs === action.input.atUs && action.healedUs === null && !hasSteppedDown;
+  const isDirect = startUs === action.input.atUs && action.healedUs === null;
   const parts = say`${node(newest.node)} ${says} ${isDirect ? `after ${formatSeconds(newest.atUs - startUs)}` : 'now'}`;
   if (stale.length === 0) return { rule: 'reaction', tone: 'good', parts };
   const role = mode === 'primary' ? 'primary' : 'leader';

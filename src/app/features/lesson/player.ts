@@ -14,7 +14,8 @@ import { select, useLab, type ResumePoint } from '../../state/run/store';
 import {
   currentLessonStep,
   lessonFor,
-  isHealthy, sameKnobs,
+  isHealthy,
+  sameKnobs,
   isRunOf,
   noteLessonStep,
   useLesson,

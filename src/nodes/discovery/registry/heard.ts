@@ -3,7 +3,7 @@ import type { Context, SeenWorld } from '../../../kernel/index';
 
 type Heard = Map<string, number[]>;
 
-/** For each instance. They fill its lane even at the shortest interval. */
+/** For each instance. They fill its lane at intervals from 100 ms. */
 const KEPT = 120;
 
 const nameOf = (registry: string): string => `heartbeats at ${registry}`;

@@ -109,10 +109,10 @@ function verdictOf(seen: Watched<Params>, transfer: Transfer): Coins['verdict'] 
 /** When the response to its first write is lost, the client does not know that a transfer is partial. */
 function lostOf(seen: Watched<Params>): Coins['lost'] {
   const known = transfersOf(seen).get(seen.node.id)?.halfDone ?? 0;
-  const value = known || Math.max(0, coinsMissingIn(seen.world, seen.node.id) / AMOUNT);
+  const value = Math.max(known, coinsMissingIn(seen.world, seen.node.id) / AMOUNT);
   return {
     value,
-    says: `${value > known ? 'unnoticed ' : ''}partial ${value === 1 ? 'transfer' : 'transfers'}`,
+    says: `${value > 0 && known === 0 ? 'unnoticed ' : ''}partial ${value === 1 ? 'transfer' : 'transfers'}`,
     stress: value > 0 ? 'hurts' : 'calm',
   };
 }
