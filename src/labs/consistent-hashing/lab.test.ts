@@ -5,12 +5,15 @@ import { nodeOf } from '../../kernel/world';
 import type { HashRouterState } from '../../nodes/placement/hash-router/index';
 import { countsOf } from '../../patterns/consistent-hashing/index';
 import type { Session } from '../../run/session';
+import { signalsNow } from '../../run/metrics/signals';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
+import { PLAIN_GRID } from '../../scenario/signals';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { runFor, sessionOf, type RunParts } from '../testing/runs';
 import { lab } from './lab';
+import { lesson } from './lesson';
 import story from './story.md?raw';
 
 await testLab('consistent-hashing');
@@ -28,6 +31,14 @@ const PUBLISHED: KnobValues = lab.presets?.find(({ id }) => id === 'hundred-thou
 function published(virtualNodes: number, parts: RunParts = {}): Session {
   return runFor(lab, 2, { ...parts, knobs: { ...PUBLISHED, 'router.virtualNodes': virtualNodes } });
 }
+
+it('counts the misses that an overloaded database fails in the hit ratio', BUSY, () => {
+  const session = runFor(lab, 10.5, { inputs: ['5s spike clients 10'], knobs: lesson.opening });
+  const { errorRate, hitRatio } = signalsNow(session, { hits: lab.hits }, PLAIN_GRID);
+  // Only a miss can fail. A lookup and its failure can lie in different windows, so half the error rate is the bound.
+  expect(errorRate).toBeGreaterThan(0.3);
+  expect(hitRatio).toBeLessThan(1 - errorRate / 2);
+});
 
 describe('the lab at rest', BUSY, () => {
   it('can be watched: some requests a second at 1:1', () => {

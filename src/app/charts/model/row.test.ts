@@ -243,6 +243,13 @@ describe('the narration and the lesson chart after a fault', () => {
     return { row, lesson: row.first[0], text: textOf(parts) };
   }
 
+  it('give the same time without a leader when the leader is isolated', async () => {
+    const runs = await Promise.all([1, 2, 3, 4, 5].map((n) => after('raft', `isolate s${n}`)));
+    const elections = runs.filter(({ text }) => text.includes(' after '));
+    expect(elections).toHaveLength(1);
+    for (const { lesson, text } of elections) expect(text).toContain(`after ${lesson.readings[0].number}`);
+  });
+
   it('count only the victims, although clients that are not drawn fail too', async () => {
     const { row, lesson, text } = await after('api-gateway', 'crash gateway');
     expect(row.signals.whose).toEqual(['users']);

@@ -173,12 +173,13 @@ describe('a visitor', () => {
   it('offers the lesson in a link that has its former opening, and plays the step of today', async () => {
     const { enter, press, controller, done, index, store } = await openLesson();
     const { lesson } = await enter('scaling');
-    const spec = { ...controller.resumePoint().spec, knobs: formerLesson(lesson).opening };
+    const { spec: today } = controller.resumePoint() ?? expect.fail();
+    const spec = { ...today, knobs: formerLesson(lesson)?.opening ?? expect.fail() };
     await done(controller.open({ spec, playing: false }));
     expect(store.lessonStepNumber()).toBe(0);
     await press(0);
     expect(index()).toBe(0);
-    expect(controller.resumePoint().spec.knobs).toEqual(lesson.opening);
+    expect(controller.resumePoint()?.spec.knobs).toEqual(lesson.opening);
   });
 
   it('finds a lesson step again in a link that has its former inputs', async () => {
