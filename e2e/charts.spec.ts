@@ -12,7 +12,7 @@ test(
     ) as { signals: Record<'offered' | 'throughput', number[]> };
     const throughput = chart(page, 'throughput');
     await expect(throughput.locator('[data-numbers] b').first()).toHaveText(String(signals.throughput[19]));
-    await expect(node(page, 'clients')).toContainText(`${signals.throughput[19]} ok/s`);
+    await expect(node(page, 'clients')).toContainText(`${signals.throughput[19]} req/s`);
     await expect(throughput.locator('.recharts-area path')).toBeVisible();
 
     const cursor = throughput.getByRole('slider');
