@@ -153,7 +153,11 @@ export const kind = defineNode({
         stays: true,
       },
       { metric: 'listedTwice', one: 'product was listed twice', many: 'products were listed twice' },
-      { metric: 'retries', one: 'retry was sent', many: 'retries were sent' },
+      {
+        metric: 'retries',
+        one: 'retry was sent for a finished request',
+        many: 'retries were sent for finished requests',
+      },
     ],
   },
   unaffectedBy: ({ job }) => ({

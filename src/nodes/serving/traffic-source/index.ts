@@ -301,12 +301,14 @@ export const kind = defineNode({
   noteMeaning: () => 'refusal',
   narration: {
     explains: ({ params, count }) =>
-      params.retryBudget && count('retries') > 0
-        ? `only ${counted(count('retries'), 'retry was', 'retries were')} sent, because of the budget`
-        : null,
+      params.retryBudget && count('retries') > 0 ? 'the budget limits the number of retries' : null,
     impact: [
       { metric: 'staleReads', one: 'read was stale', many: 'reads were stale' },
-      { metric: 'retries', one: 'retry was sent', many: 'retries were sent' },
+      {
+        metric: 'retries',
+        one: 'retry was sent for a finished request',
+        many: 'retries were sent for finished requests',
+      },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
