@@ -25,6 +25,22 @@ export function NarrationText({
 /** Punctuation is rendered with the preceding part, so that it does not wrap to the next line. */
 const LEADING_PUNCTUATION = /^[.,:;]/;
 
+/** A number or a range with its unit, such as `48 %` or `15–16 s`. */
+const FIGURE = /\b(\d[\d,.–]* (?:%|(?:m?s|req\/s)\b))/;
+
+/** Keeps each figure on one line. */
+function PlainText({ text }: { text: string }) {
+  return text.split(FIGURE).map((piece, i) =>
+    i % 2 === 0 ? (
+      <GlossaryTerms key={i} text={piece} />
+    ) : (
+      <span key={i} className={styles.noWrap}>
+        {piece}
+      </span>
+    ),
+  );
+}
+
 function TextPart({ part, next, isBad }: { part: NarrationPart; next?: NarrationPart; isBad: boolean }) {
   const { link, mark } = part;
   const keys = useLab(({ lab }) => lab?.names?.keys);
@@ -38,7 +54,7 @@ function TextPart({ part, next, isBad }: { part: NarrationPart; next?: Narration
         {next?.text.match(LEADING_PUNCTUATION)}
       </span>
     );
-  if (!link) return <GlossaryTerms text={text.replace(LEADING_PUNCTUATION, '')} />;
+  if (!link) return <PlainText text={text.replace(LEADING_PUNCTUATION, '')} />;
   const isFailedRequests = 'asked' in link;
   const followLink = (): void => {
     if ('node' in link) select({ kind: 'node', id: link.node });

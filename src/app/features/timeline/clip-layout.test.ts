@@ -36,6 +36,12 @@ describe('clips', () => {
     expect(rows('1s crash s1', '29500ms crash s2')).toEqual([0, 1]);
   });
 
+  it('have their label on the side where no other bar is', () => {
+    const sides = (...texts: string[]) => layout(texts).map(({ place }) => place?.side);
+    expect(sides('11s..12s crash s1')).toEqual(['after']);
+    expect(sides('11s..12s crash s1', '11900ms isolate s2')).toEqual(['before', 'inside']);
+  });
+
   it('of one pause are all named, and equal ones together', () => {
     const slow = ['a', 'b', 'c', 'd'].map((id) => `5s slow ${id} 5`);
     const placed = layout([...slow, '5000001us set a.breaker true', '5000002us add s5']);

@@ -1,4 +1,5 @@
 /** Gives each clip of the timeline a row, and places its label so that nothing covers or crosses it. Pure. */
+import type { Clip } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import type { ClipGroup } from '../../charts/bands';
 import { isMoment } from '../../charts/slider/range';
@@ -35,7 +36,13 @@ interface Scale {
   headUs: number;
 }
 
-function placeLabel(text: string, mark: Extent, widthPx: number): ClipLabel | null {
+/** @param otherBars a label above or below one of these would seem to name it */
+function placeLabel(
+  text: string,
+  mark: Extent,
+  widthPx: number,
+  otherBars: readonly Extent[],
+): ClipLabel | null {
   const width = Math.ceil(widthOf(text, { size: PX.font }));
   const [inner, after, before] = [mark.left + PX.gap, mark.right + PX.gap, mark.left - PX.gap];
   const places: ClipLabel[] = [
@@ -44,8 +51,10 @@ function placeLabel(text: string, mark: Extent, widthPx: number): ClipLabel | nu
     { side: 'before', left: Math.max(0, before - width), right: before },
   ];
   const roomOf = ({ left, right }: Extent): number => Math.round(right - left);
-  // The sort is stable, so the first place that holds the whole label wins.
-  const [best] = places.sort((a, b) => roomOf(b) - roomOf(a));
+  const misleads = (place: ClipLabel): number =>
+    Number(place.side !== 'inside' && otherBars.some((bar) => overlap(bar, place)));
+  // The sort is stable, so the first clear place that holds the whole label wins.
+  const [best] = places.sort((a, b) => roomOf(b) - roomOf(a) || misleads(a) - misleads(b));
   return best && roomOf(best) >= Math.min(width, MIN_LABEL_PX) ? best : null;
 }
 
@@ -63,16 +72,19 @@ export function layoutClips(
   { widthPx, rangeUs, headUs }: Scale,
 ): PlacedGroup[] {
   const xOf = (us: number): number => (widthPx * Math.min(us, rangeUs)) / rangeUs;
+  const barOf = ({ input, endsAtUs }: Clip): Extent => ({
+    left: xOf(input.atUs),
+    right: Math.max(xOf(input.atUs) + PX.minBar, xOf(endsAtUs ?? headUs)),
+  });
+  const bars = groups.flatMap(({ clips }) => clips.slice(0, 1).filter((clip) => !isMoment(clip))).map(barOf);
   const placed: PlacedGroup[] = [];
   const rows = Array.from({ length: MAX_ROWS }, (_, row) => ({ row, right: -Infinity, lastUse: -1 }));
   for (const group of groups) {
     const [clip] = group.clips;
     if (!clip) continue;
     const [x, isRing] = [xOf(clip.input.atUs), isMoment(clip)];
-    const mark = isRing
-      ? { left: x - PX.ringRadius, right: x + PX.ringRadius }
-      : { left: x, right: Math.max(x + PX.minBar, xOf(clip.endsAtUs ?? headUs)) };
-    const place = placeLabel(group.label, mark, widthPx);
+    const mark = isRing ? { left: x - PX.ringRadius, right: x + PX.ringRadius } : barOf(clip);
+    const place = placeLabel(group.label, mark, widthPx, isRing ? [] : bars);
     // A ring may sit on the end of a bar, as a restart does on its crash.
     const left = Math.min(x, place?.left ?? x);
     const free =
