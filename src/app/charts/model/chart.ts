@@ -19,8 +19,11 @@ export interface Series {
   /** The line width. Without it no line is drawn. */
   stroke?: number;
   dash?: string;
-  /** The label is placed at one of the anchors. Earlier anchors are preferred. */
-  label?: { text: string; anchors: readonly Point[] };
+  /**
+   * The label is placed at one of the anchors. Earlier anchors are preferred. An optional label is left out where it
+   * would stand on or beyond another line, and seem to name that.
+   */
+  label?: { text: string; anchors: readonly Point[]; isOptional?: boolean };
 }
 
 /** A headline number of a chart, with its caption (`words`). */

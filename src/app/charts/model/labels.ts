@@ -32,6 +32,12 @@ export function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
+/** The box of a label, extended almost to the line at `y` that it names. */
+function reachingTo(box: Box, y: number): Box {
+  const [top, bottom] = [Math.min(box.y, y + GAP), Math.max(box.y + box.height, y - GAP)];
+  return { ...box, y: top, height: bottom - top };
+}
+
 export class Labels {
   readonly placed: Label[] = [];
   private readonly fontSize: number;
@@ -98,6 +104,9 @@ export class Labels {
     const barBoxes = chart.series.filter(({ fill }) => fill === 'solid').flatMap(boxesOf);
     for (const { label, ink } of chart.series) {
       if (!label) continue;
+      const rivals = label.isOptional
+        ? chart.series.filter((one) => one.label !== label).flatMap(boxesOf)
+        : [];
       const text = this.shortened(label.text, plot.width);
       const half = this.widthOf(text) / 2;
       const visibleAnchors = label.anchors.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
@@ -128,6 +137,7 @@ export class Labels {
           if (baseline < 0.8 * this.fontSize || baseline > plot.y + plot.height - 2 || !this.isFree(one))
             return [];
           const box = this.boxOf(one);
+          if (rivals.some((other) => overlap(reachingTo(box, y), other))) return [];
           const covered = [seriesBoxes, barBoxes, faultLines].filter((all) =>
             all.some((other) => overlap(box, other)),
           );

@@ -8,6 +8,7 @@ import {
   hasFewRequests,
   comparisonSeries,
   readingInk,
+  resolutionText,
   signalChart,
   windowSubtitle,
   type SignalInput,
@@ -55,9 +56,11 @@ export function hasStalled({ windows, baseline }: SignalData, sinceUs: number): 
 function pendingSeries(input: SignalInput): Series[] {
   const { data, atUs } = input;
   const completeWindows = data.windows.filter((one) => one.toUs <= atUs || isStuckNow(input));
+  // The line reaches the playhead whenever the large number is the wait at the playhead.
+  const isDrawn = (window: Signals): boolean => window.toUs > atUs || isStuck(input, window);
   const points = completeWindows.flatMap((window, i): Point[] => {
     const [us, before] = [Math.min(window.toUs, atUs), completeWindows[i - 1]];
-    if (!isStuck(input, window)) return [{ us, value: NaN }];
+    if (!isDrawn(window)) return [{ us, value: NaN }];
     const end = { us, value: window.waitingMs };
     if (before && isStuck(input, before)) return [end];
     // Extrapolates the age of the oldest request backwards, to its start or to the start of the window.
@@ -98,7 +101,7 @@ function p99Series(input: SignalInput): Series[] {
 
 function p50Series({ data, atUs }: SignalInput): Series[] {
   const read = ({ p50Ms }: Signals): number => p50Ms;
-  const label = { text: 'p50', anchors: anchorsOf(data.windows, read).reverse() };
+  const label = { text: 'p50', anchors: anchorsOf(data.windows, read).reverse(), isOptional: true };
   return hasFewRequests(data)
     ? []
     : [{ id: 'p50', ink: 'ink2', points: steps(data.windows, read, atUs), stroke: 1, label }];
@@ -131,12 +134,14 @@ export function latencyChart(input: SignalInput): Chart {
         ink: readingInk(input, differsByHalf(now.p99Ms, data.baseline.p99Ms)),
         before: present && format(present.p99Ms),
       };
-  const p99 = Number.isNaN(now.p99Ms) ? undefined : `p99 ${format(now.p99Ms)}`;
+  const p99 = Number.isNaN(now.p99Ms) ? undefined : `last p99 ${format(now.p99Ms)}`;
   const top = axisMaxOf(series, frame.range, Math.max(MIN_TOP_MS, input.leastTop('latency')));
   return {
     id: 'latency',
     title: 'Latency',
-    subtitle: windowSubtitle(input, showsPending ? p99 : lab.waits?.title, false),
+    subtitle: showsPending
+      ? ['now', p99, resolutionText(data)].filter(Boolean).join(', ')
+      : windowSubtitle(input, lab.waits?.title, false),
     help: 'p99 is the time within which 99 % of the requests completed, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. The amber dotted line, “pending”, is the age of the oldest request in flight.',
     readings: [reading],
     series,

@@ -53,6 +53,22 @@ function whileReachable(span: Range, node: string, clips: readonly Clip[]): Rang
     );
 }
 
+type Bar = Span & { isIsolated?: boolean };
+
+/** Splits the span of a leader at the start and end of its isolation. */
+function barsOf(lane: Lane, span: Span, clips: readonly Clip[]): Bar[] {
+  if (span.paused || roleStyleOf(span, familyOf(lane)) !== 'leader') return [span];
+  const edges = [
+    span.fromUs,
+    ...whileReachable(span, lane.node, clips).flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
+    span.toUs,
+  ];
+  return edges
+    .slice(1)
+    .map((toUs, i) => ({ ...span, fromUs: edges[i] ?? toUs, toUs, isIsolated: i % 2 === 0 }))
+    .filter(({ fromUs, toUs }) => fromUs < toUs);
+}
+
 /** The periods of a range in which no running server that others can reach has the role of the leader. */
 function leaderlessPeriods(lanes: readonly Lane[], clips: readonly Clip[], { fromUs, toUs }: Range): Range[] {
   const leaderSpans = lanes
@@ -79,11 +95,11 @@ function boxPoints({ fromUs, toUs }: Range, base: number, value: number): Point[
   ];
 }
 
-function barOf(lane: Lane, span: Span): { ink: Ink; isHatched: boolean; thick: number; text: string } {
+function barOf(lane: Lane, span: Bar): { ink: Ink; isHatched: boolean; thick: number; text: string } {
   const family = familyOf(lane);
   const [roleStyle, epoch] = [roleStyleOf(span, family), epochOf(span, family)];
-  if (span.down || span.paused)
-    return { ink: 'ink3', isHatched: true, thick: BAR_HEIGHT.down ?? 0, text: span.down ? 'down' : 'paused' };
+  const outage = span.down ? 'down' : span.paused ? 'paused' : span.isIsolated ? 'isolated' : null;
+  if (outage) return { ink: 'ink3', isHatched: true, thick: BAR_HEIGHT.down ?? 0, text: outage };
   const leaderLabel = `${lane.words?.leader ?? 'leader'}${epoch === null ? '' : `, ${family?.epoch ?? ''} ${epoch}`}`;
   const stateLabel = lane.words?.roles[span.mode]?.says.split(':')[0] ?? span.mode;
   return {
@@ -111,7 +127,10 @@ export function rolesChart(input: RolesInput): Chart {
   });
   const notes = lanes.flatMap((lane, i): NonNullable<Chart['notes']> => {
     const value = lanes.length - i - 0.5;
-    const barLabels = spansIn(lane, range.fromUs, range.toUs, playheadUs).flatMap((span) => {
+    const bars = spansIn(lane, range.fromUs, range.toUs, playheadUs).flatMap((span) =>
+      barsOf(lane, span, clips),
+    );
+    const barLabels = bars.flatMap((span) => {
       const { ink, isHatched, thick, text } = barOf(lane, span);
       const id = `${ink} ${isHatched}`;
       const one = series.get(id) ?? { id, ink, fill: isHatched ? 'hatch' : 'solid', points: [] };

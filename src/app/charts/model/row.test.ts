@@ -19,6 +19,7 @@ import { describeRun } from '../../../worker/opened';
 import { lessonStepSentence } from '../../state/lesson/narration';
 import { pixelOf } from '../time-axis';
 import { hasOutage, rowRequestOf } from './request';
+import type { Point } from './chart';
 import { Labels } from './labels';
 import { layoutChart } from './layout';
 import { rangeAt } from './ranges';
@@ -127,6 +128,7 @@ function expectOneFigureAName(row: Row, lab: Lab): void {
   if (latency.ink !== 'warn') expect(latency.number).toBe(tooltip.p99);
   else {
     expect(latency.number).toBe(formatLatency(now.waitingMs));
+    expect(chart('latency').subtitle).toMatch(/^now[^–]*$/);
     if (!Number.isNaN(now.p99Ms)) expect(chart('latency').subtitle).toContain(`p99 ${tooltip.p99}`);
   }
 }
@@ -248,6 +250,9 @@ describe('the narration and the lesson chart after a fault', () => {
     const elections = runs.filter(({ text }) => text.includes(' after '));
     expect(elections).toHaveLength(1);
     for (const { lesson, text } of elections) expect(text).toContain(`after ${lesson.readings[0].number}`);
+    expect(runs.filter(({ lesson }) => lesson.notes?.some(({ text }) => text === 'isolated'))).toEqual(
+      elections,
+    );
   });
 
   it('count only the victims, although clients that are not drawn fail too', async () => {
@@ -296,6 +301,51 @@ describe('the narration and the lesson chart after a fault', () => {
     // A dot has three points.
     expect(dots.length / 3).toBe(lesson.readings[0].value);
     expect(dots.length).toBeGreaterThan(0);
+  });
+
+  it('end the pending line at the wait of now, also once the first requests time out', async () => {
+    const lab = (await loadLab('multi-level-cache')) ?? expect.fail('no lab');
+    const lesson = await loadLesson('multi-level-cache');
+    const session = sessionOf(lab, { inputs: ['5.8s crash proxy'], knobs: lesson?.opening });
+    session.advance(10_900_000);
+    const { row } = rowAt(session, lab, subjectOf(lab, lesson, null));
+    expect(row.first[0].readings[0].value).toBeGreaterThan(0);
+    const end = row.first
+      .at(-1)
+      ?.series.find(({ id }) => id === 'waiting')
+      ?.points.at(-1);
+    expect(end).toEqual({ us: row.atUs, value: row.signals.now.waitingMs });
+  });
+
+  it('say which requests the count of retries covers', async () => {
+    expect((await after('retries', 'isolate api')).text).toMatch(
+      /\d retries were sent for finished requests/,
+    );
+  });
+
+  it('count stale feeds only while feeds load', async () => {
+    expect((await after('social-feed', 'crash posts')).lesson.title).toBe('Requests failed');
+    expect((await after('social-feed', 'crash w4')).lesson.title).toBe('Lookups of stale feeds');
+  });
+
+  it('put the label of p50 on no other line', async () => {
+    const { row } = await after('consistency-models', 'isolate s3');
+    const chart = row.first.at(-1) ?? expect.fail('no latency');
+    const isNamed = (p50: number, p99: number): boolean => {
+      const series = Object.entries({ p99, p50 }).map(([id, share]) => {
+        const one = chart.series.find((other) => other.id === id) ?? expect.fail(id);
+        const flat = (points: readonly Point[] = []) =>
+          points.map(({ us }) => ({ us, value: share * chart.top }));
+        return {
+          ...one,
+          points: flat(one.points),
+          label: { ...one.label, text: id, anchors: flat(one.label?.anchors) },
+        };
+      });
+      const look = { ...SIZES[0], fontSize: 12, namesFaults: false, ground: 'panel' } as const;
+      return layoutChart({ ...chart, series }, row.frame, look).labels.some(({ text }) => text === 'p50');
+    };
+    expect([isNamed(0.04, 0.15), isNamed(0.04, 0.5), isNamed(0.5, 0.55)]).toEqual([false, true, true]);
   });
 
   it('keep the labels of the series off the line of the fault', async () => {

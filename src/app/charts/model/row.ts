@@ -116,8 +116,11 @@ function plottedOf(input: RowInput, data: ChartRowData): 'lesson' | 'failed' | '
   const isCalm =
     Math.max(highest(pointsFromPairs(lesson.points)), lesson.value || 0) <=
     (lesson.member ? USUAL_BACKLOG : 0);
+  const failures = failed?.value ?? 0;
+  // A stale feed is counted at its lookup, also if the read then fails and nobody sees it.
+  if (figure?.metric === 'oldLooks' && 2 * failures > lesson.value) return 'failed';
   // This histogram has only successes, so its maximum would be below a p99 with timeouts.
-  if ((failed?.value ?? 0) > 0) return isCalm || figure?.metric === 'responseTimeMs' ? 'failed' : 'lesson';
+  if (failures > 0) return isCalm || figure?.metric === 'responseTimeMs' ? 'failed' : 'lesson';
   return isCalm && hasStalled(signals, lesson.sinceUs) ? 'inFlight' : 'lesson';
 }
 

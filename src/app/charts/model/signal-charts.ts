@@ -50,22 +50,26 @@ function clearlyExceeds(count: number, other: number): boolean {
   return count - other > Math.max(count / 5, 2 * Math.sqrt(count));
 }
 
+/** Says so if a wide range merges windows. */
+export function resolutionText({ now, windows }: SignalData): string | undefined {
+  const plottedSec = secondsOf(windows[0] ?? now);
+  return plottedSec > secondsOf(now) ? `drawn per ${plottedSec} s` : undefined;
+}
+
 /** The subtitle: what is counted, and the time window of the headline number. */
 export function windowSubtitle(
   { data, present, atUs }: SignalInput,
   countedLabel: string | undefined,
   isMean: boolean,
 ): string {
-  const { now, windows } = data;
+  const { now } = data;
   const { fromUs, toUs } = present ?? now;
   const windowText = `${fromUs / 1e6}–${formatTime(toUs)}`;
-  const plottedSec = secondsOf(windows[0] ?? now);
-  const resolutionText = plottedSec > secondsOf(now) ? `drawn per ${plottedSec} s` : undefined;
   const futureWindows = forecastWindows(data, present, atUs);
   const forecastText = isMean
     ? `mean of ${(futureWindows[0]?.fromUs ?? 0) / 1e6}–${formatTime(now.toUs)}`
     : `at ${formatTime(now.toUs)}`;
-  return [countedLabel, present ? `${windowText} → ${forecastText}` : windowText, resolutionText]
+  return [countedLabel, present ? `${windowText} → ${forecastText}` : windowText, resolutionText(data)]
     .filter(Boolean)
     .join(', ');
 }
