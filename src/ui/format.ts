@@ -70,10 +70,13 @@ export function cssPercent(part: number, whole = 1): string {
 /** Words that begin with a verb, a preposition or a measure: no noun in them is what the number counts. */
 const NOT_COUNTED = /^(avoids|believes|keeps|leads|in|of|on|per|to|m?s)\b|^\W/;
 
-/** The words after a number. After 1 their first plural becomes a singular: `1 restart`, `1 lost update`. */
+/**
+ * The words after a number. After 1 their first plural becomes a singular: `1 restart`, `1 lost update`. A word that
+ * ends in -ss, -is or -us is no plural.
+ */
 export function afterNumber(reading: string, words: string): string {
   if (reading !== '1' || NOT_COUNTED.test(words)) return words;
-  return words.replace(/\b[a-z]{2,}[^su\W]s\b/, (word) =>
+  return words.replace(/\b[a-z]{2,}[^siu\W]s\b/, (word) =>
     word.replace(/ies$/, 'y').replace(/(?<=ch|sh|ss)es$|s$/, ''),
   );
 }

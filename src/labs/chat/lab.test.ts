@@ -135,7 +135,7 @@ it.each([
   [['3s do gateway1 endProcess'], 7, 'only 500 connections a second, so gateway2 rejected 9,000 of 10,000'],
   [['3s do gateway1 endProcess', '5s heal'], 7, 'still offline keep retrying gateway2'],
   [['3s do gateway1 endProcess', '5s heal'], 26, 'The system has recovered. gateway1 runs but is empty'],
-  [['3s kill gateway2'], 7, 'gateway1 opens only 500 a second and rejects the rest'],
+  [['3s kill gateway2'], 7, 'gateway1 opens up to 500 a second and rejects the rest'],
   [['3s crash users'], 10, 'notifier no longer knows who is online'],
   [['3s crash server1'], 7, 'server2 owns rooms 1 and 2'],
   [['3s crash history'], 7, 'No message can be stored'],

@@ -20,6 +20,8 @@ export const lesson: FixLesson = {
         'errors} have no trace.',
     },
   },
+  // A request that never reaches front has no span, and is not counted.
+  chart: { title: 'Untraced errors from front' },
   impact: { says: 'errors without a trace', metric: '{front,collector}.untracedErrors', stat: 'count' },
   cure: {
     button: 'Use tail sampling',

@@ -38,6 +38,17 @@ it.each([
   expect(lineOf(await labOf(id), seconds, input)).toMatch(says);
 });
 
+it('the line tells of a leader that ignores the expiry of a lease which it cannot renew', async () => {
+  const lab = await labOf('leader-lease');
+  const lineWith = (ignores: boolean): string => {
+    const session = runFor(lab, 16, { inputs: ['10s kill store'], knobs: { 'nodes.ignoresClock': ignores } });
+    return textOf(narrate(session)?.parts ?? []);
+  };
+  expect(lineWith(true)).toMatch(/but n\d ignores its expiry and stays leader/);
+  expect(lineWith(true)).not.toContain('stops working');
+  expect(lineWith(false)).not.toContain('stays leader');
+});
+
 it('line and card agree on how far a read model is behind without its bus', async () => {
   const lab = await labOf('cqrs');
   const { sim, playheadUs } = runFor(lab, 16, { inputs: ['10s crash bus'] });

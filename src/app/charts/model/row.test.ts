@@ -282,6 +282,10 @@ describe('the narration and the lesson chart after a fault', () => {
     expect(row.signals.whose).toEqual(['clients']);
   });
 
+  it('say whose untraced errors they count', async () => {
+    expect((await after('observability', 'crash pay')).lesson.title).toContain('from front');
+  });
+
   it('show no maximum latency of successes beside a p99 with timeouts', async () => {
     expect((await after('event-sourcing', 'crash service-1')).lesson.title).toBe('Requests failed');
   });

@@ -76,6 +76,7 @@ it.each([
   ['1', 'requests/s', 'request/s'],
   ['1', 'keys out of order', 'key out of order'],
   ['1', 'in progress', 'in progress'],
+  ['1', 'lost in this failure', 'lost in this failure'],
   ['1', 'ms inside', 'ms inside'],
   ['1', '% of all answers', '% of all answers'],
   ['1.5', 'restarts', 'restarts'],

@@ -59,7 +59,10 @@ function lost({ node, params, world }: Watched<StageContext['params']>): Vessel 
     limit: null,
     isDamage: true,
     ...(params.policy === 'unbounded' && { brim: brimOf(params) }),
-    note: remark('hurts', 'their clients were told “accepted”', 'they were accepted'),
+    note:
+      level === 1
+        ? remark('hurts', 'its client was told “accepted”', 'it was accepted')
+        : remark('hurts', 'their clients were told “accepted”', 'they were accepted'),
     items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'gone' })),
   };
 }

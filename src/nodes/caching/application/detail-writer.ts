@@ -125,8 +125,10 @@ export function writer(seen: Watched): Lent {
   const [writes, { thing = 'value', writer: who = 'a writer' } = {}] = [writesOf(seen), seen.names.words];
   const [first, rows] = [writes.at(0), writes.toSorted((a, b) => a.key - b.key)];
   const items = rows.map((write) => itemOf(seen, write));
-  const verdict = first && verdictOf(seen, writes, thing);
-  const title = cacheOf(seen) ? `Your new ${thing}s` : 'Before the outage';
+  const isDown = seen.named((seen.params as Params).cache).some(({ up }) => !up);
+  const outage = isDown ? ({ text: 'The cache is down.', stress: 'hurts' } as const) : undefined;
+  const verdict = first ? verdictOf(seen, writes, thing) : outage;
+  const title = cacheOf(seen) || !first ? `Your new ${thing}s` : 'Before the outage';
   return {
     said: NO_NUMBER,
     widgets: [{ is: 'screen', title, of: '', who, items, verdict }],

@@ -118,7 +118,7 @@ function refusedBy({ count, nowUs }: Gateway): LabelledValue {
 export const detail = defineDetail<GatewayState, GatewayContext['params']>({
   kind: CHAT_GATEWAY,
   head: (seen) => ({
-    setting: `opens ${grouped(seen.params.handshakesPerSec)} connections a second`,
+    setting: `opens up to ${grouped(seen.params.handshakesPerSec)} connections a second`,
     said: refusedBy(seen),
     strip: jitterOf(seen),
   }),

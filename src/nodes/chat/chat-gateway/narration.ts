@@ -45,7 +45,7 @@ function afterKill({ gone, nodes }: DowntimeContext): string {
   if (!next || !nodes.some((node) => stateOf(node, CHAT_CROWD)?.isRefused))
     return 'its connections closed together, so its clients must all reconnect';
   const limit = grouped(Number(next.params.handshakesPerSec));
-  return `its connections closed together. {${next.id}} opens only ${limit} a second and rejects the rest, so clients are still offline`;
+  return `its connections closed together. {${next.id}} opens up to ${limit} a second and rejects the rest, so clients are still offline`;
 }
 
 export const narration: KindNarration = {

@@ -8,6 +8,7 @@ import type { Gate, GateLane, Gates } from '../../serving/details/gates';
 import type { Strip } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/log';
 import { entriesOf } from '../../serving/details/own-entries';
+import { areConnected } from '../../serving/details/reach';
 import { forgeryTest } from '../forged';
 import { API_GATEWAY } from '../kinds';
 import { bearerOf, claimedUserOf } from '../site';
@@ -48,6 +49,8 @@ function fatesOf({ node, params, recent, world }: Gateway, sinceUs: number): Fat
     if (kind !== 'send' || role !== 'reply' || atUs < sinceUs) continue;
     const [request, response] = [asked.get(`${to} ${call}`), httpResponseIn(body)];
     if (request === undefined || !response || (request && isLogin(params, request))) continue;
+    // The lane of a sender that is cut off would look as if its requests still arrived.
+    if (!areConnected(world, to, node.id)) continue;
     const token = request && bearerOf(request);
     const as = token && isForged(token) ? 'forger' : request?.isManaged === false ? 'thief' : 'user';
     const [status, cause] = [response.status < 400 ? 200 : response.status, causeOf(response)];
@@ -90,7 +93,7 @@ function usersOf({ requests }: Fate): string[] {
 }
 
 /** From the longest wording to the shortest. */
-function endsOf(fate: Fate, fates: readonly Fate[], auth: string): string[] {
+function endsOf(fate: Fate, fates: readonly Fate[], auth: string, isStopped: boolean): string[] {
   const { role, status, cause } = fate;
   const [user, other] = usersOf(fate);
   if (cause === 'authFailed' && role === 'forger') return [`floods ${auth} with tokens to check`, 'floods'];
@@ -101,6 +104,7 @@ function endsOf(fate: Fate, fates: readonly Fate[], auth: string): string[] {
   const forger = fates.find((one) => one.role === 'forger' && usersOf(one).includes(user));
   const isUsedUp = cause === 'userOverLimit' && role === 'user' && forger && !other;
   const [why] = WORDS[cause];
+  if (!isStopped && status >= 500) return [`failed: ${why}`, why, String(status)];
   const long = isUsedUp
     ? `rejected: ${forger.from} has used up ${user}’s rate limit`
     : `${role === 'user' ? 'rejected' : 'stopped'}: ${why}`;
@@ -129,7 +133,7 @@ function laneOf(fate: Fate, fates: readonly Fate[], checks: readonly Check[], au
     isHarmful: role !== 'user',
     passed: stop < 0 ? checks.length : stop,
     ...(onlyReads && { skips: [device], exception: 'only reads' }),
-    ends: endsOf(fate, fates, auth),
+    ends: endsOf(fate, fates, auth, stop >= 0),
     hasFailed: stop < 0 ? status !== 200 : status >= 500,
   };
 }

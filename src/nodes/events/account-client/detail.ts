@@ -14,11 +14,7 @@ function endOf({
   sumCents,
 }: SeenAccount): [ScreenItem[], Screen['verdict']] {
   const balance = { form: 'value', small: 'Your balance' } as const;
-  if (failedUs !== undefined)
-    return [
-      [{ ...balance, text: 'Error', state: 'harm' }],
-      { text: 'Your request failed.', stress: 'hurts' },
-    ];
+  if (failedUs !== undefined) return [[], { text: 'Your request failed.', stress: 'hurts' }];
   if (!answer)
     return [[{ ...balance, text: 'No response', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
   const shown = { ...balance, text: balanceOf(answer.balanceCents) };
@@ -46,10 +42,11 @@ function screen(seen: Watched): Screen {
   const small =
     account.answer?.accepted === false ? 'Rejected' : kind === 'deposit' ? 'You deposit' : 'You withdraw';
   const text = kind === 'deposit' ? `+${euros(cents)}` : euros(-cents);
+  const failure = account.failedUs !== undefined && ({ end: 'failed', state: 'harm' } as const);
   return {
     ...empty,
     who: `the user of ${stream}`,
-    items: [{ form: 'value', small, text }, ...items],
+    items: [{ form: 'value', small, text, ...failure }, ...items],
     verdict,
   };
 }

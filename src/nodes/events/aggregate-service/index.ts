@@ -373,7 +373,7 @@ export const kind = defineNode({
   noteMeaning: () => 'news',
   narration: {
     explains: ({ params, it, isGone }) =>
-      isGone && it === params.store ? 'without {it}, {me} can store no change: only reads can succeed' : null,
+      isGone && it === params.store ? 'without {it}, no change can be stored: only reads can succeed' : null,
     whileGone: withoutService,
     whenBack: serviceIsBack,
   },

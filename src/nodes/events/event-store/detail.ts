@@ -1,6 +1,7 @@
 /** The detail view of an event store: the last payments of all accounts, or one account with its snapshot. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
+import { hasFaultyLink, isWell } from '../../serving/details/notes';
 import { grouped } from '../../serving/phrases';
 import { accountSeen, balanceOf, ACCOUNT_COLUMNS, stretchesOf, type SeenAccount } from '../account-seen';
 import { AGGREGATE_SERVICE, EVENT_STORE, READ_MODEL } from '../kinds';
@@ -57,8 +58,10 @@ function account(seen: Watched): LogRows | null {
     isMany,
     state: 'settled',
   }));
+  // A fault takes the place of the header's words, which name the account.
+  const isFaulty = !isWell(seen.node) || hasFaultyLink(seen.world, seen.node);
   const rows = [
-    { name: 'events', entries, empty: 'no account is in use|none' },
+    { name: one && isFaulty ? one.body.stream : 'events', entries, empty: 'no account is in use|none' },
     snapshotRow(seen, one?.snapshot),
   ];
   return { is: 'log', form: 'row', rows, ...ACCOUNT_COLUMNS };

@@ -8,10 +8,11 @@ import {
   failEverything,
   gauge,
   onOff,
+  stateOf,
   US_PER_MS,
   US_PER_S,
 } from '../../../kernel/index';
-import type { Asked, Context, NodeSummary, Timer } from '../../../kernel/index';
+import type { Asked, Context, DowntimeContext, NodeSummary, Timer } from '../../../kernel/index';
 import {
   acquire,
   createLockTable,
@@ -24,7 +25,7 @@ import {
 import { stationParams } from '../../serving/station-params';
 import { busyMeter, createStation, waitingCount } from '../../serving/station';
 import { workerPool } from '../../serving/traits/worker-pool';
-import { LOCK_SERVICE } from '../kinds';
+import { LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
 import type { LockMessages, LockRequest } from '../messages';
 import type { Request, LockServiceState } from './state';
 
@@ -147,6 +148,15 @@ function summary({ station, durable }: LockServiceState, params: ServiceContext[
   };
 }
 
+function whileGone({ gone, nodes }: DowntimeContext): string | null {
+  const leader = nodes.find(
+    (node) =>
+      node.params.ignoresClock === true && stateOf(node, LEASE_CANDIDATE)?.leasing.lease.mode === 'holding',
+  );
+  if (leader) return `nobody can renew the lease, but {${leader.id}} ignores its expiry and stays leader`;
+  return gone.params.showsLease === true ? 'nobody can renew or acquire the lease' : null;
+}
+
 export const kind = defineNode({
   kind: LOCK_SERVICE,
   title: 'Lock service',
@@ -185,8 +195,7 @@ export const kind = defineNode({
   summary: (state: LockServiceState, params, _policies, _nodes, clockUs = 0) =>
     params.showsLease ? leaseSummary(state.durable, clockUs) : summary(state, params),
   narration: {
-    whileGone: ({ gone }) =>
-      gone.params.showsLease === true ? 'nobody can renew or acquire the lease' : null,
+    whileGone,
     missed: 'nobody can acquire or renew the lock, so whoever obeys it stops working',
     spare: 'a majority of the lock servers is enough',
   },

@@ -109,6 +109,7 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
         .flatMap((one) => (one.is === 'crowd' && one.form === 'fills' ? one.parts : []))
         .reduce((sum, part) => sum + part.count, 0);
       expect(shown).toBeLessThanOrEqual(open);
+      expect(words('gateway2')).not.toMatch(/opens \d/);
       expect(words('gateway2') + words('crowds')).not.toMatch(/one by one|your turn/);
       if (count('gateway1.refused') + count('gateway2.refused') === 0)
         expect(words('crowds')).not.toContain('Rejected');
@@ -201,11 +202,22 @@ const RULES: Record<string, [rule: string, targets: string[], check: (scene: Sce
     },
   ],
   'event-sourcing': [
-    'the phone shows no success while all changes fail',
+    'the phone shows no success while all changes fail, and the store names the account of its events',
     ['store'],
     ({ words }) => {
+      expect(words('store')).toMatch(/"name":"account-\d+"/);
+      expect(words('users')).not.toContain('Your balance');
       expect(words('users')).toContain('Your request failed.');
       expect(words('services')).not.toContain('new event is added');
+    },
+  ],
+  'zero-trust': [
+    'a gateway shows no request of a sender that is cut off, and rejects none that passed all checks',
+    ['gateway', 'app'],
+    ({ cards, target, words }) => {
+      const lanes = (cards.gateway?.widgets ?? []).flatMap((one) => (one.is === 'gates' ? one.lanes : []));
+      expect(lanes.length === 0).toBe(target === 'gateway');
+      expect(words('gateway')).not.toMatch(/rejected: (timeout|no server)/);
     },
   ],
   'multi-region': [
