@@ -1,13 +1,26 @@
-/** What the narration says about partitions while a consumer or a broker is gone. */
-import { diskOf, type DowntimeContext } from '../../kernel/index';
+/** What the narration says about partitions while a consumer, the coordinator or a broker is gone. */
+import { diskOf, type DowntimeContext, type SeenNode } from '../../kernel/index';
 import { ownedBy } from '../../patterns/partitioned-log/index';
 import { counted, linked, listed } from '../serving/phrases';
-import { GROUP_COORDINATOR, LOG_CONTROLLER, RESULTS } from './kinds';
+import { GROUP_COORDINATOR, LOG_CONSUMER, LOG_CONTROLLER, RESULTS } from './kinds';
+
+/** Consumers that commit before they process cannot go on without the coordinator. */
+function commitFirst(nodes: readonly SeenNode[]): boolean {
+  const consumers = nodes.filter(({ kind }) => kind === LOG_CONSUMER);
+  return consumers.length > 0 && consumers.every(({ params }) => params.commits === 'before');
+}
+
+export function withoutCoordinator({ nodes }: DowntimeContext): string | null {
+  return commitFirst(nodes) ? 'the consumers process no new records, because they must commit first' : null;
+}
 
 export function withoutConsumer({ gone, nodes, count }: DowntimeContext): string | null {
   const coordinator = nodes.find(({ id }) => id === gone.params.coordinator);
   const group = coordinator && diskOf(coordinator, GROUP_COORDINATOR)?.group;
-  if (!group || group.members.length === 0) return null;
+  if (!group) return null;
+  if (!coordinator.up)
+    return `without {${coordinator.id}}, no partition is reassigned${commitFirst(nodes) ? ' and no new record is processed' : ''}`;
+  if (group.members.length === 0) return null;
   if (group.joining) return 'its heartbeats have stopped, so the partitions are reassigned';
   if (group.members.some(({ id }) => id === gone.id)) {
     const owned = ownedBy(group, gone.id).map((partition) => `p${partition}`);
@@ -32,5 +45,5 @@ export function withoutBroker({ gone, nodes }: DowntimeContext): string | null {
   if (led.length > 0) return `nobody can write or read ${listed(led)} until another broker takes over`;
   const heirs = partitions.filter(({ replicas }) => replicas[0] === gone.id).map(({ leader }) => leader);
   if (heirs.length === 0 || heirs.includes('')) return null;
-  return `${linked([...new Set(heirs)])} had replicas of its partitions and took them over`;
+  return `${linked([...new Set(heirs)])} had replicas of its partitions and took them over. Until then they were unavailable`;
 }

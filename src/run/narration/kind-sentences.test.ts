@@ -30,7 +30,12 @@ it.each([
   ['partitioned-log', 11.5, '10.8s crash c2', /Nobody reads p2 and p3/],
   ['partitioned-log', 16, '10.8s crash c2', /reassigned among c1 and c3\. \d records were processed twice/],
   ['partitioned-log', 10.5, '10s crash b1', /Nobody can write or read p0 and p3/],
-  ['partitioned-log', 16, '10s crash b1', /b2 had replicas of its partitions/],
+  [
+    'partitioned-log',
+    16,
+    '10s crash b1',
+    /b2 had replicas of its partitions.*Until then they were unavailable/,
+  ],
   ['two-phase-commit', 16, '10s crash car', /without its vote: coordinator has aborted \d+/],
   ['service-discovery', 42.5, '10s..40s crash s2', /not over yet: s2 is not on the list of .* yet/],
   ['event-sourcing', 26, '10s..16s crash service-1', /It has rebuilt 6 accounts/],
@@ -47,6 +52,25 @@ it('the line tells of a leader that ignores the expiry of a lease which it canno
   expect(lineWith(true)).toMatch(/but n\d ignores its expiry and stays leader/);
   expect(lineWith(true)).not.toContain('stops working');
   expect(lineWith(false)).not.toContain('stays leader');
+});
+
+it.each([
+  ['before', ['11s crash group'], /consumers process no new records/],
+  ['after', ['11s crash group'], /Nobody stores the committed offsets/],
+  [
+    'before',
+    ['11s crash group', '16s isolate c1'],
+    /no partition is reassigned and no new record is processed/,
+  ],
+  ['after', ['11s isolate group', '16s crash c1'], /no partition is reassigned\./],
+])('consumers that commit %s processing miss their coordinator: %j', async (commits, inputs, says) => {
+  const session = runFor(await labOf('partitioned-log'), 21, {
+    inputs,
+    knobs: { 'consumers.commits': commits },
+  });
+  const line = textOf(narrate(session)?.parts ?? []);
+  expect(line).toMatch(says);
+  expect(line).not.toContain('notices');
 });
 
 it('line and card agree on how far a read model is behind without its bus', async () => {

@@ -16,6 +16,7 @@ import {
 } from '../../../patterns/partitioned-log/index';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
+import { withoutCoordinator } from '../absence';
 import { GROUP_COORDINATOR } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { BeatAnswer, JoinAnswer, LogMessages } from '../messages';
@@ -315,6 +316,7 @@ export const kind = defineNode({
         isShared: true,
       },
     ],
+    whileGone: withoutCoordinator,
     missed: 'nobody stores the committed offsets',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

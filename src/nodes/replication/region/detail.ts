@@ -19,7 +19,12 @@ function servers(seen: Region): Crowd {
   // While all regions are live, each has the servers for the users of the others too.
   const hasSpares = params.readiness === 'activeActive' && named(params.group).every(({ up }) => up);
   const busy = Math.min(count, Math.round((count * rate('load')) / 100));
-  const running: CrowdPart = { state: 'reached', count, says: ['servers up', 'up'] };
+  const isOverloaded = seen.count('overloaded', seen.secondUs) > 0;
+  const running: CrowdPart = {
+    state: 'reached',
+    count,
+    says: isOverloaded ? ['servers up: overloaded', 'overloaded', 'up'] : ['servers up', 'up'],
+  };
   const off = Math.max(0, params.servers - state.servers);
   return {
     is: 'crowd',

@@ -49,7 +49,7 @@ export type LogRows = {
   rows: readonly LogRow[];
   /** The first column of the group is as wide as so many others, where there is room. */
   firstWide?: number;
-  /** The columns of the group end here, however long its logs are. */
+  /** The columns of the group end at the latest such position, however long its logs are. */
   until?: number;
   /** The group has at most so many columns, and so wider cells. */
   most?: number;

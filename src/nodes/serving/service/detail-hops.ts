@@ -22,11 +22,14 @@ type Trip = { root: Try; hops: Try[][] };
 const RETRY = policyName<unknown>('retry');
 /** In real seconds: so long the first request with an error stays after an input, and so long any other. */
 const STAYS_SEC = { first: 10, other: 3 };
+/** In real seconds: errors have stopped when requests have ended without one for so long. */
+const CALM_SEC = 1;
 /** The places of three servers along the edge of their card. */
 const PLACES = { first: 0.33, all: 0.66 };
 
 const hasFailed = ({ end }: Bar): boolean => end !== undefined && end !== 'answer';
 const hasResponse = ({ end }: Bar): boolean => end === 'answer' || end === 'error' || end === 'refused';
+const endOf = ({ root }: Trip): number => root.bar.untilUs ?? 0;
 const hasError = ({ hops }: Trip): boolean => hops.flat().some(({ bar }) => hasFailed(bar));
 
 function choose(seen: Watched): Trip | undefined {
@@ -53,8 +56,17 @@ function choose(seen: Watched): Trip | undefined {
     : undefined;
   const stepOf = (trip?: Trip): number => Math.floor((2 * (trip?.root.bar.fromUs ?? NaN)) / secondUs);
   const sample = trips.filter((trip, i) => trip.root.bar.end && stepOf(trip) > stepOf(trips[i - 1]));
-  const isNew = ({ root }: Trip): boolean => (root.bar.untilUs ?? 0) > nowUs - STAYS_SEC.other * secondUs;
-  return first ?? sample.findLast((trip) => isNew(trip) && hasError(trip)) ?? sample.at(-1) ?? ended.at(-1);
+  const isNew = (trip: Trip): boolean => endOf(trip) > nowUs - STAYS_SEC.other * secondUs;
+  const lastErrorUs = Math.max(0, ...ended.filter(hasError).map(endOf));
+  const isOver = lastErrorUs < nowUs - CALM_SEC * secondUs;
+  const recovered = isOver ? sample.findLast((trip) => endOf(trip) > lastErrorUs) : undefined;
+  return (
+    recovered ??
+    first ??
+    sample.findLast((trip) => isNew(trip) && hasError(trip)) ??
+    sample.at(-1) ??
+    ended.at(-1)
+  );
 }
 
 /** All cards of one frame share their entries. */

@@ -18,6 +18,9 @@ import { booksOf, lostJobs, type QueueContext, type QueueState } from './state';
 
 type Queue = Seen<QueueState, QueueContext['params']>;
 
+/** A queue at its capacity stays a few jobs below it at times. */
+const NEARLY_FULL = 0.95;
+
 function pileOf<T>(name: string, all: readonly T[], itemOf: (one: T) => Item): Vessel {
   const items = all.slice(0, MOST_ITEMS).map(itemOf);
   return { is: 'vessel', name, holds: 'items', level: all.length, limit: null, items };
@@ -31,6 +34,14 @@ function waiting({ state }: Queue): Vessel {
   const books = booksOf(state);
   const all = [...books.waiting, ...books.postponed.map(({ entry }) => entry)];
   return pileOf('jobs queued', all, (entry) => itemOf(entry, entry.attempts > 0 ? 'repeat' : 'asks'));
+}
+
+function queued(seen: Queue): Vessel[] {
+  const [pile, { state, params }] = [waiting(seen), seen];
+  const share = (booksOf(state).waiting.length + state.storing) / params.capacity;
+  if (pile.level === 0) return [];
+  if (share < NEARLY_FULL) return [pile];
+  return [{ ...pile, state: { value: '', says: share < 1 ? 'nearly full' : 'full', stress: 'warns' } }];
 }
 
 /** The waiting jobs alone and without names, or the place for them while nobody sends any. */
@@ -90,7 +101,7 @@ export const detail = defineDetail<QueueState, QueueContext['params']>({
         : `waits ${lasting(params.visibilityTimeoutMs * US_PER_MS)} for an ack`,
   }),
   parts: {
-    messages: (seen) => [...[waiting(seen)].filter(({ level }) => level > 0), kept(seen), ...impact(seen)],
+    messages: (seen) => [...queued(seen), kept(seen), ...impact(seen)],
     waiting: (seen) => (seen.shows.includes('waiting') ? backlog(seen) : null),
   },
   lends: { subscription, handler, clients },

@@ -76,7 +76,8 @@ function gridOf(logs: readonly Rows[], width: number): Grid {
   if (entries.length === 0) return { ...grid, columns: [] };
   const positions = entries.map(({ at }) => at);
   const offset = Math.min(...positions) - 1;
-  const last = Math.min(Math.max(...positions), ...logs.map(({ until }) => until ?? Infinity)) - offset;
+  const ends = logs.flatMap(({ until }) => until ?? []);
+  const last = Math.min(Math.max(...positions), ends.length > 0 ? Math.max(...ends) : Infinity) - offset;
   const followed = entries.flatMap(({ at, isFollowed }) => (isFollowed ? [at] : []));
   const keep = [...followed, ...logs.flatMap((one) => one.keep ?? [])].map((at) => at - offset);
   const columns = columnsOf(last, keep, count);

@@ -7,7 +7,7 @@ import { NO_BREAK } from '../../../../ui/text-width';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
 import { BOUNCE, bounceMarks } from './bounce';
 import { gridOf, EXHAUSTED_UTILISATION } from './grid';
-import { heapMarks, queueMarks, queueLabelMarks } from './queue';
+import { heapMarks, isQueueFull, queueMarks, queueLabelMarks } from './queue';
 
 type WorkerPool = WidgetData<'seats'>;
 
@@ -55,7 +55,7 @@ function drawRow(data: WorkerPool, { width, height, nowUs }: DrawContext<WorkerP
   const [x, y] = [hasQueue(data) ? width - grid.width : 0, top + (height - top - grid.height) / 2];
   const isBacklogged =
     queue.length > data.count && queue.oldest.some(({ look }) => look === 'wrong' || look === 'gone');
-  const isFull = queue.length > 0 && queue.length === queue.limit;
+  const isFull = isQueueFull(queue);
   const stress = isBacklogged ? 'hurts' : isFull ? 'warns' : 'calm';
   const said = {
     value: queue.length,

@@ -15,9 +15,14 @@ type Queue = WidgetData<'seats'>['queue'];
 
 const MAX_POSITIONS = 54;
 
+/** A queue can be longer than its limit, as when nothing enforces that or it was lowered. */
+export const isQueueFull = ({ length, limit }: Queue): boolean =>
+  limit !== null && limit > 0 && length >= limit;
+
 /** Draws the counts above the queue, in at most `lines` lines. */
-export function queueLabelMarks({ length, gone, limit }: Queue, { x, y, width }: Box, lines: number): Mark[] {
-  const stress = length > 0 && length === limit ? 'warns' : 'calm';
+export function queueLabelMarks(queue: Queue, { x, y, width }: Box, lines: number): Mark[] {
+  const { length, gone } = queue;
+  const stress = isQueueFull(queue) ? 'warns' : 'calm';
   const all: LabelledValue = {
     value: length,
     says: stress === 'warns' ? 'in the queue: full' : 'in the queue',
