@@ -45,9 +45,10 @@ test('a phone keeps the effect in sight: over a high picture, the action bar and
   await openAt(page, 'load-balancing', 10);
   await node(page, 's2').tap();
   const bar = page.getByRole('toolbar', { name: 's2' });
+  expect((await edges(bar)).bottom).toBeLessThanOrEqual((await edges(line(page))).top);
   await button(bar, 'Crash host').tap();
   await expect(line(page)).toContainText('s2 crashed.');
-  expect((await edges(bar)).bottom).toBeLessThanOrEqual((await edges(line(page))).top);
+  await expect(bar).toBeHidden();
   const clients = page.getByRole('group', { name: 'Requests of the clients' });
   await expect(clients).toBeInViewport({ ratio: 1 });
   await expect(clients).toContainText(await node(page, 'clients').locator('b').first().innerText());
