@@ -84,7 +84,7 @@ test('a drag of Traffic forecasts the capacity; Esc cancels it, and release give
   await drag();
   await page.mouse.up();
   await expect(playing).toBeVisible();
-  await expect(clip(page, '400 req/s')).toBeAttached();
+  await expect(clip(page, 'Arrival rate 400 /s')).toBeAttached();
   await expect(page.locator('[data-clip]')).toHaveCount(1);
 });
 
