@@ -117,7 +117,8 @@ function roundBandMarks(round: Round, { board, items, gutter, gap, width, pitch 
   const rows = items.filter((item) => item.round === round);
   const edge = round.hops.length === 0 ? 1.5 : 1;
   const [y, bottom] = [
-    ((rows.at(0)?.at ?? 0) - edge) * pitch + 1,
+    // A crash can be the first row of the diagram, in a round without messages.
+    Math.max(0, (rows.at(0)?.at ?? 0) - edge) * pitch + 1,
     ((rows.at(-1)?.at ?? 0) + edge) * pitch - 1,
   ];
   const { title, detail, ink } = roundLabelsOf(round, board);
