@@ -17,8 +17,6 @@ export interface Impact {
   plus?: string;
   /** The gauge is about the whole system: it is summed over the nodes of the kind, and told even if they are not drawn. */
   isShared?: true;
-  /** It is told only while its node is drawn, even if it is permanent. */
-  isLocal?: true;
 }
 
 /**

@@ -80,7 +80,7 @@ function measure(
   impact: Impact,
 ): Measurement | null {
   const place = placeOf(context, one, impact.metric);
-  if (!place || (impact.isLocal && !context.visibility.isDrawn(one.id))) return null;
+  if (!place) return null;
   const isOwn = context.session.model.catalog.places.has(`${one.id}.${impact.metric}`);
   if (place.type === 'gauge' && isOwn && !impact.isShared) {
     const isDrawn = context.visibility.isDrawn(one.id);

@@ -360,7 +360,6 @@ export const kind = defineNode({
       { metric: 'postponed', one: 'job waits for a retry', many: 'jobs wait for a retry' },
       {
         metric: 'dead',
-        isLocal: true,
         one: 'job failed too often and is in the dead-letter queue',
         many: 'jobs failed too often and are in the dead-letter queue',
         stays: true,
