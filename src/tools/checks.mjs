@@ -140,8 +140,8 @@ export async function unitTests(files, { env = {}, filter } = {}) {
   const [list, report] = [join(reports, 'files.json'), join(reports, 'unit.json')];
   // Too many for a command line on Windows.
   writeFileSync(list, JSON.stringify(files));
-  // A test over all labs is empty when the changes reach no lab.
-  const empty = 'FAULTLINE_LABS' in env ? ['--passWithNoTests'] : [];
+  // A test over all labs is empty when the changes reach no lab, and a shard may get no file.
+  const empty = 'FAULTLINE_LABS' in env || shard.length > 0 ? ['--passWithNoTests'] : [];
   const words = [
     'run',
     ...empty,
@@ -158,6 +158,18 @@ export async function unitTests(files, { env = {}, filter } = {}) {
       return { passed: numPassedTests, failed: numFailedTests };
     },
   );
+}
+
+/**
+ * Runs the tests of memory apart. Test files share a process, so these would also measure what others have left behind.
+ * @param {string[]} files
+ * @param {Parameters<typeof unitTests>[1]} how
+ */
+export async function unitAndMemoryTests(files, how) {
+  const ofMemory = files.filter((file) => file.endsWith('/memory.test.ts'));
+  const others = files.filter((file) => !ofMemory.includes(file));
+  await unitTests(others, how);
+  await unitTests(ofMemory, how);
 }
 
 /**

@@ -22,7 +22,8 @@ const GOES_THROUGH_LABS = /\b(labEntries|testedLabs|labsForLaws|systemIds)\b/;
 const GOES_THROUGH_ALL =
   /\b(nodeKinds\.(keys|values)|kindNames|invariantIds)\b|\.\.\.nodeKinds|of (labs|nodeKinds)\b|import\.meta\.glob|readdirSync/;
 const LONG_SWITCH = /\benv\b.{1,2}FAULTLINE_LONG\b/;
-const SLOW_TAG = /@module-tag slow\b|\btags: 'slow'| @slow['`]/;
+const SLOW_UNIT_TAG = /@module-tag slow\b|\btags: .*'slow'/;
+const SLOW_BROWSER_TAG = / @slow['`]/;
 /** What all tests are run or built with. */
 const SETS_UP_ALL =
   /^([^/]+\.(json|ts|js|html)|src\/tsconfig.*|src\/build\/(?!.*\.test\.).*|src\/.*\/testing\/setup\.ts)$/;
@@ -79,19 +80,26 @@ function readProject() {
   return { there, texts: new Map(code.map((file) => [file, readFileSync(join(root, file), 'utf8')])) };
 }
 
-/** The tests that have the tag `slow` or read the switch of the long tests, by themselves or through an import. */
-export function longTests() {
+/**
+ * The tests that match one of the patterns, by themselves or through an import.
+ * @param {RegExp[]} patterns
+ */
+function testsWith(...patterns) {
   const { there, texts } = readProject();
   const users = usersOf(texts, new Set(there));
-  const readers = [...texts].flatMap(([file, text]) =>
-    LONG_SWITCH.test(text) || SLOW_TAG.test(text) ? file : [],
-  );
+  const readers = [...texts].flatMap(([file, text]) => (patterns.some((one) => one.test(text)) ? file : []));
   const tests = [...spread(readers, (file) => users.get(file) ?? [])].filter(isTest).sort();
   return {
     unit: tests.filter((test) => test.startsWith('src/')),
     browser: tests.filter((test) => test.startsWith('e2e/')),
   };
 }
+
+/** The tests that have the tag `slow` or read the switch of the long tests. */
+export const longTests = () => testsWith(LONG_SWITCH, SLOW_UNIT_TAG, SLOW_BROWSER_TAG);
+
+/** The files that have unit tests with the tag `slow`. Vitest would have to load all files to find them. */
+export const slowUnitTests = () => testsWith(SLOW_UNIT_TAG).unit;
 
 /**
  * The unit tests in the folder of a lab, and the files that have tests over all labs.

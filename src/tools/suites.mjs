@@ -8,6 +8,7 @@ export const MAIN_JOURNEY = '@main';
 
 /** Leaves out the unit tests that are tagged as slow. */
 export const NOT_SLOW = '--tagsFilter=!slow';
+export const ONLY_SLOW = '--tagsFilter=slow';
 /** The tag of slow browser tests. */
 export const SLOW_JOURNEY = '@slow';
 

@@ -1,0 +1,25 @@
+/** `--shard 2/3` runs the second of three parts of the tests, for several machines. */
+import { Failure } from './failure.mjs';
+
+/**
+ * @param {string[]} words the arguments of a test command
+ * @param {string} [takenByNpm] the value of a `--shard` that npm has read as its own option, because `--` was missing
+ * @returns {string | null} such as `2/3`, or null for all tests
+ * @throws Failure
+ */
+export function readShard(words, takenByNpm) {
+  const option = takenByNpm === 'true' ? '--shard' : `--shard=${takenByNpm}`;
+  const typed = (takenByNpm === undefined ? words : [option, ...words]).join(' ');
+  if (typed === '') return null;
+  const match = /^--shard[ =](([1-9]\d?)\/([1-9]\d?))$/.exec(typed);
+  if (match !== null && Number(match[2]) <= Number(match[3])) return match[1];
+  throw new Failure(
+    `This command takes only --shard with one of at most 99 parts, such as --shard 2/3, not "${typed}".`,
+  );
+}
+
+/** Passes the command's shard on to `checks.mjs`, in the variable that `.ci/run` also sets. */
+export function applyShard() {
+  const shard = readShard(process.argv.slice(2), process.env.npm_config_shard);
+  if (shard !== null) process.env.FAULTLINE_SHARD = shard;
+}
