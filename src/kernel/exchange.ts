@@ -11,7 +11,8 @@ import type { Plain } from './plain';
 
 /** One type of message: a request with its response, a one-way message, or both. */
 export type Exchange =
-  { question: Plain; answer: Plain; refusal?: Plain; note?: Plain } | { note: Plain; question?: undefined };
+  | { question: Plain; answer: Plain; refusal?: Plain; note?: Plain }
+  | { note: Plain; question?: undefined };
 
 /** The messages of a protocol by type: `{ read: { question: { key: number }; answer: Row } }`. */
 export type Messages = Readonly<Record<string, Exchange>>;

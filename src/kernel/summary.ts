@@ -3,7 +3,14 @@
 /** Selects a colour. `calm` is the neutral one. */
 export type Tone = 'calm' | 'good' | 'warn' | 'bad' | 'muted' | 'chosen';
 export type Glyph =
-  'clients' | 'balancer' | 'gateway' | 'service' | 'cache' | 'database' | 'queue' | 'server';
+  | 'clients'
+  | 'balancer'
+  | 'gateway'
+  | 'service'
+  | 'cache'
+  | 'database'
+  | 'queue'
+  | 'server';
 
 /** A value computed from the run's metrics over a short trailing window. */
 export interface Reading {

@@ -152,7 +152,11 @@ describe('stepping', () => {
 
 /** The possible actions of a user on a session. */
 type Move =
-  { act: ActionRequest } | { onUs: number } | { backTo: number } | { steps: number } | { branch: number };
+  | { act: ActionRequest }
+  | { onUs: number }
+  | { backTo: number }
+  | { steps: number }
+  | { branch: number };
 
 const moves: fc.Arbitrary<Move[]> = fc.array(
   fc.oneof(

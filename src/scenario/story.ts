@@ -2,7 +2,8 @@
 
 /** The target of a link in a story. */
 export type StoryTarget =
-  { kind: 'node' | 'chart' | 'knob' | 'experiment'; id: string } | { kind: 'lab' | 'outside'; href: string };
+  | { kind: 'node' | 'chart' | 'knob' | 'experiment'; id: string }
+  | { kind: 'lab' | 'outside'; href: string };
 
 /** Elements of a story that are equal to HTML elements. */
 export const STORY_TAGS = [

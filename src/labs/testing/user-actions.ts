@@ -13,7 +13,8 @@ export const WELL_SECS = [13, 15, 20, 28];
 
 /** A resource that a node may use, or links that may carry messages: `lb->s1`. */
 export type Usage =
-  { node: string; what: 'memory' | 'timers' } | { ways: readonly string[]; untilSec?: number };
+  | { node: string; what: 'memory' | 'timers' }
+  | { ways: readonly string[]; untilSec?: number };
 
 /** An action of a user. */
 export interface UserAction {

@@ -33,7 +33,8 @@ export type CacheRequest = Received<CacheMessages>;
 
 /** A request that a cache answers after its database. */
 export type ThroughRequest =
-  Asked<CacheMessages, 'read' | 'readThrough' | 'writeThrough' | 'writeBoth' | 'writeAround'> | PlainWrite;
+  | Asked<CacheMessages, 'read' | 'readThrough' | 'writeThrough' | 'writeBoth' | 'writeAround'>
+  | PlainWrite;
 
 /** The write of one key, from a client that knows nothing of caches. */
 export type PlainWrite = Message<'write', WriteBody>;

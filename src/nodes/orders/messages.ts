@@ -9,4 +9,5 @@ export type OrderMessages = {
 };
 
 export type OrderStatus =
-  { readonly is: 'open' | 'unknown' } | (OrderVerdict & { readonly is: 'ended'; readonly endedAtUs: number });
+  | { readonly is: 'open' | 'unknown' }
+  | (OrderVerdict & { readonly is: 'ended'; readonly endedAtUs: number });

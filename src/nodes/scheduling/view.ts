@@ -6,7 +6,16 @@
  * launch, and a leader has counted that. `lost`: it was left out, and nobody knows.
  */
 export type Fate =
-  'ahead' | 'waits' | 'overdue' | 'onTime' | 'late' | 'skipped' | 'replaced' | 'missed' | 'lost' | 'double';
+  | 'ahead'
+  | 'waits'
+  | 'overdue'
+  | 'onTime'
+  | 'late'
+  | 'skipped'
+  | 'replaced'
+  | 'missed'
+  | 'lost'
+  | 'double';
 
 /** Since the start. `ran` counts effects, late and double ones too. */
 export type Totals = Record<'ran' | 'late' | 'skipped' | 'replaced' | 'missed' | 'lost' | 'double', number>;

@@ -67,7 +67,8 @@ export type CacheEntry<V extends CacheValue = CacheValue> = {
  * none.
  */
 export type Lookup<V extends CacheValue = CacheValue> =
-  { readonly outcome: 'miss' } | { readonly outcome: 'hit' | 'expired'; readonly entry: CacheEntry<V> };
+  | { readonly outcome: 'miss' }
+  | { readonly outcome: 'hit' | 'expired'; readonly entry: CacheEntry<V> };
 
 /** The result of a conditional store. */
 export type StoreResult = {

@@ -11,7 +11,8 @@ export type Profile = {
 };
 
 export type ProfileCommand =
-  { readonly kind: 'rename'; readonly name: string } | { readonly kind: 'follow' | 'unfollow' };
+  | { readonly kind: 'rename'; readonly name: string }
+  | { readonly kind: 'follow' | 'unfollow' };
 
 /** The event that a command causes. Null when a follower should leave and there is none. */
 export function decideProfile(

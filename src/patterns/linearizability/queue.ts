@@ -6,7 +6,8 @@ import type { Operation, Result, Value } from './operation';
  * empty.
  */
 export type QueueCommand =
-  { readonly do: 'enqueue'; readonly value: NonNullable<Value> } | { readonly do: 'dequeue' };
+  | { readonly do: 'enqueue'; readonly value: NonNullable<Value> }
+  | { readonly do: 'dequeue' };
 
 /** A queue: first in, first out, without limit. */
 export function queueModel(initial: readonly Value[] = []): Model<readonly Value[], QueueCommand> {

@@ -6,7 +6,8 @@ import type { Result, Value } from './operation';
  * there. `read` returns all members, each once, in any order.
  */
 export type SetCommand =
-  { readonly do: 'add' | 'remove' | 'contains'; readonly value: Value } | { readonly do: 'read' };
+  | { readonly do: 'add' | 'remove' | 'contains'; readonly value: Value }
+  | { readonly do: 'read' };
 
 /** A set of values. Every value is checked separately, unless an operation reads the whole set. */
 export function setModel(initial: readonly Value[] = []): Model<readonly Value[], SetCommand> {

@@ -4,7 +4,9 @@ import { and, setup, transition, type AnyStateMachine } from 'xstate';
 import { changeOf, compileMachine, nextState, type CompiledMachine } from './index';
 
 type DoorEvent =
-  { type: 'push'; locked: boolean; strength: number } | { type: 'knock'; friend: boolean } | { type: 'slam' };
+  | { type: 'push'; locked: boolean; strength: number }
+  | { type: 'knock'; friend: boolean }
+  | { type: 'slam' };
 
 const words = (title: string) => ({ meta: { title }, description: `The door is ${title}.` });
 

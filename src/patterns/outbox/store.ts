@@ -36,7 +36,9 @@ export type Change = {
 
 /** The events that need not be read again. */
 export type DoneMarks =
-  { readonly keys: readonly number[] } | { readonly upToNumber: number } | { readonly upToPosition: number };
+  | { readonly keys: readonly number[] }
+  | { readonly upToNumber: number }
+  | { readonly upToPosition: number };
 
 export function createOutboxStore(): OutboxStore {
   return { orders: new Set(), outbox: new Map(), lastNumber: 0, lastPosition: 0 };

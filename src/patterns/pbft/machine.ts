@@ -3,7 +3,8 @@ import { setup } from 'xstate';
 import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type PhaseEvent =
-  { readonly type: 'prePrepare' } | { readonly type: 'prepares' | 'commits'; readonly hasQuorum: boolean };
+  | { readonly type: 'prePrepare' }
+  | { readonly type: 'prepares' | 'commits'; readonly hasQuorum: boolean };
 
 export const phases = setup({
   types: { events: {} as PhaseEvent, meta: {} as { title: string } },

@@ -79,4 +79,10 @@ export type Wish = {
 };
 
 export type RaftMessage =
-  RequestVote | VoteReply | AppendEntries | AppendReply | InstallSnapshot | TimeoutNow | Wish;
+  | RequestVote
+  | VoteReply
+  | AppendEntries
+  | AppendReply
+  | InstallSnapshot
+  | TimeoutNow
+  | Wish;

@@ -22,7 +22,12 @@ export type LimiterSettings = {
 };
 
 export type LimiterAlgorithm =
-  'tokenBucket' | 'leakyBucket' | 'fixedWindow' | 'slidingLog' | 'slidingCounter' | 'gcra';
+  | 'tokenBucket'
+  | 'leakyBucket'
+  | 'fixedWindow'
+  | 'slidingLog'
+  | 'slidingCounter'
+  | 'gcra';
 
 /** Tells whether two limiters enforce the same limit. */
 export function sameSettings(a: LimiterSettings, b: LimiterSettings): boolean {

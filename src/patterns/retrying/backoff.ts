@@ -1,6 +1,11 @@
 /** Backoff: the wait between a failed attempt and the next one. */
 export type Backoff =
-  'immediate' | 'fixed' | 'exponential' | 'fullJitter' | 'equalJitter' | 'decorrelatedJitter';
+  | 'immediate'
+  | 'fixed'
+  | 'exponential'
+  | 'fullJitter'
+  | 'equalJitter'
+  | 'decorrelatedJitter';
 
 export type BackoffSettings = {
   backoff: Backoff;

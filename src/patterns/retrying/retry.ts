@@ -28,7 +28,11 @@ export type Attempt = {
 
 /** The reason why there is no other attempt. */
 export type NoRetry =
-  'succeeded' | 'notRetryable' | 'maxAttemptsReached' | 'deadlineExceeded' | 'budgetExhausted';
+  | 'succeeded'
+  | 'notRetryable'
+  | 'maxAttemptsReached'
+  | 'deadlineExceeded'
+  | 'budgetExhausted';
 
 /**
  * [RT3] … [RT5], [RT8] After an attempt: the wait until the next one, or why there is none. In a service mesh the sidecar does this, not the application.

@@ -9,7 +9,14 @@ import type { SagaPlan } from './plan';
 
 /** `unknown`: the step was requested, and its result is unknown. `stuck`: all allowed attempts have failed. */
 export type StepState =
-  'waiting' | 'running' | 'done' | 'refused' | 'unknown' | 'undoing' | 'undone' | 'stuck';
+  | 'waiting'
+  | 'running'
+  | 'done'
+  | 'refused'
+  | 'unknown'
+  | 'undoing'
+  | 'undone'
+  | 'stuck';
 
 export type Saga = {
   id: number;

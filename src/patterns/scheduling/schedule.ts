@@ -8,7 +8,8 @@ import { clockText, DAY, dayAt, instantOf, localAt } from './zone';
  * alike have a `group`.
  */
 export type Job = Shared & { readonly name: string; readonly group?: string } & (
-    { readonly every: number; readonly offset?: number } | { readonly dailyAt: number }
+    | { readonly every: number; readonly offset?: number }
+    | { readonly dailyAt: number }
   );
 
 /** [SJ10] The same name always gives the same minute of the interval. */

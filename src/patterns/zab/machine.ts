@@ -7,7 +7,13 @@ import { compileMachine, type StateNameOf } from '../machine/index';
 
 /** The reasons for which a server gives its role up and looks for a leader. */
 export type Trouble =
-  'silence' | 'gap' | 'closed' | 'majorityLost' | 'tooLate' | 'newerFollower' | 'counterFull';
+  | 'silence'
+  | 'gap'
+  | 'closed'
+  | 'majorityLost'
+  | 'tooLate'
+  | 'newerFollower'
+  | 'counterFull';
 
 export type RoleEvent =
   | { readonly type: 'starts'; readonly isMember: boolean }

@@ -26,7 +26,9 @@ export const CLASS_LIMITS = { bytes: 20_000_000, links: 3_000 };
 
 /** A pasted text, the bytes of a file, or the reason why a file could not be read. */
 export type ResultSource = { name: string } & (
-  { text: string } | { bytes: Uint8Array } | { problem: string }
+  | { text: string }
+  | { bytes: Uint8Array }
+  | { problem: string }
 );
 
 /** All results for one guide, not yet graded. `handed` has the submissions. */

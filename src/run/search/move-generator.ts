@@ -16,7 +16,14 @@ import type { Aim } from '../../scenario/outcome';
  * - `candidate`, `leader`: a node's broadcasts suggest that it has just taken that role.
  */
 export type Cue =
-  'request' | 'confirmation' | 'write' | 'message' | 'reply' | 'burst' | 'candidate' | 'leader';
+  | 'request'
+  | 'confirmation'
+  | 'write'
+  | 'message'
+  | 'reply'
+  | 'burst'
+  | 'candidate'
+  | 'leader';
 
 /** A fault whose time and nodes depend on the run. */
 export interface Move {

@@ -9,7 +9,8 @@ import type { ActionRequest, Session } from '../session';
 
 /** `isVacant`: no node has the role right now, so a retry may succeed. */
 export type ParsedAction =
-  { ok: true; value: ActionRequest } | { ok: false; problem: string; isVacant?: true };
+  | { ok: true; value: ActionRequest }
+  | { ok: false; problem: string; isVacant?: true };
 
 const MAX_LENGTH = 400;
 const NOW = '0s';

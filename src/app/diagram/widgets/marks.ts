@@ -19,7 +19,8 @@ export interface Paint {
 
 /** A path segment: the end point of a straight line, or the two control points and end point of a Bézier curve. */
 export type PathSegment =
-  readonly [x: number, y: number] | readonly [number, number, number, number, number, number];
+  | readonly [x: number, y: number]
+  | readonly [number, number, number, number, number, number];
 
 export interface Shape extends Paint {
   is: 'shape';

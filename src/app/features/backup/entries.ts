@@ -24,7 +24,14 @@ import {
 } from './merges';
 
 export type WorkCategory =
-  'system' | 'talk' | 'challenge' | 'exercise' | 'guide draft' | 'recent run' | 'layout' | 'progress';
+  | 'system'
+  | 'talk'
+  | 'challenge'
+  | 'exercise'
+  | 'guide draft'
+  | 'recent run'
+  | 'layout'
+  | 'progress';
 
 interface EntryKind {
   /** Matches the storage keys of this kind. */

@@ -148,7 +148,14 @@ export function spanOf(strips: readonly Strip[]): number {
  * not committed. `tentative`: above the high watermark.
  */
 export type RecordState =
-  'again' | 'skipped' | 'committed' | 'early' | 'done' | 'fetched' | 'waiting' | 'tentative';
+  | 'again'
+  | 'skipped'
+  | 'committed'
+  | 'early'
+  | 'done'
+  | 'fetched'
+  | 'waiting'
+  | 'tentative';
 
 /** Consecutive records in the same state. `left` and `width` are fractions of the strip's width. */
 export interface Segment {

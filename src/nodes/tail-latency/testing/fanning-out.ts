@@ -91,7 +91,15 @@ function between(from: Histogram, to: Histogram): Histogram {
 
 type Measure = (from: Sums, to: Sums) => number;
 export type FannedName =
-  'whole' | 'wholeP50' | 'wholeP99' | 'wholeSlow' | 'part' | 'partP99' | 'partP999' | 'partSlow' | 'copies';
+  | 'whole'
+  | 'wholeP50'
+  | 'wholeP99'
+  | 'wholeSlow'
+  | 'part'
+  | 'partP99'
+  | 'partP999'
+  | 'partSlow'
+  | 'copies';
 
 /** A measured run: estimates by name, and what is wrong with its books. */
 export type Fanned = {
