@@ -48,7 +48,9 @@ describe('nothing is dead', () => {
 
   it('nothing is left unfinished or silenced', () => {
     const words = new RegExp(
-      ['TO' + 'DO', 'FIX' + 'ME', '@ts-' + 'ignore', '@ts-' + 'nocheck', 'eslint-' + 'disable'].join('|'),
+      ['TO' + 'DO', 'FIX' + 'ME', '@ts-' + 'ignore', '@ts-' + 'nocheck', '(es|ox)lint-' + 'disable'].join(
+        '|',
+      ),
     );
     const found = sources.filter(({ text }) => words.test(text));
     expect(found.map(({ path }) => path)).toEqual([]);

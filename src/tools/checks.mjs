@@ -91,27 +91,30 @@ function count(ok, read) {
   failed += counts.failed === 0 && !ok ? 1 : counts.failed;
 }
 
-/** @param {string[]} files */
-export function lint(files) {
-  // One thread, since each would compute the types anew. These nearly fill Node's usual heap.
-  const env = {
-    NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --max-old-space-size=6144 --max-semi-space-size=64`,
-  };
-  return check('Lint', 'eslint/bin/eslint.js', [...files, '--no-warn-ignored'], undefined, env);
+/**
+ * Oxlint reads the declarations that `types` has written.
+ * @param {string[]} files
+ */
+export async function lint(files) {
+  await check('ESLint', 'eslint/bin/eslint.js', [...files, '--no-warn-ignored']);
+  await check('Oxlint', 'oxlint/bin/oxlint', [...files, '--no-error-on-unmatched-pattern']);
 }
 
 /** @param {string[]} files */
 export function format(files) {
-  const words = ['--check', '--ignore-unknown', '--log-level', 'warn', ...files];
-  return check('Format', 'prettier/bin/prettier.cjs', words);
+  return check('Format', 'oxfmt/bin/oxfmt', ['--check', '--no-error-on-unmatched-pattern', ...files]);
 }
 
 export function types() {
   return check('Types', '@typescript/native/bin/tsc', ['-b']);
 }
 
-export function deadCode() {
-  return check('Dead code', 'knip/bin/knip.js', []);
+/** All checks that run no test. */
+export async function checkSource() {
+  await types();
+  await lint(['.']);
+  await format(['.']);
+  await check('Dead code', 'knip/bin/knip.js', []);
 }
 
 /**

@@ -1,19 +1,10 @@
-/** `npm run test:full`: lint, types, and the tests that `npm test` leaves out, except those tagged as slow. */
+/** `npm run test:full`: `npm run check`, and the tests that `npm test` leaves out, except those tagged as slow. */
 import { prepare } from './prepare.mjs';
 
 prepare();
-const { browserTests, build, close, deadCode, format, isFirstShard, lint, types, unitTests } =
-  await import('./checks.mjs');
+const { browserTests, build, checkSource, close, isFirstShard, unitTests } = await import('./checks.mjs');
 const { ensureEngines } = await import('./engines.mjs');
 const { isQuick, MAIN_JOURNEY, NOT_SLOW, SLOW_JOURNEY, unitFiles } = await import('./suites.mjs');
-
-/** Each of these uses one core, so they run beside the build and the unit tests. */
-async function checkSource() {
-  await types();
-  await lint(['.']);
-  await format(['.']);
-  await deadCode();
-}
 
 await Promise.all([
   isFirstShard && checkSource(),
