@@ -40,7 +40,7 @@ async function main(words: string[]): Promise<void> {
   } else if (values.help === true || (command === undefined && !isPackage))
     process.stdout.write(command === undefined ? programUsage() : commandUsage(command));
   else if (command === undefined) {
-    await servePage(join(import.meta.dirname, '..', 'page.br'), readServeOptions(words));
+    await servePage(join(import.meta.dirname, '..', 'page'), readServeOptions(words));
   } else if (command === 'list') (values.outages === true ? listOutages : list)(values.json === true);
   else if (command === 'schema') await printSchema(subject);
   else if (command === 'skill') {

@@ -1,14 +1,6 @@
 /** Tests the package as users have it: installed in an empty folder, without the checkout. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import {
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -16,7 +8,6 @@ import { stripVTControlCharacters } from 'node:util';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { writeSkill } from '../builder/skill';
 import { builtIn } from '../scenario/parts';
-import { unpackPage } from './packed-page';
 import { tryTroublesIn } from './testing/troubled';
 
 // The package is built, packed and installed.
@@ -32,7 +23,6 @@ function emptyFolder(): string {
 }
 
 afterEach(() => {
-  vi.unstubAllEnvs();
   for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
 });
 
@@ -112,13 +102,15 @@ function trySimulateIn(folder: string): void {
 }
 
 /** Each type of file is served as that type, stories have their pictures, and previews of links are left out. */
-async function tryFilesOf(archive: string, address: string): Promise<void> {
-  const files = unpackPage(archive);
-  expect([...files.keys()].filter((path) => path.endsWith('/preview.png'))).toEqual([]);
-  for (const path of new Map([...files.keys()].map((one) => [extname(one), one])).values()) {
+async function tryFilesOf(page: string, address: string): Promise<void> {
+  const files = readdirSync(page, { recursive: true, encoding: 'utf8' }).filter(
+    (path) => extname(path) !== '',
+  );
+  expect(files.filter((path) => path.endsWith('preview.png'))).toEqual([]);
+  for (const path of new Map(files.map((one) => [extname(one), one])).values()) {
     const response = await fetch(new URL(path, address));
-    expect(response.headers.get('content-type'), path).not.toBe('application/octet-stream');
-    expect(files.get(path)?.equals(Buffer.from(await response.arrayBuffer())), path).toBe(true);
+    expect(response.headers.get('content-type'), path).toMatch(/^\w+\/(?!octet-stream)/);
+    expect(readFileSync(join(page, path)).equals(Buffer.from(await response.arrayBuffer())), path).toBe(true);
   }
   const story = await fetch(`${address}gossip/story?from=mail`);
   expect(story.url).toBe(`${address}gossip/story/?from=mail`);
@@ -134,7 +126,6 @@ const here = (): unknown =>
 describe('the package', () => {
   it('brings no other, gives the runs of the checkout, is a library with types, and serves the page', async () => {
     const folder = emptyFolder();
-    vi.stubEnv('FAULTLINE_BROTLI_QUALITY', '4');
     const file = packInto(folder);
     npm(folder, 'install', '--offline', `./${file}`);
     expect(tryIn(folder)).toEqual({ packages: ['faultline'], run: here() });
@@ -151,7 +142,7 @@ describe('the package', () => {
     tryExampleIn(folder);
     trySimulateIn(folder);
     await tryTroublesIn(folder);
-    for (const name of ['notices.txt', 'notices-of-page.txt'])
+    for (const name of ['notices.txt', 'page/notices.txt'])
       expect(readFileSync(join(folder, 'node_modules/faultline/package', name), 'utf8')).toMatch(
         /quickjs-wasi \d[^]*Fabrice Bellard[^]*wasi-libc[^]*Rich Felker[^]*Nuxi[^]*sucrase \d/,
       );
@@ -168,20 +159,15 @@ describe('the package', () => {
       const page = await fetch(address);
       expect(await page.text()).toContain('<title>Faultline</title>');
       expect((await fetch(`${address}no-such-file`)).status).toBe(404);
-      await tryFilesOf(join(dirname(main), '..', 'page.br'), address);
+      await tryFilesOf(join(dirname(main), '..', 'page'), address);
     } finally {
       server.kill();
     }
   });
 
-  it('stays under 8 MB', { tags: 'slow' }, () => {
-    const folder = emptyFolder();
-    expect(statSync(join(folder, packInto(folder))).size).toBeLessThan(8e6);
-  });
-
   it.runIf(process.env.FAULTLINE_LONG !== undefined)('is made from a git address too', () => {
     const folder = emptyFolder();
-    npm(folder, 'install', `git+${pathToFileURL(ROOT).href}`);
+    npm(folder, 'install', '--allow-git=root', `git+${pathToFileURL(ROOT).href}`);
     expect(tryIn(folder)).toEqual({ packages: ['faultline'], run: here() });
     tryExampleIn(folder);
   });

@@ -7,8 +7,6 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import sirv from 'sirv';
 import { PORT, readCount } from '../library/options';
-import { packedPageServer } from './packed-page';
-import { cacheControlOf, HTML, withLastSlash } from './page-addresses';
 import { readWords } from './words';
 
 /** When the default port is in use, the next free one is taken, unless the user has chosen a port. */
@@ -27,6 +25,16 @@ export function readServeOptions(words: string[]): ServeOptions {
   return { port: readPort(values.port), open: values['no-open'] !== true };
 }
 
+/** Files under `assets` carry a hash of their content in their names. */
+const cacheControlOf = (path: string): string =>
+  path.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache';
+
+/** The relative links of a folder's page only work behind its last slash. @returns null when no slash is missing */
+function withLastSlash(url: string, folder: string): string | null {
+  const [, path = '', query = ''] = /^((?:\/[\w-]+)+)(\?.*)?$/.exec(url) ?? [];
+  return path !== '' && existsSync(join(folder, path, 'index.html')) ? `${path}/${query}` : null;
+}
+
 /** A server for the files of a folder. A build may replace them at any time. */
 export function pageServer(folder: string): Server {
   const files = sirv(folder, {
@@ -40,9 +48,9 @@ export function pageServer(folder: string): Server {
   return createServer((request, response) => {
     const notFound = async (): Promise<void> => {
       const page = await readFile(join(folder, '404.html')).catch(() => 'Not found.');
-      response.writeHead(404, { 'content-type': HTML }).end(page);
+      response.writeHead(404, { 'content-type': 'text/html; charset=utf-8' }).end(page);
     };
-    const slashed = withLastSlash(request.url ?? '', (path) => existsSync(join(folder, path)));
+    const slashed = withLastSlash(request.url ?? '', folder);
     if (slashed !== null) {
       response.writeHead(302, { location: slashed }).end();
       return;
@@ -59,11 +67,11 @@ export function pageServer(folder: string): Server {
 }
 
 /**
- * Serves the page from a folder, or from the archive of the package, until the process ends.
+ * Serves the page from a folder until the process ends.
  * @throws Error when no port is free, in a sentence
  */
-export async function servePage(source: string, { port, open }: ServeOptions): Promise<void> {
-  const server = source.endsWith('.br') ? packedPageServer(source) : pageServer(source);
+export async function servePage(folder: string, { port, open }: ServeOptions): Promise<void> {
+  const server = pageServer(folder);
   const tried = port === undefined ? PORT : port;
   await listen(server, tried, port === undefined ? PORTS_TRIED : 1);
   const taken = (server.address() as AddressInfo).port;
