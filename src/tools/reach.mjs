@@ -5,10 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { root } from './build.mjs';
+import { IMPORT, importsOf } from './imports.mjs';
 import { filesBelow } from './suites.mjs';
 
-/** Imports of values. What only types could break, the type checker finds. */
-const IMPORT = /^(?:import|export) (?!type )(?:[^;']*? from )?'(\.[^'?]+)|(?:import|URL)\(\s*'(\.[^'?]+)/gm;
 const COMMENT = /^ *(\/\/|\/?\*).*/gm;
 const STRING = /'[^'\n]*'|`[^`]*`/g;
 /** Modules that a glob finds; the name stands in the first group that matches. */
@@ -57,10 +56,7 @@ function usersOf(texts, files) {
   /** @type {Map<string, string[]>} */
   const users = new Map();
   for (const [file, text] of texts) {
-    const used = [...text.matchAll(IMPORT)].flatMap(([, one, other]) => {
-      const path = posix.join(posix.dirname(file), one ?? other);
-      return ['', '.ts', '.tsx'].map((end) => path + end).filter((each) => files.has(each));
-    });
+    const used = importsOf(file, text, (path) => files.has(path));
     const strings = NAMES_THEM.test(file)
       ? (text.replace(COMMENT, '').replace(IMPORT, "'").match(STRING) ?? [])
       : [];

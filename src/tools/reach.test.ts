@@ -1,6 +1,8 @@
 /** The test commands, on the files of this checkout. */
+import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { longTests, reachedBy } from './reach.mjs';
+import { dependsOn } from './imports.mjs';
+import { longTests, reachedBy, slowUnitTests } from './reach.mjs';
 import { isQuick, unitFiles } from './suites.mjs';
 
 describe('a change', () => {
@@ -45,6 +47,18 @@ it('npm test has kernel, patterns, formats, command line, library and golden run
   const folders = new Set(unitFiles().flatMap((file) => (isQuick(file) ? file.split('/')[1] : [])));
   expect([...folders].sort()).toEqual(['cli', 'kernel', 'labs', 'library', 'patterns', 'scenario']);
   expect(unitFiles().filter(isQuick)).toContain('src/labs/golden.test.ts');
+});
+
+it('the slow unit tests have the tag on their file, on a test, or under a condition', () => {
+  const files = slowUnitTests();
+  for (const name of ['cli/links', 'cli/sweep', 'exercises/task-rules'])
+    expect(files).toContain(`src/${name}.test.ts`);
+  expect(files).not.toContain('src/kernel/queue.test.ts');
+});
+
+it('the kinds are loaded only for a test that imports their registry, also through helpers', () => {
+  const needsKinds = (name: string) => dependsOn(resolve(`src/${name}.test.ts`), ['src/nodes/index.ts']);
+  expect(['kernel/time', 'nodes/kinds', 'labs/saga/lab'].map(needsKinds)).toEqual([false, true, true]);
 });
 
 it('the long tests are those that read their switch, also through helpers, and those tagged as slow', () => {
