@@ -38,6 +38,16 @@ test('a pass shows the warning about a value that JSON changes @slow', async ({ 
   expect(await barriers(page)).toEqual([]);
 });
 
+test('the watchdog ends a burst without a failure', async ({ page }) => {
+  await page.goto('/#/code/echo');
+  await check(
+    page,
+    `let count = 0; node.on('echo', ({ echo }) => { if (++count > 1000) { ${BUSY} } return { echo }; });`,
+  );
+  await expect(verdict(page)).toContainText('No failure in');
+  await expect(verdict(page)).toContainText('ended 1 long run early');
+});
+
 test('the starter fails, is watched, shared, fixed and passed', async ({ page }) => {
   await page.goto('/#/code');
   await page.getByRole('link', { name: 'Unique ids' }).click();

@@ -52,7 +52,7 @@ export function runnerOf(catalogue: Catalogue, plan: CheckPlan): (job: CheckJob)
 }
 
 function answerTo(job: CheckJob, { exercise, program, model, aim }: Setting): CheckAnswer {
-  const { seed, inputs, moves, longestUs, untilUs, isBaseline = false } = job;
+  const { seed, inputs, moves, longestUs, untilUs, isBaseline = false, skipsExtension = false } = job;
   const [endUs, challenge] = [endUsOf(program), challengeOf(exercise, program)];
   const sim = new Simulation(model, { seed, without: ['windows'] });
   if (inputs) sim.setInputs(inputs);
@@ -63,7 +63,7 @@ function answerTo(job: CheckJob, { exercise, program, model, aim }: Setting): Ch
   const usual = { doubt: withOrigin(doubtOf(memo), memo, sim), answered: answeredShare(opsOf(sim)) };
   const usualInputs = trial.inputs.filter(({ atUs }) => atUs < endUs);
   const unavailable = isBaseline ? '' : unavailableText(challenge, usualInputs, opsOf(sim));
-  if (untilUs === undefined && !hasEnded(memo) && !unavailable) {
+  if (untilUs === undefined && !skipsExtension && !hasEnded(memo) && !unavailable) {
     const endUsWith = (all: readonly Input[]): number => extendedEndUsOf(exercise, program, all);
     if (!inputs && !moves && isExtendedSeed(seed))
       trial.inputs = extend(sim, trial.inputs, { exercise, aim, endUsWith, longestUs });
@@ -80,7 +80,7 @@ function answerTo(job: CheckJob, { exercise, program, model, aim }: Setting): Ch
     trial,
     end: { atUs: sim.world.nowUs, events: sim.world.events, hash: sim.hashHex() },
     ...usual,
-    extent: extentOf(ops, sim.world.nowUs, hasEnded(memo) && !memo.isBroken),
+    extent: extentOf(ops, sim.world.nowUs, (skipsExtension || hasEnded(memo)) && !memo.isBroken),
     figures,
     failure: found && failureOf(sim, trial, found),
     warnings: warningsOf(sim, program, isBaseline),

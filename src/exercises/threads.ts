@@ -1,4 +1,22 @@
+import { isAlarm } from '../nodes/own-code/guest/watchdog';
+import { isClientAction } from '../nodes/own-code/own-clients/extension';
+import { isExtendedSeed } from './extension';
 import type { CheckAnswer, CheckJob, CheckThread } from './types';
+
+/**
+ * Right code may be too slow for a burst or a long stretch, so the watchdog ends an extension without a failure. The
+ * stopped run is lost, and its usual part runs again. An alarm in that part still rejects.
+ */
+export function toleratingSlowExtensions(thread: CheckThread): CheckThread {
+  return (job) =>
+    thread(job).catch((error: unknown) => {
+      const isExtended = job.inputs
+        ? job.inputs.some(isClientAction)
+        : !job.moves && isExtendedSeed(job.seed);
+      if (!isExtended || !(error instanceof Error) || !isAlarm(error.message)) throw error;
+      return thread({ ...job, skipsExtension: true });
+    });
+}
 
 /**
  * Runs jobs on all threads, and hands over the answers in the order of the jobs. So the number of threads changes no

@@ -18,7 +18,7 @@ export interface Extent {
   /** In simulated time. A quiet stretch is the time between two requests. */
   longestRunSec: number;
   longestQuietSec: number;
-  /** The extended runs that a limit of the sandbox has ended early. */
+  /** The extended runs that a limit of the sandbox or the watchdog has ended early. */
   cutShort: number;
 }
 
@@ -116,6 +116,8 @@ export interface CheckJob {
   moves?: readonly Move[];
   /** Shortens the long stretch of an extended seed. */
   longestUs?: number;
+  /** The run stops at its usual end, and counts as cut short. */
+  skipsExtension?: boolean;
   /** In place of the end of a checked run. */
   untilUs?: number;
   /** It ends here at the latest. */
@@ -138,4 +140,5 @@ export interface CheckAnswer {
   warnings: readonly CodeWarning[];
 }
 
+/** It rejects when the watchdog has stopped the code, and takes further jobs after that. */
 export type CheckThread = (job: CheckJob) => Promise<CheckAnswer>;

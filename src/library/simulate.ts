@@ -1,5 +1,6 @@
 /** `test` and `simulate`: the check of own code, with all that is needed to see its failure again. */
 import { check } from '../exercises/check';
+import { toleratingSlowExtensions } from '../exercises/threads';
 import { NO_EXTENT } from '../exercises/extent';
 import { FAULT_KINDS } from '../exercises/faults';
 import { limitsNamesOf, noChallengeText } from '../exercises/glomers';
@@ -131,7 +132,7 @@ export function checkCode(
         throw error;
       });
   return inThreads(host, 'check', { ...plan, scenario, invariants: INVARIANTS }, workers, (threads) =>
-    check(plan, threads.map(watched), options),
+    check(plan, threads.map(toleratingSlowExtensions).map(watched), options),
   );
 }
 

@@ -117,7 +117,15 @@ export async function inThreads<K extends Kind, T>(
     return await lead(
       workers.map((_, place) => async (job) => {
         if (isOver) throw new Error('The work has ended.');
-        return (await ask((workers[place] ??= start()), job, isCheck)) as Jobs[K]['result'];
+        const worker = (workers[place] ??= start());
+        try {
+          return (await ask(worker, job, isCheck)) as Jobs[K]['result'];
+        } catch (error) {
+          // After an alarm it still runs the code, so the next job gets a new one.
+          workers[place] = null;
+          await worker.terminate();
+          throw error;
+        }
       }),
     );
   } finally {

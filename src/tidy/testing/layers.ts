@@ -100,6 +100,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   tidy: [],
   // Plugins of the build.
   build: [
+    'tools/build',
     'builder/skill',
     'nodes/index',
     'labs/index',
@@ -282,7 +283,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'app/views': ['types:nodes/*/view'],
   // The page leads a check, and workers make its runs.
   'app/pages/exercise': [
-    ...'check class code-file extent faults fitting glomers lab list moment scenario tasks terms types'
+    ...'check class code-file extent faults fitting glomers lab list moment scenario tasks terms threads types'
       .split(' ')
       .map((name) => `exercises/${name}`),
     'kernel/input',

@@ -2,9 +2,11 @@
 import { check } from '../../../exercises/check';
 import { exerciseOf } from '../../../exercises/list';
 import { scenarioOf } from '../../../exercises/scenario';
+import { toleratingSlowExtensions } from '../../../exercises/threads';
 import type { Checking, CheckOptions, CheckPlan, CheckThread, Failure } from '../../../exercises/types';
+import { CheckWorker } from '../../state/programs/check-worker';
 import { fittingWorkers } from '../../state/programs/pool-limit';
-import { poolSize, WorkerPool } from '../../state/run/worker-pool';
+import { poolSize } from '../../state/run/worker-pool';
 
 const MAX_WORKERS = 8;
 
@@ -20,15 +22,13 @@ export async function checkInWorkers(plan: CheckPlan, options: Options = {}): Pr
   const { signal, onFailure } = options;
   const exercise = exerciseOf(plan.exercise);
   const workerLimit = fittingWorkers(exercise && scenarioOf(exercise, plan.program));
-  const workerErrors: string[] = [];
   // The run on screen is paused, so its core is free too.
-  const pool = new WorkerPool(Math.min(MAX_WORKERS, workerLimit, poolSize() + 1), (problem) =>
-    workerErrors.push(problem),
-  );
-  const closePool = (): void => {
-    pool.end();
+  const length = Math.min(MAX_WORKERS, workerLimit, poolSize() + 1);
+  const workers = Array.from({ length }, () => new CheckWorker(plan));
+  const closeAll = (): void => {
+    for (const worker of workers) worker.close();
   };
-  signal?.addEventListener('abort', closePool);
+  signal?.addEventListener('abort', closeAll);
   const reportingFailures =
     (thread: CheckThread): CheckThread =>
     async (job) => {
@@ -37,11 +37,11 @@ export async function checkInWorkers(plan: CheckPlan, options: Options = {}): Pr
       return result;
     };
   try {
-    return await check(plan, (await pool.open('check', plan)).map(reportingFailures), options);
-  } catch (cause) {
-    throw workerErrors.length > 0 ? new Error(workerErrors[0], { cause }) : cause;
+    await Promise.all(workers.map((worker) => worker.open()));
+    const threads = workers.map((worker) => toleratingSlowExtensions((job) => worker.run(job)));
+    return await check(plan, threads.map(reportingFailures), options);
   } finally {
-    signal?.removeEventListener('abort', closePool);
-    closePool();
+    signal?.removeEventListener('abort', closeAll);
+    closeAll();
   }
 }
