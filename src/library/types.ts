@@ -55,6 +55,8 @@ export interface ScenarioNode {
   memoryLimitBytes?: number;
   /** With a list, the members go to these zones in turn. */
   zone?: string | readonly string[];
+  /** Further zones of its group, which the builder fills when the count grows. It changes no run. */
+  spareZones?: readonly string[];
   /** Of a service, by callee and by name: see `docs/services.md`. */
   callSettings?: Readonly<Record<string, object | undefined>>;
   routing?: Readonly<Record<string, object | undefined>>;
@@ -62,6 +64,8 @@ export interface ScenarioNode {
   /** Its entry in the builder's palette, and a note on its card. */
   part?: string;
   note?: string;
+  /** A provider runs it redundantly, so a report does not break it. It changes no run. */
+  managed?: boolean;
   /** The parameters whose values are guesses, and `count` for the size of its group. It changes no run. */
   guessed?: readonly string[];
 }
