@@ -1,9 +1,10 @@
 /** Brings the edits of a drawing into its run as inputs, so that the past of the run stays as it was. */
 import type { Input } from '../kernel/input';
-import { combinationProblem } from '../kernel/params';
+import { combinationProblem, namesIn } from '../kernel/params';
 import type { Checked } from '../patterns/reading/checked';
 import { withGuesses } from '../scenario/guessed';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import { missingLinks } from '../scenario/missing-links';
+import type { Scenario, ScenarioLink, ScenarioNode } from '../scenario/types';
 import { cardOf, groupOf, namesOf, nodesCalled, toSelfHosted } from '../scenario/cards/cards';
 import { namedIn, refsOf, specOf, valuesOf, type Kinds } from './kinds';
 import { partOf } from '../scenario/cards/palette';
@@ -22,6 +23,8 @@ interface Versions {
   /** The drawing that the run shows, and the same with the edits. */
   before: Scenario;
   after: Scenario;
+  /** The inputs of the run so far. */
+  inputs?: readonly Act[];
 }
 
 const differ = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b);
@@ -36,7 +39,24 @@ function turnedParams(kinds: Kinds, old: ScenarioNode, node: ScenarioNode): stri
   );
 }
 
-function membersObstacle(kinds: Kinds, { running, before, after }: Versions): string | undefined {
+/** The groups in which the run, at any time so far, would have noticed an absent member. */
+function groupsThatCannotGrow(kinds: Kinds, { running, inputs = [] }: Versions): string[] {
+  return running.nodes.flatMap((node) =>
+    refsOf(kinds, node).flatMap(([param, spec]) => {
+      if (!spec.countsAbsent) return [];
+      const targets = [node.id, groupOf(node)].map((name) => `${name}.${param}`);
+      const changes = inputs.filter(({ action, target }) => action === 'set' && targets.includes(target));
+      const named = [
+        ...namedIn(kinds, node, param),
+        ...changes.flatMap(({ args }) => namesIn(spec, args[0])),
+      ];
+      return spec.countsAbsent === 'own' && named.length > 0 ? groupOf(node) : named;
+    }),
+  );
+}
+
+function membersObstacle(kinds: Kinds, versions: Versions): string | undefined {
+  const { running, before, after } = versions;
   const [come, gone] = [onlyIn(after, before), onlyIn(before, after)];
   const replaced = gone.find(({ kind }) => come.some((node) => node.kind === kind));
   if (replaced)
@@ -52,9 +72,11 @@ function membersObstacle(kinds: Kinds, { running, before, after }: Versions): st
   const fixed = [...running.nodes, ...come].flatMap((node) =>
     refsOf(kinds, node).flatMap(([param, { restarts }]) => (restarts ? namedIn(kinds, node, param) : [])),
   );
-  const bound = [...come, ...gone].find(
-    (node) => !partOf(node) || fixed.includes(node.id) || fixed.includes(groupOf(node)),
-  );
+  const cannotGrow = groupsThatCannotGrow(kinds, versions);
+  const bound =
+    [...come, ...gone].find(
+      (node) => !partOf(node) || fixed.includes(node.id) || fixed.includes(groupOf(node)),
+    ) ?? come.find((node) => cannotGrow.includes(groupOf(node)));
   return (
     bound &&
     `the servers of ${(cardOf(after, bound.id) ?? cardOf(before, bound.id))?.name ?? ''} are set at the start`
@@ -112,6 +134,14 @@ function settingsOf(kinds: Kinds, { before, after }: Versions): Act[] {
   return [...acts.values()];
 }
 
+/** The trace hash has the index of each link. So new links go last, also behind those that the scenario leaves out. */
+function joinedLinks(kinds: Kinds, { running, after, inputs }: Versions): readonly ScenarioLink[] {
+  const used = [...running.links, ...missingLinks(kinds, running.nodes, running.links, inputs)];
+  const there = new Set(used.map(pairOf));
+  const added = after.links.filter((link) => !there.has(pairOf(link)));
+  return added.length > 0 ? [...used, ...added] : running.links;
+}
+
 /** The problem is why the run must start anew, as the end of a sentence. */
 export function joined(kinds: Kinds, versions: Versions): Checked<Joined> {
   const { running, before, after } = versions;
@@ -130,9 +160,8 @@ export function joined(kinds: Kinds, versions: Versions): Checked<Joined> {
       ...(callSettings && { callSettings: { ...node.callSettings, ...callSettings } }),
     };
   });
-  const there = new Set(running.links.map(pairOf));
   const nodes = [...kept, ...come.map((node) => ({ ...node, present: false }))];
-  const links = [...running.links, ...after.links.filter((link) => !there.has(pairOf(link)))];
+  const links = joinedLinks(kinds, versions);
   if (tooManyNodes(nodes.length)) return { ok: false, problem: 'this run has no room for more components' };
   const each = (action: string, some: ScenarioNode[]): Act[] =>
     some.filter(({ present }) => present !== false).map(({ id }) => ({ action, target: id, args: [] }));

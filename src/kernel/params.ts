@@ -99,6 +99,11 @@ export interface RefSpec extends CommonSpec {
   isOwnGroup?: true;
   /** The value is a list of names, separated by spaces. */
   many?: true;
+  /**
+   * With this reference, the node also counts the absent members of the named groups, or of its own. So one more
+   * member changes a run from its start.
+   */
+  countsAbsent?: 'named' | 'own';
   /** The named nodes also talk to one another: all of them, or in subgroups under a condition. */
   meet?: true | PeerSubgroups;
   /** Without it, the reference is a port of its own type. */

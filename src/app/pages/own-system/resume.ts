@@ -17,14 +17,15 @@ export function planResume(
   before: Scenario,
   after: Scenario,
 ): { says: string; from?: RunOptions } {
-  const result = joined(kinds, { running: spec.scenario, before, after });
+  const { inputs } = currentBranch(spec.log);
+  const result = joined(kinds, { running: spec.scenario, before, after, inputs });
   if (!result.ok) return { says: `The run will restart: ${result.problem}.` };
   const { scenario, acts } = result.value;
   // A knob that was set at the start applies only to the nodes that existed then.
   if (acts.length > 0 && Object.keys(spec.knobs).length > 0)
     return { says: 'The run will restart: it began with other settings than this drawing.' };
   // After a rewind, earlier edits may still lie ahead of the playhead. The new ones depend on them, so they go later.
-  const earlierEdits = acts.length > 0 ? currentBranch(spec.log).inputs.filter(changesSystem) : [];
+  const earlierEdits = acts.length > 0 ? inputs.filter(changesSystem) : [];
   const fromUs = Math.max(position.us, ...earlierEdits.map((input) => input.atUs));
   const atUs = (Math.floor(fromUs / STEP_US) + 1) * STEP_US;
   const log = acts.reduce((one, act) => {

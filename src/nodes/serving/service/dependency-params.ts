@@ -14,6 +14,7 @@ export const dependencyParams = {
     help:
       'The node that the service calls before it responds. In a group, the route of the request picks the ' +
       'instance, or else a random one is used. Empty means none.',
+    countsAbsent: 'named',
   }),
   calls: ref({
     title: 'Also calls',
@@ -50,6 +51,7 @@ export const dependencyParams = {
     port: { type: 'events', reversed: true },
     help: 'Queues and topics whose messages the service processes like writes.',
     many: true,
+    countsAbsent: 'named',
   }),
   sharesTopics: onOff({
     title: 'Consumer group',

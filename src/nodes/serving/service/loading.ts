@@ -12,6 +12,7 @@ export const loadingParams = {
     title: 'Loads from',
     help: 'The component that the service must read after a start. It rejects requests until it has a response.',
     restarts: true,
+    countsAbsent: 'own',
   }),
   loadTimeoutMs: real({
     title: 'Load timeout',
