@@ -1,22 +1,29 @@
-/** Reads the groups, services, junctions and edges of an `architecture-beta` diagram, after Mermaid's grammar. */
+/** Reads the groups, services, junctions and edges of an `architecture` diagram, after Mermaid's grammar. */
 import { placeIn } from '../../patterns/reading/text';
 import { checkLimit, FENCE, linesOf, Mistake, type Arrow, type Box, type Statements } from './diagram';
 
 const ID = String.raw`[\p{L}\d_](?:[\p{L}\d_-]{0,200}[\p{L}\d_])?`;
-const TITLE = String.raw`\[("(?:[^"\\]|\\.)*"|[^\]]*)\]`;
+/** It may have several lines. */
+const QUOTED = String.raw`"(?:[^"\\]|\\.){0,2000}"|'(?:[^'\\]|\\.){0,2000}'`;
+const TITLE = String.raw`\[(${QUOTED}|[^\]]*)\]`;
 const DECLARATION = new RegExp(
-  String.raw`^(group|service|junction) (${ID}) ?(?:\(([\w:-]+)\)|"([^"]*)"|\("([^"]*)"\))? ?(?:${TITLE})?(?: ?in (${ID}))?$`,
+  String.raw`^(group|service|junction) (${ID}) ?(?:\(([\w:-]+)\)|(${QUOTED}|"[^"]*")|\("([^"]*)"\))? ?(?:${TITLE})?(?: ?in (${ID}))?$`,
   'u',
 );
 const END = String.raw`(${ID}) ?(\{group\})?`;
+/** An arrowhead points at the end at which it stands, whichever sign it is. */
 const EDGE = new RegExp(
-  String.raw`^${END} ?: ?[LRTB] ?(<)? ?(?:--|- ?${TITLE} ?-|[–—]-?) ?(>)? ?[LRTB] ?: ?${END}$`,
+  String.raw`^${END} ?: ?[LRTB] ?([<>])? ?(?:--|- ?${TITLE} ?-|[–—]-?) ?([<>])? ?[LRTB] ?: ?${END}$`,
   'u',
 );
 /** Space, comments, and statements about the looks. */
 const SKIPPED =
   /[\s;]+|%%\{[^]{0,4000}?\}%%|%%.*|accDescr\s*\{[^}]*\}|acc(?:Title|Descr)\s*:.*|title[^\S\n].*|align[^\S\n]+(?:row|column)\b.*/y;
-const STATEMENT = /(?:"[^"\n]{0,2000}"|(?!%%)[^\n]){1,4000}/y;
+/** A statement ends with its line, unless that ends within a quoted text icon or label. */
+const STATEMENT = new RegExp(
+  String.raw`(?:service[^\S\n]+${ID}[^\S\n]*(?:${QUOTED})|[^\n])(?:\[(?:${QUOTED})\]|"[^"\n]{0,2000}"|(?!%%)[^\n]){0,4000}`,
+  'uy',
+);
 
 interface Declared {
   sort: string;
@@ -30,11 +37,17 @@ interface Edge {
   at: number;
 }
 
-const titleLines = (title = ''): string[] => linesOf(title.replace(/^'(.*)'$/, '$1').replace(/\\"/g, ''));
+const titleLines = (title = ''): string[] =>
+  linesOf(
+    title
+      .replace(/^'(.*)'$/s, '$1')
+      .replace(/\\"/g, '')
+      .replace(/\\'/g, "'"),
+  );
 
 function declaredBy(found: RegExpExecArray, at: number): Declared {
   const [sort, id, title] = [found[1], found[2], titleLines(found.at(6))];
-  const icons = found.slice(3, 6).filter(Boolean);
+  const icons = [found[3], found.at(4)?.slice(1, -1) ?? '', found[5]].filter(Boolean);
   const box = { id, lines: title.length > 0 ? title : [id], isCylinder: false, icons, within: [] };
   return { sort, box, parent: found.at(7), at };
 }
@@ -55,7 +68,7 @@ export function readArchitecture(text: string, start: number): Statements {
     FENCE.lastIndex = at;
     if (FENCE.test(text)) break;
     const place = at;
-    const line = (take(STATEMENT) ?? '').replace(/\s+/g, ' ').replace(/[ ;]{1,9}$/, '');
+    const line = (take(STATEMENT) ?? '').replace(/[^\S\n]+/g, ' ').replace(/[ ;]{1,9}$/, '');
     const [declaration, edge] = [DECLARATION.exec(line), EDGE.exec(line)];
     if (declaration && declared.has(declaration[2]))
       throw new Mistake(

@@ -1,5 +1,6 @@
 /** What the readers of Mermaid's two notations return, and what they share. */
 import { LIMITS } from '../../scenario/schema';
+import { ARCHITECTURE_HEAD } from './sign';
 
 export interface Box {
   id: string;
@@ -48,7 +49,10 @@ export function checkLimit(count: number, of: 'boxes' | 'subgraphs' | 'arrows'):
 }
 
 /** The end of a block of Markdown or HTML, or the first line of the next diagram. */
-export const FENCE = /```|~~~|:::|<\/|(?:flowchart|graph)[^\S\n]+[A-Z]{2}\b|architecture-beta\b/y;
+export const FENCE = new RegExp(
+  String.raw`\x60{3}|~~~|:::|</|(?:flowchart|graph)[^\S\n]+[A-Z]{2}\b|${ARCHITECTURE_HEAD}`,
+  'my',
+);
 
 const ENTITIES = new Map(Object.entries({ quot: '"', amp: '&', lt: '<', gt: '>', nbsp: ' ' }));
 

@@ -59,9 +59,10 @@ function rankOf({ read, heading }: Found): number {
 
 function whyUnread(text: string): string {
   const keyword = OTHER_HEAD.exec(text)?.[1];
-  if (keyword === 'architecture') return 'An architecture diagram begins with the line "architecture-beta".';
+  if (keyword === 'architecture')
+    return 'The line "architecture" needs a group or a service below it, as in “service db(database)[Orders]”.';
   return keyword
-    ? `This is a Mermaid diagram of the kind “${keyword}”, which is not read. Draw the system as a "flowchart" or as "architecture-beta".`
+    ? `This is a Mermaid diagram of the kind “${keyword}”, which is not read. Draw the system as a "flowchart" or as "architecture".`
     : 'This is no Mermaid flowchart: begin it with a line such as "flowchart LR".';
 }
 
@@ -89,5 +90,7 @@ export function readPage(saved: string): Checked<{ diagram: Diagram; notes: stri
 
 /** A word such as "timeline" may also be a box, so only one that opens a block counts. */
 function isUnread({ 1: keyword, index, input }: RegExpExecArray): boolean {
-  return keyword !== 'architecture-beta' && /mermaid\s*$/.test(input.slice(Math.max(0, index - 20), index));
+  return (
+    !keyword.startsWith('architecture') && /mermaid\s*$/.test(input.slice(Math.max(0, index - 20), index))
+  );
 }

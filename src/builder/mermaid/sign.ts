@@ -2,9 +2,18 @@
 import { readJson } from '../../patterns/reading/json';
 import { readText } from '../../patterns/reading/text';
 
+/** Comments and titles, which may stand before the first statement of an architecture diagram. */
+const PREAMBLE = String.raw`(?:\s+(?:(?:%%|title\b|acc(?:Title|Descr) ?:).*$|accDescr ?\{[^}]{0,2000}\})){0,50}`;
+const DECLARATION_START = String.raw`(?:group|service|junction)[ \t]+[\w-]+[ \t]*(?:[(["']|in\b|%%|$)`;
+const EDGE_START = String.raw`[\w-]+(?:\{group\})? ?: ?[LRTB] ?[<>-]`;
+/** Without `-beta` the word could also be a heading or a box, so a statement must follow it. Needs the flag `m`. */
+export const ARCHITECTURE_HEAD = String.raw`architecture(?:-beta\b|(?=${PREAMBLE}\s+(?:${DECLARATION_START}|${EDGE_START})))`;
+
 /** The first line of a flowchart or of an architecture diagram. */
-export const HEAD =
-  /^[^\S\n\r]*(?:(?:flowchart(?:-elk)?|graph)(?:[^\S\n\r]+(?:LR|RL|T[BD]|BT)\b|(?=[^\S\n\r]*(?:;|$)))|(architecture-beta)\b)/im;
+export const HEAD = new RegExp(
+  String.raw`^[^\S\n\r]*(?:(?:flowchart(?:-elk)?|graph)(?:[^\S\n\r]+(?:LR|RL|T[BD]|BT)\b|(?=[^\S\n\r]*(?:;|$)))|(${ARCHITECTURE_HEAD}))`,
+  'im',
+);
 
 /** The first word of any other diagram. */
 export const OTHER_HEAD =

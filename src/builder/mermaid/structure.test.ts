@@ -246,6 +246,35 @@ describe('architecture-beta', () => {
     files:T -- R:j
     j:T -- B:api`;
 
+  it.each([
+    ['architecture-beta', 'architecture'],
+    [
+      'architecture-beta',
+      'Architecture\n\nOur shop:\n```mermaid\narchitecture %% new\n  accDescr {\n a shop\n }',
+    ],
+    ['<-[HTTPS]-', '>-[HTTPS]-'],
+    ['j:T -- B:api', 'j:T >--< B:api'],
+    ['[Orders]', "['Orders']"],
+  ])('reads %j also as %j', (usual, other) => {
+    expect(read(SHOP.replace(usual, other))).toEqual(read(SHOP));
+  });
+
+  it.each([
+    ['(database)["Orders<br>of today"]', '(database)["Orders\n  of today"]'],
+    ['(database)["Orders<br>[of] Bo\'s"]', "(database)['Orders\n  [of] Bo\\'s']"],
+    [' "redis"[Orders]', " 'redis'[Orders]"],
+    [' "our redis"[Orders]', " 'our\nredis' [Orders]"],
+  ])('reads a service with %j also as %j', (...texts) => {
+    const [usual, other] = texts.map((text) => read(SHOP.replace('(database)[Orders]', text)).scenario);
+    expect(other).toEqual(usual);
+  });
+
+  it('is not begun by a heading or a box called architecture', () => {
+    const text =
+      'Architecture\nService calls go one way.\n\nflowchart LR\n architecture\n service --> db\n users --> service';
+    expect(verdictOn(read(text), 'db')).toBe('database');
+  });
+
   it('has groups, icons, junctions and edges in any direction', () => {
     const imported = read(SHOP);
     expect(imported.scenario.title).toBe('Shop');

@@ -40,9 +40,9 @@ export function FromMermaid({ onClose }: { onClose: () => void }) {
         }}
       >
         <p>
-          Paste a flowchart, an <i>architecture-beta</i> diagram or a page of Markdown. Words such as{' '}
-          <i>queue</i> or <i>Postgres</i>, shapes and arrows say what a box is. You see the guesses before
-          anything is drawn.
+          Paste a flowchart, an <i>architecture</i> diagram or a page of Markdown. Words such as <i>queue</i>{' '}
+          or <i>Postgres</i>, shapes and arrows say what a box is. You see the guesses before anything is
+          drawn.
         </p>
         <textarea
           aria-label="Flowchart"
