@@ -40,6 +40,27 @@ it('keeps any text as text in a paragraph, a heading, a cell and a code block', 
   );
 });
 
+it('links any address as it was typed, whatever stands around it', () => {
+  const paths = fc.string({ unit: fc.constantFrom(...'&#~_*$|=?/@.[]x'.split(''), '(y)') });
+  fc.assert(
+    fc.property(typedTexts, paths, fc.constantFrom('', '.', '),', '”'), (text, path, end) => {
+      const address = `https://wiki.example.org/${path}z`;
+      const escaped = escapeText(`${text} (${address}${end} ${text}`);
+      expect(render(escaped).match(/(?<=<a href=")[^"]*/g)).toEqual([asHtml(encodeURI(address))]);
+      expect(countCells(escaped)).toBe(1);
+    }),
+  );
+});
+
+it.each([
+  ['www.example.org/~ops', '<a href="http://www.example.org/~ops">http://www.example.org/~ops</a>'],
+  ['Ask @oncall, or @shop/db_team.', 'Ask <code>@oncall</code>, or <code>@shop/db_team</code>.'],
+  ['`@oncall`', '`<code>@oncall</code>`'],
+  ['ops@example.org', 'ops@example.org'],
+])('leaves GitHub no bare address and no mention in %s', (text, html) => {
+  expect(render(escapeText(text))).toBe(`<p>${html}</p>`);
+});
+
 const drawn = buildScenario('clients service clients>api', { 'clients.ratePerSec': 4 });
 const scenario = {
   ...drawn,

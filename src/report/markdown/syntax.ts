@@ -4,14 +4,28 @@
 const MARKUP = /[\\`*[\]<>|&~$#]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/gu;
 /** What would begin a list or underline a heading at the start of a line. */
 const BLOCK_START = /^(\d+(?=[.)](?: |$))|(?=[-+=](?!\w)))/;
+/** GitHub links a bare address with all its backslashes. Punctuation at its end belongs to the sentence. */
+const ADDRESS =
+  /(?<![a-z])(?:https?:\/\/|(?<![\w.@-])www\.)(?:[^\s<>()]|\([^\s<>()]*\))*(?:[^\s<>().,:;!?'"’”]|\([^\s<>()]*\))/iu;
+/** GitHub notifies a user or a team of this name, also behind a backslash, but not inside code. */
+const MENTION = /(?<!\w)(?:@[a-z\d][\w/-]*)+/iu;
+const SPECIAL = new RegExp(`(${ADDRESS.source})|(${MENTION.source})|${MARKUP.source}`, 'giu');
 
-/** Escapes a text, and puts it on one line. */
+/** Escapes a text, and puts it on one line. Its addresses become links. */
 export function escapeText(text: string): string {
   return text
     .replace(/[\s\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, ' ')
     .trim()
-    .replace(MARKUP, '\\$&')
+    .replace(SPECIAL, (match, address?: string, mention?: string) => {
+      if (address !== undefined) return formatAddress(address);
+      return mention === undefined ? `\\${match}` : `\`${mention}\``;
+    })
     .replace(BLOCK_START, '$1\\');
+}
+
+/** An autolink needs a scheme, and has no escapes. A bar in it would end a table cell. */
+function formatAddress(address: string): string {
+  return `<${address.replace(/^(?=www)/i, 'http://').replaceAll('|', '%7C')}>`;
 }
 
 /** A paragraph of sentences in plain text; empty without any. */
