@@ -3,8 +3,11 @@
  * program must show.
  */
 export const isPackage = import.meta.env.MODE === 'package';
-/** Not `npm run`: PowerShell can swallow its `--`, and npm then takes the options for its own. */
-export const COMMAND = isPackage ? 'npx faultline' : 'node src/tools/sim.mjs';
+/**
+ * Not `npm run`: PowerShell can swallow its `--`, and npm then takes the options for its own. Without `--no-install`,
+ * a reader who lacks the package would fetch whatever has its name in the registry.
+ */
+export const COMMAND = isPackage ? 'npx --no-install faultline' : 'node src/tools/sim.mjs';
 /** Serves the playground. */
 export const PLAYGROUND_COMMAND = isPackage ? COMMAND : 'npm start';
 /** The build takes it from `package.json`. */

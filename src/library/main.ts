@@ -151,7 +151,10 @@ export async function simulate(...given: unknown[]): Promise<SimulateResult> {
     await simulateSolution(beginCall().host, exercise, solution, { ...words, folder: tmpdir() }),
   );
   if (result.verdict === 'passed') return result;
-  throw new CheckFailed(simulatedText(result, words.base === undefined ? 'npx faultline' : null), result);
+  throw new CheckFailed(
+    simulatedText(result, words.base === undefined ? 'npx --no-install faultline' : null),
+    result,
+  );
 }
 
 /** The host of one call, and the function that adds its notes to its result. */

@@ -44,7 +44,7 @@ export function replayMoment(source: ReplaySource, sample: Sample): Moment {
   };
 }
 
-/** @param start the command up to its options, such as `npx faultline run shop.json` */
+/** @param start the command up to its options, such as `npx --no-install faultline run shop.json` */
 export function formatReplayCommand(start: string, knobs: Moment['knobs'], sample: Sample): string {
   return [
     `${start} --seed ${sample.seed} --until ${sample.toUs / US_PER_S}s`,

@@ -4,7 +4,7 @@ import { recordingName } from '../../../scenario/write-moment';
 import { quoted } from '../../../scenario/words';
 
 /** The command that starts the simulator. The installed package has its own command. */
-const COMMAND = import.meta.env.MODE === 'package' ? 'npx faultline' : 'node src/tools/sim.mjs';
+const COMMAND = import.meta.env.MODE === 'package' ? 'npx --no-install faultline' : 'node src/tools/sim.mjs';
 
 /** The command for a run with its own scenario, after it has been saved as a recording. */
 export function recordingCommand({ lab, untilUs }: Pick<RunSummary, 'lab' | 'untilUs'>): string {
