@@ -38,7 +38,8 @@ const forNode: BuildEnvironmentOptions = {
 
 export default defineConfig(({ mode, isSsrBuild = false }) => ({
   base: './',
-  define: isSsrBuild ? { 'import.meta.env.VERSION': JSON.stringify(packageJson.version) } : {},
+  define:
+    isSsrBuild || mode === 'test' ? { 'import.meta.env.VERSION': JSON.stringify(packageJson.version) } : {},
   plugins: [
     react(),
     twins(mode === 'twins' ? undefined : 'serve'),

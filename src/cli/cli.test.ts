@@ -9,38 +9,39 @@ import { ENGINE_REVISION, labRevision } from '../scenario/revision';
 import { smallMoment } from '../scenario/testing/moments';
 import { fileOf, sim } from './testing/sim';
 
-// Each command is a process of its own.
 vi.setConfig({ testTimeout: 60_000 });
 
-function summary(...words: string[]): RunSummary {
-  return JSON.parse(sim('run', 'load-balancing', '--until', '3s', '--json', ...words).out) as RunSummary;
+async function summary(...words: string[]): Promise<RunSummary> {
+  return JSON.parse(
+    (await sim('run', 'load-balancing', '--until', '3s', '--json', ...words)).out,
+  ) as RunSummary;
 }
 
 describe('list', () => {
-  it('names every lab, for people and for programs', () => {
-    const { out } = sim('list');
+  it('names every lab, for people and for programs', async () => {
+    const { out } = await sim('list');
     for (const { id, summary: says } of labEntries) expect(out).toMatch(new RegExp(`${id} +${says}`));
-    expect(JSON.parse(sim('list', '--json').out)).toEqual(
+    expect(JSON.parse((await sim('list', '--json')).out)).toEqual(
       labEntries.map((lab) => ({ ...lab, ...wordsOf(lab.id) })),
     );
   });
 });
 
 describe('run', () => {
-  it('gives the same hash for the same words, and another for another seed, knob or input', () => {
-    const plain = summary();
+  it('gives the same hash for the same words, and another for another seed, knob or input', async () => {
+    const plain = await summary();
     expect(plain).toMatchObject({ lab: 'load-balancing', untilUs: 3_000_000 });
     expect(plain.traceHash).toMatch(/^[0-9a-f]{16}$/);
-    expect(summary()).toEqual(plain);
+    expect(await summary()).toEqual(plain);
     const others = [
-      summary('--seed', '8'),
-      summary('--set', 'lb.strategy=powerOfTwo'),
-      summary('--input', '1s crash s1'),
+      await summary('--seed', '8'),
+      await summary('--set', 'lb.strategy=powerOfTwo'),
+      await summary('--input', '1s crash s1'),
     ];
     expect(new Set([plain, ...others].map(({ traceHash }) => traceHash)).size).toBe(4);
   });
 
-  it('ends with the line that the page shows, and has no line without an input', () => {
+  it('ends with the line that the page shows, and has no line without an input', async () => {
     const words = [
       'run',
       'outbox',
@@ -51,64 +52,64 @@ describe('run', () => {
       '--input',
       '6s crash relay',
     ];
-    const { told: sentence, traceHash } = JSON.parse(sim(...words, '--json').out) as RunSummary & {
+    const { told: sentence, traceHash } = JSON.parse((await sim(...words, '--json')).out) as RunSummary & {
       told: string;
     };
     expect(sentence).toMatch(/^relay crashed\. database is still down\. No request succeeds: \d+ requests/);
-    expect(sim(...words).out).toMatch(new RegExp(`hash ${traceHash}[^]*\n\n${sentence}\n$`));
-    expect(summary()).toHaveProperty('told', null);
+    expect((await sim(...words)).out).toMatch(new RegExp(`hash ${traceHash}[^]*\n\n${sentence}\n$`));
+    expect(await summary()).toHaveProperty('told', null);
   });
 
-  it('says the same in words', () => {
-    const { out } = sim('run', 'load-balancing', '--until', '3s');
-    expect(out).toContain(`hash ${summary().traceHash}`);
+  it('says the same in words', async () => {
+    const { out } = await sim('run', 'load-balancing', '--until', '3s');
+    expect(out).toContain(`hash ${(await summary()).traceHash}`);
     expect(out).toMatch(/responseTimeMs +mean .* p99 /);
     expect(out).toMatch(/held +no-request-to-removed/);
   });
 
-  it('goes on after an input that could do nothing, and says so', () => {
-    const { code, out, err } = sim('run', 'load-balancing', '--until', '1s', '--input', '500ms heal');
+  it('goes on after an input that could do nothing, and says so', async () => {
+    const { code, out, err } = await sim('run', 'load-balancing', '--until', '1s', '--input', '500ms heal');
     expect([code, err]).toEqual([0, 'There is nothing to heal.\n']);
     expect(out).toContain('hash ');
   });
 
-  it('takes a scenario from a file, whoever has saved it', () => {
+  it('takes a scenario from a file, whoever has saved it', async () => {
     const nodes = [
       { id: 'clients', kind: 'traffic-source', at: [0, 0], params: { to: 'only' } },
       { id: 'only', kind: 'service', at: [300, 0] },
     ];
     const links = [{ between: ['clients', 'only'], latencyMs: 5 }];
     const text = JSON.stringify({ version: 1, title: 'Mine', seed: 3, pace: 1, nodes, links }, null, 2);
-    const plain = sim('run', fileOf('mine.json', text), '--until', '1s', '--json');
+    const plain = await sim('run', fileOf('mine.json', text), '--until', '1s', '--json');
     expect(plain.out).toContain('"seed": 3');
     const { traceHash } = JSON.parse(plain.out) as RunSummary;
     const saved = fileOf('my shop', Buffer.from(`\uFEFF// Mine\r\n${text}`, 'utf16le'));
-    expect(sim('run', saved, '--until', '1s').out).toContain(`hash ${traceHash}`);
+    expect((await sim('run', saved, '--until', '1s')).out).toContain(`hash ${traceHash}`);
     const cut = fileOf('cut.json', '{ "version": 1,');
     const problem = 'line 1, column 16: it is cut off: the { of line 1, column 1 is still open';
-    expect(sim('run', cut)).toEqual({
+    expect(await sim('run', cut)).toEqual({
       code: 2,
       out: '',
       err: `${cut} was not opened: it is not JSON (${problem}).\n`,
     });
   });
 
-  it('says which file makes no sense, and where', () => {
+  it('says which file makes no sense, and where', async () => {
     const nodes = [{ id: 'clients', kind: 'traffic-source', at: [0, 0], params: { to: 'api' } }];
     const lost = fileOf(
       'lost.json',
       JSON.stringify({ version: 1, title: '', seed: 1, pace: 1, nodes, links: [] }),
     );
     const err = `${lost} was not opened: clients.to names api, which is no node or group (line 1, column 113). Add a node with this id.\n`;
-    expect(sim('run', lost)).toEqual({ code: 2, out: '', err });
+    expect(await sim('run', lost)).toEqual({ code: 2, out: '', err });
   });
 
-  it('takes a recording: its knobs, seed and inputs, up to its moment', () => {
+  it('takes a recording: its knobs, seed and inputs, up to its moment', async () => {
     const [trunk, fork] = smallMoment.log.branches;
     const { knobs, seed } = smallMoment;
     const until = ['--until', '4123456us', '--json'];
     const words = ['--seed', String(seed), '--set', 'lb.strategy=powerOfTwo', '--input', '2s crash s1'];
-    const typed = JSON.parse(sim('run', 'load-balancing', ...words, ...until).out) as RunSummary;
+    const typed = JSON.parse((await sim('run', 'load-balancing', ...words, ...until)).out) as RunSummary;
     const moment = {
       ...smallMoment,
       events: typed.events,
@@ -116,14 +117,14 @@ describe('run', () => {
       hash: typed.traceHash,
     };
     const file = fileOf('run.faultline.json', recordingText({ ...moment, engine: ENGINE_REVISION }));
-    const recorded = sim('run', file, '--json');
+    const recorded = await sim('run', file, '--json');
     expect([recorded.code, recorded.err]).toEqual([0, '']);
     // The spike of this branch is muted, and the other branch is not on screen.
     expect([trunk.inputs.length, fork.inputs.at(-1)?.muted]).toEqual([1, true]);
     expect(JSON.parse(recorded.out)).toEqual(typed);
     expect(typed.knobs).toEqual(knobs);
     const longer = JSON.parse(
-      sim('run', file, '--until', '5s', '--input', '4500ms crash s2', '--json').out,
+      (await sim('run', file, '--until', '5s', '--input', '4500ms crash s2', '--json')).out,
     ) as RunSummary;
     expect([longer.untilUs, longer.inputs, longer.nodes.s2.up]).toEqual([
       5_000_000,
@@ -131,21 +132,31 @@ describe('run', () => {
       false,
     ]);
     const other = fileOf('other.faultline.json', recordingText({ ...moment, revision: '0123abcd' }));
-    expect(sim('run', other).err).toBe('Made by another version; this run may differ.\n');
+    expect((await sim('run', other)).err).toBe('Made by another version; this run may differ.\n');
   });
 
-  it('knows the words of a choice, also when they look like numbers', { tags: 'slow' }, () => {
-    const run = (...words: string[]): RunSummary =>
+  it('knows the words of a choice, also when they look like numbers', { tags: 'slow' }, async () => {
+    const run = async (...words: string[]): Promise<RunSummary> =>
       JSON.parse(
-        sim('run', 'consistent-hashing', '--set', 'router.scheme=maglev', '--until', '2s', '--json', ...words)
-          .out,
+        (
+          await sim(
+            'run',
+            'consistent-hashing',
+            '--set',
+            'router.scheme=maglev',
+            '--until',
+            '2s',
+            '--json',
+            ...words,
+          )
+        ).out,
       ) as RunSummary;
-    const small = run('--set', 'router.tableSize=251');
-    expect(small.traceHash).not.toBe(run().traceHash);
-    expect(run('--input', '1s set router.tableSize 251').traceHash).not.toBe(run().traceHash);
+    const small = await run('--set', 'router.tableSize=251');
+    expect(small.traceHash).not.toBe((await run()).traceHash);
+    expect((await run('--input', '1s set router.tableSize 251')).traceHash).not.toBe((await run()).traceHash);
   });
 
-  it('says in one sentence when and why a run cannot go on', () => {
+  it('says in one sentence when and why a run cannot go on', async () => {
     const nodes = [
       {
         id: 'clients',
@@ -160,13 +171,13 @@ describe('run', () => {
       'no-delay.json',
       JSON.stringify({ version: 1, title: 'No delay', seed: 3, pace: 1, nodes, links: [] }),
     );
-    const { code, out, err } = sim('run', file, '--until', '5s');
+    const { code, out, err } = await sim('run', file, '--until', '5s');
     expect([code, out]).toEqual([1, '']);
     expect(err).toMatch(/^The run stopped at its start: Time stands still, .* latency\.\n$/);
   });
 
-  it('--help lists nodes, links, knobs with unit, range and default, and actions', () => {
-    const { out } = sim('run', 'load-balancing', '--help');
+  it('--help lists nodes, links, knobs with unit, range and default, and actions', async () => {
+    const { out } = await sim('run', 'load-balancing', '--help');
     expect(out).toMatch(/s1 +service/);
     expect(out).toContain('lb->s1');
     expect(out).toMatch(/timeoutMs +0 to \d+ ms, default \d+/);
@@ -177,8 +188,8 @@ describe('run', () => {
 });
 
 describe('check', () => {
-  it('runs every experiment of a lab and tells whether its sentence held', () => {
-    const { code, out } = sim('check', 'load-balancing');
+  it('runs every experiment of a lab and tells whether its sentence held', async () => {
+    const { code, out } = await sim('check', 'load-balancing');
     expect(code).toBe(0);
     expect(out.trim().split('\n').length).toBeGreaterThan(4);
     for (const line of out.trim().split('\n')) expect(line).toMatch(/^held +.+: .+/);
@@ -215,8 +226,8 @@ describe('what is wrong with the words is said in one sentence', () => {
     [['merge', 'a.jsonl', '--port', '1'], /^merge has no option --port/],
     [['run', 'raft', '--until', '2000000h'], /^--until must be at most 720h, not "2000000h"\.$/],
     [['run', 'load-balancing', '--set', 'clients.ratePerSec=10ms'], /ratePerSec .* not "10ms"\.$/],
-  ])('%j', (words, sentence) => {
-    const { code, out, err } = sim(...words);
+  ])('%j', async (words, sentence) => {
+    const { code, out, err } = await sim(...words);
     expect([code, out]).toEqual([2, '']);
     expect(err.trim()).toMatch(sentence);
     expect(err.trim().split('\n')).toHaveLength(1);

@@ -21,7 +21,7 @@ it.each([
   ['replica.ts', '.catch(() => null)', ''],
 ])('%s passes, and fails with one change', { timeout: 300_000 }, async (name, right, wrong) => {
   const path = join(ROOT, 'docs', 'examples', name);
-  const passed = sim('test', 'broadcast', path, '--seeds', SEEDS, '--workers=1');
+  const passed = await sim('test', 'broadcast', path, '--seeds', SEEDS, '--workers=1');
   expect(passed).toMatchObject({
     code: 0,
     out: expect.stringContaining(`No failure in ${SEEDS} runs.`) as string,

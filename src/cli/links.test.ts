@@ -53,28 +53,28 @@ it.each([
   expect(first).toMatchObject({ link: expect.stringMatching(/^http:\/\/127.0.0.1:4170\/#\//) as string });
   expect(await opened(first)).toEqual(runOf(first));
   const more = ['--until', '4s', '--input', `3500ms crash ${node}`, '--link', '--json'];
-  const second = JSON.parse(sim('run', first.link ?? '', ...more).out) as RunResult & Way;
+  const second = JSON.parse((await sim('run', first.link ?? '', ...more)).out) as RunResult & Way;
   expect(await opened(second)).toEqual({ ...runOf(second), untilUs: 4_000_000 });
 });
 
 it('keeps the code of an exercise in the link', async () => {
-  const code = fileOf('ids.js', sim('exercises', 'ids', '--starter').out);
+  const code = fileOf('ids.js', (await sim('exercises', 'ids', '--starter')).out);
   const failed = await jsonOf<Way & { traceHash: string }>('test', 'ids', code, '--workers', '1');
   const again = await jsonOf<Way>('run', failed.link ?? '', '--link');
   expect(await opened(again)).toMatchObject({ traceHash: failed.traceHash });
 });
 
-it('takes the address of --base, refuses a wrong one, and adds nothing unasked', () => {
+it('takes the address of --base, refuses a wrong one, and adds nothing unasked', async () => {
   const words = ['run', 'raft', '--until', '1s'];
-  expect(sim(...words, '--base', 'https://example.org/f/').out).toMatch(
+  expect((await sim(...words, '--base', 'https://example.org/f/')).out).toMatch(
     /\n\nSee it in the playground:\n {2}https:\/\/example.org\/f\/#\/raft\/m\/1\.[\w-]+\.e\n$/,
   );
-  expect(sim(...words, '--base', 'example.org')).toMatchObject({
+  expect(await sim(...words, '--base', 'example.org')).toMatchObject({
     code: 2,
     out: '',
     err: '--base must be an address without #, such as https://example.org/faultline/, not "example.org".\n',
   });
-  expect(JSON.parse(sim(...words, '--json').out)).not.toHaveProperty('link');
+  expect(JSON.parse((await sim(...words, '--json')).out)).not.toHaveProperty('link');
 });
 
 it('saves what is too long for a link, and says where', async () => {
@@ -93,7 +93,7 @@ it('saves what is too long for a link, and says where', async () => {
 it('links what a search has found to the run of its command', async () => {
   const search = ['search', 'distributed-lock', '--outcome', 'kept-out', '--workers', '1', '--link'];
   const hit = await jsonOf<SearchResult & Way>(...search);
-  const [, command = ''] = /sim\.mjs (run .*)\n/.exec(sim(...search).out) ?? [];
+  const [, command = ''] = /sim\.mjs (run .*)\n/.exec((await sim(...search)).out) ?? [];
   const words = (command.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', ''));
   expect(await opened(hit)).toEqual(runOf(await jsonOf(...words)));
   const none = await jsonOf<SearchResult & Way>(
@@ -123,7 +123,7 @@ it('links every run of a report, and each fix to its changed system', async () =
   for (const { run, scenario, ...way } of rows) {
     const system = scenario ? [fileOf('mend.json', JSON.stringify(scenario))] : [storeFile, ...knob];
     const inputs = run.inputs.flatMap((input) => ['--input', input]);
-    const direct = sim(
+    const direct = await sim(
       'run',
       ...system,
       '--seed',
@@ -133,7 +133,7 @@ it('links every run of a report, and each fix to its changed system', async () =
       ...inputs,
       '--json',
     );
-    const linked = sim('run', way.link ?? '', '--json');
+    const linked = await sim('run', way.link ?? '', '--json');
     expect(linked.err).not.toMatch(/another version/);
     expect(runOf(JSON.parse(linked.out) as RunResult)).toEqual(runOf(JSON.parse(direct.out) as RunResult));
   }

@@ -1,103 +1,9 @@
-/** The command line: the same runs as in the page, without a page. */
-import { join } from 'node:path';
+/** The command line: the same runs as in the page, without a page. The threads of a command also run this file. */
+import { setFlagsFromString } from 'node:v8';
 import { isMainThread } from 'node:worker_threads';
-import { labEntries } from '../labs/index';
-import { listLabs } from '../library/labs';
 import { serveThread } from '../library/threads';
-import { UsageError } from '../library/usage-error';
-import { alarmIn, guardThisThread } from '../library/watchdog';
 import { builtIn, loadParts } from '../scenario/parts';
-import { FAMILIES } from '../scenario/types';
-import { checkLab } from './check';
-import { isPackage, VERSION } from './command';
-import { helpForLab } from './help';
-import { judgeFile, showChallenges } from './judge';
-import { mergeFiles } from './merge';
-import { note } from './note';
-import { printReport } from './report';
-import { printResults } from './results';
-import { runLab } from './run';
-import { outages } from '../labs/outages/index';
-import { printSchema } from './schema';
-import { searchLab } from './search';
-import { readServeOptions, servePage } from './serve';
-import { sweepLab } from './sweep';
-import { commandUsage, programUsage } from './usage';
-import { readWords } from './words';
-import { toMermaid } from '../builder/mermaid/to-mermaid';
-import { writeSkill } from '../builder/skill';
-import { PALETTE } from '../scenario/cards/palette';
-import { findScenario } from './subject';
-
-async function main(words: string[]): Promise<void> {
-  const { values, positionals } = readWords(words);
-  const [command, subject] = positionals as (string | undefined)[];
-  const host = { catalogue: builtIn, note, thread: new URL(import.meta.url) };
-  guardThisThread();
-  if (values.version === true) process.stdout.write(`${VERSION}\n`);
-  else if (values.help === true && subject !== undefined && isAboutLab(command)) {
-    process.stdout.write(await helpForLab(subject));
-  } else if (values.help === true || (command === undefined && !isPackage))
-    process.stdout.write(command === undefined ? programUsage() : commandUsage(command));
-  else if (command === undefined) {
-    await servePage(join(import.meta.dirname, '..', 'page'), readServeOptions(words));
-  } else if (command === 'list') (values.outages === true ? listOutages : list)(values.json === true);
-  else if (command === 'schema') await printSchema(subject);
-  else if (command === 'skill') {
-    await loadParts({ nodes: PALETTE }, []);
-    process.stdout.write(writeSkill(builtIn));
-  } else if (command === 'merge' && subject === undefined)
-    throw new UsageError('merge needs the files with the lines of all shards.');
-  else if (command === 'challenges') await showChallenges(subject, values);
-  else if (command === 'exercises') (await import('./exercises')).showExercises(subject, values);
-  else if (command === 'test')
-    await (await import('./exercises')).testFile(host, positionals.slice(1), values);
-  else if (command === 'judge') await judgeFile(host, positionals.slice(1), values);
-  else if (command === 'results' && subject === undefined)
-    throw new UsageError('results needs the files with the results, or - for standard input.');
-  else if (subject === undefined)
-    throw new UsageError(
-      `${command} needs the name of a lab${command === 'run' || command === 'report' ? ', or a scenario file' : ''}.`,
-    );
-  else if (command === 'run') await runLab(host, subject, values);
-  else if (command === 'mermaid')
-    process.stdout.write(toMermaid(builtIn, (await findScenario(subject)).scenario));
-  else if (command === 'check') await checkLab(subject, values.json === true);
-  else if (command === 'search') await searchLab(host, subject, values);
-  else if (command === 'report') await printReport(host, subject, values);
-  else if (command === 'sweep') await sweepLab(host, subject, values);
-  else if (command === 'results') await printResults(host, positionals.slice(1), values);
-  else mergeFiles(positionals.slice(1));
-}
-
-/** Tells whether help for a command can also describe a lab. */
-function isAboutLab(command: string | undefined): boolean {
-  return command === 'run' || command === 'search' || command === 'sweep';
-}
-
-function list(json: boolean): void {
-  if (json) {
-    process.stdout.write(`${JSON.stringify(listLabs(), null, 2)}\n`);
-    return;
-  }
-  for (const family of FAMILIES) {
-    const labs = labEntries.filter((lab) => lab.family === family.id);
-    if (labs.length === 0) continue;
-    process.stdout.write(`${family.title}\n`);
-    for (const lab of labs) process.stdout.write(`  ${lab.id.padEnd(20)} ${lab.summary}\n`);
-  }
-}
-
-function listOutages(json: boolean): void {
-  const lines = outages.map(({ id, title, summary }) => `${id.padEnd(18)} ${title}: ${summary}`);
-  process.stdout.write(`${json ? JSON.stringify(outages, null, 2) : lines.join('\n')}\n`);
-}
-
-/** The threads of a search or a sweep also run this file. */
-async function start(): Promise<void> {
-  if (isMainThread) await main(process.argv.slice(2));
-  else await serveThread(builtIn, loadParts);
-}
+import { printError, runCommand } from './dispatch';
 
 // The reader of the output may close it early, as `head` does.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -105,8 +11,10 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   process.exit();
 });
 
-start().catch((error: unknown) => {
-  note(error instanceof Error ? (alarmIn(error)?.message ?? error.message) : String(error));
-  const expected = error instanceof Error && ['UsageError', 'ScenarioProblem'].includes(error.name);
-  process.exitCode = expected ? 2 : 1;
-});
+const words = process.argv.slice(2);
+// A narrated run discards its metrics windows when V8 already counts them as old objects. By default V8 collects those
+// only when the heap is about four times its live data.
+if (words.includes('run')) setFlagsFromString('--optimize-for-size');
+
+if (isMainThread) void runCommand(words, new URL(import.meta.url));
+else serveThread(builtIn, loadParts).catch(printError);

@@ -28,19 +28,21 @@ describe('a class on the command line', () => {
     const tries = { 0: { 'clients.retry': true } };
     const link = `#/load-balancing/r/${await resultCode({ mark: markOf(own), name: '007', atSec: 1e9, answers: '0n', tries })}`;
     const mail = fileOf('mail.txt', `${link}\nBo: ${link.slice(0, 50)}`);
-    const { code, out, err } = sim('results', mail, guide);
+    const { code, out, err } = await sim('results', mail, guide);
     expect(out).toMatch(/^007 .* 1 of 1 +\+ met: 0 requests failed \(clients.retry = true\)$/m);
     expect([code, err]).toEqual([1, expect.stringContaining('line 2, at “Bo:”')]);
-    expect(sim('results', mail, guide, '--csv').out).toContain(`\r\n"'007",2001-09-`);
-    expect(sim('results', fileOf('none.txt', 'Hello')).code).toBe(2);
+    expect((await sim('results', mail, guide, '--csv')).out).toContain(`\r\n"'007",2001-09-`);
+    expect((await sim('results', fileOf('none.txt', 'Hello'))).code).toBe(2);
   });
 
-  it('runs a guide, and judges its goal with the knobs that are set', () => {
-    expect(sim('run', guide)).toMatchObject({
+  it('runs a guide, and judges its goal with the knobs that are set', async () => {
+    expect(await sim('run', guide)).toMatchObject({
       code: 0,
       err: '',
       out: expect.stringContaining('Goal missed: ') as string,
     });
-    expect(sim('run', guide, '--set', 'clients.retry=on').out).toContain('Goal met: 0 requests failed.');
+    expect((await sim('run', guide, '--set', 'clients.retry=on')).out).toContain(
+      'Goal met: 0 requests failed.',
+    );
   });
 });

@@ -16,21 +16,21 @@ interface Found {
 
 const BROKEN = ['--set', 'app.updatesInsteadOfDeleting=true', '--outcome', 'invariant:no-stale-read'];
 
-function search(...words: string[]): { code: number | null; found: Found } {
-  const { code, out } = sim('search', 'cache-patterns', ...BROKEN, '--json', ...words);
+async function search(...words: string[]): Promise<{ code: number | null; found: Found }> {
+  const { code, out } = await sim('search', 'cache-patterns', ...BROKEN, '--json', ...words);
   return { code, found: JSON.parse(out) as Found };
 }
 
 describe('search', () => {
-  it('prints what it found, and the same run of the command line shows it', () => {
-    const { code, found } = search('--seeds', '1..200', '--workers', '1');
+  it('prints what it found, and the same run of the command line shows it', async () => {
+    const { code, found } = await search('--seeds', '1..200', '--workers', '1');
     expect(code).toBe(0);
     expect(Object.keys(found)).toEqual(['outcome', 'seed', 'atUs', 'inputs', 'tried']);
     const { seed, atUs, inputs, tried } = found;
     expect([found.outcome, tried]).toEqual(['invariant:no-stale-read', seed]);
     const again = ['--seed', String(seed), '--until', `${String(atUs)}us`, '--set', BROKEN[1]];
     const words = inputs.flatMap((input) => ['--input', input]);
-    const { out } = sim('run', 'cache-patterns', ...again, ...words, '--json');
+    const { out } = await sim('run', 'cache-patterns', ...again, ...words, '--json');
     const { invariants } = JSON.parse(out) as RunSummary;
     expect(invariants.find(({ id }) => id === 'no-stale-read')?.firstBrokenAtUs).toBe(atUs);
   });
@@ -38,11 +38,13 @@ describe('search', () => {
   it(
     'finds the same with one worker and with three, and by the lowest of its shards',
     { tags: 'slow' },
-    () => {
+    async () => {
       const range = ['--seeds', '28..40'];
-      const alone = search(...range, '--workers', '1');
-      expect(search(...range, '--workers', '3')).toEqual(alone);
-      const shards = [1, 2, 3].map((part) => search(...range, '--workers', '2', '--shard', `${part}/3`));
+      const alone = await search(...range, '--workers', '1');
+      expect(await search(...range, '--workers', '3')).toEqual(alone);
+      const shards = await Promise.all(
+        [1, 2, 3].map((part) => search(...range, '--workers', '2', '--shard', `${part}/3`)),
+      );
       const seeds = shards.flatMap(({ found: { seed } }) => seed ?? []);
       expect(Math.min(...seeds)).toBe(alone.found.seed);
       const winner = shards.find(({ found }) => found.seed === alone.found.seed)?.found;
@@ -50,17 +52,17 @@ describe('search', () => {
     },
   );
 
-  it('says when there is nothing to be found, with exit code 1', () => {
+  it('says when there is nothing to be found, with exit code 1', async () => {
     const none = ['--seeds', '1..6', '--faults', '0', '--until', '1s', '--workers', '2'];
     const nothing = { outcome: 'lost-write', seed: null, atUs: null, inputs: [], tried: 6 };
-    const { code, out } = sim('search', 'cache-patterns', '--outcome', 'lost-write', '--json', ...none);
+    const { code, out } = await sim('search', 'cache-patterns', '--outcome', 'lost-write', '--json', ...none);
     expect([code, JSON.parse(out)]).toEqual([1, nothing]);
-    const inWords = sim('search', 'cache-patterns', '--outcome', 'lost-write', ...none);
+    const inWords = await sim('search', 'cache-patterns', '--outcome', 'lost-write', ...none);
     expect([inWords.code, inWords.out]).toEqual([1, 'A lost write: not found in 6 runs.\n']);
   });
 
-  it('says in words what was found, and the command that shows it', () => {
-    const { code, out } = sim(
+  it('says in words what was found, and the command that shows it', async () => {
+    const { code, out } = await sim(
       'search',
       'circuit-breaker',
       '--outcome',
@@ -76,8 +78,8 @@ describe('search', () => {
     expect(out).toMatch(/\nnode src\/tools\/sim\.mjs run circuit-breaker --seed \d+ --until \d+ms/);
   });
 
-  it('run --help lists the outcomes of a lab', () => {
-    const { out } = sim('run', 'cache-patterns', '--help');
+  it('run --help lists the outcomes of a lab', async () => {
+    const { out } = await sim('run', 'cache-patterns', '--help');
     expect(out).toContain('Outcomes (search cache-patterns --outcome <id>)');
     expect(out).toMatch(/lost-write +A lost write\. /);
     expect(out).toMatch(/invariant:no-stale-read +“No stale read” is violated\. /);
@@ -106,8 +108,8 @@ describe('what is wrong with the words is said in one sentence', () => {
     [[...refusal, '--faults', '-1'], /--faults/],
     [[...refusal, '--until', 'soon'], /^--until must be a duration/],
     [[...refusal, '--set', 'caller.nothing=1'], /nothing/],
-  ])('%j', (words, sentence) => {
-    const { code, out, err } = sim(...words);
+  ])('%j', async (words, sentence) => {
+    const { code, out, err } = await sim(...words);
     expect([code, out]).toEqual([2, '']);
     expect(err.trim()).toMatch(sentence);
     expect(err.trim().split('\n')).toHaveLength(1);

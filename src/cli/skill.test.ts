@@ -9,7 +9,7 @@ import { fileOf, sim } from './testing/sim';
 
 vi.setConfig({ testTimeout: 200_000 });
 
-const { out: skill } = sim('skill');
+const { out: skill } = await sim('skill');
 const blockOf = (language: string): string =>
   new RegExp(`\`\`\`${language}\n(.*?)\n\`\`\``, 's').exec(skill)?.[1] ?? '';
 
@@ -31,31 +31,31 @@ it('has under 14 KB, no setting that the kinds lack, and no command that could f
   expect(skill.match(/npx \S+/g)).toEqual(['npx --no-install']);
 });
 
-it('has an example of a replicated and a sharded database that runs without a warning', () => {
+it('has an example of a replicated and a sharded database that runs without a warning', async () => {
   const databases = JSON.parse(/```json\n(\[.*?)\n```/s.exec(skill)?.[1] ?? '') as object[];
   const callers = [
     nodeOf('users', 'clients', { to: 'api', ratePerSec: 15 }),
     nodeOf('api', 'service', { data: 'db orders' }),
   ];
   const file = fileOf('databases.json', JSON.stringify({ nodes: [...callers, ...databases] }));
-  const { out, err } = sim('run', file, '--until', '5s', '--json');
+  const { out, err } = await sim('run', file, '--until', '5s', '--json');
   expect(err).toBe('');
   expect((JSON.parse(out) as RunResult).metrics.errorsPerSec.count).toBe(0);
 });
 
-it('runs each of its commands on its example, without a warning', () => {
+it('runs each of its commands on its example, without a warning', async () => {
   const file = fileOf('system.json', blockOf('json'));
   const commands = blockOf('sh').split('\n');
   expect(commands.length).toBeGreaterThan(2);
   for (const command of commands) {
     const [name, ...words] = (command.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', ''));
-    const { code, out, err } = sim(...words.map((word) => (word === 'system.json' ? file : word)));
+    const { code, out, err } = await sim(...words.map((word) => (word === 'system.json' ? file : word)));
     expect({ name, code, err }).toEqual({ name: 'faultline', code: 0, err: '' });
     expect(out.includes('/#/build/m/1.')).toBe(words.includes('--link'));
   }
 });
 
-it('has rows and snippets from which a healthy system of all parts can be made', () => {
+it('has rows and snippets from which a healthy system of all parts can be made', async () => {
   const nodes = [
     nodeOf('users', 'clients', { to: 'cdn', ratePerSec: 15, writeRatio: 0.3 }),
     nodeOf('cron', 'job', { to: 'gateway' }),
@@ -90,7 +90,13 @@ it('has rows and snippets from which a healthy system of all parts can be made',
     nodeOf('index', 'search'),
   ] as { part: string }[];
   expect(new Set(nodes.map(({ part }) => part))).toEqual(new Set(PALETTE.map(({ id }) => id)));
-  const { out, err } = sim('run', fileOf('all.json', JSON.stringify({ nodes })), '--until', '20s', '--json');
+  const { out, err } = await sim(
+    'run',
+    fileOf('all.json', JSON.stringify({ nodes })),
+    '--until',
+    '20s',
+    '--json',
+  );
   expect(err).toBe('');
   const { metrics } = JSON.parse(out) as RunResult;
   expect(metrics.errorsPerSec.count).toBe(0);

@@ -7,7 +7,6 @@ import { sampleStatistics } from '../run/sweep/statistics';
 import type { RunSummary } from '../run/metrics/view';
 import { fileOf, folder, sim } from './testing/sim';
 
-// Each command is a process of its own.
 vi.setConfig({ testTimeout: 60_000 });
 
 const GIVEN = ['--set', 'lb.serverTimeoutMs=900', '--input', '1s crash s2', '--until', '2500ms'];
@@ -21,14 +20,14 @@ const VARIED = [
 ];
 const sweep = (...words: string[]) => sim('sweep', 'load-balancing', ...GIVEN, ...VARIED, ...words);
 
-const whole = sweep('--json', '--workers', '1');
+const whole = await sweep('--json', '--workers', '1');
 const runs = whole.out
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line) as RunSummary);
 
 describe('sweep --json', () => {
-  it('prints the object of run for every value and every seed, in a fixed order', () => {
+  it('prints the object of run for every value and every seed, in a fixed order', async () => {
     expect([whole.code, whole.err]).toEqual([0, '']);
     const order = runs.map(({ knobs, seed }) => [knobs['lb.strategy'], knobs['servers.present'], seed]);
     expect(order).toEqual(
@@ -37,18 +36,18 @@ describe('sweep --json', () => {
       ),
     );
     const knobs = ['--set', 'lb.strategy=roundRobin', '--set', 'servers.present=2'];
-    const alone = sim('run', 'load-balancing', ...GIVEN, ...knobs, '--seed', '4', '--json');
+    const alone = await sim('run', 'load-balancing', ...GIVEN, ...knobs, '--seed', '4', '--json');
     expect(runs[10]).toEqual({ ...JSON.parse(alone.out), told: undefined });
     expect(Object.keys(runs[10].knobs)).toEqual(['lb.serverTimeoutMs', 'lb.strategy', 'servers.present']);
   });
 
-  it('prints the same for any number of workers', () => {
-    expect(sweep('--json', '--workers', '3')).toEqual(whole);
-    expect(sweep('--json')).toEqual(whole);
+  it('prints the same for any number of workers', async () => {
+    expect(await sweep('--json', '--workers', '3')).toEqual(whole);
+    expect(await sweep('--json')).toEqual(whole);
   });
 
-  it('says once which input could do nothing', { tags: 'slow' }, () => {
-    const { code, err } = sim(
+  it('says once which input could do nothing', { tags: 'slow' }, async () => {
+    const { code, err } = await sim(
       'sweep',
       'load-balancing',
       '--vary',
@@ -65,22 +64,24 @@ describe('sweep --json', () => {
   });
 });
 
-describe('merge', () => {
-  const shards = [1, 2, 3].map((part) => {
-    const { out } = sweep('--json', '--shard', `${part}/3`, '--workers', String(part));
-    return fileOf(`shard-${part}.jsonl`, out);
-  });
+describe('merge', async () => {
+  const shards = await Promise.all(
+    [1, 2, 3].map(async (part) => {
+      const { out } = await sweep('--json', '--shard', `${part}/3`, '--workers', String(part));
+      return fileOf(`shard-${part}.jsonl`, out);
+    }),
+  );
 
-  it('joins shards into what one machine prints, in whatever order they are given', () => {
+  it('joins shards into what one machine prints, in whatever order they are given', async () => {
     for (const order of [
       [0, 1, 2],
       [2, 0, 1],
     ]) {
-      expect(sim('merge', ...order.map((i) => shards[i]))).toEqual(whole);
+      expect(await sim('merge', ...order.map((i) => shards[i]))).toEqual(whole);
     }
   });
 
-  it('takes shards without a run, and lines ended by a carriage return', { tags: 'slow' }, () => {
+  it('takes shards without a run, and lines ended by a carriage return', { tags: 'slow' }, async () => {
     const few = [
       'sweep',
       'load-balancing',
@@ -92,28 +93,30 @@ describe('merge', () => {
       '1s',
       '--json',
     ];
-    const files = [1, 2, 3].map((part) => {
-      const { code, out } = sim(...few, '--shard', `${part}/3`);
-      expect(code).toBe(0);
-      return fileOf(`few-${part}.jsonl`, out.replaceAll('\n', '\r\n'));
-    });
-    expect(sim('merge', ...files).out).toBe(sim(...few).out);
+    const files = await Promise.all(
+      [1, 2, 3].map(async (part) => {
+        const { code, out } = await sim(...few, '--shard', `${part}/3`);
+        expect(code).toBe(0);
+        return fileOf(`few-${part}.jsonl`, out.replaceAll('\n', '\r\n'));
+      }),
+    );
+    expect((await sim('merge', ...files)).out).toBe((await sim(...few)).out);
   });
 
-  it('takes what Windows saves of the output', () => {
+  it('takes what Windows saves of the output', async () => {
     const [first, second, third] = shards.map((path) => readFileSync(path, 'utf8'));
     const saved = [
       fileOf('wide.jsonl', Buffer.from(`\uFEFF${first.replaceAll('\n', '\r\n')}`, 'utf16le')),
       fileOf('other-way.jsonl', Buffer.from(`\uFEFF${second}`, 'utf16le').swap16()),
       fileOf('marked.jsonl', `\uFEFF${third}`),
     ];
-    expect(sim('merge', ...saved)).toEqual(whole);
+    expect(await sim('merge', ...saved)).toEqual(whole);
   });
 
-  it('says in a sentence what is missing, twice there, foreign or broken', { tags: 'slow' }, () => {
+  it('says in a sentence what is missing, twice there, foreign or broken', { tags: 'slow' }, async () => {
     const foreign = fileOf(
       'foreign.jsonl',
-      sweep('--json', '--shard', '2/3', '--set', 'lb.probes=false').out,
+      (await sweep('--json', '--shard', '2/3', '--set', 'lb.probes=false')).out,
     );
     const plain = fileOf('plain.jsonl', whole.out);
     const cut = fileOf('cut.jsonl', '{"a"');
@@ -135,13 +138,13 @@ describe('merge', () => {
       [[fileOf('empty.jsonl', '')], 'There is no line in any of the files.'],
     ];
     for (const [files, sentence] of cases) {
-      expect(sim('merge', ...files)).toEqual({ code: 2, out: '', err: `${sentence}\n` });
+      expect(await sim('merge', ...files)).toEqual({ code: 2, out: '', err: `${sentence}\n` });
     }
   });
 });
 
-describe('sweep in words', () => {
-  const { code, out, err } = sweep('--workers', '2');
+describe('sweep in words', async () => {
+  const { code, out, err } = await sweep('--workers', '2');
   const lines = out.trimEnd().split('\n');
 
   it('prints a row of each point, with the mean of each figure and its interval', () => {
@@ -165,27 +168,23 @@ describe('sweep in words', () => {
     expect(lines[7]).toContain(` ${Number(mean.toPrecision(4))} ±${Number(margin.toPrecision(2))} `);
   });
 
-  it('needs no knob to vary: then it runs the lab as it is with each seed', { tags: 'slow' }, () => {
+  it('needs no knob to vary: then it runs the lab as it is with each seed', { tags: 'slow' }, async () => {
     const plain = ['sweep', 'load-balancing', '--seeds', '3..4', '--until', '2s'];
-    const lines = sim(...plain, '--json')
-      .out.trim()
-      .split('\n');
+    const lines = (await sim(...plain, '--json')).out.trim().split('\n');
     const made = lines.map((line) => JSON.parse(line) as RunSummary);
     expect(made.map(({ seed, knobs }) => [seed, knobs])).toEqual([
       [3, {}],
       [4, {}],
     ]);
-    const alone = sim('run', 'load-balancing', '--seed', '4', '--until', '2s', '--json');
+    const alone = await sim('run', 'load-balancing', '--seed', '4', '--until', '2s', '--json');
     expect({ ...made[1], told: null }).toEqual(JSON.parse(alone.out));
-    const [, , titles, labels, row, ...more] = sim(...plain)
-      .out.trimEnd()
-      .split('\n');
+    const [, , titles, labels, row, ...more] = (await sim(...plain)).out.trimEnd().split('\n');
     expect([titles, labels, row].map((line) => /^\S/.test(line))).toEqual([true, true, true]);
     expect(more).toEqual([]);
   });
 
-  it('leaves out an interval of one seed, and says what is unknown', () => {
-    const bare = sim(
+  it('leaves out an interval of one seed, and says what is unknown', async () => {
+    const bare = await sim(
       'sweep',
       'load-balancing',
       '--vary',
@@ -198,9 +197,18 @@ describe('sweep in words', () => {
     expect(bare.out.trimEnd().split('\n')[4]).toMatch(/^4( +unknown){2} +0 +\d+ +0$/);
   });
 
-  it('shows the signals of a scenario from a file', { tags: 'slow' }, () => {
+  it('shows the signals of a scenario from a file', { tags: 'slow' }, async () => {
     const mine = fileOf('mine.json', JSON.stringify(lab.scenario));
-    const { out } = sim('sweep', mine, '--vary', 'servers.present=3,4', '--seeds', '1..2', '--until', '3s');
+    const { out } = await sim(
+      'sweep',
+      mine,
+      '--vary',
+      'servers.present=3,4',
+      '--seeds',
+      '1..2',
+      '--until',
+      '3s',
+    );
     expect(out).toMatch(/\nservers\.present +p50 +p99 +succeeded +offered +errors\n3 +\S+ ±/);
   });
 });
@@ -235,8 +243,8 @@ describe('what is wrong with the words is said in one sentence', () => {
     [[...fine, '--workers', '0'], /^--workers must be a whole number from 1/],
     [[...fine, '--until', 'soon'], /^--until must be a duration/],
     [[...fine, '--input', '1s explode s1'], /has no known action/],
-  ])('%j', (words, sentence) => {
-    const { code, out, err } = sim(...words);
+  ])('%j', async (words, sentence) => {
+    const { code, out, err } = await sim(...words);
     expect([code, out]).toEqual([2, '']);
     expect(err.trim()).toMatch(sentence);
     expect(err.trim().split('\n')).toHaveLength(1);

@@ -12,8 +12,8 @@ const RUN = ['run', 'load-balancing', '--until', '1s'];
 const each = (option: string, ...values: string[]): string[] => values.flatMap((value) => [option, value]);
 
 describe('values', () => {
-  it('give the same run, however they are typed', { tags: 'slow' }, () => {
-    const typed = sim(
+  it('give the same run, however they are typed', { tags: 'slow' }, async () => {
+    const typed = await sim(
       ...['run', 'load-balancing', '--json', '--until', '1sec500MS'],
       ...each('--set', 'servers.failureRatio=50%', 'lb.strategy=POWER-OF-TWO', 'links.latencyMs=10ms'),
       ...each('--set', 'lb.probes=Off', 'clients.ratePerSec = 1 000 /s'),
@@ -24,7 +24,7 @@ describe('values', () => {
         '1S set servers.serviceTimeMs 0,1s',
       ),
     );
-    const plain = sim(
+    const plain = await sim(
       ...['run', 'load-balancing', '--json', '--until', '1500ms'],
       ...each('--set', 'servers.failureRatio=0.5', 'lb.strategy=powerOfTwo', 'links.latencyMs=10'),
       ...each('--set', 'lb.probes=false', 'clients.ratePerSec=1000'),
@@ -35,9 +35,9 @@ describe('values', () => {
     expect([one.knobs, one.traceHash]).toEqual([other.knobs, other.traceHash]);
   });
 
-  it('of a sweep may have units', () => {
+  it('of a sweep may have units', async () => {
     const vary = each('--vary', 'servers.failureRatio=0%..10%:5%', 'servers.serviceTimeMs=0,5;1s');
-    const { out } = sim(
+    const { out } = await sim(
       'sweep',
       'load-balancing',
       ...vary,
@@ -63,8 +63,8 @@ describe('values', () => {
 });
 
 describe('what has no effect is said, and the command goes on', () => {
-  it('in options, knobs and inputs', () => {
-    const { code, out, err } = sim(
+  it('in options, knobs and inputs', async () => {
+    const { code, out, err } = await sim(
       ...RUN,
       ...['--workers', '2', '--seed', '1', '--seed', '2', '--input', '40s crash s1'],
       ...each(
@@ -84,12 +84,15 @@ describe('what has no effect is said, and the command goes on', () => {
       'The input "40s crash s1" has no effect: the run ends at 1 s. Give a later --until.',
       'lb.probeIntervalMs has no effect while lb.probes is false.',
     ]);
-    expect(sim('list', '--seed', '3')).toMatchObject({ code: 0, err: '--seed has no effect on list.\n' });
+    expect(await sim('list', '--seed', '3')).toMatchObject({
+      code: 0,
+      err: '--seed has no effect on list.\n',
+    });
   });
 
-  it('in a run that ends within its warm-up', () => {
+  it('in a run that ends within its warm-up', async () => {
     const file = fileOf('warm.json', JSON.stringify({ ...lab.scenario, warmUpSec: 60 }));
-    const { code, out, err } = sim('run', file, '--until', '1s');
+    const { code, out, err } = await sim('run', file, '--until', '1s');
     expect([code, out.includes('NaN')]).toEqual([0, false]);
     expect(err).toContain(
       'Nothing is measured: the run ends at 1 s, within its warm-up of 60 s. Give a later --until.\n',
@@ -97,33 +100,39 @@ describe('what has no effect is said, and the command goes on', () => {
   });
 });
 
-it('check --json has the verdict of each experiment', () => {
-  const { code, out } = sim('check', 'leader-lease', '--json');
+it('check --json has the verdict of each experiment', async () => {
+  const { code, out } = await sim('check', 'leader-lease', '--json');
   const { experiments } = JSON.parse(out) as { experiments: { held: boolean }[] };
   expect([code, experiments.length > 2, experiments.every(({ held }) => held)]).toEqual([0, true, true]);
   expect(Object.keys(experiments[0])).toEqual(['id', 'title', 'held', 'says']);
 });
 
-it('check --json has the verdict of each lesson step, with its figures', () => {
-  const { beats: lesson } = JSON.parse(sim('check', 'retries', '--json').out) as { beats: unknown };
+it('check --json has the verdict of each lesson step, with its figures', async () => {
+  const { beats: lesson } = JSON.parse((await sim('check', 'retries', '--json')).out) as { beats: unknown };
   const says = expect.stringMatching(/: \d+ \D+, \d+ now\.$/) as string;
   expect(lesson).toMatchObject(['break', 'cure', 'price'].map((id) => ({ id, held: true, says })));
 });
 
-it('--version is that of the package', () => {
+it('--version is that of the package', async () => {
   const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
-  expect(sim('--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
+  expect(await sim('--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
 });
 
-it('merge refuses a file without line ends before it has read it all', () => {
+it('merge refuses a file without line ends before it has read it all', async () => {
   const file = fileOf('one-line.jsonl', Buffer.alloc(20 << 20, 'x'));
   const err = `Line 1 of ${file} is longer than 16 MiB: merge needs the lines of sweep --json.\n`;
-  expect(sim('merge', file)).toEqual({ code: 2, out: '', err });
+  expect(await sim('merge', file)).toEqual({ code: 2, out: '', err });
 });
 
-it('a part of an own file that cannot work is named on standard error', () => {
+it('a part of an own file that cannot work is named on standard error', async () => {
   const system = systemOf(part('clients', 'traffic-source', { to: 'jobs' }), part('jobs', 'queue'));
-  const { out, err } = sim('run', fileOf('alone.json', JSON.stringify(system)), '--until', '1s', '--json');
+  const { out, err } = await sim(
+    'run',
+    fileOf('alone.json', JSON.stringify(system)),
+    '--until',
+    '1s',
+    '--json',
+  );
   expect(err).toBe('Nothing consumes the messages of jobs. Name it in takesFrom of a service.\n');
   expect((JSON.parse(out) as RunSummary).events).toBeGreaterThan(0);
 });

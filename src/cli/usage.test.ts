@@ -4,16 +4,16 @@ import { sim } from './testing/sim';
 import { commandUsage } from './usage';
 import { readWords } from './words';
 
-it('--help is a short list of all commands', () => {
-  const { code, out } = sim('--help');
+it('--help is a short list of all commands', async () => {
+  const { code, out } = await sim('--help');
   expect(code).toBe(0);
   for (const name of Object.keys(COMMANDS)) expect(out).toMatch(new RegExp(`^  ${name} +[A-Z]`, 'm'));
   expect(out.split('\n').length).toBeLessThan(30);
 });
 
-it('a command has its own help, also when it is given its arguments', () => {
-  expect(sim('sweep', '--help')).toEqual({ code: 0, out: commandUsage('sweep'), err: '' });
-  expect(sim('test', 'ids', 'ids.js', '-h').out).toBe(commandUsage('test'));
+it('a command has its own help, also when it is given its arguments', async () => {
+  expect(await sim('sweep', '--help')).toEqual({ code: 0, out: commandUsage('sweep'), err: '' });
+  expect((await sim('test', 'ids', 'ids.js', '-h')).out).toBe(commandUsage('test'));
 });
 
 describe.each(Object.entries(COMMANDS))('the help of %s', (name, command) => {

@@ -9,29 +9,29 @@ const narrow = tuned(draw('clients service topic worker clients>api api>news new
   'worker.serviceTimeMs': 400,
 });
 
-it('warns of a narrow window with the setting that widens it, and tells of the backlog', () => {
+it('warns of a narrow window with the setting that widens it, and tells of the backlog', async () => {
   const file = fileOf('narrow.json', JSON.stringify(narrow));
-  const { out, err } = sim('run', file, '--until', '6s');
+  const { out, err } = await sim('run', file, '--until', '6s');
   expect(err).toMatch(/^worker would fall behind: .* Fix: news\.window=64\n$/);
   expect(out).toMatch(/The backlog of news grows by \d+ messages a second: .*\(news\.window\)/);
-  const fixed = sim('run', file, '--until', '6s', '--set', 'news.window=64');
+  const fixed = await sim('run', file, '--until', '6s', '--set', 'news.window=64');
   expect([fixed.err, fixed.out.includes('backlog')]).toEqual(['', false]);
 });
 
-it('warns of every trap, and not only of the first', () => {
+it('warns of every trap, and not only of the first', async () => {
   const trapped = tuned(draw(SHOP.replace('database', 'database*2')), { 'api.fallback': true });
-  const { err } = sim('run', fileOf('traps.json', JSON.stringify(trapped)), '--until', '1s');
+  const { err } = await sim('run', fileOf('traps.json', JSON.stringify(trapped)), '--until', '1s');
   expect(err).toContain('db is 2 separate databases');
   expect(err).toContain('The fallback of api covers db');
 });
 
-it('warns once of a cache that starts only partly warm', () => {
+it('warns once of a cache that starts only partly warm', async () => {
   const nodes = [
     { id: 'users', kind: 'traffic-source', params: { to: 'api', keys: 500_000 } },
     { id: 'api', kind: 'service', params: { data: 'redis db' } },
     { id: 'redis', kind: 'cache', params: { capacity: 500_000, startsWarm: true } },
     { id: 'db', kind: 'database' },
   ];
-  const { err } = sim('run', fileOf('warm.json', JSON.stringify({ nodes })), '--until', '1s');
+  const { err } = await sim('run', fileOf('warm.json', JSON.stringify({ nodes })), '--until', '1s');
   expect(err.match(/redis starts with only 20,000 of its 500,000 entries.*redis\.warmsAll/g)).toHaveLength(1);
 });

@@ -15,7 +15,8 @@ import * as library from './main';
 
 const { labs, linkTo, run, search, sweep, UsageError } = library;
 
-const printed = (...words: string[]): unknown => JSON.parse(sim(...words, '--json').out);
+const printed = async (...words: string[]): Promise<unknown> =>
+  JSON.parse((await sim(...words, '--json')).out);
 const STALE = {
   outcome: 'invariant:no-stale-read',
   set: { 'app.updatesInsteadOfDeleting': true },
@@ -51,19 +52,19 @@ it.each([
 });
 
 describe('what --json prints is returned', () => {
-  it('by labs, whatever was done to an earlier result', () => {
+  it('by labs, whatever was done to an earlier result', async () => {
     Object.assign(labs()[0].keywords, ['changed']);
-    expect(labs()).toStrictEqual(printed('list'));
+    expect(labs()).toStrictEqual(await printed('list'));
   });
 
-  it('by run', () => {
+  it('by run', async () => {
     expect(run('raft', { seed: 7, until: '20s', inputs: ['5s crash s1'], set: undefined })).toStrictEqual(
-      printed('run', 'raft', '--seed=7', '--until=20s', '--input=5s crash s1'),
+      await printed('run', 'raft', '--seed=7', '--until=20s', '--input=5s crash s1'),
     );
   });
 
   it('by search, for a lab and for its scenario', { tags: 'slow' }, async () => {
-    const found = printed(
+    const found = await printed(
       'search',
       'cache-patterns',
       `--outcome=${STALE.outcome}`,
@@ -85,7 +86,7 @@ describe('what --json prints is returned', () => {
     });
     const words =
       '--vary lb.strategy=roundRobin,powerOfTwo --vary servers.present=2..3 --seeds 1..2 --until 2s';
-    const { out } = sim(
+    const { out } = await sim(
       'sweep',
       'load-balancing',
       ...words.split(' '),
@@ -96,12 +97,12 @@ describe('what --json prints is returned', () => {
     expect(runs.map((one) => JSON.stringify(one))).toEqual(out.trim().split('\n'));
   });
 
-  it('for a scenario, which stays as it is', () => {
+  it('for a scenario, which stays as it is', async () => {
     const scenario = { $schema: 'for editors', ...own };
     const text = JSON.stringify(scenario);
     const file = fileOf('own.json', text);
     expect({ ...run(scenario, { until: '2s', set: STALE.set }), lab: file }).toStrictEqual(
-      printed('run', file, '--until=2s', '--set=app.updatesInsteadOfDeleting=true'),
+      await printed('run', file, '--until=2s', '--set=app.updatesInsteadOfDeleting=true'),
     );
     expect(JSON.stringify(scenario)).toBe(text);
   });
@@ -111,7 +112,7 @@ it('notes what had no effect in the result of that call, and prints nothing', as
   const writes = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write'));
   const { exitCode } = process;
   expect(run('raft', { until: '3s', inputs: ['5s crash s1'] }).notes).toEqual([
-    sim('run', 'raft', '--until=3s', '--input=5s crash s1').err.trim(),
+    (await sim('run', 'raft', '--until=3s', '--input=5s crash s1')).err.trim(),
   ]);
   const { seed, notes } = await search('cache-patterns', { ...STALE, seeds: '1..1', until: '1ms' });
   expect([seed, notes, process.exitCode]).toEqual([null, [], exitCode]);
@@ -176,7 +177,7 @@ describe('wrong input throws a UsageError', () => {
     ['search', 'raft', {}],
     ['sweep', 'raft', { workers: 257 }, '--workers=257'],
   ])('with the sentence of the command line: %s %s %j', async (name, lab, options, ...words) => {
-    expect(await sentenceOf(name, lab, options)).toBe(sim(name, lab, ...words).err.trim());
+    expect(await sentenceOf(name, lab, options)).toBe((await sim(name, lab, ...words)).err.trim());
   });
 
   const circle = { ...own, nodes: [] as unknown[] };

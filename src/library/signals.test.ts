@@ -29,13 +29,15 @@ it('gives each whole second as the charts had it, also where the run has merged 
   expect(signals?.errorRate).toContain(1);
 });
 
-it('adds one field to the JSON of the command line, and needs --json', () => {
+it('adds one field to the JSON of the command line, and needs --json', async () => {
   const words = ['run', 'cache-stampede', '--until', '3s'];
-  const { signals, ...rest } = JSON.parse(sim(...words, '--json', '--signals').out) as ReturnType<typeof run>;
-  expect(`${JSON.stringify(rest, null, 2)}\n`).toBe(sim(...words, '--json').out);
+  const { signals, ...rest } = JSON.parse((await sim(...words, '--json', '--signals')).out) as ReturnType<
+    typeof run
+  >;
+  expect(`${JSON.stringify(rest, null, 2)}\n`).toBe((await sim(...words, '--json')).out);
   expect(signals?.atSec).toEqual([1, 2, 3]);
   expect(signals?.hitRatio.at(-1)).toBeGreaterThan(0);
-  expect(sim(...words, '--signals')).toEqual({
+  expect(await sim(...words, '--signals')).toEqual({
     code: 2,
     out: '',
     err: '--signals needs --json: it adds the field signals.\n',

@@ -1,9 +1,11 @@
-/** The command line from outside: a process of its own for each command. */
-import { execFile, spawn, spawnSync } from 'node:child_process';
+/** Runs the command line: in the process of the test, or for signals, pipes and a cold start in one of its own. */
+import { execFile, spawn } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { vi } from 'vitest';
+import { runCommand } from '../dispatch';
 
 const BUILD = join(import.meta.dirname, '..', '..', 'tools', 'build.mjs');
 const { nodeBundle } = (await import(/* @vite-ignore */ pathToFileURL(BUILD).href)) as {
@@ -18,10 +20,25 @@ export interface Told {
   err: string;
 }
 
-/** Runs a command. */
-export function sim(...words: string[]): Told {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [bundle, ...words], { encoding: 'utf8' });
-  return { code: status, out: stdout, err: stderr };
+let previous: Promise<unknown> = Promise.resolve();
+
+/** Runs a command in this process. Commands share its streams and its exit code, so each waits for the one before. */
+export function sim(...words: string[]): Promise<Told> {
+  const result = previous.then(() => runCaptured(words));
+  previous = result;
+  return result;
+}
+
+async function runCaptured(words: string[]): Promise<Told> {
+  const spies = [process.stdout, process.stderr].map((stream) =>
+    vi.spyOn(stream, 'write').mockReturnValue(true),
+  );
+  await runCommand(words, pathToFileURL(bundle));
+  const [out, err] = spies.map(({ mock }) => mock.calls.map(([text]) => String(text)).join(''));
+  const code = Number(process.exitCode ?? 0);
+  for (const spy of spies) spy.mockRestore();
+  process.exitCode = undefined;
+  return { code, out, err };
 }
 
 export const folder = mkdtempSync(join(tmpdir(), 'faultline-'));
