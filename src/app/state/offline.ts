@@ -4,6 +4,7 @@
  */
 import { create } from 'zustand';
 import type { FromServiceWorker, ToServiceWorker } from '../../offline/messages';
+import { displayModeOf } from './address';
 import { diagnoseLoadFailure } from './loading/cause';
 import { reloadPage } from './loading/reload';
 import { notify } from './run/store';
@@ -19,9 +20,15 @@ const CHECK_EVERY_MS = 3_600_000;
 /** The update that is waiting, if there is one: `activate` switches to it. */
 export const useNewVersion = create<{ activate: (() => void) | null }>(() => ({ activate: null }));
 
+/** A service worker downloads the whole playground. The reader of an embed has not asked for that. */
+function wantsOfflineUse(): boolean {
+  const { connection } = navigator as { connection?: { saveData?: boolean } };
+  const isEmbedded = window.parent !== window || displayModeOf(location.hash).includes('embed');
+  return !isEmbedded && connection?.saveData !== true && !LOCAL_HOSTS.includes(location.hostname);
+}
+
 export function registerServiceWorker(): void {
-  if (!import.meta.env.PROD || !('serviceWorker' in navigator) || LOCAL_HOSTS.includes(location.hostname))
-    return;
+  if (!import.meta.env.PROD || !('serviceWorker' in navigator) || !wantsOfflineUse()) return;
   window.addEventListener('load', () => {
     // Without a service worker the page still works, but not offline.
     navigator.serviceWorker.register('./service-worker.js').then(watchRegistration, () => undefined);
@@ -41,9 +48,7 @@ function watchRegistration(registration: ServiceWorkerRegistration): void {
     });
   });
   navigator.serviceWorker.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-    const isTopLevel = window.parent === window;
-    if (isTopLevel && data === ('all kept' satisfies FromServiceWorker))
-      notify('Faultline now works without a network.');
+    if (data === ('all kept' satisfies FromServiceWorker)) notify('Faultline now works without a network.');
   });
   const checkForUpdate = (): Promise<unknown> => registration.update().catch(() => undefined);
   setInterval(() => void checkForUpdate(), CHECK_EVERY_MS);
