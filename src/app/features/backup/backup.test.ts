@@ -145,6 +145,12 @@ const entries = (): Map<string, unknown> =>
   );
 
 describe('a backup', () => {
+  it('of version 2, as it was released, is restored whole', async () => {
+    const [page, file] = [await visit(), sampleText('faultline.backup.json')];
+    expect(await page.restore(file)).toMatch(/^Restored 1 system, 1 talk.* 2 recent runs/);
+    expect(timeless(await page.save())).toEqual(timeless(file));
+  });
+
   it('brings all work into an empty browser, and a second time changes nothing', async () => {
     const page = await visit();
     await page.work(1);

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readFile } from '../../../scenario/file';
-import { slideOfMoment, TALK_LIMITS, type RunSlide } from '../../../scenario/talk';
+import { checkTalk, slideOfMoment, TALK_LIMITS, type RunSlide } from '../../../scenario/talk';
 import { Database, fakeStorage } from '../share/testing/database';
 import { sampleText } from '../share/testing/samples';
 import { fitCaption } from './caption';
@@ -85,6 +85,14 @@ describe('a talk', () => {
     right.changeSlide(right.talkId(), a, (one) => ({ ...one, caption: 'gone' }));
     left.moveSlide(left.talkId(), c, 0);
     expect(await (await openTab()).captions()).toEqual(['c', 'B']);
+  });
+
+  it('that a release has stored opens with all its slides', async () => {
+    const stored = JSON.parse(sampleText('stored-talk.json')) as Record<string, string>;
+    for (const [name, text] of Object.entries(stored)) kept.set(name, text);
+    const file = checkTalk(JSON.parse(sampleText('made.talk.json')));
+    if (!file.ok) throw new Error(file.problem);
+    expect(await (await openTab()).currentTalk()).toMatchObject(file.value);
   });
 
   it('plays on only to a later moment of the same run', async () => {

@@ -7,10 +7,17 @@ import { chain } from '../../../run/testing/sessions';
 import { labRevision } from '../../../scenario/revision';
 import { canPlayOn, checkTalk, writeTalk, type RunSlide, type TalkSlide } from '../../../scenario/talk';
 import { animate, installFakeBrowser, openPage, settle } from '../../state/run/testing/page';
+import { sampleText } from '../share/testing/samples';
 
 installFakeBrowser();
 beforeEach(() => {
   vi.stubGlobal('matchMedia', () => ({ matches: true, addEventListener: () => undefined }));
+  vi.stubGlobal(
+    'MutationObserver',
+    class {
+      disconnect = (): void => undefined;
+    },
+  );
 });
 
 /** Lets the page run until this has happened. Code that is loaded on demand takes real time. */
@@ -126,6 +133,28 @@ describe('a slide', () => {
         await done(controller.act({ action: 'heal', target: '', args: [] }));
         await done(player.goToSlide(index));
         expect(await here()).toEqual(was);
+      }
+      expect(speaker.notices().filter((text) => text.startsWith('Slide'))).toEqual([]);
+    },
+  );
+
+  it.each(['made.talk.json', 'written.talk.json'])(
+    'of the released %s opens whole, at its moment',
+    { timeout: 60_000 },
+    async (name) => {
+      const saved = JSON.parse(sampleText(name)) as { slides: TalkSlide[] };
+      const read = checkTalk(saved);
+      if (!read.ok) throw new Error(read.problem);
+      expect(writeTalk(read.value)).toMatchObject({ slides: saved.slides });
+      const speaker = await openSpeaker();
+      await speaker.enter('raft');
+      await speaker.play(read.value.slides);
+      for (const [index, slide] of saved.slides.entries()) {
+        if (!('lab' in slide)) continue;
+        const { lab, atSec, hash, events } = slide;
+        await done(speaker.player.goToSlide(index));
+        expect(await speaker.here()).toMatchObject({ lab, ...(hash && { hash, events }) });
+        expect(speaker.state().position.us).toBe(Math.round(atSec * 1e6));
       }
       expect(speaker.notices().filter((text) => text.startsWith('Slide'))).toEqual([]);
     },
