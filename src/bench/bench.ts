@@ -1,4 +1,4 @@
-/** Runs the selected rows in interleaved rounds, and prints them as one table. */
+/** Runs the selected rows one after the other, and prints each as soon as it is measured. */
 import { availableParallelism, loadavg } from 'node:os';
 import { median } from './measure';
 import { Stage, type Setting } from './places';
@@ -15,13 +15,25 @@ A ratio is the median of several rounds; in each, ours and the peer run one afte
 Any other speed has its goal for a processor on which simjs has a named speed. The figure is scaled to that processor,
 and the scaled figure is judged.`;
 
-interface Line {
+interface Cells {
   name: string;
   ours: string;
   peer: string;
   ratio: string;
   scaled: string;
   goal: string;
+}
+
+const HEADINGS: Cells = {
+  name: 'case',
+  ours: 'ours',
+  peer: 'peer',
+  ratio: 'ratio',
+  scaled: 'scaled',
+  goal: 'goal',
+};
+
+interface Line extends Cells {
   met: boolean;
   all?: readonly string[];
 }
@@ -47,8 +59,15 @@ export async function bench(words: readonly string[], setting: Setting): Promise
     return 1;
   }
   try {
-    const lines = [...(await measurePairs(pairs)), ...(await measureSingles(singles))];
-    print(lines);
+    const nameWidth = Math.max(...[...pairs, ...singles].map(({ name }) => name.length));
+    const lines: Line[] = [];
+    printLine(HEADINGS, '', nameWidth);
+    for (const row of [...pairs, ...singles]) {
+      const line = await ('measure' in row ? measureSingle(row) : measurePair(row));
+      printLine(line, line.met ? 'ok' : 'missed', nameWidth);
+      lines.push(line);
+    }
+    printSummary(lines);
     if (words.length > 0) printAll(lines);
     return lines.every(({ met }) => met) ? 0 : 1;
   } finally {
@@ -56,74 +75,55 @@ export async function bench(words: readonly string[], setting: Setting): Promise
   }
 }
 
-/** Prints the current activity to the error stream, because the table comes last. */
+/** Prints the current activity to the error stream, where the next row replaces it. */
 function tell(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
 }
 
-async function measurePairs(rows: readonly PairRow[]): Promise<Line[]> {
-  const measured = rows.map(() => ({ ours: [] as number[], peer: [] as number[], ratios: [] as number[] }));
-  const most = Math.max(0, ...rows.map(({ rounds }) => rounds));
-  for (let round = 1; round <= most; round++) {
-    for (const [i, { name, ours, peer, rounds }] of rows.entries()) {
-      if (round > rounds) continue;
-      tell(`round ${round} of ${rounds}: ${name}`);
-      // The two take turns, so that neither is always the first.
-      const first = round % 2 === 0 ? await ours() : 0;
-      const theirs = await peer();
-      const own = first > 0 ? first : await ours();
-      measured[i].ours.push(own);
-      measured[i].peer.push(theirs);
-      measured[i].ratios.push(own / theirs);
-    }
+async function measurePair({ name, ours, peer, rounds, atLeast }: PairRow): Promise<Line> {
+  const measured: { own: number; theirs: number }[] = [];
+  for (let round = 1; round <= rounds; round++) {
+    tell(`round ${round} of ${rounds}: ${name}`);
+    // The two take turns, so that neither is always the first.
+    const first = round % 2 === 0 ? await ours() : null;
+    const theirs = await peer();
+    measured.push({ own: first ?? (await ours()), theirs });
   }
-  return rows.map(({ name, atLeast }, i) => {
-    const { ours, peer, ratios } = measured[i];
-    const ratio = median(ratios);
-    return {
-      name,
-      ours: perSecond(median(ours)),
-      peer: perSecond(median(peer)),
-      ratio: ratio.toFixed(2),
-      scaled: '',
-      goal: `≥ ${atLeast}`,
-      met: ratio >= atLeast,
-    };
-  });
+  const ratio = median(measured.map(({ own, theirs }) => own / theirs));
+  return {
+    name,
+    ours: perSecond(median(measured.map(({ own }) => own))),
+    peer: perSecond(median(measured.map(({ theirs }) => theirs))),
+    ratio: ratio.toFixed(2),
+    scaled: '',
+    goal: `≥ ${atLeast}`,
+    met: ratio >= atLeast,
+  };
 }
 
 function perSecond(millions: number): string {
   return `${millions.toFixed(millions < 10 ? 2 : 1)} M/s`;
 }
 
-async function measureSingles(rows: readonly SingleRow[]): Promise<Line[]> {
-  const lines: Line[] = [];
-  for (const { name, measure, goal, simjs } of rows) {
-    tell(name);
-    const { says, scaled = '', peer = '', met, all } = await measure();
-    const named = simjs === undefined ? goal : `${goal} at simjs ${simjs} M/s`;
-    lines.push({ name, ours: says, peer, ratio: '', scaled, goal: named, met, all });
-  }
-  return lines;
+async function measureSingle({ name, measure, goal, simjs }: SingleRow): Promise<Line> {
+  tell(name);
+  const { says, scaled = '', peer = '', met, all } = await measure();
+  const named = simjs === undefined ? goal : `${goal} at simjs ${simjs} M/s`;
+  return { name, ours: says, peer, ratio: '', scaled, goal: named, met, all };
 }
 
-function print(lines: readonly Line[]): void {
+/** The later rows are not known yet, so the figures have columns of a fixed width. */
+function printLine(
+  { name, ours, peer, ratio, scaled, goal }: Cells,
+  verdict: string,
+  nameWidth: number,
+): void {
+  const figures = [ours.padStart(24), peer.padStart(16), ratio.padStart(5), scaled.padStart(12)];
   tell('');
-  const cells = lines.map(({ name, ours, peer, ratio, scaled, goal, met }) => [
-    name,
-    ours,
-    peer,
-    ratio,
-    scaled,
-    goal,
-    met ? 'ok' : 'missed',
-  ]);
-  const table = [['case', 'ours', 'peer', 'ratio', 'scaled', 'goal', ''], ...cells];
-  const widths = table[0].map((_, column) => Math.max(...table.map((row) => row[column].length)));
-  for (const row of table) {
-    const padded = row.map((cell, i) => (i === 0 ? cell.padEnd(widths[i]) : cell.padStart(widths[i])));
-    console.log(padded.join('  ').trimEnd());
-  }
+  console.log([name.padEnd(nameWidth), verdict.padEnd(6), ...figures, goal].join('  '));
+}
+
+function printSummary(lines: readonly Line[]): void {
   const met = lines.filter((line) => line.met).length;
   const [load] = loadavg();
   const cores = availableParallelism();
