@@ -15,7 +15,6 @@ import {
   type Shortfall,
   type Trial,
 } from './testing/recovery';
-import { everyNth } from './testing/sample';
 
 const LONG = process.env.FAULTLINE_LONG !== undefined;
 const LONG_TRIALS = 20;
@@ -55,7 +54,7 @@ describe('a minute after healing', { timeout: LONG ? 3_600_000 : 120_000 }, () =
     expect(judged.length).toBeGreaterThan(numbers.length / 2);
   });
 
-  it.each(everyNth(LASTING, 3))('$system is not: $why', async (entry) => {
+  it.each(LASTING)('$system is not: $why', async (entry) => {
     const judge = judgeOf(await openSystem(entry.system));
     const found = judge(entry.example) ?? [];
     expect(found.some((one) => excuses(entry, judge, entry.example, one))).toBe(true);
