@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import axe from 'axe-core';
 import { expect, type Locator, type Page } from '@playwright/test';
@@ -26,12 +27,12 @@ export const labs = readdirSync(LABS).filter((id) => existsSync(join(LABS, id, '
 export const testedLabs = labs.filter((id) => process.env.FAULTLINE_LABS?.split(',').includes(id) ?? true);
 
 export async function labOf(id: string): Promise<Lab> {
-  return ((await import(join(LABS, id, 'lab.ts'))) as { lab: Lab }).lab;
+  return ((await import(pathToFileURL(join(LABS, id, 'lab.ts')).href)) as { lab: Lab }).lab;
 }
 
 export async function guideOf(id: string, file: string): Promise<Guide | null> {
   const path = join(LABS, id, file);
-  return existsSync(path) ? ((await import(path)) as { guide: Guide }).guide : null;
+  return existsSync(path) ? ((await import(pathToFileURL(path).href)) as { guide: Guide }).guide : null;
 }
 
 export { test } from './strict-page';

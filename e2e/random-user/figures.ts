@@ -1,6 +1,7 @@
 /** Compares the figures of one name on the clients' cards, the charts, a chart's tooltip and the narration. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { ScenarioNode } from '../../src/scenario/types';
 import { labOf, LABS } from '../support';
 import type { SignalTexts } from './screen';
@@ -20,7 +21,10 @@ async function isClientKind(kind: string): Promise<boolean> {
     .map((module) => join(nodes, module, kind, 'index.ts'))
     .find(existsSync);
   if (path === undefined) throw new Error(`There is no kind ${kind}.`);
-  const exported = (await import(path)) as Record<string, { isSource?: true } | undefined>;
+  const exported = (await import(pathToFileURL(path).href)) as Record<
+    string,
+    { isSource?: true } | undefined
+  >;
   return Object.values(exported).some((one) => one?.isSource);
 }
 

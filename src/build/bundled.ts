@@ -1,8 +1,9 @@
 /** Runs modules of the project during its build. They are bundled first: one by one they load five times slower. */
 import { createHash } from 'node:crypto';
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build, type Rolldown } from 'vite';
+import { renameWhenFree } from '../tools/build.mjs';
 
 const CACHE = join(import.meta.dirname, '../../node_modules/.cache/faultline-build');
 
@@ -14,7 +15,7 @@ export const cachePath = (text: string, ending: string): string =>
 export function writeWhole(path: string, content: string | Uint8Array): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(`${path}.${process.pid}`, content);
-  renameSync(`${path}.${process.pid}`, path);
+  renameWhenFree(`${path}.${process.pid}`, path);
 }
 
 /** A file of this folder with all that it imports, as one module. */

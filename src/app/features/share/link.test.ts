@@ -77,12 +77,14 @@ describe('a hostile or broken link', () => {
     expect(await problemOf(`${version}.${await pack(content)}`)).toContain(says);
   });
 
-  it('cut anywhere in what is packed says what is wrong', async () => {
+  it('cut anywhere in what is packed says what is wrong, or opens the same moment', async () => {
     const code = await codeFor();
+    const whole = await readLink(smallMoment.lab, code);
     for (let length = 0; length < code.indexOf('.e'); length++) {
       const read = await readLink(smallMoment.lab, code.slice(0, length));
       if (!read.ok) expect(read.problem).toMatch(/^The link was not opened: .+\.$/s);
-      expect(read.ok).toBe(false);
+      // A lost last character can be repaired, depending on the bytes that this build of zlib has written.
+      else expect(read).toEqual(whole);
     }
   });
 
