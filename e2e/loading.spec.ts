@@ -92,14 +92,18 @@ for (const form of ['', '/embed/light'])
   });
 
 test('keys and clicks that come before their code are not lost @slow', async ({ page }) => {
+  const held: Route[] = [];
+  // On a busy machine, a route that is added to an open page can miss its next request.
+  await page.route(/\/(palette|popover|tip-bubble)-[\w-]+\.js$/, (route) => void held.push(route));
   await page.goto('/#/load-balancing');
   await isAlive(page);
   const late = async (file: RegExp, use: () => Promise<void>): Promise<void> => {
-    const held: Route[] = [];
-    await page.route(file, (route) => void held.push(route), { times: 1 });
+    expect(held).toHaveLength(0);
     await use();
-    await expect.poll(() => held).toHaveLength(1);
-    await held[0].continue();
+    await expect
+      .poll(() => held.map((route) => route.request().url()))
+      .toEqual([expect.stringMatching(file)]);
+    await held.pop()?.continue();
   };
   await late(/\/palette-[\w-]+\.js$/, async () => {
     await page.keyboard.press('Control+k');

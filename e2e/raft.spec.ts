@@ -104,7 +104,7 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   await expect(node(page, leader.id)).toContainText('crashed');
   await node(page, leader.id).click();
   await expect(
-    page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name: /^Restart/ }),
+    page.getByRole('toolbar', { name: leader.id }).getByRole('button', { name: /^Restart/ }),
   ).toBeVisible();
   const logs = page.getByRole('region', { name: 'Logs', exact: true });
   await expect(logs).toBeVisible();
