@@ -116,8 +116,13 @@ export function allCalls({ read, write, operations }: Plans): PlannedCall[] {
 
 /** A service answers with the row of its first store, and without one with the answer to its last call. */
 export const dataWay: DataFlow<ServiceContext['params']> = {
-  answersFrom: ({ downstream, calls, callsOnRead, callsOnWrite, data }, op, kindOf, tables) => {
-    const ways = entryOf((tables as ServiceTables | undefined)?.operations, op);
+  answersFrom: (
+    { downstream, calls, callsOnRead, callsOnWrite, data },
+    op,
+    kindOf,
+    tables?: ServiceTables,
+  ) => {
+    const ways = entryOf(tables?.operations, op);
     if (ways) return calleesOf({ operations: { ways } }).reverse();
     const { stores } = dataOf(kindOf, listed(data));
     if (stores.length > 0) return stores.slice(0, 1);
