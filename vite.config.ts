@@ -81,7 +81,9 @@ export default defineConfig(({ mode, isSsrBuild = false }) => ({
     // A machine that does much else at the same time is slow, not wrong.
     testTimeout: 30_000,
     hookTimeout: 120_000,
-    tags: [{ name: 'slow', description: 'Left out of CI, and run by test:changed and test:long.' }],
+    tags: [
+      { name: 'slow', description: 'Left out of CI, and run by test:slow, test:changed and test:long.' },
+    ],
     setupFiles: ['src/kernel/testing/setup.ts', 'src/scenario/testing/setup.ts'],
   },
 }));
