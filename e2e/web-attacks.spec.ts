@@ -144,6 +144,8 @@ test('web-attacks: [WD5] [WD6] a browser runs the scripts and sends the cookies 
         await expect
           .poll(() => payments, { message: `${body}, ${sameSite}` })
           .toEqual([`${method} ${cookie}`]);
+        // Chromium can lose a request to close a page that is just moving to another site.
+        await forging.waitForURL(/\/pay/);
         await forging.close();
       }
     }

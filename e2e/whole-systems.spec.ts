@@ -54,11 +54,17 @@ test('a collapsed group of the pinned run shows the faults of that run @slow', a
   await expect(writersIn('Topology of the pinned run')).not.toContainText('crashed');
 });
 
-test('the link of one member can be cut while its group is folded @slow', async ({ page }) => {
+test('the link of one member can be cut, and the edge of its folded group shows that @slow', async ({
+  page,
+}) => {
   await openWhole(page);
+  await node(page, 'writers').click();
   await menu(page, link(page, 'posts', 'w3'), 'Cut both ways');
   await expect(link(page, 'posts', 'w3')).toHaveAccessibleName(/cut/);
   await expect(link(page, 'posts', 'w2')).not.toHaveAccessibleName(/cut/);
+  await page.getByRole('button', { name: 'Collapse writers' }).click();
+  await expect(link(page, 'posts', 'w2')).toHaveCount(0);
+  await expect(link(page, 'posts', 'w3')).toHaveAccessibleName(/cut/);
 });
 
 test('a part opens as its own lab with its settings, and leads back to the same moment @slow', async ({
