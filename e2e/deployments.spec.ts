@@ -151,7 +151,7 @@ test('after a short visit, the next one gets the new release, and then works off
   expect(await releaseOf(await visit(context))).toBe('second');
 });
 
-test('after a long visit, a new release with foreign files takes over whole, or not at all @slow', async ({
+test('after a long visit, a new release with foreign files takes over whole, or not at all', async ({
   context,
   host,
 }) => {
@@ -187,10 +187,7 @@ test('after a long visit, a new release with foreign files takes over whole, or 
   await isReplaced(page, stored);
 });
 
-test('a tab that was left open after a short visit reloads at its moment @slow', async ({
-  context,
-  host,
-}) => {
+test('a tab that was left open after a short visit reloads at its moment', async ({ context, host }) => {
   // The page would begin to store all files after ten seconds.
   await context.addInitScript('ServiceWorker.prototype.postMessage = () => {}');
   const page = await visit(context);

@@ -104,7 +104,7 @@ test('Share gives the code of a frame, and the page around it steers the run', a
   await expect(frame.getByRole('heading', { level: 1 })).toContainText('api crashed.');
 });
 
-test('a link in a narrow post crashes whoever leads, also before its frame is ready @slow', async ({
+test('a link in a narrow post crashes whoever leads, also before its frame is ready', async ({
   page: own,
   site,
 }) => {
@@ -170,7 +170,7 @@ test('the deck of the docs leads through the example talk @slow', async ({ site,
   await expect(page.locator('section.present')).toHaveText('After');
 });
 
-test('in the deck of the docs the remote works after a click, and fragments and stops stay together @slow', async ({
+test('in the deck of the docs the remote works after a click, and fragments and stops stay together', async ({
   site,
   baseURL,
 }) => {

@@ -67,7 +67,7 @@ test.describe('a link shows what its sender saw, whichever piece comes first', (
     });
   }
 
-  test('after a way back in time @slow', async ({ page }) => {
+  test('after a way back in time', async ({ page }) => {
     await openAt(page, 'load-balancing', 40, [20_000_000, 'crash', 's2']);
     await goTo(page, 24);
     await expectSameByLink(page);

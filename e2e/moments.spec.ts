@@ -121,7 +121,7 @@ test('hostile and broken links leave the lab as it is, with one sentence', async
   await isAlive(page);
 });
 
-test('a recording is saved and opened again, in another lab too @slow', async ({ page }) => {
+test('a recording is saved and opened again, in another lab too', async ({ page }) => {
   await changedPast(page);
   const made = await fact(page, 'trace hash');
   const saving = page.waitForEvent('download');
@@ -136,7 +136,7 @@ test('a recording is saved and opened again, in another lab too @slow', async ({
   expect(await fact(page, 'trace hash')).toBe(made);
 });
 
-test('files that are broken leave the run as it is, with one sentence @slow', async ({ page }) => {
+test('files that are broken leave the run as it is, with one sentence', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   const scenario = (node: string): string =>
     `{"version":1,"title":"x","seed":1,"pace":1,"nodes":[{"id":"a",${node},"at":[0,0]}],"links":[]}`;
@@ -159,9 +159,7 @@ test('files that are broken leave the run as it is, with one sentence @slow', as
   }
 });
 
-test('a scenario is saved with its knobs, opened by a drop, and then travels as a link @slow', async ({
-  page,
-}) => {
+test('a scenario is saved with its knobs, opened by a drop, and then travels as a link', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   await openTool(page, 'Settings');
   const rate = page.getByRole('textbox', { name: 'Arrival rate' });
@@ -184,7 +182,7 @@ test('a scenario is saved with its knobs, opened by a drop, and then travels as 
   await expect(dialog.getByRole('textbox', { name: 'Link to this moment' })).toHaveValue(/#\/build\/m\//);
 });
 
-test('a run of many inputs gets a link with a note on its length, and a file @slow', async ({ page }) => {
+test('a run of many inputs gets a link with a note on its length, and a file', async ({ page }) => {
   const inputs = Array.from({ length: 400 }, (_, i) => [
     (i * i * 7919) % 9_999_991,
     'crash',

@@ -165,7 +165,7 @@ for (const [id, parts] of Object.entries(TALKS)) {
   });
 }
 
-test('a beat plays to its sentence, and is the same after PageUp and after an unplanned fault @slow', async ({
+test('a beat plays to its sentence, and is the same after PageUp and after an unplanned fault', async ({
   page,
 }) => {
   await openStage(page, 'load-balancing/stage');

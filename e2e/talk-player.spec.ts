@@ -75,7 +75,7 @@ function noteLayouts(): { layouts: string[] } {
   return seen;
 }
 
-test('thirty slides in ten labs need no network, and no frame between two is empty or half laid out @slow', async ({
+test('thirty slides in ten labs need no network, and no frame between two is empty or half laid out', async ({
   browser,
   baseURL,
 }) => {
@@ -134,7 +134,7 @@ test('a talk names itself while it loads, waits for a network that has gone, and
   await page.close();
 });
 
-test('a slide shows no bar for its selection, and a node can be broken and explained without a network @slow', async ({
+test('a slide shows no bar for its selection, and a node can be broken and explained without a network', async ({
   browser,
   baseURL,
 }) => {
@@ -170,7 +170,7 @@ test('a slide shows no bar for its selection, and a node can be broken and expla
   await page.close();
 });
 
-test('a link opens on the stage, and the remote, the notes and a reload work across labs @slow', async ({
+test('a link opens on the stage, and the remote, the notes and a reload work across labs', async ({
   page,
 }) => {
   await page.goto(linkOf(short));
@@ -210,7 +210,7 @@ test('a link opens on the stage, and the remote, the notes and a reload work acr
   await isAt(page, 3);
 });
 
-test('Present plays the speaker’s talk, and leaving it returns to the run @slow', async ({ page }) => {
+test('Present plays the speaker’s talk, and leaving it returns to the run', async ({ page }) => {
   await page.goto(linkOf(short));
   await button(page, 'Edit a copy').click();
   await expect(page).toHaveURL(/#\/talks/);
@@ -230,7 +230,7 @@ test('Present plays the speaker’s talk, and leaving it returns to the run @slo
   await expect(stage(page)).toContainText('Press PageDown or → to start');
 });
 
-test('B, C and N work in a talk, and no command replaces it @slow', async ({ page }) => {
+test('B, C and N work in a talk, and no command replaces it', async ({ page }) => {
   await page.goto(linkOf(short));
   await isAt(page, 1);
   await stage(page).getByTitle('A new leader.').click();
@@ -274,7 +274,7 @@ const ownCode = (source: string): Scenario => ({
   ],
 });
 
-test('own code plays, warns when it differs, and a hang costs only its own slide @slow', async ({ page }) => {
+test('own code plays, warns when it differs, and a hang costs only its own slide', async ({ page }) => {
   test.slow();
   const scenario = ownCode(`node.on('broadcast', () => ({})); node.on('read', () => ({ messages: [] }));`);
   const slide = { lab: 'build', scenario, atSec: 2, caption: 'Mine.' };
@@ -295,7 +295,7 @@ test('own code plays, warns when it differs, and a hang costs only its own slide
   await expect(page.getByText('Slide 3: Made by another version')).toBeVisible();
 });
 
-test('leaving a talk returns to an own system, and to a tour that is still saved @slow', async ({ page }) => {
+test('leaving a talk returns to an own system, and to a tour that is still saved', async ({ page }) => {
   const presentAndLeave = async (): Promise<void> => {
     await button(page, 'Present').click();
     await isAt(page, 1);
@@ -322,7 +322,7 @@ test('leaving a talk returns to an own system, and to a tour that is still saved
   await expect.poll(() => runOf(page)).toEqual(before);
 });
 
-test('Present plays a guide that is drafted for the run @slow', async ({ page }) => {
+test('Present plays a guide that is drafted for the run', async ({ page }) => {
   await openAt(page, 'load-balancing', 10);
   await press(page, 'b');
   await press(page, 'Escape');
@@ -339,7 +339,7 @@ test('Present plays a guide that is drafted for the run @slow', async ({ page })
   await expect.poll(() => runOf(page)).toEqual(before);
 });
 
-test('an embedded talk follows its host across labs @slow', async ({ page, baseURL }) => {
+test('an embedded talk follows its host across labs', async ({ page, baseURL }) => {
   await page.goto('/#/class');
   await page.setContent(
     `<iframe src="${baseURL ?? ''}${linkOf(short, '/embed')}" width="960" height="600"></iframe>`,
@@ -363,7 +363,7 @@ test('an embedded talk follows its host across labs @slow', async ({ page, baseU
   expect(await send(5)).toMatchObject({ lab: 'raft', stop: 5, seconds: 2.5 });
 });
 
-test('on a phone the buttons lead through a talk, and a cut link gets a sentence @slow', async ({ page }) => {
+test('on a phone the buttons lead through a talk, and a cut link gets a sentence', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 812 });
   await page.goto(linkOf(short));
   await isAt(page, 1);

@@ -149,7 +149,7 @@ test('own code gives the hash of Node, and an exercise is checked @slow', async 
   await tab.shows('No failure in 10 runs');
 });
 
-test('a page of another origin steers an embedded lab @slow', async ({ tab, baseURL }) => {
+test('a page of another origin steers an embedded lab', async ({ tab, baseURL }) => {
   const link = momentLink('load-balancing', { i: [[2e6, 'crash', 's2']], b: [[[0, 1], 4e6]], t: [4e6, 9e9] });
   const { events } = JSON.parse(sim('run', `${baseURL}${link}`, '--json')) as { events: number };
   const post = `<!doctype html><iframe width="900" height="600" src="${baseURL}${link.replace('/m/', '/embed/m/')}"></iframe>
@@ -173,7 +173,7 @@ test('a page of another origin steers an embedded lab @slow', async ({ tab, base
   server.close();
 });
 
-test('after a visit, another lab runs without a network @slow', async ({ tab }) => {
+test('after a visit, another lab runs without a network', async ({ tab }) => {
   const server = pageServer('dist');
   // Another name for this machine: on its usual ones no service worker is used.
   const site = `http://faultline.localhost:${await portOf(server)}`;
