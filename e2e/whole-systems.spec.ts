@@ -60,11 +60,11 @@ test('the link of one member can be cut, and the edge of its folded group shows 
   await openWhole(page);
   await node(page, 'writers').click();
   await menu(page, link(page, 'posts', 'w3'), 'Cut both ways');
-  await expect(link(page, 'posts', 'w3')).toHaveAccessibleName(/cut/);
-  await expect(link(page, 'posts', 'w2')).not.toHaveAccessibleName(/cut/);
+  await expect(link(page, 'posts', 'w3')).toHaveAccessibleName(/Cut/);
+  await expect(link(page, 'posts', 'w2')).not.toHaveAccessibleName(/Cut/);
   await page.getByRole('button', { name: 'Collapse writers' }).click();
   await expect(link(page, 'posts', 'w2')).toHaveCount(0);
-  await expect(link(page, 'posts', 'w3')).toHaveAccessibleName(/cut/);
+  await expect(link(page, 'posts', 'w3')).toHaveAccessibleName(/Cut/);
 });
 
 test('a part opens as its own lab with its settings, and leads back to the same moment @slow', async ({
