@@ -3,6 +3,8 @@
 export const tools: {
   /** The bytes of `quickjs.wasm`. */
   wasm?: () => Uint8Array;
+  /** Their `WebAssembly.Module`. The first guest compiles it, unless the host has. */
+  compiled?: object;
   /** Makes JavaScript of TypeScript, line for line. */
   withoutTypes?: (source: string) => string;
 } = {};

@@ -31,16 +31,15 @@ export interface Hooks {
 const nothing = (): number => 0;
 /** The error "bad file descriptor" of WASI. */
 const closed = (): number => 8;
-let compiled: object | undefined;
 
 export function instantiate(hooks: Hooks): QuickJs {
   if (!tools.wasm) throw new Error('QuickJS has not been loaded.');
-  compiled ??= new WebAssembly.Module(tools.wasm());
+  tools.compiled ??= new WebAssembly.Module(tools.wasm());
   const zeroes = (at: number, bytes: number): number => {
     new Uint8Array(js.memory.buffer, at, bytes).fill(0);
     return 0;
   };
-  const js = new WebAssembly.Instance(compiled, {
+  const js = new WebAssembly.Instance(tools.compiled, {
     env: {
       ...hooks,
       host_get_timezone_offset: nothing,
