@@ -204,9 +204,12 @@ class Pair {
     const listed = entriesOf(state).map((entry) => entry.key);
     if (isByChance(twin.options.policy)) expect(listed.toSorted()).toEqual(twin.order().toSorted());
     else expect(listed).toEqual(twin.order());
-    for (const { key, value, version, expiresAtUs } of twin.entries) {
-      expect(peek(state, key)).toMatchObject({ key, value, version, expiresAtUs });
-    }
+    const differing = twin.entries.filter((entry) =>
+      (['key', 'value', 'version', 'expiresAtUs'] as const).some(
+        (field) => peek(state, entry.key)?.[field] !== entry[field],
+      ),
+    );
+    expect(differing).toEqual([]);
   }
 }
 
