@@ -106,7 +106,11 @@ it('in a copy of the project, a new lab is complete', { tags: 'slow', timeout: 1
   const files = readdirSync(root, { withFileTypes: true }).flatMap((one) => (one.isFile() ? one.name : []));
   for (const name of [...files, 'src', 'docs', 'e2e', 'public'])
     cpSync(join(root, name), join(copy, name), { recursive: true });
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
+  // The copy shares the packages, but no cache: its build would delete the command line that other tests are using.
+  const [packages, linked] = [root, copy].map((project) => join(project, 'node_modules'));
+  cpSync(join(packages, '.package-lock.json'), join(linked, '.package-lock.json'));
+  for (const name of readdirSync(packages).filter((one) => !one.startsWith('.')))
+    symlinkSync(join(packages, name), join(linked, name), 'junction');
   const run = (script: string) =>
     spawnSync(process.execPath, [`src/tools/${script}.mjs`, 'my-draft'], { cwd: copy, encoding: 'utf8' });
   const folder = join(copy, 'src/labs/my-draft');
