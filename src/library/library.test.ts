@@ -109,11 +109,11 @@ describe('what --json prints is returned', () => {
 });
 
 it('notes what had no effect in the result of that call, and prints nothing', async () => {
+  // This comes first, because it would remove the spies.
+  const { err } = await sim('run', 'raft', '--until=3s', '--input=5s crash s1');
   const writes = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write'));
   const { exitCode } = process;
-  expect(run('raft', { until: '3s', inputs: ['5s crash s1'] }).notes).toEqual([
-    (await sim('run', 'raft', '--until=3s', '--input=5s crash s1')).err.trim(),
-  ]);
+  expect(run('raft', { until: '3s', inputs: ['5s crash s1'] }).notes).toEqual([err.trim()]);
   const { seed, notes } = await search('cache-patterns', { ...STALE, seeds: '1..1', until: '1ms' });
   expect([seed, notes, process.exitCode]).toEqual([null, [], exitCode]);
   for (const write of writes) {
