@@ -151,7 +151,7 @@ test('after a short visit, the next one gets the new release, and then works off
   expect(await releaseOf(await visit(context))).toBe('second');
 });
 
-test('after a long visit, a new release with foreign files takes over whole, or not at all', async ({
+test('after a long visit, a new release with foreign files takes over whole, or not at all @slow', async ({
   context,
   host,
 }) => {
@@ -219,7 +219,7 @@ test('“Try again” leaves a service worker whose page cannot start', async ({
   await expect(page.getByRole('heading', { name: 'Break distributed systems on purpose' })).toBeVisible();
 });
 
-test('two releases on one host keep their own files @slow', async ({ context, host }) => {
+test('two releases on one host keep their own files', async ({ context, host }) => {
   host.sites = { '/faultline/next/': second, '/faultline/': FIRST };
   await (await visit(context, '/faultline/next/')).close();
   const page = await visit(context, '/faultline/');
