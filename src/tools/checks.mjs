@@ -96,7 +96,9 @@ function count(ok, read) {
  * @param {string[]} files
  */
 export async function lint(files) {
-  await check('ESLint', 'eslint/bin/eslint.js', [...files, '--no-warn-ignored']);
+  // Syntax trees are short-lived garbage, which a larger young generation collects less often.
+  const env = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --max-semi-space-size=64` };
+  await check('ESLint', 'eslint/bin/eslint.js', [...files, '--no-warn-ignored'], undefined, env);
   await check('Oxlint', 'oxlint/bin/oxlint', [...files, '--no-error-on-unmatched-pattern']);
 }
 
