@@ -1,6 +1,7 @@
 /** Runs the command that the arguments name. */
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 import { labEntries } from '../labs/index';
 import { listLabs } from '../library/labs';
 import { UsageError } from '../library/usage-error';
@@ -44,10 +45,14 @@ export function printError(error: unknown): void {
   process.exitCode = expected ? 2 : 1;
 }
 
+function saveMemory(): void {
+  setFlagsFromString('--optimize-for-size');
+}
+
 async function dispatch(words: string[], entry: URL): Promise<void> {
   const { values, positionals } = readWords(words);
   const [command, subject] = positionals as (string | undefined)[];
-  const host = { catalogue: builtIn, note, thread: entry };
+  const host = { catalogue: builtIn, note, thread: entry, saveMemory };
   if (values.version === true) process.stdout.write(`${VERSION}\n`);
   else if (values.help === true && subject !== undefined && isAboutLab(command)) {
     process.stdout.write(await helpForLab(subject));

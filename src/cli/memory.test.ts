@@ -19,15 +19,30 @@ const SAY_PEAK = `data:text/javascript,
 const HOURS = isLong ? 8 : 2;
 const UNTIL_SEC = HOURS * 3_600;
 
-it.runIf(existsSync(STATUS)).each([
-  ['without a fault', []],
+const CASES: [string, string[]][] = [
   ['with the line about two faults', ['--input', '10s crash s1', '--input', `${UNTIL_SEC - 800}s crash s2`]],
-])(`${HOURS} hours of load balancing %s take less than 150 MB`, { timeout: 600_000 }, (_title, inputs) => {
-  const words = ['--import', SAY_PEAK, TOOL, 'run', 'load-balancing', '--until', `${UNTIL_SEC}s`, ...inputs];
-  const { stdout, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8' });
-  expect(stdout).toContain(`${UNTIL_SEC} s`);
-  // Linux writes kB but means KiB.
-  const peakMB = (Number(/VmHWM:\s*(\d+) kB/.exec(stderr)?.[1]) * 1024) / 1e6;
-  console.log(`The command line took ${peakMB.toFixed(0)} MB at most.`);
-  expect(peakMB).toBeLessThan(150);
-});
+  ['without a fault', []],
+];
+
+it.runIf(existsSync(STATUS)).each(CASES.slice(0, isLong ? 2 : 1))(
+  `${HOURS} hours of load balancing %s take less than 150 MB`,
+  { timeout: 600_000 },
+  (_title, inputs) => {
+    const words = [
+      '--import',
+      SAY_PEAK,
+      TOOL,
+      'run',
+      'load-balancing',
+      '--until',
+      `${UNTIL_SEC}s`,
+      ...inputs,
+    ];
+    const { stdout, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8' });
+    expect(stdout).toContain(`${UNTIL_SEC} s`);
+    // Linux writes kB but means KiB.
+    const peakMB = (Number(/VmHWM:\s*(\d+) kB/.exec(stderr)?.[1]) * 1024) / 1e6;
+    console.log(`The command line took ${peakMB.toFixed(0)} MB at most.`);
+    expect(peakMB).toBeLessThan(150);
+  },
+);

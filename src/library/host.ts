@@ -7,4 +7,6 @@ export interface Host {
   note: (sentence: string) => void;
   /** The script of a thread. It calls `serveThread`. */
   thread: URL;
+  /** Makes the process collect garbage sooner, which costs time. Only a host that owns its process has this. */
+  saveMemory?: () => void;
 }

@@ -1,4 +1,5 @@
 /** `run`: one run, and its summary. */
+import { US_PER_S } from '../kernel/time';
 import { isSameRun, OTHER_VERSION } from '../run/history/saved-moment';
 import { DERIVED_METRICS } from '../run/metrics/metrics-of';
 import type { RunSummary } from '../run/metrics/view';
@@ -11,6 +12,12 @@ import { signalSeries } from './signals';
 import type { Subject } from './subject';
 import { narratedRun } from './narrated-run';
 import type { SignalSeries } from './types';
+
+/**
+ * A narrated run discards its metrics windows when V8 already counts them as old objects. From about this length on,
+ * they would fill most of the heap.
+ */
+const LONG_RUN_US = 3_600 * US_PER_S;
 
 export interface RunWords extends PlanWords {
   seed?: string;
@@ -31,6 +38,7 @@ export function runSubject(
   const isAsRecorded = recorded && ![options.seed, options.until, options.set, options.input].some(Boolean);
   const events = isAsRecorded ? recorded.moment.events || Infinity : Infinity;
   const scope = found.scope ?? {};
+  if (plan.inputs.length > 0 && plan.untilUs > LONG_RUN_US) host.saveMemory?.();
   const { summary, refusals, told: text } = narratedRun(host.catalogue, plan, events, scope);
   // An input without an effect is part of the run, as in the page.
   for (const sentence of refusals) host.note(sentence);
