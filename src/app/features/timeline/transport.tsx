@@ -1,14 +1,10 @@
-/** The playback bar at the bottom of a lab: charts, play and step buttons, clock, timeline, speed and toolbar. */
-import { ChevronDown, ChevronUp, Pause, Play } from 'lucide-react';
+/** The playback bar at the bottom of a lab: play and step buttons, clock, timeline, speed and toolbar. */
+import { Pause, Play } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { Button, IconButton } from '../../../ui/button';
+import { IconButton } from '../../../ui/button';
 import { formatMoment, formatSince } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { ChartRow } from '../../charts/live/chart-row';
-import { useMedia } from '../../../ui/use-media';
-import { showPanel, WIDE_SCREEN } from '../../state/sheet';
-import { usePrefs } from '../../state/storage/prefs';
 import { describeSpeed } from './speed';
 import { SpeedMenu } from './speed-menu';
 import { StepButtons } from './step-buttons';
@@ -16,54 +12,22 @@ import { Timeline } from './timeline';
 import { TimeTools, ToolsButton } from './time-tools';
 import styles from './transport.module.css';
 
-/**
- * @param isSlim omits the charts
- * @param foldsCharts shows the charts only on request
- */
-export function Transport({ isSlim = false, foldsCharts = false }) {
-  const isWide = useMedia(WIDE_SCREEN);
-  const isExpanded = usePrefs((prefs) => prefs.moreCharts) && isWide;
-  const hasCharts = !isSlim && (isExpanded || !foldsCharts);
+export function Transport({ isSlim = false }) {
   return (
     <footer aria-label="Time">
-      <div className={hasCharts ? styles.withCharts : undefined} data-expanded={isExpanded}>
-        {hasCharts && <ChartRow isExpanded={isExpanded} />}
-        <div className={styles.bar}>
-          <PlayButton isMain={!isSlim} />
-          <StepButtons />
-          <Clock />
-          <Timeline />
-          <div className={styles.speed}>
-            <Pace />
-            <SpeedMenu />
-          </div>
-          <ToolsButton />
-          {!isSlim && <MoreCharts isWide={isWide} isExpanded={isExpanded} hasCharts={hasCharts} />}
+      <div className={styles.bar}>
+        <PlayButton isMain={!isSlim} />
+        <StepButtons />
+        <Clock />
+        <Timeline />
+        <div className={styles.speed}>
+          <Pace />
+          <SpeedMenu />
         </div>
+        <ToolsButton />
       </div>
       <TimeTools />
     </footer>
-  );
-}
-
-function MoreCharts({
-  isWide,
-  isExpanded,
-  hasCharts,
-}: Record<'isWide' | 'isExpanded' | 'hasCharts', boolean>) {
-  const Chevron = isExpanded ? ChevronDown : ChevronUp;
-  return (
-    <Button
-      className={styles.more}
-      aria-expanded={isWide ? isExpanded : undefined}
-      onClick={() => {
-        if (isExpanded) usePrefs.setState({ moreCharts: false });
-        else showPanel('charts');
-      }}
-    >
-      {isExpanded ? 'Fewer charts' : isWide && hasCharts ? 'More charts' : 'Charts'}
-      <Chevron size={14} aria-hidden="true" />
-    </Button>
   );
 }
 
