@@ -12,11 +12,8 @@ import {
   openReleased,
   openTool,
   placeOf,
-  showTimeTools,
   test,
 } from './support';
-
-test.use({ isNew: true });
 
 const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
 const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
@@ -120,7 +117,7 @@ test('each step tells what it did, and only a step outlines the next node @slow'
   await expect(line(page)).toContainText('Crash one');
   await expect(outlined).toHaveCount(0);
   await page.keyboard.press('-');
-  await expect(page.getByText('slow motion 2× slower')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Speed: 0.5×' })).toBeVisible();
 });
 
 test('with reduced motion, lost messages are still marked', async ({ browser, baseURL }) => {
@@ -170,8 +167,7 @@ test('a notice neither covers nor moves the picture, and the tools of time keep 
   const notice = page.getByRole('status').filter({ hasText: 'This is the start.' });
   expect((await edges(notice)).bottom).toBeLessThanOrEqual(top);
   expect((await edges(page.getByRole('main'))).top).toBe(top);
-  await showTimeTools(page);
-  expect((await edges(button(page, 'Start over'))).bottom).toBeLessThanOrEqual(720 - 12);
+  expect((await edges(button(page, 'Reset'))).bottom).toBeLessThanOrEqual(720);
 });
 
 test('old preferences lead to new tools, and a tool that was left open opens again @slow', async ({

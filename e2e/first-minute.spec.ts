@@ -20,8 +20,6 @@ function smallWords(page: Page): Promise<string[]> {
   });
 }
 
-test.use({ isNew: true });
-
 const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
 
 for (const [width, height] of [

@@ -1,4 +1,4 @@
-/** The storage of the browser: runs that outlive a reload, in every tab, and pages that go on where nothing can be kept. */
+/** The storage of the browser: runs that outlive a visit, in every tab, and pages that go on where nothing can be kept. */
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { clock, command, expect, fact, isAlive, node, openAt, openLab, openTool, test } from './support';
@@ -14,14 +14,17 @@ async function crash(page: Page, id: string): Promise<void> {
   await expect(node(page, id)).toContainText('crash');
 }
 
-test('a run is offered after a reload, opens where it was, and can be deleted', async ({ page }) => {
+async function visitAgain(page: Page): Promise<void> {
+  await page.goto('about:blank');
+  await page.goto('/#/load-balancing');
+}
+
+test('a run is offered on the next visit, opens where it was, and can be deleted', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   await crash(page, 's2');
   await page.keyboard.press('Escape');
   const made = await fact(page, 'trace hash');
-  // Away from the link, which would open the moment itself. The page is left at once.
-  await page.goto('/#/load-balancing');
-  await page.reload();
+  await visitAgain(page);
   await expect(offer(page)).toContainText('at 2.000 s');
   await isAlive(page);
   await offer(page).getByRole('button', { name: 'Open it' }).click();
@@ -29,7 +32,7 @@ test('a run is offered after a reload, opens where it was, and can be deleted', 
   await clock(page).toBe(2);
   expect(await fact(page, 'trace hash')).toBe(made);
   await expect(offer(page)).toBeHidden();
-  await page.reload();
+  await visitAgain(page);
   await offer(page).getByRole('button', { name: 'All recent runs…' }).click();
   const run = page.getByRole('dialog', { name: 'Recent runs' }).getByRole('listitem');
   await expect(run).toContainText('Crash s2');
@@ -38,7 +41,7 @@ test('a run is offered after a reload, opens where it was, and can be deleted', 
   await expect(run).toContainText('Crash s2');
   await run.getByRole('button', { name: /^Delete the run of/ }).click();
   await expect(run).toContainText('is deleted');
-  await page.reload();
+  await visitAgain(page);
   await isAlive(page);
   await command(page, 'recent runs');
   await expect(page.getByText('There are no recent runs yet')).toBeVisible();

@@ -107,8 +107,6 @@ async function runExperimentByKeys(page: Page): Promise<void> {
   );
 }
 
-test.use({ isNew: true });
-
 for (const id of testedLabs) {
   const checksLayout = checksLayoutOf(id);
 

@@ -40,14 +40,6 @@ async function expectSameByLink(sender: Page): Promise<void> {
 }
 
 test.describe('a link shows what its sender saw, whichever piece comes first', () => {
-  test.beforeEach(async ({ context }) => {
-    // The tools of time take room from the cards, so both pages show them.
-    await context.addInitScript(() => {
-      const prefs = JSON.stringify({ state: { timeTools: true }, version: 0 });
-      if (location.protocol !== 'about:') localStorage.setItem('faultline.prefs', prefs);
-    });
-  });
-
   // A count that jumps, a tag on a card, and a trouble that waits for its moment.
   for (const [lab, step] of [
     ['consistent-hashing', 1],

@@ -18,7 +18,6 @@ import {
   openFile,
   openTool,
   seconds,
-  showTimeTools,
   test,
 } from './support';
 
@@ -74,7 +73,6 @@ test(
     await expect(line).not.toContainText('another version');
     await clock(other).toBe(1);
     await expect(node(other, 's3')).toContainText('crashed');
-    await showTimeTools(other);
     await expect(clip(other, 'Crash s3')).toBeAttached();
     expect(await fact(other, 'trace hash')).toBe(made);
     await other.getByRole('button', { name: 'Play from here' }).click();
@@ -116,7 +114,9 @@ test('hostile and broken links leave the lab as it is, with one sentence', async
     await alert.getByRole('button', { name: 'Dismiss' }).click();
     expect(await seconds(page)).toBe(2);
   }
-  await page.reload();
+  const link = page.url();
+  await page.goto('about:blank');
+  await page.goto(link);
   await expect(page.getByRole('alert')).toContainText('lb.wings is not a setting of this scenario');
   await isAlive(page);
 });

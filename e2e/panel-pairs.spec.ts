@@ -64,7 +64,6 @@ const PANELS = [
   tool('Story'),
   ...(isLong ? ['Inspect', 'Code', 'Log', 'Interview', 'More'].map(tool) : []),
   toggle('More charts', 'Fewer charts', /^(More charts|Charts)$/),
-  toggle('More timeline tools', 'Fewer tools'),
   view('Show State machine', 'statechart'),
   ...(isLong
     ? [
@@ -170,8 +169,6 @@ async function expectToHold(page: Page, pair: string): Promise<void> {
       .toEqual([]);
   }
 }
-
-test.use({ isNew: true });
 
 for (const [id, faults] of Object.entries(FAULTS).slice(0, isLong ? undefined : 1)) {
   test(`${id}: the layout holds with any two panels open`, async ({ page }) => {

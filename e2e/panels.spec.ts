@@ -1,6 +1,6 @@
 /** Panels get the sizes that users give them, and keep them. */
 import type { Page } from '@playwright/test';
-import { clip, expect, openAt, openLab, openTool, placeOf, showTimeTools, test } from './support';
+import { clip, expect, openAt, openLab, openTool, placeOf, test } from './support';
 
 const widthOf = async (page: Page, panel: string): Promise<number> =>
   (await page.locator(`[data-panel="${panel}"]`).boundingBox())?.width ?? 0;
@@ -44,7 +44,6 @@ test('a knob is turned by its slider, with the mouse and with keys', async ({ pa
   const before = Number(await typed.inputValue());
   await slider.press('ArrowRight');
   await expect.poll(async () => Number(await typed.inputValue())).toBeGreaterThan(before);
-  await showTimeTools(page);
   await expect(page.getByRole('button', { name: /^Undo/ }).last()).toBeEnabled();
   const { x = 0, y = 0, width = 0, height = 0 } = (await slider.boundingBox()) ?? {};
   await page.mouse.click(x + width - 2, y + height / 2);

@@ -110,8 +110,8 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   await expect(logs).toBeVisible();
   await openView(page, 'State machine');
   // A link brings its own views, so the next visit is to the lab itself.
+  await page.goto('about:blank');
   await page.goto('/#/raft');
-  await page.reload();
   await expect(page.getByRole('button', { name: 'Overview' })).toBeVisible();
   await expect(logs).toBeHidden();
   await page.getByRole('button', { name: 'Overview' }).click();

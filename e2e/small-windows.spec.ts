@@ -8,8 +8,6 @@ const mainButton = (page: Page) => page.locator('[data-main-button]');
 const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
 
 test.describe(() => {
-  test.use({ isNew: true });
-
   test('beside a tool the picture stays, and the wheel leads to the chart', async ({ page }) => {
     await page.setViewportSize(SMALL_WINDOWS[0]);
     await openLab(page, 'load-balancing');

@@ -75,8 +75,8 @@ for (const id of ['raft', 'paxos', 'two-phase-commit', 'load-balancing']) {
           .getByRole('button', { name: /^Spike/ })
           .first()
           .click(),
-      () => lineOf(page).getByRole('button', { name: 'Undo' }).click(),
-      () => command(page, 'Start over'),
+      () => page.getByRole('button', { name: /^Undo / }).click(),
+      () => command(page, 'To the start'),
     ]) {
       await press();
       await page.waitForTimeout(300);

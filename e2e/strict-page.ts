@@ -13,33 +13,18 @@ async function wipe(page: Page, origin = ''): Promise<void> {
   await session.detach();
 }
 
-/** Somebody who knows the page, and has left the further tools of time unfolded. */
-async function bePractised(page: Page): Promise<void> {
-  // An empty page of the same origin: storage belongs to that.
-  const body = '<link rel="icon" href="data:,">';
-  await page.route('**/empty', (route) => route.fulfill({ contentType: 'text/html', body }), { times: 1 });
-  await page.goto('/empty');
-  await page.evaluate(() => {
-    localStorage.setItem('faultline.prefs', JSON.stringify({ state: { timeTools: true }, version: 0 }));
-  });
-}
-
 interface Fixtures {
   /** Goes on where the test before has ended. */
   stays: boolean;
-  /** Has never been here before. */
-  isNew: boolean;
   strict: undefined;
 }
 
 /** A test whose page must not write an error to the console, nor ask another origin for anything. */
 export const test = base.extend<Fixtures>({
   stays: [false, { option: true }],
-  isNew: [false, { option: true }],
-  page: async ({ browser, baseURL, stays, isNew }, use) => {
+  page: async ({ browser, baseURL, stays }, use) => {
     shared ??= await (await browser.newContext({ baseURL })).newPage();
     if (!stays) await wipe(shared, baseURL);
-    if (!stays && !isNew) await bePractised(shared);
     await shared.setViewportSize({ width: 1280, height: 720 });
     await use(shared);
   },

@@ -91,10 +91,10 @@ export async function openView(page: Page, name: string): Promise<Locator> {
   return page.getByRole('region', { name, exact: true });
 }
 
-/** Unfolds the further tools of time: undo, branches, bookmarks, speed. */
-export async function showTimeTools(page: Page): Promise<void> {
-  const more = page.getByRole('button', { name: 'More timeline tools' });
-  if (await more.isVisible()) await more.click();
+/** Chooses a timeline tool, such as branches or bookmarks, from the speed menu. */
+export async function timeTool(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: /^Speed:/ }).click();
+  await page.getByRole('menuitem', { name }).click();
 }
 
 /** Opens the menu of labs, which also has what the open lab starts from, its outcomes and its invariants. */
@@ -194,7 +194,6 @@ export async function barriers(page: Page, within = 'html', rules?: string[]): P
 
 /** Sets the speed by its menu. */
 export async function setSpeed(page: Page, title: string): Promise<void> {
-  await showTimeTools(page);
   await page.getByRole('button', { name: /^Speed:/ }).click();
   await page.getByRole('menuitemradio', { name: title, exact: true }).click();
 }

@@ -16,7 +16,7 @@ import {
   placeOf,
   press,
   seconds,
-  showTimeTools,
+  timeTool,
   test,
 } from './support';
 
@@ -32,7 +32,7 @@ const hash = (page: Page): Promise<string> => fact(page, 'trace hash');
 /** The place on the timeline for a share of its width. */
 async function timelineAt(page: Page, share: number): Promise<{ x: number; y: number }> {
   const box = await placeOf(page.getByRole('slider', { name: 'Timeline' }));
-  return { x: box.x + box.width * share, y: box.y + 24 };
+  return { x: box.x + box.width * share, y: box.y + 34 };
 }
 
 function clipButton(page: Page, words: string): Locator {
@@ -52,14 +52,13 @@ test(
     await expect(node(page, 's4')).not.toContainText('crashed');
 
     const branches = page.getByRole('dialog', { name: 'Branches' });
-    await showTimeTools(page);
-    await page.getByRole('button', { name: 'Branches: 2' }).click();
+    await timeTool(page, 'Branches: 2');
     const other = branches.getByRole('button', { name: /^after Crash s4/ });
     await other.click();
     await expect(other).toHaveAttribute('aria-current', 'true');
     await page.keyboard.press('Escape');
     await goTo(page, 6);
-    await page.getByRole('button', { name: 'Branches: 2' }).click();
+    await timeTool(page, 'Branches: 2');
     await branches.getByRole('button', { name: 'Compare with main' }).click();
     await expect(branches.getByText(/They differ from .* in “after Crash s4” you: Crash s4/)).toBeVisible();
     await expect(branches.getByText(/The first consequence, at/)).toBeVisible();
@@ -83,7 +82,7 @@ test(
     await page.keyboard.press('Escape');
     await press(page, 'ControlOrMeta+z');
     await expect(page.getByText('Undone: delete branch two servers down.')).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Branches: 2' })).toBeVisible();
+    await expect(clipButton(page, 'Switch to branch main')).toBeVisible();
     await expect(node(page, 's4')).toContainText('crashed');
   },
 );
@@ -186,8 +185,7 @@ test('bookmark a moment with a note, and come back to it @slow', async ({ page }
     .first()
     .click();
   await clock(page).toBe(2);
-  await showTimeTools(page);
-  await page.getByRole('button', { name: 'Bookmarks: 1' }).click();
+  await timeTool(page, 'Bookmarks: 1');
   await list.getByRole('button', { name: /^Delete the bookmark/ }).click();
   await expect(list.getByText('No moment is bookmarked yet.')).toBeVisible();
 });
@@ -243,7 +241,6 @@ test('steps forwards and backwards lead to equal states @slow', async ({ page })
 
 test('adaptive pace is off until it is wanted, and says so @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
-  await showTimeTools(page);
   await page.getByRole('button', { name: /^Speed:/ }).click();
   const item = page.getByRole('menuitemcheckbox', { name: /^Adaptive speed/ });
   await expect(item).toHaveAttribute('aria-checked', 'false');
@@ -253,7 +250,34 @@ test('adaptive pace is off until it is wanted, and says so @slow', async ({ page
   const { height } = await placeOf(transport);
   await page.keyboard.press('Escape');
   await press(page, 'k');
-  await expect(page.getByText('adaptive speed', { exact: true })).toBeVisible();
+  await expect(transport).toContainText('Auto');
   // Words that come and go move nothing else.
   expect((await placeOf(transport)).height).toBe(height);
+});
+
+test('no control moves with a hundred faults, and each fault can be moved and deleted', async ({ page }) => {
+  const transport = page.getByRole('contentinfo', { name: 'Time' });
+  const controls = transport
+    .getByRole('button', { name: /^(Play|Speed:|Undo|Reset)/ })
+    .or(transport.getByRole('slider'));
+  const places = async (): Promise<object[]> => Promise.all((await controls.all()).map(placeOf));
+  await openAt(page, 'load-balancing', 2);
+  const before = await places();
+  expect(before).toHaveLength(5);
+  const faults = Array.from({ length: 100 }, (_, i): [number, string, string] => [
+    (i + 1) * 100_000,
+    'crash',
+    i === 0 ? 's1' : 's2',
+  ]);
+  await openAt(page, 'load-balancing', 101, ...faults);
+  await command(page, 'Speed 0.001×');
+  await transport.getByRole('button', { name: 'list all faults' }).click();
+  const list = page.getByRole('dialog', { name: 'Faults and changes' });
+  await expect(list.getByRole('button', { name: /^Delete/ })).toHaveCount(100);
+  await list.getByLabel('Start of Crash s1').fill('50');
+  await page.keyboard.press('Enter');
+  await expect(clip(page, 'Crash s1, from 50.000 s')).toBeAttached();
+  await list.getByRole('button', { name: 'Delete Crash s1' }).click();
+  await expect(node(page, 's1')).not.toContainText('crashed');
+  expect(await places()).toEqual(before);
 });

@@ -20,6 +20,8 @@ export interface MenuItem {
 export interface MenuGroup {
   title: string;
   items: readonly MenuItem[];
+  /** Short items stand side by side. */
+  isGrid?: boolean;
 }
 
 export interface MenuProps {
@@ -70,8 +72,8 @@ export function Menu({
 }
 
 function Groups({ groups }: Pick<MenuProps, 'groups'>) {
-  return groups().map(({ title, items }) => (
-    <Radix.Group key={title}>
+  return groups().map(({ title, items, isGrid }, index) => (
+    <Radix.Group key={index} className={isGrid ? styles.grid : undefined}>
       {title !== '' && <Radix.Label className={styles.label}>{title}</Radix.Label>}
       {items.map((item) => (
         <Item key={item.id} item={item} />

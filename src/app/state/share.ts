@@ -1,7 +1,7 @@
 /** State for sharing and restoring runs. A `Moment` is a run, as its setup and inputs, and a position in it. */
 import { create } from 'zustand';
 import type { Moment } from '../../scenario/moment';
-import type { LabPart } from '../../scenario/types';
+import type { Lab, LabPart } from '../../scenario/types';
 import type { Draft, StoredDraft } from './storage/drafts';
 import type { OriginalLab } from './run/start';
 
@@ -41,6 +41,8 @@ interface ShareState {
   whole: { title: string; part: string; moment: Moment } | null;
   /** Opens a component of the system as its own lab. The lab page provides this function. */
   openPart?: (part: LabPart) => Promise<void>;
+  /** For a user-built system: loads it as it is drawn now. Its run may have begun with another scenario. */
+  loadDesign?: () => Promise<Lab>;
   /** Simulated time up to which a long run is being replayed. */
   replayingUs: number | null;
 }

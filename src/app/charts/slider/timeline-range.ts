@@ -31,8 +31,3 @@ export function timelineRange({ headUs, log, clips }: Pick<LabState, 'headUs' | 
 
 /** The maximum number of branches drawn below the timeline. The branch list shows all of them. */
 export const MAX_BRANCHES_SHOWN = 3;
-
-/** The number of branches drawn below the timeline. */
-export function branchesShown(log: LabState['log']): number {
-  return Math.min(MAX_BRANCHES_SHOWN, Math.max(0, (log?.branches.length ?? 1) - 1));
-}

@@ -43,6 +43,8 @@ it('knows all ways to the storage of the browser', () => {
   const users = files.filter(({ code }) => /\b(localStorage|sessionStorage|indexedDB|openDB)\b/.test(code));
   expect(users.map(({ path }) => path).sort()).toEqual([
     'features/share/shelf.ts',
+    // Belongs to the history of one tab, so a backup leaves it out.
+    'state/storage/entry-runs.ts',
     'state/storage/storage.ts',
   ]);
   expect(users.flatMap(({ code }) => code.match(/createObjectStore\('\w+'/g) ?? [])).toEqual([

@@ -9,7 +9,7 @@ const ALIASES: ReadonlyMap<string, readonly string[]> = new Map(
     overview: ['first picture', 'default layout'],
     'show controls': ['settings', 'knobs', 'configuration', 'parameters', 'options'],
     'show charts': ['latency', 'throughput', 'error rate', 'p99', 'metrics', 'graphs', 'response time'],
-    restart: ['reset'],
+    restart: ['start over'],
     sides: ['partition', 'network partition', 'netsplit', 'split brain', 'split the network'],
     spike: ['traffic spike', 'burst'],
     heal: ['recover', 'clear faults'],

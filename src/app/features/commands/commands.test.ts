@@ -243,7 +243,8 @@ describe('finding commands', () => {
     ['kill s1', 'Kill the process s1'],
     ['cut off s1', 'Isolate s1'],
     ['network partition', 'Choose partition sides'],
-    ['reset', 'Start over'],
+    ['reset', 'Reset'],
+    ['start over', 'Reset'],
     ['twin', 'Side by side: two runs'],
     ['first picture', 'Show Overview'],
   ])('finds a command by its usual or its former name: %s', (text, title) => {

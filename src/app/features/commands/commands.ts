@@ -16,7 +16,7 @@ import { spikeAction, spikedClients, useSpike } from '../../state/actions/spike'
 import { presentNodes } from '../../state/run/nodes';
 import { takeStep, type StepUnit } from '../../state/run/steps';
 import { startExperimentWithNotice, leaveExperiment, skipToVerdict } from '../../state/run/experiments';
-import { startOver } from '../timeline/start-over';
+import { RESET_HELP, resetLab } from '../timeline/reset';
 import { isRegularLab } from '../share/title';
 import { select, type LabState } from '../../state/run/store';
 import { editCopy } from '../open-system/edit-copy';
@@ -153,7 +153,8 @@ function timeCommands({ life, speed }: LabState): Command[] {
     }),
     make('start', 'To the start', () => void controller.seek(0), { keywords: ['beginning'] }),
     make('live', 'Live: to the latest moment', () => void controller.goLive()),
-    make('restart', 'Start over', () => void startOver(), {
+    make('restart', 'Reset', () => void resetLab(), {
+      help: RESET_HELP,
       keywords: ['restart the run from the beginning'],
     }),
     make('faster', 'Faster', changeSpeed(true), { refusal: fastest, keywords: ['speed up'] }),

@@ -5,9 +5,9 @@ import { useHistory } from '../../state/run/history';
 import { redo, undo } from '../../state/run/log-changes';
 import { compareWith, stopComparing } from '../../state/run/overlay';
 import { runUntil } from '../../state/run/run-until';
-import { useLab, type LabState } from '../../state/run/store';
+import { setAdaptiveSpeed, type LabState } from '../../state/run/store';
 import { addBookmark } from '../timeline/bookmark-actions';
-import { openTool } from '../timeline/tools';
+import { openTool, type TimeTool } from '../timeline/tools';
 import type { Command } from '../../state/actions/action';
 import { shortcutOf } from '../../state/actions/keys';
 
@@ -34,6 +34,7 @@ export function timeToolCommands(state: LabState): Command[] {
     make('next message', 'Open the next message in flight', selectNextMessage, {
       keywords: ['drop', 'delay', 'duplicate', 'deliver'],
     }),
+    toolCommand('clips', 'Faults and changes…', ['timeline', 'list']),
     toolCommand('bookmarks', 'Bookmarks…', ['marks', 'notes']),
     toolCommand('branches', 'Branches…', ['futures', 'compare', 'rename', 'switch']),
     make(
@@ -50,14 +51,14 @@ export function timeToolCommands(state: LabState): Command[] {
       'adaptive',
       state.adaptive ? 'Switch adaptive speed off' : 'Switch adaptive speed on',
       () => {
-        useLab.setState({ adaptive: !state.adaptive });
+        setAdaptiveSpeed(!state.adaptive);
       },
       { help: 'Slows down when much happens, speeds up when little does', keywords: ['speed'] },
     ),
   ];
 }
 
-function toolCommand(id: 'bookmarks' | 'branches', title: string, keywords: readonly string[]): Command {
+function toolCommand(id: TimeTool, title: string, keywords: readonly string[]): Command {
   return make(
     id,
     title,

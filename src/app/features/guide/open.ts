@@ -2,6 +2,7 @@
 import { FIRST_REVISIONS } from '../../../labs/first-revisions';
 import { loadGuide } from '../../../labs/guides';
 import type { Checked } from '../../../patterns/reading/checked';
+import { currentBranch } from '../../../run/history/log';
 import { labAtRevision, OTHER_VERSION } from '../../../run/history/saved-moment';
 import { isOutage, type Guide } from '../../../scenario/guide';
 import type { OwnGuide } from '../../../scenario/guide-file';
@@ -17,8 +18,10 @@ import { useShare } from '../../state/share';
 import { runJob } from './run-job';
 import { ownGuidePath, readGuideLink } from './link';
 import { goToSlide, guideLab, restartGuide, startGuide } from './player';
-import { isInTalk, useGuide } from '../../state/guide';
-import { autosaveProgress, progressToResume } from './walks';
+import { isInTalk, NO_GUIDE, useGuide, type GuideState } from '../../state/guide';
+import { updateEntry } from '../../state/history-entry';
+import { noteGuideInputs } from './move-run';
+import { autosaveProgress, progressToResume, resumeAutosave } from './walks';
 
 export { leaveGuide, nextSlide, previousSlide, restartGuide } from './player';
 
@@ -184,6 +187,19 @@ async function beginGuide(guide: Guide, mode: OpenMode, lab?: Lab): Promise<void
   if (mode !== 'look') autosaveProgress(guide, fingerprint);
 }
 
+/** Returns to an earlier state, whose run is on screen again. A guide that was playing no longer leads the run. */
+export function restoreGuide(state: GuideState): void {
+  const { guide, phase, attempt, act } = state;
+  const { log } = useLab.getState();
+  if (log) noteGuideInputs(currentBranch(log).inputs);
+  if (guide && guide !== useGuide.getState().guide) {
+    useGuide.setState({ ...NO_GUIDE, guide, phase: 'astray' });
+    resumeAutosave(guide);
+  }
+  const wasPlaying = phase === 'playing' || attempt?.isOver === false || act?.outcome === null;
+  useGuide.setState({ ...state, phase: wasPlaying ? 'astray' : phase });
+}
+
 // Keep the open guide in the URL, so that it can be copied and survives a reload. Unrelated URLs are left unchanged.
 useGuide.subscribe(({ guide }, before) => {
   const lab = useShare.getState().home?.id ?? '';
@@ -195,5 +211,5 @@ useGuide.subscribe(({ guide }, before) => {
   const path = guide && guidePath(guide);
   const urlHasOldGuide = before.guide !== null && hash.startsWith(`#${guidePath(before.guide) ?? '#'}`);
   if (path !== null && hash.startsWith(`#${path}`)) return;
-  if (urlHasOldGuide || hash === `#/${lab}`) history.replaceState(null, '', `#${path ?? `/${lab}`}`);
+  if (urlHasOldGuide || hash === `#/${lab}`) updateEntry({ guide: undefined }, `#${path ?? `/${lab}`}`);
 });

@@ -63,6 +63,8 @@ export interface LabToOpen {
   start?: RunStart;
   /** The saved moment at which the lab opens. */
   brought?: IncomingMoment;
+  /** See `useShare`. */
+  loadDesign?: () => Promise<Lab>;
   onOpen?: () => void;
 }
 
@@ -77,7 +79,7 @@ export async function enterLab(
   lesson: Lesson | null = null,
   ownSystem: Omit<LabToOpen, 'lab'> = {},
 ): Promise<void> {
-  const encoded = ownSystem.start ? null : encodedMomentIn(location.hash, id);
+  const encoded = (ownSystem.start ?? ownSystem.brought) ? null : encodedMomentIn(location.hash, id);
   const linked =
     encoded === null
       ? null
@@ -89,7 +91,14 @@ export async function enterLab(
   const moment = incoming?.moment ?? (linked?.ok ? linked.value : null);
   const home = { id, lab, revision: labRevision(lab) };
   const awaitsGuide = urlNamesGuide(id);
-  useShare.setState({ home, awaitsGuide, offer: null, arrival: null, shared: null });
+  useShare.setState({
+    home,
+    loadDesign: ownSystem.loadDesign,
+    awaitsGuide,
+    offer: null,
+    arrival: null,
+    shared: null,
+  });
   const displayMode = displayModeOf(location.hash);
   const isPlainLabUrl =
     !moment &&
@@ -197,6 +206,17 @@ export async function openMoment(moment: Moment, name: string, locateError?: Err
   const { home } = useShare.getState();
   if (!home) return false;
   if (moment.lab !== home.id) return openInOtherLab(moment, name, locateError);
+  return reopenMoment(moment, name, locateError);
+}
+
+/** Opens a moment of the open lab in place of the current run. */
+export async function reopenMoment(
+  moment: Moment,
+  name: string,
+  locateError?: ErrorLocator,
+): Promise<boolean> {
+  const { home } = useShare.getState();
+  if (!home) return false;
   const start = await loadOrNotify(
     SCENARIO_LABEL,
     () => startOfMoment(moment, home),

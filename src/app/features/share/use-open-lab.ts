@@ -11,6 +11,8 @@ import { loadWithRetry } from '../../state/run/load-with-retry';
 import { displayModeOf, withDisplayMode } from '../../state/address';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { useOnStage } from '../../state/stage';
+import { entryRunId } from '../../state/storage/entry-runs';
+import { followHistory } from './follow-history';
 import { hasDrafts, startAutosave } from './keep';
 import { encodedMomentIn, momentLink } from './link';
 import { enterLab, handleUrlChange, urlNamesGuide, type LabToOpen } from './open';
@@ -36,23 +38,27 @@ export function useOpenLab(
     let isUnmounted = false;
     const isMounted = (): boolean => !isUnmounted;
     let stopAutosave = (): void => undefined;
+    let stopFollowing = (): void => undefined;
     const onHashChange = (): void => void handleUrlChange();
     const load = async () => {
       const loading = loadOwn?.() ?? loadLab(labId)?.then((lab): LabToOpen => ({ lab }));
       if (loading) controller.prepare();
       const linkReader = encodedMomentIn(location.hash, labId) !== null && import('./read-link');
-      return Promise.all([loading, loadLesson(labId), linkReader]);
+      const isReturn = autosaves && entryRunId() !== null && displayModeOf(location.hash)[0] !== 'stage';
+      return Promise.all([loading, loadLesson(labId), isReturn ? import('./entry-run') : null, linkReader]);
     };
     loadWithRetry('The lab', load, isMounted)
-      .then(async ([entry, lesson]) => {
+      .then(async ([entry, lesson, entryRuns]) => {
         if (!isMounted() || !entry) return;
-        await enterLab(labId, entry.lab, isMounted, lesson, entry);
+        const openedId = entryRunId();
+        const hasRestoredWork = await entryRuns?.returnToLab(labId, entry, isMounted, lesson);
+        if (!entryRuns) await enterLab(labId, entry.lab, isMounted, lesson, entry);
         if (!isMounted()) return;
         if (autosaves) {
           stopAutosave = startAutosave();
-          void offerSavedRun(labId);
-        }
-        window.addEventListener('hashchange', onHashChange);
+          stopFollowing = followHistory(labId, openedId);
+          void offerSavedRun(labId, hasRestoredWork);
+        } else window.addEventListener('hashchange', onHashChange);
         useShare.setState({ hasArrived: true, awaitsGuide: false });
         entry.onOpen?.();
       })
@@ -64,6 +70,7 @@ export function useOpenLab(
     return () => {
       isUnmounted = true;
       stopAutosave();
+      stopFollowing();
       window.removeEventListener('hashchange', onHashChange);
       useShare.setState({ hasArrived: false });
       controller.leave();
@@ -82,9 +89,10 @@ export function useOpenLab(
 /**
  * Offers to restore an autosaved run, if any. A load failure is ignored: the run is still in the list of saved runs.
  */
-async function offerSavedRun(lab: string): Promise<void> {
+async function offerSavedRun(lab: string, hasRestoredWork = false): Promise<void> {
   const code = (await hasDrafts(lab)) ? await import('./kept').catch(() => null) : null;
-  await code?.offerRestore(lab);
+  // Listing the drafts also moves those from the last visit into the database.
+  await (hasRestoredWork ? code?.listSavedRuns(lab) : code?.offerRestore(lab));
 }
 
 /** Replaces the URL with a link to the current moment. The display mode, such as stage or embed, is preserved. */

@@ -11,15 +11,15 @@ function layout(texts: readonly string[], widthPx = 700): PlacedGroup[] {
     if (!parsed.ok) throw new Error(parsed.problem);
     return parsed.value;
   });
-  const groups = groupClips(clipsOf(inputs), { nodes: [], params: {} }, MAX_ROWS);
+  const groups = groupClips(clipsOf(inputs), { nodes: [], params: {} }, MAX_ROWS + 1);
   return layoutClips(groups, { widthPx, rangeUs: 30e6, headUs: 29e6 });
 }
 
 const rows = (...texts: string[]): number[] => layout(texts).map(({ row }) => row);
 
 describe('clips', () => {
-  it('that overlap are drawn in rows of their own', () => {
-    expect(rows('1s..9s crash s1', '2s..8s crash s2', '2500ms..12s crash s3')).toEqual([0, 1, 2]);
+  it('that overlap are drawn in rows of their own, and then cover the oldest', () => {
+    expect(rows('1s..9s crash s1', '2s..8s crash s2', '2500ms..12s crash s3')).toEqual([0, 1, 0]);
   });
 
   it('that follow one another share a row, also when one ends where the next begins', () => {
@@ -44,12 +44,8 @@ describe('clips', () => {
 
   it('of one pause are all named, and equal ones together', () => {
     const slow = ['a', 'b', 'c', 'd'].map((id) => `5s slow ${id} 5`);
-    const placed = layout([...slow, '5000001us set a.breaker true', '5000002us add s5']);
-    expect(placed.map(({ label, place }) => place && label)).toEqual([
-      'Slow 4 nodes ×5',
-      'Breaker on (a)',
-      'Add s5',
-    ]);
+    const placed = layout([...slow, '5000001us set a.breaker true']);
+    expect(placed.map(({ label, place }) => place && label)).toEqual(['Slow 4 nodes ×5', 'Breaker on (a)']);
   });
 
   it('have labels that nothing covers, and the newest always have one', () => {

@@ -5,7 +5,7 @@ import type { ClipGroup } from '../../charts/bands';
 import { isMoment } from '../../charts/slider/range';
 
 /** The most rows of clips. If more clips overlap in time, newer ones cover older ones. */
-export const MAX_ROWS = 3;
+export const MAX_ROWS = 2;
 
 /** Sizes in pixels, as in `clips.module.css`. */
 const PX = { font: 12, ringRadius: 6, minBar: 8, gap: 4, padding: 6 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nextSpeed, SPEEDS, describeSpeed } from './speed';
+import { nextSpeed, SPEEDS, describePace, describeSpeed } from './speed';
 
 describe('the stops of the speed', () => {
   it('go up one by one from the slowest to the fastest, and down again', () => {
@@ -31,4 +31,12 @@ describe('the stops of the speed', () => {
 
 it('compares a speed with real time', () => {
   expect([0.2, 0.99, 10].map(describeSpeed)).toEqual(['5× slower', 'real time', '10× faster']);
+});
+
+it('blames the device only while a run plays below a fixed speed', () => {
+  const pace = { life: 'running', speed: 50, realSpeed: 10, adaptive: false } as const;
+  expect(describePace(pace)).toBe('Your device lags: 10× instead of 50×');
+  expect(describePace({ ...pace, realSpeed: 48 })).toBe('Speed: 50× faster');
+  expect(describePace({ ...pace, life: 'paused' })).toBe('Speed: 50× faster');
+  expect(describePace({ ...pace, adaptive: true })).toBe('Speed: 10× faster');
 });

@@ -1,5 +1,6 @@
 /** The playback speeds, as simulated time per real time, and their labels. */
 import { formatSpeed } from '../../../ui/format';
+import type { LabState } from '../../state/run/store';
 
 /** The possible speeds, from 1/1000 to 1000. */
 export const SPEEDS = [0.001, 0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 50, 200, 1000] as const;
@@ -16,4 +17,18 @@ export function nextSpeed(speed: number, up: boolean): number {
 export function describeSpeed(speed: number): string {
   const factor = formatSpeed(Math.max(speed, 1 / speed));
   return factor === '1×' ? 'real time' : `${factor} ${speed < 1 ? 'slower' : 'faster'}`;
+}
+
+type Pace = Pick<LabState, 'life' | 'speed' | 'realSpeed' | 'adaptive'>;
+
+/** Tells whether the run plays clearly slower than the user has asked for. */
+export function isLagging({ life, speed, realSpeed, adaptive }: Pace): boolean {
+  return life === 'running' && !adaptive && realSpeed > 0 && realSpeed < speed * 0.8;
+}
+
+/** The speed that the run achieves, in words. */
+export function describePace(pace: Pace): string {
+  const { speed, realSpeed, adaptive } = pace;
+  if (isLagging(pace)) return `Your device lags: ${formatSpeed(realSpeed)} instead of ${formatSpeed(speed)}`;
+  return `Speed: ${describeSpeed(adaptive && realSpeed > 0 ? realSpeed : speed)}`;
 }

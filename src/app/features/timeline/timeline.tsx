@@ -21,7 +21,8 @@ import { ClipMenu } from './clip-menu';
 import { Scrubber } from './scrubber';
 import { TimelineNotes } from './timeline-notes';
 import styles from './timeline.module.css';
-import { branchesShown, timelineRange } from '../../charts/slider/timeline-range';
+import { timelineRange } from '../../charts/slider/timeline-range';
+import { openTool } from './tools';
 import { useClipGroups } from './use-timeline-clips';
 
 export function Timeline() {
@@ -34,12 +35,11 @@ export function Timeline() {
   const labelled =
     groups.length === 1 && fault ? groups.map((group) => ({ ...group, label: fault })) : groups;
   const placed = layoutClips(labelled, { widthPx, rangeUs, headUs });
-  const lanes = 1 + Math.max(0, ...placed.map(({ row }) => row));
+  const unlabelled = placed.flatMap(({ clips, place }) => (place ? [] : clips)).length;
   return (
     <div
       ref={box}
       className={styles.timeline}
-      style={{ ['--lanes' as string]: lanes, ['--branches' as string]: branchesShown(log) }}
       role="group"
       aria-label="Run over time"
       onKeyDown={(event) => {
@@ -66,6 +66,19 @@ export function Timeline() {
             labelPx={place ? Math.round(place.right - place.left) : 0}
           />
         )),
+      )}
+      {unlabelled > 0 && (
+        <button
+          type="button"
+          className={styles.more}
+          aria-label={`+${unlabelled}: list all faults and changes`}
+          title="List all faults and changes"
+          onClick={() => {
+            openTool('clips');
+          }}
+        >
+          +{unlabelled}
+        </button>
       )}
       <BookmarkFlags rangeUs={rangeUs} />
       <WhyMarks untilUs={rangeUs} />

@@ -1,33 +1,61 @@
-/** The playback bar at the bottom of a lab: play and step buttons, clock, timeline, speed and toolbar. */
-import { Pause, Play } from 'lucide-react';
-import { useEffect, useRef } from 'react';
-import { IconButton } from '../../../ui/button';
+/** The playback bar at the bottom of a lab: play and step buttons, clock, timeline, speed menu, Undo and Reset. */
+import { Pause, Play, RotateCcw } from 'lucide-react';
+import { useEffect, useRef, type ReactElement } from 'react';
+import { Button, IconButton } from '../../../ui/button';
 import { formatMoment, formatSince } from '../../../ui/format';
+import { Tip } from '../../../ui/tip';
+import { shortcutOf } from '../../state/actions/keys';
+import { watchBaseline } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
+import { watchExperiment } from '../../state/run/experiments';
+import { useHistory } from '../../state/run/history';
+import { undo } from '../../state/run/log-changes';
+import { watchOverlay } from '../../state/run/overlay';
 import { useLab } from '../../state/run/store';
-import { describeSpeed } from './speed';
+import { RESET_HELP, resetLab } from './reset';
 import { SpeedMenu } from './speed-menu';
 import { StepButtons } from './step-buttons';
 import { Timeline } from './timeline';
-import { TimeTools, ToolsButton } from './time-tools';
 import styles from './transport.module.css';
 
-export function Transport({ isSlim = false }) {
+/** @param isSlim Play is not highlighted, because an exercise has its own main button */
+export function Transport({ isSlim = false }: { isSlim?: boolean }): ReactElement {
+  const steps = useRef<HTMLDivElement>(null);
+  useEffect(watchOverlay, []);
+  useEffect(watchBaseline, []);
+  useEffect(watchExperiment, []);
   return (
-    <footer aria-label="Time">
-      <div className={styles.bar}>
-        <PlayButton isMain={!isSlim} />
+    <footer className={styles.bar} aria-label="Time">
+      <PlayButton isMain={!isSlim} />
+      <div ref={steps} className={styles.steps}>
         <StepButtons />
-        <Clock />
-        <Timeline />
-        <div className={styles.speed}>
-          <Pace />
-          <SpeedMenu />
-        </div>
-        <ToolsButton />
       </div>
-      <TimeTools />
+      <Clock />
+      <Timeline />
+      <SpeedMenu offersSteps={() => steps.current?.offsetWidth === 0} />
+      <UndoButton />
+      <Tip text={RESET_HELP}>
+        <Button look="ghost" className={styles.word} onClick={() => void resetLab()}>
+          <RotateCcw size={14} aria-hidden="true" />
+          Reset
+        </Button>
+      </Tip>
     </footer>
+  );
+}
+
+function UndoButton(): ReactElement {
+  const change = useHistory(({ past }) => past.at(-1)?.words);
+  return (
+    <IconButton
+      label={change === undefined ? 'Undo' : `Undo ${change}`}
+      shortcut={shortcutOf('undo')}
+      refusal={change === undefined ? 'There is nothing to undo.' : null}
+      look="ghost"
+      className={styles.word}
+      icon="Undo"
+      onClick={() => void undo()}
+    />
   );
 }
 
@@ -48,30 +76,6 @@ function PlayButton({ isMain }: { isMain: boolean }) {
   );
 }
 
-/** Labels the actual playback speed when it is not real time. */
-function Pace() {
-  const actualSpeed = useLab((state) => (state.life === 'running' ? state.realSpeed : 0));
-  const requestedSpeed = useLab((state) => state.speed);
-  const adaptive = useLab((state) => state.adaptive);
-  const isStepping = useLab((state) => state.step !== null);
-  const differsFromRequested = actualSpeed > 0 && (adaptive || actualSpeed < requestedSpeed * 0.8);
-  if (isStepping)
-    return (
-      <span className={styles.pace}>
-        <b>paused</b> step by step
-      </span>
-    );
-  if (!differsFromRequested && requestedSpeed === 1) return null;
-  const speed = differsFromRequested ? actualSpeed : requestedSpeed;
-  const name =
-    differsFromRequested && !adaptive ? 'your device lags' : speed < 1 ? 'slow motion' : 'fast forward';
-  return (
-    <span className={styles.pace} title="Speed of the simulation, compared with real time. ">
-      <b>{differsFromRequested && adaptive ? 'adaptive speed' : name}</b> {describeSpeed(speed)}
-    </span>
-  );
-}
-
 /** The current time. It is updated with every frame without a React render. */
 function Clock() {
   const text = useRef<HTMLOutputElement>(null);
@@ -81,7 +85,9 @@ function Clock() {
         if (!text.current) return;
         // During playback, digits beyond tenths of a second change too fast to read.
         const timeText = realSpeed > 0 ? formatSince(us) : formatMoment(us);
-        if (text.current.textContent !== timeText) text.current.textContent = timeText;
+        if (text.current.textContent === timeText) return;
+        text.current.textContent = timeText;
+        text.current.style.setProperty('--characters', String(timeText.length));
       }),
     [],
   );

@@ -17,7 +17,7 @@ export function useNaming(): Naming {
 
 /**
  * The clips of the current branch, including muted ones, ordered by their start. Alike clips share a bar and a label
- * when a row each would fill the timeline.
+ * when a row each would overfill the timeline.
  */
 export function useClipGroups(): ClipGroup[] {
   const clips = useLab((state) => state.clips);
@@ -25,7 +25,7 @@ export function useClipGroups(): ClipGroup[] {
   const naming = useNaming();
   return useMemo(() => {
     const all = [...clips, ...mutedClipsOf(inputs ?? [])].sort((a, b) => a.input.atUs - b.input.atUs);
-    return groupClips(all, naming, MAX_ROWS).map(({ clips: members, label }) => ({
+    return groupClips(all, naming, MAX_ROWS + 1).map(({ clips: members, label }) => ({
       label,
       clips: members.map((clip) => ({
         ...clip,

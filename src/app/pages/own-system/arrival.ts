@@ -6,6 +6,10 @@ import { encodedMomentIn } from '../../features/share/link';
 import { readLink } from '../../features/share/read-link';
 import { readSystemLink, SAVED_SYSTEM_PATH, SYSTEM_PATH } from '../../features/share/system-link';
 import { openOwnMoment } from '../../features/open-system/open';
+import { readEntryRun } from '../../features/share/entry-run';
+import { updateEntry } from '../../state/history-entry';
+import { randomId } from '../../state/storage/drafts';
+import { fieldsOf } from '../../state/storage/storage';
 import { loadSystem } from '../../state/storage/systems';
 import { openSavedSystem, openNewest, openSystem, useOwnSystem } from '../../state/own-system';
 
@@ -17,6 +21,7 @@ let openedCountAtLeave = 0;
 
 /** @returns why a link was not opened, or null */
 export async function openSystemFromUrl(): Promise<string | null> {
+  if (openSystemOfEntryRun()) return null;
   const path = pathOf(location.hash);
   const encodedMoment = encodedMomentIn(location.hash, OWN_LAB);
   if (encodedMoment !== null) {
@@ -35,6 +40,19 @@ export async function openSystemFromUrl(): Promise<string | null> {
     openSystem((window.frameElement as RenderIframe).shot.lab.scenario, { isLinked: true });
   }
   return null;
+}
+
+/** After a reload or Back, opens the system whose run the history entry has. @returns whether it has one */
+function openSystemOfEntryRun(): boolean {
+  const running = readEntryRun(OWN_LAB).run?.moment.scenario;
+  if (!running) return false;
+  const saved = loadSystem(String(fieldsOf(history.state).system));
+  const system = saved ?? { id: randomId(), scenario: running };
+  // Cards that were moved during the run have their positions in the saved system.
+  const positions = new Map(system.scenario.nodes.map(({ id, at }) => [id, at]));
+  const nodes = running.nodes.map((node) => ({ ...node, at: positions.get(node.id) ?? node.at }));
+  openSavedSystem(system, { isEditing: false, isLinked: true, from: { scenario: { ...running, nodes } } });
+  return true;
 }
 
 /** Unless a system was just opened, opens the one that the browser's history entry names, or else the newest. */
@@ -57,8 +75,7 @@ export function openUnlessOpen(): void {
 export function recordInHistory(): () => void {
   const record = (): void => {
     const { system, isEditing } = useOwnSystem.getState();
-    const state = { system: system.id, isEditing };
-    if (JSON.stringify(state) !== JSON.stringify(history.state)) history.replaceState(state, '');
+    updateEntry({ system: system.id, isEditing });
   };
   record();
   const unsubscribe = useOwnSystem.subscribe(record);

@@ -35,7 +35,11 @@ async function load(): Promise<LabToOpen> {
   const at =
     atUs === undefined ? defaults.at : { branch: log.current, us: atUs, events: Number.MAX_SAFE_INTEGER };
   const start = { spec: { ...defaults.spec, seed, log }, at, playing: playing ?? true };
-  return { lab, start, brought: from.brought, onOpen: from.onOpen };
+  return { lab, start, brought: from.brought, onOpen: from.onOpen, loadDesign };
+}
+
+async function loadDesign(): Promise<Lab> {
+  return withDrawing(await labForOwnSystem(useOwnSystem.getState().system.scenario));
 }
 
 /** Copies the position of a card that is moved during the run into the scenario. */

@@ -29,7 +29,7 @@ export async function pinBaseline(shared: boolean): Promise<boolean> {
   return openBaseline({ ...resumePoint.spec, log: createLog(inputs) }, shared);
 }
 
-async function openBaseline(spec: RunSpec, shared: boolean): Promise<boolean> {
+export async function openBaseline(spec: RunSpec, shared: boolean): Promise<boolean> {
   unpinBaseline();
   const run = await controller.openHidden(spec);
   if (run === null) return false;

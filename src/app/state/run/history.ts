@@ -11,6 +11,15 @@ export interface UndoStep {
   log: InputLog;
   /** The run to which the log belongs, when another run was started in its place. */
   place?: ResumePoint;
+  page?: PageSnapshot;
+}
+
+/** The state around a run, such as its lesson and comparisons. */
+export interface PageSnapshot {
+  /** Call once the run is on screen again. */
+  restore: () => Promise<void>;
+  /** Captures the present state, for the inverse step. */
+  retake: () => PageSnapshot;
 }
 
 interface History {
@@ -40,6 +49,14 @@ export function recordUndoStep(step: UndoStep, mergeKey = ''): void {
       joins: mergeKey === '' ? null : { name: mergeKey, atMs: nowMs },
     };
   });
+}
+
+/** Makes a change, and if it succeeds, records `step` in place of its own steps. A double click is one step too. */
+export async function recordAsOneStep(step: UndoStep, change: () => Promise<boolean>): Promise<void> {
+  const before = useHistory.getState();
+  if (!(await change())) return;
+  useHistory.setState(before);
+  recordUndoStep(step, step.words);
 }
 
 /** Notes that the user leaves the lab. Undo in the next lab returns to this run. */

@@ -82,7 +82,6 @@ describe('what was changed', () => {
     const { controller, state, done, hash } = await openPage();
     const { redo, undo } = await import('./log-changes');
     const { leaveExperiment, startExperiment } = await import('./experiments');
-    const { startOver } = await import('../../features/timeline/start-over');
     await animate(30);
     await done(controller.act({ action: 'crash', target: 'back', args: [] }));
     await animate(30);
@@ -90,7 +89,7 @@ describe('what was changed', () => {
     const own = { hash: await hash(), position: state().position };
     await done(startExperiment(experiment));
     await animate(10);
-    await done(startOver());
+    await done(startExperiment(experiment));
     expect(state()).toMatchObject({ trial: { experiment }, clips: [{ words: 'Crash front' }] });
     await animate(10);
 
@@ -111,12 +110,11 @@ describe('what was changed', () => {
   it('in an experiment is told with its verdict', async () => {
     const { state, controller, done, notices } = await openPage();
     const { skipToVerdict, startExperiment } = await import('./experiments');
-    const { startOver } = await import('../../features/timeline/start-over');
     await done(startExperiment(experiment));
     await done(skipToVerdict());
     expect(state().trial?.verdict).toEqual({ held: true, says: 'nobody was served.' });
     expect(notices()).toEqual(['No front: held. Nobody was served.']);
-    await done(startOver());
+    await done(startExperiment(experiment));
     await done(controller.act({ action: 'slow', target: 'back', args: [2] }));
     await done(skipToVerdict());
     expect(state().trial?.verdict?.says).toMatch(/^nobody was served\. But you have changed this run/);

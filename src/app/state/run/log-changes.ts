@@ -79,7 +79,7 @@ function replaceNotices(text: string, action?: Notice['action']): void {
 
 /** Applies an undo or redo step. If that succeeds, `onApplied` gets the inverse step. */
 async function applyStep(
-  { words, log, place }: UndoStep,
+  { words, log, place, page }: UndoStep,
   onApplied: (inverseStep: UndoStep) => void,
 ): Promise<void> {
   const currentPoint = controller.resumePoint();
@@ -91,8 +91,9 @@ async function applyStep(
     onApplied({ words, log: response.before });
     return;
   }
+  const currentPage = page?.retake();
   const arrived = (): void => {
-    onApplied({ words, log: currentPoint.spec.log, place: currentPoint });
+    onApplied({ words, log: currentPoint.spec.log, place: currentPoint, page: currentPage });
   };
   if (place.labId !== currentPoint.labId) {
     beginNavigation({ place, arrived });
@@ -100,6 +101,7 @@ async function applyStep(
   } else if (await controller.open({ spec: place.spec, at: place.position, playing: false })) {
     if (currentPoint.trial?.beside) controller.closeRun(currentPoint.trial.beside.run);
     await restoreContext(place);
+    await page?.restore();
     arrived();
   }
 }

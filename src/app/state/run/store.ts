@@ -217,6 +217,10 @@ export function dismissNotice(id: number): void {
   useLab.setState((state) => ({ notices: state.notices.filter((notice) => notice.id !== id) }));
 }
 
+export function setAdaptiveSpeed(adaptive: boolean): void {
+  useLab.setState({ adaptive });
+}
+
 /** Selecting the same thing again keeps its click. */
 export function select(selection: Selection | null, click?: SelectionClick): void {
   useLab.setState((state) => ({

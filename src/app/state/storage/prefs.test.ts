@@ -46,7 +46,6 @@ const DEFAULTS = {
   tools: [],
   pinned: [],
   singleKeys: true,
-  timeTools: false,
   moreCharts: false,
   views: {},
 };

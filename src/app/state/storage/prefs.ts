@@ -13,22 +13,10 @@ interface Prefs {
   pinned: readonly ToolId[];
   /** Keyboard shortcuts without a modifier are enabled. */
   singleKeys: boolean;
-  /** The extra timeline controls are expanded. */
-  timeTools: boolean;
   moreCharts: boolean;
   /** The views that were left open, by lab. Other labs open with their default layout. */
   views: Readonly<Partial<Record<string, readonly string[]>>>;
 }
-
-const DEFAULTS: Prefs = {
-  theme: null,
-  tools: [],
-  pinned: [],
-  singleKeys: true,
-  timeTools: false,
-  moreCharts: false,
-  views: {},
-};
 
 const STORAGE_KEY = 'faultline.prefs';
 /** The earliest releases wrote the same fields without this version number. */
@@ -37,13 +25,10 @@ const FORMAT: StorageFormat = { subject: 'preferences', version: 1, migrations: 
 /** The valid part of the stored preferences. */
 function storedPrefs(): Prefs {
   const stored: Partial<Record<string, unknown>> = fieldsOf(loadFields(STORAGE_KEY, FORMAT).state);
-  const flag = (name: 'singleKeys' | 'timeTools'): boolean =>
-    typeof stored[name] === 'boolean' ? stored[name] : DEFAULTS[name];
   return {
     theme: stored.theme === 'dark' || stored.theme === 'light' ? stored.theme : null,
     ...toolsFrom(stored),
-    singleKeys: flag('singleKeys'),
-    timeTools: flag('timeTools'),
+    singleKeys: stored.singleKeys !== false,
     moreCharts: moreChartsFrom(stored),
     views: Object.fromEntries(
       Object.entries(fieldsOf(stored.views)).map(([lab, ids]) => [lab, stringsIn(ids)]),
