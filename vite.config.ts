@@ -38,8 +38,7 @@ const forNode: BuildEnvironmentOptions = {
 
 export default defineConfig(({ mode, isSsrBuild = false }) => ({
   base: './',
-  define:
-    isSsrBuild || mode === 'test' ? { 'import.meta.env.VERSION': JSON.stringify(packageJson.version) } : {},
+  define: { 'import.meta.env.VERSION': JSON.stringify(packageJson.version) },
   plugins: [
     react(),
     twins(mode === 'twins' ? undefined : 'serve'),

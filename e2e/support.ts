@@ -8,6 +8,7 @@ import axe from 'axe-core';
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Guide } from '../src/scenario/guide';
 import type { Lab } from '../src/scenario/types';
+import { workbench } from './workbench';
 
 const ROOT = join(import.meta.dirname, '..');
 
@@ -36,7 +37,7 @@ export async function guideOf(id: string, file: string): Promise<Guide | null> {
 }
 
 export { test } from './strict-page';
-export { expect };
+export { expect, workbench };
 
 /** Marks a main journey: `npm test` has these, and `npm run test:full` all others. */
 export const MAIN = { tag: '@main' };
@@ -53,42 +54,13 @@ export async function isAlive(page: Page): Promise<void> {
   await clock(page).toBeGreaterThan(0);
 }
 
-/**
- * Opens a tool at the right of the picture, as a user does: by its own button, or through *More*. All settings are shown.
- * @returns the region of the tool
- */
-export async function openTool(page: Page, name: string): Promise<Locator> {
-  const tool = page.getByRole('region', { name, exact: true });
-  if (!(await tool.isVisible())) {
-    const own = page.getByRole('navigation', { name: 'Tools' }).getByRole('button', { name, exact: true });
-    if ((await own.count()) > 0) await own.click();
-    else await (await openTool(page, 'More')).getByRole('button', { name, exact: true }).click();
-    await expect(tool).toBeVisible();
-  }
-  await expect(tool.getByText('Loading…')).toHaveCount(0);
-  const all = tool.getByRole('button', { name: /^All \d+ settings/ });
-  if (name === 'Settings' && (await all.isVisible())) await all.click();
-  return tool;
-}
+export const openTool = (page: Page, name: string): Promise<Locator> => workbench(page).openTool(name);
+export const openView = (page: Page, name: string): Promise<Locator> => workbench(page).openView(name);
 
 /** Chooses an option of a setting in the open panel. */
 export async function choose(page: Page, setting: string, option: string): Promise<void> {
   await page.locator('[data-knob]').getByRole('button', { name: setting }).click();
   await page.getByRole('menuitemradio', { name: option, exact: true }).click();
-}
-
-/** Opens a view beside the picture, or in its place. @returns its region */
-export async function openView(page: Page, name: string): Promise<Locator> {
-  const views = page.getByRole('group', { name: 'Views' });
-  const button = views.getByRole('button', { name, exact: true });
-  const menu = views.getByRole('button', { name: 'Other views' });
-  await button.or(menu).first().waitFor();
-  if (await button.isVisible()) await button.click();
-  else {
-    await menu.click();
-    await page.getByRole('menuitemcheckbox', { name, exact: true }).click();
-  }
-  return page.getByRole('region', { name, exact: true });
 }
 
 /** Chooses a timeline tool, such as branches or bookmarks, from the speed menu. */

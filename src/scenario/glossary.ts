@@ -24,11 +24,15 @@ export function entryOf([terms = [], meaning = []]: readonly StoryCell[]): Entry
 const rowsIn = (node: StoryNode): readonly (readonly StoryCell[])[] =>
   typeof node !== 'string' && node.tag === 'table' ? node.rows : [];
 
+export function entriesOf(glossary: Story): Entry[] {
+  return glossary.sections.flatMap(({ body }) => body.flatMap(rowsIn)).map(entryOf);
+}
+
 /** Splits a text into plain pieces and uses of terms. */
 export type FindTerms = (text: string, isBold: boolean) => (string | { words: string; entry: Entry })[];
 
 export function termFinder(glossary: Story): FindTerms {
-  const entries = glossary.sections.flatMap(({ body }) => body.flatMap(rowsIn)).map(entryOf);
+  const entries = entriesOf(glossary);
   const byName = new Map(entries.flatMap((entry) => entry.names.map((name) => [name.toLowerCase(), entry])));
   // The longest first: a visibility timeout is not a timeout.
   const names = [...byName.keys()].sort((a, b) => b.length - a.length);

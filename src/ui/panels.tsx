@@ -168,11 +168,12 @@ function reportPlace({ separator, vertical, sides }: Border): void {
 }
 
 /** The sizes of all panels of the group. */
-function layoutAround({ separator, vertical }: Border): Layout {
+function layoutAround({ separator, vertical, whole }: Border): Layout {
   const panels = [...(separator.parentElement?.children ?? [])].flatMap((panel) => {
     const id = panel instanceof HTMLElement ? panel.dataset.panel : undefined;
     return id === undefined ? [] : [{ id, length: lengthOf(panel, vertical) }];
   });
-  const all = panels.reduce((sum, { length }) => sum + length, 0);
-  return Object.fromEntries(panels.map(({ id, length }) => [id, Number(((100 * length) / all).toFixed(3))]));
+  return Object.fromEntries(
+    panels.map(({ id, length }) => [id, Number(((100 * length) / whole).toFixed(3))]),
+  );
 }

@@ -13,3 +13,14 @@ export function useMedia(query: string): boolean {
     () => matchMedia(query).matches,
   );
 }
+
+function subscribeToResize(onResize: () => void): () => void {
+  window.addEventListener('resize', onResize);
+  return () => {
+    window.removeEventListener('resize', onResize);
+  };
+}
+
+export function useWindowWidth(): number {
+  return useSyncExternalStore(subscribeToResize, () => window.innerWidth);
+}

@@ -12,6 +12,7 @@ interface Dialogs {
   open:
     | 'palette'
     | 'help'
+    | 'glossary'
     | 'sides'
     | 'trouble'
     | 'share'
@@ -50,6 +51,10 @@ export function openPalette(): void {
 export function openHelp(): void {
   controller.pause();
   useDialogs.setState({ open: 'help', resume: false });
+}
+
+export function openGlossary(): void {
+  useDialogs.setState({ open: 'glossary', resume: false });
 }
 
 /** Opens the dialog for the sides of a partition. The run pauses, and continues afterwards if it ran before. */

@@ -106,7 +106,7 @@ export function guideFocusOf({ guide, index, phase, openedSlide }: GuideState): 
   return phase === 'astray' ? undefined : guide.stops[index]?.look;
 }
 
-/** Tells whether the guide's card replaces the narration and the charts. */
+/** Tells whether the guide's card replaces the narration. */
 export function isGuideLeading({ guide, phase }: GuideState): boolean {
   return guide !== null && phase !== 'astray';
 }

@@ -75,3 +75,7 @@ async function offerUpdate(worker: ServiceWorker): Promise<void> {
   };
   useNewVersion.setState({ activate });
 }
+
+export function postponeNewVersion(): void {
+  useNewVersion.setState({ activate: null });
+}

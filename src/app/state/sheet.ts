@@ -1,6 +1,7 @@
 /** Opens panels in a way that suits the screen: beside the diagram on a wide one, as a bottom sheet on a narrow one. */
 import { create } from 'zustand';
-import { openTool, usePrefs } from './storage/prefs';
+import { closeTool, openTool, setMoreCharts, usePrefs } from './storage/prefs';
+import { arrangeColumns, LAPTOP_FROM_PX } from './columns';
 import type { ToolId } from './tools';
 
 export type SheetId = ToolId | 'labs' | 'charts';
@@ -12,7 +13,9 @@ export const useSheet = create<{ open: SheetId | null }>(() => ({ open: null }))
 export const WIDE_SCREEN = '(min-width: 900px)';
 
 /** In a window of this size the whole page fits, and nothing scrolls. */
-export const LARGE_SCREEN = `${WIDE_SCREEN} and (min-height: 700px)`;
+export const LARGE_SCREEN = `${WIDE_SCREEN} and (min-height: 590px)`;
+
+export const LAPTOP_SCREEN = `(min-width: ${LAPTOP_FROM_PX}px)`;
 
 /** On small or touch screens a selected message opens as a sheet, within reach of the thumb. */
 export const TOUCH_SCREEN = '(max-width: 599px), (pointer: coarse)';
@@ -20,7 +23,7 @@ export const TOUCH_SCREEN = '(max-width: 599px), (pointer: coarse)';
 /** Shows a tool, all charts, or the list of labs. */
 export function showPanel(id: SheetId): void {
   if (id === 'labs' || !matchMedia(WIDE_SCREEN).matches) useSheet.setState({ open: id });
-  else if (id === 'charts') usePrefs.setState({ moreCharts: true });
+  else if (id === 'charts') showAllCharts();
   else openTool(id);
 }
 
@@ -28,6 +31,24 @@ export function isToolOpen(id: ToolId): boolean {
   return matchMedia(WIDE_SCREEN).matches
     ? usePrefs.getState().tools.includes(id)
     : useSheet.getState().open === id;
+}
+
+export function hideTool(id: ToolId): void {
+  if (matchMedia(WIDE_SCREEN).matches) closeTool(id);
+  else if (isToolOpen(id)) showCanvas();
+}
+
+export function toggleTool(id: ToolId): void {
+  if (isToolOpen(id)) hideTool(id);
+  else showPanel(id);
+}
+
+/** Closes the tools that stand where the charts go. */
+function showAllCharts(): void {
+  const { tools } = usePrefs.getState();
+  const { charts, belowChart } = arrangeColumns(tools, innerWidth, true);
+  (charts === 'row' || charts === 'none' ? tools : belowChart).forEach(closeTool);
+  setMoreCharts(true);
 }
 
 /** Closes whatever covers the canvas. */

@@ -10,6 +10,10 @@ it('opens what earlier pages had open', () => {
   expect(toolsFrom({ tab: 'story', showPanel: true, showCharts: true }).tools).toEqual(['story']);
   expect(toolsFrom({ tab: 'log', showPanel: false }).tools).toEqual([]);
   expect(toolsFrom({ showPanel: true }).tools).toEqual(['controls']);
+  expect(toolsFrom({ tools: ['more', 'why'], pinned: ['more'] })).toEqual({
+    tools: ['inspect'],
+    pinned: ['inspect'],
+  });
 });
 
 it('opens More charts for those who had left the charts open', () => {

@@ -1,10 +1,8 @@
 /** The tool panels beside the diagram, and how to read the open ones from stored preferences of any version. */
 
-export const TOOLS = ['story', 'controls', 'code', 'more', 'inspect', 'log', 'interview'] as const;
+/** `why` shows the causal chain while no other tool is open. */
+export const TOOLS = ['story', 'controls', 'code', 'why', 'inspect', 'log', 'interview'] as const;
 export type ToolId = (typeof TOOLS)[number];
-
-/** These are reached through *More*. */
-export const TOOLS_UNDER_MORE: readonly ToolId[] = ['inspect', 'log', 'interview'];
 
 /** Tools that only labs have, and user-built systems, exercises and outages do not. */
 export const LAB_ONLY_TOOLS: readonly ToolId[] = ['story', 'code', 'interview'];
@@ -12,16 +10,19 @@ export const LAB_ONLY_TOOLS: readonly ToolId[] = ['story', 'code', 'interview'];
 export const TOOL_TITLES: Readonly<Record<ToolId, string>> = {
   story: 'Story',
   controls: 'Settings',
-  more: 'More',
+  why: 'Causes',
   inspect: 'Inspect',
   code: 'Code',
   log: 'Log',
   interview: 'Interview',
 };
 
+/** A chain does not outlast its visit. Earlier releases had a panel `more`, with the values that *Inspect* shows. */
 function toolsIn(list: unknown): ToolId[] {
-  const known: readonly unknown[] = TOOLS;
-  const found = (Array.isArray(list) ? list : []).filter((id): id is ToolId => known.includes(id));
+  const known: readonly unknown[] = TOOLS.filter((id) => id !== 'why');
+  const found = (Array.isArray(list) ? list : [])
+    .map((id: unknown) => (id === 'more' ? 'inspect' : id))
+    .filter((id): id is ToolId => known.includes(id));
   return [...new Set(found)];
 }
 

@@ -27,6 +27,8 @@ export interface OpenViews {
   /** The default layout while it is shown; null when the user has chosen other views. */
   opening: Opening | null;
   toggle: (id: string) => void;
+  /** Opens a view in place of the user's earlier choice. */
+  show: (id: string) => void;
   showDefault: () => void;
 }
 
@@ -59,17 +61,23 @@ export function useShownViews(): OpenViews {
     for (const id of defaultIds.split(' ')) void VIEWS[id]?.preload();
     for (const one of hasExpandedCard ? [OpenedDetail, Wires] : []) void one.preload();
   }, [defaultIds, hasExpandedCard]);
+  const choose = (before: readonly string[], id: string): void => {
+    const next = toggleView(before, id, defaultLayout, fitsTwoViews);
+    chooseViews(
+      labId,
+      all.filter((one) => next.includes(one)),
+    );
+  };
   return {
     all,
     others: otherViews(all, defaultLayout),
     open: isDefault ? defaultViews(defaultLayout) : userViews,
     opening: isDefault ? defaultLayout : null,
     toggle: (id) => {
-      const next = toggleView(userViews, id, defaultLayout, fitsTwoViews);
-      chooseViews(
-        labId,
-        all.filter((one) => next.includes(one)),
-      );
+      choose(userViews, id);
+    },
+    show: (id) => {
+      choose(NONE, id);
     },
     showDefault: () => {
       chooseViews(labId, NONE);

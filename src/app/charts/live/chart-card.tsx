@@ -23,6 +23,10 @@ interface ChartCardProps {
   fontSize?: number;
   /** Compact layout: the headline number is beside the title instead of below it. */
   isLow?: boolean;
+  /** Only the title and the numbers. */
+  isFolded?: boolean;
+  /** In a column, the left edge of all plots. The chart of the lesson then looks like the others. */
+  axisPx?: number;
   /** Extra content for the title line. */
   children?: ReactNode;
 }
@@ -35,23 +39,32 @@ export function ChartCard({
   index,
   fontSize = 12,
   isLow = false,
+  isFolded = false,
+  axisPx,
   children,
 }: ChartCardProps) {
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const { isLesson = false, readings } = chart;
+  const { readings } = chart;
+  const isLesson = chart.isLesson === true && axisPx === undefined && !isFolded;
   const chartStyle = useMemo(
     (): ChartStyle | null =>
-      size && { ...size, fontSize, namesFaults: index === 0, ground: isLesson ? 'raised' : 'panel' },
-    [size, fontSize, index, isLesson],
+      size && !isFolded
+        ? { ...size, fontSize, axisPx, namesFaults: index === 0, ground: isLesson ? 'raised' : 'panel' }
+        : null,
+    [size, fontSize, axisPx, index, isLesson, isFolded],
   );
   const laidOut = useChartLayout(chart, row.frame, chartStyle, index);
   const fractionAbove =
     readings.length === 1 ? 1 - Math.min(1, (readings[0]?.value ?? 0) / chart.top || 0) : undefined;
   return (
     <figure
-      className={classes(styles.chart, isLesson ? styles.lesson : isLow && styles.compact)}
+      className={classes(
+        styles.chart,
+        isLesson ? styles.lesson : isLow && styles.compact,
+        isFolded && styles.folded,
+      )}
       data-chart={chart.id}
       aria-labelledby={id}
     >
@@ -85,7 +98,7 @@ export function ChartCard({
           </Surface>
         )}
       </div>
-      <ChartMenu chart={chart} frame={row.frame} />
+      {!isFolded && <ChartMenu chart={chart} frame={row.frame} />}
       <p id={`${id}words`} hidden>
         {describeChart(chart)} {index === 0 && describeFaults(row.frame)} {chart.help}
       </p>

@@ -1,28 +1,24 @@
 /** The row of live charts of a run, which fills its container. With `isExpanded`, more rows follow and scroll. */
-import { useEffect, useRef, type CSSProperties } from 'react';
+import { useRef, type CSSProperties } from 'react';
 import type { Lab } from '../../../scenario/types';
 import { classes } from '../../../ui/classes';
 import { useSize } from '../../../ui/use-size';
 import type { Row } from '../model/row';
 import { ChartCard } from './chart-card';
 import styles from './charts.module.css';
-import { useRow } from './use-row';
-import { useChartView } from './view';
+import { useShownRow } from './use-row';
 
 /** Below this width only the first chart is plotted, and the others are reduced to numbers. */
 const MIN_WIDTH = 720;
 /** A row that is lower than `height` and at least `width` wide puts the numbers beside the titles. */
 const COMPACT_LAYOUT = { height: 180, width: 1000 };
 
-export function ChartRow({ isExpanded = false, leastWidth = MIN_WIDTH }) {
+/** @param isFolded shows only the numbers of each chart */
+export function ChartRow({ isExpanded = false, isFolded = false, leastWidth = MIN_WIDTH }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const current = useRow(isExpanded ? 'all' : 'row');
-  const { fromUs, toUs } = current?.row.frame.range ?? {};
-  useEffect(() => {
-    useChartView.setState({ shown: fromUs === undefined || toUs === undefined ? null : { fromUs, toUs } });
-  }, [fromUs, toUs]);
-  const isNarrow = size !== null && size.width < leastWidth;
+  const current = useShownRow(isExpanded);
+  const isNarrow = !isFolded && size !== null && size.width < leastWidth;
   return (
     <div
       ref={box}
@@ -37,9 +33,13 @@ export function ChartRow({ isExpanded = false, leastWidth = MIN_WIDTH }) {
         ) : (
           <AllCharts
             {...current}
+            isFolded={isFolded}
             isLow={
               isNarrow ||
-              (!isExpanded && size.height < COMPACT_LAYOUT.height && size.width >= COMPACT_LAYOUT.width)
+              (!isExpanded &&
+                !isFolded &&
+                size.height < COMPACT_LAYOUT.height &&
+                size.width >= COMPACT_LAYOUT.width)
             }
           />
         ))}
@@ -48,7 +48,17 @@ export function ChartRow({ isExpanded = false, leastWidth = MIN_WIDTH }) {
 }
 
 /** `isLow` selects the compact layout, with the numbers beside the titles. */
-export function AllCharts({ row, lab, isLow }: { row: Row; lab: Lab; isLow: boolean }) {
+export function AllCharts({
+  row,
+  lab,
+  isLow,
+  isFolded,
+}: {
+  row: Row;
+  lab: Lab;
+  isLow: boolean;
+  isFolded?: boolean;
+}) {
   const { first, more } = row;
   const columns = !first[0]?.isLesson ? 'even' : first.length > 3 ? 'cache' : 'usual';
   return (
@@ -61,6 +71,7 @@ export function AllCharts({ row, lab, isLow }: { row: Row; lab: Lab; isLow: bool
             lab={lab}
             chart={chart}
             index={i}
+            isFolded={isFolded}
             isLow={isLow && columns !== 'cache'}
           />
         ))}

@@ -9,6 +9,7 @@ import type { Row } from '../model/row';
 import { subjectOf } from '../model/subject';
 import { subscribeToRow, RowReader, type ScriptedRun } from './feed';
 import { isAfterOutage } from './signal-figures';
+import { useChartView } from './view';
 
 /** What the charts of the run on screen depend on; null while there is no run. */
 export function useRowConfig(charts: RowConfig['charts']): RowConfig | null {
@@ -51,4 +52,14 @@ export function useRow(charts: RowConfig['charts'], script?: ScriptedRun): { row
     });
   }, [config, script]);
   return current?.lab === config?.lab ? current : null;
+}
+
+/** The row of the page's own charts, whose time range the timeline marks. */
+export function useShownRow(isExpanded: boolean): ReturnType<typeof useRow> {
+  const current = useRow(isExpanded ? 'all' : 'row');
+  const { fromUs, toUs } = current?.row.frame.range ?? {};
+  useEffect(() => {
+    useChartView.setState({ shown: fromUs === undefined || toUs === undefined ? null : { fromUs, toUs } });
+  }, [fromUs, toUs]);
+  return current;
 }

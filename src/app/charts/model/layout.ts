@@ -13,6 +13,8 @@ export interface ChartStyle {
   namesFaults: boolean;
   /** The colour behind the chart. */
   ground: Ink;
+  /** The width left of the plot, where several charts share it. */
+  axisPx?: number;
 }
 
 /** A rectangle; lines are thin ones. */
@@ -36,16 +38,22 @@ const FAULT_ROWS = 3;
 /** Between the line of a fault and its label. */
 const LINE_GAP = 4;
 
-function plotOf(chart: Chart, { width, height, fontSize, namesFaults }: ChartStyle): Box {
+/** The width that the labels left of the plot need. */
+export function axisWidthOf(chart: Chart, fontSize: number): number {
   const axisLabels = [
     chart.topLabel,
     ...(chart.notes ?? []).flatMap(({ text, us }) => (us === undefined ? text : [])),
   ];
   // A minimum margin keeps the plot from shifting when the axis label changes.
-  const x =
+  return (
     Math.ceil(
       Math.max(2.6 * fontSize, ...axisLabels.map((name) => widthOf(name, { size: fontSize }) + fontSize / 4)),
-    ) + 6;
+    ) + 6
+  );
+}
+
+function plotOf(chart: Chart, { width, height, fontSize, namesFaults, axisPx }: ChartStyle): Box {
+  const x = axisPx ?? axisWidthOf(chart, fontSize);
   const y = namesFaults ? fontSize + 5 : Math.ceil(fontSize / 2) + 1;
   return { x, y, width: Math.max(1, width - x - 5), height: Math.max(1, height - y - fontSize - 6) };
 }

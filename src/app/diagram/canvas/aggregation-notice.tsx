@@ -10,11 +10,5 @@ const NOTICES = {
 /** Shown only during playback, and only when messages are not drawn individually. */
 export function AggregationNotice() {
   const detail = useLab((state) => (state.life === 'running' ? state.detail : 'single'));
-  return (
-    detail !== 'single' && (
-      <p className={styles.notice}>
-        <span>{NOTICES[detail]}</span>
-      </p>
-    )
-  );
+  return detail !== 'single' && <p className={styles.notice}>{NOTICES[detail]}</p>;
 }

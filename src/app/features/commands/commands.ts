@@ -9,7 +9,7 @@ import { disarmPartition, usePartitionTool } from '../../diagram/canvas/partitio
 import { formatSpeed } from '../../../ui/format';
 import { guideCommands } from '../guide/guide-commands';
 import { openCardCommand } from '../../diagram/detail/command';
-import { closeTool, currentTheme, toggleTheme, usePrefs } from '../../state/storage/prefs';
+import { closeTool, currentTheme, setMoreCharts, toggleTheme, usePrefs } from '../../state/storage/prefs';
 import { restartWithKnobs } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
 import { spikeAction, spikedClients, useSpike } from '../../state/actions/spike';
@@ -38,7 +38,14 @@ import { saveAllWork } from '../backup/actions';
 import { exportCommands } from '../export/export-commands';
 import { whyCommands } from '../why/why-commands';
 import { closeChain } from '../../state/why/store';
-import { closeDialogs, openHelp, openPalette, openPartitionDialog, useDialogs } from '../../state/dialogs';
+import {
+  closeDialogs,
+  openGlossary,
+  openHelp,
+  openPalette,
+  openPartitionDialog,
+  useDialogs,
+} from '../../state/dialogs';
 import { isInTalk, useGuide } from '../../state/guide';
 import { nodeOfDigit } from './digits';
 import { listLinks } from './listed-links';
@@ -318,7 +325,6 @@ const PANELS: readonly (readonly [SheetId, string])[] = [
   ['code', 'Code'],
   ['log', 'Log'],
   ['charts', 'More charts'],
-  ['more', 'More'],
   ['labs', 'Labs'],
 ];
 
@@ -342,7 +348,7 @@ function pageCommands(state: LabState): Command[] {
       .filter(([id]) => (id === 'charts' ? moreCharts : id !== 'labs' && tools.includes(id)))
       .map(([id, title]) =>
         make(`hide ${id}`, `Close ${title}`, () => {
-          if (id === 'charts') usePrefs.setState({ moreCharts: false });
+          if (id === 'charts') setMoreCharts(false);
           else if (id !== 'labs') closeTool(id);
         }),
       ),
@@ -352,6 +358,7 @@ function pageCommands(state: LabState): Command[] {
     }),
     ...presentCommands(),
     make('help', 'Keyboard shortcuts', openHelp, { keywords: ['shortcuts', 'help', 'keyboard'] }),
+    make('glossary', 'Glossary', openGlossary),
     make('single keys', singleKeys ? 'Turn single-key shortcuts off' : 'Turn single-key shortcuts on', () => {
       usePrefs.setState({ singleKeys: !singleKeys });
     }),

@@ -18,6 +18,7 @@ function lazyDialog(title: string, load: () => Promise<ComponentType<object>>, w
 
 const Palette = lazyDialog('Commands', async () => (await import('./palette')).Palette, <TypeAhead />);
 const Help = lazyDialog('Keyboard shortcuts', async () => (await import('./help')).Help);
+const Glossary = lazyDialog('Glossary', async () => (await import('./glossary')).Glossary);
 const GuideMaker = lazyDialog('Make a guide', async () => (await import('../guide/maker')).GuideMaker);
 const AddedSlide = lazyDialog(
   'Slide added',
@@ -76,6 +77,7 @@ export function Dialogs({ drop = <FileDrop /> }) {
       {drop}
       {open === 'palette' && <Palette />}
       {open === 'help' && <Help />}
+      {open === 'glossary' && <Glossary />}
       {open === 'guide' && <GuideMaker />}
       {open === 'slide' && <AddedSlide />}
       {open === 'talk' && <SlideList />}

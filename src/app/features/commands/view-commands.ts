@@ -18,7 +18,7 @@ export function viewCommands({ lab, labId }: LabState): Command[] {
     showCanvas();
   };
   return [
-    { id: 'overview', group: GROUP, title: 'Show Overview', run: showOnly([]) },
+    { id: 'overview', group: GROUP, title: 'Show Diagram', keywords: ['overview'], run: showOnly([]) },
     { id: `view ${TOPOLOGY}`, group: GROUP, title: 'Show Topology', run: showOnly([TOPOLOGY]) },
     ...[...new Set([...available, ...COMMON_VIEWS])].map((id) => ({
       id: `view ${id}`,

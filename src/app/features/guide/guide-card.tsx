@@ -1,7 +1,7 @@
 /** The card of an open guide: the current slide's text, its question or task, and the navigation buttons. */
 import { SingleChart } from '../../charts/live/single-chart';
 import { ArrowLeft, ArrowRight, Check, RotateCcw, X } from 'lucide-react';
-import { useEffect, useRef, type ReactNode } from 'react';
+import { useContext, useEffect, useRef, type ReactNode } from 'react';
 import type { NarrationPart } from '../../../protocol/messages';
 import { isOutage, stopUs } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
@@ -14,6 +14,8 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { describeSpeed } from '../timeline/speed';
+import { HasChartColumn } from './lazy-card';
+import { PauseButton } from './pause-button';
 import { SlidePrompt } from './slide-prompt';
 import styles from './guide-card.module.css';
 import { goToSlide, leaveGuide, nextSlide, previousSlide, restartGuide } from './player';
@@ -25,7 +27,7 @@ import { VerdictLine } from './verdict-line';
 
 const OutageCard = lazyComponent('The outage', async () => (await import('../outage/card')).OutageCard);
 
-/** Replaces the narration and the chart. If the user has departed from the guide, it only offers to return to it. */
+/** Replaces the narration. If the user has departed from the guide, it only offers to return to it. */
 export function GuideCard() {
   const { guide, index, phase } = useGuide();
   const slide = guide?.stops[index];
@@ -49,6 +51,7 @@ function Card(at: AtStop) {
   const isPlaying = state.phase === 'playing';
   const verdict = verdictOf(guide, index - 1, state);
   const hasPrompt = !isPlaying && (slide.question ?? slide.task ?? slide.goal) !== undefined;
+  const hasChartColumn = useContext(HasChartColumn);
   const chart = slide.look?.chart;
   const step = useLab((lab) => lab.step);
   const isOutageGuide = isOutage(guide);
@@ -92,7 +95,7 @@ function Card(at: AtStop) {
         {hasPrompt && <SlidePrompt {...at} />}
         {step && !hasPrompt && <StepText step={step} />}
         {(isPlaying || (!hasPrompt && !step && verdict && chart === undefined)) && <GuideNarration />}
-        {chart !== undefined && (
+        {chart !== undefined && !hasChartColumn && (
           <div className={styles.chart}>
             <SingleChart id={chart} />
           </div>
@@ -162,7 +165,6 @@ function isClickHint(part: NarrationPart | undefined): boolean {
 
 function Footer({ guide, index, stop: slide }: AtStop) {
   const state = useGuide();
-  const isRunning = useLab(({ life }) => life === 'running');
   const isPlaying = state.phase === 'playing';
   const isLast = index === guide.stops.length - 1;
   const hasResult = scoreOf(guide, state) !== '';
@@ -189,16 +191,7 @@ function Footer({ guide, index, stop: slide }: AtStop) {
             <ArrowLeft size={16} aria-hidden="true" /> Back
           </Button>
         )}
-        {isPlaying && (
-          <Button
-            look="ghost"
-            onClick={() => {
-              controller.togglePlay();
-            }}
-          >
-            {isRunning ? 'Pause' : 'Play'}
-          </Button>
-        )}
+        {isPlaying && <PauseButton />}
         {isLast && !isTrying ? (
           <>
             <Button look="ghost" onClick={() => void restartGuide()}>

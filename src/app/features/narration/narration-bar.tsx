@@ -2,8 +2,7 @@
  * The narration below the diagram, with its buttons. In one or two sentences it introduces the system and suggests a
  * first fault; after that it describes the effect of the user's latest action.
  */
-import { Undo2 } from 'lucide-react';
-import { useEffect, type ReactNode } from 'react';
+import { useEffect } from 'react';
 import type { Narration } from '../../../protocol/messages';
 import { labEntries } from '../../../labs/index';
 import { OWN_LAB } from '../../../scenario/types';
@@ -16,13 +15,12 @@ import { isReportRunOnScreen } from '../../state/resilience/on-screen';
 import { useReportRun } from '../../state/resilience/report-run';
 import { ShowMe } from '../guide/show-me';
 import { lazyComponent } from '../../state/loading/lazy-component';
-import { useHistory } from '../../state/run/history';
-import { undo } from '../../state/run/log-changes';
 import { whyNothingToHeal } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { askWhy } from '../../state/why/ask-why';
 import { BreakButton } from './break-button';
+import { Buttons } from './buttons';
 import { GlossaryTerms } from './glossary-terms';
 import { HealButton } from './heal-button';
 import { followNarration, useHeldNarration } from './held-narration';
@@ -41,8 +39,8 @@ const OwnSystemIntro = lazyComponent(
   },
 );
 
-/** A narration with more characters is set in smaller type, so that it takes less height from the diagram. */
-const LONG_TEXT = 130;
+/** A narration with more characters is set in smaller type, of which three lines fit. */
+const LONG_TEXT = 115;
 
 export function NarrationBar() {
   useEffect(followNarration, []);
@@ -52,6 +50,7 @@ export function NarrationBar() {
   const isReplaying = useShare(({ replayingUs }) => replayingUs !== null);
   return (
     <section className={styles.bar} aria-label="What happens">
+      {!step && <LessonSteps />}
       {step ? (
         <StepNarration step={step} />
       ) : narration ? (
@@ -77,9 +76,10 @@ function Intro() {
   // No fault button here: another fault would change the run that the user has opened from the report.
   if (isReportRun) return <p className={styles.text}>This is just before it goes wrong.</p>;
   if (isLoading) return <p className={classes(styles.text, styles.try)}>Loading…</p>;
+  const isLong = (invitation ? invitation.is + invitation.try : summary).length > LONG_TEXT;
   return (
     <>
-      <p className={styles.text}>
+      <p className={classes(styles.text, isLong && styles.long)}>
         {invitation ? (
           <>
             <GlossaryTerms text={invitation.is} />{' '}
@@ -95,48 +95,31 @@ function Intro() {
           summary
         )}
       </p>
-      <Buttons>
+      <Buttons main={isOffered ? <MainButton /> : <BreakButton isFirst />}>
         {hasProtocol ? <StepByStepButton /> : <ShowMe />}
-        {isOffered ? <MainButton /> : <BreakButton isFirst />}
       </Buttons>
     </>
   );
 }
 
 function ActionNarration({ narration }: { narration: Narration }) {
-  const undoLabel = useHistory(({ past }) => past.at(-1)?.words);
   // A lesson step has its own narration, so the action is taken from the narration of the run.
   const runNarration = useLab((state) => (narration.rule === 'lessonStep' ? state.narration : narration));
-  const { isOffered, staged } = useLessonProgress();
+  const { staged } = useLessonProgress();
   // In a lesson step, *Why?* asks about the step's impact. A step without a fault has nothing to ask about.
   const onWhy = staged
     ? staged.now.inputs.length > 0 && (() => void askWhy(null))
     : runNarration && whyHandlerOf(runNarration);
-  const isLong = !staged && narration.parts.reduce((sum, { text }) => sum + text.length, 0) > LONG_TEXT;
+  const isLong = narration.parts.reduce((sum, { text }) => sum + text.length, 0) > LONG_TEXT;
   return (
     <>
       <p className={classes(styles.text, isLong && styles.long)}>
         <NarrationText parts={narration.parts} isBad={narration.tone === 'bad'} />
       </p>
-      <Buttons>
-        {undoLabel !== undefined && (
-          <Button
-            onClick={() => void undo()}
-            title={`Undo ${undoLabel}`}
-            aria-label="Undo"
-            className={classes(isOffered && styles.small)}
-          >
-            <Undo2 size={16} aria-hidden="true" /> {!isOffered && 'Undo'}
-          </Button>
-        )}
-        {onWhy && (
-          <Button className={styles.why} onClick={onWhy}>
-            Why?
-          </Button>
-        )}
+      <Buttons main={<MainButton />}>
         {runNarration && <NoReturnButton narration={runNarration} />}
         {runNarration && <StepThroughButton input={runNarration.aboutInput} />}
-        <MainButton />
+        {onWhy && <Button onClick={onWhy}>Why?</Button>}
       </Buttons>
     </>
   );
@@ -149,16 +132,6 @@ function MainButton() {
   if (isOnLesson) return <LessonButton />;
   if (!isHealed) return <HealButton />;
   return !isOffered && <BreakButton />;
-}
-
-/** The buttons of the narration, below the lesson's steps. */
-function Buttons({ children }: { children: ReactNode }) {
-  return (
-    <div className={styles.side}>
-      <LessonSteps />
-      <div className={styles.buttons}>{children}</div>
-    </div>
-  );
 }
 
 /**

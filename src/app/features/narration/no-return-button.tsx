@@ -4,8 +4,6 @@ import type { Narration } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { openResilienceDialog } from '../../state/dialogs';
 import { useLab } from '../../state/run/store';
-import { WIDE_SCREEN } from '../../state/sheet';
-import { useMedia } from '../../../ui/use-media';
 import styles from './narration-bar.module.css';
 
 const OUTAGE_RULES: readonly Narration['rule'][] = ['outage', 'errors', 'notRecovered', 'leaderless'];
@@ -13,18 +11,18 @@ const OUTAGE_RULES: readonly Narration['rule'][] = ['outage', 'errors', 'notReco
 /** Shown while requests fail or an invariant is violated. */
 export function NoReturnButton({ narration }: { narration: Narration }) {
   const isViolated = useLab(({ invariants }) => invariants.some(({ brokenAtUs }) => brokenAtUs >= 0));
-  const isWide = useMedia(WIDE_SCREEN);
   if (!isViolated && !OUTAGE_RULES.includes(narration.rule)) return null;
   return (
     <Button
-      className={styles.small}
+      className={styles.noReturn}
       aria-label="Too late? The point of no return"
       title="The point of no return: what would have saved it, and until when"
       onClick={() => {
         openResilienceDialog('rescue');
       }}
     >
-      {isWide ? 'Too late?' : <LifeBuoy size={18} aria-hidden="true" />}
+      <LifeBuoy size={18} aria-hidden="true" />
+      <span>Too late?</span>
     </Button>
   );
 }

@@ -1,5 +1,4 @@
 /** The two buttons that start single-stepping: from a fault, or from the start of the run. */
-import { StepForward } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { controller } from '../../state/run/controller';
 import { hasProtocol, stepThrough, takeStep } from '../../state/run/steps';
@@ -23,7 +22,7 @@ export function StepThroughButton({ input }: { input: string }) {
         void stepThrough(atUs);
       }}
     >
-      <StepForward size={16} aria-hidden="true" /> Step through it
+      Step through it
     </Button>
   );
 }
@@ -37,7 +36,7 @@ export function StepByStepButton() {
       title="From the start of the run, one step at a time"
       onClick={() => void controller.seek(0).then(() => takeStep('step'))}
     >
-      <StepForward size={16} aria-hidden="true" /> Step by step
+      Step by step
     </Button>
   );
 }

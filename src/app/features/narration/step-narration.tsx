@@ -1,11 +1,12 @@
 /** The narration and the buttons that are shown while the user single-steps through a run. */
-import { Play, StepForward } from 'lucide-react';
+import { StepForward } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { formatSpan } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { takeStep } from '../../state/run/steps';
 import type { CurrentStep } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
+import { Buttons } from './buttons';
 import barStyles from './narration-bar.module.css';
 import styles from './step-narration.module.css';
 import { NarrationText } from './narration-text';
@@ -15,24 +16,18 @@ export function StepNarration({ step }: { step: CurrentStep }) {
   return (
     <>
       <StepText step={step} />
-      <div className={barStyles.buttons}>
+      <Buttons main={<StepButton step={step} className={barStyles.mainButton} />}>
         {step.event > 0 && (
-          <Button
-            className={barStyles.why}
-            onClick={() => void askWhy({ about: 'event', event: step.event })}
-          >
-            Why?
-          </Button>
+          <Button onClick={() => void askWhy({ about: 'event', event: step.event })}>Why?</Button>
         )}
         <Button
           onClick={() => {
             controller.play();
           }}
         >
-          <Play size={16} aria-hidden="true" /> Play on
+          Play on
         </Button>
-        <StepButton step={step} className={barStyles.mainButton} />
-      </div>
+      </Buttons>
     </>
   );
 }

@@ -6,9 +6,9 @@ import { outages } from '../../../labs/outages/index';
 import { OUTAGE_LAB } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
 import { useGuide, type AtStop, type GuideState } from '../../state/guide';
-import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { awaitsCause } from '../guide/on-call';
+import { PauseButton } from '../guide/pause-button';
 import { nextSlide, previousSlide } from '../guide/player';
 import { editCopy } from '../open-system/edit-copy';
 import { OutageStory } from './story';
@@ -71,7 +71,6 @@ function nextButtonOf(state: GuideState, { index, stop: slide }: AtStop): [words
 
 function Navigation(at: AtStop) {
   const state = useGuide();
-  const isRunning = useLab(({ life }) => life === 'running');
   const isLast = at.index === at.guide.stops.length - 1;
   const [label, isMain] = nextButtonOf(state, at);
   return (
@@ -86,16 +85,7 @@ function Navigation(at: AtStop) {
           <ArrowLeft size={16} aria-hidden="true" /> Back
         </Button>
       )}
-      {isPlaying(state) && (
-        <Button
-          look="ghost"
-          onClick={() => {
-            controller.togglePlay();
-          }}
-        >
-          {isRunning ? 'Pause' : 'Play'}
-        </Button>
-      )}
+      {isPlaying(state) && <PauseButton />}
       {isLast ? (
         <FinalButtons />
       ) : (

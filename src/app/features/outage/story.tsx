@@ -1,5 +1,5 @@
 /** The text and chart for one slide of an outage’s walkthrough. The page, presentation mode and embeds share it. */
-import { useEffect, useRef, type ReactNode } from 'react';
+import { useContext, useEffect, useRef, type ReactNode } from 'react';
 import { outageOf, type Outage } from '../../../labs/outages/index';
 import { A_MODEL, STOP_NAMES } from '../../../labs/outages/words';
 import { stopUs } from '../../../scenario/guide';
@@ -7,6 +7,7 @@ import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../ui/format';
 import { useGuide, type AtStop } from '../../state/guide';
 import { useLab } from '../../state/run/store';
+import { HasChartColumn } from '../guide/lazy-card';
 import { SlidePrompt } from '../guide/slide-prompt';
 import { awaitsCause } from '../guide/on-call';
 import { verdictOf } from '../guide/result';
@@ -30,15 +31,24 @@ export function OutageStory({ form, isLocked = false, children, ...at }: StoryPr
   const outage = useLab(({ labId }) => outageOf(labId));
   const isPlaying = useGuide(({ phase }) => phase === 'playing');
   const story = useScrollToTop();
+  const hasChartColumn = useContext(HasChartColumn);
   if (!outage) return null;
   const onCall = isPlaying ? undefined : slide.onCall;
   const isLast = index === guide.stops.length - 1;
   // In presentation mode, advancing performs the task.
   const task = isLocked || form === 'stage' ? undefined : slide.task;
-  const chart = slide.look?.chart;
+  const chart = hasChartColumn ? undefined : slide.look?.chart;
   return (
     <div className="outage-container">
-      <div ref={story} className={classes('outage-story', `outage-${form}`, onCall && 'outage-on-call')}>
+      <div
+        ref={story}
+        className={classes(
+          'outage-story',
+          `outage-${form}`,
+          onCall && 'outage-on-call',
+          hasChartColumn && 'outage-beside-charts',
+        )}
+      >
         <Header {...at} outage={outage} Title={form === 'page' ? 'span' : 'h1'} />
         <div className="outage-columns">
           <div className="outage-column" aria-live="polite">

@@ -9,10 +9,11 @@ import { clipsOf, createLog } from '../../../run/history/log';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import { describeRun } from '../../../worker/opened';
+import { fixKnobsOf } from '../../state/lesson/fix';
 import { enterLesson } from '../../state/lesson/store';
 import { knobSpec } from '../../state/run/knob-spec';
 import { EMPTY_RUN, useLab, type LabState } from '../../state/run/store';
-import { lessonSetting, spikeLabel, trafficSetting } from './choose-main-settings';
+import { mainChoice, spikeLabel, trafficSetting } from './choose-main-settings';
 import { sliderStops } from './slider-stops';
 
 async function stateOf(labId: string): Promise<LabState> {
@@ -38,24 +39,37 @@ describe('the settings of the first screen', () => {
     expect(trafficSetting(await stateOf('sync-vs-async'), [clients, 'stock'])).toMatchObject({ clients });
   });
 
-  it.each(ids)('are Traffic and another one in %s, and each slider has valid, rising values', async (id) => {
-    const state = await stateOf(id);
-    const [traffic, lesson] = [trafficSetting(state), lessonSetting(state)];
-    for (const setting of [traffic, lesson])
-      expect(setting?.inputFor?.(setting.value)).toMatchObject({ action: 'set' });
-    expect(lesson?.target).not.toBe(traffic?.target);
-    for (const spec of [traffic?.spec, ...(state.lab?.knobs ?? []).map((knob) => knobSpec(state, knob))]) {
-      if (spec?.type !== 'number') continue;
-      const stops = sliderStops(spec);
-      expect(stops).toEqual([...new Set(stops)].sort((a, b) => a - b));
-      expect(stops.flatMap((stop) => paramProblem(spec.title, spec, stop) ?? [])).toEqual([]);
-    }
-  });
+  it.each(ids)(
+    'are Traffic and the main choice in %s, and each slider has valid, rising values',
+    async (id) => {
+      const state = await stateOf(id);
+      const [traffic, lesson] = [trafficSetting(state), mainChoice(state)];
+      expect(traffic?.inputFor?.(traffic.value)).toMatchObject({ action: 'set' });
+      const fix = fixKnobsOf(state);
+      if (Object.keys(fix).length === 0)
+        expect(lesson?.inputFor?.(lesson.value)).toMatchObject({ action: 'set' });
+      else {
+        const fixed = mainChoice({
+          ...state,
+          spec: state.spec && { ...state.spec, knobs: { ...state.spec.knobs, ...fix } },
+        });
+        expect([lesson?.target, fixed?.target]).toEqual(Array(2).fill(Object.keys(fix).join(' ')));
+        expect(fixed?.value).not.toBe(lesson?.value);
+      }
+      expect(lesson?.target).not.toBe(traffic?.target);
+      for (const spec of [traffic?.spec, ...(state.lab?.knobs ?? []).map((knob) => knobSpec(state, knob))]) {
+        if (spec?.type !== 'number') continue;
+        const stops = sliderStops(spec);
+        expect(stops).toEqual([...new Set(stops)].sort((a, b) => a - b));
+        expect(stops.flatMap((stop) => paramProblem(spec.title, spec, stop) ?? [])).toEqual([]);
+      }
+    },
+  );
 
   it('are the rate of the clients and what the fix turns', async () => {
     const state = await stateOf('load-balancing');
     expect(trafficSetting(state)).toMatchObject({ target: 'clients.ratePerSec', value: 40 });
-    expect(lessonSetting(state)?.target).toBe('lb.strategy');
+    expect(mainChoice(state)?.target).toBe('lb.strategy');
   });
 
   it('have a factor for clients without a rate, which divides their pause', async () => {
@@ -69,7 +83,7 @@ describe('the settings of the first screen', () => {
     const state = await stateOf('load-balancing');
     const clips = clipsOf(inputsOf(['1s spike clients 10x 2s']), []);
     const at = (us: number) =>
-      [trafficSetting(state), lessonSetting(state)].map(
+      [trafficSetting(state), mainChoice(state)].map(
         (setting) => setting && spikeLabel({ ...state, clips, position: { ...state.position, us } }, setting),
       );
     expect([at(2_000_000), at(4_000_000)]).toEqual([

@@ -1,8 +1,10 @@
-/** Chooses the two settings that a lab's overview shows: the traffic, and the one that the lesson is about. */
-import type { NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
+/** Chooses the two settings of the toolbar: the lab's main choice, and its traffic. */
+import type { NumberSpec, ParamSpec, ParamValue, RunSpec } from '../../../protocol/messages';
 import { mainKnobs } from '../../../scenario/main-knobs';
 import type { LabKnob } from '../../../scenario/types';
-import { lessonFor, openingKnobs } from '../../state/lesson/store';
+import { compoundFixOf, fixKnobsOf } from '../../state/lesson/fix';
+import { replayWithKnobs } from '../../state/run/baseline';
+import { openingKnobs } from '../../state/lesson/store';
 import type { Setting } from '../../state/run/forecast';
 import {
   knobInput,
@@ -14,9 +16,9 @@ import {
 } from '../../state/run/knob-spec';
 import { THINK_TIME_PARAMS } from '../../state/run/naming';
 import { activeClips } from '../../state/run/active-faults';
-import { knobValue, splitTarget, useLab, type LabState } from '../../state/run/store';
+import { knobValue, notify, splitTarget, useLab, type LabState } from '../../state/run/store';
 
-/** A setting on the overview, and the knob that it controls. */
+/** A setting of the toolbar, and the knob that it controls. */
 export type MainSetting = Setting & {
   target: string;
   /** The group of clients whose traffic it sets. */
@@ -29,19 +31,25 @@ const MAX_TRAFFIC_FACTOR = 10;
 /** A setting with a longer title is chosen only as a last resort. */
 const MAX_TITLE_CHARS = 26;
 
-/** The setting for a knob; null unless it has a control, currently has an effect, and can change without a restart. */
-function liveSetting(state: LabState, knob: LabKnob): MainSetting | null {
+/** The setting for a knob; null unless it has a control. */
+function settingOf(state: LabState, knob: LabKnob): MainSetting | null {
   const { target } = knob;
   const [spec, value] = [knobSpec(state, knob), knobValue(state, target)];
-  if (!spec || value === undefined || spec.restarts === true || !isKnobRelevant(state, target, spec))
-    return null;
-  if (!['number', 'choice', 'switch'].includes(spec.type)) return null;
+  if (!spec || value === undefined || !['number', 'choice', 'switch'].includes(spec.type)) return null;
   return {
     ...{ target, spec, value },
     turn: (to) => setKnob(target, spec, to),
     problem: (to) => knobProblem(useLab.getState(), target, spec, to),
     inputFor: (to) => knobInput(useLab.getState(), target, spec, to),
   };
+}
+
+/** The same, but null unless the knob currently has an effect, and can change without a restart. */
+function liveSetting(state: LabState, knob: LabKnob): MainSetting | null {
+  const setting = settingOf(state, knob);
+  return setting && setting.spec.restarts !== true && isKnobRelevant(state, knob.target, setting.spec)
+    ? setting
+    : null;
 }
 
 /** The value of a numeric knob when the lab opens. */
@@ -115,14 +123,41 @@ export function trafficSetting(state: LabState, shown: readonly string[] | null 
   return null;
 }
 
-/** Of the knobs that can change during a run, prefers one that the lesson's fix changes, then the lab's main ones. */
-export function lessonSetting(state: LabState): MainSetting | null {
+/** Applies settings from the start of the run, which keeps the user's faults and its time. */
+async function replayWith(values: RunSpec['knobs']): Promise<void> {
+  const state = useLab.getState();
+  if (Object.entries(values).every(([target, value]) => knobValue(state, target) === value)) return;
+  if (await replayWithKnobs({ ...state.spec?.knobs, ...values }, Object.keys(values)))
+    notify('This applies from the start, so the run was replayed with it.');
+}
+
+/** The control of the lesson's fix: a switch if it has several settings, and else that of its one setting. */
+function fixSetting(state: LabState): MainSetting | null {
+  const targets = Object.keys(fixKnobsOf(state));
+  const knobs = state.lab?.knobs.filter(({ target }) => targets.includes(target)) ?? [];
+  const fix = compoundFixOf(state);
+  if (fix) {
+    const help = `Sets ${knobs.map((knob) => `“${knobSpec(state, knob)?.title ?? knob.target}”`).join(', ')}.`;
+    return {
+      target: targets.join(' '),
+      spec: { type: 'switch', title: fix.title, help, default: false },
+      value: fix.isOn,
+      turn: (to) => replayWith(to === true ? fix.on : fix.off),
+      problem: () => null,
+    };
+  }
+  const setting = knobs[0] ? settingOf(state, knobs[0]) : null;
+  return setting?.spec.restarts === true
+    ? { ...setting, turn: (to) => replayWith({ [setting.target]: to }) }
+    : setting;
+}
+
+/** The lab's main choice: the lesson's fix, or else the first of its main knobs that can change during a run. */
+export function mainChoice(state: LabState): MainSetting | null {
   const { lab } = state;
-  if (!lab) return null;
-  const lesson = lessonFor(state);
-  const fixTargets = Object.keys((lesson && 'cure' in lesson && lesson.cure.knobs) || {});
-  const fixKnobs = fixTargets.flatMap((target) => lab.knobs.filter((knob) => knob.target === target));
-  const settings = [...fixKnobs, ...mainKnobs(lab), ...lab.knobs]
+  const fix = fixSetting(state);
+  if (fix || !lab) return fix;
+  const settings = [...mainKnobs(lab), ...lab.knobs]
     .filter(({ target }) => ![RATE_PARAM, ...THINK_TIME_PARAMS].includes(splitTarget(target)[1]))
     .flatMap((knob) => liveSetting(state, withNodeInTitle(state, knob)) ?? []);
   return settings.find(({ spec }) => spec.title.length <= MAX_TITLE_CHARS) ?? settings.at(0) ?? null;

@@ -9,6 +9,8 @@ import { useGuide } from '../../state/guide';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { restartWithKnobs } from '../../state/run/baseline';
 import { currentKnobs, useLab } from '../../state/run/store';
+import { useShownCards } from '../../state/open-views';
+import { trafficSetting } from './choose-main-settings';
 import { Knob } from './knob';
 import { useKnobList } from './knob-list';
 import { knobSpec, LATENCY_KNOB, withNodeInTitle } from '../../state/run/knob-spec';
@@ -40,6 +42,12 @@ function LabKnobs() {
   const hasChanges = useLab((state) => Object.keys(currentKnobs(state)).length > 0);
   const showsAll = useKnobList((list) => list.showsAll);
   const main = useMemo(() => (lab ? mainKnobs(lab) : []), [lab]);
+  const shownCards = useShownCards(({ cards }) => cards);
+  // Beside this panel the toolbar has no room for the traffic.
+  const traffic = useMemo(
+    () => opened && trafficSetting(useLab.getState(), shownCards)?.target,
+    [opened, shownCards],
+  );
   if (!lab || !opened) return <p className={styles.loading}>Loading…</p>;
   // Every lab also has the setting for the latency of its links.
   const settingCount = lab.knobs.length + 1;
@@ -53,6 +61,9 @@ function LabKnobs() {
           {main.map((knob) => (
             <Knob key={knob.target} knob={withNodeInTitle(useLab.getState(), knob)} />
           ))}
+          {traffic && !main.some(({ target }) => target === traffic) && (
+            <Knob knob={lab.knobs.find(({ target }) => target === traffic) ?? { target: traffic }} />
+          )}
         </section>
       )}
       {hiddenCount > 0 && (

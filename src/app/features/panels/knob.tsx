@@ -62,6 +62,7 @@ export function KnobControl(setting: Setting) {
       <div className={styles.knob}>
         <div className={styles.head}>
           <label htmlFor={id}>{spec.title}</label>
+          {spec.restarts === true && <span className={styles.note}>restarts the run</span>}
           <SettingSwitch id={id} setting={setting} />
         </div>
         {spec.breaks !== undefined && (

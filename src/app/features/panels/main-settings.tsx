@@ -1,28 +1,31 @@
-/** Compact controls on a lab's overview for the traffic and the lab's main setting. */
+/** Compact controls for the lab's main choice and its traffic. */
 import { useId, useMemo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { ParamValue } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import { classes } from '../../../ui/classes';
 import { widthOf } from '../../../ui/text-width';
+import { useIsCauseOpen } from '../../state/cause';
 import { lessonFor } from '../../state/lesson/store';
 import { valueText } from '../../../scenario/wording';
 import { useShownCards } from '../../state/open-views';
 import { knobValue, notify, useLab, type LabState } from '../../state/run/store';
-import { lessonSetting, spikeLabel, trafficSetting, type MainSetting } from './choose-main-settings';
+import { mainChoice, spikeLabel, trafficSetting, type MainSetting } from './choose-main-settings';
 import styles from './main-settings.module.css';
 import { SettingMenu, SettingSlider, SettingSwitch } from './setting-controls';
 import { sliderStops } from './slider-stops';
 import { useShownValue } from './use-hold';
 
 /** Widths in pixels, matching the CSS: the narrowest slider, a menu without its text, a switch, and the gaps. */
-const PX = { slider: 72, menu: 44, switch: 38, gap: 8, between: 24 };
+const PX = { slider: 72, menu: 44, switch: 38, gap: 8, between: 16 };
+/** A longer option is cut off in the button of its menu. */
+const MAX_VALUE_PX = 136;
 
 interface SettingView {
   setting: MainSetting;
   /** For a slider: the values that are valid given the other settings. */
   stops: number[];
-  /** The width of the longest value, so that nothing moves during a drag. */
+  /** The width of the longest value, so that nothing moves when it changes. */
   valuePx: number;
   minWidthPx: number;
 }
@@ -31,8 +34,11 @@ function toSettingView(main: MainSetting): SettingView {
   const { spec, value, problem: validate } = main;
   const sliderValues =
     spec.type === 'number' ? sliderStops(spec).filter((stop) => validate(stop) === null) : [];
-  const widths = [value, ...sliderValues].map((one) => widthOf(valueText(spec, one), { isBold: true }));
-  const valuePx = Math.ceil(Math.max(...widths));
+  const options = spec.type === 'choice' ? spec.options.map((option) => option.value) : [];
+  const widths = [value, ...sliderValues, ...options].map((one) =>
+    widthOf(valueText(spec, one), { isBold: true }),
+  );
+  const valuePx = Math.min(Math.ceil(Math.max(...widths)), options.length > 0 ? MAX_VALUE_PX : Infinity);
   const controlPx =
     spec.type === 'switch' ? PX.switch : valuePx + (spec.type === 'number' ? PX.slider + PX.gap : PX.menu);
   const setValue = async (to: ParamValue): Promise<void> => {
@@ -54,7 +60,7 @@ function selectDependencies(state: LabState) {
 }
 
 /**
- * @param availablePx the width of the row. Controls that do not fit are dropped from the end. Without it, the controls
+ * @param availablePx the width of the row. The traffic is dropped if it does not fit. Without it, the controls
  * are stacked vertically
  */
 export function MainSettings({ availablePx }: { availablePx?: number }) {
@@ -62,15 +68,17 @@ export function MainSettings({ availablePx }: { availablePx?: number }) {
   const shown = useShownCards(({ cards }) => cards);
   const all = useMemo(() => {
     const state = { ...useLab.getState(), ...dependencies };
-    return [trafficSetting(state, shown), lessonSetting(state)].flatMap((main) =>
+    return [mainChoice(state), trafficSetting(state, shown)].flatMap((main) =>
       main ? toSettingView(main) : [],
     );
   }, [dependencies, shown]);
   const fitting = all.filter(
     (_, i) =>
+      i === 0 ||
       all.slice(0, i + 1).reduce((sum, { minWidthPx }) => sum + minWidthPx, 0) <= (availablePx ?? Infinity),
   );
-  if (fitting.length === 0) return null;
+  // The name of a setting could give away the cause of an outage.
+  if (useIsCauseOpen() || fitting.length === 0) return null;
   return (
     <div
       className={classes(styles.settings, availablePx === undefined && styles.stacked)}
@@ -78,13 +86,13 @@ export function MainSettings({ availablePx }: { availablePx?: number }) {
       aria-label="Main settings"
     >
       {fitting.map((view) => (
-        <Control key={view.setting.target} {...view} side={availablePx === undefined ? 'bottom' : 'top'} />
+        <Control key={view.setting.target} {...view} />
       ))}
     </div>
   );
 }
 
-function Control({ setting, stops: sliderValues, valuePx, side }: SettingView & { side: 'top' | 'bottom' }) {
+function Control({ setting, stops: sliderValues, valuePx }: SettingView) {
   const id = useId();
   const { spec, value } = setting;
   const shownValue = useShownValue(id, setting);
@@ -96,7 +104,7 @@ function Control({ setting, stops: sliderValues, valuePx, side }: SettingView & 
       </label>
       {spec.type === 'switch' && <SettingSwitch id={id} setting={setting} />}
       {spec.type === 'choice' && (
-        <SettingMenu labelId={id} setting={setting} className={styles.menu} side={side} align="end" />
+        <SettingMenu labelId={id} setting={setting} className={styles.menu} align="end" />
       )}
       {spec.type === 'number' && (
         <>

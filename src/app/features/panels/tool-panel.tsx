@@ -1,11 +1,11 @@
 /** The side panel that shows one tool of a lab, such as the inspector or the code. */
-import { ChevronLeft, Pin, PinOff, X } from 'lucide-react';
+import { Pin, PinOff, X } from 'lucide-react';
 import { useState, type ComponentType } from 'react';
 import { IconButton } from '../../../ui/button';
 import { ErrorGuard } from '../../state/loading/guard';
 import { lazyComponent } from '../../state/loading/lazy-component';
-import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';
-import { TOOL_TITLES, TOOLS_UNDER_MORE, type ToolId } from '../../state/tools';
+import { closeTool, togglePinned, usePrefs } from '../../state/storage/prefs';
+import { TOOL_TITLES, type ToolId } from '../../state/tools';
 import { LiveCode } from '../code/lazy-live-code';
 import { WhySection } from '../why/why-section';
 import { HeadingSlot } from './heading-slot';
@@ -16,13 +16,12 @@ const Interview = lazyComponent(
   'The interview',
   async () => (await import('../interview/interview')).Interview,
 );
-const More = lazyComponent('This panel', async () => (await import('./more')).More);
 const Story = lazyComponent('The story', async () => (await import('./story')).Story);
 
-const CONTENTS: Readonly<Record<ToolId, ComponentType>> = {
+const CONTENTS: Readonly<Record<ToolId, ComponentType | null>> = {
   story: Story,
   controls: Controls,
-  more: More,
+  why: null,
   inspect: Inspect,
   code: LiveCode,
   log: Log,
@@ -41,7 +40,7 @@ export function ToolContent({ id, showsChain = true }: ToolProps) {
   return (
     <ErrorGuard what={`The panel “${TOOL_TITLES[id]}”`}>
       {showsChain && <WhySection />}
-      <Content />
+      {Content && <Content />}
     </ErrorGuard>
   );
 }
@@ -51,20 +50,18 @@ export function ToolPanel({ id, showsChain }: ToolProps) {
   const title = TOOL_TITLES[id];
   const pinned = usePrefs((prefs) => prefs.pinned.includes(id));
   const [slot, setSlot] = useState<HTMLElement | null>(null);
+  // The chain has its own heading and close button.
+  if (id === 'why')
+    return (
+      <div className={styles.tool}>
+        <div className={styles.body}>
+          <WhySection />
+        </div>
+      </div>
+    );
   return (
     <section className={styles.tool} aria-label={title}>
       <header className={styles.head}>
-        {TOOLS_UNDER_MORE.includes(id) && (
-          <IconButton
-            label="Back to More"
-            look="ghost"
-            icon={<ChevronLeft size={18} />}
-            onClick={() => {
-              closeTool(id);
-              openTool('more');
-            }}
-          />
-        )}
         <h2>{title}</h2>
         <div ref={setSlot} className={styles.slot} />
         <IconButton
@@ -73,9 +70,7 @@ export function ToolPanel({ id, showsChain }: ToolProps) {
           aria-pressed={pinned}
           icon={pinned ? <PinOff size={16} /> : <Pin size={16} />}
           onClick={() => {
-            usePrefs.setState((prefs) => ({
-              pinned: pinned ? prefs.pinned.filter((tool) => tool !== id) : [...prefs.pinned, id],
-            }));
+            togglePinned(id);
           }}
         />
         <IconButton

@@ -13,9 +13,9 @@ export function Banner({
 }) {
   return (
     <div className={styles.banner} role="status">
-      <p title={text}>
+      <p title={`${warning ?? ''} ${text}`.trim()}>
+        {warning !== null && <strong className={styles.warning}>{warning} </strong>}
         {text}
-        {warning !== null && <strong className={styles.warning}> {warning}</strong>}
       </p>
       <div className={styles.buttons}>{children}</div>
     </div>

@@ -16,7 +16,6 @@ import { linkedCode } from '../../features/share/linked-code';
 import { useShare } from '../../state/share';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useTimelineFocus } from '../../charts/slider/timeline-range';
-import { useWhy } from '../../state/why/store';
 import { loadCode, starterFor } from './drafts';
 import { syncDraft } from './editing';
 import { stopCheck } from './run-check';
@@ -65,7 +64,7 @@ function followSelection(): () => void {
     if (
       selection?.kind === 'node' &&
       matchMedia(WIDE_SCREEN).matches &&
-      usePrefs.getState().tools.every((id) => id === 'more')
+      usePrefs.getState().tools.every((id) => id === 'why')
     ) {
       hasOpenedInspect = true;
       openTool('inspect');
@@ -73,13 +72,6 @@ function followSelection(): () => void {
       hasOpenedInspect = false;
       closeTool('inspect');
     }
-  });
-}
-
-/** The causal chain is shown in the *More* tool. Closing the tool with the chain gives the editor its space back. */
-function closeToolWithCauses(): () => void {
-  return useWhy.subscribe(({ chain }, before) => {
-    if (before.chain && !chain) closeTool('more');
   });
 }
 
@@ -101,13 +93,7 @@ function fitTimeline(): () => void {
 /** @returns a function that leaves the exercise */
 export function enterExercise(exercise: Exercise): () => void {
   const openFromHash = (): void => void openFromUrl(exercise);
-  const unsubscribes = [
-    syncDraft(exercise.id),
-    watchForFailure(),
-    followSelection(),
-    closeToolWithCauses(),
-    fitTimeline(),
-  ];
+  const unsubscribes = [syncDraft(exercise.id), watchForFailure(), followSelection(), fitTimeline()];
   // A tool that a lab has left open would hide the task.
   if (displayModeOf(location.hash)[0] !== 'embed') usePrefs.getState().tools.forEach(closeTool);
   controller.prepare();

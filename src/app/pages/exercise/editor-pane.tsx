@@ -17,7 +17,6 @@ import { timeOfDay } from '../../features/share/words';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { WhySection } from '../../features/why/why-section';
-import { useWhy } from '../../state/why/store';
 import { isDraftUnstored, isSameCode, loadCode, loadBackupVersions, starterFor } from './drafts';
 import { editProgram, replaceCode, openExerciseFiles, adoptLinkedCode } from './editing';
 import { runWithoutFaults, runCheck } from './run-check';
@@ -43,7 +42,6 @@ export function EditorPane({ exercise }: { exercise: Exercise }) {
   const tool = isWide ? tools.at(-1) : undefined;
   // In a short window, collapse the list of messages if the code of an earlier exercise already handles them.
   const knowsMessages = useMedia('(max-height: 799px)') && Boolean(exercise.startsFrom);
-  const hasCausalChain = useWhy(({ chain }) => chain !== null);
   // The task is collapsed while the user reads code: to find the cause of a failure, or from a link.
   const isReadingCode = useExercise(
     ({ linked, watched }) => linked !== null || Boolean(watched?.failure?.cause),
@@ -75,7 +73,7 @@ export function EditorPane({ exercise }: { exercise: Exercise }) {
         </Button>
         <CodeMenu exercise={exercise} />
       </div>
-      {tool === 'more' && hasCausalChain ? (
+      {tool === 'why' ? (
         <div className="code-why">
           <WhySection />
         </div>

@@ -13,7 +13,7 @@ import { usePanelSizes } from '../shell/panel-sizes';
 import { Phone } from '../shell/phone';
 import { useSheet, WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
-import { RunColumn } from '../shell/workbench';
+import { RunColumn } from '../shell/run-column';
 import { enterExercise } from './arrival';
 // Imported as a string, because all CSS modules are bundled into one file that every lab loads.
 import css from './styles/index.css?inline';
@@ -90,7 +90,7 @@ function CodeAndRun({ exercise }: { exercise: Exercise }) {
   );
   if (isWide)
     return (
-      <Group className="code-halves" orientation="horizontal" {...sizes}>
+      <Group orientation="horizontal" {...sizes}>
         <Panel id="desk" defaultSize="40%" minSize="340px">
           <EditorPane exercise={exercise} />
         </Panel>

@@ -3,7 +3,7 @@ import { formatRate, throughputUnit } from '../../../scenario/signal-format';
 import { errorRateLabel, combineSignals, windowLabel } from '../../diagram/canvas/client-labels';
 import { NONE, useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
-import styles from './shell.module.css';
+import styles from './phone.module.css';
 
 /** For narrow screens, where the clients' cards and the charts can be scrolled out of view. */
 export function ClientsRow() {

@@ -6,7 +6,6 @@ import { ErrorGuard } from '../../state/loading/guard';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab } from '../../state/run/store';
 import { displayModeOf, isTalkAddress } from '../../state/address';
-import { OpenedMomentBanner, MomentBar } from '../../features/share/moment-bar';
 import type { LabToOpen } from '../../features/share/open';
 import { labTitle } from '../../features/share/title';
 import { useOpenLab } from '../../features/share/use-open-lab';
@@ -14,7 +13,6 @@ import { leaveStage, useOnStage } from '../../state/stage';
 import { Failure } from './failure';
 import { LiveRegion } from './live-region';
 import { Phone } from './phone';
-import { RunBanners } from './run-banners';
 import { showPanel, WIDE_SCREEN } from '../../state/sheet';
 import styles from './shell.module.css';
 import { TopBar, type CustomBar } from './top-bar';
@@ -47,7 +45,7 @@ interface RunPageProps {
   own?: CustomBar;
   /** Replaces the lab's title. An outage passes its own. */
   title?: string;
-  /** An outage's banner, shown below the top bar. */
+  /** An outage's banner, shown above the diagram. */
   line?: ReactElement;
   /** The error message if the lab could not be opened. */
   problem?: string | null;
@@ -61,7 +59,7 @@ export function RunPage({ labId, own, title: givenTitle, line, problem, drop, ch
   const [[displayMode, ...options]] = useState(() => displayModeOf(location.hash));
   const failure = useLab((state) => problem ?? state.failure);
   const isOnStage = useOnStage(({ isOn }) => isOn) && failure === null;
-  const isWide = useMedia(WIDE_SCREEN);
+  const Layout = useMedia(WIDE_SCREEN) ? Workbench : Phone;
   const title = own ? null : (givenTitle ?? labTitle(labId));
   useEffect(() => {
     if (title !== null) document.title = `${title} · Faultline`;
@@ -86,18 +84,11 @@ export function RunPage({ labId, own, title: givenTitle, line, problem, drop, ch
           <Stage />
         ) : (
           <>
-            <div>
-              <ErrorGuard what="The bar at the top">
-                <TopBar labId={labId} title={title ?? ''} own={own} />
-                {line}
-                {own && <OpenedMomentBanner />}
-                <RunBanners />
-                <MomentBar />
-              </ErrorGuard>
-            </div>
+            <ErrorGuard what="The bar at the top">
+              <TopBar labId={labId} title={title ?? ''} own={own} />
+            </ErrorGuard>
             <ErrorGuard what="The lab">
-              {children ??
-                (failure !== null ? <Failure text={failure} /> : isWide ? <Workbench /> : <Phone />)}
+              {children ?? (failure !== null ? <Failure text={failure} /> : <Layout banner={line} />)}
             </ErrorGuard>
           </>
         )}

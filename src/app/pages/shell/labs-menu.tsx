@@ -1,7 +1,7 @@
 /** The lab switcher in the top bar. */
 import { ChevronDown } from 'lucide-react';
 import { PopoverButton } from '../../state/loading/popover-button';
-import { useSheet } from '../../state/sheet';
+import { showCanvas, showPanel, useSheet } from '../../state/sheet';
 import { Sidebar } from './lazy-sidebar';
 import styles from './top-bar.module.css';
 
@@ -11,7 +11,8 @@ import styles from './top-bar.module.css';
 export function LabsMenu({ title, wide }: { title: string; wide: boolean }) {
   const open = useSheet((state) => state.open === 'labs');
   const setOpen = (isOpen: boolean): void => {
-    useSheet.setState({ open: isOpen ? 'labs' : null });
+    if (isOpen) showPanel('labs');
+    else showCanvas();
   };
   const name = (
     <>

@@ -3,7 +3,7 @@ import { useEffect, type ReactNode } from 'react';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { DismissButton } from '../../../ui/dismiss-button';
-import { useNewVersion } from '../../state/offline';
+import { postponeNewVersion, useNewVersion } from '../../state/offline';
 import { dismissNotice, useLab, type Notice } from '../../state/run/store';
 import styles from './shell.module.css';
 
@@ -37,12 +37,7 @@ function NewVersion() {
       <Button size="small" onClick={activate}>
         Use it now
       </Button>
-      <DismissButton
-        label="Later"
-        onClick={() => {
-          useNewVersion.setState({ activate: null });
-        }}
-      />
+      <DismissButton label="Later" onClick={postponeNewVersion} />
     </div>
   );
 }

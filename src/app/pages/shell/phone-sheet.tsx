@@ -12,7 +12,7 @@ import { useLab } from '../../state/run/store';
 import { showCanvas, type SheetId } from '../../state/sheet';
 import { TOOL_TITLES } from '../../state/tools';
 import { Sidebar } from './lazy-sidebar';
-import styles from './shell.module.css';
+import styles from './phone.module.css';
 
 /** The sheet has no backdrop, and stays open while the user works with the diagram. */
 export function Sheet({ id }: { id: SheetId }) {

@@ -1,21 +1,21 @@
 /** The layout of a lab on a narrow screen. */
 import { useEffect, useRef, type ReactNode } from 'react';
 import { classes } from '../../../ui/classes';
-import { useLessonProgress } from '../../state/lesson/store';
 import { useSize } from '../../../ui/use-size';
-import { GuideCard } from '../../features/guide/lazy-card';
 import { isGuideLeading, useGuide } from '../../state/guide';
-import { NarrationBar } from '../../features/narration/narration-bar';
 import { ErrorGuard } from '../../state/loading/guard';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { Transport } from '../../features/timeline/transport';
 import { ViewArea } from '../../views/view-area';
 import { ReplaySlot } from '../../features/why/replay-slot';
+import { MainSettings } from '../../features/panels/lazy-panels';
+import { ChartsBelow } from './charts';
+import { NarrationSlot } from './narration-slot';
+import { RunBanners } from './run-banners';
+import { Toolbar } from './toolbar';
 import { ClientsRow } from './clients-row';
-import { useSheet } from '../../state/sheet';
-import styles from './shell.module.css';
-import { VerdictSheet } from './time-sheet';
-import { ViewTools } from './view-tools';
+import { useSheet, type SheetId } from '../../state/sheet';
+import styles from './phone.module.css';
 
 const Sheet = lazyComponent('This panel', async () => (await import('./phone-sheet')).Sheet, {
   waiting: null,
@@ -24,14 +24,15 @@ const Sheet = lazyComponent('This panel', async () => (await import('./phone-she
 
 /** The usual height of the narration with its buttons. */
 const NARRATION_HEIGHT_PX = 180;
-const MIN_HEIGHT_FOR_CHART_PX = 680;
+/** These sheets leave no room for the faults and the transport. */
+const TALL_SHEETS: readonly (SheetId | null)[] = ['labs', 'charts', 'code'];
 
 /**
- * Stacks the diagram, the narration and the timeline. The narration stays visible, and tools open in a bottom sheet.
+ * Diagram, main settings and chart scroll between the faults above, and the narration and transport below. Tools open
+ * in a bottom sheet.
  * @param line an exercise's verdict, which replaces the narration
  */
-export function Phone({ line }: { line?: ReactNode }) {
-  const hasGuide = useGuide(({ guide }) => guide !== null);
+export function Phone({ line, banner }: { line?: ReactNode; banner?: ReactNode }) {
   const isGuided = useGuide(isGuideLeading);
   const openSheet = useSheet((state) => state.open);
   const scroller = useRef<HTMLDivElement>(null);
@@ -40,14 +41,9 @@ export function Phone({ line }: { line?: ReactNode }) {
   const availablePx = useSize(scroller)?.height ?? Infinity;
   const diagramPx = useSize(diagram)?.height ?? 0;
   const narrationPx = useSize(narration)?.height ?? 0;
-  const timeline = useRef<HTMLDivElement>(null);
-  const timelinePx = useSize(timeline)?.height ?? 0;
-  // While a lesson is offered, its chart and the timeline stay visible too.
-  const { isOffered } = useLessonProgress();
-  const chartPx = isOffered && !isGuided && availablePx >= MIN_HEIGHT_FOR_CHART_PX ? timelinePx : 0;
-  // Above the code there is room only for the narration.
-  const hasClientsRow =
-    openSheet !== 'code' && chartPx === 0 && diagramPx + NARRATION_HEIGHT_PX > availablePx;
+  const hasControls = !TALL_SHEETS.includes(openSheet);
+  const isFreePlay = !isGuided && line === undefined;
+  const hasClientsRow = isFreePlay && hasControls && diagramPx + NARRATION_HEIGHT_PX > availablePx;
   useEffect(() => {
     // When the diagram gets less room, what was tapped must stay in view.
     diagram.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
@@ -61,31 +57,33 @@ export function Phone({ line }: { line?: ReactNode }) {
   }, []);
   return (
     <div className={classes(styles.phone, openSheet !== null && styles.withSheet)}>
-      <div
-        ref={scroller}
-        className={classes(styles.scroller, line !== undefined && styles.withVerdict)}
-        style={{ ['--narration-height' as string]: `${narrationPx + chartPx}px` }}
-      >
+      {hasControls && <Toolbar hasSettings={false} />}
+      <div ref={scroller} className={styles.scroller} style={{ ['--covered' as string]: `${narrationPx}px` }}>
+        <RunBanners>{banner}</RunBanners>
         <div ref={diagram} className={styles.diagram}>
-          <ViewArea tools={<ViewTools />} />
+          <ViewArea />
         </div>
-        <div
-          className={styles.below}
-          style={{ bottom: line ? 'var(--verdict-bottom, 0)' : chartPx - timelinePx }}
-        >
-          <div ref={narration} className={styles.narration}>
-            <ErrorGuard what="The narration">
-              {hasGuide && <GuideCard />}
-              {!isGuided && !line && hasClientsRow && <ClientsRow />}
-              {line ? <VerdictSheet>{line}</VerdictSheet> : !isGuided && <NarrationBar />}
-              {!isGuided && !line && <ReplaySlot />}
-            </ErrorGuard>
-          </div>
-          <div ref={timeline} className={styles.time}>
-            <ErrorGuard what="The timeline">{!isGuided && !line && <Transport />}</ErrorGuard>
-          </div>
+        <div className={styles.settings}>
+          {isFreePlay && openSheet !== 'charts' && (
+            <>
+              <MainSettings />
+              <ChartsBelow />
+            </>
+          )}
+        </div>
+        <div ref={narration} className={styles.narration}>
+          {hasClientsRow && <ClientsRow />}
+          <NarrationSlot verdict={line} />
+          {!isGuided && <ReplaySlot />}
         </div>
       </div>
+      {hasControls && !isGuided && (
+        <div className={styles.time}>
+          <ErrorGuard what="The timeline">
+            <Transport />
+          </ErrorGuard>
+        </div>
+      )}
       {openSheet !== null && <Sheet id={openSheet} />}
     </div>
   );

@@ -1,12 +1,15 @@
-/** Status banners below the top bar: why the run has stopped or is waiting, and what the last failure search found. */
+/** Status banners above the diagram: why the run has stopped or is waiting, and what the last failure search found. */
+import type { ReactNode } from 'react';
+import { CODE_LAB, OWN_LAB } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
 import { useReportRun } from '../../state/resilience/report-run';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab } from '../../state/run/store';
 import { isRegularLab } from '../../features/share/title';
-import { returnToPreviousRun, useFailureSearch } from '../../state/run/find-failure';
+import { dismissSearchResult, returnToPreviousRun, useFailureSearch } from '../../state/run/find-failure';
 import { Banner } from '../../features/share/banner';
+import { MomentBar, OpenedMomentBanner } from '../../features/share/moment-bar';
 import { restartOriginalLab } from './restart-lab';
 
 const ReportRunBanner = lazyComponent(
@@ -15,13 +18,17 @@ const ReportRunBanner = lazyComponent(
   { waiting: null },
 );
 
-export function RunBanners() {
+export function RunBanners({ children }: { children?: ReactNode }): ReactNode {
+  // The top bar of these pages has no room for the opened moment.
+  const isBarFull = useLab(({ labId }) => labId === OWN_LAB || labId.startsWith(CODE_LAB));
   const stopReason = useLab((state) => state.stopped);
   const isLab = useLab(isRegularLab);
   const loading = useLab((state) => state.loading);
   const isReportRun = useReportRun(({ opened }) => opened !== null);
   return (
-    <>
+    <div>
+      {children}
+      {isBarFull && <OpenedMomentBanner />}
       {loading && <Banner text="The simulator is still loading. The lab continues when loading is done." />}
       <FailureSearchBanner />
       {isReportRun && <ReportRunBanner />}
@@ -34,7 +41,8 @@ export function RunBanners() {
           )}
         </Banner>
       )}
-    </>
+      <MomentBar />
+    </div>
   );
 }
 
@@ -50,11 +58,7 @@ function FailureSearchBanner() {
           Back to my run
         </Button>
       )}
-      <DismissButton
-        onClick={() => {
-          useFailureSearch.setState({ says: null });
-        }}
-      />
+      <DismissButton onClick={dismissSearchResult} />
     </Banner>
   );
 }

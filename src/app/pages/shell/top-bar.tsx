@@ -1,44 +1,33 @@
 /** The top bar of a running lab, exercise or user-built system. */
-import { Code, Ellipsis, Presentation, Share2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { CODE_LAB } from '../../../scenario/types';
-import { counted } from '../../../scenario/wording';
-import { Button, IconButton } from '../../../ui/button';
-import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';
-import { shareMoment } from '../../features/share/actions';
-import { isRegularLab } from '../../features/share/title';
-import { present } from '../../features/talk/present-action';
-import { useTalks } from '../../state/talks';
-import { LAB_ONLY_TOOLS, TOOLS_UNDER_MORE, type ToolId } from '../../state/tools';
+import { classes } from '../../../ui/classes';
+import { useMedia } from '../../../ui/use-media';
 import { OpenedMomentBanner } from '../../features/share/moment-bar';
+import { LAPTOP_SCREEN, showCanvas, WIDE_SCREEN } from '../../state/sheet';
 import { InvariantBadge } from '../../views/invariant-badge';
+import { PhoneButtons, WideButtons } from './bar-buttons';
+import { BarNotices } from './bar-notices';
 import { BrandMark } from './brand-mark';
 import { focusMainButton } from './keep-focus';
 import { LabsMenu } from './labs-menu';
-import { SystemWarnings } from './system-warnings';
-import { TalkButtons } from './talk-buttons';
-import { Notices } from './notices';
-import { showCanvas, useSheet, WIDE_SCREEN } from '../../state/sheet';
 import styles from './top-bar.module.css';
-import { useMedia } from '../../../ui/use-media';
+import { ViewTabs } from './view-tabs';
 
 /** Custom content for the top bar, from a user-built system or an exercise. */
 export interface CustomBar {
   name: ReactNode;
   tools?: ReactNode;
-  /** Links to the exercises. They replace the invariant badge and all tool buttons except *More*. */
+  /** Links to the exercises. They replace the invariant badge and the tabs. */
   steps?: ReactNode;
 }
 
-/** The lab's name, which is the menu of labs, the tools, and sharing. */
+/** The lab's name, which is the menu of labs, then its views, notices, tools and menus. */
 export function TopBar({ labId, title, own }: { labId: string; title: string; own?: CustomBar }) {
   const wide = useMedia(WIDE_SCREEN);
-  const isLab = isRegularLab({ labId });
-  const takesSlides = !labId.startsWith(CODE_LAB);
-  const share = (): void => void shareMoment();
+  const fitsTabs = useMedia(LAPTOP_SCREEN) && !own?.steps;
   return (
-    <header className={styles.bar}>
+    <header className={classes(styles.bar, styles.ofRun)}>
       <SkipLink />
       <a
         href={`#/${labId}`}
@@ -58,68 +47,15 @@ export function TopBar({ labId, title, own }: { labId: string; title: string; ow
       </Link>
       <h1 className={styles.name}>{own?.name ?? <LabsMenu title={title} wide={wide} />}</h1>
       {own?.steps}
-      <Notices>
+      {wide && <span className={styles.rule} />}
+      {wide && <ViewTabs isFolded={!fitsTabs} />}
+      <BarNotices>
         {!own && <OpenedMomentBanner />}
-        <SystemWarnings />
         {!own?.steps && <InvariantBadge />}
-      </Notices>
-      {wide ? (
-        <>
-          <ToolButtons own={own} isLab={isLab} />
-          <span className={styles.rule} />
-          <Button look="ghost" onClick={share}>
-            <Share2 size={16} aria-hidden="true" /> Share
-          </Button>
-          {takesSlides && <TalkButtons wide />}
-          <PresentButton />
-        </>
-      ) : (
-        <>
-          {isLab && <CodeSheetButton />}
-          {takesSlides && <TalkButtons wide={false} />}
-          <IconButton
-            label="Share"
-            look="ghost"
-            icon={<Share2 size={20} aria-hidden="true" />}
-            onClick={share}
-          />
-          <IconButton
-            label="More"
-            look="ghost"
-            icon={<Ellipsis size={20} aria-hidden="true" />}
-            onClick={() => {
-              useSheet.setState({ open: 'more' });
-            }}
-          />
-        </>
-      )}
+      </BarNotices>
+      {wide ? <WideButtons labId={labId} /> : <PhoneButtons labId={labId} />}
       {own?.tools}
     </header>
-  );
-}
-
-function PresentButton() {
-  const count = useTalks((talks) => talks.count);
-  const says = count > 0 ? `Presents your talk of ${counted(count, 'slide')}. ` : '';
-  return (
-    <Button look="ghost" title={`${says}Key: F`} onClick={present}>
-      <Presentation size={16} aria-hidden="true" /> Present
-    </Button>
-  );
-}
-
-function CodeSheetButton() {
-  const isOpen = useSheet(({ open }) => open === 'code');
-  return (
-    <IconButton
-      label="Code"
-      look="ghost"
-      aria-pressed={isOpen}
-      icon={<Code size={20} aria-hidden="true" />}
-      onClick={() => {
-        useSheet.setState({ open: isOpen ? null : 'code' });
-      }}
-    />
   );
 }
 
@@ -138,36 +74,5 @@ function SkipLink() {
     >
       Skip to the system
     </button>
-  );
-}
-
-const BUTTONS: readonly { id: ToolId; title: string; leadsTo?: readonly ToolId[] }[] = [
-  { id: 'story', title: 'Story' },
-  { id: 'controls', title: 'Settings' },
-  { id: 'code', title: 'Code' },
-  { id: 'more', title: 'More', leadsTo: TOOLS_UNDER_MORE },
-];
-
-/** A button for each tool: it opens the tool, and closes it again. */
-function ToolButtons({ own, isLab }: { own?: CustomBar; isLab: boolean }) {
-  const tools = usePrefs((prefs) => prefs.tools);
-  return (
-    <nav className={styles.tools} aria-label="Tools">
-      {BUTTONS.filter(({ id }) => (own?.steps ? id === 'more' : isLab || !LAB_ONLY_TOOLS.includes(id))).map(
-        ({ id, title, leadsTo = [] }) => (
-          <Button
-            key={id}
-            look="ghost"
-            aria-pressed={tools.some((tool) => tool === id || leadsTo.includes(tool))}
-            onClick={() => {
-              if (tools.includes(id)) closeTool(id);
-              else openTool(id);
-            }}
-          >
-            {title}
-          </Button>
-        ),
-      )}
-    </nav>
   );
 }

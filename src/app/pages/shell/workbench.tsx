@@ -1,94 +1,56 @@
-/** The layout of a lab on a wide screen. */
+/** The layout of a run on a wide screen: the run's column, the open tools, and the charts. */
 import { Fragment, type ReactNode } from 'react';
-import { classes } from '../../../ui/classes';
 import { Group, Panel, Separator } from '../../../ui/panels';
-import { isGuideLeading, useGuide } from '../../state/guide';
-import { ErrorGuard } from '../../state/loading/guard';
-import { lazyComponent } from '../../state/loading/lazy-component';
+import { useWindowWidth } from '../../../ui/use-media';
+import { HasChartColumn } from '../../features/guide/lazy-card';
 import { ToolPanel } from '../../features/panels/tool-panel';
-import { usePrefs } from '../../state/storage/prefs';
-import { useLab } from '../../state/run/store';
 import { isRegularLab } from '../../features/share/title';
-import { ViewArea } from '../../views/view-area';
-import { useMedia } from '../../../ui/use-media';
+import { useLab } from '../../state/run/store';
+import { usePrefs } from '../../state/storage/prefs';
 import { LAB_ONLY_TOOLS, type ToolId } from '../../state/tools';
+import { ChartsBelow, ChartsBeside } from './charts';
+import { arrangeColumns, CODE_WIDTH_PX, TOOL_WIDTH_PX } from '../../state/columns';
 import { usePanelSizes } from './panel-sizes';
-import styles from './shell.module.css';
-import { TimeSheet, VerdictSheet } from './time-sheet';
-import { ViewTools } from './view-tools';
+import { RunColumn } from './run-column';
 
-const MainSettings = lazyComponent(
-  'The settings',
-  async () => (await import('../../features/panels/main-settings')).MainSettings,
-  { waiting: null },
-);
-
-const TOOL_WIDTH_PX = 320;
-/** What one tool leaves of a window of 1280 px. Further tools share its column, rather than leave less. */
-const MIN_RUN_WIDTH_PX = 960;
-
-const LOW_WINDOW = '(max-height: 799px)';
-
-const TOOL_SIZES = { defaultSize: `${TOOL_WIDTH_PX}px`, minSize: '260px', maxSize: '560px' };
-/** Room for 72 columns of code, with line numbers and counts. */
-const CODE_WIDTH_PX = 620;
-const CODE_SIZES = {
-  defaultSize: `clamp(580px, ${CODE_WIDTH_PX / 14.4}vw, 680px)`,
-  minSize: '360px',
-  maxSize: '900px',
+const TOOL_SIZES = {
+  defaultSize: `clamp(280px, 21vw, ${TOOL_WIDTH_PX}px)`,
+  minSize: '260px',
+  maxSize: '560px',
 };
+const CODE_SIZES = { defaultSize: `${CODE_WIDTH_PX}px`, minSize: '340px', maxSize: '900px' };
 
 /** Browsers hold widths under `code` that an earlier release stored, and that are too narrow for the listing. */
-const panelIdOf = (id: ToolId): string => (id === 'code' ? 'listing' : id);
+const panelIdOf = (ids: readonly ToolId[]): string => (ids.includes('code') ? 'listing' : (ids[0] ?? ''));
 
-/**
- * The diagram with the timeline below it.
- * @param line an exercise's verdict, which replaces the narration
- * @param isBesideCode the column is narrow, so in a low window the charts give way to the diagram
- */
-export function RunColumn({ line, isBesideCode = false }: { line?: ReactNode; isBesideCode?: boolean }) {
-  const isCramped = useMedia(LOW_WINDOW) && isBesideCode;
-  // A verdict or a guide's card replaces the charts. Without charts, the effect of a setting would not be visible.
-  const hasCharts = !useGuide(isGuideLeading) && !line && !isCramped;
-  return (
-    <div className={classes(styles.middle, isCramped && styles.cramped)}>
-      <ErrorGuard what="The system">
-        <ViewArea tools={<ViewTools />} Settings={hasCharts ? MainSettings : undefined} />
-      </ErrorGuard>
-      {line ? (
-        <div className={styles.verdictSheet}>
-          <VerdictSheet>{line}</VerdictSheet>
-        </div>
-      ) : (
-        <TimeSheet foldsCharts={isCramped} />
-      )}
-    </div>
-  );
-}
-
-/** The diagram and the timeline, with the open tools to their right. Panel sizes are remembered. */
-export function Workbench() {
+/** The widths of the tools are remembered. */
+export function Workbench({ banner }: { banner?: ReactNode }): ReactNode {
   const isLab = useLab(isRegularLab);
   const tools = usePrefs((prefs) => prefs.tools).filter((id) => isLab || !LAB_ONLY_TOOLS.includes(id));
-  const toolsPx = tools.reduce((sum, id) => sum + (id === 'code' ? CODE_WIDTH_PX : TOOL_WIDTH_PX), 0);
-  const fitSideBySide = useMedia(`(min-width: ${MIN_RUN_WIDTH_PX + toolsPx}px)`);
-  // A shared column has the width of its widest tool.
-  const widest = tools.includes('code') ? (['code'] as const) : tools.slice(0, 1);
-  const columnIds = fitSideBySide ? tools : widest;
-  const columns = usePanelSizes('faultline.tools', ['middle', ...columnIds.map(panelIdOf)]);
+  const wantsAllCharts = usePrefs((prefs) => prefs.moreCharts);
+  const { charts, belowChart, toolColumns } = arrangeColumns(tools, useWindowWidth(), wantsAllCharts);
+  const sizes = usePanelSizes('faultline.tools', ['middle', ...toolColumns.map(panelIdOf)]);
+  const hasChartColumn = charts === 'column' || charts === 'narrow column';
   return (
-    <Group className={styles.workbench} orientation="horizontal" {...columns}>
-      <Panel id="middle" minSize="480px">
-        <RunColumn isBesideCode={tools.includes('code')} />
+    <Group orientation="horizontal" {...sizes}>
+      <Panel id="middle" minSize="556px">
+        <HasChartColumn value={hasChartColumn}>
+          <RunColumn banner={banner} charts={charts === 'row' && <ChartsBelow />} />
+        </HasChartColumn>
       </Panel>
-      {columnIds.map((id) => (
-        <Fragment key={id}>
+      {toolColumns.map((ids) => (
+        <Fragment key={panelIdOf(ids)}>
           <Separator aria-label="Resize the panel" />
-          <Panel id={panelIdOf(id)} {...(id === 'code' ? CODE_SIZES : TOOL_SIZES)}>
-            <ToolColumn ids={fitSideBySide ? [id] : tools} chainIn={tools.at(-1)} />
+          <Panel id={panelIdOf(ids)} {...(ids.includes('code') ? CODE_SIZES : TOOL_SIZES)}>
+            <ToolStack ids={ids} chainIn={tools.at(-1)} />
           </Panel>
         </Fragment>
       ))}
+      {hasChartColumn && (
+        <ChartsBeside isNarrow={charts === 'narrow column'}>
+          {belowChart.length > 0 && <ToolStack ids={belowChart} chainIn={tools.at(-1)} />}
+        </ChartsBeside>
+      )}
     </Group>
   );
 }
@@ -97,7 +59,7 @@ export function Workbench() {
  * Tools one above the other.
  * @param chainIn the one tool of the page that shows the causal chain of *Why?*
  */
-function ToolColumn({ ids, chainIn }: { ids: readonly ToolId[]; chainIn?: ToolId }) {
+function ToolStack({ ids, chainIn }: { ids: readonly ToolId[]; chainIn?: ToolId }): ReactNode {
   return (
     <Group orientation="vertical">
       {ids.map((id, index) => (

@@ -1,13 +1,19 @@
 /** Chooses the diagram layout for a lesson. */
 import { lessonStepsOf, type Lesson } from '../../../scenario/lesson';
 import type { Opening } from '../../../scenario/types';
+import { useLab } from '../run/store';
+import { compoundFixOf } from './fix';
 import { useLessonProgress } from './store';
 
 /** The layout that the lesson uses in place of the lab's. A step's layout stays after an action of the user. */
 export function useLessonLayout(): Opening | undefined {
   const { lesson, isOffered, isHealthy, staged, next, seen } = useLessonProgress();
+  const isFixOn = useLab((state) => compoundFixOf(state)?.isOn);
   if (!lesson || !isOffered) return undefined;
-  return lessonLayout(lesson, isHealthy || seen.length === 0 ? 0 : (staged?.index ?? next) + 1);
+  const step = isHealthy || seen.length === 0 ? 0 : (staged?.index ?? next) + 1;
+  if (staged || isFixOn === undefined) return lessonLayout(lesson, step);
+  // The fix is step 2, and may have other components. The user can switch it at any time.
+  return lessonLayout(lesson, isFixOn ? Math.max(step, 2) : Math.min(step, 1));
 }
 
 /** @param step the number of a lesson step, from 1, or 0 before the first */

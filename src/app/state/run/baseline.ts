@@ -83,18 +83,24 @@ export async function swapWithBaseline(): Promise<void> {
  * @param changed the changed knobs; by default all. Earlier inputs that change them are left out
  */
 export async function restartWithKnobs(knobs: RunSpec['knobs'], changed?: readonly string[]): Promise<void> {
+  const { baseline, trial } = useLab.getState();
+  await (baseline && !trial ? replayWithKnobs(knobs, changed) : controller.restart(knobs));
+}
+
+/** Repeats the run up to the current time with other knobs, as one undo step. @returns whether that worked */
+export async function replayWithKnobs(
+  knobs: RunSpec['knobs'],
+  changed?: readonly string[],
+): Promise<boolean> {
   const state = useLab.getState();
   const resumePoint = controller.resumePoint();
-  if (!state.baseline || state.trial || !resumePoint) {
-    await controller.restart(knobs);
-    return;
-  }
+  if (!resumePoint) return false;
   const { inputs } = currentBranch(resumePoint.spec.log);
   const isReplaced = (input: Clip['input']): boolean =>
     isKnobChange(input) &&
     (!changed || changed.some((target) => knobAliases(state, target).has(input.target)));
   const log = changeBranch(resumePoint.spec.log, { inputs: inputs.filter((input) => !isReplaced(input)) });
-  await openAtCurrentTime(
+  return openAtCurrentTime(
     markSameRun({ ...resumePoint.spec, knobs, log }, resumePoint.spec),
     'other settings',
   );

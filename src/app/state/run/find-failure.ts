@@ -161,3 +161,7 @@ export async function returnToPreviousRun(): Promise<void> {
   const start = { spec, at: position, playing: false };
   if (await controller.openUndoable('leave what was found', start)) controller.setSpeed(speed);
 }
+
+export function dismissSearchResult(): void {
+  useFailureSearch.setState({ says: null });
+}

@@ -60,7 +60,7 @@ function previewOf({
   value,
 }: PendingValue): ForecastPreview | null {
   const act = inputFor?.(value);
-  // A guide hides the charts and may be asking for a prediction. A replay has moved the run to another time.
+  // A guide may be asking for a prediction. A replay has moved the run to another time.
   if (!act || isGuideLeading(useGuide.getState()) || controller.leaveReplay) return null;
   const [before, after] = [valueText(spec, from), valueText(spec, value)];
   if (value === from || problem(value) !== null) {

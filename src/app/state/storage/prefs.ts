@@ -95,3 +95,13 @@ export function closeTool(id: ToolId): void {
     pinned: pinned.filter((tool) => tool !== id),
   }));
 }
+
+export function togglePinned(id: ToolId): void {
+  usePrefs.setState(({ pinned }) => ({
+    pinned: pinned.includes(id) ? pinned.filter((tool) => tool !== id) : [...pinned, id],
+  }));
+}
+
+export function setMoreCharts(moreCharts: boolean): void {
+  usePrefs.setState({ moreCharts });
+}

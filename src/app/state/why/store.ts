@@ -6,7 +6,7 @@ import type { Replay, CausalChain, WhyQuery } from '../../../protocol/messages';
 import { usePrefs } from '../storage/prefs';
 import { controller } from '../run/controller';
 import { notify, useLab } from '../run/store';
-import { showPanel, useSheet, WIDE_SCREEN, type SheetId } from '../sheet';
+import { hideTool, showPanel, useSheet, WIDE_SCREEN, type SheetId } from '../sheet';
 import { highlightsOf, type ChainHighlights } from './highlights';
 
 interface WhyState {
@@ -48,9 +48,9 @@ export async function showChain(query: WhyQuery): Promise<void> {
 
 /** The panel in which to show the chain: the one that is open already, at the side or as a sheet. */
 function panelForChain(): SheetId {
-  if (matchMedia(WIDE_SCREEN).matches) return usePrefs.getState().tools.at(-1) ?? 'more';
+  if (matchMedia(WIDE_SCREEN).matches) return usePrefs.getState().tools.at(-1) ?? 'why';
   const { open } = useSheet.getState();
-  return open === null || open === 'labs' || open === 'charts' ? 'more' : open;
+  return open === null || open === 'labs' || open === 'charts' ? 'why' : open;
 }
 
 /**
@@ -61,6 +61,7 @@ export function closeChain(): boolean {
   const { chain, resumesOnClose } = useWhy.getState();
   if (chain === null) return false;
   useWhy.setState({ chain: null, lit: null, resumesOnClose: false });
+  hideTool('why');
   if (resumesOnClose && useLab.getState().life === 'paused') controller.play();
   return true;
 }

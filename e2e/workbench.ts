@@ -1,0 +1,98 @@
+/** The page object of the shell around a run. Tests reach its regions, tabs and menus through it. */
+import { expect, type Locator, type Page } from '@playwright/test';
+
+const button = (within: Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true });
+
+class Workbench {
+  readonly page: Page;
+  readonly topBar: Locator;
+  readonly faults: Locator;
+  readonly mainSettings: Locator;
+  readonly narration: Locator;
+  readonly mainButton: Locator;
+  readonly transport: Locator;
+  readonly play: Locator;
+  readonly timeline: Locator;
+  readonly undo: Locator;
+  readonly reset: Locator;
+  readonly charts: Locator;
+
+  constructor(page: Page) {
+    this.page = page;
+    this.topBar = page.getByRole('banner');
+    this.faults = page.getByRole('group', { name: 'Faults', exact: true });
+    this.mainSettings = page.getByRole('group', { name: 'Main settings' });
+    this.narration = page.getByRole('region', { name: 'What happens' });
+    this.mainButton = page.locator('[data-main-button]');
+    this.transport = page.getByRole('contentinfo', { name: 'Time' });
+    this.play = button(this.transport, /^(Play|Pause)$/);
+    this.timeline = this.transport.getByRole('group', { name: 'Run over time' });
+    this.undo = button(this.transport, /^Undo/);
+    this.reset = button(this.transport, /^Reset/);
+    this.charts = page.getByRole('group', { name: 'Charts' });
+  }
+
+  fault(name: 'Crash' | 'Partition' | 'Spike' | 'Heal'): Locator {
+    return button(this.faults, new RegExp(`^${name}`)).first();
+  }
+
+  /** Chooses the item of the open menu whose title begins like this. */
+  async pick(title: string): Promise<void> {
+    const start = new RegExp(`^${title.replace(/[+().?]/g, '\\$&')}`);
+    const items = this.page.locator('[role^="menuitem"]').filter({ hasText: start });
+    await items.first().waitFor();
+    const exact = items.getByText(title, { exact: true });
+    await ((await exact.count()) > 0 ? exact : items).first().click();
+  }
+
+  /** Chooses a view, a tool or a comparison: by its own button if this window has one, or else from *More*. */
+  async choose(title: string): Promise<void> {
+    const more = button(this.topBar, /^(More|Views and tools)$/);
+    await more.waitFor();
+    const isTab = ['Diagram', 'State machine', 'Sequence'].includes(title);
+    if (await button(this.topBar, isTab ? 'Diagram' : title).isVisible())
+      return button(this.topBar, title).click();
+    await more.click();
+    await this.pick(title);
+  }
+
+  /** Opens a tool. Settings are all shown. @returns its region */
+  async openTool(name: string): Promise<Locator> {
+    const tool = this.page.getByRole('region', { name, exact: true });
+    if (!(await tool.isVisible())) await this.choose(name);
+    await expect(tool).toBeVisible();
+    await expect(tool.getByText('Loading…')).toHaveCount(0);
+    const all = button(tool, /^All \d+ settings/);
+    if (name === 'Settings' && (await all.isVisible())) await all.click();
+    return tool;
+  }
+
+  /** Opens a view beside the diagram, or in its place. @returns its region */
+  async openView(name: string): Promise<Locator> {
+    await this.choose(name === 'Sequence diagram' ? 'Sequence' : name);
+    return this.page.getByRole('region', { name, exact: true });
+  }
+
+  async share(title = 'Copy link'): Promise<void> {
+    await button(this.topBar, 'Share').click();
+    await this.pick(title);
+  }
+
+  async help(title: string): Promise<void> {
+    await button(this.topBar, /^(Help|More)$/)
+      .last()
+      .click();
+    await this.pick(title);
+  }
+
+  async addToTalk(): Promise<void> {
+    const own = button(this.topBar, 'Add to talk');
+    if (await own.isVisible()) return own.click();
+    await button(this.topBar, /^(Your talk|Share)$/)
+      .last()
+      .click();
+    await this.pick('Add to talk');
+  }
+}
+
+export const workbench = (page: Page): Workbench => new Workbench(page);

@@ -1,0 +1,56 @@
+/** The live charts of a run, one above the other. Their plots share a left edge, so that the lines of faults align. */
+import { useRef, type ReactNode } from 'react';
+import { classes } from '../../../ui/classes';
+import { useSize } from '../../../ui/use-size';
+import { axisWidthOf } from '../model/layout';
+import { ChartCard } from './chart-card';
+import styles from './charts.module.css';
+import { useShownRow } from './use-row';
+
+/** Heights of a chart: with numbers only, the lowest with a plot, and the lowest with its numbers in a row of their own. */
+const HEIGHT_PX = { folded: 36, plotted: 120, roomy: 170 };
+/** Fits `100 %` and `500 ms`, so that the plots stay in place when a scale changes. */
+const MIN_AXIS_PX = 52;
+
+interface ChartColumnProps {
+  /** With `all`, the column scrolls. */
+  shows: 'first' | 'default' | 'all';
+  /** A chart to put first, such as that of a guide's slide. It replaces the chart with this id. */
+  lead?: { id: string; chart: ReactNode };
+}
+
+export function ChartColumn({ shows, lead }: ChartColumnProps): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const heightPx = useSize(box)?.height ?? 0;
+  const current = useShownRow(shows === 'all');
+  const leadCount = lead ? 1 : 0;
+  const charts = [...(current?.row.first ?? []), ...((shows === 'all' && current?.row.more) || [])]
+    .filter(({ id }) => id !== lead?.id)
+    .slice(0, shows === 'first' ? 1 - leadCount : undefined);
+  const count = leadCount + charts.length;
+  const fitting = Math.floor((heightPx - count * HEIGHT_PX.folded) / (HEIGHT_PX.plotted - HEIGHT_PX.folded));
+  const plottedCount = shows === 'all' ? count : Math.max(1, fitting);
+  const axisPx = Math.max(MIN_AXIS_PX, ...charts.map((chart) => axisWidthOf(chart, 12)));
+  return (
+    <div
+      ref={box}
+      className={classes(styles.column, shows === 'all' && styles.scrolls)}
+      role="group"
+      aria-label="Charts"
+    >
+      {lead?.chart}
+      {current &&
+        charts.map((chart, i) => (
+          <ChartCard
+            key={chart.id}
+            {...current}
+            chart={chart}
+            index={i}
+            axisPx={axisPx}
+            isLow={shows !== 'all' && !chart.isLesson && heightPx / count < HEIGHT_PX.roomy}
+            isFolded={leadCount + i >= plottedCount}
+          />
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,96 @@
+/** The entries of the top bar's menus. Each function is called while its menu is open. */
+import { CODE_LAB } from '../../../scenario/types';
+import type { MenuGroup, MenuItem } from '../../../ui/menu';
+import { compareCommands } from '../../features/compare/compare-commands';
+import { EXPORTS, isOffered } from '../../features/export/export-list';
+import { editCopy } from '../../features/open-system/edit-copy';
+import { shareMoment } from '../../features/share/actions';
+import { isRegularLab } from '../../features/share/title';
+import { talkCommands } from '../../features/talk/actions';
+import { shortcutOf } from '../../state/actions/keys';
+import {
+  openFailureSearch,
+  openGlossary,
+  openHelp,
+  openPalette,
+  openResilienceDialog,
+} from '../../state/dialogs';
+import { useLab } from '../../state/run/store';
+import { showPanel } from '../../state/sheet';
+import { currentTheme, toggleTheme } from '../../state/storage/prefs';
+import { LAB_ONLY_TOOLS, TOOL_TITLES, type ToolId } from '../../state/tools';
+
+function item(title: string, run: () => void, shortcut?: string): MenuItem {
+  return {
+    id: title,
+    title,
+    shortcut,
+    // The menu would pass its event.
+    run: () => {
+      run();
+    },
+  };
+}
+
+/** Of the given tools, those that the run with this id has. An exercise has no settings either. */
+export function toolsOf(labId: string, ids: readonly ToolId[]): ToolId[] {
+  if (isRegularLab({ labId })) return [...ids];
+  return ids.filter(
+    (id) => !LAB_ONLY_TOOLS.includes(id) && !(id === 'controls' && labId.startsWith(CODE_LAB)),
+  );
+}
+
+export function panelItems(ids: readonly ToolId[]): MenuItem[] {
+  return toolsOf(useLab.getState().labId, ids).map((id) =>
+    item(TOOL_TITLES[id], () => {
+      showPanel(id);
+    }),
+  );
+}
+
+export function toolGroups(): MenuGroup[] {
+  const state = useLab.getState();
+  const tools = [
+    ...panelItems(['inspect', 'log', 'interview']),
+    item('Break it for me', () => {
+      openResilienceDialog('report');
+    }),
+    item('Find a failure', openFailureSearch),
+    ...(isRegularLab(state) ? [item('Edit a copy', editCopy)] : []),
+  ];
+  return [
+    { title: 'Tools', items: tools },
+    { title: 'Compare', items: compareCommands(state).filter(({ refusal }) => typeof refusal !== 'string') },
+  ];
+}
+
+export function shareGroups(): MenuGroup[] {
+  const views = useLab.getState().lab?.views ?? [];
+  return [
+    {
+      title: '',
+      items: [
+        {
+          ...item('Copy link', () => void shareMoment()),
+          note: 'to this moment, also as an embed or a file',
+        },
+      ],
+    },
+    { title: 'Download', items: EXPORTS.filter((choice) => isOffered(choice, views)) },
+  ];
+}
+
+export function talkGroups(): MenuGroup[] {
+  const items = talkCommands(useLab.getState());
+  return items.length > 0 ? [{ title: 'Your talk', items }] : [];
+}
+
+export function helpGroups(): MenuGroup[] {
+  const items = [
+    item('Commands', openPalette, shortcutOf('palette')),
+    item('Keyboard shortcuts', openHelp, '?'),
+    item('Glossary', openGlossary),
+    item(currentTheme() === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme),
+  ];
+  return [{ title: `Faultline ${String(import.meta.env.VERSION)}`, items }];
+}

@@ -1,0 +1,52 @@
+/** The main column of a run on a wide screen: toolbar, diagram, narration and transport. Only the diagram can scroll. */
+import type { ReactNode } from 'react';
+import { classes } from '../../../ui/classes';
+import { Transport } from '../../features/timeline/transport';
+import { ReplaySlot } from '../../features/why/replay-slot';
+import { isGuideLeading, useGuide } from '../../state/guide';
+import { ErrorGuard } from '../../state/loading/guard';
+import { useWhy } from '../../state/why/store';
+import { ViewArea } from '../../views/view-area';
+import { NarrationSlot } from './narration-slot';
+import { RunBanners } from './run-banners';
+import { Toolbar } from './toolbar';
+import styles from './workbench.module.css';
+
+interface RunColumnProps {
+  /** An exercise's verdict, which replaces the narration. */
+  line?: ReactNode;
+  /** The page's own banner, such as that of an outage. */
+  banner?: ReactNode;
+  /** On a tablet, the row of charts. */
+  charts?: ReactNode;
+}
+
+export function RunColumn({ line, banner, charts }: RunColumnProps): ReactNode {
+  const hasGuide = useGuide(({ guide }) => guide !== null);
+  const isGuided = useGuide(isGuideLeading);
+  const isReplaying = useWhy(({ replay }) => replay !== null);
+  const hasTallCard = hasGuide || isReplaying || line !== undefined;
+  return (
+    <div className={styles.runColumn}>
+      <Toolbar hasSettings={line === undefined} />
+      <RunBanners>{banner}</RunBanners>
+      <div className={classes(styles.diagram, hasTallCard && styles.aboveCard)}>
+        <ErrorGuard what="The system">
+          <ViewArea />
+        </ErrorGuard>
+      </div>
+      <div className={styles.below}>
+        <div className={styles.narration}>
+          <NarrationSlot verdict={line} />
+        </div>
+        {!isGuided && charts}
+        <div className={styles.transport}>
+          <ErrorGuard what="The timeline">
+            <Transport />
+          </ErrorGuard>
+        </div>
+        {!isGuided && <ReplaySlot />}
+      </div>
+    </div>
+  );
+}
