@@ -10,6 +10,8 @@ interface CommonSpec {
   help: string;
   /** The parameter cannot change during a run: a new value restarts the run. */
   restarts?: boolean;
+  /** The parameter injects a fault, which *Heal* ends. It is no choice of design or workload. Its default is healthy. */
+  isFault?: true;
   /** The control is shown only while these other parameters of the same node have one of the named values. */
   when?: Condition | readonly Condition[];
   /** Advice on values that are allowed but unwise. The page shows it at the control. */

@@ -113,6 +113,7 @@ export function crashParam<const O extends readonly { value: string; title: stri
     help: 'The node crashes once, when the next transaction reaches this point.',
     options: [{ value: 'never', title: 'never', help: 'the node does not crash' }, ...options],
     default: 'never',
+    isFault: true,
   });
 }
 

@@ -38,7 +38,6 @@ import { LinkEdgeView, type LinkEdge } from './link-edge';
 import { MessageLayer } from './message-layer';
 import { NodeCard, type CardNode } from './node-card';
 import { leastHealthy } from './group-summary';
-import { PartitionTool } from './partition';
 import { openActionMenu } from './open-menu';
 import { Faults } from './faults';
 import { useOverlay } from './overlay';
@@ -190,7 +189,6 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
             <TransformedNextMessage scene={scene} boxes={boxes} diagram={diagram} corner={covered} />
           )}
           <Faults placed={laidOut} boxes={boxes} corner={covered} />
-          <PartitionTool boxes={boxes} />
         </>
       )}
       <OpenedWires diagram={diagram} scene={scene} opened={options.opened} />

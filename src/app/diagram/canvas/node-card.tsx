@@ -78,6 +78,7 @@ export const NodeCard = memo(function NodeCard({
   const isCurrentRun = useSide() === 'own';
   const summary = useCardSummary(id, data.members);
   const isGroup = data.members.length > 1;
+  const drawnIds = isCurrentRun ? data.members.join(' ') : undefined;
   const fault = useLab((state) => (isCurrentRun ? faultLabelOf(state, id) : ''));
   const highlights = useHighlightClasses(id, data.members, isCurrentRun);
   const isBlamed = useBlamed(
@@ -119,7 +120,7 @@ export const NodeCard = memo(function NodeCard({
   if (level === 'opened') {
     return (
       <>
-        <div className={classes(classNames, styles.opened)}>
+        <div className={classes(classNames, styles.opened)} data-draws={drawnIds}>
           <Handles />
           <OpenedDetail
             id={id}
@@ -138,7 +139,7 @@ export const NodeCard = memo(function NodeCard({
     <>
       {isGroup && <span className={styles.groupStack} />}
       <Tip text={standIn ? `${STAND_INS[standIn].tip} ${tip}` : tip} isPassive>
-        <div className={classNames}>
+        <div className={classNames} data-draws={drawnIds}>
           <Handles />
           <div className={styles.content} data-level={level}>
             <header className={styles.head}>

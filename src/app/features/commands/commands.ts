@@ -5,7 +5,7 @@ import type { NodeDetails } from '../../../protocol/messages';
 import { OWN_LAB } from '../../../scenario/types';
 import { requestFit } from '../../diagram/canvas/fit';
 import { compareCommands, compareEntry } from '../compare/compare-commands';
-import { disarmPartition, usePartitionTool } from '../../diagram/canvas/partition-tool';
+import { armTool, disarmTool, useFaultTool } from '../../state/actions/fault-tool';
 import { formatSpeed } from '../../../ui/format';
 import { guideCommands } from '../guide/guide-commands';
 import { openCardCommand } from '../../diagram/detail/command';
@@ -86,7 +86,7 @@ export function keyCommands(state: LabState): Command[] {
     make('stage', 'Present', present),
     make('help', 'Keyboard shortcuts', openHelp),
     make('leave', 'Leave', () => {
-      if (usePartitionTool.getState().armed) disarmPartition();
+      if (useFaultTool.getState().armed) disarmTool();
       else if (!closeChain()) select(null);
     }),
   ];
@@ -206,8 +206,7 @@ function systemCommands(state: LabState): Command[] {
       keywords: ['split', 'network', 'partition'],
     }),
     make('partition', 'Draw partition', () => {
-      showCanvas();
-      usePartitionTool.setState({ armed: true });
+      armTool('partition');
     }),
   ];
 }

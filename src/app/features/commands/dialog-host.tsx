@@ -3,6 +3,8 @@ import { useEffect, type ComponentType, type ReactNode } from 'react';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { showCanvas } from '../../state/sheet';
 import { useDialogs } from '../../state/dialogs';
+import { disarmTool, useFaultTool } from '../../state/actions/fault-tool';
+import { ArmedTool } from '../faults/parts';
 import { FileDrop } from './file-drop';
 import { listenToKeys } from './key-listener';
 import { PlainDialog } from './plain-dialog';
@@ -60,6 +62,7 @@ export function ReportHost() {
 /** The keyboard commands of a lab, its dialogs, and the area for dropped files. */
 export function Dialogs({ drop = <FileDrop /> }) {
   const open = useDialogs((dialogs) => dialogs.open);
+  const armed = useFaultTool((tool) => tool.armed);
   useEffect(() => {
     const stopListening = listenToKeys();
     // Preload the palette on the first key press, which may be the modifier of the palette's shortcut.
@@ -69,12 +72,14 @@ export function Dialogs({ drop = <FileDrop /> }) {
       stopListening();
       window.removeEventListener('keydown', preload);
       useDialogs.setState({ open: null, resume: false });
+      disarmTool();
       showCanvas();
     };
   }, []);
   return (
     <>
       {drop}
+      {armed && <ArmedTool key={armed} tool={armed} />}
       {open === 'palette' && <Palette />}
       {open === 'help' && <Help />}
       {open === 'glossary' && <Glossary />}

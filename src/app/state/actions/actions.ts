@@ -5,8 +5,9 @@ import { labEntries } from '../../../labs/index';
 import type { ActionRequest, NodeDetails, SummaryView } from '../../../protocol/messages';
 import { CRASH_HELP, KILL_HELP } from '../down-labels';
 import { controller } from '../run/controller';
+import { labelOf } from '../run/naming';
 import { isSource } from '../run/nodes';
-import { whyNothingToHeal, activeFaults, hasIsolateFault } from '../run/active-faults';
+import { whyNothingToHeal, activeFaults, hasIsolateFault, HEAL_ALL, healingInputs } from '../run/active-faults';
 import { actOnMessage } from '../run/steps';
 import { useLab } from '../run/store';
 import { useShare } from '../share';
@@ -215,14 +216,28 @@ export function messageActions(from: string, to: string, number: number): Action
   return [{ title: `Message from ${from} to ${to}`, actions }];
 }
 
-/** Ends every active fault. */
+/** Sends the healing inputs together, so that they have the same time and are one undo step. */
+async function healAll(): Promise<void> {
+  if (controller.leaveReplay) await controller.leaveReplay();
+  const state = useLab.getState();
+  const label = labelOf(HEAL_ALL);
+  const responses = await Promise.all(healingInputs(state).map((act) => controller.request('act', { ...act, label })));
+  const [first, ...later] = responses.filter((response) => response !== null);
+  if (!first) return;
+  controller.noteInput(HEAL_ALL, { ...first, log: (later.at(-1) ?? first).log });
+  // The inputs take effect a microsecond after the playhead, so a paused run would not show them.
+  if (state.life === 'paused') await controller.request('runUntil', { us: state.position.us + 1 });
+  controller.refresh();
+}
+
+/** Ends every active fault, including those that are settings. */
 export function healEverything(): Action {
   return {
     id: 'heal',
     title: 'Heal everything',
     shortcut: 'H',
     refusal: whyNothingToHeal(useLab.getState()),
-    run: inputHandler('heal', ''),
+    run: () => void healAll(),
   };
 }
 

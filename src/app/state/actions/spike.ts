@@ -16,6 +16,10 @@ export interface SpikeChoice {
 
 export const useSpike = create<SpikeChoice>(() => ({ factor: 10, seconds: 5, clients: null }));
 
+export function chooseSpike(choice: Partial<SpikeChoice>): void {
+  useSpike.setState(choice);
+}
+
 /** The groups of traffic sources. A source without a group is its own. */
 export function clientGroups({ opened }: LabState): string[] {
   const sources = (opened?.nodes ?? []).filter(({ isSource, present }) => isSource && present);

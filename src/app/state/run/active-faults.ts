@@ -1,19 +1,26 @@
 /**
  * Finds the injected faults that are active at the playhead. A `Clip` is an input with its interval on the timeline.
  */
-import type { Clip } from '../../../protocol/messages';
+import type { ActionRequest, Clip } from '../../../protocol/messages';
 import { faultTag } from '../../../scenario/input-label';
+import { faultSettingResets } from './fault-settings';
 import type { LabState } from './store';
 
+type HealState = Pick<LabState, 'clips' | 'position' | 'summaries' | 'spec' | 'opened'>;
+
+export const HEAL_ALL: ActionRequest = { action: 'heal', target: '', args: [] };
+
 /**
- * The active inputs, without knob changes, which are not faults. In a paused run, a new input gets the next microsecond
- * as its time. So a fault that it begins counts as active, and one that it ends does not.
+ * The inputs in force. In a paused run, a new input gets the next microsecond as its time. So a fault that it begins
+ * counts as active, and one that it ends does not.
  */
-export function activeClips({ clips, position: { us } }: Pick<LabState, 'clips' | 'position'>): Clip[] {
-  return clips.filter(
-    ({ input, endsAtUs }) =>
-      input.action !== 'set' && input.atUs <= us + 1 && (endsAtUs === null || endsAtUs > us + 1),
-  );
+function openClips({ clips, position: { us } }: Pick<LabState, 'clips' | 'position'>): Clip[] {
+  return clips.filter(({ input, endsAtUs }) => input.atUs <= us + 1 && (endsAtUs === null || endsAtUs > us + 1));
+}
+
+/** The active inputs, without knob changes. */
+export function activeClips(state: Pick<LabState, 'clips' | 'position'>): Clip[] {
+  return openClips(state).filter(({ input }) => input.action !== 'set');
 }
 
 /** A label for the latest active fault on a node; empty for none. */
@@ -36,10 +43,16 @@ export function hasIsolateFault(state: Pick<LabState, 'clips' | 'position'>, id:
   return activeFaults(state).some(({ input }) => input.action === 'isolate' && input.target === id);
 }
 
-/** The reason why there is nothing to heal; null when there is a fault. */
-export function whyNothingToHeal(state: Pick<LabState, 'clips' | 'position' | 'summaries'>): string | null {
+/** The inputs that end all faults. Settings come first, so that they do not crash a restarted node again. */
+export function healingInputs(state: HealState): ActionRequest[] {
   const { clips, summaries, position } = state;
   const isBeingHealed = clips.some(({ input }) => input.action === 'heal' && input.atUs === position.us + 1);
   const hasDownNode = !isBeingHealed && Object.values(summaries).some(({ life }) => life === 'down');
-  return hasDownNode || activeFaults(state).length > 0 ? null : 'There is nothing to heal.';
+  const resets = faultSettingResets(state, openClips(state));
+  return hasDownNode || activeFaults(state).length > 0 ? [...resets, HEAL_ALL] : resets;
+}
+
+/** The reason why there is nothing to heal; null when there is a fault. */
+export function whyNothingToHeal(state: HealState): string | null {
+  return healingInputs(state).length > 0 ? null : 'There is nothing to heal.';
 }

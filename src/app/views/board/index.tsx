@@ -13,7 +13,7 @@ import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, KeyList, Loading } from '../frame';
 import { viewTitle } from '../titles';
 import { QuorumProgress } from './quorum-progress';
-import { Faults, ValueArrows, BoardPartitionTool, StatusLine } from './overlays';
+import { Faults, ValueArrows, NodeColumns, StatusLine } from './overlays';
 import styles from './board.module.css';
 import {
   fitRowsToHeight,
@@ -104,7 +104,7 @@ function BoardView({
         {layout && <CellCanvas table={table} layout={layout} />}
         {layout && <BoardLabels table={table} layout={layout} />}
         {layout && hasPills && <ValueArrows table={table} layout={layout} />}
-        {layout && hasPills && <BoardPartitionTool table={table} layout={layout} />}
+        {layout && !table.frame.hasPlainColumns && <NodeColumns table={table} layout={layout} />}
       </div>
       {hasPills ? (
         <StatusLine verdict={verdict} />

@@ -1,9 +1,8 @@
-/** The overlays of a board with labelled cells: faults, arrows, the partition tool, and the status line below it. */
-import { ReactFlowProvider } from '@xyflow/react';
+/** The overlays of a board with labelled cells: faults, arrows, the nodes' columns, and the status line below it. */
+import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { BoardFrame } from '../../../nodes/serving/view';
 import type { SummaryView } from '../../../protocol/messages';
-import { PartitionTool } from '../../diagram/canvas/partition';
 import { Drawing } from '../../diagram/detail/drawing';
 import { NONE, useLab } from '../../state/run/store';
 import { describeClients } from '../ring/words';
@@ -65,16 +64,11 @@ export function ValueArrows({ table, layout }: OverlayProps) {
   );
 }
 
-/** Lets the user partition the network by drawing a line between two columns. */
-export function BoardPartitionTool({ table: { frame }, layout: { left, top, cellW, cellH } }: OverlayProps) {
-  const boxes = new Map(
-    frame.columns.map((id, i) => [id, { x: left + i * cellW, y: top, width: cellW, height: cellH }]),
-  );
-  return (
-    <ReactFlowProvider>
-      <PartitionTool boxes={boxes} />
-    </ReactFlowProvider>
-  );
+/** Marks each node's column for the fault tools. A dense board has no room to label them all. */
+export function NodeColumns({ table: { frame, rows }, layout: { left, top, cellW, cellH } }: OverlayProps): ReactNode {
+  return frame.columns.map((id, i) => (
+    <i key={id} className={styles.nodeColumn} data-draws={id} style={{ left: left + i * cellW, width: cellW, height: top + rows.length * cellH }} />
+  ));
 }
 
 /** The status line: the board's conclusion and, unless that is a violation, how the clients are doing. */

@@ -96,6 +96,7 @@ export const Arcs = memo(function Arcs({
       key={id}
       d={d}
       className={styles.arc}
+      data-draws={id}
       style={{ fill: nodeStyles.get(id)?.colour }}
       onClick={(event) => {
         selectSpot({ kind: 'node', id }, event.currentTarget.ownerSVGElement ?? event.currentTarget, event);

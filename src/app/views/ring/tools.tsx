@@ -1,7 +1,7 @@
-/** Adds the main diagram's partition tool to the ring. */
+/** Adds the main diagram's partition lines to the ring. */
 import { ReactFlowProvider } from '@xyflow/react';
 import { memo } from 'react';
-import { PartitionTool, PartitionLines } from '../../diagram/canvas/partition';
+import { PartitionLines } from '../../diagram/canvas/partition';
 import type { RingViewLayout } from './view-layout';
 
 export const RingTools = memo(function RingTools({ stage }: { stage: RingViewLayout }) {
@@ -10,10 +10,9 @@ export const RingTools = memo(function RingTools({ stage }: { stage: RingViewLay
     ? new Map([...stage.boxes].filter(([id]) => stage.centres.has(id)))
     : stage.boxes;
   return (
-    // These components read the pan and zoom from React Flow, so they need a provider even though the ring has neither.
+    // The lines read the pan and zoom from React Flow, so they need a provider even though the ring has neither.
     <ReactFlowProvider>
       <PartitionLines boxes={partitionBoxes} isNamed={stage.apart !== null} />
-      <PartitionTool boxes={stage.boxes} />
     </ReactFlowProvider>
   );
 });

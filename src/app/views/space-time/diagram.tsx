@@ -1,5 +1,6 @@
 /** The canvas of the sequence diagram, with its keyboard navigation, tooltip and status messages. */
-import { useEffect, useRef, type KeyboardEvent } from 'react';
+import { useEffect, useRef, type KeyboardEvent, type ReactNode } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { formatMoment, formatSpan } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
@@ -25,6 +26,8 @@ import {
   useSpaceTime,
 } from './store';
 
+const MAX_TARGET_PX = 120;
+
 /** The diagram on one canvas. All actions are possible by pointer and by keys. */
 export function Diagram() {
   const box = useRef<HTMLDivElement>(null);
@@ -47,6 +50,7 @@ export function Diagram() {
       }}
     >
       <canvas ref={canvas} className={styles.canvas} />
+      <Lifelines />
       <EventTooltip />
       <SelectionAnnouncement />
       <MissingDataNote />
@@ -132,6 +136,17 @@ function onKey(event: KeyboardEvent): void {
     }
   } else return;
   event.preventDefault();
+}
+
+/** Marks each node's lifeline for the fault tools, which cannot see what the canvas paints. */
+function Lifelines(): ReactNode {
+  const nodes = useLab(({ opened }) => opened?.nodes);
+  const xs = useSpaceTime(useShallow(() => [...currentViewport().xs]));
+  const width = useSpaceTime(() => Math.min(MAX_TARGET_PX, currentViewport().laneWidth));
+  return xs.map(
+    (left, i) =>
+      !Number.isNaN(left) && <i key={i} className={styles.lifeline} data-draws={nodes?.[i]?.id} style={{ left, width }} />,
+  );
 }
 
 /** The tooltip for the event under the pointer. */

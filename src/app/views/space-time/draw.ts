@@ -245,8 +245,9 @@ function drawNames(
     );
     const dim = lit && !lit.nodes.has(id);
     pen.fillStyle =
-      lit?.nodes.has(id) || i === focus ? palette.you : dim ? palette.ink3 : down ? palette.bad : palette.ink;
+      lit?.nodes.has(id) ? palette.you : dim ? palette.ink3 : down ? palette.bad : palette.ink;
     pen.fillText(truncateToWidth(pen, id, viewport.laneWidth - 4), x, HEADER_PX / 2);
+    if (i === focus) pen.fillRect(x - 14, HEADER_PX - 4, 28, 3);
   }
   pen.fillStyle = palette.ground;
   pen.fillRect(0, 0, GUTTER_PX - 6, HEADER_PX - 3);

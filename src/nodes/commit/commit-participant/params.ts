@@ -43,6 +43,7 @@ export const participantParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   lockTimeoutMs: real({
     title: 'Lock timeout',

@@ -94,6 +94,7 @@ export const memberParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   workMs: real({
     title: 'Processing time per message',

@@ -47,6 +47,7 @@ export const checkedServiceParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   deepLiveness: onOff({
     title: 'Deep liveness',

@@ -52,6 +52,7 @@ export const lockClientParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   stallMs: real({
     title: 'GC pause duration',

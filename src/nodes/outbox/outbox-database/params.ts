@@ -26,5 +26,6 @@ export const outboxDatabaseParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
 };

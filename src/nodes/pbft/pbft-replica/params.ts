@@ -33,6 +33,7 @@ export const params = {
         help: 'As the primary it proposes one request just before each view timeout would expire.',
       },
     ],
+    isFault: true,
   }),
   viewTimeoutMs: int({
     ...time,

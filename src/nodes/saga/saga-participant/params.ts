@@ -6,6 +6,7 @@ function share(title: string, help: string) {
   return real({
     title,
     help,
+    isFault: true,
     unit: '',
     min: 0,
     max: 1,

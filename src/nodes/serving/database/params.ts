@@ -44,6 +44,7 @@ export const databaseParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   ignoresVersions: onOff({
     title: 'Ignore expected versions',

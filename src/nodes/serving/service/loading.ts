@@ -58,6 +58,7 @@ export const loadingParams = {
     title: 'Crash on bad data',
     help: 'What the service loads crashes it. It restarts and loads again: a crash loop.',
     default: false,
+    isFault: true,
   }),
 };
 

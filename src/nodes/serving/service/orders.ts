@@ -13,6 +13,7 @@ export const orderParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   reportsTo: ref({
     title: 'Reports to',

@@ -39,6 +39,7 @@ export const serviceParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   failsFast: onOff({
     title: 'Fail fast',
@@ -52,6 +53,7 @@ export const serviceParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   hangMs: real({
     title: 'Hang time',

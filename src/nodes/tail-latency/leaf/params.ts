@@ -10,6 +10,7 @@ export const leafParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   slowMs: real({
     title: 'Slow request time',

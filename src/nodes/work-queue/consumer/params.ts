@@ -50,6 +50,7 @@ export const consumerParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   poisonRatio: real({
     title: 'Poison messages',
@@ -58,6 +59,7 @@ export const consumerParams = {
     min: 0,
     max: 1,
     default: 0,
+    isFault: true,
   }),
   poisonDoes: choice({
     title: 'On a poison message',

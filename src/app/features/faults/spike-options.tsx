@@ -2,7 +2,7 @@
 import { useId } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { Button } from '../../../ui/button';
-import { clientGroups, useSpike, type SpikeChoice } from '../../state/actions/spike';
+import { chooseSpike, clientGroups, useSpike, type SpikeChoice } from '../../state/actions/spike';
 import { isClosedLoop } from '../../state/run/naming';
 import { useLab } from '../../state/run/store';
 import styles from './spike-options.module.css';
@@ -49,7 +49,7 @@ function Choices({ title, options, chosen }: { title: string; options: readonly 
               name={name}
               checked={label === chosen}
               onChange={() => {
-                useSpike.setState(choice);
+                chooseSpike(choice);
               }}
             />
             {label}
