@@ -124,7 +124,7 @@ test('the palette shows the best match of what is typed', async ({ page }) => {
   await page.keyboard.press('Escape');
 });
 
-test('by the buttons below the canvas, by keys, by the palette, and by a knob @slow', async ({ page }) => {
+test('by the buttons of the toolbar, by keys, by the palette, and by a knob @slow', async ({ page }) => {
   await openLab(page, 'load-balancing');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
@@ -132,7 +132,7 @@ test('by the buttons below the canvas, by keys, by the palette, and by a knob @s
   await page.getByRole('button', { name: /^Spike ×10/ }).click();
   await expect(node(page, 'clients')).toContainText('spike ×10');
   await marks(page, 'Spike ×10');
-  const heal = page.getByRole('button', { name: /^Heal everything/ });
+  const heal = page.getByRole('button', { name: 'Heal', exact: true });
   // Traffic is no fault.
   await expect(heal).toBeDisabled();
 

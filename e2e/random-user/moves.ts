@@ -1,7 +1,8 @@
 /** What the random user does. A move is a few actions that belong together, and does nothing where it is not offered. */
 import { DRAWN } from '../bar-flaws';
+import { armFault, cutOffButton, drawBetween, TARGETS, toolHint } from '../fault-tools';
 import { goTo, openTool, seconds } from '../support';
-import { settle } from './screen';
+import { settle, targetsOf } from './screen';
 import type { User } from './user';
 
 type Move = (user: User) => Promise<void>;
@@ -60,8 +61,57 @@ const breakLink: Move = (user) => breakOneOf(user, LINKS);
 
 /** Spikes the traffic, heals everything, or adds or removes a member. */
 async function changeSystem(user: User): Promise<void> {
-  const buttons = ':is([aria-label="The whole system"], [role="group"][aria-label^="Size of"]) button';
-  if ((await user.click(buttons, /^(Partition|Size and length)/)) !== undefined) await runOn(user);
+  const buttons = ':is([aria-label="Faults"], [role="group"][aria-label^="Size of"]) button';
+  if ((await user.click(buttons, /^(Crash|Partition|Size and length)/)) !== undefined) await runOn(user);
+}
+
+async function arm(user: User, tool: 'Crash' | 'Partition'): Promise<void> {
+  await user.act(`arm ${tool}`, async () => {
+    await armFault(user.page, tool);
+    await user.page.mouse.move(0, 0);
+  });
+}
+
+/** Cancels a tool that has found nothing to do, and lets the fault of any other take effect. */
+async function finishTool(user: User): Promise<void> {
+  if (await toolHint(user.page).isVisible()) await user.press('Escape');
+  else await runOn(user);
+}
+
+async function crashWithTool(user: User): Promise<void> {
+  await arm(user, 'Crash');
+  await user.click('[data-armed="hint"] [aria-pressed]');
+  await user.click(TARGETS);
+  await finishTool(user);
+}
+
+/** Draws a line midway between two nodes. */
+async function drawPartition(user: User): Promise<void> {
+  await arm(user, 'Partition');
+  const [a, ...others] = await user.page.evaluate(targetsOf, TARGETS);
+  if (others.length > 0) {
+    const b = user.pick(others);
+    await user.act(`draw a line between ${a.name} and ${b.name}`, () => drawBetween(user.page, a, b));
+  }
+  await finishTool(user);
+}
+
+async function breakByKeyboard(user: User): Promise<void> {
+  const { page } = user;
+  const tool = user.pick(['Crash', 'Partition'] as const);
+  await user.act(`press Enter on ${tool}`, () => armFault(page, tool, 'keyboard'));
+  const count = await page.locator(TARGETS).count();
+  if (count > 1) {
+    if (user.pick([true, false])) await user.press(user.pick(['Tab', 'ArrowRight']));
+    await user.press('Enter');
+    if (tool === 'Partition') await user.act('press Enter on Cut off', () => cutOffButton(page).press('Enter'));
+  }
+  await finishTool(user);
+}
+
+/** Spikes, heals or undoes by a shortcut. */
+async function pressShortcut(user: User): Promise<void> {
+  await user.press(user.pick(['s', 'h', 'ControlOrMeta+z']));
 }
 
 async function changeSetting(user: User): Promise<void> {
@@ -131,7 +181,10 @@ async function undo(user: User): Promise<void> {
 
 const MOVES: readonly Move[] = [
   breakNode,
-  breakNode,
+  crashWithTool,
+  drawPartition,
+  breakByKeyboard,
+  pressShortcut,
   breakLink,
   changeSystem,
   changeSetting,

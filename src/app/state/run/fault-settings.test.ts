@@ -62,6 +62,8 @@ it.each(ALL_LABS)('Heal ends the fault settings of %s, however they were set, an
       nodes.flatMap((node) =>
         Object.entries(node.kind.params)
           .filter(([, spec]) => spec.isFault)
+          // In a group of several kinds, a name can have several meanings.
+.filter(() => nodes.every((other) => other[name] !== node[name] || other.kind === node.kind))
           .map(([param, spec]) => [`${node[name]}.${param}`, worstValue(spec)]),
       ),
     );

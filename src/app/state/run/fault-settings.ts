@@ -41,10 +41,10 @@ export function faultSettingResets(run: Run, openClips: readonly Clip[]): Action
     const [name, param] = splitTarget(target);
     const members = (run.spec?.scenario.nodes ?? [])
       .filter(({ id, group }) => id === name || group === name)
-      .flatMap((node) => checkNode(run, changes, node, param) ?? []);
-    const faulty = members.filter(({ isFaulty }) => isFaulty);
+      .map((node) => checkNode(run, changes, node, param));
+    const faulty = members.flatMap((member) => (member?.isFaulty ? member : []));
     const [first] = faulty;
-    const isUniform = first && members.every(({ healthy }) => healthy === first.healthy);
+    const isUniform = first && members.every((member) => member?.healthy === first.healthy);
     return (isUniform ? [{ ...first, id: name }] : faulty).map(({ id, healthy }) => ({
       action: 'set',
       target: `${id}.${param}`,
