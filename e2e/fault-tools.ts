@@ -1,13 +1,10 @@
 /** What users do with an armed Crash or Partition tool. */
 import type { Locator, Page } from '@playwright/test';
+import { workbench } from './workbench';
 
 export const TARGETS = '[data-armed="targets"] button';
 
 type Point = Record<'x' | 'y', number>;
-
-export function faultButton(page: Page, name: string): Locator {
-  return page.getByRole('group', { name: 'Faults' }).getByRole('button', { name: new RegExp(`^${name}`) });
-}
 
 export function toolHint(page: Page): Locator {
   return page.getByRole('group', { name: 'Armed fault' });
@@ -19,11 +16,18 @@ export function cutOffButton(page: Page): Locator {
 
 /** A node's target in the first view that draws it. */
 export function target(page: Page, name: string): Locator {
-  return page.getByRole('group', { name: 'Nodes to choose' }).getByRole('button', { name, exact: true }).first();
+  return page
+    .getByRole('group', { name: 'Nodes to choose' })
+    .getByRole('button', { name, exact: true })
+    .first();
 }
 
-export async function armFault(page: Page, tool: 'Crash' | 'Partition', by: 'click' | 'tap' | 'keyboard' = 'click'): Promise<void> {
-  const button = faultButton(page, tool);
+export async function armFault(
+  page: Page,
+  tool: 'Crash' | 'Partition',
+  by: 'click' | 'tap' | 'keyboard' = 'click',
+): Promise<void> {
+  const button = workbench(page).fault(tool);
   await (by === 'keyboard' ? button.press('Enter') : button[by]());
   await toolHint(page).waitFor();
 }

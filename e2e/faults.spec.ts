@@ -1,9 +1,9 @@
 /** Crash, Partition, Spike and Heal keep their place, and work in every view by mouse, touch and keyboard. */
 import type { Page } from '@playwright/test';
 import { slowTagOf } from '../src/labs/testing/sample';
-import { armFault, cutOffButton, drawBetween, faultButton, target, TARGETS, toolHint } from './fault-tools';
+import { armFault, cutOffButton, drawBetween, target, TARGETS, toolHint } from './fault-tools';
 import { settle, targetsOf } from './random-user/screen';
-import { barriers, clip, expect, node, openAt, openView, test, testedLabs } from './support';
+import { barriers, clip, expect, node, openAt, openView, test, testedLabs, workbench } from './support';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
@@ -14,8 +14,8 @@ function placesOfFaults(page: Page): Promise<string> {
 }
 
 async function heal(page: Page): Promise<void> {
-  await faultButton(page, 'Heal').click();
-  await expect(faultButton(page, 'Heal')).toBeDisabled();
+  await workbench(page).fault('Heal').click();
+  await expect(workbench(page).fault('Heal')).toBeDisabled();
 }
 
 /** Crashes the last node on screen, and draws a partition between the last two. */
@@ -29,7 +29,7 @@ async function crashAndPartition(page: Page): Promise<void> {
   await expect(clip(page, b.name)).toBeAttached();
   await expect(toolHint(page)).toBeHidden();
   await page.keyboard.press('ControlOrMeta+z');
-  await expect(faultButton(page, 'Heal')).toBeDisabled();
+  await expect(workbench(page).fault('Heal')).toBeDisabled();
   await page.evaluate(settle);
   await armFault(page, 'Partition');
   await drawBetween(page, a, b);
@@ -63,7 +63,7 @@ test('by keyboard, Raft is partitioned, a node killed and restarted, and nothing
   expect(await barriers(page, '[data-armed]')).toEqual([]);
   await cutOffButton(page).press('Enter');
   await expect(page.getByRole('button', { name: /^Heal the partition s1,s2 \| .*s3,s4,s5/ })).toBeAttached();
-  await expect(faultButton(page, 'Partition')).toBeFocused();
+  await expect(workbench(page).fault('Partition')).toBeFocused();
 
   await armFault(page, 'Crash', 'keyboard');
   await toolHint(page).getByRole('button', { name: /^kill/ }).press('Enter');
@@ -95,12 +95,15 @@ test.describe('on a small phone', () => {
 
   test('arming scrolls to the nodes, and taps choose a side @slow', async ({ page }) => {
     await openAt(page, 'raft', 2);
-    await expect(faultButton(page, 'Heal')).toBeInViewport({ ratio: 1 });
-    await faultButton(page, 'Heal').tap({ force: true });
+    await expect(workbench(page).fault('Heal')).toBeInViewport({ ratio: 1 });
+    await workbench(page).fault('Heal').tap({ force: true });
     await expect(page.getByText('There is nothing to heal.').first()).toBeVisible();
-    await page.locator('[data-fit] > [data-panel]').last().evaluate((view) => {
-      view.scrollIntoView();
-    });
+    await page
+      .locator('[data-fit] > [data-panel]')
+      .last()
+      .evaluate((view) => {
+        view.scrollIntoView();
+      });
     await armFault(page, 'Partition', 'tap');
     const inReach = await page.evaluate(targetsOf, TARGETS);
     expect(inReach.map(({ name }) => name)).toEqual(expect.arrayContaining(['s1', 's2', 's3', 's4', 's5']));

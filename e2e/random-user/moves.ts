@@ -104,7 +104,8 @@ async function breakByKeyboard(user: User): Promise<void> {
   if (count > 1) {
     if (user.pick([true, false])) await user.press(user.pick(['Tab', 'ArrowRight']));
     await user.press('Enter');
-    if (tool === 'Partition') await user.act('press Enter on Cut off', () => cutOffButton(page).press('Enter'));
+    if (tool === 'Partition')
+      await user.act('press Enter on Cut off', () => cutOffButton(page).press('Enter'));
   }
   await finishTool(user);
 }

@@ -8,12 +8,12 @@ import { settle, targetsOf, type Target } from './screen';
 
 /** What browsers leave of laptops, a monitor, a projector and a phone. */
 const WINDOWS = [
-{ width: 1366, height: 650 },
-{ width: 1280, height: 590 },
-{ width: 1440, height: 790 },
-{ width: 1920, height: 950 },
-{ width: 1024, height: 768 },
-{ width: 390, height: 664 },
+  { width: 1366, height: 650 },
+  { width: 1280, height: 590 },
+  { width: 1440, height: 790 },
+  { width: 1920, height: 950 },
+  { width: 1024, height: 768 },
+  { width: 390, height: 664 },
 ];
 /** The action bar follows its node on a timer, so a flaw counts only if it lasts this long. */
 const PATIENCE_MS = 4_000;
@@ -69,8 +69,8 @@ export class User {
   }
 
   async press(key: string): Promise<void> {
- await this.act(`press ${key}`, () => this.page.keyboard.press(key));
-}
+    await this.act(`press ${key}`, () => this.page.keyboard.press(key));
+  }
 
   /** The pointer leaves again, since a tooltip would appear after a delay. */
   async clickAt({ x, y }: Target): Promise<void> {

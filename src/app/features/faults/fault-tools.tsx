@@ -21,7 +21,12 @@ export function FaultTools(): ReactNode {
   };
   return (
     <div className={styles.tools}>
-      <div className={styles.group} role="group" aria-label="Faults" onPointerEnter={() => void ArmedTool.preload()}>
+      <div
+        className={styles.group}
+        role="group"
+        aria-label="Faults"
+        onPointerEnter={() => void ArmedTool.preload()}
+      >
         <FaultButton
           help="Crash, kill, slow or isolate a node"
           refusal={notOpen}

@@ -5,7 +5,7 @@ import { testedLabs } from '../../../labs/testing/open-lab';
 import { buildModel } from '../../../scenario/build';
 import { builtIn, loadAllParts } from '../../../scenario/parts';
 import { describeRun } from '../../../worker/opened';
-import { diagramNodes } from '../layout/lay-out-diagram';
+import { diagramNodes } from '../../diagram/layout/lay-out-diagram';
 import { assignHiddenNodes } from './partition-sides';
 
 async function firstPicture(id: string) {

@@ -42,7 +42,12 @@ export function SpikeButton({ notOpen }: { notOpen: string | null }): ReactNode 
         open={isOpen}
         onOpen={setOpen}
         button={
-          <FaultButton className={styles.options} aria-label={OPTIONS_LABEL} help={OPTIONS_LABEL} refusal={refusal}>
+          <FaultButton
+            className={styles.options}
+            aria-label={OPTIONS_LABEL}
+            help={OPTIONS_LABEL}
+            refusal={refusal}
+          >
             <ChevronDown size={14} aria-hidden="true" />
           </FaultButton>
         }

@@ -11,6 +11,8 @@ import { splitByLine, useLine, type Line } from './use-line';
 
 /** A target below this width or height gets a small badge. */
 const SMALL_PX = 44;
+/** A badge juts out of its target by this much, except at the edge of the views. */
+const BADGE_OVERHANG_PX = 9;
 /** Longer than any window. */
 const EXTENSION_PX = 4000;
 /** The share of a phone's height that its pinned bars leave to the views. */
@@ -30,7 +32,12 @@ export function CrashLayer({ targets }: LayerProps): ReactNode {
         return (
           action && (
             <Tip key={keyOf(target)} text={`${action.title}. ${action.help}`} isPassive>
-              <TargetButton target={target} Icon={action.isRestart ? RotateCw : Power} aria-label={action.title} onClick={action.run} />
+              <TargetButton
+                target={target}
+                Icon={action.isRestart ? RotateCw : Power}
+                aria-label={action.title}
+                onClick={action.run}
+              />
             </Tip>
           )
         );
@@ -45,7 +52,8 @@ export function PartitionLayer({ targets }: LayerProps): ReactNode {
   const side = line ? splitByLine(targets, line).reduce((a, b) => (a.length <= b.length ? a : b)) : chosen;
   const tops = targets.filter(({ view }) => view === targets[0]?.view).map(({ box }) => box.y);
   // Where the nodes do not fit the screen, a finger must still be able to scroll to them.
-  const touchAction = Math.max(...tops) - Math.min(...tops) > innerHeight * FREE_HEIGHT_SHARE ? 'pan-y' : 'none';
+  const touchAction =
+    Math.max(...tops) - Math.min(...tops) > innerHeight * FREE_HEIGHT_SHARE ? 'pan-y' : 'none';
   return (
     <Layer onChoose={toggleSide} style={{ cursor: 'crosshair', touchAction }} {...handlers}>
       {targets.map((target) => {
@@ -76,12 +84,18 @@ function keyOf({ view, ids }: Target): string {
 function scrollViewBelow({ clientX, clientY, deltaX, deltaY }: WheelEvent): void {
   document
     .elementsFromPoint(clientX, clientY)
-    .find((element) => element.closest('[data-fit] > *') && /auto|scroll/.test(getComputedStyle(element).overflow))
+    .find(
+      (element) =>
+        element.closest('[data-fit] > *') && /auto|scroll/.test(getComputedStyle(element).overflow),
+    )
     ?.scrollBy(deltaX, deltaY);
 }
 
 /** @param onChoose called for a click beside the targets, with the nodes that are drawn there */
-function Layer({ onChoose, ...props }: ComponentProps<'div'> & { onChoose: (ids: string[]) => void }): ReactNode {
+function Layer({
+  onChoose,
+  ...props
+}: ComponentProps<'div'> & { onChoose: (ids: string[]) => void }): ReactNode {
   const pressed = useRef<string[]>([]);
   return (
     <div
@@ -96,13 +110,18 @@ function Layer({ onChoose, ...props }: ComponentProps<'div'> & { onChoose: (ids:
       }}
       onClick={({ target, currentTarget, clientX: x, clientY: y }) => {
         // The end of a drag is a click too.
-        if (target === currentTarget) onChoose(nodesAt({ x, y }).filter((id) => pressed.current.includes(id)));
+        if (target === currentTarget)
+          onChoose(nodesAt({ x, y }).filter((id) => pressed.current.includes(id)));
       }}
     />
   );
 }
 
-function TargetButton({ target, Icon, ...props }: ComponentProps<'button'> & { target: Target; Icon: LucideIcon }): ReactNode {
+function TargetButton({
+  target,
+  Icon,
+  ...props
+}: ComponentProps<'button'> & { target: Target; Icon: LucideIcon }): ReactNode {
   const { x, y, width, height } = target.box;
   return (
     <button
@@ -114,7 +133,10 @@ function TargetButton({ target, Icon, ...props }: ComponentProps<'button'> & { t
       data-round={target.isRound || undefined}
       data-small={Math.min(width, height) < SMALL_PX || undefined}
     >
-      <Icon aria-hidden="true" />
+      <Icon
+        aria-hidden="true"
+        style={{ left: -Math.min(x, BADGE_OVERHANG_PX), top: -Math.min(y, BADGE_OVERHANG_PX) }}
+      />
     </button>
   );
 }

@@ -67,7 +67,9 @@ function CrashChoices({ verb }: ChoicesProps): ReactNode {
           </button>
         ))}
       </span>
-      {verb !== null && <MenuButton groups={nodeMenu} button={<IconButton label={LIST_LABEL} icon={LIST_ICON} />} />}
+      {verb !== null && (
+        <MenuButton groups={nodeMenu} button={<IconButton label={LIST_LABEL} icon={LIST_ICON} />} />
+      )}
     </>
   );
 }
@@ -80,7 +82,10 @@ function openList(): void {
 function PartitionChoices({ verb }: ChoicesProps): ReactNode {
   const chosen = useFaultTool((tool) => tool.side);
   const nodes = useLab(useShallow(presentNodes));
-  const [side, others] = [nodes.filter((id) => chosen.includes(id)), nodes.filter((id) => !chosen.includes(id))];
+  const [side, others] = [
+    nodes.filter((id) => chosen.includes(id)),
+    nodes.filter((id) => !chosen.includes(id)),
+  ];
   if (verb === null) {
     return (
       <Button look="primary" onClick={openList}>

@@ -24,7 +24,8 @@ export function splitByLine(targets: readonly Target[], { from, to, view }: Line
   const isLeft = new Map<string, boolean>();
   for (const target of targets) {
     for (const id of target.ids) {
-      if (target.view === view || !isLeft.has(id)) isLeft.set(id, sideOfLine(from, to, middleOf(target.box)) > 0);
+      if (target.view === view || !isLeft.has(id))
+        isLeft.set(id, sideOfLine(from, to, middleOf(target.box)) > 0);
     }
   }
   const ids = [...isLeft.keys()];
@@ -58,7 +59,8 @@ export function useLine(targets: readonly Target[]): [Line | null, DOMAttributes
   };
   const handlers: DOMAttributes<HTMLElement> = {
     onPointerDown: (event) => {
-      if (event.button === 0) setStart({ from: pointOf(event), view: viewAt({ x: event.clientX, y: event.clientY }) });
+      if (event.button === 0)
+        setStart({ from: pointOf(event), view: viewAt({ x: event.clientX, y: event.clientY }) });
     },
     onPointerMove: (event) => {
       const drawn = event.buttons === 1 ? lineTo(pointOf(event)) : null;

@@ -2,10 +2,18 @@
 import { useEffect, useState } from 'react';
 import { disarmTool } from '../../state/actions/fault-tool';
 
-const STEPS: Readonly<Record<string, number>> = { Tab: 1, ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+const STEPS: Readonly<Record<string, number>> = {
+  Tab: 1,
+  ArrowRight: 1,
+  ArrowDown: 1,
+  ArrowLeft: -1,
+  ArrowUp: -1,
+};
 
 function toolButtons(): HTMLElement[] {
-  return ['targets', 'hint'].flatMap((part) => [...document.querySelectorAll<HTMLElement>(`[data-armed="${part}"] button`)]);
+  return ['targets', 'hint'].flatMap((part) => [
+    ...document.querySelectorAll<HTMLElement>(`[data-armed="${part}"] button`),
+  ]);
 }
 
 function onKeyDown(event: KeyboardEvent): void {
@@ -14,7 +22,8 @@ function onKeyDown(event: KeyboardEvent): void {
   const index = buttons.findIndex((button) => button === event.target);
   const step = STEPS[event.key];
   if (event.key === 'Escape') disarmTool();
-  else if (index >= 0 && step !== undefined) buttons.at((index + (event.shiftKey ? -step : step)) % buttons.length)?.focus();
+  else if (index >= 0 && step !== undefined)
+    buttons.at((index + (event.shiftKey ? -step : step)) % buttons.length)?.focus();
   // The Enter that armed the tool must not choose a node if it is held.
   else if (event.key !== 'Enter' || !event.repeat) return;
   event.preventDefault();

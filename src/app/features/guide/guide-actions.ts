@@ -55,7 +55,8 @@ export function classifyUserAction(
   // *Heal* also resets the settings that are faults.
   const healUs = userInputs.find(healsAll)?.atUs;
   const isReset = ({ action, atUs }: Input): boolean => action === 'set' && atUs === healUs;
-  if (task.action !== 'set') return userInputs.every((input) => isReset(input) || fulfils(input, task)) ? 'task' : 'other';
+  if (task.action !== 'set')
+    return userInputs.every((input) => isReset(input) || fulfils(input, task)) ? 'task' : 'other';
   if (!userInputs.every(({ action, target }) => action === 'set' && knobAliases.has(target))) return 'other';
   return userInputs.at(-1)?.args[0] === task.args[0] ? 'task' : 'trying';
 }

@@ -1,7 +1,7 @@
 /** The toolbar above the diagram: the faults at its left, and the lab's main choice and its traffic at its right. */
 import { useRef, type ReactNode } from 'react';
 import { useSize } from '../../../ui/use-size';
-import { SystemButtons } from '../../diagram/canvas/system-buttons';
+import { FaultTools } from '../../features/faults/fault-tools';
 import { MainSettings } from '../../features/panels/lazy-panels';
 import { ErrorGuard } from '../../state/loading/guard';
 import styles from './workbench.module.css';
@@ -12,7 +12,7 @@ export function Toolbar({ hasSettings }: { hasSettings: boolean }): ReactNode {
   return (
     <div className={styles.toolbar}>
       <ErrorGuard what="The toolbar">
-        <SystemButtons />
+        <FaultTools />
         <div ref={end} className={styles.toolbarEnd}>
           {hasSettings && <MainSettings availablePx={availablePx} />}
         </div>

@@ -51,7 +51,7 @@ const NOTES_KEY_HANDLERS = new Map<string, () => unknown>([
 function onKeyDown(event: KeyboardEvent): void {
   const handlers = event.currentTarget === window ? KEY_HANDLERS : NOTES_KEY_HANDLERS;
   const handler = handlers.get(keyName(event) ?? '');
-  if (!handler || document.querySelector('[role="dialog"], [role="menu"]')) return;
+  if (!handler || document.querySelector('[role="dialog"], [role="menu"], [data-armed]')) return;
   // In a field, letters and arrows are for the text.
   if (event.target instanceof HTMLInputElement && !/^(Page|Escape)/.test(event.key)) return;
   event.preventDefault();

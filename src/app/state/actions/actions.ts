@@ -7,7 +7,13 @@ import { CRASH_HELP, KILL_HELP } from '../down-labels';
 import { controller } from '../run/controller';
 import { labelOf } from '../run/naming';
 import { isSource } from '../run/nodes';
-import { whyNothingToHeal, activeFaults, hasIsolateFault, HEAL_ALL, healingInputs } from '../run/active-faults';
+import {
+  whyNothingToHeal,
+  activeFaults,
+  hasIsolateFault,
+  HEAL_ALL,
+  healingInputs,
+} from '../run/active-faults';
 import { actOnMessage } from '../run/steps';
 import { useLab } from '../run/store';
 import { useShare } from '../share';
@@ -221,7 +227,9 @@ async function healAll(): Promise<void> {
   if (controller.leaveReplay) await controller.leaveReplay();
   const state = useLab.getState();
   const label = labelOf(HEAL_ALL);
-  const responses = await Promise.all(healingInputs(state).map((act) => controller.request('act', { ...act, label })));
+  const responses = await Promise.all(
+    healingInputs(state).map((act) => controller.request('act', { ...act, label })),
+  );
   const [first, ...later] = responses.filter((response) => response !== null);
   if (!first) return;
   controller.noteInput(HEAL_ALL, { ...first, log: (later.at(-1) ?? first).log });

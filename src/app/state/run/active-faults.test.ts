@@ -12,7 +12,13 @@ function after(...texts: string[]) {
     if (!parsed.ok) throw new Error(parsed.problem);
     return parsed.value;
   });
-  return { clips: clipsOf(inputs), position: { ...START_POSITION, us: 2_000_000 }, summaries: {}, spec: null, opened: null };
+  return {
+    clips: clipsOf(inputs),
+    position: { ...START_POSITION, us: 2_000_000 },
+    summaries: {},
+    spec: null,
+    opened: null,
+  };
 }
 
 const NOTHING = 'There is nothing to heal.';

@@ -15,7 +15,9 @@ export const HEAL_ALL: ActionRequest = { action: 'heal', target: '', args: [] };
  * counts as active, and one that it ends does not.
  */
 function openClips({ clips, position: { us } }: Pick<LabState, 'clips' | 'position'>): Clip[] {
-  return clips.filter(({ input, endsAtUs }) => input.atUs <= us + 1 && (endsAtUs === null || endsAtUs > us + 1));
+  return clips.filter(
+    ({ input, endsAtUs }) => input.atUs <= us + 1 && (endsAtUs === null || endsAtUs > us + 1),
+  );
 }
 
 /** The active inputs, without knob changes. */

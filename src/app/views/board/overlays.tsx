@@ -65,9 +65,17 @@ export function ValueArrows({ table, layout }: OverlayProps) {
 }
 
 /** Marks each node's column for the fault tools. A dense board has no room to label them all. */
-export function NodeColumns({ table: { frame, rows }, layout: { left, top, cellW, cellH } }: OverlayProps): ReactNode {
+export function NodeColumns({
+  table: { frame, rows },
+  layout: { left, top, cellW, cellH },
+}: OverlayProps): ReactNode {
   return frame.columns.map((id, i) => (
-    <i key={id} className={styles.nodeColumn} data-draws={id} style={{ left: left + i * cellW, width: cellW, height: top + rows.length * cellH }} />
+    <i
+      key={id}
+      className={styles.nodeColumn}
+      data-draws={id}
+      style={{ left: left + i * cellW, width: cellW, height: top + rows.length * cellH }}
+    />
   ));
 }
 

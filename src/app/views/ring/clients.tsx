@@ -33,7 +33,13 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
   );
   return (
     <div className={styles.clients} style={{ left: box.x, top: box.y, width: box.width, height: box.height }}>
-      <button type="button" hidden={apart !== null} data-id={first} data-draws={ids.join(' ')} {...nodeButtonProps(first)}>
+      <button
+        type="button"
+        hidden={apart !== null}
+        data-id={first}
+        data-draws={ids.join(' ')}
+        {...nodeButtonProps(first)}
+      >
         <b>
           {glyph && <GlyphMark glyph={glyph} />}
           clients

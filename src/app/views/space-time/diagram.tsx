@@ -145,7 +145,9 @@ function Lifelines(): ReactNode {
   const width = useSpaceTime(() => Math.min(MAX_TARGET_PX, currentViewport().laneWidth));
   return xs.map(
     (left, i) =>
-      !Number.isNaN(left) && <i key={i} className={styles.lifeline} data-draws={nodes?.[i]?.id} style={{ left, width }} />,
+      !Number.isNaN(left) && (
+        <i key={i} className={styles.lifeline} data-draws={nodes?.[i]?.id} style={{ left, width }} />
+      ),
   );
 }
 
