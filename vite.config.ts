@@ -83,6 +83,10 @@ export default defineConfig(({ mode, isSsrBuild = false }) => ({
     tags: [
       { name: 'slow', description: 'Left out of CI, and run by test:slow, test:changed and test:long.' },
     ],
-    setupFiles: ['src/kernel/testing/setup.ts', 'src/scenario/testing/setup.ts'],
+    setupFiles: [
+      'src/kernel/testing/setup.ts',
+      'src/scenario/testing/setup.ts',
+      'src/app/state/testing/setup.ts',
+    ],
   },
 }));
