@@ -13,9 +13,10 @@ import {
   openTool,
   placeOf,
   test,
+  workbench,
 } from './support';
 
-const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const line = (page: Page) => workbench(page).narration;
 const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
 const edges = (thing: Locator) => thing.evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect);
 
@@ -63,21 +64,22 @@ test('a phone keeps the effect in sight: over a high picture, the action bar and
 
   await page.keyboard.press('Escape');
   await button(page, 'More').tap();
-  const sheet = page.getByRole('dialog', { name: 'More' });
-  await expect(button(sheet, 'Commands')).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: 'Commands' })).toBeVisible();
   await expect(page.locator('kbd:visible')).toHaveCount(0);
+  await page.getByRole('menuitem', { name: 'Inspect' }).tap();
+  const sheet = page.getByRole('dialog', { name: 'Inspect' });
   await expect(line(page).locator('p')).toBeInViewport({ ratio: 1 });
   await node(page, 'lb').tap();
-  await expect(sheet.getByRole('region', { name: 'lb' })).toBeVisible();
+  await expect(sheet.getByRole('heading', { name: 'lb', exact: true })).toBeVisible();
   expect(await barriers(page)).toEqual([]);
   await page.close();
 });
 
 test('the further tools are accessible in both themes', async ({ page }) => {
   await openAt(page, 'raft', 2);
-  const more = await openTool(page, 'More');
+  await openTool(page, 'Inspect');
   for (const theme of ['Dark theme', 'Light theme']) {
-    await button(more, theme).click();
+    await workbench(page).help(theme);
     expect(await barriers(page), theme).toEqual([]);
   }
 });
@@ -199,7 +201,7 @@ test('a shared link shows the same picture, line and selection in a fresh browse
   await node(page, 's2').click();
   await expect(line(page)).toContainText('timed out');
   await button(page, 'Pause').click();
-  await button(page, 'Share').click();
+  await workbench(page).share();
   const link = await page.getByLabel('Link to this moment').inputValue();
   await page.keyboard.press('Escape');
   const fresh = await browser.newPage();

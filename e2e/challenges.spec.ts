@@ -1,6 +1,6 @@
 /** From the list of challenges to the table of a class. */
 import type { Page } from '@playwright/test';
-import { barriers, drop, expect, node, test } from './support';
+import { barriers, drop, expect, node, test, workbench } from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name }).first();
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Challenge' });
@@ -46,7 +46,7 @@ test('a design fails, is watched, fixed, passed and handed in', async ({ page })
 test('a run becomes a challenge, as a file and as a link @slow', async ({ page }) => {
   await page.goto('/#/load-balancing');
   await expect(node(page, 'lb')).toBeVisible();
-  await button(page, 'Share').click();
+  await workbench(page).share();
   await button(page, 'Make a challenge of this').click();
   await page.getByLabel('Title', { exact: true }).fill('Homework <b>');
   await expect(page.getByText('Your own system was checked. Passed')).toBeVisible();

@@ -36,7 +36,7 @@ test(
     await page.getByRole('button', { name: 'More charts' }).click();
     await node(page, 's1').click();
     await expect(page.getByRole('figure', { name: 's1 Latency' })).toBeAttached();
-    expect(await barriers(page, 'footer')).toEqual([]);
+    expect(await barriers(page, '[aria-label="Charts"]')).toEqual([]);
     await page.getByRole('button', { name: 'Fewer charts' }).click();
     await expect(page.getByRole('figure')).toHaveCount(3);
 

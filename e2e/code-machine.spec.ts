@@ -1,6 +1,6 @@
 /** The state machine above the code, and the saga's machine in its own view. */
 import type { Locator, Page } from '@playwright/test';
-import { expect, openAt, openTool, openView, test } from './support';
+import { expect, openAt, openTool, openView, test, workbench } from './support';
 import { slowTagOf } from '../src/labs/testing/sample';
 
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -87,7 +87,7 @@ test('through the steps of the saga, the narration, the code and the machine are
   await openAt(page, 'saga', 6);
   const strip = await openStrip(page);
   const code = page.getByRole('region', { name: 'Code', exact: true });
-  const told = page.getByRole('region', { name: 'What happens' }).locator('p').first();
+  const told = workbench(page).narration.locator('p').first();
   const orderIn = async (locator: Locator) =>
     /order \d+/.exec((await locator.innerText()).toLowerCase())?.[0];
   const heading = code.getByRole('heading', { level: 3 });

@@ -1,6 +1,6 @@
 /** The running code outside its panel: on the stage, and in an embed. */
 import type { Locator, Page } from '@playwright/test';
-import { barriers, expect, momentLink, openAt, openTool, press, test } from './support';
+import { barriers, expect, momentLink, openAt, openTool, press, test, workbench } from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const codeIn = (page: Page) => page.getByRole('region', { name: 'Code', exact: true });
@@ -150,7 +150,7 @@ test('Share offers the option, and an embed without it loads no code @slow', asy
   baseURL,
 }) => {
   await openAt(page, 'retries', 2);
-  await button(page, 'Share').click();
+  await workbench(page).share();
   await page.getByText('Embed in a page').click();
   const frame = page.getByLabel('Code of the frame');
   await expect(frame).toHaveValue(/\/embed\/m\//);

@@ -1,11 +1,11 @@
 /** The Code panel: lit code for a step, counts while the run plays, and the way from a line to an event. */
 import type { Locator, Page } from '@playwright/test';
-import { barriers, clock, expect, MAIN, openAt, openTool, press, seconds, test } from './support';
+import { barriers, clock, expect, MAIN, openAt, openTool, press, seconds, test, workbench } from './support';
 
 const heading = (code: Locator) => code.getByRole('heading', { level: 3 });
 const line = (code: Locator, text: string) => code.getByRole('option').filter({ hasText: text }).first();
 const decided = (code: Locator) => code.locator('[data-tone="decided"]').first();
-const narration = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const narration = (page: Page) => workbench(page).narration;
 
 /** All that is lit, with its values, once the answer for this position has come. */
 async function litCode(code: Locator): Promise<(string | null)[]> {
@@ -25,8 +25,7 @@ test(
   async ({ page }) => {
     await openElection(page);
     const code = await openTool(page, 'Code');
-    // In this low window the charts give way, or the servers would overlap.
-    await expect(page.getByRole('button', { name: 'Charts', exact: true })).toBeVisible();
+    await expect(workbench(page).charts).toBeHidden();
     await line(code, 'function startElection').click();
     await expect(heading(code)).toHaveText(/^s\d starts an election for term 2$/);
     await expect(line(code, 'me.currentTerm += 1')).toContainText('1 → 2');
@@ -52,7 +51,7 @@ test(
     await expect.poll(() => code.innerText()).toBe(text);
     expect(await litCode(code)).toEqual(lit);
 
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await workbench(page).share();
     const link = await page.getByLabel('Link to this moment').inputValue();
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Close Code' }).click();

@@ -13,14 +13,14 @@ import {
   openAt,
   openTool,
   test,
+  workbench,
 } from './support';
 
 test('a pinned run stays beside one with another knob, under the same faults, and many seeds tell chance from a real change', async ({
   page,
 }) => {
   await openAt(page, 'load-balancing', 4);
-  await (await openTool(page, 'More')).getByRole('button', { name: 'Compare', exact: true }).click();
-  await page.getByRole('menuitem', { name: /^Side by side/ }).click();
+  await workbench(page).choose('Side by side');
   const twin = page.locator('[data-panel="twin"]');
   await expect(twin.getByText('the same settings in both')).toBeVisible();
   await openTool(page, 'Settings');

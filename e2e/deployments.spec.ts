@@ -17,7 +17,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test as base, expect, type BrowserContext, type Page } from '@playwright/test';
 import sirv from 'sirv';
-import { clock, isAlive, node, openAt, openTool, storeAllFiles } from './support';
+import { clock, isAlive, node, openAt, openTool, storeAllFiles, workbench } from './support';
 
 const ROOT = join(import.meta.dirname, '..');
 const FIRST = join(ROOT, 'dist');
@@ -192,7 +192,8 @@ test('a tab that was left open after a short visit reloads at its moment', async
   await context.addInitScript('ServiceWorker.prototype.postMessage = () => {}');
   const page = await visit(context);
   await openAt(page, 'load-balancing', 2, [1_000_000, 'crash', 's1']);
-  const log = (await openTool(page, 'More')).getByRole('button', { name: 'Log' });
+  await workbench(page).openMenu('More');
+  const log = page.getByRole('menuitem', { name: 'Log', exact: true });
   await expect(log).toBeVisible();
   host.sites['/'] = second;
   await log.click();

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { FrameLocator, Page } from '@playwright/test';
 import { guide as tour } from '../src/labs/raft/guide';
 import { guide as retries } from '../src/labs/retries/talk';
-import { expect, openAt, test as base } from './support';
+import { expect, openAt, test as base, workbench } from './support';
 
 const ROOT = join(import.meta.dirname, '..');
 const button = (within: Page | FrameLocator, name: string) =>
@@ -55,7 +55,7 @@ function send(page: Page, message: object, frame = 0): Promise<unknown> {
 }
 
 async function codeOf(page: Page): Promise<{ frame: string; link: string }> {
-  await button(page, 'Share').click();
+  await workbench(page).share();
   await page.getByText('Embed in a page').click();
   const [frame, link] = ['frame', 'link'].map((what) => page.getByLabel(`Code of the ${what}`).inputValue());
   return { frame: await frame, link: await link };

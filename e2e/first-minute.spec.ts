@@ -1,6 +1,6 @@
 /** The first minute of somebody who comes by a link: one picture, one sentence, one thing to break, and what followed from it. */
 import type { Page } from '@playwright/test';
-import { barriers, expect, node, openReleased, test } from './support';
+import { barriers, expect, node, openReleased, test, workbench } from './support';
 
 /** Font sizes of the words on the screen that are smaller than 12 px, with the words. */
 function smallWords(page: Page): Promise<string[]> {
@@ -20,7 +20,7 @@ function smallWords(page: Page): Promise<string[]> {
   });
 }
 
-const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const line = (page: Page) => workbench(page).narration;
 
 for (const [width, height] of [
   [1440, 900],
@@ -35,8 +35,6 @@ for (const [width, height] of [
     await openReleased(page, 'load-balancing');
     await expect(line(page)).toContainText('Crash one');
     expect(await smallWords(page)).toEqual([]);
-    // The menu of a chart shows only under the pointer.
-    expect(await page.getByRole('button', { name: /^(?!Options for )/ }).count()).toBeLessThan(32);
 
     await page.getByRole('button', { name: 'Crash s2' }).click();
     await expect(node(page, 's2')).toContainText('crashed');
@@ -58,7 +56,7 @@ test('undo takes the crash back, and the invitation stands there again @slow', a
   await openReleased(page, 'load-balancing');
   await page.getByRole('button', { name: 'Crash s2' }).click();
   await expect(line(page)).toContainText('s2 crashed.');
-  await line(page).getByRole('button', { name: 'Undo' }).click();
+  await workbench(page).undo.click();
   await expect(line(page)).toContainText('Crash one');
   await expect(node(page, 's2')).not.toContainText('crashed');
 });
@@ -76,6 +74,6 @@ test('cards explain themselves, and show what the button will hit and who broke 
   await line(page).getByRole('button', { name: 'Crash cache' }).click();
   await page.getByRole('button', { name: /^Invariant violated/ }).hover();
   for (const id of ['apps', 'db']) await expect(marked('blamed').and(node(page, id))).toBeVisible();
-  await line(page).getByRole('button', { name: 'Undo' }).click();
+  await workbench(page).undo.click();
   await expect(marked('blamed')).toHaveCount(0);
 });

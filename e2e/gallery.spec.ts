@@ -1,9 +1,21 @@
 /** The front page: quick to appear, alive, and without effect on the user's own runs. */
 import { test as plain, type Page } from '@playwright/test';
-import { barriers, command, expect, MAIN, isAlive, labs, node, openLab, press, test } from './support';
+import {
+  barriers,
+  command,
+  expect,
+  isAlive,
+  labs,
+  MAIN,
+  node,
+  openLab,
+  press,
+  test,
+  workbench,
+} from './support';
 
 const index = (page: Page) => page.getByRole('navigation', { name: 'All labs' });
-const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const line = (page: Page) => workbench(page).narration;
 
 const RUNNING = /\/running-[\w-]+\.js$/;
 

@@ -1,7 +1,19 @@
 /** The storage of the browser: runs that outlive a visit, in every tab, and pages that go on where nothing can be kept. */
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
-import { clock, command, expect, fact, isAlive, node, openAt, openLab, openTool, test } from './support';
+import {
+  clock,
+  command,
+  expect,
+  fact,
+  isAlive,
+  node,
+  openAt,
+  openLab,
+  openTool,
+  test,
+  workbench,
+} from './support';
 
 /** The line that offers a run that was kept. */
 function offer(page: Page) {
@@ -125,13 +137,13 @@ for (const [what, impact, sentence] of [
     await openLab(page, 'load-balancing');
     const told = page.getByRole('status').filter({ hasText: sentence });
     await expect(told).toBeHidden();
-    const more = await openTool(page, 'More');
+    const settings = await openTool(page, 'Settings');
     await page.getByRole('separator', { name: 'Resize the panel' }).focus();
     await page.keyboard.press('ArrowLeft');
     await expect(told).toHaveCount(1);
     await expect(told).toBeHidden();
-    await more.getByRole('button', { name: 'Dark theme' }).click();
-    await more.getByRole('button', { name: 'Close More' }).click();
+    await workbench(page).help('Dark theme');
+    await settings.getByRole('button', { name: 'Close Settings' }).click();
     await crash(page, 's2');
     await clock(page).toBeGreaterThan(3);
     await expect(told).toBeHidden();

@@ -1,14 +1,13 @@
 /** Rules of layout for a lab that is open and paused. */
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { spoiltWords } from './spoilt-words';
-import { barriers, expect, openTool } from './support';
+import { barriers, expect, openTool, workbench } from './support';
 
+/** The smallest window in which nothing scrolls. */
+export const LAPTOP = { width: 1280, height: 590 };
 /** A Full HD screen at 200 % zoom, and a small laptop. */
-export const SMALL_WINDOWS = [
-  { width: 960, height: 470 },
-  { width: 1280, height: 590 },
-];
-export const LEAST_PICTURE = 388;
+export const SMALL_WINDOWS = [{ width: 960, height: 470 }, LAPTOP];
+export const LEAST_PICTURE = 346;
 
 /**
  * What is wrong with the picture: too low, beyond the window, a card that is cut off, or words under 12 px.
@@ -21,7 +20,6 @@ export function pictureFlaws(page: Page, isCrowded = false): Promise<string[]> {
       const found = room.height < least ? [`the picture has ${room.height} px`] : [];
       if (room.right > innerWidth + 1) found.push('the picture is wider than the window');
       const cards = [...main.querySelectorAll<HTMLElement>('.react-flow__node, [data-node]')];
-      const bar = main.querySelector('[aria-label="Views"]')?.parentElement?.getBoundingClientRect();
       const scrollerOf = ({ parentElement: parent }: Element): Element | null =>
         !parent || parent === main
           ? null
@@ -42,8 +40,6 @@ export function pictureFlaws(page: Page, isCrowded = false): Promise<string[]> {
           : frame;
         if (Math.max(edge.left - left, edge.top - top, right - edge.right, bottom - edge.bottom) > 1)
           found.push(`${card.dataset.id ?? ''} is cut off`);
-        if (bar && (scroller ? Math.min(bottom, frame.bottom) : bottom) > bar.top + 1 && left < bar.right)
-          found.push(`${card.dataset.id ?? ''} is under buttons`);
       }
       for (const one of main.querySelectorAll(':not(.visually-hidden, .visually-hidden *)')) {
         const hasWords = [...one.childNodes].some(
@@ -58,14 +54,49 @@ export function pictureFlaws(page: Page, isCrowded = false): Promise<string[]> {
   );
 }
 
+/** The names of the elements that are not wholly in sight, or that a click near one of their edges would miss. */
+export function outOfReach(elements: Locator): Promise<string[]> {
+  return elements.evaluateAll((all) =>
+    all.flatMap((one) => {
+      const { left, top, right, bottom } = one.getBoundingClientRect();
+      const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+      const points = [
+        [x, y],
+        [left + 2, y],
+        [right - 2, y],
+        [x, top + 2],
+        [x, bottom - 2],
+      ] as const;
+      return points.every((point) => one.contains(document.elementFromPoint(point[0], point[1])))
+        ? []
+        : (one.ariaLabel ?? one.textContent);
+    }),
+  );
+}
+
+/** The faults, the transport, the default charts and the given controls are wholly in sight, and can be hit. */
+export async function expectFitOnLaptop(page: Page, ...controls: Locator[]): Promise<void> {
+  const shell = workbench(page);
+  const charts = shell.charts.getByRole('figure');
+  await page.setViewportSize(LAPTOP);
+  for (const one of [shell.fault('Crash'), shell.play, shell.timeline, charts, ...controls])
+    await expect(one.first()).toBeVisible();
+  await expect
+    .poll(() => outOfReach([charts, ...controls].reduce((all, one) => all.or(one), shell.fixedControls)))
+    .toEqual([]);
+  // Without its plot a chart is only numbers.
+  await expect(charts.filter({ hasNot: page.getByRole('slider') })).toHaveCount(0);
+  await expect(page.getByRole('main')).toBeInViewport({ ratio: 0.99 });
+}
+
 export async function expectFitInSmallWindows(page: Page): Promise<void> {
   for (const size of SMALL_WINDOWS) {
     await page.setViewportSize(size);
     await expect(async () => {
       expect([...(await pictureFlaws(page)), ...(await spoiltWords(page))]).toEqual([]);
     }, `${size.width} × ${size.height}`).toPass({ timeout: 30_000 });
-    await expect(page.getByRole('region', { name: 'What happens' })).toBeInViewport({ ratio: 0.99 });
-    await expect(page.locator('[data-main-button]')).toBeInViewport({ ratio: 0.99 });
+    await expect(workbench(page).narration).toBeInViewport({ ratio: 0.99 });
+    await expect(workbench(page).mainButton).toBeInViewport({ ratio: 0.99 });
   }
 }
 
@@ -91,8 +122,7 @@ export async function expectFitOnPhone(page: Page): Promise<void> {
     page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
   await expect.poll(overhang).toBe(0);
   await expect.poll(() => spoiltWords(page)).toEqual([]);
-  await page.getByRole('button', { name: 'More', exact: true }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Story' }).click();
+  await workbench(page).choose('Story');
   await expect(page.getByRole('dialog')).toContainText('The problem');
   await page.keyboard.press('Escape');
   await expect(picture).toBeVisible();

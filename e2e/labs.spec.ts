@@ -4,7 +4,13 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { isLong } from '../src/kernel/testing/effort';
 import { checksLayoutOf, SAMPLE, slowTagOf } from '../src/labs/testing/sample';
-import { expectAccessible, expectFitInSmallWindows, expectFitOnPhone } from './lab-layout';
+import {
+  expectAccessible,
+  expectFitInSmallWindows,
+  expectFitOnLaptop,
+  expectFitOnPhone,
+  LAPTOP,
+} from './lab-layout';
 import { spoiltWords } from './spoilt-words';
 import {
   command,
@@ -12,14 +18,15 @@ import {
   goTo,
   guideOf,
   isAlive,
-  LABS,
   labOf,
+  LABS,
   labs,
   momentLink,
   openLab,
   press,
   test,
   testedLabs,
+  workbench,
 } from './support';
 
 const OTHER_WINDOWS = [
@@ -27,7 +34,7 @@ const OTHER_WINDOWS = [
   { width: 1280, height: 720 },
 ];
 
-const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const line = (page: Page) => workbench(page).narration;
 const runOf = (page: Page) => page.evaluate(() => window.faultline?.run());
 
 /** The trace hash of a lab after half a minute to which nobody does anything, as the unit tests hold Node to it. */
@@ -88,7 +95,7 @@ async function pressMainButton(page: Page): Promise<void> {
   const invitation = await line(page).locator('p').innerText();
   await line(page).getByRole('button').last().click();
   await expect(line(page).locator('p')).not.toHaveText(invitation);
-  await expect(line(page).getByRole('button', { name: 'Undo' })).toBeVisible();
+  await expect(workbench(page).undo).toBeEnabled();
 }
 
 /** The bare address has the opening knobs, and a link those that were released. */
@@ -112,10 +119,12 @@ for (const id of testedLabs) {
 
   // The short visit stands in for the whole one where CI leaves that out.
   if (slowTagOf(id) !== '')
-    test(`${id} opens, and is true to Node`, async ({ page }) => {
+    test(`${id} opens, fits a laptop, and is true to Node`, async ({ page }) => {
+      await page.setViewportSize(LAPTOP);
       await openLab(page, id);
       await page.keyboard.press('k');
       await expect(page.getByRole('main')).not.toContainText('Loading');
+      await expectFitOnLaptop(page, workbench(page).mainChoice, workbench(page).mainButton);
       await expectHashOfNode(page, id, (await labOf(id)).scenario.seed);
     });
 
@@ -139,6 +148,7 @@ for (const id of testedLabs) {
       await expectActionsOfEachNode(page);
       await page.keyboard.press('Escape');
     }
+    await expectFitOnLaptop(page, workbench(page).mainChoice, workbench(page).mainButton);
     if (checksLayout) await expectFitInSmallWindows(page);
 
     await page.setViewportSize({ width: 1280, height: 720 });

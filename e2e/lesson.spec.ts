@@ -15,9 +15,10 @@ import {
   press,
   setSpeed,
   test,
+  workbench,
 } from './support';
 
-const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const line = (page: Page) => workbench(page).narration;
 const button = (page: Page, name: string) => line(page).getByRole('button', { name, exact: true });
 const step = (page: Page) => line(page).locator('[aria-current="step"]');
 
@@ -43,7 +44,7 @@ test(
     await expect.poll(async () => Number(await impact.locator('b').innerText())).toBeLessThan(failed);
     expect(await barriers(page)).toEqual([]);
     const cured = await line(page).locator('p').innerText();
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await workbench(page).share();
     const link = await page.getByLabel('Link to this moment').inputValue();
     await page.keyboard.press('Escape');
 
@@ -66,7 +67,7 @@ test('a protocol holds, stops and loses a rule; another act leaves the lesson st
   await expect(line(page)).toContainText('a new leader was elected');
   await button(page, 'Crash three of five').click();
   await expect(line(page)).toContainText('there is no leader');
-  await page.getByRole('button', { name: 'Heal everything' }).click();
+  await workbench(page).fault('Heal').click();
   await expect(step(page)).toHaveCount(0);
   await button(page, 'Back to the lesson').click();
   await expect(step(page)).toHaveText('2No quorum');
@@ -90,7 +91,7 @@ test('a link keeps the lesson step and the request that Why? replays, also in a 
   await button(page, 'Why?').click();
   const replay = page.getByRole('region', { name: 'Replay' });
   const question = await replay.getByRole('heading').innerText();
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await workbench(page).share();
   const link = await page.getByLabel('Link to this moment').inputValue();
   for (const address of [link, link.replace('/m/', '/embed/m/')]) {
     await page.goto('about:blank');

@@ -1,11 +1,23 @@
 /** The letter of a step, the bar of a message, the state of a server, and the words of a statechart. */
 import type { Locator, Page } from '@playwright/test';
-import { barriers, expect, node, openAt, openLab, openTool, openView, placeOf, press, test } from './support';
+import {
+  barriers,
+  expect,
+  node,
+  openAt,
+  openLab,
+  openTool,
+  openView,
+  placeOf,
+  press,
+  test,
+  workbench,
+} from './support';
 import { slowTagOf } from '../src/labs/testing/sample';
 
 const letter = (page: Page): Locator => page.locator('[data-letter]');
 const bar = (page: Page): Locator => page.getByRole('group', { name: /^Message .+ from / });
-const line = (page: Page): Locator => page.getByRole('region', { name: 'What happens' });
+const line = (page: Page): Locator => workbench(page).narration;
 
 /** Steps until a letter comes next. @returns its ends */
 async function stepToLetter(page: Page): Promise<string[]> {

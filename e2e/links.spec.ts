@@ -1,12 +1,12 @@
 /** What leaves the page is what was on the screen: a link, a saved picture, and a copied text. */
 import { test, type Page } from '@playwright/test';
 import { lostInPicture, sightOf } from './sight';
-import { clock, expect, goTo, node, openAt, openLab, openTool, setSpeed } from './support';
+import { clock, expect, goTo, node, openAt, openLab, openTool, setSpeed, workbench } from './support';
 
 const LATE_MS = 200;
 
 async function linkOf(page: Page): Promise<string> {
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await workbench(page).share();
   const link = await page.getByLabel('Link to this moment').inputValue();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
@@ -94,7 +94,7 @@ test('where the browser refuses to copy, the text is shown and selected', async 
   await inspect.getByRole('button', { name: 'Copy the command' }).click();
   await expect(page.getByLabel('Copy this with the keyboard')).toBeFocused();
   expect(await selected()).toBe(await inspect.locator('code').innerText());
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await workbench(page).share();
   await page.getByRole('button', { name: 'Copy link' }).click();
   await expect(page.getByText('The link is selected')).toBeVisible();
   expect(await selected()).toContain('#/retries/m/');

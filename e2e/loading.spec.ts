@@ -1,7 +1,7 @@
 /** Files that do not come: a sentence in their place, and another try. */
 import { join } from 'node:path';
 import { expect, test, type Page, type Route } from '@playwright/test';
-import { clock, command, isAlive, momentLink, openAt, openTool, press } from './support';
+import { clock, command, isAlive, momentLink, openAt, openView, press, workbench } from './support';
 
 const abort = (route: Route): Promise<void> => route.abort();
 /** The answer of hosts that send the page for every address. */
@@ -40,18 +40,19 @@ test('parts of the page that fail or do not come say so, and the run goes on', a
   await page.route(/\/statechart-[\w-]+\.js$/, (route) =>
     route.fulfill({ contentType: 'text/javascript', body }),
   );
-  await page.getByRole('button', { name: 'State machine' }).click();
+  await openView(page, 'State machine');
   await expect(view).toContainText('The view “State machine” cannot be shown: The ink is dry.');
-  await page.getByRole('button', { name: 'State machine' }).click();
+  await workbench(page).choose('Diagram');
 
-  const log = (await openTool(page, 'More')).getByRole('button', { name: 'Log' });
+  await workbench(page).openMenu('More');
+  const log = page.getByRole('menuitem', { name: 'Log', exact: true });
   await expect(log).toBeVisible();
   const scripts = /\/assets\/[\w-]+\.js$/;
   await page.route(scripts, asPage);
   await log.click();
   const panel = page.getByRole('region', { name: 'Log', exact: true });
   await expect(panel).toContainText('The log could not be loaded.');
-  await page.getByRole('button', { name: 'Sequence diagram' }).click();
+  await openView(page, 'Sequence diagram');
   await expect(view).toContainText('The view “Sequence diagram” could not be loaded.');
   await press(page, '?');
   const keys = page.getByRole('dialog', { name: 'Keyboard shortcuts' });

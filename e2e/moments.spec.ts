@@ -9,9 +9,9 @@ import {
   clock,
   command,
   expect,
-  MAIN,
   fact,
   isAlive,
+  MAIN,
   momentLink,
   node,
   openAt,
@@ -19,6 +19,7 @@ import {
   openTool,
   seconds,
   test,
+  workbench,
 } from './support';
 
 const releasedMoments = JSON.parse(
@@ -38,7 +39,7 @@ async function changedPast(page: Page): Promise<void> {
 }
 
 async function share(page: Page): Promise<string> {
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await workbench(page).share();
   const dialog = page.getByRole('dialog', { name: 'Share this moment' });
   await expect(dialog).toContainText('2 branches');
   const link = await dialog.getByLabel('Link to this moment').inputValue();
@@ -177,7 +178,7 @@ test('a scenario is saved with its knobs, opened by a drop, and then travels as 
   await page.dispatchEvent('body', 'drop', { dataTransfer: transfer });
   await expect(page.getByText(/^Opened own\.json/)).toBeVisible();
   await expect(rate).toHaveValue('25');
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await workbench(page).share();
   const dialog = page.getByRole('dialog', { name: 'Share this moment' });
   await expect(dialog.getByRole('textbox', { name: 'Link to this moment' })).toHaveValue(/#\/build\/m\//);
 });
@@ -190,7 +191,7 @@ test('a run of many inputs gets a link with a note on its length, and a file', a
   ]);
   await page.goto(momentLink('load-balancing', { i: inputs, b: [[[0, 400], 0]], t: [0, 0] }));
   await expect(page.getByText('400 faults or changes')).toBeVisible();
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await workbench(page).share();
   const dialog = page.getByRole('dialog', { name: 'Share this moment' });
   await expect(dialog).toContainText(/This link has [\d,]+ characters\. Some chats.* cut links over 2,000/);
   await expect(dialog.getByRole('button', { name: 'Copy link' })).toBeVisible();

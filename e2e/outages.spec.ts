@@ -4,7 +4,7 @@ import { card as outage } from '../src/labs/outages/slack-2022/card';
 import { facts } from '../src/labs/outages/slack-2022/facts';
 import { guide } from '../src/labs/outages/slack-2022/guide';
 import { GIVEAWAYS } from '../src/labs/testing/giveaways';
-import { barriers, expect, sim, test } from './support';
+import { barriers, expect, openTool, sim, test, workbench } from './support';
 
 const ADDRESS = '/#/outages/slack-2022';
 const { question, onCall } = guide.stops[3];
@@ -224,11 +224,10 @@ test('the cause stays untold outside the guide, until the user asks for it @slow
   await expect(page.getByText('1 of 5')).toBeVisible();
   await walk(page, [2, 3, 4]);
   await button(page, 'Leave the guide').click();
-  const narration = page.getByRole('region', { name: 'What happens' });
+  const narration = workbench(page).narration;
   await expect(narration).toContainText('until you have named the cause');
   await expect(button(page, 'What is left out')).toBeHidden();
-  await button(page, 'More').click();
-  await page.getByText('every event;').click();
+  await openTool(page, 'Log');
   await expect(page.getByText('The entries of the log would give the cause away')).toBeVisible();
   await button(page, 'Settings').click();
   await expect(page.getByText('The settings would give the cause away')).toBeVisible();

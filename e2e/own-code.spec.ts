@@ -1,6 +1,17 @@
 /** Writing a node: from the starter to a pass, links with code, drafts, and the watchdog. */
 import type { Page } from '@playwright/test';
-import { barriers, clock, drop, expect, momentLink, node, openLab, seconds, test } from './support';
+import {
+  barriers,
+  clock,
+  drop,
+  expect,
+  momentLink,
+  node,
+  openLab,
+  seconds,
+  test,
+  workbench,
+} from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name }).first();
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Code of your node' });
@@ -62,7 +73,7 @@ test('the starter fails, is watched, shared, fixed and passed', async ({ page })
   await clock(page).toBeLessThan(failsAt);
   await button(page, 'Back to the failure').click();
   await clock(page).toBe(failsAt);
-  await button(page, 'Share').click();
+  await workbench(page).share();
   const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();
   await page.keyboard.press('Escape');
   const other = page.getByRole('button', { name: /^Seed \d+: fails/ }).last();
@@ -286,7 +297,7 @@ test('the line of a dropped scenario tells a failure without a fault @slow', asy
     page,
     JSON.stringify({ version: 1, title: 'Typo', programs, nodes: [{ id: 'n1', kind: 'own-node' }] }),
   );
-  await expect(page.getByRole('region', { name: 'What happens' })).toContainText('n1 stopped in line 1');
+  await expect(workbench(page).narration).toContainText('n1 stopped in line 1');
 });
 
 test('a low window scrolls the longest tasks to their last message @slow', async ({ page }) => {

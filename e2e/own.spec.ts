@@ -1,7 +1,7 @@
 /** An own system is a lab of its own: it is kept, and it travels as a link. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { command, drop, expect, goTo, node, openAt, test } from './support';
+import { command, drop, expect, goTo, node, openAt, test, workbench } from './support';
 
 const manual = readFileSync(new URL('../docs/systems.md', import.meta.url), 'utf8');
 const shop = /```json\n(.*?)```/s.exec(manual)?.[1] ?? '';
@@ -27,8 +27,8 @@ test('a dropped file gets its own page, says why requests fail, and travels as a
   await expect(page.getByRole('alert')).toContainText(/mean workers\?.*mean cache\?/s);
   await drop(page, shop.replace('"failover-witness", "params": { "replicas": "pg" }', '"failover-witness"'));
   await expect(page).toHaveTitle('My shop · Faultline');
-  await expect(page.getByRole('region', { name: 'What happens' })).toContainText('pg has no primary');
-  await button(page, 'Share').click();
+  await expect(workbench(page).narration).toContainText('pg has no primary');
+  await workbench(page).share();
   const link = await page.getByRole('textbox', { name: 'Link to this moment' }).inputValue();
   const hash = await hashOf(page);
   const saving = page.waitForEvent('download');

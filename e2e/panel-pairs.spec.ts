@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { isLong } from '../src/kernel/testing/effort';
 import { spoiltWords } from './spoilt-words';
-import { command, expect, openAt, openLab, openTool, test } from './support';
+import { command, expect, openAt, openLab, openTool, test, workbench } from './support';
 import { takesAll } from '../src/labs/testing/sample';
 
 const WINDOWS = [
@@ -10,10 +10,10 @@ const WINDOWS = [
   { width: 1440, height: 900 },
 ];
 const LONGEST_NARRATION = 280;
-const LEAST = { narrationWidth: 440, diagramWidth: 940, besideCode: 680, diagramHeight: 300 };
+const LEAST = { narrationWidth: 440, diagramWidth: 940, besideTool: 680, diagramHeight: 300 };
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
-const narration = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const narration = (page: Page) => workbench(page).narration;
 
 interface Panel {
   name: string;
@@ -32,9 +32,9 @@ const tool = (name: string): Panel => ({
   close: (page) => button(page, `Close ${name}`).click(),
 });
 
-const toggle = (name: string, opposite: string, label: string | RegExp = name): Panel => ({
+const toggle = (name: string, opposite: string): Panel => ({
   name,
-  open: (page) => button(page, label).click(),
+  open: (page) => button(page, name).click(),
   close: (page) => button(page, opposite).click(),
 });
 
@@ -45,7 +45,7 @@ const view = (name: string, id: string): Panel => ({
     await command(page, name);
     await expect(page.locator(`[data-panel="${id}"] :is(button, .react-flow__node)`).first()).toBeVisible();
   },
-  close: (page) => button(page, 'Overview').click(),
+  close: (page) => workbench(page).choose('Diagram'),
 });
 
 /** It hides the narration and the timeline, so it is opened last. */
@@ -60,10 +60,11 @@ const WHY: Panel = {
 
 /** CI takes one panel for each place on the page, and two tools. */
 const PANELS = [
+  // A tool can take the place of its button, so it is opened first.
+  toggle('More charts', 'Fewer charts'),
   tool('Settings'),
   tool('Story'),
-  ...(isLong ? ['Inspect', 'Code', 'Log', 'Interview', 'More'].map(tool) : []),
-  toggle('More charts', 'Fewer charts', /^(More charts|Charts)$/),
+  ...(isLong ? ['Inspect', 'Code', 'Log', 'Interview'].map(tool) : []),
   view('Show State machine', 'statechart'),
   ...(isLong
     ? [
@@ -131,8 +132,8 @@ function flaws(page: Page): Promise<string[]> {
         found.push('the narration is cut');
     }
     const { width = 0, height = 0 } = document.querySelector('main')?.getBoundingClientRect() ?? {};
-    const hasCode = document.querySelector('[data-panel="listing"]') !== null;
-    if (width < (hasCode ? least.besideCode : least.diagramWidth) || height < least.diagramHeight)
+    const hasToolColumn = document.querySelector('[aria-label="Resize the panel"]') !== null;
+    if (width < (hasToolColumn ? least.besideTool : least.diagramWidth) || height < least.diagramHeight)
       found.push(`the diagram has ${width} × ${height} px`);
     for (const card of document.querySelectorAll<HTMLElement>('.react-flow__node, [data-node]')) {
       const { x, y, width: cardWidth, height: cardHeight } = card.getBoundingClientRect();
@@ -176,7 +177,7 @@ for (const [id, faults] of Object.entries(FAULTS).slice(0, isLong ? undefined : 
     await openAt(page, id, 9, ...faults);
     await expect(narration(page).getByRole('button', { name: /^Heal/ })).toBeVisible();
     await padNarration(page);
-    for (const [index, first] of PANELS.slice(0, takesAll ? -1 : 1).entries()) {
+    for (const [index, first] of PANELS.slice(0, takesAll ? -1 : 2).entries()) {
       await first.open(page);
       for (const second of PANELS.slice(index + 1).filter(({ isView }) => !(isView && first.isView))) {
         await second.open(page);
@@ -191,7 +192,7 @@ for (const [id, faults] of Object.entries(FAULTS).slice(0, isLong ? undefined : 
 test('after a fault of their own, the main button heals it; after a click on that button, Space pauses', async ({
   page,
 }) => {
-  const mainButton = page.locator('[data-main-button]');
+  const mainButton = workbench(page).mainButton;
   await openLab(page, 'load-balancing');
   await command(page, 'crash s3');
   await expect(mainButton).toHaveText('Heal s3');

@@ -9,6 +9,7 @@ test('a panel is dragged to a size, moved by keys within its limits, and is so a
   page,
 }) => {
   await openLab(page, 'load-balancing');
+  await page.setViewportSize({ width: 1920, height: 950 });
   await openTool(page, 'Story');
   const separator = page.getByRole('separator', { name: 'Resize the panel' });
   const before = await widthOf(page, 'story');
@@ -32,8 +33,8 @@ test('a panel is dragged to a size, moved by keys within its limits, and is so a
   await expect(separator).toBeVisible();
   expect(await widthOf(page, 'story')).toBeCloseTo(260, 0);
   // A size that a user has set for one tool does not hold for others.
-  await openTool(page, 'More');
-  expect(await widthOf(page, 'more')).toBeGreaterThan(300);
+  await openTool(page, 'Log');
+  expect(await widthOf(page, 'log')).toBeGreaterThan(300);
 });
 
 test('a knob is turned by its slider, with the mouse and with keys', async ({ page }) => {

@@ -4,9 +4,9 @@ import {
   command,
   events,
   expect,
-  MAIN,
   fact,
   goTo,
+  MAIN,
   node,
   openAt,
   openLab,
@@ -14,6 +14,7 @@ import {
   openTool,
   openView,
   test,
+  workbench,
 } from './support';
 
 /** The leaders and their terms, as the ring has them. */
@@ -112,9 +113,9 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   // A link brings its own views, so the next visit is to the lab itself.
   await page.goto('about:blank');
   await page.goto('/#/raft');
-  await expect(page.getByRole('button', { name: 'Overview' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'State machine', exact: true })).toBeVisible();
   await expect(logs).toBeHidden();
-  await page.getByRole('button', { name: 'Overview' }).click();
+  await workbench(page).choose('Diagram');
   await expect(logs).toBeVisible();
 });
 

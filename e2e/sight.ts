@@ -1,7 +1,7 @@
 /** What a visitor sees of a lab, as data that can be compared. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { command } from './support';
+import { command, workbench } from './support';
 
 /** The visible words of all cards, with their tags. */
 export function cardWords(page: Page): Promise<string[]> {
@@ -17,7 +17,7 @@ export function cardWords(page: Page): Promise<string[]> {
 export async function sightOf(page: Page) {
   return {
     cards: (await cardWords(page)).join(' '),
-    line: await page.getByRole('region', { name: 'What happens' }).locator('p').allInnerTexts(),
+    line: await workbench(page).narration.locator('p').allInnerTexts(),
     charts: await page.getByRole('figure').allInnerTexts(),
   };
 }

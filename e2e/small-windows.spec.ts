@@ -1,23 +1,23 @@
 /** Small windows and browser zoom: the picture keeps its room, the line stays in sight, and the focus is never lost. */
 import type { Locator, Page } from '@playwright/test';
-import { LEAST_PICTURE, SMALL_WINDOWS } from './lab-layout';
-import { expect, node, openAt, openLab, openTool, press, test } from './support';
+import { LEAST_PICTURE, outOfReach, SMALL_WINDOWS } from './lab-layout';
+import { expect, node, openAt, openLab, openTool, press, test, workbench } from './support';
 
-const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
-const mainButton = (page: Page) => page.locator('[data-main-button]');
+const line = (page: Page) => workbench(page).narration;
+const mainButton = (page: Page) => workbench(page).mainButton;
 const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
 
 test.describe(() => {
-  test('beside a tool the picture stays, and the wheel leads to the chart', async ({ page }) => {
+  test('beside a tool the picture stays, and only the picture scrolls', async ({ page }) => {
     await page.setViewportSize(SMALL_WINDOWS[0]);
     await openLab(page, 'load-balancing');
     await openTool(page, 'Settings');
     expect((await page.getByRole('main').boundingBox())?.height).toBeGreaterThanOrEqual(LEAST_PICTURE);
     await expect(node(page, 'lb')).toBeInViewport();
-    await expect(button(page, 'Pause')).not.toBeInViewport({ ratio: 1 });
     await page.mouse.move(300, 200);
     await page.mouse.wheel(0, 600);
-    await expect(page.getByRole('contentinfo', { name: 'Time' })).toBeInViewport({ ratio: 0.99 });
+    await expect(node(page, 's4')).toBeInViewport({ ratio: 0.99 });
+    await expect.poll(() => outOfReach(workbench(page).fixedControls)).toEqual([]);
   });
 
   test('the first screen of a very small window has the line, or the question of a tour @slow', async ({
@@ -64,10 +64,9 @@ test('no button that a key removes takes the focus with it @slow', async ({ page
   const buttons = [
     knobs.getByRole('button', { name: /^Close/ }),
     button(page, 'Play from here'),
-    button(line(page), 'Crash s2'),
-    button(line(page), 'Undo'),
     page.getByRole('button', { name: /^Show me/ }),
     page.getByRole('button', { name: /^Leave/ }),
+    button(line(page), 'Crash s2'),
     button(page, 'Present'),
     button(page, 'Leave the stage'),
   ];

@@ -1,9 +1,22 @@
 /** Stepping as a newcomer does it: by the buttons under the picture, in a tour, and on the stage. */
 import type { Page } from '@playwright/test';
-import { barriers, command, events, expect, MAIN, node, openAt, openLab, seconds, test } from './support';
+import {
+  barriers,
+  command,
+  events,
+  expect,
+  MAIN,
+  node,
+  openAt,
+  openLab,
+  openTool,
+  seconds,
+  test,
+  workbench,
+} from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const lineOf = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const lineOf = (page: Page) => workbench(page).narration;
 const mainButton = (page: Page) => page.getByRole('button', { name: /^(Deliver it|Let time pass)$/ });
 
 test(
@@ -45,7 +58,7 @@ test('beside a tool and the actions of a server, the line leaves the picture its
   await page.setViewportSize({ width: 1280, height: 720 });
   await openAt(page, 'raft', 2);
   await node(page, 's2').click();
-  await button(page, 'More').click();
+  await openTool(page, 'Settings');
   await expect.poll(async () => (await lineOf(page).boundingBox())?.height).toBeLessThan(130);
   await button(page, 'Crash the leader').click();
   await expect(button(page, 'Step through it')).toBeVisible();
@@ -136,7 +149,7 @@ test('the picture marks the step that the line tells, and a link brings it along
   await isAtRefusal();
   await expect(logs.locator('header')).toContainText('All logs are empty.');
   await expect(logs.locator('[data-log="s1"] b')).toHaveText('for s5');
-  await button(page, 'Share').click();
+  await workbench(page).share();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await button(page, 'Copy link').click();
   const copied = () => page.evaluate(() => navigator.clipboard.readText());

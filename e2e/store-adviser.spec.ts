@@ -1,4 +1,4 @@
-import { barriers, expect, openLab, openView, test } from './support';
+import { barriers, expect, openLab, openView, test, workbench } from './support';
 
 test('database-choice: the adviser ranks anew with each answer', async ({ page }) => {
   await openLab(page, 'database-choice');
@@ -10,5 +10,5 @@ test('database-choice: the adviser ranks anew with each answer', async ({ page }
     'First place: document. It beats relational mainly on flexible schema.',
   );
   expect(await barriers(page)).toEqual([]);
-  await page.getByRole('button', { name: 'Overview' }).click();
+  await workbench(page).choose('Diagram');
 });

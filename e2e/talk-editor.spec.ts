@@ -1,7 +1,7 @@
 /** A speaker collects slides from three labs, edits them, and finds all of it again in another browser. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { barriers, clock, drop, expect, goTo, isAlive, openAt, press, test } from './support';
+import { barriers, clock, drop, expect, goTo, isAlive, openAt, press, test, workbench } from './support';
 
 const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
 const slide = (page: Page, number: number) =>
@@ -25,7 +25,7 @@ test('a talk from three labs is edited, saved with all work, and restored', asyn
 }) => {
   const dialog = page.getByRole('dialog');
   await openAt(page, 'load-balancing', 4, [2e6, 'crash', 's1']);
-  await button(page, 'Add to talk').click();
+  await workbench(page).addToTalk();
   await expect(dialog.getByLabel('Caption')).toHaveValue(/s1/);
   await expect(dialog.getByRole('checkbox')).toHaveCount(0);
   await dialog.getByLabel('Caption').fill('<b>One</b> is down');
@@ -36,11 +36,11 @@ test('a talk from three labs is edited, saved with all work, and restored', asyn
   await button(dialog, 'Go to another lab').click();
   await page.getByRole('link', { name: 'Raft' }).first().click();
   await isAlive(page);
-  await button(page, 'Add to talk').click();
+  await workbench(page).addToTalk();
   await expect(dialog).toHaveAccessibleName('Slide 3 added');
   await page.keyboard.press('Escape');
   await openAt(page, 'retries', 3);
-  await button(page, 'Add to talk').click();
+  await workbench(page).addToTalk();
   await button(dialog, 'All slides and the link').click();
 
   const [first, second, raft, retries] = [

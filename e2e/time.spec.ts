@@ -7,17 +7,18 @@ import {
   command,
   events,
   expect,
-  MAIN,
   fact,
   goTo,
+  MAIN,
   node,
   openAt,
   openLabs,
   placeOf,
   press,
   seconds,
-  timeTool,
   test,
+  timeTool,
+  workbench,
 } from './support';
 
 /** A run of eight seconds in which a server has crashed after one; it stands still. */
@@ -226,7 +227,7 @@ test('steps forwards and backwards lead to equal states @slow', async ({ page })
   for (let i = 0; i < 12; i++) await page.keyboard.press('p');
   await expect.poll(() => events(page)).toBe(from + 1);
   expect(await hash(page)).toBe(first);
-  await expect(page.getByRole('region', { name: 'What happens' })).toContainText(/Next \w+.*\./);
+  await expect(workbench(page).narration).toContainText(/Next \w+.*\./);
   await page.keyboard.press('Shift+n');
   await expect.poll(() => events(page)).toBeGreaterThan(from + 1);
   const mattered = await events(page);

@@ -1,11 +1,22 @@
 /** The views of a run: space-time, why, and what can be taken away of them. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { clock, expect, inspect, node, openAt, openTool, openView, placeOf, test } from './support';
+import {
+  clock,
+  expect,
+  inspect,
+  node,
+  openAt,
+  openTool,
+  openView,
+  placeOf,
+  test,
+  workbench,
+} from './support';
 
 /** Opens the space-time view beside the topology. */
 async function openSpaceTime(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Sequence diagram', exact: true }).click();
+  await openView(page, 'Sequence diagram');
   await expect(page.getByRole('region', { name: 'Sequence diagram' })).toBeVisible();
 }
 
@@ -124,7 +135,7 @@ test('what is seen can be taken away: pictures, a log, a table', async ({ page }
   await openSpaceTime(page);
   await expect(page.getByRole('button', { name: 'Filter', exact: true })).toBeVisible();
   const take = async (title: string): Promise<{ name: string; text: string }> => {
-    await page.getByRole('button', { name: 'Export', exact: true }).click();
+    await workbench(page).openMenu('Share');
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('menuitem', { name: title }).click(),

@@ -2,7 +2,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { encodeHtml, FORGERIES, POLICIES, SCRIPTS } from '../src/patterns/web-defences/index';
-import { barriers, clock, expect, isAlive, openLab, openView, seconds, test } from './support';
+import { barriers, clock, expect, isAlive, openLab, openView, seconds, test, workbench } from './support';
 
 test('web-attacks: runs fill the matrix, and its switches and buttons act on the run', async ({ page }) => {
   const asked: string[] = [];
@@ -18,9 +18,7 @@ test('web-attacks: runs fill the matrix, and its switches and buttons act on the
   await expect(row.getByRole('button')).toHaveText('Attack again');
   await row.getByRole('button').click();
   await expect(row.getByRole('button')).toHaveText('20 stopped');
-  await expect(page.getByRole('region', { name: 'What happens' })).toContainText(
-    'Bound parameters stopped all 20',
-  );
+  await expect(workbench(page).narration).toContainText('Bound parameters stopped all 20');
   expect(asked.filter((url) => /sql|sanitiser/.test(url))).toEqual([]);
 });
 

@@ -12,13 +12,13 @@ import {
   openAt,
   openLab,
   openTool,
+  openView,
   test,
 } from './support';
 
 async function openWhole(page: Page): Promise<void> {
   await openLab(page, 'social-feed');
-  await page.getByRole('button', { name: 'Other views' }).click();
-  await page.getByRole('menu').getByText('Topology').click();
+  await openView(page, 'Topology');
 }
 
 test('a group opens where one looks, and folds with the fault of its member', async ({ page }) => {

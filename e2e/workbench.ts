@@ -8,6 +8,9 @@ class Workbench {
   readonly topBar: Locator;
   readonly faults: Locator;
   readonly mainSettings: Locator;
+  readonly mainChoice: Locator;
+  /** The faults and the transport, which every run has in the same place. */
+  readonly fixedControls: Locator;
   readonly narration: Locator;
   readonly mainButton: Locator;
   readonly transport: Locator;
@@ -22,6 +25,7 @@ class Workbench {
     this.topBar = page.getByRole('banner');
     this.faults = page.getByRole('group', { name: 'Faults', exact: true });
     this.mainSettings = page.getByRole('group', { name: 'Main settings' });
+    this.mainChoice = this.mainSettings.locator('button, input').first();
     this.narration = page.getByRole('region', { name: 'What happens' });
     this.mainButton = page.locator('[data-main-button]');
     this.transport = page.getByRole('contentinfo', { name: 'Time' });
@@ -30,10 +34,20 @@ class Workbench {
     this.undo = button(this.transport, /^Undo/);
     this.reset = button(this.transport, /^Reset/);
     this.charts = page.getByRole('group', { name: 'Charts' });
+    this.fixedControls = this.faults
+      .getByRole('button')
+      .or(this.play)
+      .or(this.timeline)
+      .or(this.undo)
+      .or(this.reset);
   }
 
   fault(name: 'Crash' | 'Partition' | 'Spike' | 'Heal'): Locator {
     return button(this.faults, new RegExp(`^${name}`)).first();
+  }
+
+  async openMenu(name: 'More' | 'Share' | 'Help'): Promise<void> {
+    await button(this.topBar, name).click();
   }
 
   /** Chooses the item of the open menu whose title begins like this. */
@@ -74,7 +88,7 @@ class Workbench {
   }
 
   async share(title = 'Copy link'): Promise<void> {
-    await button(this.topBar, 'Share').click();
+    await this.openMenu('Share');
     await this.pick(title);
   }
 

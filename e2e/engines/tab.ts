@@ -98,6 +98,7 @@ export class Tab {
   /** The link that *Share* gives. */
   async link(): Promise<string> {
     await this.click('Share');
+    await this.click('Copy link');
     const read = (): string =>
       [...document.querySelectorAll('input')].find(({ value }) => value.includes('/m/'))?.value ?? '';
     await expect.poll(() => this.driver.evaluate(read, null), OFTEN).not.toBe('');

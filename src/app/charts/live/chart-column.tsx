@@ -8,14 +8,14 @@ import styles from './charts.module.css';
 import { useShownRow } from './use-row';
 
 /** Heights of a chart: with numbers only, the lowest with a plot, and the lowest with its numbers in a row of their own. */
-const HEIGHT_PX = { folded: 36, plotted: 120, roomy: 170 };
+const HEIGHT_PX = { folded: 36, plotted: 120, roomy: 230 };
 /** Fits `100 %` and `500 ms`, so that the plots stay in place when a scale changes. */
 const MIN_AXIS_PX = 52;
 
 interface ChartColumnProps {
   /** With `all`, the column scrolls. */
   shows: 'first' | 'default' | 'all';
-  /** A chart to put first, such as that of a guide's slide. It replaces the chart with this id. */
+  /** A chart to put first, such as that of a guide's slide. It replaces the lesson's chart, and the one with this id. */
   lead?: { id: string; chart: ReactNode };
 }
 
@@ -25,7 +25,7 @@ export function ChartColumn({ shows, lead }: ChartColumnProps): ReactNode {
   const current = useShownRow(shows === 'all');
   const leadCount = lead ? 1 : 0;
   const charts = [...(current?.row.first ?? []), ...((shows === 'all' && current?.row.more) || [])]
-    .filter(({ id }) => id !== lead?.id)
+    .filter(({ id, isLesson }) => !lead || (id !== lead.id && !isLesson))
     .slice(0, shows === 'first' ? 1 - leadCount : undefined);
   const count = leadCount + charts.length;
   const fitting = Math.floor((heightPx - count * HEIGHT_PX.folded) / (HEIGHT_PX.plotted - HEIGHT_PX.folded));
@@ -45,7 +45,7 @@ export function ChartColumn({ shows, lead }: ChartColumnProps): ReactNode {
             key={chart.id}
             {...current}
             chart={chart}
-            index={i}
+            index={leadCount + i}
             axisPx={axisPx}
             isLow={shows !== 'all' && !chart.isLesson && heightPx / count < HEIGHT_PX.roomy}
             isFolded={leadCount + i >= plottedCount}

@@ -6,6 +6,7 @@ import { isGuideLeading, useGuide } from '../../state/guide';
 import { ErrorGuard } from '../../state/loading/guard';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { Transport } from '../../features/timeline/transport';
+import { InvariantBadge } from '../../views/invariant-badge';
 import { ViewArea } from '../../views/view-area';
 import { ReplaySlot } from '../../features/why/replay-slot';
 import { MainSettings } from '../../features/panels/lazy-panels';
@@ -72,6 +73,7 @@ export function Phone({ line, banner }: { line?: ReactNode; banner?: ReactNode }
           )}
         </div>
         <div ref={narration} className={styles.narration}>
+          {line === undefined && <InvariantBadge />}
           {hasClientsRow && <ClientsRow />}
           <NarrationSlot verdict={line} />
           {!isGuided && <ReplaySlot />}

@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 import { CODE_LAB, OWN_LAB } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
+import { useMedia } from '../../../ui/use-media';
+import { WIDE_SCREEN } from '../../state/sheet';
 import { useReportRun } from '../../state/resilience/report-run';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab } from '../../state/run/store';
@@ -19,8 +21,9 @@ const ReportRunBanner = lazyComponent(
 );
 
 export function RunBanners({ children }: { children?: ReactNode }): ReactNode {
+  const isWide = useMedia(WIDE_SCREEN);
   // The top bar of these pages has no room for the opened moment.
-  const isBarFull = useLab(({ labId }) => labId === OWN_LAB || labId.startsWith(CODE_LAB));
+  const isBarFull = useLab(({ labId }) => labId === OWN_LAB || labId.startsWith(CODE_LAB)) || !isWide;
   const stopReason = useLab((state) => state.stopped);
   const isLab = useLab(isRegularLab);
   const loading = useLab((state) => state.loading);

@@ -50,8 +50,8 @@ export function TopBar({ labId, title, own }: { labId: string; title: string; ow
       {wide && <span className={styles.rule} />}
       {wide && <ViewTabs isFolded={!fitsTabs} />}
       <BarNotices>
-        {!own && <OpenedMomentBanner />}
-        {!own?.steps && <InvariantBadge />}
+        {wide && !own && <OpenedMomentBanner />}
+        {wide && !own?.steps && <InvariantBadge />}
       </BarNotices>
       {wide ? <WideButtons labId={labId} /> : <PhoneButtons labId={labId} />}
       {own?.tools}

@@ -1,0 +1,92 @@
+/** The shell around a run: its regions, its menus and the main choice. `labs.spec.ts` checks that it fits each lab. */
+import { GIVEAWAYS } from '../src/labs/testing/giveaways';
+import { expectFitOnLaptop, LAPTOP, outOfReach } from './lab-layout';
+import { clock, command, expect, node, openAt, openLab, test, workbench } from './support';
+
+for (const id of Object.keys(GIVEAWAYS))
+  test(`the outage ${id} fits a laptop, with its guide and without`, async ({ page }) => {
+    await page.setViewportSize(LAPTOP);
+    await page.goto(`/#/outages/${id}`);
+    const guide = page.getByRole('region', { name: 'Guide' });
+    await expect(guide).toContainText('1 of 5');
+    await expectFitOnLaptop(page, guide.getByRole('button'));
+    await guide.getByRole('button', { name: 'Leave the guide' }).click();
+    await workbench(page).play.click();
+    await page.getByRole('button', { name: 'Tell me the cause' }).click();
+    await expectFitOnLaptop(page, workbench(page).mainChoice);
+  });
+
+test('the diagram gets its size in each window, and tablets and phones keep the controls in sight', async ({
+  page,
+}) => {
+  const shell = workbench(page);
+  await openAt(page, 'load-balancing', 4);
+  for (const [width, height, diagram] of [
+    [1280, 590, { width: 1000, height: 382 }],
+    [1366, 650, { width: 1046, height: 430 }],
+    [1440, 790, { width: 1080, height: 542 }],
+    [1920, 950, { width: 1460, height: 690 }],
+    [1024, 768, { width: 1024, height: 402 }],
+    [390, 664, { width: 390 }],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect.poll(() => page.getByRole('main').boundingBox()).toMatchObject(diagram);
+    await expect.poll(() => outOfReach(shell.fixedControls.or(shell.mainButton))).toEqual([]);
+  }
+});
+
+test('no control moves when faults, notices, tools and other values appear', async ({ page }) => {
+  const shell = workbench(page);
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openAt(page, 'load-balancing', 4);
+  await expect(shell.mainChoice).toBeVisible();
+  const controls = [
+    shell.topBar.getByRole('button', { name: /^(Diagram|More|Story|Help)$/ }),
+    shell.mainChoice,
+    shell.mainButton,
+  ].reduce((all, one) => all.or(one), shell.fixedControls);
+  const places = () =>
+    controls.evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+  const before = await places();
+  await command(page, 'crash s3');
+  await expect(shell.mainButton).toHaveText('Heal s3');
+  await shell.mainChoice.click();
+  await shell.pick('least response time');
+  await expect(shell.mainChoice).toContainText('least response time');
+  expect(await places()).toEqual(before);
+  await shell.openTool('Story');
+  await shell.undo.click();
+  await expect(shell.topBar).toContainText('Undone');
+  expect(await places()).toEqual(before);
+});
+
+test('a fix of several settings is one switch, which keeps the faults and is undone in one step', async ({
+  page,
+}) => {
+  const shell = workbench(page);
+  await openLab(page, 'sync-vs-async');
+  await shell.play.click();
+  await command(page, 'crash stock');
+  await expect(node(page, 'stock')).toContainText('crashed');
+  await expect(shell.mainChoice).toHaveAccessibleName('Queue');
+  await shell.mainChoice.click();
+  await expect(shell.topBar).toContainText('the run was replayed');
+  await expect(shell.mainChoice).toBeChecked();
+  await expect(node(page, 'queue')).toBeVisible();
+  await expect(node(page, 'stock')).toContainText('crashed');
+  await clock(page).toBeGreaterThanOrEqual(10);
+  await shell.undo.click();
+  await expect(shell.mainChoice).not.toBeChecked();
+  await expect(node(page, 'chain')).toBeVisible();
+});
+
+test('Help has the version and the glossary', async ({ page }) => {
+  await openAt(page, 'retries', 1);
+  await workbench(page).openMenu('Help');
+  await expect(page.getByRole('menu')).toContainText(/Faultline \d+\.\d+\.\d+/);
+  await workbench(page).pick('Glossary');
+  await page.getByRole('searchbox', { name: 'Search terms' }).fill('jitter');
+  await expect(page.getByRole('dialog', { name: 'Glossary' }).getByRole('definition').first()).toContainText(
+    'random',
+  );
+});
