@@ -246,7 +246,7 @@ describe('finding commands', () => {
     ['reset', 'Reset'],
     ['start over', 'Reset'],
     ['twin', 'Side by side: two runs'],
-    ['first picture', 'Show Overview'],
+    ['first picture', 'Show Diagram'],
   ])('finds a command by its usual or its former name: %s', (text, title) => {
     const state = stateWith({ lab: { ...LAB, views: ['statechart', 'space-time'] } });
     const [first] = findCommands(allCommands(state, nobody), text).flatMap(({ commands }) => commands);
