@@ -256,7 +256,7 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'logEntries', of: 'servers', stat: 'last' }],
     },
   ],
-  opening: { view: { id: 'ring', share: 0.445, isLeft: true }, beside: 'log-grid' },
+  opening: { view: { id: 'ring', share: 0.48, isLeft: true }, beside: 'log-grid' },
   views: ['ring', 'log-grid', 'role-timeline', 'statechart', 'space-time', 'side-by-side'],
   sideBySide,
   opensAtSec: 0,

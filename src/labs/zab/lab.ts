@@ -120,7 +120,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  opening: { view: { id: 'ring', share: 0.445, isLeft: true }, beside: 'log-grid' },
+  opening: { view: { id: 'ring', share: 0.48, isLeft: true }, beside: 'log-grid' },
   views: ['ring', 'log-grid', 'role-timeline', 'matrix', 'statechart', 'space-time', 'side-by-side'],
   sideBySide,
   invariants: SAFETY,

@@ -19,11 +19,11 @@ import { CanExpand, toggleCard } from '../detail/open-cards';
 import { OpenedWires } from '../detail/opened-wires';
 import { useLayoutOptions } from '../detail/use-layout-options';
 import { activeClips } from '../../state/run/active-faults';
-import { select, useLab } from '../../state/run/store';
+import { NONE, select, useLab } from '../../state/run/store';
 import { LARGE_SCREEN, WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import styles from './canvas.module.css';
-import { useFitRequests } from './fit';
+import { fitArea, useFitRequests, type FittedArea } from './fit';
 import type { Diagram } from '../layout/types';
 import { selectElement, selectSpot } from './anchor';
 import { isLinkBetween } from './previewed-target';
@@ -59,8 +59,6 @@ const MESSAGE_HIT_RADIUS = 14;
 interface CanvasProps {
   /** The run that the canvas shows. The pinned run is read-only. */
   side?: Side;
-  /** The size of the lower left corner that something else covers. */
-  corner?: Size | null;
   /** Ids of the nodes and groups to show; null for all. */
   cards?: readonly string[] | null;
   /** Set when cards can be expanded. `opening` is the lab's initial view, while that is shown. */
@@ -82,13 +80,14 @@ export function Canvas({ side = 'own', ...props }: CanvasProps) {
 }
 
 function Topology(props: Omit<CanvasProps, 'side'>) {
-  const { corner = null, cards = null, opens, onPlaced } = props;
+  const { cards = null, opens, onPlaced } = props;
   const isCurrentRun = useSide() === 'own';
   const labId = useLab((state) => state.labId);
   const area = useRef<HTMLDivElement>(null);
-  const size = useSize(area);
+  const areaSize = useSize(area);
+  const size = useMemo(() => areaSize && fitArea(areaSize), [areaSize]);
   const options = useLayoutOptions(cards, opens);
-  const { diagram: laidOut, dragged, drag, drop } = useDiagram(labId, size, corner, options);
+  const { diagram: laidOut, dragged, drag, drop, layOutWithout } = useDiagram(labId, size, options);
   const diagram = useOverlay(({ instead }) => (instead?.of === laidOut ? instead.picture : laidOut));
   const boxes = useMemo(() => boxesOf(diagram), [diagram]);
   const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
@@ -124,11 +123,10 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
     if (found) void selectMessage(found, at);
     return found !== null;
   };
-  const covered = useCoveredBox(corner, size);
-  const scalePlaces = useScalePlaces(diagram, covered, !isWide && (size?.width ?? 0) < NARROW_WIDTH);
+  const scalePlaces = useScalePlaces(diagram, layOutWithout, !isWide && (size?.width ?? 0) < NARROW_WIDTH);
   usePlacedReport(onPlaced, diagram, scalePlaces, size);
   const menus = useMenus(diagram, messageAt, paused);
-  const overflow = isWide ? overflowOf(diagram, size, corner) : null;
+  const overflow = isWide ? overflowOf(diagram, size) : null;
   const canvas = (
     <section
       ref={whole}
@@ -186,9 +184,9 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
       {isCurrentRun && (
         <>
           {diagram === laidOut && (
-            <TransformedNextMessage scene={scene} boxes={boxes} diagram={diagram} corner={covered} />
+            <TransformedNextMessage scene={scene} boxes={boxes} diagram={diagram} />
           )}
-          <Faults placed={laidOut} boxes={boxes} corner={covered} />
+          <Faults placed={laidOut} boxes={boxes} />
         </>
       )}
       <OpenedWires diagram={diagram} scene={scene} opened={options.opened} />
@@ -199,11 +197,6 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
       {canvas}
     </Scroller>
   );
-}
-
-/** The lower left corner, in the coordinates of the diagram. */
-function useCoveredBox(corner: Size | null, size: Size | null): Box | null {
-  return useMemo(() => corner && size && { x: 0, y: size.height - corner.height, ...corner }, [corner, size]);
 }
 
 /** Reports the diagram with the height that it needs, which includes buttons below its cards. */
@@ -219,14 +212,12 @@ function usePlacedReport(
   }, [onPlaced, diagram, height, size]);
 }
 
-/** `NextMessage` under pan and zoom. It avoids the headings and the covered corner. */
+/** `NextMessage` under pan and zoom. It avoids the headings. */
 function TransformedNextMessage({
   diagram,
-  corner,
   ...props
-}: DiagramOverlayProps & { diagram: Diagram; corner: Box | null }) {
-  const avoid = useMemo(() => [...(diagram.headings ?? []), ...(corner ? [corner] : [])], [diagram, corner]);
-  return <NextMessage {...props} avoid={avoid} transform={useStore((state) => state.transform)} />;
+}: DiagramOverlayProps & { diagram: Diagram }) {
+  return <NextMessage {...props} avoid={diagram.headings ?? NONE} transform={useStore((state) => state.transform)} />;
 }
 
 /** Handlers that open the context menu of a node, a link or a message, on a right-click or a long press. */
@@ -326,11 +317,11 @@ function faultsOn(faults: readonly Clip[], a: string, b: string): string[] {
  * Resets pan and zoom whenever the available space changes, and on `requestFit`.
  * @param outer the size including margins, which can change while the inner size stays the same
  */
-function useViewportReset(area: RefObject<HTMLElement | null>, size: Size | null, outer: Size | null) {
+function useViewportReset(area: RefObject<HTMLElement | null>, size: FittedArea | null, outer: Size | null) {
   const { setViewport } = useReactFlow();
   const fitRequests = useFitRequests((requests) => requests.count);
   useEffect(() => {
     if (!area.current || !size) return;
-    void setViewport({ x: area.current.offsetLeft, y: area.current.offsetTop, zoom: 1 });
+    void setViewport({ x: area.current.offsetLeft + size.left, y: area.current.offsetTop, zoom: size.zoom });
   }, [area, setViewport, size, outer, fitRequests]);
 }

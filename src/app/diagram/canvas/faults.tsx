@@ -16,12 +16,11 @@ const SketchLayer = lazyComponent(
 /** A run with user code gets the sketch layer, which also explains failures. Other runs show only partitions. */
 export function Faults({
   boxes,
-  ...props
+  placed
 }: {
   placed: Diagram;
   boxes: ReadonlyMap<string, Box>;
-  corner: Box | null;
 }) {
   const hasCode = useLab(({ lab }) => lab?.scenario.programs !== undefined);
-  return hasCode ? <SketchLayer {...props} /> : <PartitionLines boxes={boxes} />;
+  return hasCode ? <SketchLayer placed={placed} /> : <PartitionLines boxes={boxes} />;
 }

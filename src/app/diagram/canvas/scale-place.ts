@@ -10,6 +10,8 @@ export interface ScalableGroup {
   members: readonly string[];
   /** The longest label that it can get, so that the buttons stay under the pointer when the count changes. */
   label: string;
+  /** The diagram at each size of the group, the initial size first. */
+  layouts: readonly Diagram[];
 }
 
 export interface ScalePlace extends Box {
@@ -43,13 +45,22 @@ function positionsAt(spans: readonly (readonly [number, number])[], length: numb
   return [...new Set(all.map((at) => clamp(at, 0, room - length)))];
 }
 
-function placeAt(diagram: Diagram, { members, label }: ScalableGroup, taken: readonly Box[], height: number) {
+function obstaclesIn({ cards, headings = [] }: Diagram): Box[] {
+  return [...cards, ...headings];
+}
+
+function isFree(place: Box, obstacles: readonly Box[]): boolean {
+  const padded = inflateBox(place, 1);
+  return !obstacles.some((one) => boxesOverlap(one, padded));
+}
+
+function placeAt(diagram: Diagram, { members, label }: ScalableGroup, taken: readonly Box[], height: number): ScalePlace | null {
   const own: Box[] = [...diagram.cards, ...diagram.frames].filter(({ nodes }) =>
     nodes.some((id) => members.includes(id)),
   );
   if (own.length === 0) return null;
   const group = own.reduce(unionOfBoxes);
-  const obstacles = [...diagram.cards, ...(diagram.headings ?? []), ...taken];
+  const obstacles = [...obstaclesIn(diagram), ...taken];
   const links = diagram.lines.flatMap(({ curves }) => curves.flatMap(boxesAlong));
   const edges = [group, ...obstacles];
   const across = edges.map(({ x, width }) => [x, x + width] as const);
@@ -59,7 +70,7 @@ function placeAt(diagram: Diagram, { members, label }: ScalableGroup, taken: rea
       positionsAt(across, form.width, diagram.width).map((x): ScalePlace => ({ ...form, x, y })),
     ),
   );
-  const free = places.filter((place) => !obstacles.some((one) => boxesOverlap(inflateBox(one, 1), place)));
+  const free = places.filter((place) => isFree(place, obstacles));
   const costOf = (place: ScalePlace): number =>
     gapBetween(place, group) +
     COST.card * coveredArea(place, obstacles) +
@@ -73,20 +84,22 @@ function placeAt(diagram: Diagram, { members, label }: ScalableGroup, taken: rea
 
 /**
  * For each group the nearest place that covers no card, and if possible no link.
- * @param corner the area that the toolbar covers
+ * A place that is free at every size of the group comes first, so that the buttons stay under the pointer.
  * @param canGrow whether the canvas takes its height from its content, so that there is room below the diagram
  * @returns null for a group of which no member is drawn
  */
 export function placeScaleButtons(
   diagram: Diagram,
   groups: readonly ScalableGroup[],
-  corner: Box | null,
   canGrow: boolean,
 ): (ScalePlace | null)[] {
-  const taken = corner ? [corner] : [];
+  const taken: Box[] = [];
   const height = diagram.height + (canGrow ? groups.length * (PX.button + PX.gap) : 0);
   return groups.map((group) => {
-    const place = placeAt(diagram, group, taken, height);
+    const [initial = diagram, ...others] = group.layouts;
+    const lowest = Math.min(initial.height, ...others.map((one) => one.height));
+    const fixed = placeAt(initial, group, [...taken, ...others.flatMap(obstaclesIn)], lowest);
+    const place = fixed && isFree(fixed, [...obstaclesIn(diagram), ...taken]) ? fixed : placeAt(diagram, group, taken, height);
     if (place) taken.push(place);
     return place;
   });

@@ -1,12 +1,12 @@
 /** Gives a diagram scroll bars when even its most compact layout is larger than the space for it. */
 import type { ReactNode, RefObject } from 'react';
 import styles from './canvas.module.css';
-import type { Overflow } from './use-diagram';
+import type { Size } from '../../../ui/use-size';
 
 interface ScrollerProps {
   /** The element whose size the layout gets. It is outside the scroll bars, so that they cannot change the layout. */
   area: RefObject<HTMLDivElement | null>;
-  overflow: Overflow | null;
+  overflow: Size | null;
   children: ReactNode;
 }
 
@@ -19,7 +19,6 @@ export function Scroller({ area, overflow, children }: ScrollerProps) {
         style={
           overflow
             ? {
-                bottom: overflow.bottom,
                 overflow: 'auto',
                 gridTemplateRows: `minmax(${overflow.height}px, 1fr)`,
                 gridTemplateColumns: `minmax(calc(${overflow.width}px + 2 * var(--margin)), 1fr)`,

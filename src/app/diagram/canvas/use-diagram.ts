@@ -5,9 +5,10 @@ import type { Size } from '../../../ui/use-size';
 import { drawnPositionsAfterDrop } from '../layout/drawn';
 import { dropPosition } from '../layout/drop';
 import { foldedGroups, diagramNodes, layOutDiagram, type LayoutOptions } from '../layout/lay-out-diagram';
-import type { Diagram, LayoutSpace } from '../layout/types';
+import type { Diagram, DiagramNode, LayoutSpace } from '../layout/types';
 import { useLab, type Selection } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
+import type { FittedArea } from './fit';
 import type { Box, Point } from './geometry';
 import { loadPositions, savePositions } from './stored-positions';
 import { useAbsentIds } from './side';
@@ -15,8 +16,6 @@ import { useAbsentIds } from './side';
 /** Below this width the layout runs top to bottom, as on a phone. */
 export const NARROW_WIDTH = 560;
 const NARROW_HEIGHT = 320;
-/** Kept free between the cards and what covers the corner. */
-const CORNER_CLEARANCE = 14;
 const EMPTY_DIAGRAM: Diagram = {
   cards: [],
   frames: [],
@@ -27,19 +26,14 @@ const EMPTY_DIAGRAM: Diagram = {
   pans: false,
 };
 
-function layoutSpaceFor(size: Size, corner: Size | null, lane?: readonly string[]): LayoutSpace {
+function layoutSpaceFor(size: Size, lane?: readonly string[]): LayoutSpace {
   if (lane && size.width < NARROW_WIDTH)
     return matchMedia(WIDE_SCREEN).matches
       ? { ...size, isPhone: false, lane }
-      : { ...layoutSpaceFor(size, corner), lane };
+      : { ...layoutSpaceFor(size), lane };
   // A narrow canvas takes its height from the layout, so the layout must not depend on that height.
   if (size.width < NARROW_WIDTH) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
-  if (!corner) return { ...size, isPhone: false };
-  return {
-    ...size,
-    isPhone: false,
-    corner: { width: corner.width + CORNER_CLEARANCE, height: corner.height + CORNER_CLEARANCE },
-  };
+  return { ...size, isPhone: false };
 }
 
 function selectedNodes(selection: Selection | null): string[] {
@@ -47,11 +41,9 @@ function selectedNodes(selection: Selection | null): string[] {
   return selection?.kind === 'link' ? [selection.from, selection.to] : [];
 }
 
-/** @param corner the area that the layout leaves free at its lower left */
 export function useDiagram(
   labId: string,
   size: Size | null,
-  corner: Size | null,
   { cards, opening, opened: openedCards }: Pick<LayoutOptions, 'cards' | 'opening' | 'opened'>,
 ) {
   const lab = useLab((state) => state.lab);
@@ -60,16 +52,12 @@ export function useDiagram(
   const [positions, setPositions] = useState({ labId: '', byNode: loadPositions('') });
   const [dragged, setDragged] = useState<({ id: string } & Point) | null>(null);
   if (positions.labId !== labId) setPositions({ labId, byNode: loadPositions(labId) });
-  const nodes = useMemo(() => {
-    const options = {
-      cards,
-      opening,
-      opened: openedCards,
-      absent: absent.split(' '),
-      moved: positions.byNode,
-    };
-    return diagramNodes(lab, opened?.nodes ?? [], options);
-  }, [lab, opened, absent, positions, cards, opening, openedCards]);
+  const nodesWithout = useCallback(
+    (ids: readonly string[]): DiagramNode[] =>
+      diagramNodes(lab, opened?.nodes ?? [], { cards, opening, opened: openedCards, absent: ids, moved: positions.byNode }),
+    [lab, opened, positions, cards, opening, openedCards],
+  );
+  const nodes = useMemo(() => nodesWithout(absent.split(' ')), [nodesWithout, absent]);
   const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;
   // A collapsed group expands while one of its nodes or links is selected, unless its card already draws its members.
   const expandedGroups = useLab(
@@ -80,14 +68,15 @@ export function useDiagram(
       );
     }),
   );
-  const diagram = useMemo(() => {
+  const layOutWithout = useCallback((ids: readonly string[]): Diagram => {
     if (!opened || !size || size.width === 0) return EMPTY_DIAGRAM;
     const layOut = (groups: readonly string[]): Diagram =>
-      layOutDiagram(lab, nodes, opened.links, layoutSpaceFor(size, corner, lane), opening, groups);
+      layOutDiagram(lab, nodesWithout(ids), opened.links, layoutSpaceFor(size, lane), opening, groups);
     const expanded = layOut(expandedGroups);
     // Where the members do not fit, the group stays one card. The action bar has a menu of them.
     return expanded.pans && expandedGroups.length > 0 ? layOut([]) : expanded;
-  }, [lab, nodes, opened, size, corner, lane, opening, expandedGroups]);
+  }, [lab, nodesWithout, opened, size, lane, opening, expandedGroups]);
+  const diagram = useMemo(() => layOutWithout(absent.split(' ')), [layOutWithout, absent]);
   /** A drop only changes the card's order among its neighbours. The layout is then computed again. */
   const drop = useCallback(
     (id: string, point: Point) => {
@@ -100,7 +89,7 @@ export function useDiagram(
     },
     [labId, nodes, diagram],
   );
-  return { diagram, dragged, drag: setDragged, drop };
+  return { diagram, dragged, drag: setDragged, drop, layOutWithout };
 }
 
 /** The card of each visible node. The members of a collapsed group share one. */
@@ -108,24 +97,9 @@ export function boxesOf({ cards }: Diagram): Map<string, Box> {
   return new Map(cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
 }
 
-/** What the canvas needs in order to scroll to all cards of a diagram. */
-export interface Overflow extends Size {
-  /** The height at the lower edge that it leaves to the toolbar. */
-  bottom: number;
-}
-
-/**
- * Null when the diagram fits. The width is 0 if only the height does not.
- * @param corner the area at the lower left that the toolbar covers
- */
-export function overflowOf(diagram: Diagram, size: Size | null, corner: Size | null): Overflow | null {
-  if (!size) return null;
-  const bottom = corner ? corner.height + CORNER_CLEARANCE : 0;
-  const isCovered = diagram.cards.some(
-    ({ x, y, height }) =>
-      corner && x < corner.width && y + height > size.height - bottom + CORNER_CLEARANCE / 2,
-  );
-  const width = diagram.width > size.width + 1 ? diagram.width : 0;
-  const isHigher = isCovered || diagram.height > size.height + 1;
-  return isHigher || width > 0 ? { width, height: diagram.height, bottom } : null;
+/** The size that the canvas must scroll over. Null when the diagram fits; the width is 0 if only the height does not. */
+export function overflowOf(diagram: Diagram, area: FittedArea | null): Size | null {
+  if (!area) return null;
+  const width = diagram.width > area.width + 1 ? area.left + diagram.width * area.zoom : 0;
+  return diagram.height > area.height + 1 || width > 0 ? { width, height: diagram.height * area.zoom } : null;
 }

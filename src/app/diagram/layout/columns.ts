@@ -225,16 +225,7 @@ const heightOverflow = (columns: readonly Column[]): number =>
 
 export function fitColumns(attempt: LayoutAttempt): Fit {
   const { room, slots } = attempt;
-  const corner = room.corner ?? { width: 0, height: 0 };
-  const aboveCorner = room.height - Math.max(INSET, corner.height);
-  const measured = slots.lanes.map((lane, i) =>
-    columnOf(attempt, lane, i, INSET, i === 0 ? aboveCorner : room.height - INSET),
-  );
-  const first = columnEdges(attempt, measured);
-  const columns = measured.map((column, i) => {
-    const begin = first.edges[i]?.[0] ?? 0;
-    return i > 0 && begin < corner.width ? columnOf(attempt, column.slots, i, INSET, aboveCorner) : column;
-  });
+  const columns = slots.lanes.map((lane, i) => columnOf(attempt, lane, i, INSET, room.height - INSET));
   const extent = columnEdges(attempt, columns);
   const excess = heightOverflow(columns) + Math.max(0, extent.width - room.width);
   return { excess, place: () => placeColumns(attempt, columns, extent) };

@@ -23,7 +23,7 @@ export function placeCrowd(
   const sideHeight = sideNodes.length * (SIDE_CARD.height + SIDE_CARD.gap);
   const [left, top] = isPhone ? [0, INSET + sideHeight] : [sideWidth + 3 * SIDE_CARD.gap, INSET];
   const pitch = CELL.height + CELL.gap;
-  const free = room.height - INSET - (room.corner?.height ?? INSET);
+  const free = room.height - 2 * INSET;
   const fitting = Math.floor((room.width - left) / (CELL.width + CELL.gap));
   const columns = Math.max(1, Math.min(fitting, Math.ceil(Math.sqrt(ids.length))));
   const rows = Math.ceil(ids.length / columns);

@@ -54,7 +54,7 @@ export function placeFacing(
   const rows = room.isPhone
     ? ids.flatMap((_, i) => (i % 2 === 0 ? [ids.slice(i, i + 2)] : []))
     : requestedRows;
-  const free = room.height - INSET - (room.corner?.height ?? INSET);
+  const free = room.height - 2 * INSET;
   const rowHeight = room.isPhone
     ? EXPANDED.phone
     : Math.max(EXPANDED.least, Math.min(EXPANDED.most, (0.56 * free) / rows.length));

@@ -169,9 +169,9 @@ function alignWithRows({ slots, bodies, high }: Lane, centres: Map<Slot, number>
     centres.set(slot, INSET + (cards.includes(slot) ? first + cards.indexOf(slot) * pitch : ABOVE_LANES));
 }
 
-/** The layout with lanes as columns. All of them end above the system buttons. */
+/** The layout with lanes as columns. */
 export function openedColumns(slots: Slots, room: LayoutSpace, smallLevel: SmallLevel): OpenedFit {
-  const bottom = room.height - Math.max(INSET / 2, room.corner?.height ?? 0);
+  const bottom = room.height - INSET / 2;
   const { widths, links } = laneWidths(
     slots,
     { ...room, width: room.width - rightMargin(slots, room) },

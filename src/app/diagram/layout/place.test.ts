@@ -12,18 +12,10 @@ import type { Lab, Scenario } from '../../../scenario/types';
 import { placeDiagram } from './place';
 import { drawSheet, type SheetEntry } from './testing/draw';
 import { flawsOf } from './testing/flaws';
+import { SPACES } from './testing/spaces';
 import type { Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 
-const corner = { width: 340, height: 46 };
-const ROOMS: Readonly<Record<string, LayoutSpace>> = {
-  '1440×900': { width: 1216, height: 504, isPhone: false, corner },
-  '1440×900 beside a tool': { width: 1040, height: 504, isPhone: false, corner },
-  '1280×720': { width: 1152, height: 380, isPhone: false, corner },
-  '1280×720 with settings': { width: 1152, height: 380, isPhone: false, corner: { ...corner, width: 1216 } },
-  '1280×720 beside a tool': { width: 880, height: 380, isPhone: false, corner },
-  phone: { width: 343, height: 320, isPhone: true },
-};
-const rooms = Object.entries(ROOMS);
+const rooms = Object.entries(SPACES);
 
 const labs = new Map<string, Lab>();
 const scenarios = new Map<string, Scenario>();
@@ -78,7 +70,7 @@ function show(id: string, room: string, isPresent?: (id: string) => boolean): Di
   const scenario = scenarios.get(id);
   if (!scenario) throw new Error(`There is no lab called ${id}.`);
   const [[, opening]] = casesOf(scenario);
-  return placeDiagram(nodesOf(scenario, isPresent ?? opening), linksOf(scenario), ROOMS[room], labs.get(id));
+  return placeDiagram(nodesOf(scenario, isPresent ?? opening), linksOf(scenario), SPACES[room], labs.get(id));
 }
 
 describe('every lab', () => {
@@ -110,10 +102,10 @@ describe('every lab', () => {
 });
 
 describe('an opened group', () => {
-  it.each(['1440×900', '1280×720', 'phone'])(
+  it.each(['1920×950', '1366×650', '1280×590', 'phone'])(
     'stands in a frame, and the first picture still fits at %s',
     (name) => {
-      const room = ROOMS[name];
+      const room = SPACES[name];
       const flaws: string[] = [];
       for (const [id, lab] of labs) {
         const { scenario, folded = [] } = lab;
@@ -137,13 +129,13 @@ describe('an opened group', () => {
 });
 
 describe('the first picture of every lab', () => {
-  /** A view takes its share of the width and a gap, and both end above the quiet buttons. */
+  /** A view takes its share of the width and a gap. */
   const beside = (room: LayoutSpace, share: number): LayoutSpace =>
     room.isPhone || share === 0
       ? room
-      : { width: (room.width - 40) * (1 - share), height: room.height - corner.height, isPhone: false };
+      : { width: (room.width - 40) * (1 - share), height: room.height, isPhone: false };
 
-  it.each(['1440×900', '1280×720', 'phone'])(
+  it.each(['1920×950', '1366×650', '1280×590', 'phone'])(
     'fits at %s, with a card for each of its nodes as it opens',
     (name) => {
       const flaws: string[] = [];
@@ -151,7 +143,7 @@ describe('the first picture of every lab', () => {
         const { scenario, opening } = lab;
         if (!opening || opening.view?.share === 1 || opening.beside || opening.opened) continue;
         const room = {
-          ...beside(ROOMS[name], opening.view?.share ?? 0),
+          ...beside(SPACES[name], opening.view?.share ?? 0),
           ...(opening.isColumn && { lane: opening.cards }),
         };
         const groups = membersOf(scenario);
@@ -181,7 +173,7 @@ describe('CAP', () => {
   });
 
   it('falls back to lanes when its columns do not hold the nodes that are present', () => {
-    const { cards, headings } = show('cap', '1440×900', (id) => id.includes('cp'));
+    const { cards, headings } = show('cap', '1920×950', (id) => id.includes('cp'));
     expect(headings).toBeUndefined();
     expect(cards).toHaveLength(5);
   });
@@ -189,7 +181,7 @@ describe('CAP', () => {
 
 describe('tail latency', () => {
   it('has the two servers of a part in one lane', () => {
-    const xs = new Map(show('tail-latency', '1440×900').cards.map(({ id, x }) => [id, x]));
+    const xs = new Map(show('tail-latency', '1920×950').cards.map(({ id, x }) => [id, x]));
     expect(xs.size).toBe(10);
     for (const part of 'abcd') expect(xs.get(`${part}1`)).toBe(xs.get(`${part}2`));
   });
@@ -197,11 +189,11 @@ describe('tail latency', () => {
 
 describe('load balancing', () => {
   it('is drawn as in the first minute: clients, balancer and four full cards with room for their bars', () => {
-    const { cards, lines } = show('load-balancing', '1440×900');
+    const { cards, lines } = show('load-balancing', '1920×950');
     const [clients, lb, ...servers] = cards;
     expect(cards.map(({ id }) => id)).toEqual(['clients', 'lb', 's1', 's2', 's3', 's4']);
     expect(clients).toMatchObject({ x: 0, width: 296, height: 144, level: 'full' });
-    expect(clients.y + clients.height / 2).toBeCloseTo(252);
+    expect(clients.y + clients.height / 2).toBeCloseTo(SPACES['1920×950'].height / 2);
     expect(lb).toMatchObject({ x: 472, width: 272 });
     for (const server of servers) {
       expect(server).toMatchObject({ level: 'full', width: 296, height: 84 });
@@ -211,7 +203,7 @@ describe('load balancing', () => {
   });
 
   it('has cards of one line in a small hall, and keeps the numbers of its clients', () => {
-    const { cards } = show('load-balancing', '1280×720');
+    const { cards } = show('load-balancing', '1280×590');
     expect(cards.map(({ level }) => level)).toEqual(Array(6).fill('line'));
     expect(cards[0]).toMatchObject({ id: 'clients', width: 296, height: 144 });
   });
@@ -223,7 +215,7 @@ describe('where the user has put cards', () => {
     if (!scenario) throw new Error('Load balancing is gone.');
     const nodes = scenario.nodes.map((node) => ({ ...node, at: places[node.id] ?? node.at }));
     const [[, opening]] = casesOf(scenario);
-    return placeDiagram(nodesOf({ ...scenario, nodes }, opening), linksOf(scenario), ROOMS['1440×900']);
+    return placeDiagram(nodesOf({ ...scenario, nodes }, opening), linksOf(scenario), SPACES['1920×950']);
   };
   const idsFrom = ({ cards }: Diagram, axis: 'x' | 'y'): string[] =>
     [...cards].sort((a, b) => a[axis] - b[axis]).map(({ id }) => id);

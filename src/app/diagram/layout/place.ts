@@ -18,6 +18,7 @@ import { drawnLanes, findLanes, givenLanes, type Lanes } from './lanes';
 import { routeLines } from './lines';
 import { openedColumns, openedRows, type SmallLevel } from './opened';
 import { fitRows } from './rows';
+import { FLAT_CARD } from './sizes';
 import { findSlots, type Slots } from './slots';
 import { placeStacks } from './stacks';
 import { stepsFor, type LayoutStep } from './steps';
@@ -126,9 +127,6 @@ function placeOpened(
   return second.pans ? layOutWith(groups, 'name') : second;
 }
 
-/** A shorter expanded card shows less than a collapsed one. */
-const MIN_EXPANDED_HEIGHT = 60;
-
 /**
  * Collapses the optional (`isSpare`) expanded cards if the diagram would otherwise overflow or make cards too short.
  * Where possible they remain separate cards instead of merging into their group.
@@ -143,7 +141,7 @@ function placeWithOptional(
     const all = nodes.map((node) => ({ ...node, opened: node.opened && { ...node.opened, isSpare: false } }));
     const allExpanded = placeOpened(all, links, room, folded);
     const hasShortCard = allExpanded.cards.some(
-      ({ level, height }) => level === 'opened' && height < MIN_EXPANDED_HEIGHT,
+      ({ level, width, height }) => level === 'opened' && height < FLAT_CARD.height && width < FLAT_CARD.width,
     );
     if (!allExpanded.pans && !hasShortCard) return allExpanded;
   }

@@ -64,3 +64,6 @@ export function cardSize(
     height: isTall ? sourceHeight : HEIGHTS[sizeClass],
   };
 }
+
+/** An expanded card below this height has no room under its name. From this width on, its widgets fit beside it. */
+export const FLAT_CARD = { height: 60, width: 310 };

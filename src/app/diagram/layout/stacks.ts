@@ -41,7 +41,7 @@ export function placeStacks(
   const heights = stacks[0].rows.map((row) => (row.some(isSource) ? size.source : size.node));
   const heightAbove = (row: number): number =>
     heights.slice(0, row).reduce((sum, one) => sum + one, INSET + size.heading);
-  const usedHeight = heightAbove(heights.length) + (room.corner?.height ?? INSET);
+  const usedHeight = heightAbove(heights.length) + INSET;
   const spare = (room.height - usedHeight) / heights.length;
   const gap = room.isPhone ? GAPS.phone : Math.max(GAPS.least, Math.min(GAPS.most, spare));
   const cards = stacks.flatMap(({ rows }, column) =>

@@ -53,8 +53,7 @@ export interface LayoutSpace {
   isPhone: boolean;
   /** A row that is too long for a phone overflows, and is not broken into several. */
   keepsRows?: boolean;
-  /** Kept free at the lower left, for the system buttons. */
-  corner?: { width: number; height: number };
+
 }
 
 /**

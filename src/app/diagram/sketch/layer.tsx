@@ -34,7 +34,7 @@ function useSketch(): Sketch | null {
 }
 
 /** While a sketch is shown, its simplified layout replaces `placed` through `useOverlay`. */
-export function SketchLayer({ placed, corner }: { placed: Diagram; corner: Box | null }) {
+export function SketchLayer({ placed }: { placed: Diagram }) {
   const [x, y, zoom] = useStore(({ transform }) => transform);
   const sketch = useSketch();
   const activePartitions = useLab(
@@ -45,7 +45,7 @@ export function SketchLayer({ placed, corner }: { placed: Diagram; corner: Box |
       clips.filter(({ input }) => sketch?.faults.includes(input.id) && input.atUs <= position.us),
     ),
   );
-  const height = Math.min(placed.height, corner && !placed.pans ? corner.y : Infinity);
+  const { height } = placed;
   const { picture, marks, walls } = useMemo(() => {
     const faults = [...new Set([...causingFaults, ...activePartitions])];
     const displayed = sketch ? simplifyDiagram(placed, sketch, faults, height) : placed;

@@ -4,6 +4,7 @@ import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from
 import { formatReading, statusOf } from '../canvas/card-text';
 import type { Box } from '../canvas/geometry';
 import type { Size } from '../../../ui/use-size';
+import { FLAT_CARD } from '../layout/sizes';
 import { ALARM_INKS, dimmed } from './dim';
 import { rendererOf, widgetsOf } from './renderers';
 import { box, group, text, type Ink, type Mark, type TextStyle } from './marks';
@@ -24,8 +25,8 @@ const GAP = 16;
 const RESERVED = { glyph: 24, button: 26 };
 /** A card below this height and of at least this width has its header left of the widgets. */
 const SHORT_CARD = { height: 132, width: 480, head: 156 };
-/** A card below this height has no space under its header, so it uses that layout from a smaller width. */
-const FLAT_CARD = { height: 50, width: 420 };
+/** The least width of the header in a flat card. */
+const NARROW_HEAD = 90;
 const NAME_STYLE: TextStyle = { size: 17, ink: 'ink', isBold: true };
 
 /** The vertical centre of the title line, which also holds the icon and the close button. */
@@ -137,6 +138,17 @@ function headerAtLeft({ id, state, stateStyle, said }: Header, size: Size): [Mar
   return [marks, { x: width + 6, y: 8, width: right - width - 6, height: size.height - 16 }];
 }
 
+/** The header of a flat card: the name, and a fault in small type below it. */
+function flatHeader({ id, state, stateStyle, isFaulty }: Header, size: Size): [Mark[], Box] {
+  const [y, x] = [headY(size), PAD + RESERVED.glyph];
+  const faultStyle: TextStyle = { ...stateStyle, size: 12 };
+  const left = Math.max(NARROW_HEAD, x + widthOf(id, NAME_STYLE), isFaulty ? x + widthOf(state, faultStyle) : 0) + 6;
+  const marks = isFaulty
+    ? [text(id, { x, y: y - 7 }, NAME_STYLE), text(state, { x, y: y + 9 }, faultStyle)]
+    : [text(id, { x, y }, NAME_STYLE)];
+  return [marks, { x: left, y: 5, width: size.width - PAD - RESERVED.button - left, height: size.height - 10 }];
+}
+
 /** Lays out the widgets side by side. If they do not fit, stacks them, or else drops the last one. */
 function boxesFor(widgets: readonly Widget[], room: Box): Box[] {
   const needs = widgets.map((one) => rendererOf(one)?.widthNeeds(one, room.height) ?? { least: 0, grows: 1 });
@@ -170,8 +182,9 @@ export function drawDetail(input: CardInput): Mark[] {
   const side = widgets.map((one) => rendererOf(one)?.headSide?.(one)).find(Boolean);
   const hasHeaderAtLeft =
     (side ? side === 'left' : height < SHORT_CARD.height) &&
-    width >= (height < FLAT_CARD.height ? FLAT_CARD.width : SHORT_CARD.width);
-  const [head, belowHeader] = (hasHeaderAtLeft ? headerAtLeft : headerOnTop)(headerOf(input), input);
+    width >= SHORT_CARD.width;
+  const isFlat = height < FLAT_CARD.height && width >= FLAT_CARD.width;
+  const [head, belowHeader] = (isFlat ? flatHeader : hasHeaderAtLeft ? headerAtLeft : headerOnTop)(headerOf(input), input);
   const [stripMarks, room] = withStrip(strip, belowHeader);
   const allWidgets = widgetsOf(details);
   const drawn = boxesFor(widgets, room).flatMap(({ x, y, ...size }, i) => {

@@ -17,6 +17,7 @@ import { Session } from '../../../run/session';
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
 import type { Lab } from '../../../scenario/types';
+import { SPACES } from '../layout/testing/spaces';
 import type { LayoutSpace } from '../layout/types';
 import { drawDetail, describeDetail } from './card';
 import { flawsOfMarks } from './testing/flaws';
@@ -26,24 +27,20 @@ const labs = await Promise.all(
   testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, lesson: await loadLesson(id) })),
 );
 
-const corner = { width: 560, height: 58 };
 const ROOMS: Readonly<Record<string, LayoutSpace>> = {
-  wide: { width: 1216, height: 504, isPhone: false, corner },
-  hall: { width: 1152, height: 380, isPhone: false, corner },
-  tool: { width: 880, height: 380, isPhone: false, corner },
+  ...SPACES,
   // The stage enlarges this by one half, so that 12 px become 18.
   stage: { width: 780, height: 345, isPhone: false },
-  phone: { width: 343, height: 320, isPhone: true },
 };
 const PRESS_SEC = 12.3;
 
-/** A view takes its share of the width and a gap. Beside a tool and on the stage it leaves too little for a test. */
+/** A view takes its share of the width and a gap. In the smallest space and on the stage it leaves too little for a test. */
 function roomsOf({ opening }: Lab): [string, LayoutSpace][] {
   const share = opening?.view?.share ?? 0;
   return Object.entries(ROOMS).flatMap(([name, room]): [string, LayoutSpace][] => {
     if (share === 0 || room.isPhone) return [[name, room]];
-    const beside = { width: (room.width - 40) * (1 - share), height: room.height - 44, isPhone: false };
-    return name === 'tool' || name === 'stage' ? [] : [[name, beside]];
+    const beside = { width: (room.width - 40) * (1 - share), height: room.height, isPhone: false };
+    return name === 'smallest' || name === 'stage' ? [] : [[name, beside]];
   });
 }
 

@@ -158,8 +158,7 @@ describe('links', () => {
 });
 
 describe('a run', () => {
-  const corner = { width: 340, height: 46 };
-  const DESKTOP: LayoutSpace = { width: 1216, height: 504, isPhone: false, corner };
+  const DESKTOP: LayoutSpace = { width: 1216, height: 504, isPhone: false };
 
   function runOf(
     scenario: Scenario,
@@ -236,8 +235,8 @@ describe('a run', () => {
 
   it.each<LayoutSpace>([
     DESKTOP,
-    { width: 1152, height: 380, isPhone: false, corner },
-    { width: 700, height: 380, isPhone: false, corner },
+    { width: 968, height: 382, isPhone: false },
+    { width: 700, height: 382, isPhone: false },
     { width: 343, height: 320, isPhone: true },
   ])('in $width × $height keeps what was drawn left, right, above and below', (room) => {
     // A phone breaks rows of more than three cards.

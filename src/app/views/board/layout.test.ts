@@ -46,9 +46,9 @@ describe('the rows of nodes', () => {
 
 describe('the layout', () => {
   it.each([
-    [5, 1216, 400],
+    [5, 968, 382],
     [10, 343, 300],
-    [50, 1216, 300],
+    [50, 968, 300],
     [50, 343, 340],
   ])('holds %i rows and columns in %i × %i px', (count, width, height) => {
     const ids = Array.from({ length: count }, (_, i) => `m${i}`);

@@ -117,8 +117,9 @@ it('answers share a line where lines are short, and a reason stays with its cand
 });
 
 it.each([
-  ['1440×900', 652, 438],
-  ['1280×720', 617, 314],
+  ['1920×950', 705, 504],
+  ['1440×790', 520, 356],
+  ['1280×590', 482, 360],
   ['the stage', 420, 336],
   ['a phone', 341, 0],
 ])('3 to 9 logs fit their card at %s', (_name, width, given) => {

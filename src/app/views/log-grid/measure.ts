@@ -27,7 +27,7 @@ export interface GridSizes extends LogSizes {
   isLarge: boolean;
 }
 
-const NARROW = 540;
+const NARROW = 610;
 /** The height of the indices above the columns. */
 const NUMBERS_H = 14;
 const LINE_H = 15;

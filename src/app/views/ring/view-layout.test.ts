@@ -7,10 +7,11 @@ import { layoutRingView, overlap, touchesCircle } from './view-layout';
 const named = (count: number): string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
 const CLIENTS = ['c1', 'c2'];
 const COUNTS = [3, 4, 5, 6, 7, 8, 9];
-/** Beside the logs at 1440×900 and at 1280×720, on a phone, on the stage, and alone. */
+/** Beside the logs at 1920×950, 1366×650 and 1280×590, on a phone, on the stage, and alone. */
 const ROOMS = [
-  [525, 460],
-  [496, 336],
+  [650, 526],
+  [464, 430],
+  [445, 382],
   [343, 340],
   [1216, 460],
   [780, 340],

@@ -43,10 +43,8 @@ function drawCard(card: Card, isSource: boolean): string {
 function drawDiagram({ title, nodes, room, picture }: SheetEntry): string {
   const sources = new Set(nodes.filter(({ isSource }) => isSource).map(({ id }) => id));
   const height = Math.max(room.height, picture.height);
-  const corner = room.corner ?? { width: 0, height: 0 };
   const parts = [
     `<rect width="${room.width}" height="${height.toFixed(1)}" fill="#f5f3ee"/>`,
-    `<rect y="${room.height - corner.height}" width="${corner.width}" height="${corner.height}" fill="#e4dfd2"/>`,
     ...picture.frames.map(({ shape, x, y, width, height: high }) =>
       shape === 'ring'
         ? `<ellipse cx="${(x + width / 2).toFixed(1)}" cy="${(y + high / 2).toFixed(1)}" rx="${(width / 2).toFixed(1)}" ry="${(high / 2).toFixed(1)}" fill="none" stroke="#cfc9ba"/>`

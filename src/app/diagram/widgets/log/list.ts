@@ -13,7 +13,7 @@ const NAME_HEIGHT = 22;
 const VALUE_HEIGHT = 34;
 const PLACEHOLDER_HEIGHT = 54;
 /** Below this widget height, rows are shorter. */
-const TALL_FROM = 300;
+const TALL_FROM = 370;
 /** In a list of few entries, rows grow up to this height, at which the font is larger. */
 const LARGE_ROW_HEIGHT = 62;
 
