@@ -14,6 +14,7 @@ export function labWith(lab: Lab, scenario: Scenario): Lab {
     // These speak of nodes that the scenario does not have.
     opening: undefined,
     stepping: undefined,
+    stateMachine: undefined,
     hasProtocol: undefined,
     stacks: undefined,
     matrix: undefined,

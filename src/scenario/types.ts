@@ -350,6 +350,13 @@ export interface Lab extends LabSignals {
   views: readonly string[];
   /** The picture as the lab opens. All cards and no other view when left out. */
   opening?: Opening;
+  /** Set when the lab shows its state machine below the diagram. */
+  stateMachine?: {
+    /** The height of that panel with its gap, in pixels. */
+    height: number;
+    /** What the machine says while the switch `knob` is off. */
+    off?: { knob: string; status: string; effect: string };
+  };
   /** The words that opened cards have for keys, clients and values. */
   names?: Names;
   /** The picture while the user steps, where the first one has no wires for the messages of the protocol. */

@@ -152,6 +152,7 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
     case 'details':
       return MODULES.details.load();
     case 'inspect':
+    case 'defaultMachines':
       return MODULES.inspecting.load();
     case 'operations':
       return MODULES.operations.load();

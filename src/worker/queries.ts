@@ -18,6 +18,8 @@ export function handleQuery(
         session.playheadUs,
         message.operations,
       );
+    case 'defaultMachines':
+      return MODULES.inspecting.code.defaultMachines(session);
     case 'operations':
       return MODULES.operations.code.operationsAt(session, message);
     case 'message':

@@ -257,6 +257,7 @@ export const lab: Lab = {
     },
   ],
   opening: { view: { id: 'ring', share: 0.48, isLeft: true }, beside: 'log-grid' },
+  stateMachine: { height: 164 },
   views: ['ring', 'log-grid', 'role-timeline', 'statechart', 'space-time', 'side-by-side'],
   sideBySide,
   opensAtSec: 0,

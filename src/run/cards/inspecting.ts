@@ -1,11 +1,13 @@
 /** Collects the data of the inspector panel. This file is loaded when the user first inspects a node. */
-import { unaffectedBy } from '../../kernel/contract';
+import { unaffectedBy, type MachineView } from '../../kernel/contract';
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { Plain } from '../../kernel/plain';
 import { policyKind } from '../../kernel/policies';
-import type { Simulation } from '../../kernel/simulation';
+import { Simulation } from '../../kernel/simulation';
 import { valueAt } from '../../kernel/sparse';
 import type { SimNode } from '../../kernel/world';
+import { buildModel } from '../../scenario/build';
+import type { Session } from '../session';
 import { machinesOf, offeredActions, viewOfSummary, type NodeDetails } from './summaries';
 import { lookUpMetric } from '../metrics/metrics-of';
 
@@ -69,6 +71,14 @@ export function inspectNode(
     })),
     unaffectedBy: unaffectedBy(kind, node.params),
   };
+}
+
+/** The machines at the start of the unchanged scenario. Views draw them while a node is down or a pattern is off. */
+export function defaultMachines({ catalogue, spec }: Session): { node: string; machine: MachineView }[] {
+  // Starting the nodes a second time would run the user's code.
+  if (spec.scenario.programs) return [];
+  const sim = new Simulation(buildModel(catalogue, spec.scenario));
+  return sim.world.nodes.flatMap((node) => machinesOf(sim, node).map((machine) => ({ node: node.id, machine })));
 }
 
 const MAX_MAIN_FIELDS = 5;

@@ -57,7 +57,7 @@ function OutgoingEdges({
   );
   if (!visible) return <div className="visually-hidden">{list}</div>;
   return (
-    <details className={styles.outgoingEdges}>
+    <details className={styles.details}>
       <summary>{title}</summary>
       {list}
     </details>

@@ -35,7 +35,7 @@ export function Chart({ chart, layout, now, highlights, flash, label, others }: 
   const { view, cards, parts: arrows, start } = layout;
   return (
     <svg
-      className={styles.chart}
+      className={classes(styles.chart, !now && styles.stopped)}
       viewBox={[view.x, view.y, view.w, view.h].map((n) => n.toFixed(1)).join(' ')}
       role="img"
       aria-label={label}

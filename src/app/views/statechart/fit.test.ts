@@ -5,7 +5,7 @@ import type { StateChart } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import { edgeKey } from './arrows';
 import { filterChart } from './filter-chart';
-import { excerptsOf, fitStrip, fitView, STRIP_HEIGHT_PX } from './fit';
+import { excerptsOf, fitStrip, fitView, STRIP_HEIGHT_PX, VIEW_WIDTH_PX } from './fit';
 import { boundsOf, isInside, overlapArea, type Box } from './geometry';
 import type { Measure } from './labels';
 import type { ChartLayout } from './layout';
@@ -99,10 +99,10 @@ describe('the strip', () => {
 });
 
 describe('the view', () => {
-  it.each([520, 600, 740])('fits the saga into a low window of %i px', (width) => {
-    const chart = chartOf('saga');
-    const layout = fitView(chart, { width, height: 220 }, true, measure);
-    expect(layout.view.h).toBeLessThanOrEqual(220);
+  it.each(allMachines.map(({ chart }) => chart.id))('fits %s cleanly into a low window', (id) => {
+    const chart = chartOf(id, ['nextCall']);
+    const layout = fitView(chart, VIEW_WIDTH_PX.usual, id === 'saga', measure);
+    expect(layout.view.h).toBeLessThanOrEqual(id === 'failover' ? 310 : 230);
     expect(faultsOf(chart, layout)).toEqual([]);
   });
 });

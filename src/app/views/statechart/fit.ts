@@ -2,12 +2,14 @@
 import type { ChartEdge, StateChart } from '../../../protocol/messages';
 import { layoutCompact, type CompactStyle } from './compact/layout';
 import { LABEL_PX, type Measure } from './labels';
-import { layoutChart, TITLE_PX, type AvailableSpace, type ChartLayout } from './layout';
+import { layoutChart, TITLE_PX, type ChartLayout } from './layout';
 
 export const PILL_HEIGHT_PX = 24;
 /** The part of a pill that holds the number of other operations in its state: four digits. */
 export const COUNT_PX = 34;
 export const STRIP_HEIGHT_PX = 154;
+/** The view lays a machine out for one of these widths and scales it, so that no panel rearranges its states. */
+export const VIEW_WIDTH_PX = { usual: 460, phone: 340 };
 
 const PILLS = { cardHeight: PILL_HEIGHT_PX, minCardWidth: 64, hasLoops: false, marksGuards: false };
 const CARDS = { cardHeight: 40, titlePx: TITLE_PX, minCardWidth: 84, cardPadding: 32, marksGuards: true };
@@ -18,23 +20,17 @@ function pillsOf(hasCounts: boolean): CompactStyle {
     : { ...PILLS, titlePx: TITLE_PX, cardPadding: 24 };
 }
 
-/** The ring where it fits, else the roomiest grid that fits, else the ring, which then scrolls. */
-export function fitView(
-  chart: StateChart,
-  space: AvailableSpace,
-  hasCounts: boolean,
-  measure: Measure,
-): ChartLayout {
-  const ring = layoutChart(chart, space, measure);
-  if (ring.view.h <= space.height) return ring;
-  const room = { width: Math.min(space.width, ring.view.w), height: Math.max(space.height, STRIP_HEIGHT_PX) };
-  const grid = (style: CompactStyle): ChartLayout | null => layoutCompact(chart, room, style, measure);
-  return (
-    grid({ ...CARDS, hasLoops: true }) ??
-    grid({ ...CARDS, hasLoops: false }) ??
-    grid(pillsOf(hasCounts)) ??
-    ring
-  );
+/** The heights at which a grid is tried. The first leaves room for the transitions in the lowest window. */
+const VIEW_HEIGHTS_PX = [230, 310];
+
+/** The roomiest grid that fits the width in little height, else the ring, which is as high as it has to be. */
+export function fitView(chart: StateChart, width: number, hasCounts: boolean, measure: Measure): ChartLayout {
+  for (const height of VIEW_HEIGHTS_PX)
+    for (const style of [{ ...CARDS, hasLoops: true }, { ...CARDS, hasLoops: false }, pillsOf(hasCounts)]) {
+      const grid = layoutCompact(chart, { width, height }, style, measure);
+      if (grid) return grid;
+    }
+  return layoutChart(chart, { width, height: 0 }, measure);
 }
 
 /** Null when the chart does not fit the strip. */

@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
-import { healthChart } from '../../../patterns/health/index';
 import type { StateChange } from '../../../protocol/messages';
 import {
   highlightsOf,
   lowerFirst,
   stateLabel,
-  maxRejections,
   describeChange,
   describeEdge,
   describeRejections,
@@ -72,14 +70,6 @@ describe('the last change of a machine', () => {
 
   it('has nothing to light before anything has happened', () => {
     expect(highlightsOf(breakerChart, null, null)).toEqual({ taken: null, refused: new Set() });
-    expect(describeChange(breakerChart, null)).toBe('Nothing has happened yet: closed.');
-    expect(describeRejections(breakerChart, null)).toEqual([]);
-  });
-
-  it('knows how many guards one event may ask', () => {
-    expect(maxRejections(breakerChart)).toBe(3);
-    expect(maxRejections(healthChart)).toBe(3);
-    expect(maxRejections({ ...breakerChart, edges: [] })).toBe(0);
   });
 
   it('names modes and edges as in a sentence', () => {

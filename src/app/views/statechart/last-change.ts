@@ -60,8 +60,7 @@ export function lowerFirst(text: string): string {
 }
 
 /** The last change in one sentence. */
-export function describeChange(chart: StateChart, last: StateChange | null): string {
-  if (!last) return `Nothing has happened yet: ${stateLabel(chart, chart.initial)}.`;
+export function describeChange(chart: StateChart, last: StateChange): string {
   const { from, to, event, guard, atUs } = last;
   const timeText = formatMoment(atUs);
   const cause = takenEdge(chart, last)?.says ?? spell(guard === '' ? event : `${event}, ${guard}`);
@@ -74,8 +73,7 @@ export function describeChange(chart: StateChart, last: StateChange | null): str
 }
 
 /** A description of each guard that rejected the last event. */
-export function describeRejections(chart: StateChart, last: StateChange | null): string[] {
-  if (!last) return [];
+export function describeRejections(chart: StateChart, last: StateChange): string[] {
   const texts = last.refused.flatMap((rejection) => {
     const edge = takenEdge(chart, { ...last, ...rejection });
     if (!edge) return [];
@@ -83,17 +81,6 @@ export function describeRejections(chart: StateChart, last: StateChange | null):
     return edge.says === takenEdge(chart, last)?.says ? [] : `guard is false: ${edge.says}`;
   });
   return [...new Set(texts)];
-}
-
-/** The maximum number of guards on one event in one state, and therefore of rejections. */
-export function maxRejections({ edges }: StateChart): number {
-  const guardsByEvent = new Map<string, Set<string>>();
-  for (const { from, event, guard } of edges) {
-    if (guard === '') continue;
-    const key = `${from} ${event}`;
-    guardsByEvent.set(key, (guardsByEvent.get(key) ?? new Set()).add(guard));
-  }
-  return Math.max(0, ...[...guardsByEvent.values()].map(({ size }) => size));
 }
 
 /** An edge in words, beginning with its event. */

@@ -5,7 +5,7 @@ import { useLab } from '../../state/run/store';
 import { useInspection } from '../../state/run/use-inspection';
 import type { MachineOfNode } from './choose';
 import { filterChart, usedOptions } from './filter-chart';
-import { historyOf } from './history';
+import { historyOf, operationHistory, type RecordedTransition } from './history';
 
 /** For so long an operation stays on screen after its end, in real time. */
 const LINGER_US = 1_000_000;
@@ -36,6 +36,14 @@ export function useNodeMachines(
   if (details && details !== kept) setKept(details);
   const shown = details ?? (node === null ? null : kept);
   return { node: shown?.id ?? node, details: shown };
+}
+
+/** The recorded transitions of a machine, or of the operation that it follows. */
+export function useTransitions({ node, machine: { id, chart } }: MachineOfNode, live: MachineView | null): RecordedTransition[] {
+  const marks = useLab((state) => state.marks);
+  const marked = useMemo(() => historyOf(marks, { node, machine: id, chart }), [marks, node, id, chart]);
+  const history = live?.operation?.history;
+  return useMemo(() => (history ? operationHistory(history, marked) : marked), [history, marked]);
 }
 
 /**

@@ -30,6 +30,25 @@ function cacheKeyOf({ log, position, summaries }: LabState): string {
   return `${settingChanges} ${upCount}`;
 }
 
+/** The running machines, and those of nodes that are down. If there are none, those that a setting has switched off. */
+async function listMachines(
+  run: RunDescription,
+  known: readonly MachineOfNode[],
+  isCancelled: () => boolean,
+): Promise<readonly MachineOfNode[]> {
+  let fallback = known.length > 0 ? known : null;
+  const knownOrDefault = async (): Promise<readonly MachineOfNode[]> =>
+    (fallback ??= (await controller.tryRequest('defaultMachines', {})) ?? NONE);
+  const machines: MachineOfNode[] = [];
+  for (const { id } of run.nodes) {
+    const details = await controller.tryRequest('inspect', { node: id });
+    if (isCancelled()) return NONE;
+    if (details?.summary.life === 'down') machines.push(...(await knownOrDefault()).filter(({ node }) => node === id));
+    else machines.push(...(details?.machines ?? []).map((machine) => ({ node: id, machine })));
+  }
+  return machines.length > 0 ? machines : knownOrDefault();
+}
+
 /** All machines of the run, in the order of its nodes; null until they are known. */
 export function useMachines(): readonly MachineOfNode[] | null {
   const opened = useLab((state) => state.opened);
@@ -39,21 +58,9 @@ export function useMachines(): readonly MachineOfNode[] | null {
     const known = useMachineCache.getState();
     if (!opened || (known.run === opened && known.cacheKey === cacheKey)) return;
     let isCancelled = false;
-    const inspectNodes = async (): Promise<void> => {
-      const machines: MachineOfNode[] = [];
-      for (const { id } of opened.nodes) {
-        const details = await controller.tryRequest('inspect', { node: id });
-        if (isCancelled) return;
-        // A node that is down reports no machines, so its known machines are kept.
-        const before = known.run === opened && details?.summary.life === 'down' ? known.machines : NONE;
-        machines.push(
-          ...before.filter(({ node }) => node === id),
-          ...(details?.machines ?? []).map((machine) => ({ node: id, machine })),
-        );
-      }
-      useMachineCache.setState({ run: opened, cacheKey, machines });
-    };
-    void inspectNodes();
+    void listMachines(opened, known.run === opened ? known.machines : NONE, () => isCancelled).then((machines) => {
+      if (!isCancelled) useMachineCache.setState({ run: opened, cacheKey, machines });
+    });
     return () => {
       isCancelled = true;
     };

@@ -1,15 +1,13 @@
 /** The state machine above the code, with its current state and the transition that the explained event took. */
-import { useMemo, useRef, useState } from 'react';
-import type { ChartEdge, StateChart } from '../../../../protocol/messages';
+import { useRef, useState } from 'react';
 import { useSize } from '../../../../ui/use-size';
 import { Chart } from '../../../views/statechart/chart';
-import { excerptsOf, fitStrip, fitView, STRIP_HEIGHT_PX } from '../../../views/statechart/fit';
+import { STRIP_HEIGHT_PX } from '../../../views/statechart/fit';
 import { describeCurrentState, describeEdge, highlightsOf } from '../../../views/statechart/last-change';
-import type { ChartLayout } from '../../../views/statechart/layout';
 import { useDrawnChart } from '../../../views/statechart/live-machine';
-import { useMeasure } from '../../../views/statechart/use-measure';
 import styles from './machine-strip.module.css';
 import { justTaken } from './subject';
+import { useDrawing } from './use-drawing';
 import type { StripMachine } from './use-strip-machine';
 
 /** The height of the caption in the usual type. Its real height gives the scale of the drawing. */
@@ -17,7 +15,7 @@ const CAPTION_PX = 18;
 /** The width changes in steps, so that dragging an edge does not start a layout for every pixel. */
 const WIDTH_STEP_PX = 20;
 
-export function MachineStrip({ shown, name, live, absence, all, event }: StripMachine) {
+export function MachineStrip({ shown, name, live, absence, notice, all, event }: StripMachine) {
   const { node, machine } = shown;
   const caption = useRef<HTMLDivElement>(null);
   const size = useSize(caption);
@@ -31,7 +29,7 @@ export function MachineStrip({ shown, name, live, absence, all, event }: StripMa
   const hasCounts = machine.others !== undefined;
   const drawing = useDrawing(chart, width, hasCounts, live?.mode ?? chart.initial, taken, isExpanded);
   const isLoop = taken !== null && taken.from === taken.to;
-  const remark = absence ?? (hasCounts && !drawing?.isTooLarge ? 'Numbers count the others' : '');
+  const remark = notice?.status ?? absence ?? (hasCounts && !drawing?.isTooLarge ? 'Numbers count the others' : '');
   return (
     <section className={styles.strip} aria-label="State machine of the code">
       <div ref={caption} className={styles.caption}>
@@ -41,7 +39,7 @@ export function MachineStrip({ shown, name, live, absence, all, event }: StripMa
             {describeEdge(chart, taken)}
           </span>
         ) : (
-          <span title={remark}>{remark}</span>
+          <span title={notice?.effect ?? remark}>{remark}</span>
         )}
         {drawing?.isTooLarge && (
           <button
@@ -81,35 +79,3 @@ export function MachineStrip({ shown, name, live, absence, all, event }: StripMa
   );
 }
 
-/** The whole chart if it fits. Otherwise the largest excerpt around the state that fits, or the whole at full height. */
-function useDrawing(
-  chart: StateChart,
-  width: number,
-  hasCounts: boolean,
-  state: string,
-  taken: ChartEdge | null,
-  isExpanded: boolean,
-): { layout: ChartLayout; isTooLarge: boolean } | null {
-  const measure = useMeasure();
-  const whole = useMemo(
-    () => (width > 0 ? fitStrip(chart, width, hasCounts, measure) : null),
-    [chart, width, hasCounts, measure],
-  );
-  const isTooLarge = width > 0 && whole === null;
-  const expanded = useMemo(
-    () =>
-      isTooLarge && isExpanded
-        ? fitView(chart, { width, height: 2 * STRIP_HEIGHT_PX }, hasCounts, measure)
-        : null,
-    [isTooLarge, isExpanded, chart, width, hasCounts, measure],
-  );
-  const excerpt = useMemo(() => {
-    for (const part of isTooLarge ? excerptsOf(chart, state, taken) : []) {
-      const layout = fitStrip(part, width, hasCounts, measure);
-      if (layout) return layout;
-    }
-    return null;
-  }, [isTooLarge, chart, state, taken, width, hasCounts, measure]);
-  const layout = whole ?? expanded ?? excerpt;
-  return layout && { layout, isTooLarge };
-}

@@ -4,14 +4,16 @@ import { useLab } from '../../../state/run/store';
 import { lastTransitionedMachine, machineNameOf, type MachineOfNode } from '../../../views/statechart/choose';
 import { useNodeMachines } from '../../../views/statechart/live-machine';
 import { useMachines } from '../../../views/statechart/machines';
+import { useMachineNotice, type MachineNotice } from '../../../views/statechart/notice';
 import { belongsTo, machineFor, type Explained } from './subject';
 
 export interface StripMachine {
   shown: MachineOfNode;
   name: string;
-  /** Null when there is no state to show. `absence` then says why. */
+  /** Null when there is no state to show. `notice` or `absence` then says why. */
   live: MachineView | null;
   absence: string | null;
+  notice: MachineNotice | null;
   all: readonly MachineOfNode[];
   event: Explained | null;
 }
@@ -33,8 +35,9 @@ export function useStripMachine(event: Explained | null): StripMachine | null {
     live ??
     all.find((one) => one.node === node && one.machine.chart.id === listed?.machine.chart.id) ??
     listed;
+  const notice = useMachineNotice(node, details !== null && !live);
   if (!shown) return null;
-  const common = { shown, all, event };
+  const common = { shown, notice, all, event };
   const operation = live?.machine.operation?.name;
   // Without lit code the narration says what is meant. Its operation may not have reached the node yet.
   if (event === null && stepped !== undefined && operation !== undefined && operation !== stepped)
@@ -49,7 +52,5 @@ export function useStripMachine(event: Explained | null): StripMachine | null {
     : live || shown.machine.operation
       ? 'State machine'
       : machineNameOf(shown, all);
-  if (details?.id !== asked) return { ...common, name, live: null, absence: null };
-  const whyNot = live ? 'No state for this call' : 'not running';
-  return { ...common, name, live: null, absence: details.summary.life === 'down' ? 'down' : whyNot };
+  return { ...common, name, live: null, absence: live && details?.id === asked ? 'No state for this call' : null };
 }

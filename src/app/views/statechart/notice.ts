@@ -1,0 +1,22 @@
+/** Explains why a state machine is not doing its job. */
+import { useShallow } from 'zustand/react/shallow';
+import { knobValue, useLab } from '../../state/run/store';
+
+export interface MachineNotice {
+  status: string;
+  effect: string;
+}
+
+/** @param isMissing the node has been inspected, and does not run the machine */
+export function useMachineNotice(node: string | null, isMissing: boolean): MachineNotice | null {
+  return useLab(
+    useShallow((state): MachineNotice | null => {
+      if (node === null) return null;
+      const life = state.summaries[node]?.life;
+      if (life === 'down') return { status: `${node} is down`, effect: 'Its state machine runs again after a restart.' };
+      const off = state.lab?.stateMachine?.off;
+      if (off && knobValue(state, off.knob) === false) return off;
+      return isMissing ? { status: 'Not running', effect: `With these settings, ${node} does not use this state machine.` } : null;
+    }),
+  );
+}
