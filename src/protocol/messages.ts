@@ -155,7 +155,7 @@ export interface Requests extends RowRequests {
   };
   inspect: { ask: { node: string; operations?: readonly string[] }; answer: NodeDetails };
   /** The state machines with which the scenario starts when no setting is changed. */
-  defaultMachines: { ask: object; answer: { node: string; machine: NodeDetails['machines'][number] }[] };
+  defaultMachines: { ask: NoPayload; answer: { node: string; machine: NodeDetails['machines'][number] }[] };
   /**
    * A snapshot of each node, with the data set (`picture`) that a view draws. `nodes` is null for all nodes that
    * provide this data set; nodes that do not exist are left out.

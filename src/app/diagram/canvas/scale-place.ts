@@ -54,15 +54,15 @@ function isFree(place: Box, obstacles: readonly Box[]): boolean {
   return !obstacles.some((one) => boxesOverlap(one, padded));
 }
 
-function placeAt(diagram: Diagram, { members, label }: ScalableGroup, taken: readonly Box[], height: number): ScalePlace | null {
+function placeAt(diagram: Diagram, { members, label }: ScalableGroup, taken: readonly Box[], height: number, otherLayouts: readonly Diagram[] = []): ScalePlace | null {
   const own: Box[] = [...diagram.cards, ...diagram.frames].filter(({ nodes }) =>
     nodes.some((id) => members.includes(id)),
   );
   if (own.length === 0) return null;
   const group = own.reduce(unionOfBoxes);
-  const obstacles = [...obstaclesIn(diagram), ...taken];
+  const obstacles = [...[diagram, ...otherLayouts].flatMap(obstaclesIn), ...taken];
   const links = diagram.lines.flatMap(({ curves }) => curves.flatMap(boxesAlong));
-  const edges = [group, ...obstacles];
+  const edges = [group, ...obstaclesIn(diagram), ...taken, { x: 0, y: 0, width: diagram.width, height }];
   const across = edges.map(({ x, width }) => [x, x + width] as const);
   const down = edges.map((box) => [box.y, box.y + box.height] as const);
   const places = formsOf(label).flatMap((form) =>
@@ -98,7 +98,7 @@ export function placeScaleButtons(
   return groups.map((group) => {
     const [initial = diagram, ...others] = group.layouts;
     const lowest = Math.min(initial.height, ...others.map((one) => one.height));
-    const fixed = placeAt(initial, group, [...taken, ...others.flatMap(obstaclesIn)], lowest);
+    const fixed = placeAt(initial, group, taken, lowest, others);
     const place = fixed && isFree(fixed, [...obstaclesIn(diagram), ...taken]) ? fixed : placeAt(diagram, group, taken, height);
     if (place) taken.push(place);
     return place;

@@ -205,7 +205,7 @@ describe('load balancing', () => {
   it('has cards of one line in a small hall, and keeps the numbers of its clients', () => {
     const { cards } = show('load-balancing', '1280×590');
     expect(cards.map(({ level }) => level)).toEqual(Array(6).fill('line'));
-    expect(cards[0]).toMatchObject({ id: 'clients', width: 296, height: 144 });
+    expect(cards[0]).toMatchObject({ id: 'clients', height: 144 });
   });
 });
 

@@ -28,6 +28,7 @@ import type { Frame, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './ty
 const FIT_TOLERANCE = 0.5;
 
 const LARGEST_GRID_ON_PHONE = 8;
+const LARGE_GROUP = 5;
 
 const EMPTY_DIAGRAM: Omit<Diagram, 'ways'> = {
   cards: [],
@@ -140,10 +141,15 @@ function placeWithOptional(
   if (!room.isPhone) {
     const all = nodes.map((node) => ({ ...node, opened: node.opened && { ...node.opened, isSpare: false } }));
     const allExpanded = placeOpened(all, links, room, folded);
-    const hasShortCard = allExpanded.cards.some(
+    const tooSmall = allExpanded.cards.filter(
       ({ level, width, height }) => level === 'opened' && height < FLAT_CARD.height && width < FLAT_CARD.width,
     );
-    if (!allExpanded.pans && !hasShortCard) return allExpanded;
+    // The members of a large group collapse where they are, so that the rest of the diagram stays as it was.
+    if (!allExpanded.pans && (tooSmall.length === 0 || tooSmall.length >= LARGE_GROUP))
+      return {
+        ...allExpanded,
+        cards: allExpanded.cards.map((card) => (tooSmall.includes(card) ? { ...card, level: 'line' } : card)),
+      };
   }
   const withoutSpare = nodes.map((node) => (node.opened?.isSpare ? { ...node, opened: undefined } : node));
   const isAnyOpen = withoutSpare.some(({ opened, present }) => opened && present);

@@ -145,12 +145,14 @@ export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.note
     numbered.length > 0
       ? [...badge(arrow.order ?? 0, along(from, to, (BADGE_RADIUS + 4) / length)), ...numbered]
       : label(2);
+  // On a slanted arrow the label can be lower than the middle.
+  const labelY = Math.max(middle.y, ...words.flatMap((mark) => (mark.is === 'group' ? mark.y : [])));
   const above = { x: middle.x, y: middle.y - 12 };
   const textStyle = { size: 12, ink: strokeOf(arrow), isBold: true, align: 'middle' } as const;
   return [
     ...marks,
     ...(words.length > 0 ? words : fitText(arrow.text.split('|'), above, length - 4, textStyle)),
-    ...(room >= ROW.noted ? noteOf(arrow, { x: middle.x, y: middle.y + 21 }, length - 4, 'middle') : []),
+    ...(room >= ROW.noted ? noteOf(arrow, { x: middle.x, y: labelY + 21 }, length - 4, 'middle') : []),
   ];
 }
 

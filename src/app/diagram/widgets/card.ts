@@ -180,11 +180,10 @@ export function drawDetail(input: CardInput): Mark[] {
   const { summary, details, width, height } = input;
   const { widgets = [], strip, past } = details.cards[summary.id] ?? {};
   const side = widgets.map((one) => rendererOf(one)?.headSide?.(one)).find(Boolean);
-  const hasHeaderAtLeft =
-    (side ? side === 'left' : height < SHORT_CARD.height) &&
-    width >= SHORT_CARD.width;
   const isFlat = height < FLAT_CARD.height && width >= FLAT_CARD.width;
-  const [head, belowHeader] = (isFlat ? flatHeader : hasHeaderAtLeft ? headerAtLeft : headerOnTop)(headerOf(input), input);
+  const hasHeaderAtLeft = (side ? side === 'left' : height < SHORT_CARD.height) && (isFlat || width >= SHORT_CARD.width);
+  const drawHeader = isFlat && !side ? flatHeader : hasHeaderAtLeft ? headerAtLeft : headerOnTop;
+  const [head, belowHeader] = drawHeader(headerOf(input), input);
   const [stripMarks, room] = withStrip(strip, belowHeader);
   const allWidgets = widgetsOf(details);
   const drawn = boxesFor(widgets, room).flatMap(({ x, y, ...size }, i) => {

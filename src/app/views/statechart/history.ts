@@ -70,6 +70,8 @@ export function recentTransitions(
   for (const { change } of recorded.toReversed()) {
     const next = chain.at(0);
     if (change.from === change.to || change.atUs > sinceUs || (change.atUs === next?.atUs && change.to === next.to)) continue;
+    // After a restart the machine is in a state that no transition has led to.
+    if (!next && change.atUs < sinceUs) break;
     if (chain.length === limit || change.to !== (next?.from ?? mode)) break;
     chain.unshift(change);
   }
