@@ -19,6 +19,7 @@ class Workbench {
   readonly undo: Locator;
   readonly reset: Locator;
   readonly charts: Locator;
+  readonly machine: Locator;
 
   constructor(page: Page) {
     this.page = page;
@@ -40,6 +41,7 @@ class Workbench {
       .or(this.timeline)
       .or(this.undo)
       .or(this.reset);
+    this.machine = page.getByRole('region', { name: 'Current state' });
   }
 
   fault(name: 'Crash' | 'Partition' | 'Spike' | 'Heal'): Locator {

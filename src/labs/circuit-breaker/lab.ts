@@ -205,7 +205,14 @@ export const lab: Lab = {
     },
   ],
   hasProtocol: true,
-  stateMachine: { height: 164, off: { knob: 'caller.breaker', status: 'The circuit breaker is off', effect: 'Every call goes to the dependency.' } },
+  stateMachine: {
+    height: 164,
+    off: {
+      knob: 'caller.breaker',
+      status: 'The circuit breaker is off',
+      effect: 'Every call goes to the dependency.',
+    },
+  },
   views: ['statechart', 'space-time'],
   invariants: ['open-sends-nothing', 'half-open-permits'],
   outcomes: [

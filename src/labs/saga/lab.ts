@@ -209,7 +209,14 @@ export const lab: Lab = {
   ],
   opening: { cards: ['web', 'orchestrator', 'app'], isColumn: true, view: { id: 'sagas', share: 0.775 } },
   stepping: { cards: ['orchestrator', 'participants'], view: { id: 'sagas', share: 0.56 } },
-  stateMachine: { height: 190, off: { knob: 'orchestrator.compensates', status: 'Compensation is off', effect: 'Nothing undoes a failed order, so it is stuck in Compensating.' } },
+  stateMachine: {
+    height: 190,
+    off: {
+      knob: 'orchestrator.compensates',
+      status: 'Compensation is off',
+      effect: 'Nothing undoes a failed order, so it is stuck in Compensating.',
+    },
+  },
   views: ['sagas', 'statechart', 'space-time'],
   invariants: [
     'sagas-end-whole',

@@ -78,7 +78,9 @@ export function defaultMachines({ catalogue, spec }: Session): { node: string; m
   // Starting the nodes a second time would run the user's code.
   if (spec.scenario.programs) return [];
   const sim = new Simulation(buildModel(catalogue, spec.scenario));
-  return sim.world.nodes.flatMap((node) => machinesOf(sim, node).map((machine) => ({ node: node.id, machine })));
+  return sim.world.nodes.flatMap((node) =>
+    machinesOf(sim, node).map((machine) => ({ node: node.id, machine })),
+  );
 }
 
 const MAX_MAIN_FIELDS = 5;

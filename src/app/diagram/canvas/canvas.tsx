@@ -183,9 +183,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
       </div>
       {isCurrentRun && (
         <>
-          {diagram === laidOut && (
-            <TransformedNextMessage scene={scene} boxes={boxes} diagram={diagram} />
-          )}
+          {diagram === laidOut && <TransformedNextMessage scene={scene} boxes={boxes} diagram={diagram} />}
           <Faults placed={laidOut} boxes={boxes} />
         </>
       )}
@@ -213,11 +211,14 @@ function usePlacedReport(
 }
 
 /** `NextMessage` under pan and zoom. It avoids the headings. */
-function TransformedNextMessage({
-  diagram,
-  ...props
-}: DiagramOverlayProps & { diagram: Diagram }) {
-  return <NextMessage {...props} avoid={diagram.headings ?? NONE} transform={useStore((state) => state.transform)} />;
+function TransformedNextMessage({ diagram, ...props }: DiagramOverlayProps & { diagram: Diagram }) {
+  return (
+    <NextMessage
+      {...props}
+      avoid={diagram.headings ?? NONE}
+      transform={useStore((state) => state.transform)}
+    />
+  );
 }
 
 /** Handlers that open the context menu of a node, a link or a message, on a right-click or a long press. */

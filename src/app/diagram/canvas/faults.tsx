@@ -14,13 +14,7 @@ const SketchLayer = lazyComponent(
 );
 
 /** A run with user code gets the sketch layer, which also explains failures. Other runs show only partitions. */
-export function Faults({
-  boxes,
-  placed
-}: {
-  placed: Diagram;
-  boxes: ReadonlyMap<string, Box>;
-}) {
+export function Faults({ boxes, placed }: { placed: Diagram; boxes: ReadonlyMap<string, Box> }) {
   const hasCode = useLab(({ lab }) => lab?.scenario.programs !== undefined);
   return hasCode ? <SketchLayer placed={placed} /> : <PartitionLines boxes={boxes} />;
 }

@@ -16,7 +16,12 @@ export interface FittedArea extends Size {
 export function fitArea(area: Size): FittedArea {
   const zoom = Math.max(1, Math.min(MAX_ZOOM, area.width / FULL_SIZE.width, area.height / FULL_SIZE.height));
   const width = Math.min(area.width, FULL_SIZE.width);
-  return { width, height: Math.floor(area.height / zoom), zoom, left: Math.round((area.width - width * zoom) / 2) };
+  return {
+    width,
+    height: Math.floor(area.height / zoom),
+    zoom,
+    left: Math.round((area.width - width * zoom) / 2),
+  };
 }
 
 /** The number of requests so far. */

@@ -38,15 +38,21 @@ it.each(everyNth(labEntries, 4))(
         for (const diagram of groups.flatMap(({ layouts }) => layouts)) {
           const places = placeScaleButtons(diagram, groups, room.isPhone).filter((place) => place !== null);
           const boxes = [...diagram.cards, ...places];
-          const bounds = { x: 0, y: 0, width: diagram.width, height: room.isPhone ? Infinity : diagram.height };
+          const bounds = {
+            x: 0,
+            y: 0,
+            width: diagram.width,
+            height: room.isPhone ? Infinity : diagram.height,
+          };
           const isFree = places.every(
-            (place) => containsBox(bounds, place) && !boxes.some((box) => box !== place && boxesOverlap(box, place)),
+            (place) =>
+              containsBox(bounds, place) && !boxes.some((box) => box !== place && boxesOverlap(box, place)),
           );
           if (!isFree) flaws.push(`${where}: they cover one of ${diagram.cards.length} cards`);
           seen.add(JSON.stringify(places));
         }
-        // A phone's rows leave no place free at all sizes.
-        if (seen.size > 1 && !room.isPhone) flaws.push(`${where}: they move`);
+        // In less height, as on a phone, there may be no place that is free at all sizes.
+        if (seen.size > 1 && room.height >= SPACES['1280×590'].height) flaws.push(`${where}: they move`);
       }
     expect(flaws).toEqual([]);
   },

@@ -54,7 +54,13 @@ function isFree(place: Box, obstacles: readonly Box[]): boolean {
   return !obstacles.some((one) => boxesOverlap(one, padded));
 }
 
-function placeAt(diagram: Diagram, { members, label }: ScalableGroup, taken: readonly Box[], height: number, otherLayouts: readonly Diagram[] = []): ScalePlace | null {
+function placeAt(
+  diagram: Diagram,
+  { members, label }: ScalableGroup,
+  taken: readonly Box[],
+  height: number,
+  otherLayouts: readonly Diagram[] = [],
+): ScalePlace | null {
   const own: Box[] = [...diagram.cards, ...diagram.frames].filter(({ nodes }) =>
     nodes.some((id) => members.includes(id)),
   );
@@ -99,7 +105,10 @@ export function placeScaleButtons(
     const [initial = diagram, ...others] = group.layouts;
     const lowest = Math.min(initial.height, ...others.map((one) => one.height));
     const fixed = placeAt(initial, group, taken, lowest, others);
-    const place = fixed && isFree(fixed, [...obstaclesIn(diagram), ...taken]) ? fixed : placeAt(diagram, group, taken, height);
+    const place =
+      fixed && isFree(fixed, [...obstaclesIn(diagram), ...taken])
+        ? fixed
+        : placeAt(diagram, group, taken, height);
     if (place) taken.push(place);
     return place;
   });

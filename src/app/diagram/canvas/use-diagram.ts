@@ -54,7 +54,13 @@ export function useDiagram(
   if (positions.labId !== labId) setPositions({ labId, byNode: loadPositions(labId) });
   const nodesWithout = useCallback(
     (ids: readonly string[]): DiagramNode[] =>
-      diagramNodes(lab, opened?.nodes ?? [], { cards, opening, opened: openedCards, absent: ids, moved: positions.byNode }),
+      diagramNodes(lab, opened?.nodes ?? [], {
+        cards,
+        opening,
+        opened: openedCards,
+        absent: ids,
+        moved: positions.byNode,
+      }),
     [lab, opened, positions, cards, opening, openedCards],
   );
   const nodes = useMemo(() => nodesWithout(absent.split(' ')), [nodesWithout, absent]);
@@ -68,14 +74,17 @@ export function useDiagram(
       );
     }),
   );
-  const layOutWithout = useCallback((ids: readonly string[]): Diagram => {
-    if (!opened || !size || size.width === 0) return EMPTY_DIAGRAM;
-    const layOut = (groups: readonly string[]): Diagram =>
-      layOutDiagram(lab, nodesWithout(ids), opened.links, layoutSpaceFor(size, lane), opening, groups);
-    const expanded = layOut(expandedGroups);
-    // Where the members do not fit, the group stays one card. The action bar has a menu of them.
-    return expanded.pans && expandedGroups.length > 0 ? layOut([]) : expanded;
-  }, [lab, nodesWithout, opened, size, lane, opening, expandedGroups]);
+  const layOutWithout = useCallback(
+    (ids: readonly string[]): Diagram => {
+      if (!opened || !size || size.width === 0) return EMPTY_DIAGRAM;
+      const layOut = (groups: readonly string[]): Diagram =>
+        layOutDiagram(lab, nodesWithout(ids), opened.links, layoutSpaceFor(size, lane), opening, groups);
+      const expanded = layOut(expandedGroups);
+      // Where the members do not fit, the group stays one card. The action bar has a menu of them.
+      return expanded.pans && expandedGroups.length > 0 ? layOut([]) : expanded;
+    },
+    [lab, nodesWithout, opened, size, lane, opening, expandedGroups],
+  );
   const diagram = useMemo(() => layOutWithout(absent.split(' ')), [layOutWithout, absent]);
   /** A drop only changes the card's order among its neighbours. The layout is then computed again. */
   const drop = useCallback(

@@ -30,7 +30,11 @@ export function scalableGroupOf(state: LabState, name: string, layOutWithout: La
     .map((_, index) => index + 1)
     .filter((size) => size !== initialSize && Math.abs(size - initialSize) <= MAX_SIZE_CHANGE)
     .map((size) => [...otherSpares, ...members.slice(size)]);
-  return { members, label: sizeLabel(state, name, members.length), layouts: [spares, ...resized].map(layOutWithout) };
+  return {
+    members,
+    label: sizeLabel(state, name, members.length),
+    layouts: [spares, ...resized].map(layOutWithout),
+  };
 }
 
 /** The place of the buttons of each group that the diagram draws. For `canGrow`, see `placeScaleButtons`. */

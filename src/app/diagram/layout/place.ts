@@ -142,7 +142,8 @@ function placeWithOptional(
     const all = nodes.map((node) => ({ ...node, opened: node.opened && { ...node.opened, isSpare: false } }));
     const allExpanded = placeOpened(all, links, room, folded);
     const tooSmall = allExpanded.cards.filter(
-      ({ level, width, height }) => level === 'opened' && height < FLAT_CARD.height && width < FLAT_CARD.width,
+      ({ level, width, height }) =>
+        level === 'opened' && height < FLAT_CARD.height && width < FLAT_CARD.width,
     );
     // The members of a large group collapse where they are, so that the rest of the diagram stays as it was.
     if (!allExpanded.pans && (tooSmall.length === 0 || tooSmall.length >= LARGE_GROUP))

@@ -53,7 +53,6 @@ export interface LayoutSpace {
   isPhone: boolean;
   /** A row that is too long for a phone overflows, and is not broken into several. */
   keepsRows?: boolean;
-
 }
 
 /**

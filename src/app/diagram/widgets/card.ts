@@ -25,8 +25,8 @@ const GAP = 16;
 const RESERVED = { glyph: 24, button: 26 };
 /** A card below this height and of at least this width has its header left of the widgets. */
 const SHORT_CARD = { height: 132, width: 480, head: 156 };
-/** The least width of the header in a flat card. */
-const NARROW_HEAD = 90;
+/** A flat card below this width has a narrower header. */
+const NARROW_CARD = { width: 420, head: 90 };
 const NAME_STYLE: TextStyle = { size: 17, ink: 'ink', isBold: true };
 
 /** The vertical centre of the title line, which also holds the icon and the close button. */
@@ -142,11 +142,15 @@ function headerAtLeft({ id, state, stateStyle, said }: Header, size: Size): [Mar
 function flatHeader({ id, state, stateStyle, isFaulty }: Header, size: Size): [Mark[], Box] {
   const [y, x] = [headY(size), PAD + RESERVED.glyph];
   const faultStyle: TextStyle = { ...stateStyle, size: 12 };
-  const left = Math.max(NARROW_HEAD, x + widthOf(id, NAME_STYLE), isFaulty ? x + widthOf(state, faultStyle) : 0) + 6;
+  const [head, inset] = size.width < NARROW_CARD.width ? [NARROW_CARD.head, 5] : [SHORT_CARD.head, 8];
+  const left = Math.max(head, x + widthOf(id, NAME_STYLE), isFaulty ? x + widthOf(state, faultStyle) : 0) + 6;
   const marks = isFaulty
     ? [text(id, { x, y: y - 7 }, NAME_STYLE), text(state, { x, y: y + 9 }, faultStyle)]
     : [text(id, { x, y }, NAME_STYLE)];
-  return [marks, { x: left, y: 5, width: size.width - PAD - RESERVED.button - left, height: size.height - 10 }];
+  return [
+    marks,
+    { x: left, y: inset, width: size.width - PAD - RESERVED.button - left, height: size.height - 2 * inset },
+  ];
 }
 
 /** Lays out the widgets side by side. If they do not fit, stacks them, or else drops the last one. */
@@ -181,7 +185,8 @@ export function drawDetail(input: CardInput): Mark[] {
   const { widgets = [], strip, past } = details.cards[summary.id] ?? {};
   const side = widgets.map((one) => rendererOf(one)?.headSide?.(one)).find(Boolean);
   const isFlat = height < FLAT_CARD.height && width >= FLAT_CARD.width;
-  const hasHeaderAtLeft = (side ? side === 'left' : height < SHORT_CARD.height) && (isFlat || width >= SHORT_CARD.width);
+  const hasHeaderAtLeft =
+    (side ? side === 'left' : height < SHORT_CARD.height) && (isFlat || width >= SHORT_CARD.width);
   const drawHeader = isFlat && !side ? flatHeader : hasHeaderAtLeft ? headerAtLeft : headerOnTop;
   const [head, belowHeader] = drawHeader(headerOf(input), input);
   const [stripMarks, room] = withStrip(strip, belowHeader);

@@ -1,5 +1,5 @@
 /** The main column of a run on a wide screen: toolbar, diagram, narration and transport. Only the diagram can scroll. */
-import type { ReactNode } from 'react';
+import { useRef, type ReactNode } from 'react';
 import { classes } from '../../../ui/classes';
 import { Transport } from '../../features/timeline/transport';
 import { ReplaySlot } from '../../features/why/replay-slot';
@@ -7,6 +7,7 @@ import { isGuideLeading, useGuide } from '../../state/guide';
 import { ErrorGuard } from '../../state/loading/guard';
 import { useWhy } from '../../state/why/store';
 import { ViewArea } from '../../views/view-area';
+import { MachineSlot } from './machine-slot';
 import { NarrationSlot } from './narration-slot';
 import { RunBanners } from './run-banners';
 import { Toolbar } from './toolbar';
@@ -26,14 +27,16 @@ export function RunColumn({ line, banner, charts }: RunColumnProps): ReactNode {
   const isGuided = useGuide(isGuideLeading);
   const isReplaying = useWhy(({ replay }) => replay !== null);
   const hasTallCard = hasGuide || isReplaying || line !== undefined;
+  const diagram = useRef<HTMLDivElement>(null);
   return (
     <div className={styles.runColumn}>
       <Toolbar hasSettings={line === undefined} />
       <RunBanners>{banner}</RunBanners>
-      <div className={classes(styles.diagram, hasTallCard && styles.aboveCard)}>
+      <div ref={diagram} className={classes(styles.diagram, hasTallCard && styles.aboveCard)}>
         <ErrorGuard what="The system">
           <ViewArea />
         </ErrorGuard>
+        <MachineSlot area={diagram} />
       </div>
       <div className={styles.below}>
         <div className={styles.narration}>

@@ -99,10 +99,13 @@ describe('the strip', () => {
 });
 
 describe('the view', () => {
-  it.each(allMachines.map(({ chart }) => chart.id))('fits %s cleanly into a low window', (id) => {
-    const chart = chartOf(id, ['nextCall']);
-    const layout = fitView(chart, VIEW_WIDTH_PX.usual, id === 'saga', measure);
-    expect(layout.view.h).toBeLessThanOrEqual(id === 'failover' ? 310 : 230);
-    expect(faultsOf(chart, layout)).toEqual([]);
-  });
+  it.each(isLong ? allMachines.map(({ chart }) => chart.id) : ['circuit-breaker', 'raft-role', 'saga'])(
+    'fits %s cleanly into a low window',
+    (id) => {
+      const chart = chartOf(id, ['nextCall']);
+      const layout = fitView(chart, VIEW_WIDTH_PX.usual, id === 'saga', measure);
+      expect(layout.view.h).toBeLessThanOrEqual(id === 'failover' ? 310 : 230);
+      expect(faultsOf(chart, layout)).toEqual([]);
+    },
+  );
 });

@@ -60,7 +60,7 @@ export function transitionIndexAt(changes: readonly RecordedTransition[], events
 
 /** The unbroken chain of transitions that led to the machine's current state, oldest first, at most `limit`. */
 export function recentTransitions(
-  { mode, sinceUs, last }: MachineView,
+  { chart, mode, sinceUs, last }: MachineView,
   recorded: readonly RecordedTransition[],
   limit: number,
 ): StateChange[] {
@@ -69,9 +69,14 @@ export function recentTransitions(
   const chain = last.from === last.to ? [] : [last];
   for (const { change } of recorded.toReversed()) {
     const next = chain.at(0);
-    if (change.from === change.to || change.atUs > sinceUs || (change.atUs === next?.atUs && change.to === next.to)) continue;
+    if (
+      change.from === change.to ||
+      change.atUs > last.atUs ||
+      (change.atUs === next?.atUs && change.to === next.to)
+    )
+      continue;
     // After a restart the machine is in a state that no transition has led to.
-    if (!next && change.atUs < sinceUs) break;
+    if (!next && mode === chart.initial && change.atUs < sinceUs) break;
     if (chain.length === limit || change.to !== (next?.from ?? mode)) break;
     chain.unshift(change);
   }

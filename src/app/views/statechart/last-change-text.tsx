@@ -17,7 +17,7 @@ export function LastChange({
   const rejections = describeRejections(shown, last);
   return (
     <details className={styles.details}>
-<summary>Last event and its guards</summary>
+      <summary>Last event and its guards</summary>
       <p>{describeChange(chart, last)}</p>
       <ul className={styles.rejections}>
         {rejections.map((text) => (

@@ -39,7 +39,10 @@ export function useNodeMachines(
 }
 
 /** The recorded transitions of a machine, or of the operation that it follows. */
-export function useTransitions({ node, machine: { id, chart } }: MachineOfNode, live: MachineView | null): RecordedTransition[] {
+export function useTransitions(
+  { node, machine: { id, chart } }: MachineOfNode,
+  live: MachineView | null,
+): RecordedTransition[] {
   const marks = useLab((state) => state.marks);
   const marked = useMemo(() => historyOf(marks, { node, machine: id, chart }), [marks, node, id, chart]);
   const history = live?.operation?.history;

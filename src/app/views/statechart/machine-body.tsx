@@ -7,12 +7,7 @@ import type { Flash } from './chart';
 import { ChartInWords } from './chart-in-words';
 import type { MachineOfNode } from './choose';
 import { TransitionHistory } from './history-list';
-import {
-  lacksBeginning,
-  recentTransitions,
-  transitionIndexAt,
-  type RecordedTransition,
-} from './history';
+import { lacksBeginning, recentTransitions, transitionIndexAt, type RecordedTransition } from './history';
 import { LastChange } from './last-change-text';
 import { describeChange, describeCurrentState, highlightsOf } from './last-change';
 import { fitView, VIEW_WIDTH_PX } from './fit';

@@ -43,7 +43,8 @@ async function listMachines(
   for (const { id } of run.nodes) {
     const details = await controller.tryRequest('inspect', { node: id });
     if (isCancelled()) return NONE;
-    if (details?.summary.life === 'down') machines.push(...(await knownOrDefault()).filter(({ node }) => node === id));
+    if (details?.summary.life === 'down')
+      machines.push(...(await knownOrDefault()).filter(({ node }) => node === id));
     else machines.push(...(details?.machines ?? []).map((machine) => ({ node: id, machine })));
   }
   return machines.length > 0 ? machines : knownOrDefault();
@@ -58,9 +59,11 @@ export function useMachines(): readonly MachineOfNode[] | null {
     const known = useMachineCache.getState();
     if (!opened || (known.run === opened && known.cacheKey === cacheKey)) return;
     let isCancelled = false;
-    void listMachines(opened, known.run === opened ? known.machines : NONE, () => isCancelled).then((machines) => {
-      if (!isCancelled) useMachineCache.setState({ run: opened, cacheKey, machines });
-    });
+    void listMachines(opened, known.run === opened ? known.machines : NONE, () => isCancelled).then(
+      (machines) => {
+        if (!isCancelled) useMachineCache.setState({ run: opened, cacheKey, machines });
+      },
+    );
     return () => {
       isCancelled = true;
     };

@@ -13,10 +13,13 @@ export function useMachineNotice(node: string | null, isMissing: boolean): Machi
     useShallow((state): MachineNotice | null => {
       if (node === null) return null;
       const life = state.summaries[node]?.life;
-      if (life === 'down') return { status: `${node} is down`, effect: 'Its state machine runs again after a restart.' };
+      if (life === 'down')
+        return { status: `${node} is down`, effect: 'Its state machine runs again after a restart.' };
       const off = state.lab?.stateMachine?.off;
       if (off && knobValue(state, off.knob) === false) return off;
-      return isMissing ? { status: 'Not running', effect: `With these settings, ${node} does not use this state machine.` } : null;
+      return isMissing
+        ? { status: 'Not running', effect: `With these settings, ${node} does not use this state machine.` }
+        : null;
     }),
   );
 }

@@ -57,7 +57,6 @@ export function flawsOf(
     const extent = room.isPhone ? { width: room.width, height: diagram.height } : room;
     if (!diagram.pans && !isWithin(card, extent)) flaws.push(`${id} stands outside`);
     if (card.width < MIN_WIDTHS[card.level](nameWidth(id))) flaws.push(`${id} is too narrow for its words`);
-
   }
   const isEnd = (end: string, card: Card): boolean =>
     end === card.id || (members.get(end)?.includes(card.id) ?? false);

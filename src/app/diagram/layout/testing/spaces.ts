@@ -1,11 +1,14 @@
 /** The space that the workbench gives the diagram's layout, by the size of the window. */
+import { takesAll } from '../../../../labs/testing/sample';
 import { fitArea } from '../../canvas/fit';
 import type { LayoutSpace } from '../types';
 
 export const SPACES: Readonly<Record<string, LayoutSpace>> = {
   '1920×950': { ...fitArea({ width: 1396, height: 690 }), isPhone: false },
-  '1440×790': { width: 1040, height: 542, isPhone: false },
-  '1440×790 above a state machine': { width: 1040, height: 352, isPhone: false },
+  ...(takesAll && {
+    '1440×790': { width: 1040, height: 542, isPhone: false },
+    '1440×790 above a state machine': { width: 1040, height: 352, isPhone: false },
+  }),
   '1366×650': { width: 1006, height: 430, isPhone: false },
   '1280×590': { width: 968, height: 382, isPhone: false },
   smallest: { width: 880, height: 346, isPhone: false },

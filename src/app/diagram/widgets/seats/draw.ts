@@ -127,7 +127,8 @@ function drawPool(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
   // The count of an empty queue is placed directly above its band.
   const band = queued[0]?.is === 'shape' ? queued[0].legs : [];
   const aboveBand = Math.max(0, Math.min(...band.map((leg) => leg[1])) - lines * 24 - 22);
-  const coversBounce = bounce.length > 0 && aboveBand + (lines - 1) * 24 < y + (grid.bulkheadHeight + BOUNCE.height) / 2;
+  const coversBounce =
+    bounce.length > 0 && aboveBand + (lines - 1) * 24 < y + (grid.bulkheadHeight + BOUNCE.height) / 2;
   const corner = {
     x: Math.max(0, Math.min(room.width - EMPTY_LABEL_WIDTH, ...band.map(([x]) => x - 14))),
     y: coversBounce ? 0 : aboveBand,

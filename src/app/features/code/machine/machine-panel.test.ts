@@ -6,12 +6,15 @@ import { defaultMachines } from '../../../../run/cards/inspecting';
 import { machinesOf } from '../../../../run/cards/summaries';
 import { historyOf, recentTransitions } from '../../../views/statechart/history';
 
-it.each(['circuit-breaker', 'raft', 'saga'])('%s has a machine to draw, whatever its settings', async (id) => {
-  const { lab } = await openLab(id);
-  const off = lab.stateMachine?.off;
-  const session = sessionOf(lab, { knobs: off ? { [off.knob]: false } : {} });
-  expect(defaultMachines(session).at(0)?.machine.chart.id).toContain(id);
-});
+it.each(['circuit-breaker', 'raft', 'saga'])(
+  '%s has a machine to draw, whatever its settings',
+  async (id) => {
+    const { lab } = await openLab(id);
+    const off = lab.stateMachine?.off;
+    const session = sessionOf(lab, { knobs: off ? { [off.knob]: false } : {} });
+    expect(defaultMachines(session).at(0)?.machine.chart.id).toContain(id);
+  },
+);
 
 it.each([
   [0.5, []],

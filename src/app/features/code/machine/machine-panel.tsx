@@ -41,7 +41,14 @@ function LiveMachine({ shown, name, live, absence, notice, all }: StripMachine):
   const chart = useDrawnChart(shown, all, live);
   const highlights = highlightsOf(chart, recent.at(-1) ?? null, null);
   const hasCounts = shown.machine.others !== undefined;
-  const drawing = useDrawing(chart, LAYOUT_WIDTH_PX, hasCounts, live?.mode ?? chart.initial, highlights.taken, false);
+  const drawing = useDrawing(
+    chart,
+    LAYOUT_WIDTH_PX,
+    hasCounts,
+    live?.mode ?? chart.initial,
+    highlights.taken,
+    false,
+  );
   const subject = live || absence !== null ? name : machineNameOf(shown, all);
   const path = recent
     .flatMap(({ from, to }, index) => (index === 0 ? [from, to] : [to]))

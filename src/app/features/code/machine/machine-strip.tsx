@@ -29,7 +29,8 @@ export function MachineStrip({ shown, name, live, absence, notice, all, event }:
   const hasCounts = machine.others !== undefined;
   const drawing = useDrawing(chart, width, hasCounts, live?.mode ?? chart.initial, taken, isExpanded);
   const isLoop = taken !== null && taken.from === taken.to;
-  const remark = notice?.status ?? absence ?? (hasCounts && !drawing?.isTooLarge ? 'Numbers count the others' : '');
+  const remark =
+    notice?.status ?? absence ?? (hasCounts && !drawing?.isTooLarge ? 'Numbers count the others' : '');
   return (
     <section className={styles.strip} aria-label="State machine of the code">
       <div ref={caption} className={styles.caption}>
@@ -78,4 +79,3 @@ export function MachineStrip({ shown, name, live, absence, notice, all, event }:
     </section>
   );
 }
-

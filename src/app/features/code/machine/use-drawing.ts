@@ -21,10 +21,7 @@ export function useDrawing(
   );
   const isTooLarge = width > 0 && whole === null;
   const expanded = useMemo(
-    () =>
-      isTooLarge && isExpanded
-        ? fitView(chart, width, hasCounts, measure)
-        : null,
+    () => (isTooLarge && isExpanded ? fitView(chart, width, hasCounts, measure) : null),
     [isTooLarge, isExpanded, chart, width, hasCounts, measure],
   );
   const excerpt = useMemo(() => {

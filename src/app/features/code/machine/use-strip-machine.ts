@@ -52,5 +52,10 @@ export function useStripMachine(event: Explained | null): StripMachine | null {
     : live || shown.machine.operation
       ? 'State machine'
       : machineNameOf(shown, all);
-  return { ...common, name, live: null, absence: live && details?.id === asked ? 'No state for this call' : null };
+  return {
+    ...common,
+    name,
+    live: null,
+    absence: live && details?.id === asked ? 'No state for this call' : null,
+  };
 }
