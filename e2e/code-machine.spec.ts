@@ -1,4 +1,4 @@
-/** The state machine above the code, and the saga's machine in its own view. */
+/** The state machine above the code, below the diagram, and in its own view. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, openAt, openTool, openView, test, workbench } from './support';
 import { slowTagOf } from '../src/labs/testing/sample';
@@ -111,4 +111,48 @@ test('through the steps of the saga, the narration, the code and the machine are
   await goThere.click();
   await expect(goThere).toBeHidden();
   expect(await step()).toBe(followed);
+});
+
+for (const [lab, states, status] of [
+  ['circuit-breaker', 3, 'The circuit breaker is off'],
+  ['raft', 3, 'follower → candidate'],
+  ['saga', 6, 'Compensation is off'],
+] as const) {
+  test(`the machine of ${lab} is below the diagram where it fits${slowTagOf(lab, ['circuit-breaker'])}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1440, height: 790 });
+    await page.goto(`/#/${lab}`);
+    const { machine } = workbench(page);
+    await expect(machine).toContainText(status);
+    await expect(machine.locator('svg [data-state]')).toHaveCount(states);
+    await expect(machine).toBeInViewport({ ratio: 1 });
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await expect(machine).toBeHidden();
+    await page.setViewportSize({ width: 1440, height: 790 });
+    await machine.getByRole('button', { name: 'Open the full view' }).click();
+    await expect(page.getByRole('region', { name: 'State machine' })).toContainText(status);
+  });
+}
+
+test('a recovered breaker shows its whole cycle, in the same layout beside Settings @slow', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 590 });
+  await openAt(page, 'circuit-breaker', 12, [1e6, 'kill', 'dependency'], [4e6, 'restart', 'dependency']);
+  const view = await workbench(page).openView('State machine');
+  await expect(view.locator('svg [data-taken]')).toHaveText('the trials succeed');
+  const drawing = await view.getByRole('img').innerHTML();
+  await workbench(page).openTool('Settings');
+  for (const transition of ['closed → open', 'open → half-open', 'half-open → closed'])
+    await expect(view.getByText(transition, { exact: true })).toBeInViewport({ ratio: 1 });
+  await expect(view.getByText(/^guard is false/).first()).toBeHidden();
+  expect(await view.getByRole('img').innerHTML()).toBe(drawing);
+});
+
+test('a machine is drawn although its node was down before the view opened @slow', async ({ page }) => {
+  await openAt(page, 'saga', 2, [1e6, 'crash', 'orchestrator']);
+  const view = await workbench(page).openView('State machine');
+  await expect(view).toContainText('orchestrator is down');
+  await expect(view.locator('svg [data-state]')).toHaveCount(6);
 });

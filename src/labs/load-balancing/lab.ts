@@ -36,7 +36,7 @@ export const lab: Lab = {
   opening: {
     opened: [
       { id: 'lb', isSpare: true },
-      { id: 'servers', shows: ['load'], wide: 1.5, isSpare: true },
+      { id: 'servers', shows: ['load'], wide: 1.3, isSpare: true },
     ],
   },
   scenario: {

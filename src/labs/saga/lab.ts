@@ -214,7 +214,7 @@ export const lab: Lab = {
     off: {
       knob: 'orchestrator.compensates',
       status: 'Compensation is off',
-      effect: 'Nothing undoes a failed order, so it is stuck in Compensating.',
+      effect: 'Failed orders get stuck: no step is undone.',
     },
   },
   views: ['sagas', 'statechart', 'space-time'],

@@ -9,7 +9,7 @@ import type { MachineOfNode } from './choose';
 import { TransitionHistory } from './history-list';
 import { lacksBeginning, recentTransitions, transitionIndexAt, type RecordedTransition } from './history';
 import { LastChange } from './last-change-text';
-import { describeChange, describeCurrentState, highlightsOf } from './last-change';
+import { describeChange, describeCurrentState, highlightsOf, stateLabel } from './last-change';
 import { fitView, VIEW_WIDTH_PX } from './fit';
 import { useDrawnChart, useNodeMachines, useTransitions } from './live-machine';
 import { useMachineNotice } from './notice';
@@ -82,7 +82,9 @@ export function MachineBody({
           )}
           {liveMachine && (
             <p className={styles.taken}>
-              {taken ? describeChange(fullChart, taken) : describeCurrentState(fullChart, liveMachine)}
+              {taken
+                ? describeChange(fullChart, taken)
+                : `Current state: ${stateLabel(fullChart, liveMachine.mode)}`}
             </p>
           )}
           <TransitionHistory
