@@ -20,9 +20,9 @@ import {
 import { slowTagOf } from '../src/labs/testing/sample';
 
 const WINDOWS = [
-  { width: 1440, height: 900 },
-  { width: 1280, height: 720 },
-  { width: 375, height: 812 },
+  { width: 1440, height: 790 },
+  { width: 1280, height: 590 },
+  { width: 390, height: 664 },
 ];
 /** Between them they draw nodes as cards, as members of a card, and in the views that labs open with. */
 const SAMPLE = [
@@ -82,7 +82,7 @@ test('on the stage a partition falls where its line is drawn @slow', async ({ pa
   await page.goto('/#/raft/stage');
   await expect(page.getByRole('main', { name: 'Stage' })).toHaveAttribute('aria-busy', 'false');
   await command(page, 'draw partition');
-  await expect(page.getByText('Draw a line between the two sides.')).toBeVisible();
+  await expect(page.getByText('or draw a line')).toBeVisible();
   const [upper, lower] = [await placeOf(node(page, 's2')), await placeOf(node(page, 's3'))];
   const y = (upper.y + upper.height + lower.y) / 2;
   await page.mouse.move(lower.x - 60, y);

@@ -1,4 +1,5 @@
 /** The board, with the beliefs of members that gossip. */
+import { armFault } from './fault-tools';
 import { expect, goTo, isAlive, openReleased, openView, test } from './support';
 
 test('the board counts the lists in which a crashed member is accused, and a click selects a member', async ({
@@ -21,7 +22,7 @@ test('a line between two columns of the board splits the network @slow', async (
   await isAlive(page);
   const head = await page.getByRole('button', { name: /^s2/ }).boundingBox();
   if (!head) throw new Error('s2 is not on the board.');
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await armFault(page, 'Partition');
   await page.mouse.move(head.x + head.width + 10, head.y + 20);
   await page.mouse.down();
   await page.mouse.move(head.x + head.width + 10, head.y + 200);
@@ -30,10 +31,11 @@ test('a line between two columns of the board splits the network @slow', async (
   await expect(page.getByRole('button', { name: /^Heal the/ })).toBeVisible();
 });
 
-test('where no line can be drawn, a partition is chosen from a list @slow', async ({ page }) => {
+test('a partition can also be chosen from a list @slow', async ({ page }) => {
   await page.goto('/#/two-phase-commit');
   await isAlive(page);
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await armFault(page, 'Partition');
+  await page.getByRole('button', { name: 'Choose from a list' }).click();
   const sides = page.getByRole('dialog', { name: 'Partition' });
   await sides.getByRole('button', { name: 'Two halves' }).click();
   await expect(sides).toContainText(' | ');

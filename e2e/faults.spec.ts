@@ -5,7 +5,7 @@ import { armFault, cutOffButton, drawBetween, target, TARGETS, toolHint } from '
 import { settle, targetsOf } from './random-user/screen';
 import { barriers, clip, expect, node, openAt, openView, test, testedLabs, workbench } from './support';
 
-test.use({ viewport: { width: 1366, height: 650 } });
+test.beforeEach(({ page }) => page.setViewportSize({ width: 1366, height: 650 }));
 
 function placesOfFaults(page: Page): Promise<string> {
   return page
@@ -90,28 +90,29 @@ test('Heal ends a hang that is a setting, and the list has every node @slow', as
   await heal(page);
 });
 
-test.describe('on a small phone', () => {
-  test.use({ viewport: { width: 320, height: 664 }, hasTouch: true, isMobile: true });
-
-  test('arming scrolls to the nodes, and taps choose a side @slow', async ({ page }) => {
-    await openAt(page, 'raft', 2);
-    await expect(workbench(page).fault('Heal')).toBeInViewport({ ratio: 1 });
-    await workbench(page).fault('Heal').tap({ force: true });
-    await expect(page.getByText('There is nothing to heal.').first()).toBeVisible();
-    await page
-      .locator('[data-fit] > [data-panel]')
-      .last()
-      .evaluate((view) => {
-        view.scrollIntoView();
-      });
-    await armFault(page, 'Partition', 'tap');
-    const inReach = await page.evaluate(targetsOf, TARGETS);
-    expect(inReach.map(({ name }) => name)).toEqual(expect.arrayContaining(['s1', 's2', 's3', 's4', 's5']));
-    await target(page, 's1').tap();
-    await cutOffButton(page).tap();
-    await expect(page.getByRole('button', { name: /^Heal the partition s1 \|/ })).toBeAttached();
-    await armFault(page, 'Crash', 'tap');
-    await toolHint(page).getByRole('button', { name: 'Cancel' }).tap();
-    await expect(page.locator('[data-armed]')).toHaveCount(0);
-  });
+test('on a small phone, arming scrolls to the nodes, and taps choose a side @slow', async ({
+  browser,
+  baseURL,
+}) => {
+  const page = await browser.newPage({ baseURL, viewport: { width: 320, height: 664 }, hasTouch: true });
+  await openAt(page, 'raft', 2);
+  await expect(workbench(page).fault('Heal')).toBeInViewport({ ratio: 1 });
+  await workbench(page).fault('Heal').tap({ force: true });
+  await expect(page.getByText('There is nothing to heal.').first()).toBeVisible();
+  await page
+    .locator('[data-fit] > [data-panel]')
+    .last()
+    .evaluate((view) => {
+      view.scrollIntoView();
+    });
+  await armFault(page, 'Partition', 'tap');
+  const inReach = await page.evaluate(targetsOf, TARGETS);
+  expect(inReach.map(({ name }) => name)).toEqual(expect.arrayContaining(['s1', 's2', 's3', 's4', 's5']));
+  await target(page, 's1').tap();
+  await cutOffButton(page).tap();
+  await expect(page.getByRole('button', { name: /^Heal the partition s1 \|/ })).toBeAttached();
+  await armFault(page, 'Crash', 'tap');
+  await toolHint(page).getByRole('button', { name: 'Cancel' }).tap();
+  await expect(page.locator('[data-armed]')).toHaveCount(0);
+  await page.close();
 });

@@ -1,4 +1,5 @@
 /** The journeys of users, from beginning to end. */
+import { armFault } from './fault-tools';
 import {
   action,
   clip,
@@ -59,7 +60,7 @@ test('flush the cache and watch the hit ratio come back', MAIN, async ({ page })
 
 test('draw a partition across the canvas, and heal it by a click', MAIN, async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await armFault(page, 'Partition');
   const [a, b] = [await placeOf(node(page, 'lb')), await placeOf(node(page, 's1'))];
   const x = (a.x + a.width + b.x) / 2;
   await page.mouse.move(x, b.y + 10);

@@ -1,5 +1,6 @@
 /** Raft by hand: an election stepped through, a split vote and why, and a leader that is cut off. */
 import type { Page } from '@playwright/test';
+import { armFault } from './fault-tools';
 import {
   command,
   events,
@@ -91,7 +92,7 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   await openAt(page, 'raft', 2);
   const top = await node(page, 's1').boundingBox();
   if (!top) throw new Error('s1 is not on the ring.');
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await armFault(page, 'Partition');
   await page.mouse.move(top.x - 100, top.y + top.height / 2 + 10);
   await page.mouse.down();
   await page.mouse.move(top.x + 200, top.y + top.height / 2 + 10);

@@ -1,7 +1,7 @@
 /** What the random user does. A move is a few actions that belong together, and does nothing where it is not offered. */
 import { DRAWN } from '../bar-flaws';
 import { armFault, cutOffButton, drawBetween, TARGETS, toolHint } from '../fault-tools';
-import { goTo, openTool, seconds } from '../support';
+import { goTo, openTool, seconds, workbench } from '../support';
 import { settle, targetsOf } from './screen';
 import type { User } from './user';
 
@@ -13,7 +13,7 @@ const BAR = '[data-action-bar] button:not([data-members])';
 const MENU_ITEMS = '[role^="menuitem"]';
 /** These play the run in real time, or leave the lab. */
 const NOT_NOW = /^(Why\?|Open in|Back$)/;
-const PANELS = ['Story', 'Settings', 'More', 'Inspect', 'Code', 'Log', 'Interview'];
+const PANELS = ['Story', 'Settings', 'Inspect', 'Code', 'Log', 'Interview'];
 
 async function goToSecond(user: User, verb: string, second: number): Promise<void> {
   const blur = () => user.page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
@@ -34,10 +34,10 @@ async function rewind(user: User): Promise<void> {
 }
 
 /** Chooses from the open menu, or closes it if it offers nothing. */
-async function chooseFromMenu(user: User): Promise<void> {
+async function chooseFromMenu(user: User, items = MENU_ITEMS): Promise<void> {
   await user.page.getByRole('menu').waitFor();
   await user.page.evaluate(settle);
-  if ((await user.click(MENU_ITEMS, NOT_NOW)) === undefined) await user.page.keyboard.press('Escape');
+  if ((await user.click(items, NOT_NOW)) === undefined) await user.page.keyboard.press('Escape');
 }
 
 /** Selects one of the things that are drawn, takes one of its actions, and lets that take effect. */
@@ -115,11 +115,24 @@ async function pressShortcut(user: User): Promise<void> {
   await user.press(user.pick(['s', 'h', 'ControlOrMeta+z']));
 }
 
+async function showTool({ page, isOnPhone }: User, name: string): Promise<void> {
+  if (!isOnPhone) await openTool(page, name);
+  else {
+    await workbench(page).choose(name);
+    await page.getByRole('dialog', { name }).waitFor();
+  }
+}
+
+/** On a phone, a tool's sheet hides other controls until it is closed. */
+async function closeSheet(user: User): Promise<void> {
+  await user.click('[data-sheet] button', /^(?!Close$)/);
+}
+
 async function changeSetting(user: User): Promise<void> {
   const { page } = user;
-  await user.act('open Settings', () => openTool(page, 'Settings'));
+  await user.act('open Settings', () => showTool(user, 'Settings'));
   const knobs = await page
-    .getByRole('region', { name: 'Settings', exact: true })
+    .locator('section[aria-label="Settings"], [data-sheet]')
     .locator('[data-knob]')
     .all();
   const knob = user.pick(knobs);
@@ -139,6 +152,7 @@ async function changeSetting(user: User): Promise<void> {
     });
     if (isMenu) await chooseFromMenu(user);
   }
+  await closeSheet(user);
   await runOn(user);
 }
 
@@ -149,7 +163,7 @@ async function openPanel(user: User): Promise<void> {
   const open = await user.page.locator('section > header > h2').allTextContents();
   const name = user.pick(PANELS.filter((one) => !open.includes(one)));
   await user.act(`open ${name}`, async () => {
-    await openTool(user.page, name);
+    await showTool(user, name);
     await user.page.mouse.move(0, 0);
   });
 }
@@ -159,12 +173,14 @@ async function closePanel(user: User): Promise<void> {
 }
 
 async function changeView(user: User): Promise<void> {
-  if ((await user.click('[aria-label="Views"] button')) === 'Other views') await chooseFromMenu(user);
+  const name = await user.click('[aria-label="Views"] button, header [aria-label="More"]');
+  if (name === 'More' || name === 'Views and tools')
+    await chooseFromMenu(user, `${MENU_ITEMS}[aria-checked]`);
 }
 
 /** Shows or hides the internals of a card, or the further charts. */
 async function unfold(user: User): Promise<void> {
-  await user.click('[data-opener], footer button[aria-expanded][class*="more"]');
+  await user.click('[data-opener], button[class*="moreCharts"]');
 }
 
 /** Reads the tooltip of the last two windows of time. The charts' readings are about one of them. */
@@ -177,7 +193,7 @@ async function readChart(user: User): Promise<void> {
 }
 
 async function undo(user: User): Promise<void> {
-  await user.click('[aria-label="What happens"] [aria-label="Undo"]');
+  await user.click('footer button', /^(?!Undo)/);
 }
 
 const MOVES: readonly Move[] = [
@@ -209,5 +225,6 @@ export async function play(user: User, rounds: number): Promise<void> {
     if (left.length === 0) left = [...MOVES];
     const [move] = left.splice(user.pick([...left.keys()]), 1);
     await move(user);
+    await closeSheet(user);
   }
 }

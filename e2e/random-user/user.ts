@@ -2,7 +2,7 @@
 import type { JSHandle, Page } from '@playwright/test';
 import { createStreams, nextBelow, streamOffset } from '../../src/kernel/random';
 import { notePaintedWords } from '../stage-flaws';
-import { expect, openAt } from '../support';
+import { expect, openAt, workbench } from '../support';
 import { watchScreen, type Check } from './checks';
 import { settle, targetsOf, type Target } from './screen';
 
@@ -32,6 +32,10 @@ export class User {
     this.page = page;
     this.lab = lab;
     this.seed = seed;
+  }
+
+  get isOnPhone(): boolean {
+    return (this.page.viewportSize()?.width ?? Infinity) < 900;
   }
 
   async arrive(): Promise<void> {
@@ -110,9 +114,9 @@ export class User {
   }
 
   private async share(): Promise<string> {
-    await this.page
-      .getByRole('button', { name: 'Share', exact: true })
-      .dispatchEvent('click', {}, { timeout: 10_000 });
+    // An open menu would take the click.
+    await this.page.keyboard.press('Escape');
+    await workbench(this.page).share();
     return this.page.getByLabel('Link to this moment').inputValue({ timeout: 30_000 });
   }
 }

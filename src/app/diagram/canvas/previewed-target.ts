@@ -4,17 +4,20 @@
  */
 import { useEffect } from 'react';
 import { create } from 'zustand';
+import { useFaultTool } from '../../state/actions/fault-tool';
 
 export const usePreviewedTarget = create<{ target: string | null }>(() => ({ target: null }));
 
 /** Outlines a target for as long as the calling component is shown. */
 export function usePreviewTarget(target: string | null): void {
+  // Under an armed tool, the outline would look like the user's own choice.
+  const isArmed = useFaultTool(({ armed }) => armed !== null);
   useEffect(() => {
-    usePreviewedTarget.setState({ target });
+    usePreviewedTarget.setState({ target: isArmed ? null : target });
     return () => {
       usePreviewedTarget.setState({ target: null });
     };
-  }, [target]);
+  }, [target, isArmed]);
 }
 
 /** Whether an input's target, such as `a->b` or `a<->b`, is the link between two nodes, in either direction. */

@@ -10,7 +10,7 @@ import { nodesAt, type Target } from './targets';
 import { splitByLine, useLine, type Line } from './use-line';
 
 /** A target below this width or height gets a small badge. */
-const SMALL_PX = 44;
+const SMALL_PX = 64;
 /** A badge juts out of its target by this much, except at the edge of the views. */
 const BADGE_OVERHANG_PX = 9;
 /** Longer than any window. */
@@ -123,6 +123,7 @@ function TargetButton({
   ...props
 }: ComponentProps<'button'> & { target: Target; Icon: LucideIcon }): ReactNode {
   const { x, y, width, height } = target.box;
+  const overhang = target.isRound ? 0 : BADGE_OVERHANG_PX;
   return (
     <button
       type="button"
@@ -133,10 +134,7 @@ function TargetButton({
       data-round={target.isRound || undefined}
       data-small={Math.min(width, height) < SMALL_PX || undefined}
     >
-      <Icon
-        aria-hidden="true"
-        style={{ left: -Math.min(x, BADGE_OVERHANG_PX), top: -Math.min(y, BADGE_OVERHANG_PX) }}
-      />
+      <Icon aria-hidden="true" style={{ left: -Math.min(x, overhang), top: -Math.min(y, overhang) }} />
     </button>
   );
 }

@@ -64,16 +64,16 @@ export function findTargets(views: HTMLElement): Target[] {
         const box = visibleBox(element, views);
         const ids = box ? idsOf(element).filter((id) => remaining.delete(id)) : [];
         if (!box || ids.length === 0) return [];
-        return [{ ids, view: viewOf(panel), box, isRound: getComputedStyle(element).borderRadius === '50%' }];
+        return [{ ids, view: viewOf(panel), box, isRound: Math.abs(box.width - box.height) < 1 }];
       })
       .sort((a, b) => orderOf(a) - orderOf(b));
   });
 }
 
-/** The nodes of the topmost shape at a point of the window, also of one that is not a target. */
+/** The node of the topmost shape at a point of the window, even if it is not a target. A group's frame has none. */
 export function nodesAt({ x, y }: Point): string[] {
   const shape = document.elementsFromPoint(x, y).find((element) => element.matches(MARKED));
-  return presentNodes(useLab.getState()).filter((id) => shape && idsOf(shape).includes(id));
+  return presentNodes(useLab.getState()).filter((id) => shape && idsOf(shape).join() === id);
 }
 
 export function viewAt({ x, y }: Point): string {

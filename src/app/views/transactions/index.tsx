@@ -68,6 +68,9 @@ function TransactionBoard({ board, followed }: { board: Board; followed: Followe
             <NodeName id={id} />
           </div>
         ))}
+        {nodes.map(({ id }, i) => (
+          <i key={id} className={styles.column} data-draws={id} style={{ gridColumn: `${i + 2} / span 1` }} />
+        ))}
         <div ref={diagramBox} className={styles.lifelines}>
           <svg aria-hidden="true">
             {size && trip && <Drawing marks={drawLifelines(board, trip, size, gutterWidth)} />}
