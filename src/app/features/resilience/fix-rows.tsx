@@ -1,6 +1,6 @@
 /** The *Fix it for me* section of the resilience report: searches for fixes, and lists those that helped. */
 import { Check, Play } from 'lucide-react';
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, type Ref } from 'react';
 import type { Report } from '../../../report/findings';
 import { findFixes } from '../../../report/fixes/find-fixes';
 import type { Fix, FixSearch } from '../../../report/fixes/types';
@@ -29,14 +29,14 @@ interface SearchProps extends Props {
   onIdle: (isIdle: true) => void;
 }
 
-export function FixRows(props: SearchProps) {
+export function FixRows({ ref, ...props }: SearchProps & { ref: Ref<HTMLElement> }) {
   const { subject, onIdle } = props;
   const isLocked = subject.visit.challenge?.isHinted === false;
   useEffect(() => {
     if (isLocked) onIdle(true);
   }, [isLocked, onIdle]);
   return (
-    <section>
+    <section ref={ref} tabIndex={-1}>
       <h3 className={styles.heading}>
         {FIXES_HEADING} {!isLocked && <span>each fix is simulated</span>}
       </h3>

@@ -1,5 +1,5 @@
 /** The dialog of *Break it for me*: the resilience report for the system on screen. */
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { create } from 'zustand';
 import { listCaveats } from '../../../report/failure-rows';
 import type { Report, Sample } from '../../../report/findings';
@@ -7,6 +7,7 @@ import { makeReport } from '../../../report/report';
 import { describeReportMethod, describeSample, NO_REPORT } from '../../../report/report-words';
 import type { ResiliencePlan } from '../../../report/runs/jobs';
 import type { Scenario } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs, openResilienceDialog, useDialogs } from '../../state/dialogs';
 import { useOwnSystem } from '../../state/own-system';
@@ -116,6 +117,11 @@ function ReportBody({ subject, restart }: { subject: ReportSubject; restart: () 
     if (!slo) saveLatencyLimit(id, complete.limitMs);
   }, [id, slo, planKey, complete, findings]);
   const [areFixesDone, setAreFixesDone] = useState(false);
+  const fixes = useRef<HTMLElement>(null);
+  const showFixes = (): void => {
+    fixes.current?.focus({ preventScroll: true });
+    fixes.current?.scrollIntoView();
+  };
   const hasGuesses = plan.scenario.nodes.some(({ guessed }) => guessed?.length);
   const openRun = (title: string, run: Sample): void => {
     useDialogs.setState({ open: null, resume: false });
@@ -142,15 +148,24 @@ function ReportBody({ subject, restart }: { subject: ReportSubject; restart: () 
       )}
       {report && (
         <ReportRows report={report} isWorking={status.is === 'working'} onOpen={openRun}>
-          {complete && <FixRows subject={subject} plan={plan} report={complete} onIdle={setAreFixesDone} />}
+          {complete && (
+            <FixRows ref={fixes} subject={subject} plan={plan} report={complete} onIdle={setAreFixesDone} />
+          )}
         </ReportRows>
       )}
       {complete && hasGuesses && <GuessRows plan={plan} report={complete} isWaiting={!areFixesDone} />}
       {findings && status.is !== 'working' && (
-        <div className={styles.method}>
-          <ExportReport subject={subject} {...findings} />
-          <p>{describeReportMethod(findings.report)}</p>
-        </div>
+        <>
+          <p className={styles.method}>{describeReportMethod(findings.report)}</p>
+          <div className={styles.actions}>
+            <ExportReport subject={subject} {...findings} />
+            {complete && (
+              <Button size="small" look="primary" onClick={showFixes}>
+                Show fixes
+              </Button>
+            )}
+          </div>
+        </>
       )}
     </>
   );

@@ -1,10 +1,11 @@
 /** The front page: one running system to break, and the map of all labs. Search results replace the system. */
 import { Search } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState, type ReactElement } from 'react';
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../../labs/index';
 import { LoadError } from '../../state/loading/load-error';
 import { lazyComponent } from '../../state/loading/lazy-component';
+import { EXAMPLE_TALK_PATH } from '../../state/talks';
 import { useLoaded } from '../../features/panels/use-loaded';
 import { useMedia } from '../../../ui/use-media';
 import { EntryPoints } from './entry-points';
@@ -37,6 +38,15 @@ const MIN_VISIBLE_PX = 200;
 
 const loadSearch = async (searchKey: string) => (searchKey === '' ? null : import('./searching'));
 
+function ReadingLinks(): ReactElement {
+  return (
+    <>
+      <a href="stories/">Essays</a>
+      <a href={`#${EXAMPLE_TALK_PATH}`}>Example talk</a>
+    </>
+  );
+}
+
 export function Gallery({ notice }: { notice?: string }) {
   const [inputText, setInputText] = useState('');
   const [searchKey, setSearchKey] = useState('');
@@ -59,7 +69,8 @@ export function Gallery({ notice }: { notice?: string }) {
   return (
     <div ref={page} className={styles.gallery}>
       <Head>
-        <nav className={styles.links} aria-label="Your own systems">
+        <nav className={styles.links} aria-label="Main">
+          <ReadingLinks />
           <a href="#/build">Build your own</a>
           <a href="#/challenges">Challenges</a>
           <a href="#/code">Write code</a>
@@ -87,6 +98,9 @@ export function Gallery({ notice }: { notice?: string }) {
         </label>
       </Head>
       <main className={styles.main}>
+        <nav className={styles.narrowLinks} aria-label="Main">
+          <ReadingLinks />
+        </nav>
         {notice !== undefined && (
           <p className={styles.notice} role="alert">
             {notice}
