@@ -82,7 +82,7 @@ export async function flawsOf({ names, nodes, chart, caption: wanted }: Wanted):
   while (walker.nextNode()) {
     const [text, element] = [walker.currentNode.textContent?.trim(), walker.currentNode.parentElement];
     if (!text || !element?.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
-    if (element.closest('.visually-hidden, [aria-label="Controls"]')) continue;
+    if (element.closest('.visually-hidden, .react-flow__attribution, [aria-label="Controls"]')) continue;
     const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
     const own = element.closest<HTMLElement>('[data-scale]')?.dataset.scale;
     const scale = Number(own ?? (getComputedStyle(element).getPropertyValue('--scale') || 1));

@@ -9,7 +9,7 @@ import type { Guide, Stop } from '../src/scenario/guide';
 import type { Lab } from '../src/scenario/types';
 import { checksLayoutOf, slowTagOf } from '../src/labs/testing/sample';
 import { flawsOf, notePaintedWords, type Wanted } from './stage-flaws';
-import { barriers, expect, guideOf, labOf, node, openLab, press, test, testedLabs } from './support';
+import { barriers, expect, guideOf, labOf, node, openAt, openLab, press, test, testedLabs } from './support';
 
 const SHOTS = process.env.STAGE_SHOTS;
 
@@ -257,4 +257,96 @@ test('a speaker blanks, reads notes, breaks something unplanned and returns', as
   await press(page, 'Escape');
   await expect(stage(page)).toBeHidden();
   await expect.poll(() => notes.isClosed()).toBe(true);
+});
+
+test('a talk and its notes survive a reload, and a remote that sends F5 and Esc in turn', async ({
+  page,
+}) => {
+  await openLab(page, 'raft');
+  await press(page, 'f');
+  await stage(page).getByTitle(raft.stops[3].caption).click();
+  await isAt(page, 4);
+  const [run, popup] = [await runOf(page), page.waitForEvent('popup')];
+  await button(page, 'Speaker’s notes').click();
+  const notes = await popup;
+  await expect(notes.getByText('Slide 4 of')).toBeVisible();
+  await page.reload();
+  await isAt(page, 4);
+  expect(await runOf(page)).toEqual(run);
+  await notes.keyboard.press('PageUp');
+  await expect(notes.getByText('Slide 3 of')).toBeVisible();
+  for (const key of ['F5', 'Shift+F5']) {
+    await page.keyboard.press(key);
+    await page.waitForFunction(() => document.fullscreenElement !== null);
+    await page.evaluate(() => document.exitFullscreen());
+    await page.keyboard.press('Escape');
+    await isAt(page, 3);
+  }
+  await page.keyboard.press('Escape');
+  await expect(stage(page)).toBeHidden();
+  await page.keyboard.press('F5');
+  await isAt(page, 3);
+  await button(page, 'Leave the stage').click();
+  await page.reload();
+  await expect(button(page, 'Present')).toBeVisible();
+});
+
+for (const path of ['load-balancing/stage', 'raft/stage/guide/tour', 'outages/slack-2022/stage']) {
+  test(`${path}: a reload stays at the last slide, and on the closing screen @slow`, async ({ page }) => {
+    await openStage(page, path);
+    const dots = stage(page).locator('footer [data-phase] i');
+    const count = await dots.count();
+    await dots.last().click();
+    await isAt(page, count);
+    const run = await runOf(page);
+    await page.reload();
+    await isAt(page, count);
+    expect(await runOf(page)).toEqual(run);
+    await page.keyboard.press('PageDown');
+    const end = page.getByRole('img', { name: 'The end' });
+    await expect(end).toHaveAttribute('data-phase', 'standing');
+    const summary = await page.getByRole('definition').allInnerTexts();
+    await page.reload();
+    await expect(end).toBeVisible();
+    await expect(page.getByRole('definition')).toHaveText(summary);
+  });
+}
+
+test('a run that is presented without slides survives a reload, with its code @slow', async ({ page }) => {
+  await openStage(page, 'load-balancing/stage');
+  await node(page, 's2').click({ position: { x: 20, y: 14 } });
+  await button(page, 'Crash host').click();
+  await expect(caption(page)).toContainText('s2 crashed.');
+  for (const key of ['k', 'c']) await press(page, key);
+  const code = page.getByRole('region', { name: 'Code', exact: true });
+  await expect(code.locator('[data-function]').first()).toBeVisible();
+  const run = await runOf(page);
+  await page.reload();
+  await expect(stage(page)).toHaveAttribute('aria-busy', 'false');
+  await expect(code).toBeVisible();
+  expect(await runOf(page)).toEqual(run);
+});
+
+test('the stage holds one wake lock, and asks again when the page becomes visible', async ({ page }) => {
+  await openAt(page, 'load-balancing', 1);
+  const locks = await page.evaluateHandle(() => {
+    const counts = { asked: 0, held: 0 };
+    const request = (): Promise<object> => {
+      if (++counts.asked === 1) return Promise.reject(new Error('The battery is low.'));
+      counts.held++;
+      return Promise.resolve({ release: () => counts.held-- });
+    };
+    Object.defineProperty(navigator, 'wakeLock', { value: { request } });
+    return counts;
+  });
+  await press(page, 'f');
+  await expect.poll(() => locks.jsonValue()).toEqual({ asked: 1, held: 0 });
+  const showPage = (): Promise<boolean> =>
+    page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  for (let i = 0; i < 2; i++) await showPage();
+  expect(await locks.jsonValue()).toEqual({ asked: 3, held: 1 });
+  await button(page, 'Leave the stage').click();
+  await expect(stage(page)).toBeHidden();
+  await showPage();
+  expect(await locks.jsonValue()).toEqual({ asked: 3, held: 0 });
 });

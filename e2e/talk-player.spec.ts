@@ -5,7 +5,7 @@ import { lab as balancing } from '../src/labs/load-balancing/lab';
 import { ENGINE_REVISION } from '../src/scenario/revision';
 import { writeTalk, type RunSlide, type Talk } from '../src/scenario/talk';
 import { emptyScenario, type Scenario } from '../src/scenario/types';
-import { drop, expect, goTo, node, openAt, openTool, press, test } from './support';
+import { drop, expect, goTo, node, openAt, openTool, press, test, testedLabs, labOf } from './support';
 
 const SHOTS = process.env.TALK_SHOTS;
 
@@ -94,7 +94,9 @@ test('thirty slides in ten labs need no network, and no frame between two is emp
     await isAt(page, slide);
     if (SHOTS) await page.screenshot({ path: `${SHOTS}/${slide}.jpg` });
     await expect(page.getByRole('alert')).toHaveCount(0);
-    await expect(stage(page).locator('[data-panel] > *').first()).toBeVisible();
+    await expect
+      .poll(() => wholeViews(page), `slide ${slide}`)
+      .toHaveLength(Math.max(1, await stage(page).locator('[data-panel]').count()));
   }
   const { layouts } = await seen.jsonValue();
   const captions = long.slides.map((slide) => ('caption' in slide ? slide.caption : ''));
@@ -204,6 +206,7 @@ test('a link opens on the stage, and the remote, the notes and a reload work acr
   await page.reload();
   await isAt(page, 5);
   await expect(caption(page)).toHaveText('A new leader.');
+  await expect(notes.frameLocator('iframe').locator('h1')).toHaveText('A new leader.');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('list', { name: 'Slides' }).getByRole('listitem')).toHaveCount(5);
   await page.getByRole('button', { name: 's2 is down.' }).click();
@@ -221,6 +224,11 @@ test('Present plays the speaker’s talk, and leaving it returns to the run', as
   await button(page, 'Present').click();
   await isAt(page, 1);
   await page.keyboard.press('PageDown');
+  await isAt(page, 2);
+  await page.keyboard.press('Escape');
+  await expect(page).toHaveURL(url);
+  await expect.poll(() => runOf(page)).toEqual(before);
+  await page.keyboard.press('F5');
   await isAt(page, 2);
   await button(page, 'Leave the stage').click();
   await expect(page).toHaveURL(url);
@@ -375,4 +383,74 @@ test('on a phone the buttons lead through a talk, and a cut link gets a sentence
   await isAt(page, 1);
   await page.goto(linkOf(short).slice(0, -40));
   await expect(page.getByRole('alert')).toHaveText(/^The link was not opened: [^.]*\.$/);
+});
+
+/** The views that are wholly on screen, with all their cards. */
+function wholeViews(page: Page): Promise<(string | undefined)[]> {
+  return page.locator('[data-panel]').evaluateAll((views) => {
+    const isInside = (element: Element, outer: DOMRect): boolean => {
+      const { left, right, top, bottom, height } = element.getBoundingClientRect();
+      return (
+        height > 0 &&
+        Math.max(outer.left - left, right - outer.right, outer.top - top, bottom - outer.bottom) < 2
+      );
+    };
+    return views
+      .filter((view) => view.textContent !== '' && isInside(view, new DOMRect(0, 0, innerWidth, innerHeight)))
+      .filter((view) =>
+        [...view.querySelectorAll('.react-flow__node')].every((card) =>
+          isInside(card, view.getBoundingClientRect()),
+        ),
+      )
+      .map((view) => view.dataset.panel);
+  });
+}
+
+test('a slide keeps both views on any projector, beside the code and in an embed', async ({ page }) => {
+  const views = ['topology', 'statechart'];
+  const slide = { lab: 'circuit-breaker', atSec: 3, caption: 'Closed.', look: { views } };
+  const talk: Talk = { title: 'Views', slides: [slide, { ...slide, panel: 'code' }] };
+  await page.goto(linkOf(talk));
+  for (const number of [1, 2]) {
+    await isAt(page, number);
+    for (const [width, height] of [
+      [3840, 2160],
+      [1024, 768],
+    ]) {
+      await page.setViewportSize({ width, height });
+      await expect.poll(() => wholeViews(page)).toEqual(views);
+    }
+    await expect(page.getByRole('link', { name: 'React Flow' })).toBeInViewport();
+    if (number === 1) {
+      const plot = await page.locator('[data-chart="latency"] .recharts-surface').boundingBox();
+      expect(Math.min(plot?.width ?? 0, plot?.height ?? 0)).toBeGreaterThan(180);
+    }
+    await page.keyboard.press('PageDown');
+  }
+  await page.goto('about:blank');
+  await page.goto(linkOf(talk, '/embed'));
+  await expect.poll(() => wholeViews(page)).toEqual(views);
+  await button(page, 'Next').click();
+  await expect(page.getByRole('region', { name: 'Code', exact: true })).toBeVisible();
+  await expect.poll(() => wholeViews(page)).toEqual(views);
+});
+
+test('in every lab, a small projector shows all cards beside a second view @slow', async ({ page }) => {
+  test.slow();
+  const slides = await Promise.all(
+    testedLabs.map(async (lab) => {
+      const views = ['topology', ...((await labOf(lab)).views ?? []).slice(0, 1)];
+      return { lab, atSec: 1, caption: lab, look: { views } };
+    }),
+  );
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.goto(linkOf({ title: 'All labs', slides }));
+  for (const [index, { lab, look }] of slides.entries()) {
+    await isAt(page, index + 1);
+    await expect
+      .configure({ soft: true })
+      .poll(() => wholeViews(page), lab)
+      .toEqual(look.views);
+    await page.keyboard.press('PageDown');
+  }
 });

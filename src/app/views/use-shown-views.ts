@@ -6,6 +6,7 @@ import { guidePictureOf, hasSteppingPicture, isInTalk, isStepped, useGuide } fro
 import { OpenedDetail, Wires } from '../diagram/detail/parts';
 import { usePrefs } from '../state/storage/prefs';
 import { NONE, useLab } from '../state/run/store';
+import { useOnStage } from '../state/stage';
 import { useMedia } from '../../ui/use-media';
 import {
   COMPARISON_VIEWS,
@@ -35,7 +36,9 @@ export interface OpenViews {
 export function useShownViews(): OpenViews {
   const lab = useLab((state) => state.lab);
   const labId = useLab((state) => state.labId);
-  const fitsTwoViews = useMedia(FITS_TWO_VIEWS);
+  // A slide is scaled to its screen, so it has the same views on all.
+  const [isOnStage, isTalk] = [useOnStage(({ isOn }) => isOn), useGuide(isInTalk)];
+  const fitsTwoViews = useMedia(FITS_TWO_VIEWS) || isOnStage || isTalk;
   const chosen = useOpenViews();
   const stored = usePrefs((prefs) => prefs.views[labId]);
   const requestedIds = chosen.labId === labId ? chosen.open : (stored ?? NONE);

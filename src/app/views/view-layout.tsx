@@ -37,7 +37,7 @@ interface ViewLayoutProps extends DiagramContent {
   className?: string;
   /** Shown above the node diagram. */
   caption?: ReactNode;
-  canvas?: Pick<ComponentProps<typeof Canvas>, 'opens'>;
+  canvas?: Pick<ComponentProps<typeof Canvas>, 'opens' | 'onPlaced'>;
 }
 
 /** Style sheets select each view by `data-panel`, and read the height that the cards need from `--picture`. */

@@ -5,6 +5,9 @@ import styles from './stage-charts.module.css';
 import { useFontSize } from './use-font-size';
 import { useRow } from './use-row';
 
+/** For larger type the charts are scaled as a whole, so that their lines and dots grow too. */
+const MAX_FONT_PX = 18;
+
 /**
  * The first two charts of the row in large type: the lesson chart, and the hit ratio or else the throughput.
  * @param id a chart to show in their place
@@ -13,6 +16,8 @@ import { useRow } from './use-row';
 export function StageCharts({ id, addsLatency = false }: { id?: string; addsLatency?: boolean }) {
   const box = useRef<HTMLDivElement>(null);
   const fontSize = useFontSize(box);
+  const scale = Math.max(1, (fontSize ?? 0) / MAX_FONT_PX);
+  const share = `${100 / scale}%`;
   const current = useRow(useMemo(() => (id === undefined ? 'row' : { id }), [id]));
   const charts =
     current?.row.first.filter((chart, i) => i < 2 || (addsLatency && chart.id === 'latency')) ?? [];
@@ -24,11 +29,14 @@ export function StageCharts({ id, addsLatency = false }: { id?: string; addsLate
       role="group"
       aria-label="Charts"
     >
-      <div className={styles.strip}>
+      <div
+        className={styles.strip}
+        style={{ width: share, height: share, fontSize: `min(1em, ${MAX_FONT_PX}px)`, scale }}
+      >
         {fontSize !== null &&
           current &&
           charts.map((chart, i) => (
-            <ChartCard key={chart.id} {...current} chart={chart} index={i} fontSize={fontSize} />
+            <ChartCard key={chart.id} {...current} chart={chart} index={i} fontSize={fontSize / scale} />
           ))}
       </div>
     </div>

@@ -11,7 +11,7 @@ import { useLesson } from '../../state/lesson/store';
 import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
 import { START_POSITION, useLab, type ResumePoint } from '../../state/run/store';
-import { useOnStage } from '../../state/stage';
+import { stageEntry } from '../../state/stage';
 import { randomId } from '../../state/storage/drafts';
 import { entryRunId, writeEntryText } from '../../state/storage/entry-runs';
 import type { StoredEntryRun } from './entry-run';
@@ -91,12 +91,12 @@ function claimEntry(): string {
   return id;
 }
 
-/** Null where the address decides what opens: a guide and the stage restore their own slide. */
+/** Null where the address decides what opens: a guide and a talk restore their own slide. */
 function captureRun(hasGuideAddress: boolean): StoredEntryRun {
   const point = controller.resumePoint();
   const moment = point && writtenMomentAt(point);
   const guide = useGuide.getState();
-  if (!moment || useOnStage.getState().isOn || (hasGuideAddress && isGuideLeading(guide))) return null;
+  if (!moment || stageEntry().position || (hasGuideAddress && isGuideLeading(guide))) return null;
   const { adaptive, step, trial, aside, baseline, overlay } = useLab.getState();
   return {
     moment: {

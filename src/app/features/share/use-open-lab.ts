@@ -10,7 +10,7 @@ import { useLab } from '../../state/run/store';
 import { loadWithRetry } from '../../state/run/load-with-retry';
 import { displayModeOf, withDisplayMode } from '../../state/address';
 import { isGuideLeading, useGuide } from '../../state/guide';
-import { useOnStage } from '../../state/stage';
+import { stageEntry, useOnStage } from '../../state/stage';
 import { entryRunId } from '../../state/storage/entry-runs';
 import { followHistory } from './follow-history';
 import { hasDrafts, startAutosave } from './keep';
@@ -44,7 +44,7 @@ export function useOpenLab(
       const loading = loadOwn?.() ?? loadLab(labId)?.then((lab): LabToOpen => ({ lab }));
       if (loading) controller.prepare();
       const linkReader = encodedMomentIn(location.hash, labId) !== null && import('./read-link');
-      const isReturn = autosaves && entryRunId() !== null && displayModeOf(location.hash)[0] !== 'stage';
+      const isReturn = autosaves && entryRunId() !== null;
       return Promise.all([loading, loadLesson(labId), isReturn ? import('./entry-run') : null, linkReader]);
     };
     loadWithRetry('The lab', load, isMounted)
@@ -103,7 +103,11 @@ async function writeMomentToUrl(): Promise<void> {
   if (!moment || (isGuideLeading(useGuide.getState()) && urlNamesGuide(moment.lab))) return;
   const others = displayModeOf(location.hash).filter((word) => word !== 'stage');
   const displayMode = useOnStage.getState().isOn ? ['stage'] : others;
-  history.replaceState(null, '', withDisplayMode(await momentLink(moment, location.href), displayMode));
+  history.replaceState(
+    { stage: stageEntry() },
+    '',
+    withDisplayMode(await momentLink(moment, location.href), displayMode),
+  );
 }
 
 /** The notice about the opened moment disappears when the run continues. */

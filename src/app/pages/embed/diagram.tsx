@@ -7,12 +7,14 @@ import { ActionMenu } from '../../diagram/canvas/action-menu';
 import { ChosenMessage } from '../../diagram/canvas/letter';
 import { useSize } from '../../../ui/use-size';
 import { ErrorGuard } from '../../state/loading/guard';
+import { isInTalk, useGuide } from '../../state/guide';
 import { LoadError } from '../../state/loading/load-error';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { TOPOLOGY, viewBesideCode } from '../../state/view-choice';
 import { useOpeningCards } from '../../views/use-opening-cards';
 import { useShownViews } from '../../views/use-shown-views';
+import { FittedViews } from '../stage/fitted-views';
 import { CODE_HEIGHT, type CodeLayout } from './code-layout';
 import styles from './embed.module.css';
 import { SIDE_BY_SIDE_MIN_PX, ViewLayout } from '../../views/view-layout';
@@ -30,15 +32,15 @@ export function EmbedDiagram({ isLocked, chartsHeight, codeLayout }: EmbedDiagra
   const [viewportSize, size] = [useSize(viewport), useSize(diagram)];
   const { open, opening } = useShownViews();
   const cards = useOpeningCards(opening);
+  const isNarrow = size !== null && size.width < SIDE_BY_SIDE_MIN_PX;
   // Stacked views have a height of their own only in a narrow window. Without its default layout, a view is given one.
-  const onlyView =
-    codeLayout === 'beside' && size && size.width < SIDE_BY_SIDE_MIN_PX
-      ? viewBesideCode(open, opening)
-      : null;
+  const onlyView = codeLayout === 'beside' && isNarrow ? viewBesideCode(open, opening) : null;
   const layout =
     onlyView === null
       ? { open, opening }
       : { open: [onlyView], opening: onlyView === TOPOLOGY ? opening : null };
+  // Either view may be the subject of a slide.
+  const isFitted = useGuide(isInTalk) && open.length > 1 && (isNarrow ? codeLayout === 'beside' : !opening);
   const missing = useLab((state) => state.missing);
   const isRunOpen = useLab(({ opened }) => opened !== null);
   const awaitsGuide = useShare((share) => share.awaitsGuide);
@@ -78,7 +80,11 @@ export function EmbedDiagram({ isLocked, chartsHeight, codeLayout }: EmbedDiagra
         {missing && <LoadError {...missing} />}
         {size && size.width > 0 && isShown && (
           <ErrorGuard what="The diagram">
-            <ViewLayout width={size.width} {...layout} cards={cards} />
+            {isFitted ? (
+              <FittedViews size={size} isStacked={isNarrow} open={open} opening={opening} cards={cards} />
+            ) : (
+              <ViewLayout width={size.width} {...layout} cards={cards} />
+            )}
           </ErrorGuard>
         )}
       </div>

@@ -9,7 +9,7 @@ import { displayModeOf, isTalkAddress } from '../../state/address';
 import type { LabToOpen } from '../../features/share/open';
 import { labTitle } from '../../features/share/title';
 import { useOpenLab } from '../../features/share/use-open-lab';
-import { leaveStage, useOnStage } from '../../state/stage';
+import { leaveStage, resumeStage, useOnStage } from '../../state/stage';
 import { Failure } from './failure';
 import { LiveRegion } from './live-region';
 import { Phone } from './phone';
@@ -65,6 +65,7 @@ export function RunPage({ labId, own, title: givenTitle, line, problem, drop, ch
     if (title !== null) document.title = `${title} · Faultline`;
   }, [title]);
   useEffect(() => {
+    resumeStage();
     if (displayMode === 'stage') useOnStage.setState({ isOn: true });
     if (displayMode === 'interview') showPanel('interview');
     return () => {

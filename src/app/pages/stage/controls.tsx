@@ -59,7 +59,7 @@ export function Controls({
         {hasTalk || !hasArrived
           ? 'PageDown: next · PageUp: back · N: one step · Home: this slide again'
           : 'Click a component to break it · K: play or pause'}{' '}
-        {isLab && '· C: code '}· B: blank
+        {isLab && '· C: code '}· B: blank · F5: full screen
       </span>
       {hasTalk && isTouch && <BackButton />}
       {hasTalk && <NextButton />}

@@ -4,7 +4,8 @@ import { controller } from '../../state/run/controller';
 import { takeStep } from '../../state/run/steps';
 import { select, useLab } from '../../state/run/store';
 import { closeChain } from '../../state/why/store';
-import { leaveStage, toggleCode, useOnStage } from '../../state/stage';
+import { toggleCode, useOnStage } from '../../state/stage';
+import { handleStartKey, isStartKey, leaveByEscape } from './start-button';
 import { rewindTalk, restartSlide, advanceTalk, enqueueMove } from './talk';
 
 /** Whether the run was playing when the screen was blanked. */
@@ -26,7 +27,7 @@ function toggleBlank(): Promise<void> {
 function handleEscape(): void {
   if (closeChain()) return;
   if (useLab.getState().selection) select(null);
-  else leaveStage();
+  else leaveByEscape();
 }
 
 const KEY_HANDLERS = new Map<string, () => unknown>([
@@ -49,6 +50,7 @@ const NOTES_KEY_HANDLERS = new Map<string, () => unknown>([
 ]);
 
 function onKeyDown(event: KeyboardEvent): void {
+  if (isStartKey(event)) handleStartKey(event);
   const handlers = event.currentTarget === window ? KEY_HANDLERS : NOTES_KEY_HANDLERS;
   const handler = handlers.get(keyName(event) ?? '');
   if (!handler || document.querySelector('[role="dialog"], [role="menu"], [data-armed]')) return;

@@ -10,12 +10,14 @@ import { Canvas } from '../../diagram/canvas/canvas';
 import { ChosenMessage } from '../../diagram/canvas/letter';
 import { useSize, type Size } from '../../../ui/use-size';
 import { useOpenedCards } from '../../diagram/detail/open-cards';
+import { useGuide } from '../../state/guide';
 import { LoadError } from '../../state/loading/load-error';
 import { NONE, useLab } from '../../state/run/store';
 import { useOnStage } from '../../state/stage';
 import styles from './scaled-diagram.module.css';
 import { TOPOLOGY, viewBesideCode } from '../../state/view-choice';
 import { nodesMentionedBy, onlyCards, rowLayout, withCards } from './slide-cards';
+import { FittedViews } from './fitted-views';
 import { useOpeningCards } from '../../views/use-opening-cards';
 import { ViewLayout } from '../../views/view-layout';
 import { useShownViews } from '../../views/use-shown-views';
@@ -33,6 +35,9 @@ function minimumSize(open: readonly string[], cards: number): Size {
     : { width: 780, height: 330 };
 }
 
+/** A speaker's own slide has taller charts, so its diagram is limited by height, and not by width. */
+const OWN_SLIDE_MIN_SIZE: Size = { width: 780, height: 346 };
+
 /** A user-built system has no curated selection of cards, so it needs space for all its lanes and components. */
 function minimumSizeOfOwnSystem({ nodes }: Scenario): Size {
   const lanes = [...new Set(nodes.map(({ at }) => at[0]))].map(
@@ -48,6 +53,8 @@ interface ScaledDiagramProps {
   slide?: Stop;
   /** The diagram stands in a column beside the code. */
   isNarrow: boolean;
+  /** The speaker has arranged this slide, so any of its views may be its subject. */
+  isOwnSlide: boolean;
 }
 
 /** The open views and their layout, plus a row of cards to show above views that have none. */
@@ -67,7 +74,7 @@ function useSlideDiagram(slide: Stop | undefined, hasChart: boolean) {
   return { open, ...layouts };
 }
 
-/** Beside the code there is one view, laid out as on a phone of this width. */
+/** A single view beside the code is laid out as on a phone of this width. */
 const COLUMN_WIDTH = 360;
 
 /** Scales content that takes the height it needs, and centres it. */
@@ -89,11 +96,16 @@ function Column({ size, children }: { size: Size; children: ReactNode }) {
 }
 
 /** The open views, without controls, scaled to the available space. */
-export function ScaledDiagram({ replacement, slide, isNarrow }: ScaledDiagramProps) {
+export function ScaledDiagram({ replacement, slide, isNarrow, isOwnSlide }: ScaledDiagramProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { open, opening, row } = useSlideDiagram(slide, Boolean(replacement));
   const narrowView = viewBesideCode(open, opening);
+  // The views of a lab's own guide are designed for the stage.
+  const isUserChoice = useGuide(({ guide }) => !guide || guide.id === 'own') || isOwnSlide;
+  const isFitted =
+    !replacement &&
+    (isNarrow ? open.length > 1 && (isOwnSlide || !opening) : isUserChoice && !opening && !row);
   const cards = useOpeningCards(opening);
   const isBlank = useOnStage((stage) => stage.isBlank);
   const missing = useLab((state) => state.missing);
@@ -106,13 +118,17 @@ export function ScaledDiagram({ replacement, slide, isNarrow }: ScaledDiagramPro
     labId === OWN_LAB && !lab?.opening ? lab?.scenario : undefined,
   );
   const minimumSizes = ownScenario ? [minSize, minimumSizeOfOwnSystem(ownScenario)] : [minSize];
+  if (isOwnSlide && cardCount > MAX_SINGLE_ROW_CARDS) minimumSizes.push(OWN_SLIDE_MIN_SIZE);
   const scale = size
     ? Math.min(...minimumSizes.flatMap(({ width, height }) => [size.width / width, size.height / height]))
     : 0;
   return (
     <div ref={box} className={styles.viewport}>
       {missing && <LoadError {...missing} />}
-      {size && nodes && isNarrow && (
+      {size && nodes && isFitted && (
+        <FittedViews isStacked={isNarrow} size={size} open={open} opening={opening} cards={cards} />
+      )}
+      {size && nodes && isNarrow && !isFitted && (
         <Column size={size}>
           {!replacement && narrowView === TOPOLOGY ? (
             <ViewLayout width={COLUMN_WIDTH} open={[TOPOLOGY]} opening={opening} cards={cards} />
@@ -123,7 +139,7 @@ export function ScaledDiagram({ replacement, slide, isNarrow }: ScaledDiagramPro
           )}
         </Column>
       )}
-      {size && nodes && !isNarrow && scale > 0 && (
+      {size && nodes && !isNarrow && !isFitted && scale > 0 && (
         <div
           className={styles.scaled}
           data-scale={scale}

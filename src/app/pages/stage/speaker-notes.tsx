@@ -4,52 +4,29 @@ import { createPortal } from 'react-dom';
 import { Button } from '../../../ui/button';
 import { answersOnScreen } from '../../features/guide/answer-order';
 import { useGuide } from '../../state/guide';
-import { notify, useLab } from '../../state/run/store';
+import { useLab } from '../../state/run/store';
 import { CodeButton } from './code-button';
-import { copyStyles, mirror } from './mirror';
+import { mirror } from './mirror';
+import { connectNotesWindow, findNotesWindow, openNotesWindow } from './notes-window';
 import { BackButton, NextButton } from './progress';
-import { listenToRemote } from './remote';
 import { notesOf, speakerHintOf, titleOf } from './script';
 import styles from './speaker-notes.module.css';
-import { useOnStage } from '../../state/stage';
+import { saveStageEntry, stageEntry, useOnStage } from '../../state/stage';
 import { BEFORE_START, isOver, usePhase, useTalk } from './talk-store';
 
 interface StageRefProps {
   stage: RefObject<HTMLElement | null>;
 }
 
-function openWindow(): Window | null {
-  const opened = window.open('', '_blank', 'popup,width=1120,height=680');
-  if (!opened) {
-    notify('The browser blocked the window with the notes. Allow pop-ups for this page.', 'warn');
-    return null;
-  }
-  copyStyles(opened.document);
-  opened.document.title = 'Speaker’s notes · Faultline';
-  return opened;
-}
-
 /** The button for the speaker's window, and that window. The remote works in both windows. */
 export function SpeakerNotes({ stage }: StageRefProps) {
-  const [notesWindow, setNotesWindow] = useState<Window | null>(null);
-  useEffect(() => {
-    if (!notesWindow) return;
-    const stopListening = listenToRemote(notesWindow);
-    const close = (): void => {
-      notesWindow.close();
-    };
-    window.addEventListener('pagehide', close);
-    return () => {
-      window.removeEventListener('pagehide', close);
-      stopListening();
-      close();
-    };
-  }, [notesWindow]);
+  const [notesWindow, setNotesWindow] = useState(findNotesWindow);
+  useEffect(() => (notesWindow ? connectNotesWindow(notesWindow) : undefined), [notesWindow]);
   return (
     <>
       <Button
         onClick={() => {
-          setNotesWindow(openWindow());
+          setNotesWindow(openNotesWindow());
         }}
       >
         Speaker’s notes
@@ -119,8 +96,11 @@ function Screen({ stage }: StageRefProps) {
 }
 
 function Clock() {
-  const [fromMs, setFromMs] = useState(Date.now);
-  const [nowMs, setNowMs] = useState(fromMs);
+  const [nowMs, setNowMs] = useState(Date.now);
+  const [fromMs, setFromMs] = useState(() => Number(stageEntry().timerStartMs) || nowMs);
+  useEffect(() => {
+    saveStageEntry({ timerStartMs: fromMs });
+  }, [fromMs]);
   useEffect(() => {
     const timer = setInterval(() => {
       setNowMs(Date.now());

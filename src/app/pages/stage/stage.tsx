@@ -24,10 +24,11 @@ import { listenToRemote } from './remote';
 import { ScaledDiagram } from './scaled-diagram';
 import { StagePanel } from './slide-panel';
 import styles from './stage.module.css';
-import { useOnStage } from '../../state/stage';
+import { saveStageEntry, useOnStage } from '../../state/stage';
 import { followTalk } from './talk';
 import { isOver, useTalk } from './talk-store';
 import { usePrepared } from './use-prepared';
+import { keepScreenAwake } from './wake-lock';
 
 const OutageSlide = lazyComponent(
   'The outage',
@@ -41,6 +42,7 @@ const UPRIGHT_PHONE = '(max-width: 599px) and (orientation: portrait)';
 export function Stage({ buttons }: { buttons?: ReactNode }) {
   const stage = useRef<HTMLElement>(null);
   useEffect(() => listenToRemote(window), []);
+  useEffect(keepScreenAwake, []);
   const isOutageGuide = useGuide(
     (state) => isGuideLeading(state) && state.guide !== null && isOutage(state.guide),
   );
@@ -54,6 +56,9 @@ export function Stage({ buttons }: { buttons?: ReactNode }) {
   const hasEnded = useTalk(isOver);
   const isBlank = useOnStage(({ isBlank }) => isBlank);
   const wantsCode = useOnStage((state) => state.wantsCode);
+  useEffect(() => {
+    saveStageEntry({ isOn: true, wantsCode });
+  }, [wantsCode, slide, isPrepared]);
   const [card, labKey, isPhone] = [useGuide((state) => state.card), useLabKey(), useMedia(UPRIGHT_PHONE)];
   const hasRun = !hasEnded && !card;
   const hasCode = useLab(isRegularLab) && wantsCode && hasRun && !isOutageGuide && !isPhone;
@@ -73,6 +78,7 @@ export function Stage({ buttons }: { buttons?: ReactNode }) {
       className={classes(
         styles.stage,
         hasCharts && styles.withCharts,
+        isOwnSlide && styles.ownSlide,
         hasCode && styles.withCode,
         panel && styles.withPanel,
         isOutageGuide && !hasEnded && 'outage-talk',
@@ -94,6 +100,7 @@ export function Stage({ buttons }: { buttons?: ReactNode }) {
         <Fragment key={labKey}>
           <ScaledDiagram
             slide={slide}
+            isOwnSlide={isOwnSlide && !isPhone}
             isNarrow={hasCode || isPhone || panel === 'charts'}
             replacement={
               largeChart === undefined ? null : (

@@ -4,6 +4,7 @@ import type { Guide } from '../../../scenario/guide';
 import { lessonStepSentence } from '../../state/lesson/narration';
 import { openLessonStep } from '../../features/lesson/player';
 import { currentLessonStep, useLesson } from '../../state/lesson/store';
+import { openGuidePath } from '../../features/guide/open';
 import { goToSlide, leaveGuide, nextSlide, startGuide } from '../../features/guide/player';
 import { useGuide } from '../../state/guide';
 import { textOf } from '../../features/narration/hold';
@@ -13,6 +14,7 @@ import { defaultStartOf } from '../../state/run/run-position';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { setOpenViews } from '../../state/open-views';
+import { savedPosition, savePosition } from './position';
 import { talkPartsOf, indexOfSlide, type TalkSlide } from './slides';
 import { BEFORE_START, isOver, NO_TALK, currentPhase, currentSlide, useTalk } from './talk-store';
 
@@ -55,8 +57,23 @@ export function planTalk(): Promise<void> {
     const { labId } = useLab.getState();
     const load = async () => ({ guide: await loadGuide(labId, guideIds(labId).at(-1) ?? '') });
     defaultGuide = (await loadOrNotify('The guide', load, () => void planTalk()))?.guide ?? null;
-    setSlides(useGuide.getState().guide ?? defaultGuide);
+    if (!(await resumeTalk())) setSlides(useGuide.getState().guide ?? defaultGuide);
   });
+}
+
+/** Returns to the slide that was shown before a reload. @returns whether there was one */
+async function resumeTalk(): Promise<boolean> {
+  const position = savedPosition();
+  if (!position) return false;
+  const { slide, path, hasEnded, outcomes } = position;
+  if (path && !useGuide.getState().guide) await openGuidePath(path);
+  setSlides(path === undefined ? defaultGuide : useGuide.getState().guide);
+  setCurrentSlide(slide.part, slide.index);
+  const { at, slides } = useTalk.getState();
+  if (at === BEFORE_START) return false;
+  await openSlide(at);
+  useTalk.setState({ outcomes, at: hasEnded ? slides.length : at });
+  return true;
 }
 
 /** Sets the slides of the talk. Any guide other than the lab's default is the whole talk, without the lesson steps. */
@@ -94,7 +111,11 @@ export function followTalk(): () => void {
     noteArrival();
   });
   const unsubscribeRun = useLab.subscribe(noteArrival);
+  const stopSaving = useTalk.subscribe((talk) => {
+    savePosition(talk, talk.guide === defaultGuide);
+  });
   return () => {
+    stopSaving();
     unsubscribeGuide();
     unsubscribeRun();
     useTalk.setState(NO_TALK);

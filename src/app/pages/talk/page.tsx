@@ -9,6 +9,7 @@ import { Dialogs } from '../../features/commands/dialog-host';
 import { originLabTitle, presentOriginLab, restoreOrigin, talkEntry } from '../../features/talk/present';
 import { displayModeOf, isTalkAddress } from '../../state/address';
 import { useGuide } from '../../state/guide';
+import { updateEntry } from '../../state/history-entry';
 import { ErrorGuard } from '../../state/loading/guard';
 import { enterFullScreen, leaveStage, useOnStage } from '../../state/stage';
 import { Embed } from '../embed/embed';
@@ -84,8 +85,7 @@ function Shown({ talk }: { talk: Talk }) {
         else setFrom(null);
       }),
       useGuide.subscribe(({ guide, index }) => {
-        if (guide && isTalkAddress(location.hash) && index !== talkEntry().slide)
-          history.replaceState({ ...talkEntry(), slide: index }, '');
+        if (guide && isTalkAddress(location.hash)) updateEntry({ slide: index });
       }),
       playTalk(talk, from),
     ];
