@@ -156,3 +156,18 @@ test('a machine is drawn although its node was down before the view opened @slow
   await expect(view).toContainText('orchestrator is down');
   await expect(view.locator('svg [data-state]')).toHaveCount(6);
 });
+
+test('the view of the saga leads to a compensation without the main button @slow', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('/#/saga');
+  const shell = workbench(page);
+  await expect(shell.mainButton).toBeVisible();
+  const view = await shell.openView('State machine');
+  await shell.mainSettings.getByRole('switch', { name: 'Compensation' }).click();
+  const hint = view.getByText('raise the shipping rejection rate in Settings');
+  await expect(hint).toBeInViewport({ ratio: 1 });
+  const settings = await shell.openTool('Settings');
+  await settings.getByRole('slider', { name: 'Shipping rejection rate' }).press('End');
+  await expect(view.locator('[data-state="compensated"]')).toContainText(/\d+ other/);
+  await expect(hint).toBeHidden();
+});

@@ -356,6 +356,8 @@ export interface Lab extends LabSignals {
     height: number;
     /** What the machine says while the switch `knob` is off. */
     off?: { knob: string; status: string; effect: string };
+    /** How to reach a state that the usual faults miss. It is shown until an operation is in that state. */
+    hint?: { state: string; text: string };
   };
   /** The words that opened cards have for keys, clients and values. */
   names?: Names;

@@ -216,6 +216,10 @@ export const lab: Lab = {
       status: 'Compensation is off',
       effect: 'Failed orders get stuck: no step is undone.',
     },
+    hint: {
+      state: 'compensated',
+      text: 'To see a compensation, raise the shipping rejection rate in Settings.',
+    },
   },
   views: ['sagas', 'statechart', 'space-time'],
   invariants: [

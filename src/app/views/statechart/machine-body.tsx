@@ -12,7 +12,7 @@ import { LastChange } from './last-change-text';
 import { describeChange, describeCurrentState, highlightsOf, stateLabel } from './last-change';
 import { fitView, VIEW_WIDTH_PX } from './fit';
 import { useDrawnChart, useNodeMachines, useTransitions } from './live-machine';
-import { useMachineNotice } from './notice';
+import { useMachineHint, useMachineNotice } from './notice';
 import { ScaledChart } from './scaled-chart';
 import styles from './statechart.module.css';
 import { useMeasure } from './use-measure';
@@ -52,6 +52,7 @@ export function MachineBody({
   const since = useTimeInState(liveMachine?.sinceUs ?? 0);
   const last = liveMachine?.last ?? null;
   const taken = (liveMachine && recentTransitions(liveMachine, changes, 1).at(0)) ?? null;
+  const hint = useMachineHint(liveMachine);
   const notice = useMachineNotice(node, details !== null && !liveMachine);
   return (
     <>
@@ -80,6 +81,7 @@ export function MachineBody({
               <b>{notice.status}.</b> {notice.effect}
             </p>
           )}
+          {!notice && hint !== null && <p>{hint}</p>}
           {liveMachine && (
             <p className={styles.taken}>
               {taken

@@ -1,5 +1,8 @@
 /** Explains why a state machine is not doing its job. */
+import { use } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import type { MachineView } from '../../../protocol/messages';
+import { CanScale } from '../../diagram/canvas/can-scale';
 import { knobValue, useLab } from '../../state/run/store';
 
 export interface MachineNotice {
@@ -22,4 +25,12 @@ export function useMachineNotice(node: string | null, isMissing: boolean): Machi
         : null;
     }),
   );
+}
+
+/** The lab's hint, until its state is reached. Slides and embeds lack the controls that it names. */
+export function useMachineHint(live: MachineView | null): string | null {
+  const hint = useLab(({ lab }) => lab?.stateMachine?.hint);
+  const isWorkbench = use(CanScale);
+  if (!hint || !live || !isWorkbench) return null;
+  return live.mode === hint.state || (live.others?.[hint.state] ?? 0) > 0 ? null : hint.text;
 }
