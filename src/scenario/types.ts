@@ -9,10 +9,11 @@ import type { Capacity } from './capacity';
 import type { Outcome } from './outcome';
 import type { Slo } from './slo';
 import type { ChartSpec, LabSignals } from './chart-spec';
+import type { LabMatrix, LabStateMachine } from './view-specs';
 
 export * from './chart-spec';
 
-export type { Program };
+export type { LabMatrix, Program };
 
 /** A node of a scenario. `at` is the top left corner of its card, in units of the canvas. */
 export interface ScenarioNode extends ServiceTables {
@@ -271,29 +272,6 @@ export interface LabPart {
   knobs: Readonly<Record<string, string>>;
 }
 
-/** A table that the view `matrix` fills by runs. Each column is one run, in which the inputs of all rows happen. */
-export interface LabMatrix {
-  /** What the cells tell. */
-  title: string;
-  untilSec: number;
-  /** The one knob that differs from the scenario in the run of a column. */
-  columns: readonly { title: string; knob: string; value: ParamValue }[];
-  /** `does` is an input without its time. Each of its tries ends in the counter `good` or in the counter `bad`. */
-  rows: readonly {
-    title: string;
-    help: string;
-    does: string;
-    good: string;
-    bad: string;
-    /** In place of `own.bad`, where that would say too much. */
-    badWords?: string;
-  }[];
-  /** The last row: a counter of what a column costs, and the counter of which it is a part. */
-  price: { title: string; metric: string; of: string };
-  /** The words of the last column, whose buttons give the inputs to the run on screen. */
-  own: { title: string; button: string; good: string; bad: string };
-}
-
 /** Several systems under the same faults. The view `side-by-side` makes their runs. */
 export interface SideBySide {
   /** Each cell is made of the runs with the seeds from 1 to this one. */
@@ -351,14 +329,7 @@ export interface Lab extends LabSignals {
   /** The picture as the lab opens. All cards and no other view when left out. */
   opening?: Opening;
   /** Set when the lab shows its state machine below the diagram. */
-  stateMachine?: {
-    /** The height of that panel with its gap, in pixels. */
-    height: number;
-    /** What the machine says while the switch `knob` is off. */
-    off?: { knob: string; status: string; effect: string };
-    /** How to reach a state that the usual faults miss. It is shown until an operation is in that state. */
-    hint?: { state: string; text: string };
-  };
+  stateMachine?: LabStateMachine;
   /** The words that opened cards have for keys, clients and values. */
   names?: Names;
   /** The picture while the user steps, where the first one has no wires for the messages of the protocol. */
