@@ -31,7 +31,7 @@ export function Sheet({ id }: { id: SheetId }) {
           {id === 'code' && <StepControls />}
           <Dialog.Close className={styles.sheetClose}>Close</Dialog.Close>
         </div>
-        <div key={id} className={styles.sheetBody}>
+        <section key={id} className={styles.sheetBody}>
           <ErrorGuard what="This panel">
             {id === 'labs' ? (
               <Sidebar onLeave={showCanvas} />
@@ -41,7 +41,7 @@ export function Sheet({ id }: { id: SheetId }) {
               <ToolContent id={id} />
             )}
           </ErrorGuard>
-        </div>
+        </section>
       </Dialog.Content>
     </Dialog.Root>
   );
