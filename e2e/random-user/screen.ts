@@ -61,7 +61,7 @@ export interface Line {
   where: string;
   /** Lines of one element have the same number. */
   element: number;
-  /** Portals (menus, tooltips, the action bar), sticky headings and an armed tool each lie over the page as a layer. */
+  /** Portals (menus, tooltips, the action bar), sticky headings, floating notices and an armed tool are layers. */
   layer: number;
   isCode: boolean;
   /** An edge cuts it off, and neither scrolling nor a tooltip shows the rest. */
@@ -93,7 +93,7 @@ export function linesOnScreen(): Line[] {
       const hasEdge = one instanceof SVGSVGElement || !/^(inline|contents)$/.test(display);
       if (hasEdge && overflowX + overflowY !== 'visiblevisible')
         cut(one.getBoundingClientRect(), overflowX, overflowY);
-      if (position === 'sticky' || one.matches('[data-armed]')) layer ??= one;
+      if (position === 'sticky' || one.matches('[data-armed], [class*="floats"]')) layer ??= one;
       if (position === 'fixed') break;
     }
     cut(new DOMRect(0, 0, innerWidth, innerHeight), 'hidden', 'hidden');

@@ -123,7 +123,8 @@ function TargetButton({
   ...props
 }: ComponentProps<'button'> & { target: Target; Icon: LucideIcon }): ReactNode {
   const { x, y, width, height } = target.box;
-  const overhang = target.isRound ? 0 : BADGE_OVERHANG_PX;
+  const isSmall = Math.min(width, height) < SMALL_PX;
+  const overhang = target.isRound && isSmall ? 0 : BADGE_OVERHANG_PX;
   return (
     <button
       type="button"
@@ -132,7 +133,7 @@ function TargetButton({
       // A node that is drawn inside a card lies above that card.
       style={{ left: x, top: y, width, height, zIndex: Math.round(EXTENSION_PX - width) }}
       data-round={target.isRound || undefined}
-      data-small={Math.min(width, height) < SMALL_PX || undefined}
+      data-small={isSmall || undefined}
     >
       <Icon aria-hidden="true" style={{ left: -Math.min(x, overhang), top: -Math.min(y, overhang) }} />
     </button>
