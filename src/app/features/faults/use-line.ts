@@ -59,12 +59,13 @@ export function useLine(targets: readonly Target[]): [Line | null, DOMAttributes
   };
   const handlers: DOMAttributes<HTMLElement> = {
     onPointerDown: (event) => {
-      if (event.button === 0)
-        setStart({ from: pointOf(event), view: viewAt({ x: event.clientX, y: event.clientY }) });
+      if (event.button !== 0) return;
+      (event.target as Element).setPointerCapture(event.pointerId);
+      setStart({ from: pointOf(event), view: viewAt({ x: event.clientX, y: event.clientY }) });
     },
     onPointerMove: (event) => {
       const drawn = event.buttons === 1 ? lineTo(pointOf(event)) : null;
-      // Capturing any earlier would take the click from a node.
+      // Once it is a line, the node on which it began must not get a click.
       if (drawn) event.currentTarget.setPointerCapture(event.pointerId);
       setLine(drawn);
     },
