@@ -11,12 +11,12 @@ import {
   node,
   openAt,
   openLab,
-  openTool,
   seconds,
   setSpeed,
   test,
   testedLabs,
 } from './support';
+import { workbench } from './workbench';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 
@@ -26,7 +26,7 @@ async function pausedRun(page: Page): Promise<object> {
   return {
     run: await page.evaluate(() => window.faultline?.run()),
     speed: await page.getByRole('button', { name: /^Speed:/ }).textContent(),
-    timeline: await page.getByRole('group', { name: 'Run over time' }).textContent(),
+    timeline: await workbench(page).timeline.textContent(),
   };
 }
 
@@ -35,7 +35,7 @@ async function expectRun(page: Page, run: object): Promise<void> {
 }
 
 async function reset(page: Page): Promise<void> {
-  await button(page, 'Reset').click();
+  await workbench(page).reset.click();
   await expect(button(page, 'Pause')).toBeVisible();
   await expect(page.locator('[data-clip]')).toHaveCount(0);
 }
@@ -47,6 +47,9 @@ async function expectUndoAndReloadToRestore(page: Page): Promise<void> {
   await expectRun(page, run);
   await page.reload();
   await expectRun(page, run);
+  await expect(page.getByRole('status').filter({ hasText: 'Play from here' })).not.toContainText(
+    'another version',
+  );
 }
 
 test(
@@ -100,10 +103,10 @@ for (const id of testedLabs) {
 test('an experiment is restored with the way back from it @slow', async ({ page }) => {
   const [{ id }] = (await labOf('load-balancing')).experiments;
   await openLab(page, `load-balancing/experiment/${id}`);
-  await expect(button(page, 'Back to my run')).toBeVisible();
+  await expect(button(page, 'Back to my run').first()).toBeVisible();
   await goTo(page, 3);
   await expectUndoAndReloadToRestore(page);
-  await (await openTool(page, 'Story')).getByRole('button', { name: 'Back to my run' }).click();
+  await button(page, 'Back to my run').first().click();
   await clock(page).toBeGreaterThan(3);
 });
 
@@ -144,7 +147,7 @@ test('an outage keeps the user’s own run, and resets to its first slide @slow'
   await page.reload();
   await expectRun(page, run);
   await expect(button(page, 'Tell me the cause')).toBeVisible();
-  await button(page, 'Reset').click();
+  await workbench(page).reset.click();
   await expect(card).toContainText('1 of');
   await button(page, 'Undo').click();
   await expectRun(page, run);
@@ -160,4 +163,23 @@ test('a stored run that is damaged is reported, and the address opens @slow', as
   await page.goBack();
   await expect(page.getByText('Your run was not restored')).toBeVisible();
   await clock(page).toBe(2);
+});
+
+test('a playing run comes back paused, also after the user has departed from a guide @slow', async ({
+  page,
+}) => {
+  const card = page.getByRole('region', { name: 'Guide' });
+  await page.goto('/#/load-balancing/guide/tour');
+  await expect(card).toContainText('1 of');
+  await command(page, 'crash s4');
+  await expect(button(page, 'Pause')).toBeVisible();
+  await clock(page).toBeGreaterThan((await seconds(page)) + 1);
+  const reached = await seconds(page);
+  await page.reload();
+  await expect(button(page, 'Play from here')).toBeVisible();
+  await expect(clip(page, 'Crash s4')).toBeVisible();
+  // The clock of a playing run is rounded to a tenth of a second.
+  await clock(page).toBeGreaterThanOrEqual(reached - 0.05);
+  await expectUndoAndReloadToRestore(page);
+  await expect(card).toBeVisible();
 });

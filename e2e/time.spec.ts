@@ -37,7 +37,7 @@ async function timelineAt(page: Page, share: number): Promise<{ x: number; y: nu
 }
 
 function clipButton(page: Page, words: string): Locator {
-  return page.getByRole('group', { name: 'Run over time' }).getByRole('button', { name: words });
+  return workbench(page).timeline.getByRole('button', { name: words });
 }
 
 test(
@@ -247,7 +247,7 @@ test('adaptive pace is off until it is wanted, and says so @slow', async ({ page
   await expect(item).toHaveAttribute('aria-checked', 'false');
   await item.click();
   await expect(page.getByRole('button', { name: 'Speed: 1×, adaptive' })).toBeVisible();
-  const transport = page.getByRole('contentinfo', { name: 'Time' });
+  const { transport } = workbench(page);
   const { height } = await placeOf(transport);
   await page.keyboard.press('Escape');
   await press(page, 'k');
@@ -257,7 +257,7 @@ test('adaptive pace is off until it is wanted, and says so @slow', async ({ page
 });
 
 test('no control moves with a hundred faults, and each fault can be moved and deleted', async ({ page }) => {
-  const transport = page.getByRole('contentinfo', { name: 'Time' });
+  const { transport } = workbench(page);
   const controls = transport
     .getByRole('button', { name: /^(Play|Speed:|Undo|Reset)/ })
     .or(transport.getByRole('slider'));

@@ -4,6 +4,8 @@ import { useState, type ReactElement } from 'react';
 import { US_PER_S } from '../../../kernel/time';
 import type { Clip } from '../../../protocol/messages';
 import { IconButton } from '../../../ui/button';
+import { timelineRange } from '../../charts/slider/timeline-range';
+import { useLab } from '../../state/run/store';
 import { remove, setSpan, toggleMute } from './clip-actions';
 import styles from './clip-list.module.css';
 import { useClipGroups } from './use-timeline-clips';
@@ -92,6 +94,7 @@ interface TimeFieldProps {
 /** Shows the run's own value again after an edit, so a rejected time does not stay in the field. */
 function TimeField({ label, us, onChange }: TimeFieldProps): ReactElement {
   const [typed, setTyped] = useState<string | null>(null);
+  const rangeUs = useLab(timelineRange);
   const commit = (field: HTMLInputElement): void => {
     if (typed !== null && field.validity.valid)
       onChange(typed === '' ? null : Math.round(Number(typed) * US_PER_S));
@@ -101,6 +104,7 @@ function TimeField({ label, us, onChange }: TimeFieldProps): ReactElement {
     <input
       type="number"
       min={0}
+      max={rangeUs / US_PER_S}
       step="any"
       aria-label={label}
       value={typed ?? (us === null ? '' : Number((us / US_PER_S).toFixed(3)))}
