@@ -18,6 +18,11 @@ export function enterStage(): void {
   enterFullScreen();
 }
 
+/** Enters presentation mode for an address that asks for it. Without a click, browsers allow no full screen. */
+export function showStage(): void {
+  useOnStage.setState({ isOn: true });
+}
+
 export function enterFullScreen(): void {
   if (document.fullscreenEnabled) document.documentElement.requestFullscreen().catch(() => undefined);
 }

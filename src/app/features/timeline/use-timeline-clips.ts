@@ -1,8 +1,10 @@
 /** Hooks that list the clips of the timeline: the user's inputs, each with the time span in which it applies. */
 import { useMemo } from 'react';
+import type { Clip } from '../../../protocol/messages';
 import { mutedClipsOf } from '../../../run/history/log';
 import { inputLabel, type Naming } from '../../../scenario/input-label';
 import { groupClips, type ClipGroup } from '../../charts/bands';
+import { useIsCauseOpen } from '../../state/cause';
 import { useShownCards } from '../../state/open-views';
 import { currentNaming } from '../../state/run/naming';
 import { useLab } from '../../state/run/store';
@@ -23,15 +25,19 @@ export function useClipGroups(): ClipGroup[] {
   const clips = useLab((state) => state.clips);
   const inputs = useLab(({ log }) => log?.branches.find(({ id }) => id === log.current)?.inputs);
   const naming = useNaming();
+  const isCauseOpen = useIsCauseOpen();
   return useMemo(() => {
+    // The name of a setting or of a node's own action could give away the cause of an outage.
+    const neutralLabel = (clip?: Clip): string | null =>
+      isCauseOpen && (clip?.input.action === 'set' || clip?.input.action === 'do') ? 'A change' : null;
     const all = [...clips, ...mutedClipsOf(inputs ?? [])].sort((a, b) => a.input.atUs - b.input.atUs);
     return groupClips(all, naming, MAX_ROWS + 1).map(({ clips: members, label }) => ({
-      label,
+      label: neutralLabel(members[0]) ?? label,
       clips: members.map((clip) => ({
         ...clip,
         // The diagram need not draw the single clients of a group.
-        words: clip.input.action === 'spike' ? label : inputLabel(clip.input, naming),
+        words: neutralLabel(clip) ?? (clip.input.action === 'spike' ? label : inputLabel(clip.input, naming)),
       })),
     }));
-  }, [clips, inputs, naming]);
+  }, [clips, inputs, naming, isCauseOpen]);
 }

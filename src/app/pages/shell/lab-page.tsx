@@ -9,7 +9,7 @@ import { displayModeOf, isTalkAddress } from '../../state/address';
 import type { LabToOpen } from '../../features/share/open';
 import { labTitle } from '../../features/share/title';
 import { useOpenLab } from '../../features/share/use-open-lab';
-import { leaveStage, resumeStage, useOnStage } from '../../state/stage';
+import { leaveStage, resumeStage, showStage, useOnStage } from '../../state/stage';
 import { Failure } from './failure';
 import { LiveRegion } from './live-region';
 import { Phone } from './phone';
@@ -66,7 +66,7 @@ export function RunPage({ labId, own, title: givenTitle, line, problem, drop, ch
   }, [title]);
   useEffect(() => {
     resumeStage();
-    if (displayMode === 'stage') useOnStage.setState({ isOn: true });
+    if (displayMode === 'stage') showStage();
     if (displayMode === 'interview') showPanel('interview');
     return () => {
       // A talk takes over the full screen.
