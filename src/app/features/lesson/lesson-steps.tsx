@@ -3,6 +3,7 @@ import { Check, Rewind } from 'lucide-react';
 import styles from './lesson-steps.module.css';
 import { stepTitles } from '../../state/lesson/narration';
 import { playLessonStep } from './player';
+import { useLab } from '../../state/run/store';
 import { useLessonProgress } from '../../state/lesson/store';
 
 /**
@@ -11,7 +12,8 @@ import { useLessonProgress } from '../../state/lesson/store';
  */
 export function LessonSteps() {
   const { lesson, staged: currentStep, next, seen: seenSteps, isOffered, isOnLesson } = useLessonProgress();
-  if (!lesson) return null;
+  const hasOpened = useLab(({ spec }) => spec !== null);
+  if (!lesson || !hasOpened) return null;
   if (isOffered && !isOnLesson)
     return (
       <nav className={styles.steps} aria-label="Steps of this lab">

@@ -46,7 +46,7 @@ async function reopen(): Promise<boolean> {
     await withGuides((code) => code.showGuide('tour'));
   } else return openDefaultRun();
   if (useGuide.getState() === guideBefore) return false;
-  // A guide's card may hide the Undo button.
+  // On a phone, a guide's card hides the Undo button.
   notify('Back at the first slide.', 'calm', { title: 'Undo', run: () => void undo() });
   return true;
 }

@@ -18,15 +18,14 @@ import { StepButtons } from './step-buttons';
 import { Timeline } from './timeline';
 import styles from './transport.module.css';
 
-/** @param isSlim Play is not highlighted, because an exercise has its own main button */
-export function Transport({ isSlim = false }: { isSlim?: boolean }): ReactElement {
+export function Transport(): ReactElement {
   const steps = useRef<HTMLDivElement>(null);
   useEffect(watchOverlay, []);
   useEffect(watchBaseline, []);
   useEffect(watchExperiment, []);
   return (
     <footer className={styles.bar} aria-label="Time">
-      <PlayButton isMain={!isSlim} />
+      <PlayButton />
       <div ref={steps} className={styles.steps}>
         <StepButtons />
       </div>
@@ -59,14 +58,14 @@ function UndoButton(): ReactElement {
   );
 }
 
-function PlayButton({ isMain }: { isMain: boolean }) {
+function PlayButton() {
   const running = useLab((state) => state.life === 'running');
   const Icon = running ? Pause : Play;
   return (
     <IconButton
       label={running ? 'Pause' : 'Play'}
       shortcut="K"
-      look={isMain ? 'primary' : 'ghost'}
+      look="primary"
       className={styles.play}
       icon={<Icon size={16} fill="currentColor" />}
       onClick={() => {

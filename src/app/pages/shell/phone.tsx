@@ -79,8 +79,8 @@ export function Phone({ line, banner }: { line?: ReactNode; banner?: ReactNode }
           {!isGuided && <ReplaySlot />}
         </div>
       </div>
-      {hasControls && !isGuided && (
-        <div className={styles.time}>
+      {!isGuided && (
+        <div className={styles.time} hidden={!hasControls}>
           <ErrorGuard what="The timeline">
             <Transport />
           </ErrorGuard>
