@@ -439,7 +439,7 @@ test('in every lab, a small projector shows all cards beside a second view @slow
   test.slow();
   const slides = await Promise.all(
     testedLabs.map(async (lab) => {
-      const views = ['topology', ...((await labOf(lab)).views ?? []).slice(0, 1)];
+      const views = ['topology', ...(await labOf(lab)).views.slice(0, 1)];
       return { lab, atSec: 1, caption: lab, look: { views } };
     }),
   );

@@ -10,6 +10,7 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { LessonButton } from '../lesson/lesson-button';
 import { LessonSteps } from '../lesson/lesson-steps';
+import { compoundFixOf } from '../../state/lesson/fix';
 import { useLessonProgress, useInvitation } from '../../state/lesson/store';
 import { isReportRunOnScreen } from '../../state/resilience/on-screen';
 import { useReportRun } from '../../state/resilience/report-run';
@@ -69,6 +70,10 @@ function Intro() {
   const isOwnSystem = useShare(({ home }) => home?.id === OWN_LAB || home?.lab !== lab);
   const isLoading = useLab(({ missing }) => !hasArrived && !missing);
   const invitation = useInvitation();
+  // With the fix switched on by hand, no main button offers the fault that tests it.
+  const fixHint = useLab((state) =>
+    compoundFixOf(state)?.isOn ? state.lab?.stateMachine?.hint?.text : undefined,
+  );
   const hasProtocol = useLab((state) => state.opened?.hasProtocol);
   const { isOffered, isOnLesson } = useLessonProgress();
   const reportRun = useReportRun((state) => state.opened);
@@ -76,16 +81,17 @@ function Intro() {
   // No fault button here: another fault would change the run that the user has opened from the report.
   if (isReportRun) return <p className={styles.text}>This is just before it goes wrong.</p>;
   if (isLoading) return <p className={classes(styles.text, styles.try)}>Loading…</p>;
-  const isLong = (invitation ? invitation.is + invitation.try : summary).length > LONG_TEXT;
+  const suggestion = (isOnLesson || !isOffered ? invitation?.try : fixHint) ?? '';
+  const isLong = (invitation ? invitation.is + suggestion : summary).length > LONG_TEXT;
   return (
     <>
       <p className={classes(styles.text, isLong && styles.long)}>
         {invitation ? (
           <>
             <GlossaryTerms text={invitation.is} />{' '}
-            {(isOnLesson || !isOffered) && (
+            {suggestion !== '' && (
               <span className={styles.try}>
-                <GlossaryTerms text={invitation.try} />
+                <GlossaryTerms text={suggestion} />
               </span>
             )}
           </>

@@ -124,11 +124,11 @@ export function trafficSetting(state: LabState, shown: readonly string[] | null 
 }
 
 /** Applies settings from the start of the run, which keeps the user's faults and its time. */
-async function replayWith(values: RunSpec['knobs']): Promise<void> {
+async function replayWith(title: string, values: RunSpec['knobs']): Promise<void> {
   const state = useLab.getState();
   if (Object.entries(values).every(([target, value]) => knobValue(state, target) === value)) return;
   if (await replayWithKnobs({ ...state.spec?.knobs, ...values }, Object.keys(values)))
-    notify('This applies from the start, so the run was replayed with it.');
+    notify(`“${title}” applies from the start, so the run was replayed.`);
 }
 
 /** The control of the lesson's fix: a switch if it has several settings, and else that of its one setting. */
@@ -142,13 +142,13 @@ function fixSetting(state: LabState): MainSetting | null {
       target: targets.join(' '),
       spec: { type: 'switch', title: fix.title, help, default: false },
       value: fix.isOn,
-      turn: (to) => replayWith(to === true ? fix.on : fix.off),
+      turn: (to) => replayWith(fix.title, to === true ? fix.on : fix.off),
       problem: () => null,
     };
   }
   const setting = knobs[0] ? settingOf(state, knobs[0]) : null;
   return setting?.spec.restarts === true
-    ? { ...setting, turn: (to) => replayWith({ [setting.target]: to }) }
+    ? { ...setting, turn: (to) => replayWith(setting.spec.title, { [setting.target]: to }) }
     : setting;
 }
 
