@@ -182,7 +182,9 @@ function spikeLabel(naming: Naming, input: LabelledInput, targets: string[]): st
 
 function partitionLabel(naming: Naming, sides: readonly string[][]): string {
   const [smaller, larger] = sides.toSorted((a, b) => a.length - b.length);
-  const rest = larger.length > MAX_LISTED && smaller.length + larger.length >= naming.nodes.length;
+  const rest =
+    larger.length > MAX_LISTED &&
+    naming.nodes.every(({ id, present }) => !present || smaller.includes(id) || larger.includes(id));
   return `Partition ${nodeList(naming, smaller)} from ${rest ? 'the rest' : nodeList(naming, larger)}`;
 }
 
