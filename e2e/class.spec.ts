@@ -30,7 +30,9 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
   await page.getByLabel('Prediction at slide 1').selectOption({ label: 'What will lb think of s3?' });
   expect(await barriers(page, '[role="dialog"]')).toEqual([]);
 
-  await page.reload();
+  // A reload would return to the run itself. A new visit has only the draft.
+  await page.goto('about:blank');
+  await page.goto('/#/load-balancing');
   await expect(page.locator('[data-id="s3"]').first()).toBeVisible();
   await command(page, 'Make a guide');
   await button(page, 'Go on with your draft “Homework 3”').click();

@@ -14,7 +14,7 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { describeSpeed } from '../timeline/speed';
-import { HasChartColumn } from './lazy-card';
+import { HasChartColumn } from './chart-place';
 import { PauseButton } from './pause-button';
 import { SlidePrompt } from './slide-prompt';
 import styles from './guide-card.module.css';

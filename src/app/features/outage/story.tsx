@@ -7,7 +7,7 @@ import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../ui/format';
 import { useGuide, type AtStop } from '../../state/guide';
 import { useLab } from '../../state/run/store';
-import { HasChartColumn } from '../guide/lazy-card';
+import { HasChartColumn } from '../guide/chart-place';
 import { SlidePrompt } from '../guide/slide-prompt';
 import { awaitsCause } from '../guide/on-call';
 import { verdictOf } from '../guide/result';

@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { Group, Panel, Separator } from '../../../ui/panels';
 import { useWindowWidth } from '../../../ui/use-media';
-import { HasChartColumn } from '../../features/guide/lazy-card';
+import { HasChartColumn } from '../../features/guide/chart-place';
 import { ToolPanel } from '../../features/panels/tool-panel';
 import { isRegularLab } from '../../features/share/title';
 import { useLab } from '../../state/run/store';
