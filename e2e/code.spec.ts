@@ -157,6 +157,7 @@ test('it says when the protection that it shows is off, and turns it on', async 
 });
 
 test('it does not take the width that an earlier release stored for it @slow', async ({ page }) => {
+  await page.goto('/#/');
   await page.evaluate(() => {
     localStorage.setItem('react-resizable-panels:faultline.tools:middle:code', '{"middle":75,"code":25}');
   });
