@@ -98,7 +98,7 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   await page.mouse.move(top.x + 200, top.y + top.height / 2 + 10);
   await page.mouse.up();
   await expect(
-    page.getByRole('button', { name: /^Heal the partition .*s2,s3,s4,s5 \| .*s1$/ }),
+    page.getByRole('button', { name: /^Heal the partition .*s2,s3,s4,s5 \| s1,c1,c2$/ }),
   ).toBeAttached();
   await page.keyboard.press('Control+z');
   const [leader] = await leaders(page);

@@ -25,7 +25,7 @@ export function Legend() {
       below={{ className: styles.legend, align: 'end' }}
       button={
         <button type="button" className={styles.trigger}>
-          Legend
+          <span>Legend</span>
         </button>
       }
     >

@@ -99,7 +99,7 @@ function Control({ setting, stops: sliderValues, valuePx }: SettingView) {
   const spike = useLab((state) => spikeLabel(state, setting));
   return (
     <div className={styles.setting} style={{ '--value': `${valuePx}px` } as CSSProperties}>
-      <label {...(spec.type === 'switch' ? { htmlFor: id } : { id })} title={spec.help}>
+      <label {...(spec.type === 'switch' ? { htmlFor: id } : { id })} title={`${spec.title}: ${spec.help}`}>
         {spec.title}
       </label>
       {spec.type === 'switch' && <SettingSwitch id={id} setting={setting} />}

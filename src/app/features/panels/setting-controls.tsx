@@ -125,7 +125,9 @@ export function SettingMenu({
       {...placement}
       button={
         <button type="button" className={className} aria-labelledby={`${id} ${id}value`}>
-          <span id={`${id}value`}>{valueText(spec, value)}</span>
+          <span id={`${id}value`} title={valueText(spec, value)}>
+            {valueText(spec, value)}
+          </span>
           <ChevronDown size={14} aria-hidden="true" />
         </button>
       }
