@@ -216,5 +216,8 @@ test('beside a panel in a low window, the words of the line keep their width @sl
   await button(page, 'Settings').click();
   await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible();
   expect((await lineOf(page).boundingBox())?.height).toBeLessThan(470 / 3.5);
+  // In this window the diagram keeps 346 px, and scrolls alone.
+  await node(page, 's1').hover();
+  await page.mouse.wheel(0, 600);
   for (const id of ['s3', 's4']) await expect(node(page, id)).toBeInViewport({ ratio: 1 });
 });
