@@ -75,7 +75,7 @@ test('a talk from three labs is edited, saved with all work, and restored', asyn
   await expect(page.getByText(/^Slide 4: Load balancing at 6/)).toBeVisible();
   await expect(page.getByText('this run may differ')).toHaveCount(0);
   await press(page, 's');
-  await expect(button(page, 'Undo')).toBeVisible();
+  await expect(workbench(page).undo).toBeEnabled();
   await page.getByRole('link', { name: 'Faultline: all labs' }).click();
   await expect(work(page).getByRole('link', { name: /^Run Load balancing/ })).toBeVisible();
   const backup = await download(page, 'Save all work');
