@@ -10,6 +10,7 @@ import type { KnobValues } from './build';
 import type { Measure } from './measure';
 import { COUNTED_US, PLAIN_GRID, type StepGrid } from './signals';
 import type { Invitation, Lab } from './types';
+import type { Variants } from './variants';
 
 /** The default length of a figure's window, in wall-clock seconds at the lab's pace. */
 export const WATCHED_SEC = 8;
@@ -104,6 +105,8 @@ interface Pressed {
 interface Opened {
   /** The knob values with which the lab opens. They turn off the protection that the lesson teaches. */
   opening?: KnobValues;
+  /** The variants of the pattern, whose settings apply on top of `opening`. */
+  variants?: Variants;
   /**
    * The cards and view shown during the lesson, if the lab's `opening` has to show more for guides and released knobs.
    */

@@ -22,6 +22,8 @@ export interface MenuGroup {
   items: readonly MenuItem[];
   /** Short items stand side by side. */
   isGrid?: boolean;
+  /** The menu is wide enough for notes that are whole sentences. */
+  isWide?: boolean;
 }
 
 export interface MenuProps {
@@ -72,8 +74,8 @@ export function Menu({
 }
 
 function Groups({ groups }: Pick<MenuProps, 'groups'>) {
-  return groups().map(({ title, items, isGrid }, index) => (
-    <Radix.Group key={index} className={isGrid ? styles.grid : undefined}>
+  return groups().map(({ title, items, isGrid, isWide }, index) => (
+    <Radix.Group key={index} className={isGrid ? styles.grid : isWide ? styles.wide : undefined}>
       {title !== '' && <Radix.Label className={styles.label}>{title}</Radix.Label>}
       {items.map((item) => (
         <Item key={item.id} item={item} />

@@ -1,6 +1,8 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { tokenBucket, variants } from './variants';
 
 export const lesson: FixLesson = {
+  variants,
   opening: {
     'gateways.limiter': false,
     'clients.clients': 2,
@@ -39,7 +41,7 @@ export const lesson: FixLesson = {
   },
   cure: {
     button: 'Add a token bucket per client',
-    knobs: { 'gateways.limiter': true },
+    knobs: tokenBucket.knobs,
     setting: 'a limit',
     startsCode: true,
     words: {

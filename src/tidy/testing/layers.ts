@@ -223,6 +223,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/keywords',
     'labs/former-questions',
     'scenario/lesson',
+    'scenario/variants',
     'scenario/main-knobs',
     'scenario/signal-figures',
     'scenario/signal-format',

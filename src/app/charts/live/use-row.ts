@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Lab } from '../../../scenario/types';
 import { lessonStepNumber, currentLessonStep, useLesson } from '../../state/lesson/store';
+import { currentVariant } from '../../state/lesson/variant';
 import { useShownCards } from '../../state/open-views';
 import { useLab } from '../../state/run/store';
 import type { RowConfig } from '../model/request';
@@ -20,6 +21,7 @@ export function useRowConfig(charts: RowConfig['charts']): RowConfig | null {
   ];
   const lesson = useLesson((state) => (state.lab === lab ? state.lesson : null));
   const exitedStepIndex = useLab((state) => Math.max(0, state.spec ? (lessonStepNumber() ?? 0) - 1 : 0));
+  const variant = useLab(currentVariant);
   const shown = useShownCards((state) => state.cards);
   const hasOutage = useLab(isAfterOutage);
   const node = useLab(({ selection }) =>
@@ -31,13 +33,13 @@ export function useRowConfig(charts: RowConfig['charts']): RowConfig | null {
       opened && {
         lab,
         opened,
-        subject: subjectOf(lab, lesson, lessonStep, exitedStepIndex),
+        subject: subjectOf(lab, lesson, lessonStep, exitedStepIndex, variant),
         shown,
         isAfterOutage: hasOutage,
         charts,
         node,
       },
-    [lab, opened, lesson, lessonStep, exitedStepIndex, shown, hasOutage, charts, node],
+    [lab, opened, lesson, lessonStep, exitedStepIndex, variant, shown, hasOutage, charts, node],
   );
 }
 

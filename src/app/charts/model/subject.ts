@@ -10,6 +10,7 @@ import {
 } from '../../../scenario/lesson';
 import type { StepGrid } from '../../../scenario/signals';
 import type { Lab } from '../../../scenario/types';
+import type { Variant } from '../../../scenario/variants';
 import { runLabelsOf, faultLabelOfStep } from '../../state/lesson/narration';
 
 /** What the lesson chart plots. */
@@ -53,7 +54,10 @@ export function subjectOf(
   lesson: Lesson | null,
   staged: StagedLessonStep | null,
   exitedStepIndex = 0,
+  variant?: Variant,
 ): Subject {
+  if (lesson?.variants && !staged)
+    return { figure: variantFigure(lesson, variant), showsRoles: false, step: null };
   const isProtocol = lesson !== null && !('impact' in lesson);
   const fix = lesson && 'impact' in lesson ? lesson.cure : null;
   const lessonStep =
@@ -77,6 +81,12 @@ export function subjectOf(
     firstRun: lessonStep.id === 'break' || showsRoles ? null : firstRun,
   };
   return { figure, showsRoles, step };
+}
+
+function variantFigure(lesson: Lesson, variant?: Variant): Counted | null {
+  const [first] = lessonStepsOf(lesson);
+  const ofLab = lesson.variants?.figure ?? (first && countedOf(lesson, first.id, first.now.figure));
+  return variant?.figure ?? (ofLab ? { ...ofLab, metric: variant?.metric ?? ofLab.metric } : null);
 }
 
 /** The step, unless the playhead has passed its end. */

@@ -2,11 +2,8 @@
  * What holds for the details of all labs. `FAULTLINE_LONG=1 PICTURES=FOLDER npx vitest run src/app/diagram/widgets/laws` also draws their
  * still pictures as SVG, to be looked at.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import type { Still } from '../../features/export/still';
 import { copyWorld } from '../../../kernel/world';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
@@ -21,7 +18,7 @@ import { SPACES } from '../layout/testing/spaces';
 import type { LayoutSpace } from '../layout/types';
 import { drawDetail, describeDetail } from './card';
 import { flawsOfMarks } from './testing/flaws';
-import { detailsRequestOf, detailsAt, diagramCheckerOf, stillAt, svgOf } from './testing/look';
+import { detailsRequestOf, detailsAt, diagramCheckerOf, roomsOf, saveStill, stillAt } from './testing/look';
 
 const labs = await Promise.all(
   testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, lesson: await loadLesson(id) })),
@@ -34,16 +31,6 @@ const ROOMS: Readonly<Record<string, LayoutSpace>> = {
 };
 const PRESS_SEC = 12.3;
 
-/** A view takes its share of the width and a gap. In the smallest space and on the stage it leaves too little for a test. */
-function roomsOf({ opening }: Lab): [string, LayoutSpace][] {
-  const share = opening?.view?.share ?? 0;
-  return Object.entries(ROOMS).flatMap(([name, room]): [string, LayoutSpace][] => {
-    if (share === 0 || room.isPhone) return [[name, room]];
-    const beside = { width: (room.width - 40) * (1 - share), height: room.height, isPhone: false };
-    return name === 'smallest' || name === 'stage' ? [] : [[name, beside]];
-  });
-}
-
 /** The run of each lesson step at its end. */
 function runsOf({ lab, lesson }: (typeof labs)[number]): [string, Session, Lab][] {
   return (lesson ? lessonStepsOf(lesson) : []).map(({ id, now, words }) => [
@@ -51,13 +38,6 @@ function runsOf({ lab, lesson }: (typeof labs)[number]): [string, Session, Lab][
     playLessonRun(builtIn, lab, now, { seed: lab.scenario.seed, atSec: PRESS_SEC }).session,
     { ...lab, ...lesson?.picture, ...words?.picture },
   ]);
-}
-
-function save(name: string, still: Still): void {
-  const folder = process.env.PICTURES;
-  if (folder === undefined) return;
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, `${name}.svg`), svgOf(still));
 }
 
 const pictured = labs.filter(({ id, lesson }) => lesson && checksLayoutOf(id));
@@ -73,7 +53,7 @@ describe.each(everyNth(pictured, 3))('the first picture of $id', (entry) => {
         const seen = await stillAt(lab, session, room);
         flaws.push(...seen.flaws.map((flaw) => `${lessonStep}, still, ${room}: ${flaw}`));
         stills.push(JSON.stringify(seen.still.marks));
-        save(`${entry.id}.${room}.${lessonStep}`, seen.still);
+        saveStill(`${entry.id}.${room}.${lessonStep}`, seen.still);
       }
       if (!hasOpened) continue;
       const [endUs, pressUs] = [session.playheadUs, PRESS_SEC * 1e6];
@@ -85,7 +65,7 @@ describe.each(everyNth(pictured, 3))('the first picture of $id', (entry) => {
       for (const [moment, us] of Object.entries(moments)) {
         session.seek(us);
         const look = await diagramCheckerOf(lab, session);
-        for (const [name, room] of roomsOf(lab))
+        for (const [name, room] of roomsOf(lab, ROOMS))
           flaws.push(...look(room).map((flaw) => `${lessonStep}, ${moment}, ${name}: ${flaw}`));
       }
     }

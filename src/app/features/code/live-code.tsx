@@ -3,9 +3,12 @@ import { useContext, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { CodeCall, CodeEvent } from '../../../protocol/messages';
 import type { ShownFunction } from '../../../scenario/shown-code';
+import { functionsOf } from '../../../scenario/variants';
 import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../ui/format';
 import { useMedia } from '../../../ui/use-media';
+import { lessonFor } from '../../state/lesson/store';
+import { currentVariant } from '../../state/lesson/variant';
 import { LoadError } from '../../state/loading/load-error';
 import { steppedOperation, stepToEvent } from '../../state/run/steps';
 import { NONE, useLab } from '../../state/run/store';
@@ -43,7 +46,9 @@ export function LiveCode({ large = false }: { large?: boolean }) {
   );
 }
 
-function FunctionsOrFiles({ functions }: { functions: readonly ShownFunction[] }) {
+function FunctionsOrFiles({ functions: all }: { functions: readonly ShownFunction[] }) {
+  const [variants, variant] = [useLab((state) => lessonFor(state)?.variants), useLab(currentVariant)];
+  const functions = useMemo(() => functionsOf(all, variants, variant), [all, variants, variant]);
   const [file, setFile] = useState<string | null>(null);
   if (file === null) return <Functions functions={functions} onAllFiles={setFile} />;
   return (

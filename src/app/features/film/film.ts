@@ -3,7 +3,8 @@
  * screen is not affected.
  */
 import { fileStem } from '../../../scenario/file-names';
-import { lessonStepNarration, invitationOf } from '../../state/lesson/store';
+import { invitationOf } from '../../state/lesson/invitation';
+import { lessonStepNarration } from '../../state/lesson/store';
 import type { Subject } from '../../charts/model/subject';
 import type { DiagramContent } from '../../views/view-layout';
 import { fileName } from '../export/names';

@@ -2,6 +2,7 @@
 import { stepGridOf } from '../../../scenario/lesson';
 import { availableSignals, isAfterOutage } from '../../charts/live/signal-figures';
 import { currentLessonStep, lessonFor, useLesson } from '../../state/lesson/store';
+import { currentVariant } from '../../state/lesson/variant';
 import { useShownCards } from '../../state/open-views';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
@@ -20,6 +21,7 @@ export function followChartContext(): void {
       opened,
       lesson,
       lessonStep,
+      currentVariant(state),
       baseline?.run,
       useShownCards.getState().cards,
       isAfterOutage(state),

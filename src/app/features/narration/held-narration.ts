@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import { useCause } from '../../state/cause';
 import { currentLessonStep, lessonStepNarration, useLesson } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
+import { runNarration } from '../variants/narration';
 import { holdNarration, type HeldNarration } from './hold';
 
 /** How often to check whether a delayed narration can be shown. */
@@ -22,7 +23,7 @@ export function followNarration(): () => void {
   const update = (): void => {
     const state = useLab.getState();
     const { life } = state;
-    const told = lessonStepNarration(state) ?? state.narration;
+    const told = lessonStepNarration(state) ?? runNarration(state);
     const narration =
       told && useCause.getState().openIn === state.labId ? { ...told, parts: WITHHELD } : told;
     const { held } = useHeldNarration.getState();

@@ -10,8 +10,10 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { LessonButton } from '../lesson/lesson-button';
 import { LessonSteps } from '../lesson/lesson-steps';
-import { compoundFixOf } from '../../state/lesson/fix';
-import { useLessonProgress, useInvitation } from '../../state/lesson/store';
+import { offeredFault } from '../variants/fault';
+import { VariantFaultButton } from '../variants/fault-button';
+import { useInvitation } from '../../state/lesson/invitation';
+import { useLessonProgress } from '../../state/lesson/store';
 import { isReportRunOnScreen } from '../../state/resilience/on-screen';
 import { useReportRun } from '../../state/resilience/report-run';
 import { ShowMe } from '../guide/show-me';
@@ -70,10 +72,6 @@ function Intro() {
   const isOwnSystem = useShare(({ home }) => home?.id === OWN_LAB || home?.lab !== lab);
   const isLoading = useLab(({ missing }) => !hasArrived && !missing);
   const invitation = useInvitation();
-  // With the fix switched on by hand, no main button offers the fault that tests it.
-  const fixHint = useLab((state) =>
-    compoundFixOf(state)?.isOn ? state.lab?.stateMachine?.hint?.text : undefined,
-  );
   const hasProtocol = useLab((state) => state.opened?.hasProtocol);
   const { isOffered, isOnLesson } = useLessonProgress();
   const reportRun = useReportRun((state) => state.opened);
@@ -81,7 +79,7 @@ function Intro() {
   // No fault button here: another fault would change the run that the user has opened from the report.
   if (isReportRun) return <p className={styles.text}>This is just before it goes wrong.</p>;
   if (isLoading) return <p className={classes(styles.text, styles.try)}>Loading…</p>;
-  const suggestion = (isOnLesson || !isOffered ? invitation?.try : fixHint) ?? '';
+  const suggestion = isOnLesson || !isOffered ? (invitation?.try ?? '') : '';
   const isLong = (invitation ? invitation.is + suggestion : summary).length > LONG_TEXT;
   return (
     <>
@@ -135,7 +133,9 @@ function ActionNarration({ narration }: { narration: Narration }) {
 function MainButton() {
   const { isOffered, isOnLesson } = useLessonProgress();
   const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
+  const fault = useLab(offeredFault);
   if (isOnLesson) return <LessonButton />;
+  if (isOffered && fault) return <VariantFaultButton fault={fault} />;
   if (!isHealed) return <HealButton />;
   return !isOffered && <BreakButton />;
 }

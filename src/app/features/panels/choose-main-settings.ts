@@ -1,9 +1,9 @@
 /** Chooses the two settings of the toolbar: the lab's main choice, and its traffic. */
-import type { NumberSpec, ParamSpec, ParamValue, RunSpec } from '../../../protocol/messages';
+import type { NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
 import { mainKnobs } from '../../../scenario/main-knobs';
 import type { LabKnob } from '../../../scenario/types';
 import { compoundFixOf, fixKnobsOf } from '../../state/lesson/fix';
-import { replayWithKnobs } from '../../state/run/baseline';
+import { replayWithSettings } from '../../state/run/baseline';
 import { openingKnobs } from '../../state/lesson/store';
 import type { Setting } from '../../state/run/forecast';
 import {
@@ -16,7 +16,8 @@ import {
 } from '../../state/run/knob-spec';
 import { THINK_TIME_PARAMS } from '../../state/run/naming';
 import { activeClips } from '../../state/run/active-faults';
-import { knobValue, notify, splitTarget, useLab, type LabState } from '../../state/run/store';
+import { knobValue, splitTarget, useLab, type LabState } from '../../state/run/store';
+import { variantSetting } from '../variants/variant-setting';
 
 /** A setting of the toolbar, and the knob that it controls. */
 export type MainSetting = Setting & {
@@ -123,14 +124,6 @@ export function trafficSetting(state: LabState, shown: readonly string[] | null 
   return null;
 }
 
-/** Applies settings from the start of the run, which keeps the user's faults and its time. */
-async function replayWith(title: string, values: RunSpec['knobs']): Promise<void> {
-  const state = useLab.getState();
-  if (Object.entries(values).every(([target, value]) => knobValue(state, target) === value)) return;
-  if (await replayWithKnobs({ ...state.spec?.knobs, ...values }, Object.keys(values)))
-    notify(`“${title}” applies from the start, so the run was replayed.`);
-}
-
 /** The control of the lesson's fix: a switch if it has several settings, and else that of its one setting. */
 function fixSetting(state: LabState): MainSetting | null {
   const targets = Object.keys(fixKnobsOf(state));
@@ -142,20 +135,20 @@ function fixSetting(state: LabState): MainSetting | null {
       target: targets.join(' '),
       spec: { type: 'switch', title: fix.title, help, default: false },
       value: fix.isOn,
-      turn: (to) => replayWith(fix.title, to === true ? fix.on : fix.off),
+      turn: (to) => replayWithSettings(fix.title, to === true ? fix.on : fix.off),
       problem: () => null,
     };
   }
   const setting = knobs[0] ? settingOf(state, knobs[0]) : null;
   return setting?.spec.restarts === true
-    ? { ...setting, turn: (to) => replayWith(setting.spec.title, { [setting.target]: to }) }
+    ? { ...setting, turn: (to) => replayWithSettings(setting.spec.title, { [setting.target]: to }) }
     : setting;
 }
 
-/** The lab's main choice: the lesson's fix, or else the first of its main knobs that can change during a run. */
+/** The lab's main choice: its variants, the lesson's fix, or else the first of its main knobs that can change during a run. */
 export function mainChoice(state: LabState): MainSetting | null {
   const { lab } = state;
-  const fix = fixSetting(state);
+  const fix = variantSetting(state) ?? fixSetting(state);
   if (fix || !lab) return fix;
   const settings = [...mainKnobs(lab), ...lab.knobs]
     .filter(({ target }) => ![RATE_PARAM, ...THINK_TIME_PARAMS].includes(splitTarget(target)[1]))

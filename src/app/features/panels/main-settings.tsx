@@ -7,6 +7,7 @@ import { classes } from '../../../ui/classes';
 import { widthOf } from '../../../ui/text-width';
 import { useIsCauseOpen } from '../../state/cause';
 import { lessonFor } from '../../state/lesson/store';
+import { currentVariant } from '../../state/lesson/variant';
 import { valueText } from '../../../scenario/wording';
 import { useShownCards } from '../../state/open-views';
 import { knobValue, notify, useLab, type LabState } from '../../state/run/store';
@@ -19,7 +20,7 @@ import { useShownValue } from './use-hold';
 /** Widths in pixels, matching the CSS: the narrowest slider, a menu without its text, a switch, and the gaps. */
 const PX = { slider: 72, menu: 44, switch: 38, gap: 8, between: 16 };
 /** A longer option is cut off in the button of its menu. */
-const MAX_VALUE_PX = 136;
+const MAX_VALUE_PX = 176;
 
 interface SettingView {
   setting: MainSetting;
@@ -56,7 +57,7 @@ function selectDependencies(state: LabState) {
   const inputs = log ? currentBranch(log).inputs : [];
   const targets = new Set(inputs.flatMap(({ action, target }) => (action === 'set' ? target : [])));
   const values = JSON.stringify([...targets].map((target) => [target, knobValue(state, target)]));
-  return { lab, opened, values, lesson: lessonFor(state) };
+  return { lab, opened, values, lesson: lessonFor(state), variant: currentVariant(state) };
 }
 
 /**

@@ -108,10 +108,11 @@ export function SettingMenu({
   ...placement
 }: { labelId: string; setting: Setting; className: string | undefined } & Pick<MenuProps, 'side' | 'align'>) {
   useHold(id, true);
-  const { spec, value } = setting;
+  const { spec, value, commands } = setting;
   const items = (spec.type === 'choice' ? spec.options : []).map((option): MenuItem => ({
     id: option.value,
     title: option.title,
+    note: commands && option.help,
     chosen: { of: 'one', is: option.value === value },
     onPoint: () => {
       holdSetting(id, setting, option.value);
@@ -131,7 +132,10 @@ export function SettingMenu({
           <ChevronDown size={14} aria-hidden="true" />
         </button>
       }
-      groups={() => [{ title: '', items }]}
+      groups={() => [
+        { title: '', items, isWide: commands !== undefined },
+        ...(commands ? [{ title: '', items: commands }] : []),
+      ]}
       onClose={() => {
         cancelSetting(id);
       }}

@@ -11,6 +11,7 @@ import { CODE_LAB, OUTAGE_LAB, OWN_LAB, type Lab } from '../../../scenario/types
 import { useSelectedMessage } from '../../diagram/canvas/letter/select-message';
 import { restoreLessonStep } from '../lesson/player';
 import { enterLesson } from '../../state/lesson/store';
+import { startOfVariant, variantInUrl } from '../variants/open-variant';
 import { GuideCard } from '../guide/lazy-card';
 import { withGuides } from '../guide/with-guides';
 import { loadOrNotify } from '../../state/loading/on-demand';
@@ -104,7 +105,8 @@ export async function enterLab(
     !moment &&
     (displayMode.length === 0 || displayMode.includes('beats')) &&
     /^\/[\w-]+(\/code)?\/?$/.test(pathOf(location.hash));
-  enterLesson(lab, lesson, isPlainLabUrl);
+  const variant = moment ? undefined : variantInUrl(lesson);
+  enterLesson(lab, lesson, isPlainLabUrl || variant !== undefined);
   const parentSystem = incoming && useShare.getState().whole;
   useShare.setState({ whole: parentSystem?.moment.lab === id ? null : parentSystem });
   if (previous) {
@@ -125,7 +127,11 @@ export async function enterLab(
     controller.openLab(
       id,
       lab,
-      start ? { ...start, name, placed: locateError } : ownSystem.start,
+      start
+        ? { ...start, name, placed: locateError }
+        : lesson && variant
+          ? startOfVariant(lab, lesson, variant)
+          : ownSystem.start,
       isPlainLabUrl ? lesson?.opening : {},
     ),
   );

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { isOutage } from '../../../scenario/guide';
 import { lazyComponent } from '../../state/loading/lazy-component';
-import { useInvitation } from '../../state/lesson/store';
+import { useInvitation } from '../../state/lesson/invitation';
 import { SlidePrompt } from '../../features/guide/slide-prompt';
 import { scoreOf, verdictOf } from '../../features/guide/result';
 import { useGuide, type AtStop } from '../../state/guide';

@@ -6,7 +6,7 @@ import { stopUs, type Stop } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { stepTitles } from '../../state/lesson/narration';
-import { useInvitation } from '../../state/lesson/store';
+import { useInvitation } from '../../state/lesson/invitation';
 import { awaitsPrediction, useGuide, type GuideState } from '../../state/guide';
 import { codeFailure } from '../../features/narration/code-failure';
 import { useHeldNarration } from '../../features/narration/held-narration';

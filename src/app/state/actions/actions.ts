@@ -4,6 +4,7 @@
 import { labEntries } from '../../../labs/index';
 import type { ActionRequest, NodeDetails, SummaryView } from '../../../protocol/messages';
 import { CRASH_HELP, KILL_HELP } from '../down-labels';
+import { actTogether } from '../run/act-together';
 import { controller } from '../run/controller';
 import { labelOf } from '../run/naming';
 import { isSource } from '../run/nodes';
@@ -222,20 +223,9 @@ export function messageActions(from: string, to: string, number: number): Action
   return [{ title: `Message from ${from} to ${to}`, actions }];
 }
 
-/** Sends the healing inputs together, so that they have the same time and are one undo step. */
 async function healAll(): Promise<void> {
   if (controller.leaveReplay) await controller.leaveReplay();
-  const state = useLab.getState();
-  const label = labelOf(HEAL_ALL);
-  const responses = await Promise.all(
-    healingInputs(state).map((act) => controller.request('act', { ...act, label })),
-  );
-  const [first, ...later] = responses.filter((response) => response !== null);
-  if (!first) return;
-  controller.noteInput(HEAL_ALL, { ...first, log: (later.at(-1) ?? first).log });
-  // The inputs take effect a microsecond after the playhead, so a paused run would not show them.
-  if (state.life === 'paused') await controller.request('runUntil', { us: state.position.us + 1 });
-  controller.refresh();
+  await actTogether(labelOf(HEAL_ALL), healingInputs(useLab.getState()));
 }
 
 /** Ends every active fault, including those that are settings. */

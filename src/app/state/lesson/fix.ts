@@ -1,7 +1,7 @@
 /** A lesson's fix that consists of several settings, which the page turns on and off as one. */
 import type { ParamValue, RunSpec } from '../../../protocol/messages';
 import { knobValue, type LabState } from '../run/store';
-import { lessonFor } from './store';
+import { initialKnobValue, lessonFor } from './store';
 
 export interface CompoundFix {
   title: string;
@@ -21,10 +21,9 @@ export function fixKnobsOf(state: LabState): RunSpec['knobs'] {
 export function compoundFixOf(state: LabState): CompoundFix | null {
   const [lesson, on] = [lessonFor(state), fixKnobsOf(state)];
   if (!lesson || !('cure' in lesson) || !state.spec || Object.keys(on).length < 2) return null;
-  const atOpening = { ...state, spec: { ...state.spec, knobs: lesson.opening ?? {} }, log: null };
   const off = Object.entries(on).map(([target, value]): [string, ParamValue] => [
     target,
-    knobValue(atOpening, target) ?? value,
+    initialKnobValue(state, target) ?? value,
   ]);
   const name = (lesson.cure.setting ?? 'fix').replace(/^an? /, '');
   return {

@@ -4,11 +4,14 @@ import type { Opening } from '../../../scenario/types';
 import { useLab } from '../run/store';
 import { compoundFixOf } from './fix';
 import { useLessonProgress } from './store';
+import { variantDiagram } from './variant';
 
-/** The layout that the lesson uses in place of the lab's. A step's layout stays after an action of the user. */
+/** The layout that the lesson uses in place of the lab's. Outside its steps, a lab with variants follows its settings. */
 export function useLessonLayout(): Opening | undefined {
   const { lesson, isOffered, isHealthy, staged, next, seen } = useLessonProgress();
   const isFixOn = useLab((state) => compoundFixOf(state)?.isOn);
+  const ofVariant = useLab(variantDiagram);
+  if (lesson && !staged && ofVariant) return ofVariant;
   if (!lesson || !isOffered) return undefined;
   const step = isHealthy || seen.length === 0 ? 0 : (staged?.index ?? next) + 1;
   if (staged || isFixOn === undefined) return lessonLayout(lesson, step);

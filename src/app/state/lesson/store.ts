@@ -3,13 +3,12 @@
  * step on screen is derived from the run, so undo and redo need no special handling.
  */
 import { create } from 'zustand';
-import { labEntries } from '../../../labs/index';
-import type { RunSpec, StagedLessonStep, Narration } from '../../../protocol/messages';
+import type { ParamValue, RunSpec, StagedLessonStep, Narration } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import type { Lesson } from '../../../scenario/lesson';
-import type { Invitation, Lab } from '../../../scenario/types';
+import type { Lab } from '../../../scenario/types';
 import { runIdentity } from '../run/same-run';
-import { useLab, type LabState } from '../run/store';
+import { knobValue, useLab, type LabState } from '../run/store';
 import { lessonStepSentence } from './narration';
 
 interface LessonState {
@@ -24,6 +23,8 @@ interface LessonState {
   seen: readonly number[];
   /** The worker is preparing a step. */
   isBusy: boolean;
+  /** The id of the run's last input when the user chose a variant. */
+  chosenAfter: string | null;
 }
 
 const NO_LESSON: LessonState = {
@@ -33,6 +34,7 @@ const NO_LESSON: LessonState = {
   last: null,
   seen: [],
   isBusy: false,
+  chosenAfter: null,
 };
 
 export const useLesson = create<LessonState>(() => NO_LESSON);
@@ -58,6 +60,12 @@ export function openingKnobs(): RunSpec['knobs'] {
   return (isOffered && lesson?.opening) || {};
 }
 
+/** The value of a knob when the lesson opens. */
+export function initialKnobValue(state: LabState, target: string): ParamValue | undefined {
+  const spec = state.spec && { ...state.spec, knobs: lessonFor(state)?.opening ?? {} };
+  return knobValue({ ...state, spec, log: null }, target);
+}
+
 /** The lesson step for which a run was opened, by `runIdentity`. */
 const stepsByRun = new WeakMap<object, StagedLessonStep>();
 
@@ -75,6 +83,7 @@ export function isRunOf({ now, press }: StagedLessonStep, { spec, log }: LabStat
   if (!spec || !log || spec.seed !== press.seed || !sameKnobs(spec.knobs, now.knobs)) return false;
   const { inputs } = currentBranch(log);
   return (
+    spec.variant === undefined &&
     inputs.length === now.inputs.length &&
     inputs.every(({ atUs, untilUs, action, target, args, muted }, i) => {
       const one = now.inputs[i];
@@ -111,7 +120,8 @@ export function lessonStartUs(): number | null {
 export function isHealthy(state: LabState): boolean {
   const { spec, log, trial } = state;
   const lesson = lessonFor(state);
-  if (!lesson || !spec || !log || trial || currentLessonStep(state)) return false;
+  if (!lesson || !spec || !log || trial || currentLessonStep(state) || spec.variant !== undefined)
+    return false;
   // A link from an earlier release has the initial knobs of that release.
   const openings = [lesson.opening ?? {}, 'formerly' in lesson && lesson.formerly?.opening];
   return (
@@ -135,31 +145,4 @@ export function useLessonProgress() {
   // While a step is opening, the run matches no step for a moment.
   const isOnLesson = isOffered && (staged !== null || baseline || isBusy);
   return { lesson, staged, isHealthy: baseline, next, seen, isBusy, isOffered, isOnLesson };
-}
-
-/**
- * The introduction that is shown before the first action: what the system `is`, and what to `try`. The lab's own text
- * is true only for its default knobs.
- */
-export function invitationOf(state: LabState): Invitation | undefined {
-  const { lesson, isOffered } = useLesson.getState();
-  const labInvitation = state.lab?.invitation;
-  if (!lesson || !isOffered || state.trial || !lessonFor(state)) return labInvitation;
-  const opening = lesson.opening ?? {};
-  const isOpening = state.spec !== null && sameKnobs(state.spec.knobs, opening);
-  if (isOpening && lesson.invitation) return lesson.invitation;
-  const hasDefaultKnobs = sameKnobs(state.spec?.knobs ?? {}, {});
-  const summary = labEntries.find(({ id }) => id === state.labId)?.summary ?? '';
-  const { button } = 'impact' in lesson ? lesson.break : lesson.holds;
-  return {
-    is: (hasDefaultKnobs && labInvitation?.is) || summary,
-    try: isOpening ? `${button}, and see what follows.` : '',
-  };
-}
-
-export function useInvitation(): Invitation | undefined {
-  useLesson(({ isOffered }) => isOffered);
-  const is = useLab((state) => invitationOf(state)?.is);
-  const suggestion = useLab((state) => invitationOf(state)?.try);
-  return is === undefined ? undefined : { is, try: suggestion ?? '' };
 }

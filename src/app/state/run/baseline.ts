@@ -7,7 +7,7 @@ import { changeBranch, createLog, currentBranch } from '../../../run/history/log
 import { controller } from './controller';
 import { shouldCompareAgain } from './divergence';
 import { markSameRun } from './same-run';
-import { notify, knobAliases, useLab, type Baseline } from './store';
+import { notify, knobAliases, knobValue, useLab, type Baseline } from './store';
 
 /** The two runs differ in the knobs with which they start, so they can differ from time 0 on. */
 const START_US = 0;
@@ -87,10 +87,23 @@ export async function restartWithKnobs(knobs: RunSpec['knobs'], changed?: readon
   await (baseline && !trial ? replayWithKnobs(knobs, changed) : controller.restart(knobs));
 }
 
+/** Applies settings from the start of the run, which keeps the user's faults and its time, and says so. */
+export async function replayWithSettings(
+  title: string,
+  values: RunSpec['knobs'],
+  undoLabel?: string,
+): Promise<void> {
+  const state = useLab.getState();
+  if (Object.entries(values).every(([target, value]) => knobValue(state, target) === value)) return;
+  if (await replayWithKnobs({ ...state.spec?.knobs, ...values }, Object.keys(values), undoLabel))
+    notify(`“${title}” applies from the start, so the run was replayed.`, 'calm', undefined, 'replay');
+}
+
 /** Repeats the run up to the current time with other knobs, as one undo step. @returns whether that worked */
-export async function replayWithKnobs(
+async function replayWithKnobs(
   knobs: RunSpec['knobs'],
   changed?: readonly string[],
+  undoLabel = 'other settings',
 ): Promise<boolean> {
   const state = useLab.getState();
   const resumePoint = controller.resumePoint();
@@ -100,10 +113,7 @@ export async function replayWithKnobs(
     isKnobChange(input) &&
     (!changed || changed.some((target) => knobAliases(state, target).has(input.target)));
   const log = changeBranch(resumePoint.spec.log, { inputs: inputs.filter((input) => !isReplaced(input)) });
-  return openAtCurrentTime(
-    markSameRun({ ...resumePoint.spec, knobs, log }, resumePoint.spec),
-    'other settings',
-  );
+  return openAtCurrentTime(markSameRun({ ...resumePoint.spec, knobs, log }, resumePoint.spec), undoLabel);
 }
 
 /** Opens another run at the time of the current run. */

@@ -325,16 +325,16 @@ export class RunController {
     const from = this.frames.latest?.position;
     const response = await this.request('act', { ...act, label: labelOf(act) });
     if (!response) return;
-    this.noteInput(act, response);
+    this.noteInput(labelOf(act), response);
     // The input takes effect a microsecond after the playhead, so a paused run would not show it.
     if (from && this.playback.value === 'paused') await this.request('runUntil', { us: from.us + 1 });
     this.refresh();
   }
 
   /** Stores the log with a new input, and records an undo step. */
-  noteInput(act: ActionRequest, { log, before, forked }: ResponseOf<'act'>): void {
+  noteInput(words: string, { log, before, forked }: ResponseOf<'act'>): void {
     useLab.setState({ log });
-    recordUndoStep({ words: labelOf(act), log: before });
+    recordUndoStep({ words, log: before });
     if (!forked) return;
     notify('You changed the past. The previous future is kept as a branch.', 'calm', {
       title: 'Return to it',

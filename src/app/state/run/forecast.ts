@@ -4,6 +4,7 @@
  */
 import { create } from 'zustand';
 import type { ActionRequest, ParamSpec, ParamValue } from '../../../protocol/messages';
+import type { MenuItem } from '../../../ui/menu';
 import { isGuideLeading, useGuide } from '../guide';
 import { controller } from './controller';
 import { valueText } from '../../../scenario/wording';
@@ -19,6 +20,8 @@ export interface Setting<S extends ParamSpec = ParamSpec> {
   problem: (value: ParamValue) => string | null;
   /** The input that `turn` adds to the run. Without one, as when the run restarts, there is no forecast. */
   inputFor?: (value: ParamValue) => ActionRequest | null;
+  /** For a menu that explains its options: the commands that follow them. */
+  commands?: readonly MenuItem[];
 }
 
 export interface ForecastPreview {

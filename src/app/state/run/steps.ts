@@ -2,6 +2,7 @@
 import type { ActionRequest, Position, StepSize, NarratedStep } from '../../../protocol/messages';
 import { waitsForCause } from '../cause';
 import { controller } from './controller';
+import { labelOf } from './naming';
 import { notify, useLab, type LabState, type CurrentStep } from './store';
 
 /** `step` is a step of the protocol where the run has one, and else one event. */
@@ -78,7 +79,7 @@ export function actOnMessage(act: ActionRequest): Promise<void> {
       act,
       step: step && { size: step.size, follows: step.follows },
     });
-    if (response?.hasInput) controller.noteInput(act, response);
+    if (response?.hasInput) controller.noteInput(labelOf(act), response);
     if (response?.narration) setCurrentStep(response.narration, response.position, null);
     useLab.setState({ selection: null });
   });

@@ -1,5 +1,5 @@
 /** Test helpers that lay out a run's diagram without a browser, and list the flaws of it and of its still image. */
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DetailsRequest } from '../../../../protocol/messages';
 import { drawRun, ROOMS } from '../../../../figures/picture';
@@ -35,6 +35,27 @@ export function svgOf({ marks, width, height, alt }: Still): string {
   pen.fillRect(0, 0, width, height);
   drawMarks(pen, marks, tokens);
   return pen.file({ x: 0, y: 0, width, height }, alt);
+}
+
+/** Writes a still into the folder that `PICTURES` names, if any. */
+export function saveStill(name: string, still: Still): void {
+  const folder = process.env.PICTURES;
+  if (folder === undefined) return;
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, `${name}.svg`), svgOf(still));
+}
+
+/** A view takes its share of the width and a gap. In the smallest space and on the stage it leaves too little for a test. */
+export function roomsOf(
+  { opening }: Lab,
+  rooms: Readonly<Record<string, LayoutSpace>>,
+): [string, LayoutSpace][] {
+  const share = opening?.view?.share ?? 0;
+  return Object.entries(rooms).flatMap(([name, room]): [string, LayoutSpace][] => {
+    if (share === 0 || room.isPhone) return [[name, room]];
+    const beside = { width: (room.width - 40) * (1 - share), height: room.height, isPhone: false };
+    return name === 'smallest' || name === 'stage' ? [] : [[name, beside]];
+  });
 }
 
 export function detailsRequestOf(lab: Lab, session: Session, opened: readonly OpenedCard[]): DetailsRequest {

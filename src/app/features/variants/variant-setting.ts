@@ -1,0 +1,55 @@
+/** The toolbar's menu of a lab's variants. */
+import type { ParamValue } from '../../../protocol/messages';
+import { conditionsOf, meetsCondition, type Variant, type Variants } from '../../../scenario/variants';
+import { valueText } from '../../../scenario/wording';
+import { lessonFor } from '../../state/lesson/store';
+import { changesFor, chooseVariant, currentVariant, needsReplay } from '../../state/lesson/variant';
+import type { Setting } from '../../state/run/forecast';
+import { knobSpec } from '../../state/run/knob-spec';
+import { knobValue, useLab, type LabState } from '../../state/run/store';
+
+/** The name for settings that select no variant: that of an option which only Settings has, if there is one. */
+function otherTitleOf(state: LabState, { list, otherTitle = 'Custom' }: Variants): string {
+  const conditions = list.flatMap((variant) => Object.entries(conditionsOf(variant)));
+  for (const [target] of conditions) {
+    const [spec, value] = [knobSpec(state, { target }), knobValue(state, target)];
+    const isInMenu = conditions.some(
+      ([one, condition]) => one === target && meetsCondition(condition, value),
+    );
+    if (spec?.type === 'choice' && value !== undefined && !isInMenu)
+      return valueText(spec, value).replace(/^./, (letter) => letter.toUpperCase());
+  }
+  return otherTitle;
+}
+
+/** Null in a lab without variants. */
+export function variantSetting(state: LabState): (Setting & { target: string }) | null {
+  const variants = lessonFor(state)?.variants;
+  if (!variants || !state.opened) return null;
+  const { title, list } = variants;
+  const current = currentVariant(state);
+  const withId = (id: ParamValue): Variant | undefined => list.find((one) => one.id === id);
+  return {
+    target: 'variant',
+    spec: {
+      type: 'choice',
+      title,
+      help: current?.summary ?? 'The settings are those of no variant in this menu.',
+      options: list.map((one) => ({ value: one.id, title: one.title, help: one.summary })),
+      default: '',
+    },
+    value: current?.id ?? otherTitleOf(state, variants),
+    commands: [],
+    problem: () => null,
+    turn: (id) => {
+      const variant = withId(id);
+      return variant && chooseVariant(variant);
+    },
+    inputFor: (id) => {
+      const [now, variant] = [useLab.getState(), withId(id)];
+      const [change, ...more] =
+        variant && !needsReplay(now, variant) ? Object.entries(changesFor(now, variant)) : [];
+      return change && more.length === 0 ? { action: 'set', target: change[0], args: [change[1]] } : null;
+    },
+  };
+}

@@ -1,0 +1,84 @@
+/** The variant of the run on screen, and the action that chooses another. */
+import type { RunSpec } from '../../../protocol/messages';
+import { currentBranch } from '../../../run/history/log';
+import type { Opening } from '../../../scenario/types';
+import { changesToVariant, diagramOf, needsId, variantOf, type Variant } from '../../../scenario/variants';
+import { actTogether } from '../run/act-together';
+import { replayWithSettings } from '../run/baseline';
+import { controller } from '../run/controller';
+import { recordUndoStep } from '../run/history';
+import { knobSpec } from '../run/knob-spec';
+import { markSameRun } from '../run/same-run';
+import { knobValue, useLab, type LabState } from '../run/store';
+import { initialKnobValue, lessonFor, lessonStepNumber, useLesson } from './store';
+
+/** For variants that no setting tells apart: the user's choice, or else the one that the lesson has reached. */
+function chosenId(state: LabState): string | undefined {
+  const step = lessonStepNumber();
+  const ofLesson = step === null ? undefined : lessonFor(state)?.variants?.list[step < 2 ? 0 : 1];
+  return state.spec?.variant ?? ofLesson?.id;
+}
+
+/** The variant at the playhead; undefined if the settings select none. */
+export function currentVariant(state: LabState): Variant | undefined {
+  const lesson = lessonFor(state);
+  if (!lesson?.variants || !state.opened) return undefined;
+  return variantOf(lesson, (target) => knobValue(state, target), chosenId(state));
+}
+
+/** The diagram for the settings at the playhead; undefined in a lab without variants. */
+export function variantDiagram(state: LabState): Opening | undefined {
+  const lesson = lessonFor(state);
+  if (!lesson?.variants || !state.lab || !state.opened) return undefined;
+  return diagramOf(state.lab, lesson, (target) => knobValue(state, target), chosenId(state));
+}
+
+/** The settings that turn the system at the playhead into a variant. */
+export function changesFor(state: LabState, variant: Variant): RunSpec['knobs'] {
+  const lesson = lessonFor(state);
+  if (!lesson) return {};
+  return changesToVariant(
+    lesson,
+    variant,
+    (target) => knobValue(state, target),
+    (target) => initialKnobValue(state, target),
+  );
+}
+
+/** Whether the running system cannot change to a variant. A pinned run and an experiment compare whole runs. */
+export function needsReplay(state: LabState, variant: Variant): boolean {
+  const restarts = (target: string): boolean => knobSpec(state, { target })?.restarts === true;
+  return (
+    variant.restarts === true ||
+    (state.baseline ?? state.trial) !== null ||
+    Object.keys(changesFor(state, variant)).some(restarts)
+  );
+}
+
+/** Applies a variant as one undo step: to the running system, or else by replaying the run with its faults. */
+export async function chooseVariant(variant: Variant): Promise<void> {
+  if (controller.leaveReplay) await controller.leaveReplay();
+  const [state, place] = [useLab.getState(), controller.resumePoint()];
+  if (!place || currentVariant(state) === variant) return;
+  const changes = changesFor(state, variant);
+  const words = `choose “${variant.title}”`;
+  if (needsId(variant)) {
+    recordUndoStep({ words, log: place.spec.log, place });
+    useLab.setState({ spec: markSameRun({ ...place.spec, variant: variant.id }, place.spec) });
+  } else if (needsReplay(state, variant)) await replayWithSettings(variant.title, changes, words);
+  else
+    await actTogether(
+      words,
+      Object.entries(changes).map(([target, value]) => ({ action: 'set', target, args: [value] })),
+    );
+  useLesson.setState({ isOffered: true, chosenAfter: lastInputId(useLab.getState()) });
+}
+
+function lastInputId({ log }: LabState): string {
+  return (log && currentBranch(log).inputs.at(-1)?.id) ?? '';
+}
+
+/** Whether the user's latest action was to choose a variant. */
+export function hasJustChosen(state: LabState): boolean {
+  return useLesson.getState().chosenAfter === lastInputId(state);
+}

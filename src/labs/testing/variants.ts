@@ -1,0 +1,57 @@
+/** Runs of a lab's variants, for tests. */
+import { playLessonRun, type LessonRunResult } from '../../run/lesson/play';
+import type { Session } from '../../run/session';
+import type { KnobValues } from '../../scenario/build';
+import { ownPress, type Figure, type Lesson, type Trouble } from '../../scenario/lesson';
+import { builtIn } from '../../scenario/parts';
+import type { Lab } from '../../scenario/types';
+import { faultOf, knobsOfVariant, labFigureOf, type KnobReader } from '../../scenario/variants';
+import { loadLesson } from '../lessons';
+import { openLab, testedLabs } from './open-lab';
+
+/** Those of the tested labs that have variants. */
+export async function labsWithVariants() {
+  const all = await Promise.all(
+    testedLabs.map(async ({ id }) => {
+      const lesson = await loadLesson(id);
+      return lesson?.variants ? [{ ...(await openLab(id)), lesson, variants: lesson.variants.list }] : [];
+    }),
+  );
+  return all.flat();
+}
+
+interface PlayOptions {
+  /** Default: the variant's own fault. */
+  fault?: Trouble;
+  /** What `value` measures after the fault, and until when. Default: the lab's figure. */
+  figure?: Partial<Figure>;
+  knobs?: KnobValues;
+  seed?: number;
+}
+
+/** Opens a variant as its address does, injects a fault, and runs until the figure is measured. */
+export function playVariant(
+  lab: Lab,
+  lesson: Lesson,
+  id: string,
+  options: PlayOptions = {},
+): LessonRunResult {
+  const variant = lesson.variants?.list.find((one) => one.id === id);
+  if (!variant) throw new Error(`There is no variant called ${id}.`);
+  const { inputs, when } = options.fault ?? faultOf(lesson, variant);
+  const knobs = { ...knobsOfVariant(lesson, variant), ...options.knobs };
+  const figure = { ...labFigureOf(lesson, variant), ...options.figure };
+  const press = { ...ownPress(lab), seed: options.seed ?? lab.scenario.seed };
+  return playLessonRun(builtIn, lab, { knobs, inputs, when, figure }, press);
+}
+
+/** Reads the settings at the playhead from the simulated nodes themselves. */
+export function knobReaderOf({ model, sim, spec }: Session): KnobReader {
+  return (target) => {
+    const [name, param] = target.split('.');
+    const members = model.nodes.filter(({ id, group }) => id === name || group === name);
+    if (members.length === 0) return spec.knobs[target];
+    if (param === 'present') return members.filter(({ present }) => present).length;
+    return sim.world.nodes[model.nodes.indexOf(members[0])].params[param];
+  };
+}

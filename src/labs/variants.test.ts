@@ -1,0 +1,46 @@
+/** What holds for the data of all variants. `app/diagram/widgets/variants.test.ts` checks their diagrams. */
+import { describe, expect, it } from 'vitest';
+import { conditionsOf, faultOf } from '../scenario/variants';
+import { inputsOf } from './testing/runs';
+import { linksOf, partsOf } from './testing/story';
+import { labsWithVariants } from './testing/variants';
+
+describe.each(await labsWithVariants())('the variants of $id', ({ lab, lesson, variants, story }) => {
+  it('have their own ids and titles, and one sentence each', () => {
+    for (const field of ['id', 'title', 'summary'] as const)
+      expect(new Set(variants.map((one) => one[field])).size).toBe(variants.length);
+    for (const { id, title, summary } of variants) {
+      expect(id).toMatch(/^[a-z0-9]+(-[a-z0-9]+)*$/);
+      expect(title).toMatch(/^[A-Z].{1,27}$/);
+      expect(summary).toMatch(/^(?!.*\. ).{20,109}\.$/);
+    }
+  });
+
+  it('can be reached through Settings', () => {
+    const targets = variants.flatMap((one) => Object.keys({ ...one.knobs, ...conditionsOf(one) }));
+    expect(targets.filter((target) => lab.knobs.every((knob) => knob.target !== target))).toEqual([]);
+  });
+
+  it('have faults that begin at once', () => {
+    for (const variant of variants)
+      expect(new Set(inputsOf(faultOf(lesson, variant).inputs).map(({ atUs }) => atUs))).toEqual(
+        new Set([0]),
+      );
+  });
+
+  it('name functions that the Code panel has', () => {
+    const shown = lab.code.flatMap(({ functions = [] }) => functions);
+    expect(variants.flatMap(({ code = [] }) => code).filter((name) => !shown.includes(name))).toEqual([]);
+    // The first variant may be the absence of the pattern.
+    expect(variants.slice(1).flatMap(({ id, code }) => (code ? [] : id))).toEqual([]);
+  });
+
+  it('have a line each at the end of the story', () => {
+    const last = partsOf(story, 2).at(-1);
+    const lines = last?.text.split('\n').filter((line) => line.startsWith('- ')) ?? [];
+    expect(last?.title).toBe('When to choose which');
+    expect(lines.map((line) => linksOf(line)[0])).toEqual(
+      variants.map(({ id, title }) => ({ text: title, target: `#variant:${id}` })),
+    );
+  });
+});

@@ -1,0 +1,151 @@
+/**
+ * The variants of a lab's pattern, such as its rate-limiting algorithms. The variant of a run is not stored: it follows
+ * from the settings, however they were reached. `labs/rate-limiting/variants.ts` is an example.
+ */
+import type { ParamValue } from '../kernel/params';
+import type { KnobValues } from './build';
+import type { Counted, Lesson, Trouble } from './lesson';
+import type { Lab, Opening } from './types';
+
+/** By knob: its one value, a list of allowed values, or a lower bound. All must hold. */
+export type KnobConditions = Readonly<Record<string, ParamValue | readonly ParamValue[] | { above: number }>>;
+
+/** Gives the value of a knob, also of one that has its default. */
+export type KnobReader = (target: string) => ParamValue | undefined;
+
+/** The inputs that test a variant, with the label of their button. All begin at `0s`. */
+export interface VariantFault extends Trouble {
+  button: string;
+}
+
+export interface Variant {
+  /** Its name in addresses and on the command line: `leaky-bucket`. */
+  id: string;
+  /** Its usual name: `Leaky bucket`. */
+  title: string;
+  /** How it works, in one sentence of at most 110 characters. It is true of all settings that select the variant. */
+  summary: string;
+  /** Other names by which a search finds it. */
+  keywords?: readonly string[];
+  /** The settings that differ from the lesson's `opening`. A running system gets them in this order. */
+  knobs: KnobValues;
+  /** The settings by which it is recognised; default: `knobs`. Without any, only its id selects it. */
+  when?: KnobConditions;
+  /** It is replayed from the start although its settings could change during a run. */
+  restarts?: true;
+  /** Default: the lesson's diagram. */
+  diagram?: Opening;
+  /** Default: the fault of the lesson's first step. */
+  fault?: VariantFault;
+  /** The metric of the lab's figure, where this variant counts the same thing on other nodes. */
+  metric?: string;
+  /** What the lab's chart draws, where the lab's figure says little about this variant. */
+  figure?: Counted;
+  /** The names of its functions among the lab's `code`. The Code panel hides those that only other variants have. */
+  code?: readonly string[];
+}
+
+export interface Variants {
+  /** The label of the menu: `Algorithm`. */
+  title: string;
+  /** In the order of the menu. The lesson opens with the first, and its fix is the second. */
+  list: readonly Variant[];
+  /** The lab's figure outside the lesson's steps, where `impact` fits only the lesson's fault. */
+  figure?: Counted;
+  /** Diagrams for settings outside the menu. The first that applies replaces the variant's, and the lab's `opening`. */
+  diagrams?: readonly { when: KnobConditions; diagram: Opening }[];
+  /** What the menu says while the settings select no variant. */
+  otherTitle?: string;
+}
+
+export function conditionsOf({ when, knobs }: Variant): KnobConditions {
+  return when ?? knobs;
+}
+
+export function meetsCondition(condition: KnobConditions[string], value: ParamValue | undefined): boolean {
+  if (typeof condition !== 'object') return value === condition;
+  return 'above' in condition ? Number(value) > condition.above : condition.some((one) => one === value);
+}
+
+function unmetTargets(conditions: KnobConditions, valueOf: KnobReader): string[] {
+  return Object.entries(conditions).flatMap(([target, condition]) =>
+    meetsCondition(condition, valueOf(target)) ? [] : target,
+  );
+}
+
+/** Whether no setting tells the variant apart, so that runs, links and slides have to carry its id. */
+export function needsId(variant: Variant): boolean {
+  return Object.keys(conditionsOf(variant)).length === 0;
+}
+
+/** The variant that the settings select, or the id where no setting can; undefined for other settings. */
+export function variantOf({ variants }: Lesson, valueOf: KnobReader, id?: string): Variant | undefined {
+  return variants?.list.find((one) =>
+    needsId(one) ? one.id === id : unmetTargets(conditionsOf(one), valueOf).length === 0,
+  );
+}
+
+/** The knobs with which a variant starts at its address and on the command line. */
+export function knobsOfVariant({ opening }: Lesson, { knobs }: Variant): KnobValues {
+  return { ...opening, ...knobs };
+}
+
+/**
+ * The changes that turn a system into a variant. The settings of its present variant go back to their initial values,
+ * and other settings of the user stay.
+ * @param initialOf gives the values with which the lesson opens
+ */
+export function changesToVariant(
+  lesson: Lesson,
+  variant: Variant,
+  valueOf: KnobReader,
+  initialOf: KnobReader,
+): KnobValues {
+  const present = variantOf(lesson, valueOf);
+  if (present === variant) return {};
+  const previous = present ? [present] : (lesson.variants?.list ?? []);
+  const restored = [
+    ...previous.flatMap(({ knobs }) => Object.keys(knobs).reverse()),
+    ...unmetTargets(conditionsOf(variant), valueOf),
+  ].flatMap((target): [string, ParamValue][] => {
+    const value = initialOf(target);
+    return value === undefined || target in variant.knobs ? [] : [[target, value]];
+  });
+  return Object.fromEntries(
+    [...restored, ...Object.entries(variant.knobs)].filter(([target, value]) => valueOf(target) !== value),
+  );
+}
+
+/** The diagram for these settings. Those that select no variant get the lab's own, which assumes none. */
+export function diagramOf(lab: Lab, lesson: Lesson, valueOf: KnobReader, id?: string): Opening | undefined {
+  const variant = variantOf(lesson, valueOf, id);
+  return (
+    lesson.variants?.diagrams?.find(({ when }) => unmetTargets(when, valueOf).length === 0)?.diagram ??
+    (variant && (variant.diagram ?? lesson.picture?.opening)) ??
+    lab.opening
+  );
+}
+
+/** The fault that tests a variant; without one, that of the lesson. */
+export function faultOf(lesson: Lesson, variant?: Variant): VariantFault {
+  return variant?.fault ?? ('impact' in lesson ? lesson.break : lesson.holds);
+}
+
+/** The lab's figure, by which its variants are compared, with the metric that it has in this one. */
+export function labFigureOf(lesson: Lesson, variant?: Variant): Counted {
+  const figure = lesson.variants?.figure ?? ('impact' in lesson ? lesson.impact : lesson.holds.figure);
+  return { ...figure, metric: variant?.metric ?? figure.metric };
+}
+
+/** A lab's shown functions for a variant: its own first, and none that only other variants have. */
+export function functionsOf<T extends { name: string }>(
+  all: readonly T[],
+  variants?: Variants,
+  variant?: Variant,
+): readonly T[] {
+  if (!variants || !variant?.code) return all;
+  return [
+    ...variant.code.flatMap((name) => all.filter((one) => one.name === name)),
+    ...all.filter(({ name }) => !variants.list.some(({ code }) => code?.includes(name))),
+  ];
+}
