@@ -25,8 +25,8 @@ const CONTAINERS = ['ul', 'ol', 'blockquote'];
 export function storyTarget(href: string): StoryTarget | null {
   if (/^#\/[a-z0-9-]+$/.test(href)) return { kind: 'lab', href };
   if (/^https?:\/\//.test(href)) return { kind: 'outside', href };
-  const [, kind, id] = /^#(node|chart|knob|experiment):([\w.-]+)$/.exec(href) ?? [];
-  return id ? { kind: kind as 'node' | 'chart' | 'knob' | 'experiment', id } : null;
+  const [, kind, id] = /^#(node|chart|knob|experiment|variant):([\w.-]+)$/.exec(href) ?? [];
+  return id ? { kind: kind as Extract<StoryTarget, { id: string }>['kind'], id } : null;
 }
 
 /** Reads a story. @throws Error when it contains an element that the page cannot show, such as a picture */

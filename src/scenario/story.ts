@@ -1,8 +1,11 @@
 /** The texts of a lab. The build prepares them, so that the page needs no parser. */
 
+/** The heading of the last section in the story of a lab with variants. */
+export const CHOICE_SECTION = 'When to choose which';
+
 /** The target of a link in a story. */
 export type StoryTarget =
-  | { kind: 'node' | 'chart' | 'knob' | 'experiment'; id: string }
+  | { kind: 'node' | 'chart' | 'knob' | 'experiment' | 'variant'; id: string }
   | { kind: 'lab' | 'outside'; href: string };
 
 /** Elements of a story that are equal to HTML elements. */

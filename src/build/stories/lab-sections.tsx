@@ -1,6 +1,6 @@
 /** The body of a lab's page: its essay, or else its story with the figures of its lesson. */
 import { Fragment, type ReactNode } from 'react';
-import type { StorySection } from '../../scenario/story';
+import { CHOICE_SECTION, type StorySection } from '../../scenario/story';
 import type { LabContent } from './content';
 import { Figure } from './figure';
 import { Functions, THE_CODE } from './functions';
@@ -45,8 +45,9 @@ export function sectionsOf(one: LabContent, setting: Setting): PageSection[] {
   if (essay)
     return [
       ...essay.sections.map(told),
+      ...sections.filter(({ name }) => name === CHOICE_SECTION).map(told),
       notesOf(
-        [...code, ...sections.filter(({ name }) => !IN_ESSAY.includes(name)).map(told)],
+        [...code, ...sections.filter(({ name }) => ![...IN_ESSAY, CHOICE_SECTION].includes(name)).map(told)],
         `${setting.root}#/${card.id}`,
       ),
     ];

@@ -21,9 +21,10 @@ import { buildModel, ScenarioProblem } from '../../scenario/build';
 import { outcomesOf } from '../../scenario/outcome';
 import { builtIn } from '../../scenario/parts';
 import { checkScenario } from '../../scenario/schema';
-import type { CodeFile } from '../../scenario/story';
+import { CHOICE_SECTION, type CodeFile } from '../../scenario/story';
 import { FAMILIES, type ChartSeries } from '../../scenario/types';
 import { wordsOf } from '../keywords';
+import { loadLesson } from '../lessons';
 import { ACTION_SEC, userActionsOf, HEALED_SEC, messageActions, WELL_SECS } from './user-actions';
 import { testCauses } from './causes';
 import { sharedRun } from './experiments';
@@ -243,12 +244,15 @@ function testExperiments({ lab, claims }: OpenedLab): void {
   });
 }
 
-function testStory({ lab, story }: OpenedLab): void {
+function testStory({ id, lab, story }: OpenedLab): void {
+  const [main] = story.split(`\n## ${CHOICE_SECTION}\n`);
+
   it('tells all parts in their order, and is short', () => {
-    expect(partsOf(story, 2).map(({ title }) => title)).toEqual(STORY_PARTS);
+    const titles = main === story ? STORY_PARTS : [...STORY_PARTS, CHOICE_SECTION];
+    expect(partsOf(story, 2).map(({ title }) => title)).toEqual(titles);
     for (const { title, text } of partsOf(story, 2)) expect(wordCount(text), title).toBeGreaterThan(8);
-    expect(wordCount(story)).toBeGreaterThan(300);
-    expect(wordCount(story)).toBeLessThan(900);
+    expect(wordCount(main)).toBeGreaterThan(300);
+    expect(wordCount(main)).toBeLessThan(900);
   });
 
   it('says when messages take longer than in real systems', () => {
@@ -256,7 +260,7 @@ function testStory({ lab, story }: OpenedLab): void {
   });
 
   it('asks three or four questions, whose answers point at an experiment', () => {
-    const questions = partsOf(partsOf(story, 2).at(-1)?.text ?? '', 3);
+    const questions = partsOf(partsOf(main, 2).at(-1)?.text ?? '', 3);
     expect([3, 4]).toContain(questions.length);
     for (const { title, text } of questions) {
       expect(title).toMatch(/\?$/);
@@ -264,13 +268,15 @@ function testStory({ lab, story }: OpenedLab): void {
     }
   });
 
-  it('points only at things that exist, and lists the experiments', () => {
+  it('points only at things that exist, and lists the experiments', async () => {
+    const variants = (await loadLesson(id))?.variants?.list ?? [];
     const known = [
       '#experiments',
       ...lab.scenario.nodes.map((node) => `#node:${node.id}`),
       ...[...SIGNAL_CHART_IDS, ...lab.charts.map((chart) => chart.id)].map((chart) => `#chart:${chart}`),
       ...lab.knobs.map(({ target }) => `#knob:${target}`),
       ...lab.experiments.map((experiment) => `#experiment:${experiment.id}`),
+      ...variants.map((variant) => `#variant:${variant.id}`),
     ];
     const links = linksOf(story);
     const inner = links.map(({ target }) => target).filter((target) => !target.startsWith('https://'));

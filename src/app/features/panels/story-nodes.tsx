@@ -5,6 +5,8 @@ import { Link } from 'wouter';
 import type { StoryNode, StoryTarget } from '../../../scenario/story';
 import { GlyphMark } from '../../../ui/glyph';
 import { MessageMark } from '../../../ui/message-mark';
+import { lessonFor } from '../../state/lesson/store';
+import { chooseVariant, currentVariant } from '../../state/lesson/variant';
 import { startExperiment } from '../../state/run/experiments';
 import { NONE, useLab } from '../../state/run/store';
 import { ExperimentItem } from './experiment-item';
@@ -102,6 +104,8 @@ function StoryLink({ to, children }: { to: StoryTarget; children: ReactNode }) {
       return <Link href={to.href.slice(1)}>{children}</Link>;
     case 'experiment':
       return <RunExperiment id={to.id}>{children}</RunExperiment>;
+    case 'variant':
+      return <VariantLink id={to.id}>{children}</VariantLink>;
     case 'node':
       return <HighlightLink point={pointAtNode} id={to.id} words={children} />;
     case 'chart':
@@ -140,6 +144,26 @@ function RunExperiment({ id, children }: { id: string; children: ReactNode }) {
       onClick={() => void startExperiment(experiment)}
     >
       <Icon size={12} fill={verdict === null ? 'currentColor' : 'none'} aria-hidden="true" />
+      {children}
+    </button>
+  );
+}
+
+/** A link in a story that chooses a variant, as the toolbar's menu does. */
+function VariantLink({ id, children }: { id: string; children: ReactNode }): ReactNode {
+  const variant = useLab((state) => lessonFor(state)?.variants?.list.find((one) => one.id === id));
+  const isCurrent = useLab((state) => currentVariant(state)?.id === id);
+  if (!variant) return <span>{children}</span>;
+  const Icon = isCurrent ? Check : Play;
+  return (
+    <button
+      type="button"
+      className={styles.run}
+      title={variant.summary}
+      aria-current={isCurrent}
+      onClick={() => void chooseVariant(variant)}
+    >
+      <Icon size={12} fill={isCurrent ? 'none' : 'currentColor'} aria-hidden="true" />
       {children}
     </button>
   );
