@@ -1,21 +1,16 @@
-import type { Counted, FixLesson } from '../../scenario/lesson';
-import { pictureOf } from './picture';
+import type { FixLesson } from '../../scenario/lesson';
+import { ap, cp, ofClients, variants } from './variants';
 
 const SPLIT =
   '0s partition north-cp,north-ap,north-ca,cp1,ap1,ca1 | cp2,ap2,ca2,cp3,ap3,ca3,south-cp,south-ap,south-ca';
-
-/** A figure of the clients of one store. The chart has only their answers above its axis. */
-function ofClients(store: string, says: string, metric: string): Counted {
-  const opposite = { says: 'succeeded', metric: `*-${store}.answered` };
-  return { says, metric: `*-${store}.${metric}`, stat: 'count', opposite };
-}
 
 const impact = ofClients('ap', 'stale reads', 'outdatedReads');
 const refused = ofClients('ap', 'requests rejected', '{failed,unknown}');
 
 export const lesson: FixLesson = {
   opening: { 'clients.keys': 1, 'clients.writeRatio': 0.12 },
-  picture: pictureOf('ap'),
+  variants,
+  picture: { opening: ap.diagram },
   invitation: {
     is: 'A store keeps replicas of a price in the north and the south.',
     try: 'Partition the network. Do both sides see the same price?',
@@ -40,7 +35,7 @@ export const lesson: FixLesson = {
       beside: { says: 'rejected', metric: '*-cp.{failed,unknown}' },
     },
     words: {
-      picture: pictureOf('cp'),
+      picture: { opening: cp.diagram },
       before: 'with AP',
       now: 'with CP',
       during:
@@ -55,7 +50,7 @@ export const lesson: FixLesson = {
     figure: refused,
     rival: ofClients('cp', refused.says, '{failed,unknown}'),
     words: {
-      picture: pictureOf('cp'),
+      picture: { opening: cp.diagram },
       trouble: 'partition and crash',
       during:
         '{cp3} is down too, so no side has a majority. Requests rejected: {#total.before with AP}, {#total with CP}.',

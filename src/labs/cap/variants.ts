@@ -1,0 +1,58 @@
+/** All three stores run at once, so a variant has no settings: it selects the cards and the metrics of one store. */
+import type { Counted } from '../../scenario/lesson';
+import type { Opening } from '../../scenario/types';
+import type { Variant, Variants } from '../../scenario/variants';
+
+type Store = 'ap' | 'cp' | 'ca';
+
+/** A figure of the clients of one store. The chart has only their answers above its axis. */
+export function ofClients(store: Store, says: string, metric: string): Counted {
+  const opposite = { says: 'succeeded', metric: `*-${store}.answered` };
+  return { says, metric: `*-${store}.${metric}`, stat: 'count', opposite };
+}
+
+/** One of the stores between a user in the north and one in the south. */
+function diagramOfStore(store: Store): Opening {
+  const [north, south] = [`north-${store}`, `south-${store}`];
+  const [one, two, three] = [1, 2, 3].map((number) => `${store}${number}`);
+  return {
+    cards: [north, one, two, three, south],
+    columns: [1, 1, 2, 1],
+    opened: [
+      { id: north, wide: 1.08, apart: 120 },
+      { id: one, apart: 140 },
+      { id: two, high: 2.2, apart: 104 },
+      { id: three },
+      { id: south, wide: 1.08 },
+    ],
+  };
+}
+
+function ofStore(store: Store): Omit<Variant, 'title' | 'summary'> {
+  const figure = ofClients(store, 'stale reads', 'outdatedReads');
+  const code = ['allowedRequests'];
+  return { id: store, knobs: {}, diagram: diagramOfStore(store), metric: figure.metric, figure, code };
+}
+
+export const ap: Variant = {
+  ...ofStore('ap'),
+  title: 'AP',
+  summary: 'A request needs one replica, so both sides of a partition keep serving, and their data diverge.',
+  keywords: ['available store', 'AP system'],
+};
+
+export const cp: Variant = {
+  ...ofStore('cp'),
+  title: 'CP',
+  summary: 'A write needs a majority of the replicas, which at most one side of a partition has.',
+  keywords: ['consistent store', 'CP system'],
+};
+
+const ca: Variant = {
+  ...ofStore('ca'),
+  title: 'CA',
+  summary: 'A write needs every replica, so neither side of a partition can complete one.',
+  keywords: ['CA system'],
+};
+
+export const variants: Variants = { title: 'Store', list: [ap, cp, ca], otherTitle: 'All three' };
