@@ -21,7 +21,7 @@ export interface ChartRange {
 export interface RowRequests {
   row: { ask: ChartRowRequest; answer: ChartRowData };
   /** The charts of a copy of the run that gets an input now, or none. Repeat until `atUs` is the end of the range. */
-  forecast: { ask: { act: ActionRequest | null; row: ChartRowRequest }; answer: ChartRowData };
+  forecast: { ask: { acts: readonly ActionRequest[]; row: ChartRowRequest }; answer: ChartRowData };
   /** Sets what the charts measure, so that cards and narration show the same numbers. */
   chartContext: { ask: { context: ChartContext }; answer: null };
   /** Throughput, latency and errors so far: as one window after the warm-up, or for each complete window. */

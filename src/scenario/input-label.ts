@@ -40,6 +40,8 @@ export interface Naming {
   shown?: readonly string[] | null;
   /** Tells whether these clients wait for each response, so that a spike may not reach its factor. */
   isClosedLoop?: (clients: string) => boolean;
+  /** The one label of inputs that were made together, such as the settings of a variant. */
+  sharedLabel?: (input: Input) => string | undefined;
 }
 
 const NO_NAMES: Naming = { nodes: [], params: {} };

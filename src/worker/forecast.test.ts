@@ -38,10 +38,10 @@ function askAt(lab: Lab, us: number): ChartRowRequest {
 }
 
 /** Asks as the page does, until the forecast is whole. The clock lets each answer compute only a few slices. */
-function forecastOf(session: Session, act: ActionRequest | null, row: ChartRowRequest): ChartRowData {
+function forecastOf(session: Session, acts: ActionRequest[], row: ChartRowRequest): ChartRowData {
   let nowMs = 0;
   for (;;) {
-    const data = handleForecast(session, { act, row }, () => (nowMs += 4));
+    const data = handleForecast(session, { acts, row }, () => (nowMs += 4));
     if (data.atUs >= row.range.toUs) return data;
   }
 }
@@ -56,7 +56,10 @@ describe.each(await labsForLaws())('the forecast in $id', ({ lab }) => {
   const plays = freePlays(lab, [1, HEAD_SEC], CASES.length);
   const act = fc.constantFrom(...settingsOf(lab));
   const pastUs = fc.noBias(fc.integer({ min: US_PER_S, max: (HEAD_SEC - 1) * US_PER_S }));
-  const holds = fc.sample(fc.record({ passed: act, last: act, pastUs }), { seed: 56, numRuns: CASES.length });
+  const holds = fc.sample(
+    fc.record({ passed: act, last: fc.array(act, { minLength: 1, maxLength: 2 }), pastUs }),
+    { seed: 56, numRuns: CASES.length },
+  );
 
   it.each(CASES.map((one, i) => ({ ...one, ...holds[i], inputs: plays[i] })))(
     'equals the run after release, $name',
@@ -66,12 +69,12 @@ describe.each(await labsForLaws())('the forecast in $id', ({ lab }) => {
       if (isPast) session.seek(pastUs);
       const [row, moment, { log }] = [askAt(lab, session.playheadUs), momentOf(session), session];
       // The drag passes another value on its way.
-      handleForecast(session, { act: passed, row }, () => Infinity);
-      const forecast = forecastOf(session, isChanged ? last : null, row);
+      handleForecast(session, { acts: [passed], row }, () => Infinity);
+      const forecast = forecastOf(session, isChanged ? last : [], row);
       expect(momentOf(session)).toEqual(moment);
       expect(session.log).toBe(log);
 
-      if (isChanged) session.act(last);
+      if (isChanged) for (const one of last) session.act(one);
       session.advance(row.range.toUs);
       expect(forecast).toEqual(chartRowData(session, row));
     },

@@ -15,14 +15,14 @@ const forecasts = new WeakMap<Session, { key: string; inputs: unknown; run: Repl
 
 export function handleForecast(
   session: Session,
-  { act, row }: Requests['forecast']['ask'],
+  { acts, row }: Requests['forecast']['ask'],
   clockMs: () => number,
 ): ChartRowData {
   const endMs = clockMs() + BUDGET_MS;
   const { inputs } = session.branch;
-  const key = JSON.stringify([act, session.playheadUs, session.sim.world.events]);
+  const key = JSON.stringify([acts, session.playheadUs, session.sim.world.events]);
   const cached = forecasts.get(session);
-  const run = cached?.key === key && cached.inputs === inputs ? cached.run : beginForecast(session, act);
+  const run = cached?.key === key && cached.inputs === inputs ? cached.run : beginForecast(session, acts);
   forecasts.set(session, { key, inputs, run });
   advanceForecast(run, row.range.toUs, () => clockMs() < endMs);
   return chartRowData(run, row);

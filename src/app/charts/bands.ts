@@ -43,20 +43,25 @@ function areAlike(a: Clip, b: Clip): boolean {
  * @param minSize fewer alike clips than this keep a label each, unless they are one spike on a group of clients
  */
 export function groupClips(clips: readonly Clip[], naming: Naming, minSize = 2): ClipGroup[] {
-  const groups: Clip[][] = [];
+  const groups: { members: [Clip, ...Clip[]]; shared?: string }[] = [];
   for (const clip of clips) {
-    const group = groups.findLast((one) => one.every((member) => areAlike(member, clip)));
-    if (group) group.push(clip);
-    else groups.push([clip]);
+    const shared = naming.sharedLabel?.(clip.input);
+    const belongsWith = (member: Clip): boolean =>
+      shared === undefined ? areAlike(member, clip) : member.input.atUs === clip.input.atUs;
+    const group = groups.findLast((one) => one.shared === shared && one.members.every(belongsWith));
+    if (group) group.members.push(clip);
+    else groups.push({ members: [clip], shared });
   }
-  return groups
-    .flatMap((group) =>
-      group.length < minSize && group[0]?.input.action !== 'spike' ? group.map((clip) => [clip]) : [group],
-    )
-    .flatMap((group) => {
-      const targets = group.map(({ input }) => input.target);
-      return group[0] ? { clips: group, label: inputLabel(group[0].input, naming, targets) } : [];
-    });
+  return groups.flatMap(({ members, shared }): ClipGroup[] => {
+    const { input } = members[0];
+    if (shared === undefined && members.length < minSize && input.action !== 'spike')
+      return members.map((clip) => ({
+        clips: [clip],
+        label: inputLabel(clip.input, naming, [clip.input.target]),
+      }));
+    const targets = members.map((clip) => clip.input.target);
+    return [{ clips: members, label: shared ?? inputLabel(input, naming, targets) }];
+  });
 }
 
 /** One clip for each group, with the group's label. */

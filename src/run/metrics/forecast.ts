@@ -1,4 +1,4 @@
-/** Runs a copy of a session ahead, with or without one more user action. The session itself does not change. */
+/** Runs a copy of a session ahead, with or without further user actions. The session itself does not change. */
 import { Simulation } from '../../kernel/simulation';
 import { copyWorld } from '../../kernel/world';
 import { logWithAction } from '../history/action';
@@ -8,9 +8,11 @@ import type { ReplayableRun } from './exact-count';
 
 const SLICE_EVENTS = 500;
 
-export function beginForecast(session: Session, action: ActionRequest | null): ReplayableRun {
+export function beginForecast(session: Session, actions: readonly ActionRequest[]): ReplayableRun {
   const { model, playheadUs } = session;
-  const branch = action ? currentBranch(logWithAction(session, action).log) : session.branch;
+  const branch = currentBranch(
+    actions.reduce((log, action) => logWithAction({ model, playheadUs, log }, action).log, session.log),
+  );
   const sim = new Simulation(model, { world: copyWorld(session.sim.world), without: ['hash'] });
   sim.setInputs(branch.inputs);
   return { model, sim, playheadUs, branch, kept: session.kept.filter(({ nowUs }) => nowUs <= playheadUs) };

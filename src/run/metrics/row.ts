@@ -40,6 +40,10 @@ export interface SignalData {
   now: Signals;
   /** The signals before the first input, over at most the first ten seconds. */
   baseline: Signals;
+  /** The signals of all whole seconds since the latest input, or else since the start. */
+  steady?: Signals;
+  /** If that input changed a setting: the same for the time since the input before it. */
+  previous?: Signals;
   latencies: SingleLatencies | null;
   /** The names of the clients that are counted. Empty when all are. */
   whose: readonly string[];
@@ -99,9 +103,23 @@ function signalData(run: ReplayableRun, scope: SignalScope, grid: Grid, range: S
     windows: signalsIn(run, scope, windowsOf(run, grid, range, MAX_WINDOWS)),
     now: signalsNow(run, scope, grid),
     baseline: signalsIn(run, scope, [baseline])[0],
+    ...steadySignals(run, scope),
     latencies: isServer ? null : singleLatencies(run, scope, range, MAX_SINGLE_LATENCIES),
     whose: names,
     hasCache: lookups.length > 0,
     hasLatency: !isServer || serverLatency !== null,
   };
+}
+
+function steadySignals(run: ReplayableRun, scope: SignalScope): Pick<SignalData, 'steady' | 'previous'> {
+  const inputs = run.branch.inputs.filter(({ muted }) => !muted);
+  const times = inputs.flatMap(({ atUs, untilUs }) => [atUs, untilUs ?? Infinity]);
+  const lastBefore = (us: number): number => Math.max(0, ...times.filter((one) => one < us));
+  const until = (us: number): Signals | undefined => {
+    const [fromUs, toUs] = [Math.ceil(lastBefore(us) / US_PER_S) * US_PER_S, us - (us % US_PER_S)];
+    return toUs > fromUs ? signalsIn(run, scope, [{ fromUs, toUs }])[0] : undefined;
+  };
+  const lastUs = lastBefore(run.playheadUs);
+  const isSetting = inputs.some(({ action, atUs }) => action === 'set' && atUs === lastUs);
+  return { steady: until(run.playheadUs), previous: isSetting ? until(lastUs) : undefined };
 }

@@ -98,6 +98,7 @@ export function ChartCard({
           </Surface>
         )}
       </div>
+      {!isFolded && chart.comparison !== undefined && <p className={styles.comparison}>{chart.comparison}</p>}
       {!isFolded && <ChartMenu chart={chart} frame={row.frame} />}
       <p id={`${id}words`} hidden>
         {describeChart(chart)} {index === 0 && describeFaults(row.frame)} {chart.help}

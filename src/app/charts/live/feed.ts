@@ -3,7 +3,7 @@ import type { ChartRowRequest, ChartRowData } from '../../../protocol/messages';
 import { fixOnScreen } from '../../state/resilience/on-screen';
 import { controller } from '../../state/run/controller';
 import { useForecast } from '../../state/run/forecast';
-import { currentNaming } from '../../state/run/naming';
+import { clipNaming } from '../../state/lesson/variant-inputs';
 import { usePinnedRun } from '../../state/run/pinned-run';
 import { comparisonRunOf, useLab } from '../../state/run/store';
 import { namedClips, titledClips } from '../bands';
@@ -15,6 +15,7 @@ import { rowOf, type Row, type RowInput } from '../model/row';
 import { stepAt } from '../model/subject';
 import type { Range } from '../time-axis';
 import { chosenRange, useLinkZoom } from './link-zoom';
+import { withReplacedRun } from './replaced-run';
 import { spreadsOf, useChartView, useSpreads } from './view';
 
 /** For a scripted run: a fixed time range that covers all of it, and labels for some inputs, by input id. */
@@ -70,13 +71,13 @@ export class RowReader {
   async read(): Promise<Row | null> {
     const { config, script } = this;
     const { held: previewed } = useForecast.getState();
-    const { us } = playheadNow();
+    const [{ us }, { spec }] = [playheadNow(), useLab.getState()];
     const range = previewed ? forecastRange(us) : this.rangeAt(us);
     const rowRequest = rowRequestOf(config, range, us, previewed !== null);
     this.isUnfinished = false;
     const [data, forecast, other] = await Promise.all([
       controller.tryRequest('row', rowRequest),
-      previewed && controller.tryRequest('forecast', { act: previewed.act, row: rowRequest }),
+      previewed && controller.tryRequest('forecast', { acts: previewed.acts, row: rowRequest }),
       previewed ? undefined : this.fetchComparison(rowRequest, us),
     ]);
     if (!data) return null;
@@ -88,8 +89,12 @@ export class RowReader {
       this.lastRow.frame.forecast === undefined &&
       this.lastRow.atUs <= data.atUs;
     const row = rowOf({
-      ...{ ...config, range, data, marks, other },
-      clips: script ? namedClips(clips, script.names) : titledClips(clips, currentNaming(config.shown)),
+      ...{ ...config, range, marks, other },
+      data:
+        spec && spec === useLab.getState().spec
+          ? { ...data, signals: withReplacedRun(spec, data.signals) }
+          : data,
+      clips: script ? namedClips(clips, script.names) : titledClips(clips, clipNaming(config.shown)),
       absent: new Set(Object.values(summaries).flatMap(({ id, life }) => (life === 'absent' ? id : []))),
       forecast: previewed && forecast ? { words: previewed.words, data: forecast } : undefined,
       earlier: isContinuation && stepAt(config.subject, us) ? this.lastRow?.first : undefined,

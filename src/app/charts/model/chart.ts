@@ -55,6 +55,8 @@ export interface Chart {
   /** The lesson chart has a border, and its numbers are beside the plot. */
   isLesson?: true;
   readings: readonly Reading[];
+  /** After a change of settings: the figure since then, beside that of the previous settings. */
+  comparison?: string;
   series: readonly Series[];
   /** The maximum of the y axis. The minimum is always zero. */
   top: number;

@@ -7,6 +7,7 @@ import { anchorsOf, dots, highest, pointsFromPairs, steps, axisMaxOf } from './s
 import {
   hasFewRequests,
   comparisonSeries,
+  comparisonText,
   readingInk,
   resolutionText,
   signalChart,
@@ -144,6 +145,7 @@ export function latencyChart(input: SignalInput): Chart {
       : windowSubtitle(input, lab.waits?.title, false),
     help: 'p99 is the time within which 99 % of the requests completed, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. The amber dotted line, “pending”, is the age of the oldest request in flight.',
     readings: [reading],
+    comparison: comparisonText(input, ({ p99Ms }) => format(p99Ms))?.replace(/^/, 'p99 '),
     series,
     top,
     topLabel: format(top),

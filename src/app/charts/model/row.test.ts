@@ -9,6 +9,7 @@ import { createStepRunner, stageLessonStep } from '../../../run/lesson/stage';
 import { clipsOf } from '../../../run/history/log';
 import { chartRowData } from '../../../run/metrics/row';
 import { signalSourcesOf } from '../../../run/metrics/scope';
+import { runViewOf } from '../../../run/metrics/view';
 import { narrate } from '../../../run/narration/index';
 import { textOf } from '../../../run/narration/parts';
 import { Session } from '../../../run/session';
@@ -367,5 +368,25 @@ describe('the narration and the lesson chart after a fault', () => {
     const { lesson, text } = await after('cache-invalidation', 'isolate clients');
     expect(lesson.title).toBe('Requests failed');
     expect(text).toContain(`${lesson.readings[0].number} requests`);
+  });
+});
+
+describe('after a change of settings', () => {
+  it('the hit ratio of all seconds since then stands beside that of the previous setting', async () => {
+    const lab = (await loadLab('cache-eviction')) ?? expect.fail();
+    const session = sessionOf(lab, { inputs: ['2.5s slow db 2', '10.5s set readers.keys 4'] });
+    const comparisonAt = (sec: number) => {
+      session.advance(sec * 1e6);
+      const { row } = rowAt(session, lab, subjectOf(lab, null, null));
+      return row.first.find(({ id }) => id === 'hit-ratio')?.comparison;
+    };
+    const ratioOf = (fromSec: number, toSec: number) => {
+      const [hits, lookups] = ['hits', 'lookups'].map((name) =>
+        runViewOf(session).count(`cache.${name}`, fromSec, toSec),
+      );
+      return formatRatio(hits / lookups);
+    };
+    expect(comparisonAt(10)).toBeUndefined();
+    expect(comparisonAt(20.5)).toBe(`${ratioOf(11, 20)} since 11 s; previous setting: ${ratioOf(3, 10)}`);
   });
 });

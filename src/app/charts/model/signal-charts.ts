@@ -92,6 +92,15 @@ function shownValue({ data, present, atUs }: SignalInput, read: (window: Signals
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
+/** One window has too few requests to tell which of two settings is better, so this covers all since the change. */
+export function comparisonText(
+  { data: { steady, previous }, present, isInStep }: SignalInput,
+  format: (signals: Signals) => string,
+): string | undefined {
+  if (!steady || !previous?.offered || present || isInStep) return undefined;
+  return `${format(steady)} since ${formatTime(steady.fromUs)}; previous setting: ${format(previous)}`;
+}
+
 export function readingInk({ isInStep }: SignalInput, hasChanged: boolean): Ink {
   return isInStep && !hasChanged ? 'ink2' : 'ink';
 }
@@ -253,6 +262,7 @@ export function hitRatioChart(input: SignalInput): Chart {
         before: present && formatRatio(present.hitRatio),
       },
     ],
+    comparison: comparisonText(input, ({ hitRatio }) => formatRatio(hitRatio)),
     series: [own, ...(other?.isFirstRun === false ? comparisonSeries(input, read) : [])],
     top: 100,
     topLabel: '100 %',

@@ -10,7 +10,7 @@ import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import { describeRun } from '../../../worker/opened';
 import { fixKnobsOf } from '../../state/lesson/fix';
-import { enterLesson } from '../../state/lesson/store';
+import { enterLesson, lessonFor } from '../../state/lesson/store';
 import { knobSpec } from '../../state/run/knob-spec';
 import { EMPTY_RUN, useLab, type LabState } from '../../state/run/store';
 import { mainChoice, spikeLabel, trafficSetting } from './choose-main-settings';
@@ -47,13 +47,17 @@ describe('the settings of the first screen', () => {
       expect(traffic?.inputFor?.(traffic.value)).toMatchObject({ action: 'set' });
       const fix = fixKnobsOf(state);
       if (Object.keys(fix).length === 0)
-        expect(lesson?.inputFor?.(lesson.value)).toMatchObject({ action: 'set' });
+        expect(lesson?.inputFor?.(lesson.value)).toMatchObject(
+          lessonFor(state)?.variants ? [] : { action: 'set' },
+        );
       else {
         const fixed = mainChoice({
           ...state,
           spec: state.spec && { ...state.spec, knobs: { ...state.spec.knobs, ...fix } },
         });
-        expect([lesson?.target, fixed?.target]).toEqual(Array(2).fill(Object.keys(fix).join(' ')));
+        expect([lesson?.target, fixed?.target]).toEqual(
+          Array(2).fill(lessonFor(state)?.variants ? 'variant' : Object.keys(fix).join(' ')),
+        );
         expect(fixed?.value).not.toBe(lesson?.value);
       }
       expect(lesson?.target).not.toBe(traffic?.target);
@@ -74,7 +78,9 @@ describe('the settings of the first screen', () => {
 
   it('have a factor for clients without a rate, which divides their pause', async () => {
     const traffic = trafficSetting(await stateOf('raft'));
-    const [usualMs, shorterMs] = [1, 2].map((factor) => Number(traffic?.inputFor?.(factor)?.args[0]));
+    const [usualMs, shorterMs] = [1, 2].map((factor) =>
+      Number([traffic?.inputFor?.(factor)].flat()[0]?.args[0]),
+    );
     expect(traffic).toMatchObject({ target: 'clients.thinkTimeMs', value: 1 });
     expect(shorterMs).toBe(usualMs / 2);
   });

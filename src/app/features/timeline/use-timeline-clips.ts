@@ -6,7 +6,7 @@ import { inputLabel, type Naming } from '../../../scenario/input-label';
 import { groupClips, type ClipGroup } from '../../charts/bands';
 import { useIsCauseOpen } from '../../state/cause';
 import { useShownCards } from '../../state/open-views';
-import { currentNaming } from '../../state/run/naming';
+import { clipNaming } from '../../state/lesson/variant-inputs';
 import { useLab } from '../../state/run/store';
 import { MAX_ROWS } from './clip-layout';
 
@@ -14,7 +14,7 @@ import { MAX_ROWS } from './clip-layout';
 export function useNaming(): Naming {
   const opened = useLab((state) => state.opened);
   const shown = useShownCards((state) => state.cards);
-  return useMemo(() => ({ ...currentNaming(shown), nodes: opened?.nodes ?? [] }), [opened, shown]);
+  return useMemo(() => ({ ...clipNaming(shown), nodes: opened?.nodes ?? [] }), [opened, shown]);
 }
 
 /**

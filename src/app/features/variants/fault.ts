@@ -1,9 +1,9 @@
 /** Decides when the fault that tests the current variant is offered, and injects it. */
-import type { Clip } from '../../../protocol/messages';
+import { experimentSetup } from '../../../scenario/experiment';
 import { faultOf, type VariantFault } from '../../../scenario/variants';
 import { lessonFor } from '../../state/lesson/store';
 import { currentVariant, hasJustChosen } from '../../state/lesson/variant';
-import { loadOrNotify } from '../../state/loading/on-demand';
+import { describesInput } from '../../state/lesson/variant-inputs';
 import { actTogether } from '../../state/run/act-together';
 import { whyNothingToHeal } from '../../state/run/active-faults';
 import { controller } from '../../state/run/controller';
@@ -12,11 +12,9 @@ import { runUntilFaultCondition } from '../narration/breaks';
 
 /** Whether an input, given as text, is in force. A node that has joined cannot join again. */
 function isInForce({ clips, position }: LabState, text: string): boolean {
-  const isSame = ({ action, target, args }: Clip['input']): boolean =>
-    `${text} `.includes(` ${action} ${target} ${action === 'set' ? `${String(args[0])} ` : ''}`);
   return clips.some(
     ({ input, endsAtUs }) =>
-      isSame(input) &&
+      describesInput(text, input) &&
       input.atUs <= position.us + 1 &&
       (input.action === 'join' || (endsAtUs ?? Infinity) > position.us + 1),
   );
@@ -32,18 +30,13 @@ export function offeredFault(state: LabState): VariantFault | undefined {
 }
 
 export async function injectFault(fault: VariantFault): Promise<void> {
-  const reader = await loadOrNotify(
-    'The fault',
-    () => import('../../../scenario/experiment'),
-    () => void injectFault(fault),
-  );
   if (controller.leaveReplay) await controller.leaveReplay();
   const lab = controller.resumePoint()?.lab;
-  if (!reader || !lab) return;
+  if (!lab) return;
   await runUntilFaultCondition(fault.when);
   await actTogether(
     `“${fault.button}”`,
-    reader.experimentSetup(lab, fault, false).inputs.map(({ action, target, args, untilUs }) => ({
+    experimentSetup(lab, fault, false).inputs.map(({ action, target, args, untilUs }) => ({
       action,
       target,
       args,

@@ -1,18 +1,8 @@
 /** Narrates a change of variant by its name, in place of the last of its settings. */
-import type { Clip, Narration } from '../../../protocol/messages';
-import type { Variant } from '../../../scenario/variants';
+import type { Narration } from '../../../protocol/messages';
 import { currentVariant } from '../../state/lesson/variant';
+import { variantSwitchedTo } from '../../state/lesson/variant-inputs';
 import type { LabState } from '../../state/run/store';
-
-/** The variant to which an input has switched, together with those at the same time. */
-function variantSwitchedTo(state: LabState, { action, atUs }: Clip['input']): Variant | undefined {
-  if (action !== 'set') return undefined;
-  // A setting counts from one microsecond before its input.
-  const [before, after] = [atUs - 2, atUs].map((us) =>
-    currentVariant({ ...state, position: { ...state.position, us } }),
-  );
-  return before === after ? undefined : after;
-}
 
 /** The run's narration. Null while the user has only switched variants and nothing fails, so the variant is introduced. */
 export function runNarration(state: LabState): Narration | null {

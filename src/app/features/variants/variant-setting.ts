@@ -3,7 +3,7 @@ import type { ParamValue } from '../../../protocol/messages';
 import { conditionsOf, meetsCondition, type Variant, type Variants } from '../../../scenario/variants';
 import { valueText } from '../../../scenario/wording';
 import { lessonFor } from '../../state/lesson/store';
-import { changesFor, chooseVariant, currentVariant, needsReplay } from '../../state/lesson/variant';
+import { chooseVariant, currentVariant, inputsFor, needsReplay } from '../../state/lesson/variant';
 import type { Setting } from '../../state/run/forecast';
 import { knobSpec } from '../../state/run/knob-spec';
 import { knobValue, useLab, type LabState } from '../../state/run/store';
@@ -20,6 +20,15 @@ function otherTitleOf(state: LabState, { list, otherTitle = 'Custom' }: Variants
       return valueText(spec, value).replace(/^./, (letter) => letter.toUpperCase());
   }
   return otherTitle;
+}
+
+/** The metric and the clients that the charts count. */
+function chartedPart(state: LabState, variant?: Variant): string {
+  const { cards } = variant?.diagram ?? lessonFor(state)?.picture?.opening ?? state.lab?.opening ?? {};
+  const clients = state.opened?.nodes.filter(
+    ({ id, group, isSource }) => isSource && (cards?.some((one) => one === id || one === group) ?? true),
+  );
+  return [variant?.metric, clients?.map(({ id }) => id)].join();
 }
 
 /** Null in a lab without variants. */
@@ -47,9 +56,10 @@ export function variantSetting(state: LabState): (Setting & { target: string }) 
     },
     inputFor: (id) => {
       const [now, variant] = [useLab.getState(), withId(id)];
-      const [change, ...more] =
-        variant && !needsReplay(now, variant) ? Object.entries(changesFor(now, variant)) : [];
-      return change && more.length === 0 ? { action: 'set', target: change[0], args: [change[1]] } : null;
+      // The charts of the present variant can forecast only a variant that they would measure in the same way.
+      if (!variant || needsReplay(now, variant) || chartedPart(now, variant) !== chartedPart(now, current))
+        return null;
+      return inputsFor(now, variant);
     },
   };
 }

@@ -1,5 +1,5 @@
 /** The variant of the run on screen, and the action that chooses another. */
-import type { RunSpec } from '../../../protocol/messages';
+import type { ActionRequest, RunSpec } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import type { Opening } from '../../../scenario/types';
 import { changesToVariant, diagramOf, needsId, variantOf, type Variant } from '../../../scenario/variants';
@@ -45,6 +45,14 @@ export function changesFor(state: LabState, variant: Variant): RunSpec['knobs'] 
   );
 }
 
+export function inputsFor(state: LabState, variant: Variant): ActionRequest[] {
+  return Object.entries(changesFor(state, variant)).map(([target, value]) => ({
+    action: 'set',
+    target,
+    args: [value],
+  }));
+}
+
 /** Whether the running system cannot change to a variant. A pinned run and an experiment compare whole runs. */
 export function needsReplay(state: LabState, variant: Variant): boolean {
   const restarts = (target: string): boolean => knobSpec(state, { target })?.restarts === true;
@@ -60,17 +68,13 @@ export async function chooseVariant(variant: Variant): Promise<void> {
   if (controller.leaveReplay) await controller.leaveReplay();
   const [state, place] = [useLab.getState(), controller.resumePoint()];
   if (!place || currentVariant(state) === variant) return;
-  const changes = changesFor(state, variant);
   const words = `choose “${variant.title}”`;
   if (needsId(variant)) {
     recordUndoStep({ words, log: place.spec.log, place });
     useLab.setState({ spec: markSameRun({ ...place.spec, variant: variant.id }, place.spec) });
-  } else if (needsReplay(state, variant)) await replayWithSettings(variant.title, changes, words);
-  else
-    await actTogether(
-      words,
-      Object.entries(changes).map(([target, value]) => ({ action: 'set', target, args: [value] })),
-    );
+  } else if (needsReplay(state, variant))
+    await replayWithSettings(variant.title, changesFor(state, variant), words);
+  else await actTogether(words, inputsFor(state, variant));
   useLesson.setState({ isOffered: true, chosenAfter: lastInputId(useLab.getState()) });
 }
 

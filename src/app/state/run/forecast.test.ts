@@ -33,10 +33,10 @@ describe('a held setting', () => {
     const page = await openSetting();
     if (!plays) page.controller.pause();
     page.holdSetting('a', page.setting, 2);
-    expect(page.held()?.act).toBeNull();
+    expect(page.held()?.acts).toEqual([]);
     for (const value of [3, 4, 5]) page.moveSetting('a', value);
     await animate(3);
-    expect(page.held()?.act).toEqual({ action: 'set', target: TARGET, args: [5] });
+    expect(page.held()?.acts).toEqual([{ action: 'set', target: TARGET, args: [5] }]);
     expect([page.controller.playing, page.given()]).toEqual([false, []]);
     page.releaseSetting('a');
     await settle();

@@ -18,15 +18,15 @@ export interface Setting<S extends ParamSpec = ParamSpec> {
   turn: (value: ParamValue) => void | Promise<void>;
   /** The problem with a value; null when it is valid. */
   problem: (value: ParamValue) => string | null;
-  /** The input that `turn` adds to the run. Without one, as when the run restarts, there is no forecast. */
-  inputFor?: (value: ParamValue) => ActionRequest | null;
+  /** The inputs that `turn` adds to the run. Without them, as when the run restarts, there is no forecast. */
+  inputFor?: (value: ParamValue) => ActionRequest | ActionRequest[] | null;
   /** For a menu that explains its options: the commands that follow them. */
   commands?: readonly MenuItem[];
 }
 
 export interface ForecastPreview {
-  /** The input that releasing the control would add; null for none. */
-  act: ActionRequest | null;
+  /** The inputs that releasing the control would add. */
+  acts: readonly ActionRequest[];
   /** For the chart: `forecast at 120 req/s`. */
   words: string;
   /** For the timeline: `Traffic 40 → 120 req/s: release to apply, Esc to cancel`. */
@@ -68,13 +68,13 @@ function previewOf({
   const [before, after] = [valueText(spec, from), valueText(spec, value)];
   if (value === from || problem(value) !== null) {
     const change = value === from ? `${spec.title} stays ${before}` : `${spec.title} cannot be ${after}`;
-    return { act: null, words: 'forecast, unchanged', change };
+    return { acts: [], words: 'forecast, unchanged', change };
   }
   const startText =
     spec.type === 'number' && spec.unit !== '×' ? valueText({ ...spec, unit: '' }, from) : before;
   const gesture = spec.type === 'choice' ? 'select' : 'release';
   return {
-    act,
+    acts: [act].flat(),
     words: spec.type === 'number' ? `forecast at ${after}` : `forecast: ${after}`,
     change: `${spec.title} ${startText} → ${after}: ${gesture} to apply, Esc to cancel`,
   };

@@ -1,0 +1,95 @@
+/** The page chooses each variant of each lab, and offers its fault. */
+import { describe, expect, it, vi } from 'vitest';
+import { everyNth } from '../../../labs/testing/sample';
+import { labsWithVariants } from '../../../labs/testing/variants';
+import { faultOf } from '../../../scenario/variants';
+import { installFakeBrowser, openPage } from '../../state/run/testing/page';
+import { textOf } from '../narration/hold';
+
+installFakeBrowser();
+
+const labs = await labsWithVariants();
+
+/** A paused page with a lab, as its plain address opens it. */
+async function openLab(id: string) {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+  const { lab, lesson, variants } = labs.find((one) => one.id === id) ?? expect.fail(id);
+  const page = await openPage();
+  const app = {
+    ...(await import('../../state/lesson/store')),
+    ...(await import('../../state/lesson/variant')),
+    ...(await import('../../state/lesson/variant-inputs')),
+    ...(await import('../../state/run/log-changes')),
+    ...(await import('./fault')),
+    ...(await import('./narration')),
+    ...(await import('./open-variant')),
+    ...(await import('./variant-setting')),
+  };
+  const { MODULES } = await import('../../../worker/parts');
+  await Promise.all([MODULES.longTasks, MODULES.narrator, MODULES.view].flatMap((one) => one.load() ?? []));
+  await (await import('../../../scenario/parts')).loadParts(lab.scenario, lab.invariants);
+  app.enterLesson(lab, lesson, true);
+  await page.done(page.controller.openLab(id, lab, null, lesson.opening));
+  page.controller.pause();
+  return {
+    ...{ page, app, lab, lesson },
+    shown: () => [app.currentVariant(page.state())?.id, app.variantDiagram(page.state())],
+    choose: (name: string) =>
+      page.done(app.chooseVariant(variants.find((one) => one.id === name) ?? expect.fail(name))),
+    act: (action: string, target: string, ...args: string[]) =>
+      page.done(page.controller.act({ action, target, args })),
+  };
+}
+
+describe.each(everyNth(labs, 4))('the menu of $id', ({ id, variants }) => {
+  it('gives the diagram of the address and offers the fault, and one undo takes the choice back', async () => {
+    const { page, app, lab, lesson, shown, choose } = await openLab(id);
+    for (const variant of variants.slice(1)) {
+      const before = shown();
+      await choose(variant.id);
+      const byMenu = shown();
+      expect(byMenu[0]).toBe(variant.id);
+      expect(page.state().notices.filter(({ tone }) => tone !== 'calm')).toEqual([]);
+      expect(app.offeredFault(page.state())).toBe(faultOf(lesson, variant));
+      await page.done(app.undo());
+      expect(shown()).toEqual(before);
+      await page.done(page.controller.open({ ...app.startOfVariant(lab, lesson, variant), playing: false }));
+      expect(shown()).toEqual(byMenu);
+    }
+  }, 60_000);
+});
+
+describe.runIf(process.env.FAULTLINE_LABS === undefined)('a variant', { timeout: 60_000 }, () => {
+  it('applies to the running system under one name, and follows a rewind and Settings', async () => {
+    const { page, app, lesson, shown, choose, act } = await openLab('rate-limiting');
+    await page.done(app.injectFault(faultOf(lesson)));
+    page.controller.pause();
+    await page.done(page.controller.runUntil(12e6));
+    expect(app.offeredFault(page.state())).toBeUndefined();
+    await choose('leaky-bucket');
+    await page.done(page.controller.runUntil(14e6));
+    const state = page.state();
+    expect(state.spec?.knobs).toBe(lesson.opening);
+    expect(new Set(state.clips.slice(1).map(({ input }) => app.sharedLabelOf(state, input)))).toEqual(
+      new Set(['Leaky bucket']),
+    );
+    expect(textOf(app.runNarration(state) ?? { parts: [] })).toMatch(/^Switched to “Leaky bucket”\. [^“]+$/);
+    await act('set', 'gateways.limiterAlgorithm', 'tokenBucket');
+    expect(shown()[0]).toBe('token-bucket');
+    await act('set', 'gateways.limiterAlgorithm', 'gcra');
+    expect(app.variantSetting(page.state())?.value).toMatch(/^GCRA/);
+    await page.done(page.controller.seek(13e6));
+    expect(shown()[0]).toBe('leaky-bucket');
+  });
+
+  it('that needs a restart replays the faults of the user, and says so', async () => {
+    const { page, app, choose, act } = await openLab('saga');
+    await act('crash', 'payments');
+    await page.done(page.controller.runUntil(12e6));
+    expect(app.offeredFault(page.state())).toBeUndefined();
+    await choose('orchestration');
+    expect(page.state()).toMatchObject({ position: { us: 12e6 }, summaries: { payments: { life: 'down' } } });
+    expect(page.notices()).toEqual(['“Orchestration” applies from the start, so the run was replayed.']);
+    expect(app.offeredFault(page.state())).toBeDefined();
+  });
+});
