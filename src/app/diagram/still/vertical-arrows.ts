@@ -116,7 +116,7 @@ export function layOutVerticalArrows(all: readonly ColumnArrow[], left: number, 
       const number = { size: 12, isBold: true, ink: 'ground', align: 'middle' } as const;
       const marks = [
         ...tailMarks(arrow, x, from, cards),
-        ...arrowMarks({ x, y: from }, { x, y: to }, { ...arrow, text: '', note: '' }),
+        ...arrowMarks({ x, y: from }, { x, y: to }, { ...arrow, text: '', note: '', order: undefined }),
         ...(arrow.order === undefined
           ? []
           : [disc(badge, 9, { fill: 'ink' }), text(String(arrow.order), badge, number)]),

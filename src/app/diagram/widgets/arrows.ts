@@ -131,6 +131,9 @@ export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.note
   const marks = shaft(from, to, arrow);
   if (length < PILL_HEIGHT) {
     if (Math.hypot(length, to.y - from.y) < MIN_LABELLED_LENGTH) return marks;
+    const height = Math.abs(to.y - from.y);
+    if (arrow.order !== undefined && !arrow.fate && height > 2 * BADGE_RADIUS + HEAD_LENGTH)
+      marks.push(...badge(arrow.order, along(from, to, (height - HEAD_LENGTH) / 2 / height)));
     const textStyle = { size: 12, ink: strokeOf(arrow), isBold: true };
     const words = fitText(arrow.text.split('|'), { x: middle.x + 14, y: middle.y }, room - 18, textStyle);
     const x = middle.x + 22 + widthOf(words[0]?.text ?? '', textStyle);
