@@ -35,6 +35,10 @@ export interface Variant {
   restarts?: true;
   /** Default: the lesson's diagram. */
   diagram?: Opening;
+  /** Nodes that take no part, and views that show only them. The page omits both while settings select `diagram`. */
+  unused?: { nodes: readonly string[]; views: readonly string[] };
+  /** With `unused`, the layout for single-stepping. Default: the lab's. */
+  stepping?: Opening;
   /** Default: the fault of the lesson's first step. */
   fault?: VariantFault;
   /** The metric of the lab's figure, where this variant counts the same thing on other nodes. */

@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
 import { useLessonLayout } from '../state/lesson/layout';
+import { steppingLayout, unusedViews } from '../state/lesson/unused';
 import { guidePictureOf, hasSteppingPicture, isInTalk, isStepped, useGuide } from '../state/guide';
 import { OpenedDetail, Wires } from '../diagram/detail/parts';
 import { usePrefs } from '../state/storage/prefs';
@@ -42,9 +43,10 @@ export function useShownViews(): OpenViews {
   const chosen = useOpenViews();
   const stored = usePrefs((prefs) => prefs.views[labId]);
   const requestedIds = chosen.labId === labId ? chosen.open : (stored ?? NONE);
+  const [unused, stepping] = [useLab(unusedViews), useLab(steppingLayout)];
   const all = [
     TOPOLOGY,
-    ...(lab?.views ?? []).filter((id) => VIEWS[id]),
+    ...(lab?.views ?? []).filter((id) => VIEWS[id] && !unused.includes(id)),
     ...COMPARISON_VIEWS.filter((id) => requestedIds.includes(id)),
   ];
   const userViews = knownViews(requestedIds, all).slice(0, fitsTwoViews ? 2 : 1);
@@ -55,7 +57,7 @@ export function useShownViews(): OpenViews {
   const [lessonLayout, isGuided] = [useLessonLayout(), useGuide(({ guide }) => guide !== null)];
   const slideLayout = useGuide(guidePictureOf);
   const baseLayout = slideLayout ?? (isGuided ? undefined : lessonLayout) ?? lab?.opening;
-  const defaultLayout = (isStepping ? lab?.stepping : undefined) ?? baseLayout ?? {};
+  const defaultLayout = (isStepping ? stepping : undefined) ?? baseLayout ?? {};
   const isDefault = userViews.length === 0;
   // Preload the code of the default views while the run is opening.
   const defaultIds = defaultViews(defaultLayout).join(' ');

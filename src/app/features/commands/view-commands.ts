@@ -1,5 +1,6 @@
 /** Commands that open the views of a lab. */
 import type { Command } from '../../state/actions/action';
+import { unusedViews } from '../../state/lesson/unused';
 import { chooseViews, showBeside } from '../../state/open-views';
 import type { LabState } from '../../state/run/store';
 import { showCanvas } from '../../state/sheet';
@@ -11,7 +12,8 @@ const GROUP = 'Views';
 /** Users search for these in any lab, so they are listed as disabled where the lab lacks them. */
 const COMMON_VIEWS = ['statechart', 'space-time'];
 
-export function viewCommands({ lab, labId }: LabState): Command[] {
+export function viewCommands(state: LabState): Command[] {
+  const { lab, labId } = state;
   const available = (lab?.views ?? []).filter((id) => VIEWS[id] && !isUnderCompare(id));
   const showOnly = (views: readonly string[]) => () => {
     chooseViews(labId, views);
@@ -24,7 +26,11 @@ export function viewCommands({ lab, labId }: LabState): Command[] {
       id: `view ${id}`,
       group: GROUP,
       title: `Show ${viewTitle(id)}`,
-      refusal: available.includes(id) ? null : 'This lab does not have this view.',
+      refusal: unusedViews(state).includes(id)
+        ? 'This variant does not have this view.'
+        : available.includes(id)
+          ? null
+          : 'This lab does not have this view.',
       run: () => {
         showBeside(id);
       },

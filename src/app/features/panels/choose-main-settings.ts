@@ -5,6 +5,7 @@ import type { LabKnob } from '../../../scenario/types';
 import { compoundFixOf, fixKnobsOf } from '../../state/lesson/fix';
 import { replayWithSettings } from '../../state/run/baseline';
 import { openingKnobs } from '../../state/lesson/store';
+import { unusedNodes } from '../../state/lesson/unused';
 import type { Setting } from '../../state/run/forecast';
 import {
   knobInput,
@@ -106,7 +107,9 @@ function trafficFactorSetting(state: LabState, group: string): MainSetting | nul
  */
 export function trafficSetting(state: LabState, shown: readonly string[] | null = null): MainSetting | null {
   const { lab, opened } = state;
-  const sources = (opened?.nodes ?? []).filter(({ isSource, present }) => isSource && present);
+  const sources = (opened?.nodes ?? []).filter(
+    ({ id, isSource, present }) => isSource && present && !unusedNodes(state).includes(id),
+  );
   const among = (names?: readonly string[] | null): typeof sources =>
     sources.filter(({ id, group }) => names?.some((name) => [id, group].includes(name)));
   const measuredSources = [...among(lab?.victims), ...(shown ? among(shown) : sources)];

@@ -6,9 +6,10 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { useIsCauseOpen } from '../../state/cause';
 import { useGuide } from '../../state/guide';
+import { unusedNodes } from '../../state/lesson/unused';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { restartWithKnobs } from '../../state/run/baseline';
-import { currentKnobs, useLab } from '../../state/run/store';
+import { currentKnobs, splitTarget, useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
 import { trafficSetting } from './choose-main-settings';
 import { Knob } from './knob';
@@ -41,7 +42,11 @@ function LabKnobs() {
   const opened = useLab((state) => state.opened);
   const hasChanges = useLab((state) => Object.keys(currentKnobs(state)).length > 0);
   const showsAll = useKnobList((list) => list.showsAll);
-  const main = useMemo(() => (lab ? mainKnobs(lab) : []), [lab]);
+  const unused = useLab(unusedNodes);
+  const main = useMemo(
+    () => (lab ? mainKnobs(lab) : []).filter(({ target }) => !unused.includes(splitTarget(target)[0])),
+    [lab, unused],
+  );
   const shownCards = useShownCards(({ cards }) => cards);
   // Beside this panel the toolbar has no room for the traffic.
   const traffic = useMemo(

@@ -1,7 +1,8 @@
 /** Click handlers for links in a lab's story: each reveals a node, chart, experiment or knob and flashes it. */
 import { flash } from '../../../ui/flash';
+import { unusedNodes } from '../../state/lesson/unused';
 import { isNodePresent } from '../../state/run/nodes';
-import { select, notify, useLab } from '../../state/run/store';
+import { select, notify, splitTarget, useLab } from '../../state/run/store';
 import { showCanvas, showPanel } from '../../state/sheet';
 import { mainKnobs } from '../../../scenario/main-knobs';
 import { currentChartId } from '../../../scenario/signals';
@@ -72,7 +73,8 @@ export function pointAtKnob(target: string): void {
   const { lab } = useLab.getState();
   const isLabKnob = lab?.knobs.some((knob) => knob.target === target) === true;
   if (isLabKnob || target === LATENCY_KNOB) {
-    if (!lab || !mainKnobs(lab).some((knob) => knob.target === target))
+    const isUnused = unusedNodes(useLab.getState()).includes(splitTarget(target)[0]);
+    if (!lab || isUnused || !mainKnobs(lab).some((knob) => knob.target === target))
       useKnobList.setState({ showsAll: true, search: '' });
     showPanel('controls');
   } else {

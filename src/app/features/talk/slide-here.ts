@@ -8,6 +8,7 @@ import { useCause } from '../../state/cause';
 import { guideFocusOf, guidePictureOf, hasSteppingPicture, isStepped, useGuide } from '../../state/guide';
 import { lessonLayout } from '../../state/lesson/layout';
 import { lessonFor, lessonStepNumber } from '../../state/lesson/store';
+import { steppingLayout } from '../../state/lesson/unused';
 import { useLab } from '../../state/run/store';
 import { isToolOpen, useSheet } from '../../state/sheet';
 import { isCodeShown } from '../../state/stage';
@@ -23,7 +24,7 @@ function currentPicture(): Opening {
   const ofLesson = lesson && step !== null ? lessonLayout(lesson, step) : undefined;
   const led = guidePictureOf(guided) ?? (guided.guide ? undefined : ofLesson);
   const isStepping = !hasSteppingPicture(guided) && (state.step !== null || isStepped(guided));
-  const picture = (isStepping ? state.lab?.stepping : undefined) ?? led ?? state.lab?.opening ?? {};
+  const picture = (isStepping ? steppingLayout(state) : undefined) ?? led ?? state.lab?.opening ?? {};
   const opened = openedCards(picture);
   return { ...picture, ...((picture.opened ?? opened.at(0)) && { opened }) };
 }

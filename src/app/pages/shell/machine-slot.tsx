@@ -21,7 +21,8 @@ export function MachineSlot({ area }: { area: RefObject<HTMLElement | null> }): 
   const height = useLab(({ lab }) => lab?.stateMachine?.height);
   const available = useSize(area)?.height ?? 0;
   const isCodeOpen = usePrefs(({ tools }) => tools.includes('code'));
-  const { opening, show } = useShownViews();
+  const { all, opening, show } = useShownViews();
+  if (!all.includes('statechart')) return null;
   if (height === undefined || available - height < MIN_DIAGRAM_PX || !opening || isCodeOpen) return null;
   return (
     <div className={styles.machine} style={{ height }}>

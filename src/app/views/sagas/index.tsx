@@ -1,6 +1,7 @@
 /** A view with a row for each saga and its steps. A click on a step moves the playhead to it. */
 import { useMemo, useState, type CSSProperties } from 'react';
 import type { Sagas as Shown } from '../../../nodes/saga/view';
+import { unusedNodes } from '../../state/lesson/unused';
 import { useLab } from '../../state/run/store';
 import { useViewProviders, useViewData } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
@@ -50,6 +51,8 @@ const NOUN_BY_SERVICE: Readonly<Record<string, string>> = {
 function SagaTable({ sagas: { plan, rows } }: { sagas: Sagas }) {
   const [filter, setFilter] = useState<Filter>('all');
   const style: CSSProperties & Record<'--steps', number> = { '--steps': plan.length };
+  const unused = useLab(unusedNodes);
+  const hasOrchestrator = useViewProviders<Shown>('sagas', 'orchestrator').some((id) => !unused.includes(id));
   const columnAfterPivot = plan.findIndex(({ nature }) => nature === 'pivot') + 3;
   return (
     <section className={styles.view} style={style} aria-label="Sagas">
@@ -77,7 +80,7 @@ function SagaTable({ sagas: { plan, rows } }: { sagas: Sagas }) {
           ))}
         </select>
       </div>
-      {[false, true].map((isChoreographed) => (
+      {(hasOrchestrator ? [false, true] : [true]).map((isChoreographed) => (
         <Orders
           key={String(isChoreographed)}
           isChoreographed={isChoreographed}

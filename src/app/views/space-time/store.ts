@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import type { SpaceTimeData } from '../../../protocol/space-time';
 import type { Mark } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
+import { unusedNodes } from '../../state/lesson/unused';
 import { isNodePresent } from '../../state/run/nodes';
 import { NONE, useLab, type LabState } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
@@ -130,10 +131,17 @@ function currentNodeSpans({ marks, opened }: LabState): typeof spanCache {
   return spanCache;
 }
 
+/** The indices of the nodes that the user has hidden, or that the variant does not use. */
+function hiddenNodes(state: LabState): ReadonlySet<number> {
+  const unused = unusedNodes(state);
+  const indices = (state.opened?.nodes ?? []).flatMap(({ id }, i) => (unused.includes(id) ? i : []));
+  return new Set([...useSpaceTime.getState().nodes, ...indices]);
+}
+
 /** The nodes with a lifeline: all that are or were present and are not hidden. */
 export function shownNodes(state: LabState): number[] {
   const { everPresent } = currentNodeSpans(state);
-  const { nodes } = useSpaceTime.getState();
+  const nodes = hiddenNodes(state);
   return (state.opened?.nodes ?? []).flatMap(({ id }, i) =>
     !nodes.has(i) && (isNodePresent(state, id) || everPresent.has(id)) ? [i] : [],
   );
@@ -157,7 +165,7 @@ export function clearPaletteCache(): void {
 /** The current content of the diagram. */
 export function currentScene(): SpaceTimeScene {
   const state = useLab.getState();
-  const { data, longestUs, types, nodes, collapsed, hover, chosen } = useSpaceTime.getState();
+  const { data, longestUs, types, collapsed, hover, chosen } = useSpaceTime.getState();
   const all = state.opened?.nodes ?? NONE;
   const { selection } = state;
   cachedPalette ??= readSpaceTimePalette();
@@ -169,7 +177,7 @@ export function currentScene(): SpaceTimeScene {
     downtimes: currentNodeSpans(state).downtimes,
     stateSpans: currentNodeSpans(state).stateSpans,
     clips: state.clips,
-    filter: { types, nodes, collapsed },
+    filter: { types, nodes: hiddenNodes(state), collapsed },
     lit: useWhy.getState().lit,
     focus: selection?.kind === 'node' ? all.findIndex(({ id }) => id === selection.id) : -1,
     hover,

@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import { Button, IconButton } from '../../../ui/button';
 import { formatSpan } from '../../../ui/format';
 import { PopoverButton } from '../../state/loading/popover-button';
+import { unusedNodes } from '../../state/lesson/unused';
 import { NONE, useLab } from '../../state/run/store';
 import { WhyButton } from '../why-button';
 import { HEADER_PX } from './geometry';
@@ -88,6 +89,7 @@ function FilterMenu() {
   const hiddenTypes = useSpaceTime((spaceTime) => spaceTime.types);
   const hiddenNodes = useSpaceTime((spaceTime) => spaceTime.nodes);
   const collapsed = useSpaceTime((spaceTime) => spaceTime.collapsed);
+  const unused = useLab(unusedNodes);
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
   const summaries = useLab((state) => state.summaries);
   const types = useMemo(() => (data ? typesIn(data) : []), [data]);
@@ -120,7 +122,7 @@ function FilterMenu() {
       <fieldset>
         <legend>Nodes</legend>
         {nodes.map(({ id }, i) =>
-          (summaries[id]?.life ?? 'absent') === 'absent' ? null : (
+          (summaries[id]?.life ?? 'absent') === 'absent' || unused.includes(id) ? null : (
             <label key={id}>
               <input
                 type="checkbox"

@@ -1,5 +1,6 @@
 /** The machine above the code, as it is at the playhead. */
 import type { MachineView } from '../../../../protocol/messages';
+import { unusedNodes } from '../../../state/lesson/unused';
 import { useLab } from '../../../state/run/store';
 import { lastTransitionedMachine, machineNameOf, type MachineOfNode } from '../../../views/statechart/choose';
 import { useNodeMachines } from '../../../views/statechart/live-machine';
@@ -20,7 +21,8 @@ export interface StripMachine {
 
 /** @param event null while the run plays @returns null in a run without machines */
 export function useStripMachine(event: Explained | null): StripMachine | null {
-  const all = useMachines() ?? [];
+  const unused = useLab(unusedNodes);
+  const all = (useMachines() ?? []).filter(({ node }) => !unused.includes(node));
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : null));
   const main = useLab((state) => lastTransitionedMachine(all, state.marks, state.position.events));
   const stepped = useLab((state) => state.step?.of);

@@ -1,0 +1,24 @@
+/** Leaves out the nodes and views that the settings at the playhead do not use. */
+import type { Opening } from '../../../scenario/types';
+import type { Variant } from '../../../scenario/variants';
+import { NONE, type LabState } from '../run/store';
+import { lessonFor } from './store';
+import { variantDiagram } from './variant';
+
+function variantWithUnused(state: LabState): Variant | undefined {
+  return lessonFor(state)?.variants?.list.find(
+    ({ unused, diagram }) => unused && diagram === variantDiagram(state),
+  );
+}
+
+export function unusedNodes(state: LabState): readonly string[] {
+  return variantWithUnused(state)?.unused?.nodes ?? NONE;
+}
+
+export function unusedViews(state: LabState): readonly string[] {
+  return variantWithUnused(state)?.unused?.views ?? NONE;
+}
+
+export function steppingLayout(state: LabState): Opening | undefined {
+  return variantWithUnused(state)?.stepping ?? state.lab?.stepping;
+}
