@@ -163,11 +163,26 @@ test('the view of the saga leads to a compensation without the main button @slow
   const shell = workbench(page);
   await expect(shell.mainButton).toBeVisible();
   const view = await shell.openView('State machine');
-  await shell.mainSettings.getByRole('switch', { name: 'Compensation' }).click();
+  await shell.mainSettings.getByRole('button').first().click();
+  await page.getByRole('menuitemradio', { name: /^Orchestration/ }).click();
   const hint = view.getByText('raise the shipping rejection rate in Settings');
   await expect(hint).toBeInViewport({ ratio: 1 });
   const settings = await shell.openTool('Settings');
   await settings.getByRole('slider', { name: 'Shipping rejection rate' }).press('End');
   await expect(view.locator('[data-state="compensated"]')).toContainText(/\d+ other/);
   await expect(hint).toBeHidden();
+});
+
+test('choreography shows neither the orchestrator nor its state machine @slow', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 790 });
+  await page.goto('/#/saga');
+  const shell = workbench(page);
+  await expect(shell.machine).toBeVisible();
+  await shell.mainSettings.getByRole('button').first().click();
+  await page.getByRole('menuitemradio', { name: /^Choreography/ }).click();
+  await expect(shell.machine).toBeHidden();
+  await expect(page.getByRole('button', { name: 'State machine' })).toBeHidden();
+  const code = await shell.openTool('Code');
+  await expect(code).toContainText('nextEvent');
+  await expect(code).not.toContainText('orchestrator');
 });

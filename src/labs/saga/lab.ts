@@ -259,6 +259,6 @@ export const lab: Lab = {
     { title: 'State machine', file: 'patterns/saga/machine.ts' },
     { title: 'The plan', file: 'patterns/saga/plan.ts' },
     { title: 'A participant’s records', file: 'patterns/saga/participant.ts' },
-    { title: 'Choreography', file: 'patterns/saga/choreography.ts' },
+    { title: 'Choreography', file: 'patterns/saga/choreography.ts', functions: ['nextEvent'] },
   ],
 };

@@ -1,4 +1,5 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { orchestratedDiagram, orchestration, variants } from './variants';
 
 const REFUSES = '0s..4s set shipping.refusalRatio 1';
 
@@ -9,22 +10,8 @@ export const lesson: FixLesson = {
     'orchestrator.patience': 3,
     'app.ratePerSec': 0,
   },
-  picture: {
-    opening: {
-      cards: ['web', 'orchestrator', 'orders', 'payments', 'inventory', 'shipping'],
-      columns: [1, 1, 4],
-      unused: [
-        ['orders', 'payments'],
-        ['payments', 'inventory'],
-        ['inventory', 'shipping'],
-      ],
-      opened: [
-        { id: 'web', shows: ['saga-orchestrator:buyer'], wide: 0.55 },
-        { id: 'orchestrator', wide: 0.7, isSpare: true },
-        { id: 'participants' },
-      ],
-    },
-  },
+  variants,
+  picture: { opening: orchestratedDiagram },
   invitation: {
     is: 'An order takes steps in four services.',
     try: 'Let shipping reject orders, and watch the money.',
@@ -43,7 +30,7 @@ export const lesson: FixLesson = {
   impact: { says: 'stuck orders', metric: '*.{abandoned,sagasToPerson}', stat: 'count' },
   cure: {
     button: 'Compensate earlier steps',
-    knobs: { 'orchestrator.compensates': true, 'participants.compensates': true },
+    knobs: orchestration.knobs,
     setting: 'compensation',
     words: {
       atSec: 6,

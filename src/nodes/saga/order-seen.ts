@@ -1,12 +1,13 @@
-/** The order that the cards follow, as its orchestrator knows it. */
+/** The order that the cards follow. */
 import { diskOf, stateOf, type SeenNode } from '../../kernel/index';
-import type { Holding, Saga } from '../../patterns/saga/index';
-import type { Watched } from '../serving/details/contract';
+import type { Holding } from '../../patterns/saga/index';
+import type { Period, Watched } from '../serving/details/contract';
+import { choreographedOrders, participantOf, priceOf, type OrderProgress } from './choreographed-orders';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from './kinds';
 import { createState, orderIn } from './saga-orchestrator/state';
 
 export interface SeenOrder {
-  saga: Readonly<Saga>;
+  saga: OrderProgress;
   price: string;
   /** A step was rejected or timed out, and nobody undoes the earlier ones. */
   isAbandoned: boolean;
@@ -24,8 +25,8 @@ export function holdingAt(
   return participant && diskOf(participant, SAGA_PARTICIPANT)?.books.holdings.get(saga.id)?.state;
 }
 
-export function orderSeen({ world, nowUs, secondUs, asked }: Watched): SeenOrder | undefined {
-  const node = world.nodes.find(({ kind }) => kind === SAGA_ORCHESTRATOR);
+export function orchestratedOrder(seen: Watched): SeenOrder | undefined {
+  const node = seen.world.nodes.find(({ kind }) => kind === SAGA_ORCHESTRATOR);
   if (!node) return undefined;
   const { sagas, ended } =
     stateOf(node, SAGA_ORCHESTRATOR) ?? createState(diskOf(node, SAGA_ORCHESTRATOR)?.log ?? null);
@@ -33,9 +34,19 @@ export function orderSeen({ world, nowUs, secondUs, asked }: Watched): SeenOrder
     ...ended.items.slice(Math.max(0, ended.length - NEWEST), ended.length),
     ...sagas.values(),
   ].sort((a, b) => a.id - b.id);
+  const saga = chooseOrder(all, seen);
+  if (!saga) return undefined;
+  const isAbandoned = saga.mode === 'compensating' && node.params.compensates === false;
+  return { saga, price: `€${orderIn(saga).price}`, isAbandoned };
+}
+
+function chooseOrder<T extends OrderProgress>(
+  all: readonly T[],
+  { nowUs, secondUs, asked }: Watched,
+): T | undefined {
   const late = all.filter(({ beganAtUs }) => beganAtUs > nowUs - HELD_SEC.troubled * secondUs);
   const stepUs = HELD_SEC.calm * secondUs;
-  const saga =
+  return (
     all.find(({ id }) => id === asked) ??
     // An order whose last step is stuck may be complete for its buyer, so it shows the trouble least.
     late.find(({ steps }) => steps.slice(0, -1).includes('stuck')) ??
@@ -43,8 +54,34 @@ export function orderSeen({ world, nowUs, secondUs, asked }: Watched): SeenOrder
     late.find(({ steps }) => steps.includes('unknown')) ??
     late.find(({ steps }) => steps.includes('stuck')) ??
     all.find(({ beganAtUs }) => beganAtUs >= Math.floor(nowUs / stepUs) * stepUs) ??
-    all.at(-1);
+    all.at(-1)
+  );
+}
+
+/** Whether clients send their orders to a participant, and none to an orchestrator. Without any, the last order decides. */
+export function isChoreographed({ world: { nodes } }: Watched): boolean {
+  const hasClients = (kind: string): boolean =>
+    nodes.some(
+      ({ params }) =>
+        Number(params.ratePerSec) > 0 && nodes.some((to) => to.id === params.to && to.kind === kind),
+    );
+  if (hasClients(SAGA_ORCHESTRATOR)) return false;
+  const orders = participantOf(nodes, 'orders');
+  const books = orders && diskOf(orders, SAGA_PARTICIPANT)?.books;
+  return hasClients(SAGA_PARTICIPANT) || books?.holdings.get(books.changed)?.choreographed === true;
+}
+
+export function orderSeen(seen: Watched): SeenOrder | undefined {
+  if (!isChoreographed(seen)) return orchestratedOrder(seen);
+  const { nodes } = seen.world;
+  const saga = chooseOrder(choreographedOrders(nodes, NEWEST), seen);
   if (!saga) return undefined;
-  const isAbandoned = saga.mode === 'compensating' && node.params.compensates === false;
-  return { saga, price: `€${orderIn(saga).price}`, isAbandoned };
+  const isAbandoned = saga.mode === 'compensating' && !saga.steps.includes('undoing');
+  return { saga, price: `€${priceOf(nodes, saga.id)}`, isAbandoned };
+}
+
+export function periodOf(order: SeenOrder | undefined): Period | undefined {
+  if (!order) return undefined;
+  const { beganAtUs, endedAtUs } = order.saga;
+  return { fromUs: beganAtUs, ...(endedAtUs >= 0 && { untilUs: endedAtUs }) };
 }

@@ -10,15 +10,25 @@ export type SagaNews = {
   readonly undo: boolean;
 };
 
-/** [SG16] The next message after a step was done, refused or undone; null when there is no further participant. */
-export function newsAfter(
+/**
+ * [SG16] A completed step triggers the next service. A rejection or a compensation triggers the previous one.
+ * @shown chooses who gets its event about order {event.saga}
+ */
+// prettier-ignore
+export function nextEvent(
   plan: SagaPlan,
-  { saga, step, undo }: SagaNews,
-  answer: Performed['answer'],
+  event: SagaNews,
+  result: Performed['answer'],
 ): SagaNews | null {
-  const back = undo || answer === 'refused';
-  const next = back ? step - 1 : step + 1;
-  return next >= 0 && next < plan.length ? { saga, step: next, undo: back } : null;
+  const { saga, step } = event;
+  if (event.undo || result === 'refused') {
+    // No earlier step is left: the order is cancelled.
+    if (step === 0) return null;
+    return { saga, step: step - 1, undo: true };
+  }
+  // No later step is left: the order is confirmed.
+  if (step === plan.length - 1) return null;
+  return { saga, step: step + 1, undo: false };
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Sagas: orchestration with a log, choreography by events, and the participants of both. */
-export { leftAfter, newsAfter, type SagaNews } from './choreography';
+export { leftAfter, nextEvent, type SagaNews } from './choreography';
 export { sagaChart, type SagaEventType, type SagaStateName } from './machine';
 export {
   createBooks,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { leftAfter, newsAfter } from './choreography';
+import { leftAfter, nextEvent } from './choreography';
 import { createBooks, isDirty, perform, readLatest, worthOf, type Books, type Command } from './participant';
 import { ORDER_SAGA } from './plan';
 
@@ -106,7 +106,7 @@ describe('readers', () => {
 
 describe('choreography', () => {
   const told = (step: number, undo: boolean, answer: 'done' | 'refused') => {
-    const news = newsAfter(ORDER_SAGA, { saga: 1, step, undo }, answer);
+    const news = nextEvent(ORDER_SAGA, { saga: 1, step, undo }, answer);
     return news === null ? '' : `${news.undo ? 'undo' : 'do'} ${ORDER_SAGA[news.step].id}`;
   };
 

@@ -1,11 +1,11 @@
 /** The detail view of an orchestrator: the steps of one order. It lends the buyer's phone to its clients. */
-import { hasEnded, ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
+import { ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
 import type { Arrow } from '../../serving/details/arrows';
-import { defineDetail, type Lent, type Period, type Watched } from '../../serving/details/contract';
+import { defineDetail, type Lent, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList, type LogStep } from '../../serving/details/log';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { SAGA_ORCHESTRATOR } from '../kinds';
-import { holdingAt, orderSeen, type SeenOrder } from '../order-seen';
+import { holdingAt, orchestratedOrder, orderSeen, periodOf, type SeenOrder } from '../order-seen';
 import { taskOf } from '../wording';
 
 const LOOKS: Readonly<Record<StepState, Pick<LogEntry, 'state' | 'end'>>> = {
@@ -48,7 +48,7 @@ function isDoneUnheard(at: number, order: SeenOrder, seen: Watched): boolean {
 }
 
 function steps(seen: Watched<Record<string, unknown>>): LogList {
-  const order = orderSeen(seen);
+  const order = orchestratedOrder(seen);
   const states = order?.saga.steps ?? [];
   const entries = states.slice(0, states.indexOf('refused') + 1 || undefined).map((state, at): LogEntry => ({
     at,
@@ -97,11 +97,6 @@ function fateOf(order: SeenOrder, seen: Watched): [ScreenItem, Screen['verdict']
   ];
 }
 
-function period(seen: Watched): Period | undefined {
-  const saga = orderSeen(seen)?.saga;
-  return saga && { fromUs: saga.beganAtUs, ...(hasEnded(saga) && { untilUs: saga.endedAtUs }) };
-}
-
 function buyer(seen: Watched): Lent {
   const order = orderSeen(seen);
   const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one buyer', items: [] };
@@ -111,12 +106,12 @@ function buyer(seen: Watched): Lent {
   const small = isOff ? 'no delivery' : isConfirmed(order, seen) ? 'confirmed' : 'pending';
   const [money, verdict] = fateOf(order, seen);
   const items = [{ form: 'row', text: `Order ${id}`, small } as const, money];
-  return { said: NO_NUMBER, widgets: [{ ...empty, items, verdict }], period: period(seen) };
+  return { said: NO_NUMBER, widgets: [{ ...empty, items, verdict }], period: periodOf(order) };
 }
 
 /** The steps up to a refusal in their order, and then their undos on the way back. */
 function arrows(seen: Watched<Record<string, unknown>>): Arrow[] {
-  const shown = orderSeen(seen);
+  const shown = orchestratedOrder(seen);
   if (!shown) return [];
   const states = shown.saga.steps;
   const refused = states.indexOf('refused');
@@ -140,7 +135,7 @@ function arrows(seen: Watched<Record<string, unknown>>): Arrow[] {
 }
 
 function follows(seen: Watched): string | undefined {
-  const order = orderSeen(seen);
+  const order = orchestratedOrder(seen);
   return order && `order ${order.saga.id} for ${order.price}`;
 }
 
@@ -151,5 +146,5 @@ export const detail = defineDetail({
   lends: { buyer },
   arrows,
   follows,
-  period,
+  period: (seen) => periodOf(orchestratedOrder(seen)),
 });

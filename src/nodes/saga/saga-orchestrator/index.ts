@@ -313,6 +313,7 @@ export const kind = defineNode({
         stays: true,
       },
       { metric: 'underway', one: 'order is open', many: 'orders are open' },
+      { metric: 'sagasCompensated', one: 'order was compensated', many: 'orders were compensated' },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks' },

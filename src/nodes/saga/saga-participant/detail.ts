@@ -1,9 +1,11 @@
-/** The detail view of a participant: what it holds for one order, and what has become of that. */
+/** The detail view of a participant: what it holds for one order, and the events that it has sent about it. */
 import { ORDER_SAGA } from '../../../patterns/saga/index';
+import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogRows, type LogStep } from '../../serving/details/log';
+import { participantOf } from '../choreographed-orders';
 import { SAGA_PARTICIPANT } from '../kinds';
-import { holdingAt, orderSeen, type SeenOrder } from '../order-seen';
+import { holdingAt, isChoreographed, orderSeen, periodOf, type SeenOrder } from '../order-seen';
 
 /** What each service handles, and the words for taking, settling and undoing it. */
 const WORDS: Readonly<
@@ -50,8 +52,51 @@ function holding(seen: Watched<{ role: string }>): LogRows {
   return { is: 'log', form: 'row', group: 'order', rows: [{ entries }], most: 2 };
 }
 
+/** An event is named after what its sender has done in this step. */
+function eventName(step: number, outcome: 'done' | 'refused' | 'undone'): string {
+  const { at, does } = ORDER_SAGA[step];
+  const [thing, taken, settled, undone] = WORDS[at];
+  const verb = { done: does === 'settle' ? settled : taken, refused: 'rejected', undone }[outcome];
+  return `${thing || 'money'} ${verb}|${verb}`;
+}
+
+const IN_FLIGHT: Partial<Arrow> = { fate: 'on-its-way' };
+const ESCALATED: Partial<Arrow> = { fate: 'lost', look: 'wrong', note: 'all attempts failed|gave up' };
+
+/** The events that this participant has sent about a choreographed order. */
+function arrows(seen: Watched<{ role: string }>): Arrow[] {
+  const steps = (isChoreographed(seen) ? orderSeen(seen)?.saga.steps : undefined) ?? [];
+  const refused = steps.indexOf('refused');
+  const eventTo = (step: number, label: Omit<Arrow, 'from' | 'to'>): Arrow[] => {
+    const receiver = participantOf(seen.world.nodes, ORDER_SAGA[step].at);
+    return receiver ? [{ from: seen.node.id, to: receiver.id, note: 'event', ...label }] : [];
+  };
+  const forward = (step: number): Arrow[] => {
+    const next = steps.at(step + 1) ?? 'waiting';
+    if (next === 'waiting') return [];
+    const fate = next === 'running' ? IN_FLIGHT : next === 'stuck' && refused < 0 ? ESCALATED : {};
+    return eventTo(step + 1, { text: eventName(step, 'done'), look: 'asks', order: step + 1, ...fate });
+  };
+  const backward = (step: number): Arrow[] => {
+    const [own, previous] = [steps[step], steps[step - 1]];
+    if (step === 0 || previous === 'done' || (own !== 'refused' && own !== 'undone')) return [];
+    const fate = previous === 'undoing' ? IN_FLIGHT : previous === 'stuck' ? ESCALATED : {};
+    return eventTo(step - 1, {
+      text: eventName(step, own),
+      look: 'repeat',
+      order: 2 * refused + 1 - step,
+      ...fate,
+    });
+  };
+  return steps.flatMap((_, step) =>
+    ORDER_SAGA[step].at === seen.params.role ? [...forward(step), ...backward(step)] : [],
+  );
+}
+
 export const detail = defineDetail({
   kind: SAGA_PARTICIPANT,
   head: () => ({ said: NO_NUMBER }),
   lasting: { holding },
+  arrows,
+  period: (seen) => (isChoreographed(seen) ? periodOf(orderSeen(seen)) : undefined),
 });

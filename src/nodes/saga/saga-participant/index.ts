@@ -5,7 +5,7 @@
 import { defineNode, murmur3, type Asked, type NodeId, type Received } from '../../../kernel/index';
 import {
   isDirty,
-  newsAfter,
+  nextEvent,
   ORDER_SAGA,
   perform,
   readLatest,
@@ -115,7 +115,7 @@ function book(
   const performed = perform(books, params, command, refuses, ctx.nowUs);
   note(ctx, state, told, performed, isNew, choreographed);
   const goesOn = choreographed && (performed.effect || isNew);
-  const news = goesOn ? newsAfter(ORDER_SAGA, told, performed.answer) : undefined;
+  const news = goesOn ? nextEvent(ORDER_SAGA, told, performed.answer) : undefined;
   if (news?.undo && !params.compensates) ctx.count('abandoned');
   else if (news) tell(ctx, state, news, told.order);
   else if (goesOn) observeEnd(ctx, state, told.saga);
@@ -209,9 +209,11 @@ export const kind = defineNode({
   steps,
   narration: {
     whileGone: withoutService,
+    events: [{ metric: 'refusals', one: 'order was rejected', many: 'orders were rejected' }],
     impact: [
       {
         metric: 'abandoned',
+        plus: 'parked',
         one: 'order was left incomplete',
         many: 'orders were left incomplete',
         stays: true,
@@ -222,6 +224,8 @@ export const kind = defineNode({
         many: 'orders need manual intervention',
         stays: true,
       },
+      { metric: 'sagasCompensated', one: 'order was compensated', many: 'orders were compensated' },
+      { metric: 'outbox', one: 'event waits to be acknowledged', many: 'events wait to be acknowledged' },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks' },
