@@ -2,6 +2,7 @@
 import type { Input } from '../kernel/input';
 import { releasedRevision } from '../labs/index';
 import { currentBranch } from '../run/history/log';
+import { changesAnyOf, inputsWithout } from '../run/sweep/held-knobs';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { Axis } from '../scenario/axis';
 import { buildModel } from '../scenario/build';
@@ -33,7 +34,9 @@ export function readPlan(
   const moment = recorded?.moment;
   const { input = [] } = options;
   const knobs = readKnobs(host, scenario, options.set ?? []);
-  const done = moment ? currentBranch(moment.log).inputs.filter(({ muted }) => !muted) : [];
+  const varied = axes.map(({ target }) => target);
+  const logged = moment ? currentBranch(moment.log).inputs.filter(({ muted }) => !muted) : [];
+  const done = inputsWithout(scenario, logged, varied);
   const plan = {
     lab: nameOf(found),
     scenario,
@@ -46,6 +49,10 @@ export function readPlan(
     // A recording at time 0 has no run to report, so the default length is used. But code can fail at its start.
     untilUs: readUntil(options.until, moment?.program ? moment.us : moment?.us || DEFAULT_UNTIL_US),
   };
+  // A typed input is kept: it is the way to vary only the initial value.
+  for (const one of plan.inputs)
+    if (changesAnyOf(scenario, one, varied))
+      host.note(`The input "${formatInput(one)}" overrides a varied setting in every run.`);
   const notes = notesOn(host.catalogue, plan, { inputs: input, knobs: Object.keys(knobs) });
   for (const one of new Set([...notes, ...lacksIn(host.catalogue, found, plan)])) host.note(one);
   return plan;

@@ -241,6 +241,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'run/search/seeds',
     // The plan of a sweep, and the meaning of its numbers.
     'run/sweep/sweep-plan',
+    'run/sweep/held-knobs',
     'run/sweep/figures',
     'run/sweep/statistics',
     'scenario/axis',

@@ -1,9 +1,10 @@
 /** The plan for background runs: the current run or the pinned run, with other seeds. */
 import type { RunSpec, SweepPlan } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
+import { inputsWithout, knobsWithout } from '../../../run/sweep/held-knobs';
 import type { Axis } from '../../../scenario/axis';
 
-/** A sweep that repeats a run with all its inputs. */
+/** A sweep that repeats a run with its inputs, except those that change a varied setting. */
 export function sweepPlanFor(
   spec: RunSpec,
   axes: readonly Axis[],
@@ -11,15 +12,15 @@ export function sweepPlanFor(
   untilUs: number,
 ): SweepPlan {
   const { scenario, knobs, log } = spec;
-  const varied = new Set(axes.map(({ target }) => target));
+  const varied = axes.map(({ target }) => target);
   return {
     lab: '',
     scenario,
     invariants: [],
-    knobs: Object.fromEntries(Object.entries(knobs).filter(([target]) => !varied.has(target))),
+    knobs: knobsWithout(scenario, knobs, varied),
     axes,
     seeds,
-    inputs: currentBranch(log).inputs,
+    inputs: inputsWithout(scenario, currentBranch(log).inputs, varied),
     inputWords: [],
     untilUs,
   };

@@ -5,7 +5,7 @@ import { fileStem } from '../../../scenario/file-names';
 import { Button } from '../../../ui/button';
 import { csvText } from '../../charts/csv';
 import { unitOfFigure } from '../../charts/units';
-import { pointsOf, sweepRows, useSweep, type Sweep } from './sweeps';
+import { defaultFigure, pointsOf, sweepRows, useSweep, type Sweep } from './sweeps';
 import { saveBlob } from '../../../ui/save-file';
 import { useLab } from '../../state/run/store';
 import { SweepForm } from './form';
@@ -28,7 +28,7 @@ export function View() {
 }
 
 function Result({ sweep }: { sweep: Sweep }) {
-  const [metricIndex, setMetricIndex] = useState(0);
+  const [metricIndex, setMetricIndex] = useState(() => defaultFigure(sweep));
   const [asTable, setAsTable] = useState(false);
   const charts = useLab((state) => state.lab?.charts);
   const selectedMetric = sweep.figures[metricIndex] ?? sweep.figures[0];

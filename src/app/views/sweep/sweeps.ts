@@ -94,7 +94,7 @@ export function sizeErrorOf({ axes, seeds, untilSec }: SweepSettings): string | 
   return null;
 }
 
-/** Starts a sweep of the current run with all its inputs. */
+/** Starts a sweep of the current run. The varied settings hold throughout each of its runs. */
 export async function startSweep(settings: SweepSettings): Promise<void> {
   const { spec, log, lab, labId } = useLab.getState();
   if (!spec || !log || !lab) return;
@@ -156,18 +156,38 @@ export interface SweepPoint {
   spread: SampleStatistics;
 }
 
-/** All points of a sweep with the spread of one figure. */
-export function pointsOf({ plan, results }: Sweep, figure: number): SweepPoint[] {
+/** The figure that is shown first: p99, since the median hides a fault that slows only some requests. */
+export function defaultFigure({ figures }: Pick<Sweep, 'figures'>): number {
+  return Math.max(
+    0,
+    figures.findIndex((figure) => 'signal' in figure && figure.signal === 'p99Ms'),
+  );
+}
+
+/**
+ * All points of a sweep with the spread of one figure. The options of a single choice are sorted by it: from the lowest,
+ * unless more is better.
+ */
+export function pointsOf(
+  { plan, results, figures }: Pick<Sweep, 'plan' | 'results' | 'figures'>,
+  figure: number,
+): SweepPoint[] {
   const seeds = seedCount(plan);
-  return Array.from({ length: pointCount(plan) }, (_, number) => {
+  const points = Array.from({ length: pointCount(plan) }, (_, number) => {
     const runs = results.slice(number * seeds, (number + 1) * seeds);
     const varied = variedKnobsAt(plan, number);
     return {
       number,
       values: plan.axes.map(({ target }) => varied[target] ?? ''),
-      spread: sampleStatistics(runs.flatMap((figures) => (figures ? [figures[figure] ?? NaN] : []))),
+      spread: sampleStatistics(runs.flatMap((values) => (values ? [values[figure] ?? NaN] : []))),
     };
   });
+  if (plan.axes.length > 1 || typeof points[0]?.values[0] === 'number') return points;
+  const shown = figures[figure];
+  const sign = shown && 'better' in shown && shown.better === 'more' ? -1 : 1;
+  const rankOf = ({ spread }: SweepPoint): number =>
+    spread.count > 0 ? sign * spread.mean : Number.MAX_VALUE;
+  return points.sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** Opens the first run of a point from its start. Undo returns to the previous run. */
