@@ -136,14 +136,26 @@ async function forecastMs(stage: Stage, lab: string): Promise<number | null> {
 
 /** The first forecast in each lab, while it plays. The median lab is judged. */
 export function firstForecast(stage: Stage): SingleRow {
+  return medianLabRow(stage, 'page: first forecast, median lab', FORECAST.withinMs, (id) =>
+    forecastMs(stage, id),
+  );
+}
+
+/** @param timeIn gives the milliseconds that something takes in a lab, or null if the lab does not have it */
+export function medianLabRow(
+  stage: Stage,
+  name: string,
+  withinMs: number,
+  timeIn: (id: string) => Promise<number | null>,
+): SingleRow {
   return scaledRow(stage, {
-    name: 'page: first forecast, median lab',
-    goal: `< ${FORECAST.withinMs} ms`,
+    name,
+    goal: `< ${withinMs} ms`,
     simjs: FAST,
     measure: async () => {
       const labs: { id: string; ms: number }[] = [];
       for (const { id } of labEntries) {
-        const ms = await forecastMs(stage, id);
+        const ms = await timeIn(id);
         if (ms !== null) labs.push({ id, ms });
       }
       return labs.sort((a, b) => b.ms - a.ms);
@@ -155,7 +167,7 @@ export function firstForecast(stage: Stage): SingleRow {
         says: `${ms.toFixed(0)} ms of ${labs.length} labs; slowest: ${all[0]}`,
         scaled: `${(ms * faster).toFixed(0)} ms`,
         all,
-        met: ms * faster < FORECAST.withinMs,
+        met: ms * faster < withinMs,
       };
     },
   });

@@ -19,6 +19,7 @@ import type { PairRow, SingleRow } from './row';
 import { FAST, figureRow, SLOW, type Goal } from './scale';
 import { sizes } from './sizes';
 import { talkCuts } from './talk-row';
+import { variantTables } from './variants-row';
 
 const SEEK_RUNS = 3;
 /** The lowest speed of a worker in Chromium, as a ratio to Node. */
@@ -69,6 +70,7 @@ export function singleRows(stage: Stage): SingleRow[] {
     beliefMatrix(stage),
     movingCharts(stage),
     firstForecast(stage),
+    variantTables(stage),
     talkCuts(stage),
     ...openedCards(stage),
     longTasks(stage),

@@ -39,6 +39,7 @@ import type { ChartRange, RowRequests, Signals } from './charts';
 import type { Frame, Position, RunId, Still } from './frame';
 import type { RunDescription } from './opened';
 import type { SpaceTimeData, SpaceTimeQuery } from './space-time';
+import type { VariantJobs } from './variant-jobs';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -66,7 +67,7 @@ interface GuidePlan {
 }
 
 /** Background jobs, which simulate their own runs. `plan` is the configuration that many jobs share. */
-export interface Jobs {
+export interface Jobs extends VariantJobs {
   /** Tries seeds in order, for a short time or up to the first hit. */
   search: { plan: SearchPlan; job: Seeds; result: SeedBlockResult<SearchHit> };
   /** Minimises the faults of a hit. */
@@ -374,6 +375,7 @@ export type { HistoryQuery, HistoryView, OperationView } from '../run/trace/oper
 export type { ActionRequest, RunSpec } from '../run/session';
 export type { ShivizLog } from '../run/trace/shiviz';
 export type { MessageLabel, StepSize, NarratedStep } from '../run/stepping/narrated-step';
+export type { VariantResult, VariantRun } from '../run/sweep/variant-run';
 export type { SweepPlan } from '../run/sweep/sweep-plan';
 export type { Narration, NarrationLink, NarrationPart } from '../run/narration/narration';
 export type { RunSummary } from '../run/metrics/view';

@@ -24,7 +24,8 @@ export function Dialog({
 }: {
   title: string;
   onClose: () => void;
-  isWide?: true;
+  /** With `table`, it is wide enough for many columns. */
+  isWide?: true | 'table';
   /** Its content grows while it is open, so its top edge is fixed and not its centre. */
   isGrowing?: true;
   children: ReactNode;

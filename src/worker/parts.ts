@@ -42,6 +42,7 @@ export const MODULES = {
   searches: new LazyModule(() => import('./searches')),
   resilience: new LazyModule(() => import('./resilience')),
   sweeps: new LazyModule(() => import('./sweeps')),
+  variantRuns: new LazyModule(() => import('./variant-runs')),
   tasks: new LazyModule(() => import('./tasks')),
   longTasks: new LazyModule(() => import('./long-tasks')),
   view: new LazyModule(() => import('../run/metrics/view')),
@@ -65,6 +66,8 @@ export const JOB_MODULES: { [K in JobKind]: LazyModule<Record<K, JobFactory<K>>>
   search: MODULES.searches,
   shrink: MODULES.searches,
   sweep: MODULES.sweeps,
+  lessonFault: MODULES.variantRuns,
+  variantRun: MODULES.variantRuns,
   report: MODULES.resilience,
   // Not in `MODULES`, which a presentation preloads, because no lab needs these three.
   check: new LazyModule(() => import('./checks')),

@@ -6,15 +6,12 @@ import { chartData, type ChartData } from '../run/metrics/charts';
 import type { MeasuredRun } from '../run/metrics/signals';
 import { allWindows } from '../run/metrics/whole-run';
 import { figureValue, figuresOf } from '../run/sweep/figures';
-import { checkSweep, Sweeper } from '../run/sweep/sweep';
+import { checkSweep, SLICE_EVENTS, Sweeper } from '../run/sweep/sweep';
 import { builtIn } from '../scenario/parts';
 import type { SignalScope } from '../scenario/signals';
 import { runInSlices } from './in-slices';
 import type { JobFactory } from './jobs';
 import { LONG_SLICE_MS } from './slices';
-
-/** Number of events between two checks of the clock. */
-const SLICE_EVENTS = 5_000;
 
 /** The chart series that show the range over all runs of a sweep. Ids and labels match those of the standard charts. */
 const RANGE_SERIES = [

@@ -7,7 +7,7 @@ interface Dialogs {
   /**
    * The open dialog. `sides`: partition the network. `trouble`: *Find a failure*. `kept`: saved runs. `film`: video
    * export. `rescue`: the search for mitigations. `guide` and `challenge`: the editors that create one.
-   * `slide`: the slide that was just added. `talk`: the list of slides.
+   * `slide`: the slide that was just added. `talk`: the list of slides. `variants`: *Compare all*.
    */
   open:
     | 'palette'
@@ -24,6 +24,7 @@ interface Dialogs {
     | 'challenge'
     | 'slide'
     | 'talk'
+    | 'variants'
     | null;
   /** The run continues when the dialog is closed. */
   resume: boolean;
@@ -110,6 +111,13 @@ export function openSlideList(): void {
   const resume = useLab.getState().life === 'running';
   controller.pause();
   useDialogs.setState({ open: 'talk', resume });
+}
+
+/** Opens *Compare all*. The run pauses, and resumes afterwards if it was playing and no other was opened. */
+export function openVariantTable(): void {
+  const resume = useLab.getState().life === 'running';
+  controller.pause();
+  useDialogs.setState({ open: 'variants', resume });
 }
 
 export function openChallengeMaker(): void {

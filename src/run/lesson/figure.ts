@@ -13,7 +13,10 @@ export function sumOfGauges(session: Session, pattern: string): number {
  * Starts measuring a figure at the playhead.
  * @returns a function that gives its value so far. The `max` of a gauge is sampled at each call, so call it regularly
  */
-export function startMeasuringFigure(session: Session, { stat, metric }: Omit<Figure, 'says'>): () => number {
+export function startMeasuringFigure(
+  session: Pick<Session, 'model' | 'sim' | 'playheadUs'>,
+  { stat, metric }: Omit<Figure, 'says'>,
+): () => number {
   const { model, sim, playheadUs: fromUs } = session;
   if (stat === 'broken') {
     const index = model.invariants.findIndex(({ id }) => id === metric);

@@ -125,7 +125,7 @@ function injectInput(session: Session, { action, target, args, atUs, untilUs }: 
   session.act({ action, target, args, lastsUs: untilUs === null ? undefined : untilUs - atUs });
 }
 
-function violatedInvariants({ model, sim }: Session): string[] {
+export function violatedInvariants({ model, sim }: Pick<Session, 'model' | 'sim'>): string[] {
   return model.invariants.flatMap(({ id }, index) =>
     sim.world.invariants[index].brokenAtUs < 0 ? [] : [id],
   );

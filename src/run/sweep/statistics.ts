@@ -22,7 +22,7 @@ export interface SampleStatistics {
  * This needs numbers that are about normally distributed, or many of them.
  */
 export function sampleStatistics(numbers: readonly number[]): SampleStatistics {
-  const values = Float64Array.from(numbers.filter((value) => !Number.isNaN(value))).sort();
+  const values = sortedValues(numbers);
   const count = values.length;
   const mean = count > 0 ? sumOf(values) / count : NaN;
   // Computed from the mean in a second pass, because the difference of two large sums would lose all digits.
@@ -30,6 +30,16 @@ export function sampleStatistics(numbers: readonly number[]): SampleStatistics {
     count > 1 ? Math.sqrt(sumOf(values.map((x) => (x - mean) * (x - mean))) / (count - 1)) : NaN;
   const margin = count > 1 ? (studentFactor(count - 1) * deviation) / Math.sqrt(count) : NaN;
   return { count, mean, deviation, margin, p5: quantileOf(values, 0.05), p95: quantileOf(values, 0.95) };
+}
+
+/** The least and the greatest of some numbers, without NaN values. Both are NaN when there is no other. */
+export function sampleRange(numbers: readonly number[]): { min: number; max: number } {
+  const values = sortedValues(numbers);
+  return { min: values.at(0) ?? NaN, max: values.at(-1) ?? NaN };
+}
+
+function sortedValues(numbers: readonly number[]): Float64Array {
+  return Float64Array.from(numbers.filter((value) => !Number.isNaN(value))).sort();
 }
 
 function sumOf(values: Float64Array): number {

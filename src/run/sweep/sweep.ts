@@ -10,6 +10,8 @@ import { summarise, type RunSummary, type SummarySource } from '../metrics/view'
 
 const MAX_POINTS = 10_000;
 const MAX_RUNS = 10_000_000;
+/** Number of events between two checks of the clock, for a run in slices. */
+export const SLICE_EVENTS = 5_000;
 
 /** All knobs of a point: first those that are the same in all runs, then the varied ones. */
 function knobsAt(plan: SweepPlan, point: number): KnobValues {
@@ -64,8 +66,8 @@ export interface SweepRunResult {
 /** A run of a sweep that is not finished. */
 export interface RunInProgress {
   run: SummarySource;
-  /** Handles at most this many events. @returns whether the run has ended */
-  goOn(limit?: number): boolean;
+  /** Handles at most this many events. @returns whether the run has reached `toUs`, by default its end */
+  goOn(limit?: number, toUs?: number): boolean;
   /** The result of the run, once it has ended. */
   result(): SweepRunResult;
 }
@@ -115,9 +117,10 @@ export class Sweeper {
     const source = { model, sim, playheadUs: plan.untilUs, spec: { seed, knobs: knobsAt(plan, point) } };
     return {
       run: source,
-      goOn: (limit = Infinity) => {
-        sim.advance(plan.untilUs, limit);
-        return sim.nextUs() > plan.untilUs;
+      goOn: (limit = Infinity, toUs = plan.untilUs) => {
+        source.playheadUs = toUs;
+        sim.advance(toUs, limit);
+        return sim.nextUs() > toUs;
       },
       result: () => ({
         summary: summarise(source, plan.lab, plan.inputWords),

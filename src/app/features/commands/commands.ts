@@ -5,6 +5,7 @@ import type { NodeDetails } from '../../../protocol/messages';
 import { OWN_LAB } from '../../../scenario/types';
 import { requestFit } from '../../diagram/canvas/fit';
 import { compareCommands, compareEntry } from '../compare/compare-commands';
+import { compareAllCommand } from '../variants/compare-command';
 import { armTool, disarmTool, useFaultTool } from '../../state/actions/fault-tool';
 import { formatSpeed } from '../../../ui/format';
 import { guideCommands } from '../guide/guide-commands';
@@ -118,6 +119,7 @@ export function allCommands(state: LabState, details: ReadonlyMap<string, NodeDe
     ...exportCommands(state),
     ...viewCommands(state),
     compareEntry(state),
+    ...[compareAllCommand(state) ?? []].flat(),
     ...pageCommands(state),
     ...labCommands(state),
     ...selectCommands(state),

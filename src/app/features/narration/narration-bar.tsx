@@ -10,6 +10,7 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { LessonButton } from '../lesson/lesson-button';
 import { LessonSteps } from '../lesson/lesson-steps';
+import { CompareAllButton } from '../variants/compare-button';
 import { offeredFault } from '../variants/fault';
 import { VariantFaultButton } from '../variants/fault-button';
 import { useInvitation } from '../../state/lesson/invitation';
@@ -137,7 +138,7 @@ function MainButton() {
   if (isOnLesson) return <LessonButton />;
   if (isOffered && fault) return <VariantFaultButton fault={fault} />;
   if (!isHealed) return <HealButton />;
-  return !isOffered && <BreakButton />;
+  return isOffered ? <CompareAllButton /> : <BreakButton />;
 }
 
 /**

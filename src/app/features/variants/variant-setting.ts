@@ -7,6 +7,7 @@ import { chooseVariant, currentVariant, inputsFor, needsReplay } from '../../sta
 import type { Setting } from '../../state/run/forecast';
 import { knobSpec } from '../../state/run/knob-spec';
 import { knobValue, useLab, type LabState } from '../../state/run/store';
+import { COMPARE_ALL } from './compare-command';
 
 /** The name for settings that select no variant: that of an option which only Settings has, if there is one. */
 function otherTitleOf(state: LabState, { list, otherTitle = 'Custom' }: Variants): string {
@@ -48,7 +49,7 @@ export function variantSetting(state: LabState): (Setting & { target: string }) 
       default: '',
     },
     value: current?.id ?? otherTitleOf(state, variants),
-    commands: [],
+    commands: [COMPARE_ALL],
     problem: () => null,
     turn: (id) => {
       const variant = withId(id);

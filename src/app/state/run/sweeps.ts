@@ -62,15 +62,23 @@ export async function runSweep(
   reportRejections?: (result: SweptRun) => void,
 ): Promise<void> {
   const threads = await workers.open('sweep', { ...job.plan, charts: job.charts, lines: job.lines });
-  const runs = runCount(job.plan);
-  let nextIndex = 0;
-  const drainQueue = async (thread: (index: number) => Promise<SweptRun>): Promise<void> => {
-    while (nextIndex < runs) {
-      const index = nextIndex++;
-      const result = await thread(index);
-      reportRejections?.(result);
-      job.take(result, index);
-    }
-  };
-  await Promise.all(threads.map(drainQueue));
+  const indices = Array.from({ length: runCount(job.plan) }, (_, index) => index);
+  await shareOut(threads, indices, (result, index) => {
+    reportRejections?.(result);
+    job.take(result, index);
+  });
+}
+
+/** Gives each job to the next free thread. The results arrive in any order. */
+export async function shareOut<J, R>(
+  threads: readonly ((job: J) => Promise<R>)[],
+  jobs: readonly J[],
+  take: (result: R, index: number) => void,
+): Promise<void> {
+  const queue = jobs.entries();
+  await Promise.all(
+    threads.map(async (thread) => {
+      for (const [index, job] of queue) take(await thread(job), index);
+    }),
+  );
 }

@@ -1,0 +1,140 @@
+/** The table of variants as text, which the dialog draws and copies. */
+import type { Jobs, VariantResult, VariantRun } from '../../../../protocol/messages';
+import { sampleRange, sampleStatistics } from '../../../../run/sweep/statistics';
+import type { Variant } from '../../../../scenario/variants';
+import { splitTarget } from '../../../state/run/store';
+import { columnsOf, isBest, type Column } from './columns';
+import { describeMethod, describeFaults } from './heading';
+import { SEED_COUNT, type TablePlan } from './plan';
+import { roleOf, type Input, type OpenLab } from './user-run';
+
+/** The results so far, row after row and within a row by seed. */
+export type Results = readonly (Jobs['variantRun']['result'] | undefined)[];
+
+interface Cell {
+  mean: string;
+  /** Empty if all seeds agree. */
+  range: string;
+  isBest: boolean;
+}
+
+export interface Row {
+  variant: Variant;
+  /** Empty until all its seeds have run. */
+  cells: Cell[];
+  violated: string[];
+  /** Why the row is not ranked, or has no numbers. */
+  note: string;
+  /** Its run with the first seed. */
+  run?: VariantRun;
+}
+
+export interface Table {
+  faults: string;
+  method: string;
+  /** The titles of all columns. */
+  head: string[];
+  rows: Row[];
+  isComplete: boolean;
+}
+
+export const LEGEND = `Mean and range of ${SEED_COUNT} seeds. A value is marked best only if its range overlaps no other.`;
+
+function cellOf(column: Column, results: readonly VariantResult[]): Omit<Cell, 'isBest'> {
+  const values = results.map(column.read);
+  const { min, max } = sampleRange(values);
+  const [low, high] = [column.format(min), column.format(max)];
+  const [number = '', unit] = low.split(' ');
+  return {
+    mean: column.format(sampleStatistics(values).mean),
+    range: low === high ? '' : `${unit === high.split(' ')[1] ? number : low}–${high}`,
+  };
+}
+
+function violationsOf({ opened }: OpenLab, results: readonly VariantResult[]): string[] {
+  return opened.invariants.flatMap(({ id, title }) => {
+    const count = results.filter(({ violated }) => violated.includes(id)).length;
+    if (count === 0) return [];
+    return count < results.length ? `${title} (${count} of ${results.length} seeds)` : title;
+  });
+}
+
+function targetName({ action, target }: Input): string {
+  if (action === 'partition') return 'the partitioned links';
+  return action === 'set'
+    ? splitTarget(target)[0]
+    : target.replace(/#.*/, '').replace('<->', ' ↔ ').replace('->', ' → ');
+}
+
+/** The faults that reach a variant with none of its seeds. */
+function missedFaults(faults: readonly Input[], results: readonly VariantResult[]): Input[] {
+  return faults.filter(({ id }) =>
+    results.every(({ unused, rejected }) => unused.includes(id) || id in rejected),
+  );
+}
+
+function whyNotRanked(missed: readonly Input[], { unused, rejected }: VariantResult): string {
+  const names = new Set(missed.filter(({ id }) => unused.includes(id)).map(targetName));
+  return `Not ranked: ${names.size > 0 ? `does not use ${[...names].join(', ')}.` : (rejected[missed[0]?.id ?? ''] ?? '')}`;
+}
+
+export function tableOf(state: OpenLab, plan: TablePlan | null, all: Results): Table {
+  const { title = '', list = [] } = state.lesson.variants ?? {};
+  const faults = plan?.rows[0]?.[0]?.inputs.filter((input) => roleOf(state, input) === 'fault') ?? [];
+  const measured = list.map((variant, index) => {
+    const ended = all.slice(index * SEED_COUNT, (index + 1) * SEED_COUNT).filter((one) => one !== undefined);
+    const succeeded = ended.filter((one) => 'signals' in one);
+    const results = succeeded.length === SEED_COUNT ? succeeded : [];
+    const problem = ended.find((one) => 'problem' in one)?.problem;
+    return { variant, results, problem, missed: missedFaults(faults, results), run: plan?.rows[index]?.[0] };
+  });
+  const isComplete = all.filter(Boolean).length === list.length * SEED_COUNT;
+  // By count, so that systems side by side are ranked if each has got a fault of its own.
+  const fewestMissed = Math.min(faults.length - 1, ...measured.map(({ missed }) => missed.length));
+  const ranked = measured.filter(({ missed }) => missed.length === fewestMissed);
+  const columns = columnsOf(
+    state,
+    measured.flatMap(({ results }) => results),
+  );
+  const rows = measured.map((row): Row => {
+    const { variant, results, problem, missed, run } = row;
+    const [first] = results;
+    if (!first) return { variant, cells: [], violated: [], note: problem ? `Could not run: ${problem}` : '' };
+    const isRanked = ranked.includes(row);
+    const rivals = isComplete && isRanked ? ranked.flatMap((one) => (one === row ? [] : one.results)) : [];
+    return {
+      variant,
+      cells: columns.map((column) => ({
+        ...cellOf(column, results),
+        isBest: isBest(column, results, rivals),
+      })),
+      violated: violationsOf(state, results),
+      note: isRanked ? '' : whyNotRanked(missed, first),
+      run,
+    };
+  });
+  return {
+    faults: plan ? describeFaults(state, plan) : '',
+    method: plan ? describeMethod(state, plan) : '',
+    head: [title, ...columns.map((column) => column.title), 'Violated invariants'],
+    rows,
+    isComplete,
+  };
+}
+
+export function markdownOf({ faults, method, head, rows }: Table): string {
+  const line = (cells: readonly string[]): string =>
+    `| ${head.map((_, i) => cells[i]?.replaceAll('|', '\\|') ?? '').join(' | ')} |`;
+  const body = rows.map(({ variant, cells, violated, note }) =>
+    line([
+      note ? `${variant.title}. ${note}` : variant.title,
+      ...cells.map(
+        (cell) => `${cell.isBest ? `**${cell.mean}** best` : cell.mean}${cell.range && ` (${cell.range})`}`,
+      ),
+      cells.length > 0 ? violated.join('; ') || 'none' : '',
+    ]),
+  );
+  return [`${faults} ${method}`, '', line(head), line(head.map(() => '---')), ...body, '', LEGEND, ''].join(
+    '\n',
+  );
+}
