@@ -22,7 +22,7 @@ describe('list', () => {
     const { out } = await sim('list');
     for (const { id, summary: says } of labEntries) expect(out).toMatch(new RegExp(`${id} +${says}`));
     expect(JSON.parse((await sim('list', '--json')).out)).toEqual(
-      labEntries.map((lab) => ({ ...lab, ...wordsOf(lab.id) })),
+      labEntries.map((lab) => ({ ...lab, ...wordsOf(lab.id), variants: expect.any(Array) as unknown })),
     );
   });
 });

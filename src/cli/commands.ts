@@ -23,6 +23,7 @@ export interface Command {
 const JSON_OUTPUT: Option = ['--json', 'Print JSON.'];
 const SEED: Option = ['--seed <n>', 'The seed. Default: that of the lab or file.'];
 const UNTIL: Option = ['--until <time>', 'The simulated time of a run. Default: 30s.'];
+const VARIANT: Option = ['--variant <id>', 'Start from a variant of the lab. --set applies on top of it.'];
 const SET: Option = ['--set <node>.<name>=<value>', 'Change a setting of a node or group. Repeatable.'];
 const INPUT: Option = ['--input "<time> <action> …"', 'Inject a fault or another action. Repeatable.'];
 const WORKERS: Option = ['--workers <n>', 'Threads. They change no result. Default: one for each core.'];
@@ -38,7 +39,7 @@ const NOTHING = { args: '', most: 0, takes: 'nothing' };
 export const COMMANDS: Readonly<Record<string, Command>> = {
   list: {
     ...NOTHING,
-    summary: 'List the labs, or the outages.',
+    summary: 'List the labs with their variants, or the outages.',
     options: [['--outages', 'List the outages.'], JSON_OUTPUT],
     examples: ['', '--outages --json'],
     runsNothing: true,
@@ -48,11 +49,12 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     summary: 'Simulate a system, and print its metrics and invariants.',
     details: [
       'A file is a scenario, a Mermaid diagram, a recording or a guide. A recording or a link to a moment runs with its own settings, seed and inputs up to that moment, unless an option changes them. A guide runs to its end; run also prints its right answers, and judges its goals with the settings of --set.',
-      'run <lab> --help lists the nodes, settings, actions and outcomes of a lab.',
+      'run <lab> --help lists the variants, nodes, settings, actions and outcomes of a lab.',
     ],
     options: [
       SEED,
       UNTIL,
+      VARIANT,
       SET,
       INPUT,
       JSON_OUTPUT,
@@ -76,6 +78,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     ],
     options: [
       SEED,
+      VARIANT,
       SET,
       [
         '--slo <rate>,<time>[,<time>]',
@@ -107,6 +110,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       ['--faults <n>', 'The highest number of faults in a run. Default: 4.'],
       ['--healed', 'End all faults before the run ends.'],
       ['--until <time>', 'The simulated time of a run. Default: that of the outcome.'],
+      VARIANT,
       SET,
       JSON_OUTPUT,
       ...LINK,
@@ -121,6 +125,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       ['--vary <node>.<name>=<values>', 'Values such as 1,2,5 or 2..6:2. At most twice.'],
       ['--seeds <from>..<to>', 'The seeds of each point. Default: 1..20.'],
       UNTIL,
+      VARIANT,
       SET,
       INPUT,
       WORKERS,

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { labEntries } from '../labs/index';
+import { loadLesson } from '../labs/lessons';
 import { listLabs } from '../library/labs';
 import { UsageError } from '../library/usage-error';
 import { alarmIn, guardThisThread } from '../library/watchdog';
@@ -55,12 +56,13 @@ async function dispatch(words: string[], entry: URL): Promise<void> {
   const host = { catalogue: builtIn, note, thread: entry, saveMemory };
   if (values.version === true) process.stdout.write(`${VERSION}\n`);
   else if (values.help === true && subject !== undefined && isAboutLab(command)) {
-    process.stdout.write(await helpForLab(subject));
+    process.stdout.write(await helpForLab(subject, values.variant));
   } else if (values.help === true || (command === undefined && !isPackage))
     process.stdout.write(command === undefined ? programUsage() : commandUsage(command));
   else if (command === undefined) {
     await servePage(join(dirname(fileURLToPath(entry)), '..', 'page'), readServeOptions(words));
-  } else if (command === 'list') (values.outages === true ? listOutages : list)(values.json === true);
+  } else if (command === 'list' && values.outages === true) listOutages(values.json === true);
+  else if (command === 'list') await list(values.json === true);
   else if (command === 'schema') await printSchema(subject);
   else if (command === 'skill') {
     await loadParts({ nodes: PALETTE }, []);
@@ -94,16 +96,24 @@ function isAboutLab(command: string | undefined): boolean {
   return command === 'run' || command === 'search' || command === 'sweep';
 }
 
-function list(json: boolean): void {
+async function list(json: boolean): Promise<void> {
+  const lessons = new Map(
+    await Promise.all(labEntries.map(async ({ id }) => [id, await loadLesson(id)] as const)),
+  );
+  const all = listLabs((id) => lessons.get(id) ?? null);
   if (json) {
-    process.stdout.write(`${JSON.stringify(listLabs(), null, 2)}\n`);
+    process.stdout.write(`${JSON.stringify(all, null, 2)}\n`);
     return;
   }
   for (const family of FAMILIES) {
-    const labs = labEntries.filter((lab) => lab.family === family.id);
+    const labs = all.filter((lab) => lab.family === family.id);
     if (labs.length === 0) continue;
     process.stdout.write(`${family.title}\n`);
-    for (const lab of labs) process.stdout.write(`  ${lab.id.padEnd(20)} ${lab.summary}\n`);
+    for (const lab of labs) {
+      process.stdout.write(`  ${lab.id.padEnd(20)} ${lab.summary}\n`);
+      const ids = lab.variants.map(({ id }) => id).join(', ');
+      if (ids !== '') process.stdout.write(`  ${''.padEnd(20)} Variants: ${ids}\n`);
+    }
   }
 }
 

@@ -3,6 +3,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isCodeFile } from '../exercises/code-file';
 import { programAsMade } from '../exercises/moment';
 import { INVARIANTS, scenarioOf } from '../exercises/scenario';
+import { loadLesson } from '../labs/lessons';
 import { bytesOf } from '../library/bytes';
 import { ownSubject, scopeOfLab, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
@@ -24,6 +25,7 @@ import { readJson } from '../patterns/reading/json';
 import { readWithKinds } from '../scenario/written/file';
 import { fromMermaid } from '../builder/mermaid/from-mermaid';
 import { mermaidIn } from '../builder/mermaid/sign';
+import { savedVariantProblem } from '../scenario/variant-id';
 import { guessesText } from './guesses';
 import { note } from './note';
 
@@ -122,7 +124,24 @@ async function openRecording(path: string, moment: Moment): Promise<Subject> {
   const made = await labAtRevision(moment, today);
   const { scenario, invariants, outcomes = [], charts } = made ?? today;
   const recorded = { moment, known: made !== null };
-  return { name: path, scenario, invariants, outcomes, charts, scope: scopeOfLab(made ?? today), recorded };
+  const lesson = await loadLesson(moment.lab);
+  const problem = savedVariantProblem(moment, lesson);
+  if (problem !== null) note(problem);
+  const showsVariant = made === today && (moment.variant !== undefined || moment.beat === 0);
+  const variant =
+    showsVariant && lesson?.variants
+      ? { lab: today, lesson, knobs: moment.knobs, id: moment.variant }
+      : undefined;
+  return {
+    name: path,
+    scenario,
+    invariants,
+    outcomes,
+    charts,
+    scope: scopeOfLab(made ?? today),
+    variant,
+    recorded,
+  };
 }
 
 /** A guide is a recording of the run that leads to its last stop. */

@@ -1,17 +1,18 @@
 import { actionSpec, ACTIONS } from '../kernel/input';
 import type { ParamSpec, ParamSpecs } from '../kernel/params';
 import type { Model } from '../kernel/model';
+import { loadLesson } from '../labs/lessons';
 import { outcomesFor } from '../library/search';
 import { buildModel } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
 import { findScenario } from './subject';
 
 /** All settings and actions of a lab, as text. */
-export async function helpForLab(subject: string): Promise<string> {
-  const found = await findScenario(subject);
+export async function helpForLab(subject: string, variant?: string): Promise<string> {
+  const found = await findScenario(subject, variant);
   const { scenario } = found;
-  const model = buildModel(builtIn, scenario);
-  const lines = [scenario.title, '', 'Nodes'];
+  const model = buildModel(builtIn, scenario, found.variant?.knobs);
+  const lines = [scenario.title, ...(await variantLines(found.name)), '', 'Nodes'];
   for (const node of model.nodes) {
     const group = node.group === node.id ? '' : `  in ${node.group}`;
     lines.push(
@@ -29,6 +30,12 @@ export async function helpForLab(subject: string): Promise<string> {
   if (outcomes.length > 0) lines.push('', `Outcomes (search ${subject} --outcome <id>)`);
   for (const { id, title, help } of outcomes) lines.push(`  ${id.padEnd(24)} ${title}. ${help}`);
   return `${lines.join('\n')}\n`;
+}
+
+async function variantLines(labId: string): Promise<string[]> {
+  const list = (await loadLesson(labId))?.variants?.list ?? [];
+  const lines = list.map(({ id, title, summary }) => `  ${id.padEnd(24)} ${title}. ${summary}`);
+  return lines.length > 0 ? ['', 'Variants (--variant <id>)', ...lines] : [];
 }
 
 function kindsByName(model: Model): Map<string, ParamSpecs> {

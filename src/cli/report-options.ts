@@ -8,6 +8,7 @@ import type { LinkWords } from './links';
 
 export interface ReportWords extends LinkWords {
   seed?: string;
+  variant?: string;
   set?: readonly string[];
   limit?: string;
   slo?: string;

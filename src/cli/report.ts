@@ -48,7 +48,7 @@ export async function printReport(host: Host, subject: string, options: ReportWo
   if (options.check === true) process.exitCode = 1;
   const [format, limitMs] = [readFormat(options), readLimit(options.limit)];
   const links = Links.wanted(host, options);
-  const found = await findScenario(subject);
+  const found = await findScenario(subject, options.variant);
   const { invariants, recorded } = found;
   const scenario = withSlo(found.scenario, readSlo(options, found.scenario.slo));
   const knobs = { ...knobsOf(found), ...readKnobs(host, scenario, options.set ?? []) };

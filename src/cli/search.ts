@@ -17,7 +17,7 @@ export async function searchLab(
   options: SearchWords & LinkWords & { json?: boolean },
 ): Promise<void> {
   const links = Links.wanted(host, options);
-  const found = await findScenario(subject);
+  const found = await findScenario(subject, options.variant);
   const { plan, hit, result } = await searchSubject(host, found, options);
   const run = hit && {
     seed: hit.seed,

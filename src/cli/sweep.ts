@@ -3,6 +3,7 @@ import type { Host } from '../library/host';
 import type { Subject } from '../library/subject';
 import { makeRuns, readSweep, type Sweep, type SweepWords } from '../library/sweep';
 import { UsageError } from '../library/usage-error';
+import { scopeOfRun } from '../library/variant';
 import { figureValue, figuresOf } from '../run/sweep/figures';
 import { checkSweep, modelAt } from '../run/sweep/sweep';
 import { runAt, seedCount, variedKnobsAt } from '../run/sweep/sweep-plan';
@@ -18,7 +19,7 @@ export async function sweepLab(
   subject: string,
   options: SweepWords & { json?: boolean },
 ): Promise<void> {
-  const found = await findScenario(subject);
+  const found = await findScenario(subject, options.variant);
   const sweep = readSweep(host, found, options);
   if (sweep.shard && options.json !== true)
     throw new UsageError('--shard needs --json: merge joins the lines of all shards.');
@@ -33,7 +34,8 @@ export async function sweepLab(
 /**
  * Prints the row of each point after its last seed. The table has no hashes and invariants, so the runs leave them out.
  */
-async function printTable(host: Host, sweep: Sweep, { charts, scope = {} }: Subject): Promise<void> {
+async function printTable(host: Host, sweep: Sweep, found: Subject): Promise<void> {
+  const [{ charts }, scope] = [found, scopeOfRun(host.catalogue, found, sweep.plan)];
   const plan = { ...sweep.plan, scope };
   const model = modelAt(host.catalogue, plan, 0);
   const has = {

@@ -40,6 +40,7 @@ function parse(words: string[]) {
         seed: { type: 'string' },
         until: { type: 'string' },
         set: { type: 'string', multiple: true },
+        variant: { type: 'string' },
         vary: { type: 'string', multiple: true },
         input: { type: 'string', multiple: true },
         outcome: { type: 'string' },

@@ -8,6 +8,7 @@ import { readScenario } from '../scenario/written/read';
 import { labCalled, invariantsOfCopy, wholeCatalogue } from './at-hand';
 import { ownSubject, type Subject } from './subject';
 import { UsageError } from './usage-error';
+import { VARIANT_NEEDS_LAB } from './variant';
 
 /** Stands in a result where a lab has its name. */
 export const OWN_NAME = 'scenario';
@@ -62,6 +63,7 @@ const OPTIONS = {
   workers: number,
   until: textLike('30s'),
   seeds: textLike('1..20'),
+  variant: textLike('leaky-bucket'),
   shard: textLike('2/8'),
   outcome: textLike('invariant:no-stale-read'),
   base: textLike('https://example.org/faultline/'),
@@ -138,12 +140,17 @@ export function readSimulate(given: readonly unknown[]): WordsOf<typeof OF_SIMUL
 }
 
 /** A lab by its name, or a checked copy of a scenario. */
-export function readSystem(of: string, system: unknown, invariantIds?: readonly string[]): Subject {
+export function readSystem(
+  of: string,
+  system: unknown,
+  { promises: invariantIds, variant }: Words = {},
+): Subject {
   if (typeof system === 'string') {
     if (invariantIds) throw new UsageError('The option promises is for a scenario: a lab has its own.');
-    return labCalled(system);
+    return labCalled(system, variant);
   }
   fieldsOf(system, `The first argument of ${of}`, 'the name of a lab, or a scenario');
+  if (variant !== undefined) throw new UsageError(VARIANT_NEEDS_LAB);
   const checked = readScenario(wholeCatalogue, system);
   if (!checked.ok) throw new UsageError(checked.problem);
   // No file holds a Map, which the schema would take for an empty object.

@@ -9,9 +9,11 @@ import { labIdOf } from '../labs/outages/index';
 import type { ReleasedLab } from '../labs/released';
 import { loadTools } from '../nodes/own-code/guest/tools-in-node';
 import type { Catalogue } from '../scenario/catalogue';
+import type { Lesson } from '../scenario/lesson';
 import { ownLab } from '../scenario/own-lab';
 import type { Lab, Scenario } from '../scenario/types';
 import { labSubject, noSuchLab, splitName, type Subject } from './subject';
+import { withVariant } from './variant';
 
 const kinds = import.meta.glob<AnyNodeKind>('../nodes/*/*/index.ts', { eager: true, import: 'kind' });
 const invariants = import.meta.glob<AnyInvariant>(['../nodes/*/invariants/*.ts', '!**/*.test.ts'], {
@@ -21,6 +23,10 @@ const invariants = import.meta.glob<AnyInvariant>(['../nodes/*/invariants/*.ts',
 const labs = import.meta.glob<Lab | undefined>(['../labs/*/lab.ts', '../labs/outages/*/lab.ts'], {
   eager: true,
   import: 'lab',
+});
+const lessons = import.meta.glob<Lesson | undefined>('../labs/*/lesson.ts', {
+  eager: true,
+  import: 'lesson',
 });
 const released = import.meta.glob<ReleasedLab | undefined>(
   ['../labs/*/released/*.json', '../labs/outages/*/released/*.json'],
@@ -41,14 +47,19 @@ export const wholeCatalogue: Catalogue = {
   invariant: (id) => invariantsById.get(id),
 };
 
+export function lessonOf(labId: string): Lesson | null {
+  return lessons[`../labs/${labId}/lesson.ts`] ?? null;
+}
+
 /** A lab by its name, as it is today or in a released revision. */
-export function labCalled(name: string): Subject {
+export function labCalled(name: string, variant?: string): Subject {
   const { id, revision = '' } = splitName(name);
   const folder = `../labs/${labIdOf(id)}`;
   const lab = labs[`${folder}/lab.ts`];
   if (!lab || /@.*@/.test(name)) throw noSuchLab(name);
   const stored = released[`${folder}/released/${revisionName(revision)}.json`];
-  return labSubject(name, lab, stored ? asReleased(lab, revision, stored) : null);
+  const subject = labSubject(name, lab, stored ? asReleased(lab, revision, stored) : null);
+  return variant === undefined ? subject : withVariant(subject, lab, lessonOf(id), variant);
 }
 
 /** The invariants that a scenario has from the lab of which it is a copy. */

@@ -192,7 +192,7 @@ describe('wrong input throws a UsageError', () => {
     ['There is no lab called', 'run', 'raft@7cfecfcb@1'],
     ['two arguments at most', 'run', 'raft', {}, {}],
     [
-      'run has no option input; it has seed, until, set, inputs, promises, signals.',
+      'run has no option input; it has seed, until, set, inputs, promises, signals, variant.',
       'run',
       'raft',
       { input: [] },

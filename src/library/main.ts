@@ -2,7 +2,7 @@
 import { tmpdir } from 'node:os';
 import { checkSweep } from '../run/sweep/sweep';
 import { OWN_NAME, readOptions, readSimulate, readSystem } from './arguments';
-import { wholeCatalogue } from './at-hand';
+import { lessonOf, wholeCatalogue } from './at-hand';
 import { CheckFailed } from './check-failed';
 import type { Host } from './host';
 import { listLabs } from './labs';
@@ -41,7 +41,7 @@ const MOST_RUNS = 10_000;
 export function labs(): LabInfo[];
 export function labs(...given: unknown[]): LabInfo[] {
   if (given.length > 0) throw new UsageError('labs takes no arguments.');
-  return printed(listLabs());
+  return printed(listLabs(lessonOf));
 }
 
 /**
@@ -53,8 +53,12 @@ export function run(system: unknown, ...given: unknown[]): RunResult & Noted {
   const { host, noted } = beginCall();
   const endGuard = guardThisThread();
   try {
-    const words = readOptions('run', ['seed', 'until', 'set', 'inputs', 'promises', 'signals'], given);
-    const found = readSystem('run', system, words.promises);
+    const words = readOptions(
+      'run',
+      ['seed', 'until', 'set', 'inputs', 'promises', 'signals', 'variant'],
+      given,
+    );
+    const found = readSystem('run', system, words);
     const { result } = runSubject(host, found, { ...words, input: words.inputs });
     return noted(madeWith(found, printed(result)));
   } catch (error) {
@@ -75,10 +79,10 @@ export async function search(system: unknown, ...given: unknown[]): Promise<Sear
   try {
     const words = readOptions(
       'search',
-      ['outcome', 'seeds', 'shard', 'workers', 'faults', 'healed', 'until', 'set', 'promises'],
+      ['outcome', 'seeds', 'shard', 'workers', 'faults', 'healed', 'until', 'set', 'promises', 'variant'],
       given,
     );
-    const found = readSystem('search', system, words.promises);
+    const found = readSystem('search', system, words);
     if (found.name === OWN_NAME && found.invariants.length === 0)
       throw new UsageError('A scenario has no outcomes to look for without the option promises.');
     return noted((await searchSubject(host, found, words)).result);
@@ -100,10 +104,10 @@ export async function sweep(system: unknown, ...given: unknown[]): Promise<Sweep
   try {
     const words = readOptions(
       'sweep',
-      ['vary', 'seeds', 'until', 'set', 'inputs', 'workers', 'shard', 'promises'],
+      ['vary', 'seeds', 'until', 'set', 'inputs', 'workers', 'shard', 'promises', 'variant'],
       given,
     );
-    const found = readSystem('sweep', system, words.promises);
+    const found = readSystem('sweep', system, words);
     const planned = readSweep(host, found, { ...words, input: words.inputs });
     checkSweep(host.catalogue, planned.plan);
     const { count } = planned.runs;

@@ -14,12 +14,16 @@ interface RunEnd extends Pick<Moment, 'seed' | 'knobs' | 'events'> {
 }
 
 /** What the page needs to run a subject: a lab in some revision, an own system, or the code of an exercise. */
-export function sourceOf(found: Subject): Pick<Moment, 'lab' | 'scenario' | 'program' | 'revision'> {
-  const { name, scenario, charts, recorded } = found;
+export function sourceOf(
+  found: Subject,
+): Pick<Moment, 'lab' | 'scenario' | 'program' | 'revision' | 'beat' | 'variant'> {
+  const { name, scenario, charts, recorded, variant } = found;
   const { lab = labIdOf(splitName(name).id), program, scenario: own } = recorded?.moment ?? {};
   const revision = releasedRevision(scenario) ?? labRevision(found);
   if (program) return { lab, scenario: null, program, revision };
   if (own) return { lab, scenario: own, revision };
+  // With the lesson on offer, the main button has the variant's fault.
+  if (variant) return { lab, scenario: null, revision, beat: 0, variant: variant.id };
   return charts === null ? { lab: OWN_LAB, scenario, revision } : { lab, scenario: null, revision };
 }
 

@@ -17,6 +17,7 @@ import { UsageError } from './usage-error';
 import { onNodes } from '../scenario/targets';
 
 export interface PlanWords {
+  variant?: string;
   until?: string;
   set?: readonly string[];
   input?: readonly string[];
@@ -65,9 +66,9 @@ export function nameOf({ name, scenario, recorded }: Subject): string {
   return revision === null ? recorded.moment.lab : `${recorded.moment.lab}@${revision}`;
 }
 
-/** The knobs of a recording, except those that are varied. */
-export function knobsOf({ recorded }: Subject, axes: readonly Axis[] = []): SweepPlan['knobs'] {
-  const turned = Object.entries(recorded?.moment.knobs ?? {});
+/** The knobs of a recording or a variant, except those that are varied. */
+export function knobsOf({ recorded, variant }: Subject, axes: readonly Axis[] = []): SweepPlan['knobs'] {
+  const turned = Object.entries(recorded?.moment.knobs ?? variant?.knobs ?? {});
   return Object.fromEntries(turned.filter(([knob]) => !axes.some(({ target }) => target === knob)));
 }
 

@@ -12,6 +12,7 @@ import { signalSeries } from './signals';
 import type { Subject } from './subject';
 import { narratedRun } from './narrated-run';
 import type { SignalSeries } from './types';
+import { scopeOfRun } from './variant';
 
 /**
  * A narrated run discards its metrics windows when V8 already counts them as old objects. From about this length on,
@@ -37,7 +38,7 @@ export function runSubject(
   const plan = readPlan(host, found, options, [seed, seed]);
   const isAsRecorded = recorded && ![options.seed, options.until, options.set, options.input].some(Boolean);
   const events = isAsRecorded ? recorded.moment.events || Infinity : Infinity;
-  const scope = found.scope ?? {};
+  const scope = scopeOfRun(host.catalogue, found, plan);
   if (plan.inputs.length > 0 && plan.untilUs > LONG_RUN_US) host.saveMemory?.();
   const { summary, refusals, told: text } = narratedRun(host.catalogue, plan, events, scope);
   // An input without an effect is part of the run, as in the page.

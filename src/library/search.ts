@@ -17,6 +17,7 @@ import type { SearchResult } from './types';
 import { UsageError } from './usage-error';
 
 export interface SearchWords {
+  variant?: string;
   outcome?: string;
   seeds?: string;
   workers?: string;

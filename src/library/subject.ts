@@ -4,6 +4,7 @@ import { outages } from '../labs/outages/index';
 import type { ReleasedLab } from '../labs/released';
 import type { Guide } from '../scenario/guide';
 import type { GuideLab } from '../scenario/guide-goal';
+import type { Lesson } from '../scenario/lesson';
 import type { Moment } from '../scenario/moment';
 import type { Outcome } from '../scenario/outcome';
 import { labRevision } from '../scenario/revision';
@@ -21,6 +22,8 @@ export interface Subject {
   charts: readonly ChartSpec[] | null;
   /** Whose requests the signals count; by default those of all clients. */
   scope?: SignalScope;
+  /** The settings of the variant to start with, and its id where no setting tells it apart. */
+  variant?: { lab: Lab; lesson: Lesson; knobs: Moment['knobs']; id?: string };
   /** The run of a recording, and whether its scenario still exists. */
   recorded?: { moment: Moment; known: boolean };
   guide?: { lab: GuideLab; guide: Guide };

@@ -93,6 +93,8 @@ export interface RunOptions {
   seed?: number;
   /** Simulated time. By default `30s`; in a search, what the outcome needs. */
   until?: string;
+  /** The id of a variant of the lab, such as `leaky-bucket`. `set` applies on top of it. */
+  variant?: string;
   /** Knobs that are turned before the start: `{ 'lb.strategy': 'powerOfTwo' }`. */
   set?: Readonly<Record<string, KnobValue>>;
   /** Faults and other inputs: `['5s crash s1']`. */
@@ -320,4 +322,6 @@ export interface LabInfo {
   keywords: readonly string[];
   products: readonly string[];
   symptoms: readonly string[];
+  /** In the order of the lab's menu; empty when it has none. The option `variant` takes an id. */
+  variants: readonly { id: string; title: string }[];
 }

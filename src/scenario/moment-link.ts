@@ -55,6 +55,7 @@ export function shortMoment(moment: Moment): string {
     y: rest.why,
     f: rest.step && [rest.step.size, rest.step.follows],
     l: rest.code,
+    v: rest.variant,
     o: rest.program ? [rest.program.language, rest.program.source] : scenario,
   });
 }

@@ -105,6 +105,8 @@ export interface Moment {
   step?: { size: 'event' | 'protocol'; follows: string | null };
   /** The Code panel is open. */
   code?: true;
+  /** The id of the variant that is shown, where no setting tells. */
+  variant?: string;
 }
 
 const TARGET_LENGTH = LIMITS.nodes * (LIMITS.idLength + 3);
@@ -208,6 +210,7 @@ export const momentForm = v.strictObject({
     }),
   ),
   code: v.optional(v.literal(true, 'must be true')),
+  variant: v.optional(idText),
 });
 
 /** The type of a moment in files. */

@@ -90,6 +90,7 @@ const runSlideForm = v.strictObject({
   engine: v.optional(ofMoment.engine),
   revision: v.optional(ofMoment.revision),
   knobs: v.optional(ofMoment.knobs),
+  variant: ofMoment.variant,
   seed: v.optional(ofMoment.seed),
   inputs: v.optional(
     listOf(

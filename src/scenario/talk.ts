@@ -29,6 +29,8 @@ export interface RunSlide extends Pick<Stop, 'look' | 'notes' | 'shows'> {
   engine?: number;
   revision?: string;
   knobs?: Moment['knobs'];
+  /** The id of the variant that is shown, where no setting tells. */
+  variant?: string;
   seed?: number;
   /** All inputs up to this moment, and no later one. A text is in the words of the command line: `10s crash s1`. */
   inputs?: readonly (Input | string)[];
@@ -99,6 +101,7 @@ export function slideOfMoment(moment: Moment): RunSlide {
     engine,
     revision,
     knobs,
+    ...(moment.variant !== undefined && { variant: moment.variant }),
     seed,
     inputs: inputs.filter(({ atUs, muted }) => atUs <= us && !muted),
     atSec: us / US_PER_S,
@@ -118,14 +121,14 @@ export function slideOfMoment(moment: Moment): RunSlide {
 
 /** A text that is equal for slides whose runs are the same up to this time. */
 function historyOf(slide: RunSlide, us: number): string {
-  const { lab, scenario, revision, seed, knobs = {} } = slide;
+  const { lab, scenario, revision, seed, variant, knobs = {} } = slide;
   const inputs = slideInputs(slide)
     .filter(({ atUs }) => atUs <= us)
     .map(({ atUs, untilUs, action, target, args }) => {
       return [atUs, untilUs !== null && untilUs <= us ? untilUs : null, action, target, args];
     });
   const settings = Object.entries(knobs).sort(([a], [b]) => (a < b ? -1 : 1));
-  return JSON.stringify([lab, scenario, revision, seed, settings, inputs]);
+  return JSON.stringify([lab, scenario, revision, seed, variant, settings, inputs]);
 }
 
 /** Tells whether a slide is a later moment of the run of another. */

@@ -4,7 +4,7 @@
  */
 import type { ParamValue } from '../kernel/params';
 import type { KnobValues } from './build';
-import type { Counted, Lesson, Trouble } from './lesson';
+import { countedOf, lessonStepsOf, type Counted, type Lesson, type Trouble } from './lesson';
 import type { Lab, Opening } from './types';
 
 /** By knob: its one value, a list of allowed values, or a lower bound. All must hold. */
@@ -139,6 +139,13 @@ export function faultOf(lesson: Lesson, variant?: Variant): VariantFault {
 export function labFigureOf(lesson: Lesson, variant?: Variant): Counted {
   const figure = lesson.variants?.figure ?? ('impact' in lesson ? lesson.impact : lesson.holds.figure);
   return { ...figure, metric: variant?.metric ?? figure.metric };
+}
+
+/** What the lab's chart draws outside the lesson's steps. */
+export function variantFigure(lesson: Lesson, variant?: Variant): Counted | null {
+  const [first] = lessonStepsOf(lesson);
+  const ofLab = lesson.variants?.figure ?? (first && countedOf(lesson, first.id, first.now.figure));
+  return variant?.figure ?? (ofLab ? { ...ofLab, metric: variant?.metric ?? ofLab.metric } : null);
 }
 
 /** A lab's shown functions for a variant: its own first, and none that only other variants have. */

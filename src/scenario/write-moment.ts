@@ -48,10 +48,19 @@ export function writeMoment(moment: Moment): WrittenMoment {
   };
 }
 
-type Optional = Pick<Moment, 'beat' | 'pressUs' | 'chart' | 'why' | 'step' | 'code' | 'program'>;
+type Optional = Pick<Moment, 'beat' | 'pressUs' | 'chart' | 'why' | 'step' | 'code' | 'program' | 'variant'>;
 
 /** The optional fields that a moment has. */
-export function optional({ beat: lessonStep, pressUs, chart, why, step, code, program }: Optional): Optional {
+export function optional({
+  beat: lessonStep,
+  pressUs,
+  chart,
+  why,
+  step,
+  code,
+  program,
+  variant,
+}: Optional): Optional {
   return {
     ...(lessonStep !== undefined && { beat: lessonStep }),
     ...(pressUs !== undefined && { pressUs }),
@@ -60,6 +69,7 @@ export function optional({ beat: lessonStep, pressUs, chart, why, step, code, pr
     ...(step && { step }),
     ...(code && { code }),
     ...(program && { program }),
+    ...(variant !== undefined && { variant }),
   };
 }
 

@@ -224,6 +224,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/former-questions',
     'scenario/lesson',
     'scenario/variants',
+    'scenario/variant-id',
     'scenario/main-knobs',
     'scenario/signal-figures',
     'scenario/signal-format',

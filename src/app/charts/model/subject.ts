@@ -10,7 +10,7 @@ import {
 } from '../../../scenario/lesson';
 import type { StepGrid } from '../../../scenario/signals';
 import type { Lab } from '../../../scenario/types';
-import type { Variant } from '../../../scenario/variants';
+import { variantFigure, type Variant } from '../../../scenario/variants';
 import { runLabelsOf, faultLabelOfStep } from '../../state/lesson/narration';
 
 /** What the lesson chart plots. */
@@ -81,12 +81,6 @@ export function subjectOf(
     firstRun: lessonStep.id === 'break' || showsRoles ? null : firstRun,
   };
   return { figure, showsRoles, step };
-}
-
-function variantFigure(lesson: Lesson, variant?: Variant): Counted | null {
-  const [first] = lessonStepsOf(lesson);
-  const ofLab = lesson.variants?.figure ?? (first && countedOf(lesson, first.id, first.now.figure));
-  return variant?.figure ?? (ofLab ? { ...ofLab, metric: variant?.metric ?? ofLab.metric } : null);
 }
 
 /** The step, unless the playhead has passed its end. */

@@ -1,0 +1,64 @@
+/** Runs a lab as the page does at the address of a variant. */
+import type { SweepPlan } from '../run/sweep/sweep-plan';
+import { buildModel } from '../scenario/build';
+import type { Catalogue } from '../scenario/catalogue';
+import type { Lesson } from '../scenario/lesson';
+import { scopeOf, type SignalScope } from '../scenario/signals';
+import type { Lab } from '../scenario/types';
+import { findVariant } from '../scenario/variant-id';
+import {
+  diagramOf,
+  knobsOfVariant,
+  needsId,
+  variantFigure,
+  variantOf,
+  type KnobReader,
+} from '../scenario/variants';
+import { splitName, type Subject } from './subject';
+import { UsageError } from './usage-error';
+
+export const VARIANT_NEEDS_LAB =
+  'A variant needs the name of a lab: a scenario, a file or a link has its own settings.';
+
+/** @throws UsageError for an unknown id, and for an earlier revision of the lab */
+export function withVariant(subject: Subject, lab: Lab, lesson: Lesson | null, id: string): Subject {
+  const { id: labId, revision = '' } = splitName(subject.name);
+  const found = findVariant(labId, lesson, id);
+  if (!found.ok) throw new UsageError(found.problem);
+  if (!lesson || subject.scenario !== lab.scenario)
+    throw new UsageError(`Only the current revision of ${labId} has variants, so leave out @${revision}.`);
+  const knobs = knobsOfVariant(lesson, found.value);
+  return { ...subject, variant: { lab, lesson, knobs, ...(needsId(found.value) && { id }) } };
+}
+
+/** Whose requests the signals count. As in the page, further settings may turn one variant into another. */
+export function scopeOfRun(
+  catalogue: Catalogue,
+  { variant, scope = {} }: Subject,
+  plan: SweepPlan,
+): SignalScope {
+  if (!variant) return scope;
+  const { lab, lesson, id } = variant;
+  const valueOf = finalSettings(catalogue, plan);
+  const figure = variantFigure(lesson, variantOf(lesson, valueOf, id));
+  return scopeOf(lab, diagramOf(lab, lesson, valueOf, id)?.cards, figure?.metric);
+}
+
+function finalSettings(catalogue: Catalogue, { scenario, knobs, inputs, untilUs }: SweepPlan): KnobReader {
+  const { nodes } = buildModel(catalogue, scenario, knobs);
+  const changes = inputs
+    .filter(
+      (input) => input.action === 'set' && input.atUs <= untilUs && (input.untilUs ?? Infinity) > untilUs,
+    )
+    .sort((a, b) => b.atUs - a.atUs);
+  return (target) => {
+    const [name, param] = target.split('.');
+    const members = nodes.filter(({ id, group }) => id === name || group === name);
+    if (param === 'present') return members.filter(({ present }) => present).length;
+    return (
+      changes.find((input) => input.target === target)?.args[0] ??
+      members.at(0)?.params[param] ??
+      knobs[target]
+    );
+  };
+}
