@@ -15,6 +15,7 @@ import { site } from './src/build/site.ts';
 import { stories } from './src/build/stories/plugin.ts';
 import { storiesLater } from './src/build/stories/steps-later.ts';
 import { exportsAreValues, listsStayFresh, testFiles } from './src/build/unit-tests.ts';
+import { variantNames } from './src/build/variant-names.ts';
 
 const { SITE_URL, FAULTLINE_UNFINISHED } = process.env;
 const { ofWorker, ofPage } = notices();
@@ -44,6 +45,7 @@ export default defineConfig(({ mode, isSsrBuild = false }) => ({
     twins(mode === 'twins' ? undefined : 'serve'),
     labsToRead(),
     kindsAsData(),
+    variantNames(),
     machineSnippets(),
     besideCommandLine(),
     listsStayFresh(),

@@ -22,7 +22,7 @@ export async function catalogue() {
     (card) =>
       loadLab(card.id)?.then(async (lab) => {
         const lesson = await loadLesson(card.id);
-        return { card, lab, isProtocol: lesson !== null && !('cure' in lesson) };
+        return { card, lab, variants: lesson?.variants, isProtocol: lesson !== null && !('cure' in lesson) };
       }) ?? [],
   );
   const told = outages.flatMap((outage) => {

@@ -73,3 +73,8 @@ function decodeOnce(text: string): string {
 export function isTalkAddress(fragment: string): boolean {
   return splitFragment(fragment)[0] === 'talk';
 }
+
+/** The path of a lab, or of one of its variants. */
+export function labPath(labId: string, variantId?: string): string {
+  return variantId === undefined ? `/${labId}` : `/${labId}/variant/${variantId}`;
+}

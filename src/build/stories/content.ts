@@ -5,11 +5,13 @@ import type { Guide } from '../../scenario/guide';
 import type { ShownFunction } from '../../scenario/shown-code';
 import type { Story } from '../../scenario/story';
 import type { Lab } from '../../scenario/types';
+import type { Variants } from '../../scenario/variants';
 import type { Illustrated } from './steps';
 
 export interface LabContent extends Illustrated {
   card: LabEntry;
   lab: Pick<Lab, 'experiments'>;
+  variants?: Variants;
   story: Story;
   /** It takes the place of the story's first sections. */
   essay?: Story;

@@ -74,10 +74,11 @@ const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '');
 
 /** The paths of the playground to which a page may lead. */
 function playground(): Set<string> {
-  const labs = content.labs.flatMap(({ card, lab, steps }) => [
+  const labs = content.labs.flatMap(({ card, lab, steps, variants }) => [
     `#/${card.id}`,
     `#/${card.id}/code`,
     ...steps.map(({ href }) => href),
+    ...(variants?.list ?? []).map(({ id }) => `#/${card.id}/variant/${id}`),
     ...lab.experiments.map(({ id }) => `#/${card.id}/experiment/${id}`),
   ]);
   const outages = content.outages.flatMap(({ outage, steps }) => [
@@ -192,6 +193,7 @@ it('the page of a lab has every line and source of its text, and without an essa
     const links = all(html, / href="([^"]*)"/g);
     const wanted = [
       ...all(markdown, /\]\((https?:(?:[^()]|\([^()]*\))*)\)/g),
+      ...all(markdown, /\]\(#variant:([\w-]+)\)/g).map((id) => `../../#/${card.id}/variant/${id}`),
       ...experiments.map(({ id }) => `../../#/${card.id}/experiment/${id}`),
     ];
     expect(

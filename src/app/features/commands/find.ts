@@ -1,6 +1,8 @@
 /** Finds commands by the text that the user types. */
 import { defaultFilter } from 'cmdk';
-import { searchLabs } from '../search/search';
+import { navigate } from 'wouter/use-hash-location';
+import { searchLabs, type Hit } from '../search/search';
+import { wordsIn } from '../search/terms';
 import type { Command } from '../../state/actions/action';
 import { aliasScore } from './aliases';
 import { SEARCH_ONLY_GROUPS } from './commands';
@@ -18,6 +20,8 @@ const RUN_REPLACING_GROUPS: ReadonlySet<string> = new Set(['Experiments', 'Start
 /** The score given to the best match of the lab search. It ranks below a command with the typed words in its title. */
 const MAX_LAB_SCORE = 0.6;
 const MAX_LAB_RESULTS = 5;
+/** The score of the best lab's variant whose whole title was typed: above the experiments that mention it. */
+const EXACT_VARIANT_SCORE = 0.85;
 
 export interface CommandGroup {
   title: string;
@@ -40,12 +44,12 @@ export function findCommands(commands: readonly Command[], text: string): Comman
     ({ command, score }) =>
       score >= MIN_SCORE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb),
   );
-  const labScoreById = labScores(
-    query,
-    Math.min(MAX_LAB_SCORE, ...verbMatches.map(({ score }) => score * 0.9)),
-  );
+  const maxLabScore = Math.min(MAX_LAB_SCORE, ...verbMatches.map(({ score }) => score * 0.9));
+  const hits = commands.some(({ group }) => group === 'Labs') ? labHits(query, maxLabScore) : [];
+  const labScoreById = new Map(hits.map(({ lab, score }) => [`lab ${lab.id}`, score]));
   const scored = textScores
     .map(({ command, score }) => ({ command, score: Math.max(score, labScoreById.get(command.id) ?? 0) }))
+    .concat(variantResults(hits, query))
     .sort((a, b) => b.score - a.score);
   const threshold = Math.max(MIN_SCORE, (scored[0]?.score ?? 0) * MIN_RELATIVE_SCORE);
   const found = scored.filter(({ score }) => score >= threshold).slice(0, MAX_RESULTS);
@@ -59,12 +63,28 @@ function entryOrChoices(command: Command, query: string): readonly Command[] {
     : [command];
 }
 
-/** Scores by the id of the command that opens a lab. A lab must match most of the words, so `crash s9` finds none. */
-function labScores(query: string, maxScore: number): Map<string, number> {
+/** The matching labs, with scores up to a maximum. A lab must match most of the words, so `crash s9` finds none. */
+function labHits(query: string, maxScore: number): Hit[] {
   const hits = searchLabs(query)
     .filter(({ share }) => share > 0.5)
     .slice(0, MAX_LAB_RESULTS);
-  return new Map(hits.map(({ lab, score }) => [`lab ${lab.id}`, (maxScore * score) / (hits[0]?.score ?? 1)]));
+  return hits.map((hit) => ({ ...hit, score: (maxScore * hit.score) / (hits[0]?.score ?? 1) }));
+}
+
+/** Commands that open the variants of these labs. Those that the query asks for rank just above their lab. */
+function variantResults(hits: readonly Hit[], query: string): { command: Command; score: number }[] {
+  return hits.flatMap(({ lab, variants, score }) =>
+    variants.map(({ title, path, isSpecific }) => {
+      const run = (): void => {
+        navigate(path);
+      };
+      const isExact = path === hits[0]?.target.path && wordsIn(title).join() === wordsIn(query).join();
+      return {
+        command: { id: path, group: 'Labs', title, context: lab.title, run },
+        score: isExact ? EXACT_VARIANT_SCORE : score * (isSpecific ? 1.01 : 0.99),
+      };
+    }),
+  );
 }
 
 /** The score of a command for a query. Disabled commands, and those that replace the run, score lower. */

@@ -1,11 +1,6 @@
 /** Finds outages by company, product and symptom. Pure. */
 import { outages, type Outage } from '../../../labs/outages/index';
-import { isStopWord, termOf, wordsIn } from './terms';
-
-const termsIn = (text: string): string[] =>
-  wordsIn(text)
-    .filter((word) => !isStopWord(word))
-    .map(termOf);
+import { termsIn } from './terms';
 
 /** Generic terms for an outage, which identify no particular one. */
 const GENERAL_TERMS = termsIn('outage incident postmortem post mortem report real downtime');

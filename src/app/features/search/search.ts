@@ -7,7 +7,8 @@ import { COURSE } from '../../../labs/routes';
 import { wordsOf } from '../../../labs/keywords';
 import { typosBetween } from '../../../patterns/reading/typos';
 import { FAMILIES } from '../../../scenario/types';
-import { SYNONYM_WORDS, isStopWord, termOf, wordsIn } from './terms';
+import { SYNONYM_WORDS, isStopWord, termOf, wordsIn, type TermCandidates } from './terms';
+import { searchVariants, VARIANT_NAMES, type VariantHit } from './variants';
 
 export interface Hit {
   lab: LabEntry;
@@ -16,6 +17,10 @@ export interface Hit {
   share: number;
   /** The product, symptom or keyword that matched best; null when the lab's own title or description did. */
   by: string | null;
+  /** The lab's variants that the query names, with the best first. */
+  variants: readonly VariantHit[];
+  /** What Enter opens: the best variant, or else the lab. */
+  target: { title: string; path: string };
 }
 
 interface Phrase {
@@ -25,14 +30,13 @@ interface Phrase {
   by: string | null;
 }
 
-/** The index terms that a query word may stand for, each with a confidence from 0 to 1. */
-type TermCandidates = ReadonlyMap<string, number>;
-
 /** Longer queries are truncated. */
 const MAX_QUERY_WORDS = 60;
 /** For a query of several words, hits below this fraction of the best score are dropped. */
 const MIN_RELATIVE_SCORE = 0.4;
 const CONFIDENCE = { prefix: 0.8, typo: 0.7 };
+/** Less than a keyword's, so that a lab about a subject comes before one that has it as a variant. */
+const VARIANT_WEIGHT = 5;
 
 function phrasesOf({ id, title, question, summary, family }: LabEntry) {
   const { keywords, products, symptoms } = wordsOf(id);
@@ -66,6 +70,10 @@ function buildIndex() {
   for (const { phrases } of labs) {
     for (const term of new Set(phrases.flatMap(({ terms }) => terms)))
       labCountByTerm.set(term, (labCountByTerm.get(term) ?? 0) + 1);
+  }
+  for (const word of VARIANT_NAMES.flatMap(({ text }) => wordsIn(text)).filter((one) => !isStopWord(one))) {
+    words.set(word, termOf(word));
+    labCountByTerm.set(termOf(word), labCountByTerm.get(termOf(word)) ?? 1);
   }
   for (const word of SYNONYM_WORDS) if (labCountByTerm.has(termOf(word))) words.set(word, termOf(word));
   /** Inverse document frequency: the fewer labs have a term, the more it weighs. */
@@ -121,7 +129,10 @@ function parseQuery(text: string): TermCandidates[] {
 }
 
 /** Scores a lab. Each query word counts in the phrase where it scores highest, and the best phrase adds a bonus. */
-function scoreLab(lab: LabEntry, phrases: readonly Phrase[], queryTerms: readonly TermCandidates[]): Hit {
+function scoreLab(
+  phrases: readonly Phrase[],
+  queryTerms: readonly TermCandidates[],
+): Pick<Hit, 'score' | 'share' | 'by'> {
   const wordScores = queryTerms.map(() => 0);
   let best = { score: 0, by: null as string | null };
   for (const { terms, weight, by: matchedText } of phrases) {
@@ -140,7 +151,6 @@ function scoreLab(lab: LabEntry, phrases: readonly Phrase[], queryTerms: readonl
   }
   const matchedFraction = wordScores.filter((value) => value > 0).length / queryTerms.length;
   return {
-    lab,
     score: (sum(wordScores) + best.score) * Math.sqrt(matchedFraction),
     share: matchedFraction,
     by: best.by,
@@ -151,19 +161,24 @@ function sum(values: readonly number[]): number {
   return values.reduce((all, value) => all + value, 0);
 }
 
-/** The labs that match a name, a product, a symptom or a whole sentence, with the best first. */
+/** The labs that match a name, a variant, a product, a symptom or a whole sentence, with the best first. */
 export function searchLabs(text: string): Hit[] {
   const queryTerms = parseQuery(text);
   const wanted = new Set(queryTerms.flatMap((candidates) => [...candidates.keys()]));
   const isWanted = (term: string): boolean => wanted.has(term);
   const hits = INDEX.labs
-    .map(({ lab, phrases }) =>
-      scoreLab(
-        lab,
-        phrases.filter(({ terms }) => terms.some(isWanted)),
-        queryTerms,
-      ),
-    )
+    .map(({ lab, phrases }): Hit => {
+      const variants = searchVariants(lab, text, queryTerms);
+      const matching = [
+        ...phrases.filter(({ terms }) => terms.some(isWanted)),
+        ...variants.map(({ title, terms }) => ({ terms, weight: VARIANT_WEIGHT, by: title })),
+      ];
+      const best = variants.find(({ isSpecific }) => isSpecific);
+      const target = best
+        ? { title: `${lab.title}: ${best.title}`, path: best.path }
+        : { title: lab.title, path: `/${lab.id}` };
+      return { lab, variants, target, ...scoreLab(matching, queryTerms) };
+    })
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score);
   return queryTerms.length > 1

@@ -90,3 +90,13 @@ export function termOf(word: string): string {
 
 /** All words of the synonym table, so that typos in them are corrected too. */
 export const SYNONYM_WORDS = SYNONYMS.flatMap((words) => words.split(' '));
+
+/** The terms of a text, without stop words. */
+export function termsIn(text: string): string[] {
+  return wordsIn(text)
+    .filter((word) => !isStopWord(word))
+    .map(termOf);
+}
+
+/** The index terms that a query word may stand for, each with a confidence from 0 to 1. */
+export type TermCandidates = ReadonlyMap<string, number>;

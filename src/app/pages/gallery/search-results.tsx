@@ -1,4 +1,4 @@
-/** The search results on the front page: labs, outages and exercises. */
+/** The search results on the front page: labs, variants, outages and exercises. */
 import { OUTAGE_LAB } from '../../../scenario/types';
 import { bestExercise, searchExercises } from '../../features/search/exercises';
 import { bestOutage, searchOutages } from '../../features/search/outages';
@@ -8,15 +8,19 @@ import { LabLink } from './lab-link';
 import styles from './map.module.css';
 
 const MAX_SHOWN_HITS = 4;
+const MAX_SHOWN_VARIANTS = 6;
 const MAX_QUOTE_LENGTH = 60;
 
 /** The number of matching labs and the best matches, which may be off screen on the map. */
 export function SearchResults({ text, hits }: { text: string; hits: readonly Hit[] }) {
   const quoted = `“${text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text}”`;
-  const bestTitle = hits.at(0)?.lab.title;
+  const bestTitle = hits.at(0)?.target.title;
   const outage = bestOutage(text, hits.length);
   const bestPage = outage ?? bestExercise(text, hits.length);
   const outages = searchOutages(text).map(({ id, title }) => ({ title, path: `/${OUTAGE_LAB}${id}` }));
+  const variants = hits.flatMap((hit) =>
+    hit.variants.map(({ title, path }) => ({ title: `${title} (${hit.lab.title})`, path })),
+  );
   return (
     <>
       <p role="status">
@@ -44,13 +48,16 @@ export function SearchResults({ text, hits }: { text: string; hits: readonly Hit
       </p>
       {bestTitle !== undefined && !bestPage && (
         <ol className={styles.best} aria-label="Best matches">
-          {hits.slice(0, MAX_SHOWN_HITS).map(({ lab, by }) => (
+          {hits.slice(0, MAX_SHOWN_HITS).map(({ lab, by, target }) => (
             <li key={lab.id}>
-              <LabLink lab={lab}>{by !== null && <q>{by}</q>}</LabLink>
+              <LabLink lab={lab} href={target.path}>
+                {by !== null && <q>{by}</q>}
+              </LabLink>
             </li>
           ))}
         </ol>
       )}
+      <Pages title="Variants" pages={variants.slice(0, MAX_SHOWN_VARIANTS)} />
       <Pages title="Real outages" pages={outages} />
       <Pages title="With your own code" pages={searchExercises(text)} />
     </>

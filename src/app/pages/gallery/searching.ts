@@ -12,5 +12,5 @@ export function bestPath(text: string): string | undefined {
   const hits = searchLabs(text);
   const outage = bestOutage(text, hits.length);
   if (outage) return `/${OUTAGE_LAB}${outage.id}`;
-  return bestExercise(text, hits.length)?.path ?? (hits[0] && `/${hits[0].lab.id}`);
+  return bestExercise(text, hits.length)?.path ?? hits[0]?.target.path;
 }

@@ -28,9 +28,9 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
   const labId = useLab((state) => state.labId);
   useProgress();
   const done = doneLabs();
-  const matches = text.trim() === '' ? null : searchLabs(text).map(({ lab }) => lab);
+  const matches = text.trim() === '' ? null : searchLabs(text);
   const groups = matches
-    ? [{ title: `${matches.length} of ${labEntries.length} labs`, labs: matches }]
+    ? [{ title: `${matches.length} of ${labEntries.length} labs`, labs: matches.map(({ lab }) => lab) }]
     : ROUTES.map(({ title, labs }) => ({ title, labs: entriesOf(labs) }));
   return (
     <nav className={styles.sidebar} aria-label="Labs">
@@ -46,7 +46,7 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
         onKeyDown={({ key, nativeEvent }) => {
           const best = matches?.at(0);
           if (key !== 'Enter' || nativeEvent.isComposing || !best) return;
-          navigate(`/${best.id}`);
+          navigate(best.target.path);
           onLeave?.();
         }}
       />
@@ -66,6 +66,18 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
                   {done.includes(lab.id) && <Check size={14} role="img" aria-label="done" />}
                   {matches && <small>{lab.question}</small>}
                 </Link>
+                {matches
+                  ?.find((hit) => hit.lab === lab)
+                  ?.variants.map(({ title: name, path }) => (
+                    <Link
+                      key={path}
+                      href={path}
+                      className={classes(styles.lab, styles.variant)}
+                      onClick={onLeave}
+                    >
+                      {name}
+                    </Link>
+                  ))}
                 {lab.id === labId && <CurrentLabEntries onLeave={onLeave} />}
               </li>
             ))}
