@@ -48,6 +48,8 @@ export interface GuideState extends Work {
   card: { title: string; subtitle?: string } | null;
   /** Without a guide: the slide of a talk that was opened in its lab. Its look lasts as long as its `run`. */
   openedSlide: RunSlide | null;
+  /** The user has left the slide for another variant, which its diagram does not show. */
+  hasChangedVariant: boolean;
 }
 
 /** The user's progress in a guide that was just opened. */
@@ -74,6 +76,7 @@ export const NO_GUIDE: GuideState = {
   showsResult: false,
   card: null,
   openedSlide: null,
+  hasChangedVariant: false,
 };
 
 export const useGuide = create<GuideState>(() => NO_GUIDE);
@@ -89,9 +92,14 @@ export function runSlideOf({ guide, index, card }: GuideState): RunSlide | undef
   return !card && slide && 'lab' in slide ? slide : undefined;
 }
 
-/** The layout that the guide or the opened slide has in place of the lab's. */
-export function guidePictureOf({ guide, index, openedSlide }: GuideState): Opening | undefined {
-  return (guide?.stops[index] ?? openedSlide)?.look?.picture;
+/**
+ * The layout in place of the lab's: that of the guide or the opened slide.
+ * @param unguided the layout of the lesson or the variant, which applies where no slide decides
+ */
+export function guidePictureOf(state: GuideState, unguided: Opening | undefined): Opening | undefined {
+  const { guide, index, openedSlide, hasChangedVariant } = state;
+  if (hasChangedVariant) return unguided;
+  return (guide?.stops[index] ?? openedSlide)?.look?.picture ?? (guide ? undefined : unguided);
 }
 
 /** Tells whether the slide on screen was added while stepping, and so has its own picture for that. */

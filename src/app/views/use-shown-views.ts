@@ -54,9 +54,8 @@ export function useShownViews(): OpenViews {
   const isStepping = useGuide(
     (state) => !hasSteppingPicture(state) && (hasStep || (!isInTalk(state) && isStepped(state))),
   );
-  const [lessonLayout, isGuided] = [useLessonLayout(), useGuide(({ guide }) => guide !== null)];
-  const slideLayout = useGuide(guidePictureOf);
-  const baseLayout = slideLayout ?? (isGuided ? undefined : lessonLayout) ?? lab?.opening;
+  const lessonLayout = useLessonLayout();
+  const baseLayout = useGuide((state) => guidePictureOf(state, lessonLayout)) ?? lab?.opening;
   const defaultLayout = (isStepping ? stepping : undefined) ?? baseLayout ?? {};
   const isDefault = userViews.length === 0;
   // Preload the code of the default views while the run is opening.

@@ -12,6 +12,7 @@ import { saveBlob } from '../../../ui/save-file';
 import { currentTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { useLab, type ResumePoint } from '../../state/run/store';
+import { runNarration } from '../variants/narration';
 import type { Encoder } from './encoders';
 import type { RenderIframe, FilmSpec, DrawFrame } from './film-spec';
 import { FILM_SIZE } from './frame-times';
@@ -31,7 +32,6 @@ export interface Film {
 
 function filmSpecOf({ lab, spec }: ResumePoint, { times, speed, shown, subject }: Film): FilmSpec {
   const state = useLab.getState();
-  const introCaption = [{ text: invitationOf(state)?.is ?? lab.scenario.title }];
   return {
     lab,
     spec,
@@ -41,10 +41,11 @@ function filmSpecOf({ lab, spec }: ResumePoint, { times, speed, shown, subject }
     selection: state.selection?.kind === 'node' ? state.selection : null,
     theme: currentTheme(),
     fromUs: times[0] ?? 0,
-    captionAt: (us, narration) =>
-      narration
-        ? (lessonStepNarration({ ...state, position: { ...state.position, us } }) ?? narration).parts
-        : introCaption,
+    captionAt: (us, narration) => {
+      const atFrame = { ...state, narration, position: { ...state.position, us } };
+      const told = narration && (lessonStepNarration(atFrame) ?? runNarration(atFrame));
+      return told?.parts ?? [{ text: invitationOf(atFrame)?.is ?? lab.scenario.title }];
+    },
   };
 }
 

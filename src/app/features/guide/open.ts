@@ -211,5 +211,7 @@ useGuide.subscribe(({ guide }, before) => {
   const path = guide && guidePath(guide);
   const urlHasOldGuide = before.guide !== null && hash.startsWith(`#${guidePath(before.guide) ?? '#'}`);
   if (path !== null && hash.startsWith(`#${path}`)) return;
-  if (urlHasOldGuide || hash === `#/${lab}`) updateEntry({ guide: undefined }, `#${path ?? `/${lab}`}`);
+  const leavesVariant = guide !== null && hash.startsWith(`#/${lab}/variant/`);
+  if (urlHasOldGuide || leavesVariant || hash === `#/${lab}`)
+    updateEntry({ guide: undefined }, `#${path ?? `/${lab}`}`);
 });

@@ -19,6 +19,7 @@ import { classifyUserAction } from './guide-actions';
 import { guideInputs, moveRunTo, noteGuideInputs, setInputs, type SlideRuns } from './move-run';
 import { allowsStepping } from './steps';
 import { NO_GUIDE, NO_PROGRESS, useGuide, type Knobs } from '../../state/guide';
+import { watchVariant } from './watch-variant';
 
 /** The lab of each guide that was made for a scenario other than the current one. */
 const labsByGuide = new WeakMap<Guide, Lab>();
@@ -303,7 +304,8 @@ function watchRun(state: LabState, before: LabState): void {
   if ((!state.spec && before.spec) || (state.trial && !before.trial)) leaveGuide();
   else if (openedSlide && state.spec && runIdentity(state.spec) !== run) useGuide.setState(NO_GUIDE);
   else if (!guide || card || !state.spec || pendingMoves > 0 || phase === 'astray') return;
-  else if (runIdentity(state.spec) !== run) useGuide.setState({ phase: 'astray' });
+  else if (runIdentity(state.spec) !== run || state.spec.variant !== before.spec?.variant)
+    useGuide.setState({ phase: 'astray' });
   // The worker has been replaced.
   else if (state.opened !== before.opened) {
     if (attempt ?? act) void goToSlide(index);
@@ -358,3 +360,4 @@ function watchSlide(state: LabState, before: LabState, guide: Guide, index: numb
 }
 
 useLab.subscribe(watchRun);
+watchVariant();

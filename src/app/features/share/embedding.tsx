@@ -10,6 +10,7 @@ import { isRegularLab } from './title';
 import { isToolOpen } from '../../state/sheet';
 import { CopyField } from './copy-field';
 import { useShare } from '../../state/share';
+import { currentVariant } from '../../state/lesson/variant';
 import { frameCode, linkCode } from './embed-code';
 import styles from './embedding.module.css';
 import { embedActions, FIRST_FAULT_ACTION } from './embed-actions';
@@ -27,6 +28,7 @@ export function Embedding({ link, title }: { link: string; title: string }) {
   useEffect(() => {
     if (ownScenario) void systemLink(ownScenario, link).then(setOwnStartUrl);
   }, [ownScenario, link]);
+  const variant = useLab(currentVariant);
   const pausedOption = ['At this moment, paused', link];
   const isOutage = labId.startsWith(OUTAGE_LAB);
   const startOptions = isOutage
@@ -34,6 +36,7 @@ export function Embedding({ link, title }: { link: string; title: string }) {
     : [
         pausedOption,
         ['From the start, playing', ownScenario ? ownStartUrl : labUrl],
+        ...(variant ? [[`With “${variant.title}”, playing`, `${labUrl}/variant/${variant.id}`]] : []),
         ...guideIds(labId).map((id) => [`With the ${id} and its questions`, `${labUrl}/guide/${id}`]),
       ];
   const [address, setAddress] = useState(isOutage ? labUrl : link);

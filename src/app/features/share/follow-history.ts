@@ -14,6 +14,7 @@ import { START_POSITION, useLab, type ResumePoint } from '../../state/run/store'
 import { stageEntry } from '../../state/stage';
 import { randomId } from '../../state/storage/drafts';
 import { entryRunId, writeEntryText } from '../../state/storage/entry-runs';
+import { followVariantInUrl } from '../variants/address';
 import type { StoredEntryRun } from './entry-run';
 import { handleUrlChange, urlNamesGuide } from './open';
 import { momentAt } from './take';
@@ -66,6 +67,7 @@ export function followHistory(labId: string, openedId: string | null): () => voi
     controller.pause();
   };
   onNavigate();
+  const stopFollowingVariant = followVariantInUrl(labId);
   const listeners = new AbortController();
   const { signal } = listeners;
   // Between entries with the same address there is no `hashchange`, and the router's links send no `popstate`.
@@ -77,6 +79,7 @@ export function followHistory(labId: string, openedId: string | null): () => voi
   document.addEventListener('visibilitychange', save, { signal });
   return () => {
     listeners.abort();
+    stopFollowingVariant();
     // A run that ends within its entry, as when its system is edited, must not replace the next one.
     if (ownsRun && id === entryRunId()) updateEntry({ run: undefined });
     else save();

@@ -23,6 +23,7 @@ import type * as FindDraftModule from './find-draft';
 import { writeLocalDraft, localDrafts } from './left';
 import { putDraft, storedDrafts } from './shelf';
 import { useShare } from '../../state/share';
+import { isStartOfVariant } from '../variants/open-variant';
 import { momentAt } from './take';
 
 const AUTOSAVE_MS = 2_000;
@@ -122,9 +123,9 @@ function snapshotRun(state: LabState, latest: Frame | null): RunSnapshot | null 
   if (!home || !current || !state.spec) return null;
   // A guide can reproduce its own run.
   if (isGuideLeading(useGuide.getState()) && useGuide.getState().run === runIdentity(state.spec)) return null;
-  // The same holds for a lab's initial run and its lesson steps.
-  if ((isHealthy(state) || currentLessonStep(state)) && hasDefaultSetup(current, home.lab.scenario.seed))
-    return null;
+  // The same holds for a lab's initial run, its lesson steps and its variants.
+  const isPrepared = isHealthy(state) || currentLessonStep(state) !== null || isStartOfVariant(state);
+  if (isPrepared && hasDefaultSetup(current, home.lab.scenario.seed)) return null;
   const moment = writeMoment(current);
   const fingerprint = writtenWorkFingerprint(moment);
   const run = autosaveStates.get(runIdentity(state.spec)) ?? trackRun(state.spec, current);

@@ -8,10 +8,12 @@ import type { Lesson } from '../../../scenario/lesson';
 import type { Moment } from '../../../scenario/moment';
 import { labRevision } from '../../../scenario/revision';
 import { CODE_LAB, OUTAGE_LAB, OWN_LAB, type Lab } from '../../../scenario/types';
+import { savedVariantProblem } from '../../../scenario/variant-id';
 import { useSelectedMessage } from '../../diagram/canvas/letter/select-message';
 import { restoreLessonStep } from '../lesson/player';
-import { enterLesson } from '../../state/lesson/store';
-import { startOfVariant, variantInUrl } from '../variants/open-variant';
+import { enterLesson, useLesson } from '../../state/lesson/store';
+import { variantIdInUrl } from '../variants/address';
+import { openVariantInUrl, variantStartInUrl } from '../variants/open-variant';
 import { GuideCard } from '../guide/lazy-card';
 import { withGuides } from '../guide/with-guides';
 import { loadOrNotify } from '../../state/loading/on-demand';
@@ -100,13 +102,9 @@ export async function enterLab(
     arrival: null,
     shared: null,
   });
-  const displayMode = displayModeOf(location.hash);
-  const isPlainLabUrl =
-    !moment &&
-    (displayMode.length === 0 || displayMode.includes('beats')) &&
-    /^\/[\w-]+(\/code)?\/?$/.test(pathOf(location.hash));
-  const variant = moment ? undefined : variantInUrl(lesson);
-  enterLesson(lab, lesson, isPlainLabUrl || variant !== undefined);
+  const variant = moment ? null : variantStartInUrl(id, lab, lesson);
+  const offersLesson = variant !== null || (!moment && isPlainLabUrl());
+  enterLesson(lab, lesson, offersLesson);
   const parentSystem = incoming && useShare.getState().whole;
   useShare.setState({ whole: parentSystem?.moment.lab === id ? null : parentSystem });
   if (previous) {
@@ -127,19 +125,24 @@ export async function enterLab(
     controller.openLab(
       id,
       lab,
-      start
-        ? { ...start, name, placed: locateError }
-        : lesson && variant
-          ? startOfVariant(lab, lesson, variant)
-          : ownSystem.start,
-      isPlainLabUrl ? lesson?.opening : {},
+      start ? { ...start, name, placed: locateError } : variant?.ok ? variant.value : ownSystem.start,
+      offersLesson ? lesson?.opening : {},
     ),
   );
   if (!isMounted()) return;
   if (linked?.ok === false) notify(linked.problem, 'bad');
+  if (variant?.ok === false) notify(variant.problem, 'warn');
   if (opened && moment && start) await restoreViewState(moment, start, name);
   else await openGuideFromUrl(id);
   if (opened && useShare.getState().whole) controller.play();
+}
+
+function isPlainLabUrl(): boolean {
+  const displayMode = displayModeOf(location.hash);
+  return (
+    (displayMode.length === 0 || displayMode.includes('beats')) &&
+    /^\/[\w-]+(\/code)?\/?$/.test(pathOf(location.hash))
+  );
 }
 
 /** The path in the URL. An outage's URL without further segments is an alias for its tour. */
@@ -174,11 +177,12 @@ async function openGuideFromUrl(lab: string): Promise<void> {
     );
 }
 
-/** Handles a change of the URL within the current lab: opens the moment, guide or experiment that it names. */
+/** Handles a change of the URL within the current lab: opens the moment, variant, guide or experiment that it names. */
 export async function handleUrlChange(): Promise<void> {
   const { home } = useShare.getState();
   const encoded = home ? encodedMomentIn(location.hash, home.id) : null;
   if (!home || home.id === OWN_LAB || home.id.startsWith(CODE_LAB)) return;
+  if (variantIdInUrl(home.id) !== null) return openVariantInUrl(home.id, home.lab);
   if (encoded === null) return openGuideFromUrl(home.id);
   const reader = await loadOrNotify(LINK_READER_LABEL, loadReader, () => void handleUrlChange());
   if (!reader) return;
@@ -282,6 +286,8 @@ async function restoreViewState(
   setOpenViews(moment.lab, moment.views);
   restoreLinkZoom(moment);
   if (moment.code) showCode();
+  const problem = savedVariantProblem(moment, useLesson.getState().lesson);
+  if (problem !== null) notify(problem, 'warn');
   if (pendingCallback?.name === name) pendingCallback.onOpen?.();
   pendingCallback = null;
   const actual = await controller.request('moment', {});

@@ -7,6 +7,7 @@ import { useDialogs } from '../../state/dialogs';
 import { invitationOf } from '../../state/lesson/invitation';
 import { lessonStepNarration } from '../../state/lesson/store';
 import { notify, useLab } from '../../state/run/store';
+import { runNarration } from '../variants/narration';
 import { fitCaption } from './caption';
 import { slideHere } from './slide-here';
 import { appendSlide } from './store';
@@ -16,7 +17,7 @@ function sentenceOnScreen(): string {
   const state = useLab.getState();
   // The narration of an outage states the cause that the user has still to find.
   if (useCause.getState().openIn === state.labId) return '';
-  const parts = (state.step ?? lessonStepNarration(state) ?? state.narration)?.parts;
+  const parts = (state.step ?? lessonStepNarration(state) ?? runNarration(state))?.parts;
   if (parts) return parts.map(({ text }) => text).join('');
   return invitationOf(state)?.is ?? labEntries.find(({ id }) => id === state.labId)?.summary ?? '';
 }

@@ -28,6 +28,7 @@ export async function momentOfSlide(slide: RunSlide): Promise<Moment | null> {
     engine: slide.engine ?? ENGINE_REVISION,
     revision: slide.revision ?? labRevision({ invariants: [], ...lab, scenario }),
     knobs: slide.knobs ?? {},
+    variant: slide.variant,
     seed: slide.seed ?? scenario.seed,
     log: changeBranch(createLog(slideInputs(slide)), { headUs: us }),
     us,

@@ -31,7 +31,7 @@ export class ReadySlide {
     const at = { branch: log.current, us: slideUs(slide), events: slide.events ?? Number.MAX_SAFE_INTEGER };
     this.slide = slide;
     this.lab = lab;
-    this.start = { spec: { ...setup, log }, at, playing: false };
+    this.start = { spec: { ...setup, log, variant: slide.variant }, at, playing: false };
     this.ahead = setup.scenario.programs ? undefined : new RunAhead(slide.lab, this.start);
     this.result = this.examine().then(
       (value) => ({ ok: true, value }),

@@ -7,6 +7,7 @@ import type { Lesson } from '../../../scenario/lesson';
 import { labRevision } from '../../../scenario/revision';
 import { guideOfTalk, isRunSlide, type RunSlide, type Talk } from '../../../scenario/talk';
 import type { Lab, Opening } from '../../../scenario/types';
+import { needsId } from '../../../scenario/variants';
 import { lessonLayout } from '../../state/lesson/layout';
 import type { OriginalLab } from '../../state/run/start';
 import { defaultViews, TOPOLOGY } from '../../state/view-choice';
@@ -53,7 +54,8 @@ function fits(picture: Opening, { scenario, views }: Lab): boolean {
 
 function withPicture(slide: RunSlide, { lab, lesson }: SlideLab): RunSlide {
   const ofLesson = lesson && slide.lesson ? lessonLayout(lesson, slide.lesson.step) : undefined;
-  const picture = [slide.look?.picture, ofLesson].find((one) => one && fits(one, lab));
+  const ofVariant = lesson?.variants?.list.find((one) => needsId(one) && one.id === slide.variant)?.diagram;
+  const picture = [slide.look?.picture, ofVariant, ofLesson].find((one) => one && fits(one, lab));
   return { ...slide, look: { ...slide.look, picture } };
 }
 

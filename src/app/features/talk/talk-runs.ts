@@ -6,6 +6,7 @@ import { US_PER_S } from '../../../kernel/time';
 import type { StagedLessonStep } from '../../../protocol/messages';
 import { OTHER_VERSION } from '../../../run/history/saved-moment';
 import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/talk';
+import { savedVariantProblem } from '../../../scenario/variant-id';
 import { restoreLinkZoom } from '../../charts/live/link-zoom';
 import { forgetCustomPositions } from '../../diagram/canvas/stored-positions';
 import { showOpenedCards } from '../../diagram/detail/open-cards';
@@ -169,7 +170,8 @@ export class TalkRuns implements SlideRuns {
     const reached = ready.ahead ? null : await controller.request('moment', {});
     const differs = reached ? ready.differsFrom(reached) : run.value.differs;
     if (slide.step) await showStep(slide.step.size, slide.step.follows);
-    if (differs && !this.warned.has(index)) notify(`Slide ${index + 1}: ${OTHER_VERSION}`, 'warn');
+    const warning = differs ? OTHER_VERSION : savedVariantProblem(slide, lab.lesson);
+    if (warning !== null && !this.warned.has(index)) notify(`Slide ${index + 1}: ${warning}`, 'warn');
     this.warned.add(index);
     return null;
   }

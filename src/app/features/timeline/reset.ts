@@ -8,7 +8,7 @@ import { unpinBaseline } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
 import { recordAsOneStep } from '../../state/run/history';
 import { undo } from '../../state/run/log-changes';
-import { defaultStartOf } from '../../state/run/run-position';
+import { defaultStartOf, type RunStart } from '../../state/run/run-position';
 import { notify, setAdaptiveSpeed, useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { usePrefs } from '../../state/storage/prefs';
@@ -51,7 +51,8 @@ async function reopen(): Promise<boolean> {
   return true;
 }
 
-async function openDefaultRun(): Promise<boolean> {
+/** Shows the lab as on a first visit. @param start replaces the run with which its lesson opens */
+export async function openDefaultRun(start?: RunStart): Promise<boolean> {
   const { home, loadDesign } = useShare.getState();
   if (!home) return false;
   if (useGuide.getState().guide)
@@ -61,7 +62,7 @@ async function openDefaultRun(): Promise<boolean> {
   const lab = loadDesign ? await loadDesign() : home.lab;
   const { lesson } = useLesson.getState();
   return controller.openUndoable('reset', {
-    ...defaultStartOf(lab, lesson?.opening ?? {}),
+    ...(start ?? defaultStartOf(lab, lesson?.opening ?? {})),
     onOpen: () => {
       enterLesson(lab, lesson, true);
       setOpenViews(home.id, usePrefs.getState().views[home.id] ?? []);

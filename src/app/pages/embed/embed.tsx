@@ -22,6 +22,9 @@ import { LiveRegion } from '../shell/live-region';
 import { Notices } from '../shell/notices';
 import { ReplaySlot } from '../../features/why/replay-slot';
 import { WhySection } from '../../features/why/why-section';
+import { variantIdInUrl } from '../../features/variants/address';
+import { offeredFault } from '../../features/variants/fault';
+import { VariantFaultButton } from '../../features/variants/fault-button';
 import { CODE_HEIGHT, useCodeLayout } from './code-layout';
 import styles from './embed.module.css';
 import { connectToHost } from './messages';
@@ -51,7 +54,7 @@ export function Embed({ options }: { options: readonly string[] }) {
         <div className={styles.buttons}>
           <PlaybackControls />
           {hasCode && <StepButtons isEmbedded />}
-          {!isLocked && <FaultControls />}
+          {!isLocked && <FaultControls wantsLesson={options.includes('beats')} />}
           <span className={styles.links}>
             <Button
               look="ghost"
@@ -87,7 +90,7 @@ export function Embed({ options }: { options: readonly string[] }) {
   );
 }
 
-/** An address that names a moment or a guide has no place for the Code panel. */
+/** An address that names a moment, a variant or a guide has no place for the Code panel. */
 function fullPageUrl(hasCode: boolean): string {
   const url = withDisplayMode(location.href, []);
   return hasCode ? url.replace(/(#\/[\w-]+)\/?$/, '$1/code') : url;
@@ -151,16 +154,24 @@ function PlaybackControls() {
 }
 
 /** The buttons that inject or heal a fault. */
-function FaultControls() {
+function FaultControls({ wantsLesson }: { wantsLesson: boolean }) {
   const hasGuide = useGuide(({ guide }) => guide !== null);
-  const { isOnLesson } = useLessonProgress();
+  const { isOffered, isOnLesson } = useLessonProgress();
+  const fault = useLab(offeredFault);
+  const labId = useLab((state) => state.labId);
   const isHealed = useLab((state) => whyNothingToHeal(state) !== null);
   if (hasGuide) return null;
   // An embed does not list the lesson steps, so it offers no way back to them after another action.
-  if (isOnLesson)
+  if (isOnLesson && (wantsLesson || variantIdInUrl(labId) === null))
     return (
       <span className={styles.break}>
         <LessonButton staysInLab />
+      </span>
+    );
+  if (isOffered && fault)
+    return (
+      <span className={styles.break}>
+        <VariantFaultButton fault={fault} />
       </span>
     );
   return <span className={styles.break}>{isHealed ? <BreakButton /> : <HealButton />}</span>;

@@ -5,6 +5,11 @@ import { runUntilFaultCondition } from '../../features/narration/breaks';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { formatFault } from '../../features/share/embed-actions';
+import { faultOf } from '../../../scenario/variants';
+import { variantIdInUrl } from '../../features/variants/address';
+import { injectFault } from '../../features/variants/fault';
+import { lessonFor } from '../../state/lesson/store';
+import { currentVariant } from '../../state/lesson/variant';
 
 /** An input that names a role, such as the leader, waits until a node has it: at most `times` steps of `us` each. */
 const ROLE_WAIT = { times: 100, us: 100_000 };
@@ -13,7 +18,9 @@ const ROLE_WAIT = { times: 100, us: 100_000 };
 export async function applyTextInput(inputText: string): Promise<string | null> {
   await controller.leaveReplay?.();
   const { lab } = useLab.getState();
-  const text = lab && inputText.trim().toLowerCase() === 'break' ? await awaitFirstBreak(lab) : inputText;
+  const isBreak = inputText.trim().toLowerCase() === 'break';
+  if (isBreak && (await injectVariantFault())) return null;
+  const text = lab && isBreak ? await awaitFirstBreak(lab) : inputText;
   if (text === null) return 'This lab has no first break: name an input, such as "crash s1".';
   const [startPoint, wasPlaying] = [controller.resumePoint(), controller.playing];
   let parsed = await controller.request('typedAct', { text });
@@ -32,6 +39,16 @@ export async function applyTextInput(inputText: string): Promise<string | null> 
   if (wasPlaying && waitCount > 0) controller.play();
   if (!parsed) return 'The simulator did not take the input. Send it again.';
   return parsed.ok ? null : parsed.problem;
+}
+
+/** At the address of a variant, `break` is the fault that tests it. @returns whether this is such an address */
+async function injectVariantFault(): Promise<boolean> {
+  const state = useLab.getState();
+  const [lesson, wasPlaying] = [lessonFor(state), controller.playing];
+  if (!lesson?.variants || variantIdInUrl(state.labId) === null) return false;
+  await injectFault(faultOf(lesson, currentVariant(state)));
+  if (!wasPlaying) controller.pause();
+  return true;
 }
 
 function hasLeaderRole(): boolean {

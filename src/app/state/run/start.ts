@@ -27,11 +27,11 @@ export interface MomentStart {
 export async function startOfMoment(moment: Moment, original: OriginalLab): Promise<MomentStart> {
   const labOfRevision = await labAtRevision(moment, original.lab);
   const lab = labOfRevision ?? original.lab;
-  const { knobs, seed, log, us, events } = moment;
+  const { knobs, seed, log, us, events, variant } = moment;
   const { scenario, invariants } = lab;
   return {
     lab,
-    spec: { scenario, knobs, seed, invariants, log },
+    spec: { scenario, knobs, seed, invariants, log, ...(variant !== undefined && { variant }) },
     at: { branch: log.current, us, events },
     known: labOfRevision !== null,
   };
