@@ -51,8 +51,8 @@ test('no control moves when faults, notices, tools and other values appear', asy
   await command(page, 'crash s3');
   await expect(shell.mainButton).toHaveText('Heal s3');
   await shell.mainChoice.click();
-  await shell.pick('least response time');
-  await expect(shell.mainChoice).toContainText('least response time');
+  await shell.pick('Least response time');
+  await expect(shell.mainChoice).toContainText('Least response time');
   expect(await places()).toEqual(before);
   await shell.openTool('Story');
   await shell.undo.click();

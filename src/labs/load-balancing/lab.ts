@@ -35,8 +35,8 @@ export const lab: Lab = {
   },
   opening: {
     opened: [
-      { id: 'lb', isSpare: true },
-      { id: 'servers', shows: ['load'], wide: 1.3, isSpare: true },
+      { id: 'lb', wide: 1.08, apart: 56, isSpare: true },
+      { id: 'servers', shows: ['load'], isSpare: true },
     ],
   },
   scenario: {
@@ -105,6 +105,7 @@ export const lab: Lab = {
   ],
   mainKnobs: [
     'lb.strategy',
+    's1.weight',
     'clients.ratePerSec',
     'clients.timeoutMs',
     'lb.probeIntervalMs',

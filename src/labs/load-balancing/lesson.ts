@@ -1,4 +1,5 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { leastConnections, variants } from './variants';
 
 export const lesson: FixLesson = {
   opening: {
@@ -9,6 +10,7 @@ export const lesson: FixLesson = {
     'servers.serviceTimeMs': 300,
     'servers.serviceShape': 'erlang4',
   },
+  variants,
   invitation: {
     is: 'The load balancer lb sends requests to four servers in turn: round robin.',
     try: 'Make one server slow. Does lb notice?',
@@ -28,7 +30,7 @@ export const lesson: FixLesson = {
   impact: { says: 'requests queued at s3', metric: 's3.queueLength', stat: 'last' },
   cure: {
     button: 'Use least connections',
-    knobs: { 'lb.strategy': 'leastConnections' },
+    knobs: leastConnections.knobs,
     setting: 'least connections',
     words: {
       before: 'with round robin',

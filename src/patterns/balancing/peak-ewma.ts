@@ -88,7 +88,7 @@ const UNKNOWN_MS = 1e12;
 /**
  * The latency that a new request would have: the current estimate times the number of requests including the new one.
  */
-function expectedLatencyMs(memory: PeakEwma, place: number, load: number, nowUs: number): number {
+export function expectedLatencyMs(memory: PeakEwma, place: number, load: number, nowUs: number): number {
   const estimateMs = memory.estimatesMs[place] * keptRatio(memory, place, nowUs);
   if (estimateMs === 0) return load === 0 ? 0 : UNKNOWN_MS + load;
   return estimateMs * (load + 1);

@@ -151,6 +151,15 @@ function placeWithOptional(
         ...allExpanded,
         cards: allExpanded.cards.map((card) => (tooSmall.includes(card) ? { ...card, level: 'line' } : card)),
       };
+    // If even that overflows, the group closes before the other cards do.
+    const spare = nodes.filter(({ opened, present }) => present && opened?.isSpare);
+    const large = spare.find(
+      ({ group }) => group && spare.filter((one) => one.group === group).length >= LARGE_GROUP,
+    );
+    if (large && spare.some(({ group }) => group !== large.group)) {
+      const rest = nodes.map((node) => (node.group === large.group ? { ...node, opened: undefined } : node));
+      return placeWithOptional(rest, links, room, folded);
+    }
   }
   const withoutSpare = nodes.map((node) => (node.opened?.isSpare ? { ...node, opened: undefined } : node));
   const isAnyOpen = withoutSpare.some(({ opened, present }) => opened && present);

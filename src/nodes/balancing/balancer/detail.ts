@@ -1,6 +1,6 @@
 /** The detail view of a balancer: the share of the last requests that each server got, and why it stands out. */
 import type { SeenNode } from '../../../kernel/index';
-import { defineDetail, type Seen } from '../../serving/details/contract';
+import { defineDetail } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
 import { triesOf, type Shares, type Try } from '../../serving/details/tries';
@@ -8,13 +8,15 @@ import { BALANCER } from '../kinds';
 import type { BalancerContext } from './fleet';
 import { balancerParams } from './params';
 import type { BalancerNodeState } from './state';
-
-type Balancer = Seen<BalancerNodeState, BalancerContext['params']>;
+import { strategyDetail, type Balancer } from './strategy-detail';
 
 const SPAN_SEC = 4;
 const DOTS_SEC = 0.7;
+/** A longer headline would take a line of its own, and push the streams away from their servers. */
+const MAX_HEADLINE_CHARS = 17;
 /** A server stands out when it has so many times the unanswered requests of the others, and at least `least`. */
 const BEHIND = { times: 3, least: 15 };
+const AVOID_BUSY: readonly string[] = ['leastConnections', 'powerOfTwo', 'consistentHashBounded', 'peakEwma'];
 
 /** Why a server gets no requests; nothing when it does. */
 function whyOut({ state: { fleet } }: Balancer, id: string): Remark | undefined {
@@ -34,7 +36,7 @@ function noteOf(
 ): Remark | undefined {
   if (own.length === 0 && !up) return remark('warns', 'down');
   if (!up && fleet.lookup) return remark('hurts', 'dead, but still called', 'still called');
-  const looksAtLoad = params.strategy === 'leastConnections';
+  const looksAtLoad = params.strategy === 'leastConnections' || params.strategy === 'peakEwma';
   const ends = own.flatMap(({ bar }) => bar.end ?? []);
   const [errors, timeouts] = ['error', 'timeout'].map(
     (how) => ends.filter((end) => end === how).length > ends.length / 2,
@@ -44,8 +46,10 @@ function noteOf(
   if (errors || timeouts) return remark('hurts', errors ? 'these requests fail' : 'these time out');
   const open = fleet.servers[fleet.candidates.findIndex((one) => one.id === id)].inFlight;
   const others = (fleet.inFlight - open) / (fleet.servers.length - 1);
-  if (open >= Math.max(BEHIND.least, BEHIND.times * others) && weight > 0.8)
-    return remark('hurts', 'far behind, but gets its share', 'far behind');
+  if (open >= Math.max(BEHIND.least, BEHIND.times * others) && weight > 0.6)
+    return AVOID_BUSY.includes(params.strategy)
+      ? remark('hurts', 'far behind')
+      : remark('hurts', 'far behind, but gets its share', 'far behind');
   return looksAtLoad && weight < 0.5 && open > 0
     ? remark('warns', 'still busy, so it gets few', 'busy: gets few')
     : undefined;
@@ -65,16 +69,21 @@ function servers(seen: Balancer): Shares {
   }));
   const used = all.filter(({ out }) => !out);
   const total = used.reduce((sum, { own }) => sum + own.length, 0);
+  // With a registry or an orchestrator, the card is about which servers are listed.
+  const isLevel = Boolean(seen.state.fleet.lookup ?? seen.state.fleet.ready);
+  const strategy = isLevel ? null : strategyDetail(seen);
   const rows = all.map(({ server, out, own }) => {
     if (out) return { name: server.id, share: null, dots: [], note: out };
     const share = own.length / (total || 1);
     const dots = own.map(({ bar }) => (nowUs - bar.fromUs) / (DOTS_SEC * secondUs)).filter((far) => far <= 1);
-    return { name: server.id, share, dots, note: noteOf(seen, server, own, share * used.length) };
+    const note = noteOf(seen, server, own, share * used.length);
+    return { name: server.id, share, dots, note, criterion: strategy?.criteria.get(server.id) };
   });
   return {
     is: 'attempts',
     form: 'shares',
-    isLevel: Boolean(seen.state.fleet.lookup ?? seen.state.fleet.ready),
+    isLevel,
+    choice: strategy?.choice,
     rows,
   };
 }
@@ -83,8 +92,10 @@ function head({ params, state: { fleet } }: Balancer): Pick<CardDetail, 'setting
   if (fleet.panic) return { setting: 'panic: uses all servers', said: NO_NUMBER };
   if (fleet.lookup) return { setting: '', said: NO_NUMBER };
   if (fleet.ready) return { setting: 'load balancer', said: NO_NUMBER };
-  const title = balancerParams.strategy.options.find(({ value }) => value === params.strategy)?.title;
-  return { said: { value: title ?? '', says: '' } };
+  const title = balancerParams.strategy.options.find(({ value }) => value === params.strategy)?.title ?? '';
+  return title.length > MAX_HEADLINE_CHARS
+    ? { setting: title, said: NO_NUMBER }
+    : { said: { value: title, says: '' } };
 }
 
 export const detail = defineDetail<BalancerNodeState, BalancerContext['params']>({

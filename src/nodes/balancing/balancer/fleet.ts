@@ -166,15 +166,19 @@ export const rulesOf = cacheByParams((params: BalancerContext['params']): Health
 /** Length of the period over which failed requests of a server are counted. */
 const FAILURE_WINDOW_US = 5_000_000;
 
+/** The load of a server as strategies see it. */
+export function knownLoad(server: FleetServer, { loadSource }: BalancerContext['params']): number {
+  return loadSource === 'probes' ? server.reportedLoad : server.load.length;
+}
+
 /** Updates the data for strategies. */
 export function refreshCandidates(ctx: BalancerContext, fleet: Fleet, rules: HealthRules): void {
   const { candidates, health, servers, panic } = fleet;
-  const reported = ctx.params.loadSource === 'probes';
   for (let i = 0; i < candidates.length; i++) {
     const share = shareOf(health[i], rules, ctx.nowUs);
     candidates[i].usable = getsRequests(health[i], panic);
     candidates[i].share = panic && share === 0 ? 1 : share;
-    candidates[i].load = reported ? servers[i].reportedLoad : servers[i].load.length;
+    candidates[i].load = knownLoad(servers[i], ctx.params);
   }
 }
 

@@ -47,6 +47,7 @@ import {
 } from './probing';
 import { beginRetirement, endRetirements } from './retirement';
 import type { BalancerNodeState } from './state';
+import { noteStrategyChange } from './strategy-change';
 import {
   createLine,
   letOvertake,
@@ -275,6 +276,7 @@ function onParams(ctx: BalancerContext, state: BalancerNodeState): void {
   if (state.made !== madeOf(ctx)) {
     Object.assign(state, newBalancers(ctx));
     state.made = madeOf(ctx);
+    noteStrategyChange(ctx);
     forgetClients(state);
   }
   guardServers(ctx, state);

@@ -1,6 +1,7 @@
 /** The tries that nodes have sent lately, and the further forms of the widget *attempts*. */
 import type { Message } from '../../../kernel/index';
 import { endOf, type Bar } from './attempts';
+import type { Choice, Criterion } from './choice';
 import type { Watched } from './contract';
 import type { LabelledValue } from './widgets';
 import type { Remark } from './notes';
@@ -35,6 +36,7 @@ export type Shares = {
   form: 'shares';
   /** Its rows are level with the lanes of the card that watches the same servers. */
   isLevel?: boolean;
+  choice?: Choice;
   rows: readonly {
     name: string;
     /** Null for a callee that is out of use. */
@@ -42,6 +44,7 @@ export type Shares = {
     /** How far its newest requests have come along the stream, from 0 to 1. */
     dots: readonly number[];
     note?: Remark;
+    criterion?: Criterion;
   }[];
 };
 

@@ -1,12 +1,15 @@
 /** The `shares` form of the attempts widget: traffic enters at the left and splits into a stream per callee. */
 import type { Size } from '../../../../ui/use-size';
 import { formatPercent } from '../../../../ui/format';
+import type { Point } from '../../canvas/geometry';
 import { rowSpacingInWidgets } from '../../layout/shared-rows';
 import type { WidgetData } from '../renderers';
-import { around, box, group, line, text, type Ink, type PathSegment, type Mark } from '../marks';
+import { around, box, group, line, ORIGIN, text, type Ink, type PathSegment, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { widthOf } from '../../../../ui/text-width';
-import { STRESS_INK } from '../text';
+import { fitText, STRESS_INK } from '../text';
+import { chooserMark, ringInk, SYMBOL_RADIUS } from './chooser';
+import { criteriaMarks, criterionWords, TRACK_HEIGHT, weightMarks, type Track } from './criteria';
 
 export type Shares = Extract<WidgetData<'attempts'>, { form: 'shares' }>;
 type Row = Shares['rows'][number];
@@ -15,6 +18,17 @@ const LABEL = { size: 15, isBold: true, align: 'middle' } as const;
 /** The card's header and bottom padding. Cards in the next column are spread over the full height, including these. */
 const CARD = { above: 42, below: 12 };
 const MIN_ROW_HEIGHT = 24;
+/** With less height, or less width beside the labels, only the shares are drawn. */
+const MIN_CHOICE_SIZE = 125;
+/** From this height on, the last row has room for a note and the rule for a caption. */
+const TALL = 200;
+/** The space above the first row and below the last. */
+const MARGINS = {
+  plain: { tall: [24, 42], short: [13, 13] },
+  choice: { tall: [28, 51], short: [18, 18] },
+} as const;
+/** The control points of a stream's curve, as shares of its width. */
+const HANDLES = [0.6, 0.3] as const;
 
 const labelOf = ({ name, share }: Row): string =>
   share === null ? name : `${name}: ${formatPercent(share)}`;
@@ -34,63 +48,130 @@ function roundShares(rows: readonly Row[]): Row[] {
   );
 }
 
-function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): [stream: Mark, rest: Mark] {
-  const { share, dots, note } = row;
-  const isFailing = note?.stress === 'hurts';
-  const ink: Ink = isFailing ? 'bad' : share === null ? 'ink3' : 'acc';
-  const thick = share === null ? 2 : 3 + Math.min(0.45, share) * Math.min(60, pitch * 0.8);
-  const [bend, labelWidth] = [
-    Math.min(76, width / 4),
-    widthOf(labelOf({ ...row, share: share && 0.88 }), LABEL) + 22,
+/** What all rows have in common. */
+interface Layout extends Size {
+  pitch: number;
+  /** Where the streams part, and the x from which they are straight. */
+  inlet: Point;
+  bend: number;
+}
+
+interface DrawnRow {
+  stream: Mark;
+  track?: Track;
+  labels: Mark;
+}
+
+/** The point at `progress` along the curve from the inlet to a row. */
+function onBend({ inlet, bend }: Layout, y: number, progress: number): [number, number] {
+  const rest = 1 - progress;
+  const [first, second, last] = [3 * rest ** 2 * progress, 3 * rest * progress ** 2, progress ** 3];
+  return [
+    inlet.x + (bend - inlet.x) * (HANDLES[0] * first + HANDLES[1] * second + last),
+    inlet.y + (y - inlet.y) * (second + last),
   ];
-  const end = width - labelWidth;
-  const inletY = Math.max(height / 3, (height - CARD.above + CARD.below) / 2);
+}
+
+/** The weight above a row's label, and the note below it, as far as they have room. */
+function remarkMarks(
+  { note, criterion }: Row,
+  { width, height, pitch, bend }: Layout,
+  y: number,
+  thick: number,
+): Mark[] {
+  const weight = criterion?.is === 'turns' ? criterion.weight : undefined;
+  const noteY = y + Math.max(thick, 28) / 2 + 13;
+  const hasRoom = pitch >= (weight === undefined ? 54 : 66) && noteY + 8 <= height;
+  return [
+    ...(weight !== undefined && pitch >= 44 && y >= 28 ? weightMarks(weight, { x: width, y: y - 23 }) : []),
+    ...(hasRoom ? noteMarks(note, { x: width, y: noteY }, width - bend + 8, 1, { align: 'end' }) : []),
+  ];
+}
+
+function drawRow(row: Row, layout: Layout, y: number, ownInk?: Ink): DrawnRow {
+  const [{ share, dots, note, criterion }, { width, pitch, inlet, bend }] = [row, layout];
+  const isFailing = note?.stress === 'hurts';
+  const ink: Ink = ownInk ?? (isFailing ? 'bad' : share === null ? 'ink3' : 'acc');
+  const thick = share === null ? 2 : 3 + Math.min(0.45, share) * Math.min(60, pitch * 0.8);
+  const labelWidth = widthOf(labelOf({ ...row, share: share === null ? null : 0.88 }), LABEL) + 22;
+  const [end, run] = [width - labelWidth, bend - inlet.x];
   const legs: PathSegment[] = [
-    [4, inletY],
-    [bend * 0.6, inletY, bend * 0.3, y, bend, y],
+    [inlet.x, inlet.y],
+    [inlet.x + run * HANDLES[0], inlet.y, inlet.x + run * HANDLES[1], y, bend, y],
     [end + 4, y],
   ];
-  const stream =
-    share === null
-      ? line(legs, { stroke: 'link', dash: [3, 6] })
-      : line(legs, { stroke: isFailing ? 'bad2' : 'acc2', thick });
-  const dotCoordinates = dots.flatMap((progress) => [bend + (end - bend - 6) * progress, y]);
+  const places = dots.flatMap((progress) =>
+    criterion ? onBend(layout, y, progress) : [bend + (end - bend - 6) * progress, y],
+  );
   const [middle, labelHeight] = [{ x: width - labelWidth / 2 - 1, y }, Math.min(28, pitch - 2)];
-  const noteY = y + Math.max(thick, labelHeight) / 2 + 13;
-  return [
-    stream,
-    group(row.name, { x: 0, y: 0 }, [
-      { is: 'dots', places: dotCoordinates, radius: 3.5, fill: ink },
+  const height = pitch >= TRACK_HEIGHT + 2 ? TRACK_HEIGHT : 20;
+  return {
+    stream: group(`to ${row.name}`, ORIGIN, [
+      line(
+        legs,
+        share === null ? { stroke: 'link', dash: [3, 6] } : { stroke: isFailing ? 'bad2' : 'acc2', thick },
+      ),
+      { is: 'dots', places, radius: criterion ? 2.5 : 3.5, fill: ink },
+    ]),
+    track: criterion && { criterion, ink, x: bend, y: y - height / 2, width: end - bend - 6, height },
+    labels: group(row.name, ORIGIN, [
       box(around(middle, labelWidth, labelHeight), 8, { fill: 'panel', stroke: ink, thick: 2 }),
       text(labelOf(row), middle, {
         ...LABEL,
         ink: isFailing ? STRESS_INK.hurts : share === null ? 'ink2' : 'ink',
       }),
-      ...(pitch >= 58 && noteY + 8 <= height
-        ? noteMarks(note, { x: width, y: noteY }, width - bend + 8, 1, { align: 'end' })
-        : []),
+      ...remarkMarks(row, layout, y, thick),
     ]),
+  };
+}
+
+/** The y of the first row, and the distance between rows. */
+function spacingOf(count: number, height: number, hasChoice: boolean): { first: number; pitch: number } {
+  const [above, below] = MARGINS[hasChoice ? 'choice' : 'plain'][height >= TALL ? 'tall' : 'short'];
+  const evenPitch = (height + CARD.above + CARD.below) / count;
+  const first = Math.max(above, evenPitch / 2 - CARD.above);
+  const last = Math.min(height - below, first + (count - 1) * evenPitch);
+  return { first, pitch: count > 1 ? (last - first) / (count - 1) : height };
+}
+
+export function drawShares({ rows, isLevel, choice: wanted }: Shares, { width, height }: Size): Mark[] {
+  const shown = roundShares(rows).slice(0, Math.max(1, Math.floor(height / MIN_ROW_HEIGHT)));
+  const besideLabels =
+    width - Math.max(0, ...shown.map((row) => widthOf(labelOf({ ...row, share: 0.88 }), LABEL)));
+  const choice = Math.min(besideLabels, height) >= MIN_CHOICE_SIZE ? wanted : undefined;
+  const { first, pitch } =
+    (isLevel ? rowSpacingInWidgets(shown.length, height) : null) ??
+    spacingOf(shown.length, height, choice !== undefined);
+  const inletY = Math.max(height / 3, (height - CARD.above + CARD.below) / 2);
+  const radius = choice?.ring ? Math.min(90, besideLabels * 0.27, inletY) : SYMBOL_RADIUS;
+  const inlet = { x: choice ? radius : 4, y: inletY };
+  const bend = choice ? Math.max(52, 2 * radius + 2) : Math.min(76, width / 4);
+  const layout = { width, height, pitch, inlet, bend };
+  const drawn = shown.map((row, i) =>
+    drawRow(
+      choice ? row : { ...row, criterion: undefined },
+      layout,
+      first + i * pitch,
+      choice?.ring && ringInk(i),
+    ),
+  );
+  return [
+    ...drawn.map(({ stream }) => stream),
+    group('the criteria', ORIGIN, criteriaMarks(drawn.flatMap(({ track }) => track ?? []))),
+    ...drawn.map(({ labels }) => labels),
+    ...(choice ? [chooserMark(choice, inlet, radius)] : []),
+    ...(choice && height >= TALL ? fitText(choice.caption, { x: 0, y: height - 7 }, width) : []),
   ];
 }
 
-export function drawShares({ rows, isLevel }: Shares, size: Size): Mark[] {
-  const { height } = size;
-  const shown = roundShares(rows).slice(0, Math.max(1, Math.floor(height / MIN_ROW_HEIGHT)));
-  const evenPitch = (height + CARD.above + CARD.below) / shown.length;
-  const first = Math.max(height >= 200 ? 24 : 13, evenPitch / 2 - CARD.above);
-  const last = Math.min(height - (height >= 200 ? 42 : 13), first + (shown.length - 1) * evenPitch);
-  const pitch = shown.length > 1 ? (last - first) / (shown.length - 1) : height;
-  const spacing = (isLevel ? rowSpacingInWidgets(shown.length, height) : null) ?? { first, pitch };
-  const drawn = shown.map((row, i) => rowMarks(row, size, spacing.first + i * spacing.pitch, spacing.pitch));
-  return [...drawn.map(([stream]) => stream), ...drawn.map(([, rest]) => rest)];
-}
-
-export function describeShares({ rows }: Shares): string[] {
+export function describeShares({ rows, choice }: Shares): string[] {
   const usedCount = rows.filter(({ share }) => share !== null).length;
   return [
     `${usedCount} of ${rows.length} in rotation, with these shares of the requests.`,
     ...roundShares(rows).map(
-      (row) => `${[labelOf(row), ...(row.note?.words.slice(0, 1) ?? [])].join(', ')}.`,
+      (row) =>
+        `${[labelOf(row), ...(row.criterion ? criterionWords(row.criterion).slice(0, 1) : []), ...(row.note?.words.slice(0, 1) ?? [])].join(', ')}.`,
     ),
+    ...(choice?.caption.slice(0, 1) ?? []).map((rule) => `${rule}.`),
   ];
 }
