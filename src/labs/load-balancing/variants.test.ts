@@ -20,11 +20,19 @@ describe.each([1, 2, 3])('with seed %i', (seed) => {
       expect(play(id).queued, id).toBeLessThan(Math.min(...blind) / 2);
   });
 
-  it('shares are even in turn, uneven at random, and follow the weights', () => {
+  it('shares are even in turn, or follow the weights', () => {
     expect(play('round-robin').spread).toBeLessThanOrEqual(1);
-    expect(play('random').spread).toBeGreaterThan(1);
     const [heavy, light] = play('weighted-round-robin').arrived;
     expect(heavy / light).toBeCloseTo(2, 0);
+  });
+
+  it('healthy servers queue more with random picks than in turn', () => {
+    const [random, inTurn] = ['random', 'round-robin'].map(
+      (id) =>
+        playVariant(lab, lesson, id, { seed, fault: { inputs: [] }, figure: { stat: 'mean', toSec: 30 } })
+          .value,
+    );
+    expect(random).toBeGreaterThan(inTurn);
   });
 
   it('clients leave a full server on the ring, but not with IP hash', () => {

@@ -11,7 +11,7 @@ export const leastConnections: Variant = {
 
 export const variants: Variants = {
   title: 'Policy',
-  figure: { title: 'Queue depth', says: 'queued at all servers', metric: 's*.queueLength', stat: 'last' },
+  figure: { title: 'Queue depth', says: 'requests queued in total', metric: 's*.queueLength', stat: 'last' },
   list: [
     {
       id: 'round-robin',

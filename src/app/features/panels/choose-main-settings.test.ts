@@ -73,7 +73,7 @@ describe('the settings of the first screen', () => {
   it('are the rate of the clients and what the fix turns', async () => {
     const state = await stateOf('load-balancing');
     expect(trafficSetting(state)).toMatchObject({ target: 'clients.ratePerSec', value: 40 });
-    expect(mainChoice(state)?.target).toBe('lb.strategy');
+    expect(mainChoice(state)?.target).toBe('variant');
   });
 
   it('have a factor for clients without a rate, which divides their pause', async () => {

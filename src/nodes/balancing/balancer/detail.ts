@@ -6,7 +6,7 @@ import { NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
 import { triesOf, type Shares, type Try } from '../../serving/details/tries';
 import { BALANCER } from '../kinds';
 import type { BalancerContext } from './fleet';
-import { balancerParams } from './params';
+import { balancerParams, LOAD_AWARE } from './params';
 import type { BalancerNodeState } from './state';
 import { strategyDetail, type Balancer } from './strategy-detail';
 
@@ -16,7 +16,6 @@ const DOTS_SEC = 0.7;
 const MAX_HEADLINE_CHARS = 17;
 /** A server stands out when it has so many times the unanswered requests of the others, and at least `least`. */
 const BEHIND = { times: 3, least: 15 };
-const AVOID_BUSY: readonly string[] = ['leastConnections', 'powerOfTwo', 'consistentHashBounded', 'peakEwma'];
 
 /** Why a server gets no requests; nothing when it does. */
 function whyOut({ state: { fleet } }: Balancer, id: string): Remark | undefined {
@@ -47,7 +46,7 @@ function noteOf(
   const open = fleet.servers[fleet.candidates.findIndex((one) => one.id === id)].inFlight;
   const others = (fleet.inFlight - open) / (fleet.servers.length - 1);
   if (open >= Math.max(BEHIND.least, BEHIND.times * others) && weight > 0.6)
-    return AVOID_BUSY.includes(params.strategy)
+    return LOAD_AWARE.includes(params.strategy)
       ? remark('hurts', 'far behind')
       : remark('hurts', 'far behind, but gets its share', 'far behind');
   return looksAtLoad && weight < 0.5 && open > 0

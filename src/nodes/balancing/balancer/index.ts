@@ -34,7 +34,7 @@ import {
 } from './fleet';
 import { LOST, noteEnded, noteSent } from './in-flight';
 import { balancerMetrics } from './metrics';
-import { balancerParams } from './params';
+import { balancerParams, LOAD_AWARE } from './params';
 import {
   endLoadProbe,
   endProbe,
@@ -306,6 +306,8 @@ function explains({
   if (lookup) return staleCopy(lookup, it, isGone);
   const isHealthy = candidates.some(({ id }, i) => id === it && health[i].mode === 'healthy');
   if (!isHealthy || ready?.includes(it) === false || params.breaker) return null;
+  if (!isGone && LOAD_AWARE.includes(params.strategy))
+    return '{me} keeps {it} in rotation, and routes to it as its load allows';
   return params.probes && !isGone
     ? '{it} still passes its health checks, so {me} keeps routing to it'
     : '{me} still routes to {it}';

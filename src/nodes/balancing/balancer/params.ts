@@ -17,6 +17,14 @@ const FREE_STRATEGIES = [
   'peakEwma',
 ];
 
+/** Strategies that send less to a busy server. */
+export const LOAD_AWARE: readonly string[] = [
+  'leastConnections',
+  'powerOfTwo',
+  'consistentHashBounded',
+  'peakEwma',
+];
+
 const strategyParams = {
   servers: ref({
     title: 'Servers',

@@ -6,6 +6,7 @@ import type { BalancingMessages } from '../messages';
 import { noteHealth, rulesOf, type BalancerContext, type Fleet, type FleetServer } from './fleet';
 import { isOverdue, writeOffLost } from './in-flight';
 import type { Retirements } from './retirement';
+import { noteStrategyChange } from './strategy-change';
 
 /** Value in the data of a call that marks a probe. */
 export const PROBE = 'probe';
@@ -86,6 +87,7 @@ export function endProbe(
     if (report === undefined && fleet.isScaled) server.owesReport = true;
     server.reportedLoad = load;
     writeOffLost(ctx, server, load, end.startedAtUs);
+    if (fleet.candidates[index].weight !== weight) noteStrategyChange(ctx);
     fleet.candidates[index].weight = weight;
     const byHand =
       draining || retiring.has(end.to) ? drain(health, rules, ctx.nowUs) : undrain(health, rules, ctx.nowUs);

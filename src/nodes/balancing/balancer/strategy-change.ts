@@ -1,4 +1,4 @@
-/** When a balancer's strategy last changed, so that its card shows no pick of the previous one. */
+/** When a balancer's strategy or weights last changed, so that its card shows no earlier pick. */
 import type { Context, SeenWorld } from '../../../kernel/index';
 
 type Changes = Map<string, number>;

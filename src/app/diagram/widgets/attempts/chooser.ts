@@ -21,7 +21,7 @@ type Choice = NonNullable<Extract<WidgetData<'attempts'>, { form: 'shares' }>['c
 
 export const SYMBOL_RADIUS = 19;
 const RING_THICKNESS = 10;
-const ROW_INKS: readonly Ink[] = ['r1', 'r2', 'r5', 'r4', 'r3', 'r6', 'r7', 'r8'];
+const ROW_INKS: readonly Ink[] = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'];
 const STROKE: Paint = { stroke: 'ink', thick: 2 };
 const CENTRED: TextStyle = { size: 12, ink: 'ink', isBold: true, align: 'middle' };
 

@@ -35,11 +35,11 @@ export function criterionWords(criterion: Criterion): string[] {
         ? [criterion.clients.map(({ client }) => `client ${client}`).join(', ')]
         : [];
     case 'load': {
-      const { load, limit, isBest } = criterion;
-      if (limit === undefined) return [...(isBest ? [`${load} in flight: fewest`] : []), `${load} in flight`];
+      const { load, limit } = criterion;
+      if (limit === undefined) return [`${load} in flight`];
       return load >= limit
         ? [`${load} in flight: full`, `${load}: full`, 'full']
-        : [`${load} of ${limit} in flight`, `${load} of ${limit}`, `${load}/${limit}`];
+        : [`${load} of ${limit} in flight`, `load ${load}/${limit}`, `${load}/${limit}`];
     }
     case 'latency': {
       const { latencyMs, requests } = criterion;
