@@ -20,12 +20,12 @@ export const lab: Lab = {
     try: 'Crash the cache and see which requests still succeed.',
   },
   opening: {
-    cards: ['app', 'cache', 'db'],
-    columns: [1, 1, 1],
+    cards: ['clients', 'app', 'cache', 'db'],
+    columns: [1, 1, 2],
     opened: [
-      { id: 'app', shows: ['application:writer'], wide: 0.64, apart: 176, isSpare: true },
-      { id: 'cache', high: 1.15, apart: 196 },
-      { id: 'db', shows: ['values'], wide: 0.85 },
+      { id: 'app', shows: ['application:paths'], wide: 0.36, apart: 196 },
+      { id: 'cache', high: 1.5, below: 56 },
+      { id: 'db', shows: ['values'] },
     ],
   },
   names: { keys: GOODS, values: PRICES, words: { thing: 'price', writer: 'one of the sellers' } },
@@ -171,7 +171,7 @@ export const lab: Lab = {
       series: [{ label: 'unflushed', metric: 'cache.dirtyWrites', stat: 'highest', colour: 'warn' }],
     },
   ],
-  mainKnobs: ['app.strategy', 'clients.writeRatio', 'clients.keys', 'clients.keySkew'],
+  mainKnobs: ['app.strategy', 'app.updatesInsteadOfDeleting', 'clients.writeRatio', 'clients.keys'],
   views: ['space-time'],
   invariants: ['acknowledged-writes-survive', 'no-stale-read', 'cache-holds-what-database-held'],
   outcomes: [
@@ -331,7 +331,7 @@ export const lab: Lab = {
     {
       title: 'Strategies',
       file: 'patterns/caching-strategies/strategies.ts',
-      functions: ['cacheAsideRead', 'writeThenInvalidate'],
+      functions: ['cacheAsideRead', 'writeThenInvalidate', 'writeAround'],
     },
     { title: 'Write buffer', file: 'patterns/caching-strategies/write-buffer.ts' },
     { title: 'Leases', file: 'patterns/cache/lease.ts' },

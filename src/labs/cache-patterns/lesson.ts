@@ -1,5 +1,5 @@
 import type { FixLesson } from '../../scenario/lesson';
-import { lab } from './lab';
+import { inlineCache, variants, writeThrough } from './variants';
 
 export const lesson: FixLesson = {
   opening: {
@@ -9,7 +9,8 @@ export const lesson: FixLesson = {
     'cache.ttlMs': 0,
     'db.workers': 16,
   },
-  picture: { opening: { ...lab.opening, unused: [['app', 'db']] } },
+  variants,
+  picture: { opening: inlineCache },
   invitation: {
     is: 'The cache acknowledges each new price at once, and flushes it to db later: write-behind.',
     try: 'Crash the cache in between.',
@@ -35,7 +36,7 @@ export const lesson: FixLesson = {
   cure: {
     button: 'Use write-through',
     setting: 'write-through',
-    knobs: { 'app.strategy': 'writeThrough' },
+    knobs: writeThrough.knobs,
     words: {
       before: 'with write-behind',
       now: 'with write-through',

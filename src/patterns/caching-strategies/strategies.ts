@@ -129,6 +129,23 @@ function oneStep(lastStep: CacheStep | null, step: CacheStep): CacheStep {
   return lastStep === null ? step : 'respond';
 }
 
+/**
+ * Write-around: a write is stored only in the database. Runs again after that step.
+ * @shown {lastStep === null ? 'starts' : 'finishes'} a write around the cache
+ * @decides if (bypassesCache)
+ */
+// prettier-ignore
+function writeAround(
+  lastStep: CacheStep | null, bypassesCache: boolean,
+): CacheStep {
+  if (lastStep !== null) return 'respond';
+
+  // The cache is not told, and serves its old entry until it expires.
+  if (bypassesCache) return 'writeDatabase';
+  // The cache forwards the write, and deletes its entry.
+  return 'writeAround';
+}
+
 /** All strategies, by their value in the parameter. */
 export const STRATEGIES = {
   cacheAside: {
@@ -160,8 +177,7 @@ export const STRATEGIES = {
     title: 'write-around',
     help: 'writes are stored only in the database, and only reads fill the cache',
     read: readThrough,
-    write: (lastStep, _result, bugs) =>
-      oneStep(lastStep, bugs.bypassesCache ? 'writeDatabase' : 'writeAround'),
+    write: (lastStep, _result, bugs) => writeAround(lastStep, bugs.bypassesCache),
   },
   refreshAhead: {
     title: 'refresh-ahead',

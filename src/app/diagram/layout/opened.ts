@@ -135,7 +135,9 @@ function columnOf(
     .map((slot, i) =>
       areLinked(routes, slots[i], slot) ? (isCrowded ? 6 + 4 * Number(bottom > 340) : 24) : isRoomy ? 18 : 8,
     )
-    .map((gap, i) => Math.max(gap, Math.min(slots[i]?.members[0]?.opened?.below ?? 0, bottom / 12)));
+    .map((gap, i) =>
+      Math.max(gap, Math.min(slots[i]?.members[0]?.opened?.below ?? 0, bottom / (slots.length > 2 ? 12 : 6))),
+    );
   const free = bottom - INSET - sum(fixed) - sum(minGaps);
   const bodies = slots.map((slot, i) => {
     const share = openedIn(slot)?.high;

@@ -13,6 +13,7 @@ import { SLOW_WRITE_SEC } from '../copies';
 import { CACHE } from '../kinds';
 import { bodyOf } from '../reader';
 import { isStranded } from '../stranded';
+import { writeTypesOf } from './examples';
 import type { ApplicationContext } from './state';
 
 type Params = ApplicationContext['params'];
@@ -43,11 +44,11 @@ function endOf(seen: Watched, sent: Sent): End {
 /** The followed write comes first. After a crash these are the last writes before it, whatever has become of them. */
 function writesOf(seen: Watched): Write[] {
   const last = new Map<number, Write>();
+  const [writeType] = writeTypesOf(seen.params as Params);
   for (const sent of sentOf(seen)) {
     const [{ from, type }, key] = [sent.message, keyOf(sent)];
     const isShown = !sent.fate || (sent.fate === 'lost' && cacheOf(seen) !== undefined);
-    if (from !== seen.node.id || !type.startsWith('write') || !isShown || last.get(key)?.end === 'slow')
-      continue;
+    if (from !== seen.node.id || type !== writeType || !isShown || last.get(key)?.end === 'slow') continue;
     last.delete(key);
     last.set(key, {
       sent,
@@ -109,12 +110,11 @@ function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
     const waits = end === 'slow' && ({ look: 'repeat', note: 'the writer waits for this|waits' } as const);
     arrows.push({ ...onward, fate: through.fate, note: 'before it acks', ...waits });
   } else if (end === 'cached') arrows.push({ ...onward, look: 'repeat', fate: 'on-its-way', note: 'later' });
+  else if (end === 'saved' && sent.message.type === 'writeBehind')
+    arrows.push({ ...onward, text: 'flush', note: 'after the ack' });
   if (reply?.message.status !== 'completed') return arrows;
-  const note = through
-    ? `once ${database} has it`
-    : end === 'saved'
-      ? undefined
-      : `before ${database} has it|at once`;
+  const note =
+    sent.message.type === 'writeBehind' ? `before ${database} has it|at once` : `once ${database} has it`;
   return [
     ...arrows,
     { from: to, to: from, text: 'saved', look: 'answers', fate: reply.fate, note, order: through ? 3 : 2 },

@@ -6,6 +6,7 @@ import { keyWord, type Slot, type Slots } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
 import { APPLICATION } from '../kinds';
 import { lostLoads } from '../lost-loads';
+import { paths } from './detail-paths';
 import { reader } from './detail-reader';
 import { writer } from './detail-writer';
 import { LOADING } from './params';
@@ -101,5 +102,5 @@ export const detail = defineDetail<ApplicationState, ApplicationContext['params'
   },
   parts: { readers },
   lasting: { servers },
-  lends: { reader, writer },
+  lends: { paths, reader, writer },
 });

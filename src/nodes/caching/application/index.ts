@@ -95,11 +95,15 @@ export const kind = defineNode({
     ),
   }),
   narration: {
-    explains: ({ params: { cache, database, strategy }, it, isGone }) => {
+    explains: ({ params: { cache, database, strategy, bypassesCache }, it, isGone }) => {
       if (it === database) return 'keys that leave the cache cannot be loaded from {it} in time';
       if (!isGone || it !== cache) return null;
       if (strategy === 'cacheAside') return `every read fails at {it}, then goes to ${database}`;
-      return strategy === 'readThrough'
+      const writesDirectly =
+        strategy === 'readThrough' ||
+        strategy === 'refreshAhead' ||
+        (strategy === 'writeAround' && bypassesCache);
+      return writesDirectly
         ? `{me} reads only through {it}; only its writes go straight to ${database}`
         : null;
     },

@@ -2,7 +2,7 @@
 import { stateOf, US_PER_MS, type Message, type ParamsOf, type SeenNode } from '../../../kernel/index';
 import { peek } from '../../../patterns/cache/index';
 import { factsOf } from '../../../patterns/cache-refresh/index';
-import { STRATEGIES, unflushed, type CachingStrategy } from '../../../patterns/caching-strategies/index';
+import { unflushed } from '../../../patterns/caching-strategies/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineDetail, type KindDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
@@ -19,21 +19,13 @@ import {
 } from '../../serving/details/slots';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { counted, lasting } from '../../serving/phrases';
-import {
-  copySlot,
-  databaseOf,
-  hasValues,
-  KEYS_SHOWN,
-  LONG_LIFE_US,
-  MOST_KEYS,
-  slowWrites,
-  usersOf,
-} from '../copies';
+import { copySlot, databaseOf, KEYS_SHOWN, LONG_LIFE_US, MOST_KEYS, slowWrites, usersOf } from '../copies';
 import { APPLICATION, CACHE } from '../kinds';
 import { isStranded } from '../stranded';
 import { evictionOptions } from './eviction-options';
 import { aside, clients, group } from './detail-group';
 import { reader } from './detail-reader';
+import { captionOf, strategyOf, withRefreshAhead } from './detail-strategy';
 import { lockOf } from './lock';
 import type { cacheParams } from './params';
 import { shelfOf } from './shelf';
@@ -100,39 +92,8 @@ function slotOf(seen: Cache, database: SeenNode | undefined, key: number): Slot 
   if (!entry || entry.expiresAtUs <= nowUs) return emptySlot(seen, key);
   const expiresAtUs = factsOf(state.refresh, entry)?.freshUntilUs ?? entry.expiresAtUs;
   const slot = copySlot(seen, database, key, { ...entry, expiresAtUs }, state.cache.ttlUs);
-  if (expiresAtUs > nowUs) return slot;
+  if (expiresAtUs > nowUs) return withRefreshAhead(seen, key, slot);
   return { ...slot, state: 'warns', life: 0, note: ['expired, still served', 'in grace'] };
-}
-
-function strategyOf(seen: Watched): (typeof STRATEGIES)[CachingStrategy] | undefined {
-  const user = usersOf(seen).at(0);
-  return user && STRATEGIES[user.params.strategy as CachingStrategy];
-}
-
-/** How the applications write, and what only the cache has. */
-function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
-  const strategy = strategyOf(seen);
-  if (!strategy || !database || !hasValues(seen, database)) return undefined;
-  const [{ title }, dirty] = [strategy, seen.state.buffer.newest.size];
-  if (!database.up || isCutOff(seen.world, database)) {
-    const fault = `${database.id} is ${database.up ? 'cut off' : 'down'}`;
-    const effect =
-      dirty > 0 ? `${counted(dirty, 'new value is', 'new values are')} only here` : 'no write reaches it';
-    return { words: [`${fault}: ${effect}`, fault], stress: 'hurts' };
-  }
-  if (dirty > 0 || strategy === STRATEGIES.writeBehind)
-    return {
-      words: [
-        `${title}: the cache acks a write, and flushes it to ${database.id} later`,
-        `${title}: acks first, flushes later`,
-        title,
-      ],
-    };
-  const stress = slowWrites(seen, usersOf(seen)).length > 0 ? 'warns' : 'calm';
-  return {
-    words: [`${title}: a write waits until ${database.id} has it`, `${title}: saves first, then acks`, title],
-    stress,
-  };
 }
 
 function copies(seen: Cache): Slots {

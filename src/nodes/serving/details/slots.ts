@@ -23,6 +23,8 @@ export type Slot = {
   note?: readonly string[];
   /** The part of its time to live that is left. */
   life?: number;
+  /** A threshold on the bar of `life`, such as that of a refresh. */
+  lifeMark?: number;
   /** A dot for each of the things that are in it. */
   dots?: readonly { look: Item['look']; count: number }[];
   /** It is the case that is followed, and twice as wide. */

@@ -153,8 +153,8 @@ function struckValueMarks(previous: string | undefined, { x, y }: Point, width: 
 }
 
 function contentOf(slot: Slot, { width, height }: Size): Mark[] {
-  const { life: ttlFraction, dots } = slot;
-  const hasBar = ttlFraction !== undefined && height >= 72;
+  const { life: ttlFraction, lifeMark, dots } = slot;
+  const hasBar = ttlFraction !== undefined && height >= (lifeMark === undefined ? 72 : 40);
   const linesWithin = (room: number): Line[] => linesOf(slot, width - (width > 100 ? 16 : 8), room);
   const free = height - 6 - (hasBar ? 12 : 0);
   const lines = linesWithin(dots && height >= 64 ? Math.max(36, Math.min(free - 24, free * 0.6)) : free);
@@ -176,11 +176,14 @@ function contentOf(slot: Slot, { width, height }: Size): Mark[] {
   if (dotsHeight > 0) marks.push(...dotMarks(slot, { width: width - 16, height: dotsHeight }, y));
   if (!hasBar) return marks;
   const bar = { x: 10 - width / 2, y: height / 2 - 12, width: width - 20, height: 4 };
-  const fill = slot.state === 'stale' ? 'bad' : ttlFraction < EXPIRY_WARNING ? 'warn' : 'acc';
+  const fill = slot.state === 'stale' ? 'bad' : ttlFraction < (lifeMark ?? EXPIRY_WARNING) ? 'warn' : 'acc';
   return [
     ...marks,
     box(bar, 2, { fill: 'ground' }),
     box({ ...bar, width: bar.width * ttlFraction }, 2, { fill }),
+    ...(lifeMark === undefined
+      ? []
+      : [box(around({ x: bar.x + bar.width * lifeMark, y: bar.y + 2 }, 2, 12), 1, { fill: 'ink' })]),
   ];
 }
 

@@ -1,0 +1,110 @@
+/** What the story says of each variant, and the paths that the diagram draws. */
+import { describe, expect, it } from 'vitest';
+import type { Slots } from '../../nodes/serving/details/slots';
+import { viewOfDetails, type DetailsView } from '../../run/cards/details';
+import type { Session } from '../../run/session';
+import type { KnobValues } from '../../scenario/build';
+import type { Figure } from '../../scenario/lesson';
+import { loadDetails } from '../../scenario/parts';
+import { openLab } from '../testing/open-lab';
+import { runFor } from '../testing/runs';
+import { playVariant } from '../testing/variants';
+import { lesson } from './lesson';
+import { variants } from './variants';
+
+const { lab } = await openLab('cache-patterns');
+await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
+
+describe.each([1, 2, 3])('with seed %i', (seed) => {
+  const measure = (
+    id: string,
+    metric: string,
+    stat: Figure['stat'],
+    inputs: string[] = [],
+    knobs?: KnobValues,
+  ): number =>
+    playVariant(lab, lesson, id, { seed, knobs, fault: { inputs }, figure: { metric, stat } }).value;
+  const crash = ['0s..3s crash cache'];
+
+  it('write-behind writes faster and less than write-through, and loses writes in a crash', () => {
+    for (const [metric, stat] of [
+      ['app.writeTimeMs', 'mean'],
+      ['db.writes', 'count'],
+    ] as const)
+      expect(measure('write-behind', metric, stat)).toBeLessThan(measure('write-through', metric, stat));
+    expect(measure('write-behind', 'cache.writesLost', 'count', crash)).toBeGreaterThan(0);
+    expect(measure('write-through', 'acknowledged-writes-survive', 'broken', crash)).toBe(0);
+    expect(measure('write-through', 'db.reads', 'count')).toBe(0);
+  });
+
+  it('cache-aside survives a crash of the cache, and read-through does not', () => {
+    expect(measure('cache-aside', 'errorsPerSec', 'count', crash)).toBe(0);
+    expect(measure('read-through', 'errorsPerSec', 'count', crash)).toBeGreaterThan(50);
+  });
+
+  it('refresh-ahead saves waiting, and loads more often', () => {
+    const knobs = { 'clients.writeRatio': 0, 'cache.ttlMs': 2000 };
+    const excess = (metric: string, stat: Figure['stat']): number =>
+      measure('refresh-ahead', metric, stat, [], knobs) - measure('read-through', metric, stat, [], knobs);
+    expect(excess('app.readTimeMs', 'mean')).toBeLessThan(0);
+    expect(excess('cache.fills', 'count')).toBeGreaterThan(0);
+  });
+
+  it('write-around caches no write, and serves stale entries', () => {
+    expect(measure('write-around', 'cache.entries', 'max', [], { 'clients.writeRatio': 1 })).toBe(0);
+    expect(measure('write-around', 'staleReads', 'count')).toBeGreaterThan(50);
+  });
+});
+
+const detailsOf = (session: Session): DetailsView =>
+  viewOfDetails(session, { cards: lab.opening?.opened ?? [], names: {} });
+const pathOf = (session: Session): string[] =>
+  detailsOf(session).arrows.map(
+    ({ from, to, text }) => `${from}>${to} ${text.replace('stale ', '').split(/[ |]/)[0]}`,
+  );
+
+const THROUGH = ['app>cache get', 'cache>db load', 'db>cache value', 'cache>app value'];
+const HIT = ['app>cache get', 'cache>app hit'];
+const INVALIDATE = ['app>db write', 'app>cache delete'];
+
+it.each(
+  Object.entries({
+    'cache-aside': [
+      'app>cache get',
+      'cache>app miss',
+      'app>db load',
+      'db>app value',
+      'app>cache fill',
+      ...INVALIDATE,
+    ],
+    'read-through': [...THROUGH, ...INVALIDATE],
+    'refresh-ahead': [...HIT, 'cache>db reload', ...INVALIDATE],
+    'write-around': [...HIT, 'app>db write'],
+  }),
+)('draws the paths of %s after a live switch, and none of the previous strategy', (id, path) => {
+  const settings = Object.entries(variants.list.find((one) => one.id === id)?.knobs ?? {});
+  const inputs = settings.map(([target, value]) => `3s set ${target} ${String(value)}`);
+  for (const previous of ['writeBehind', 'cacheAside']) {
+    const options = { knobs: { ...lesson.opening, 'app.strategy': previous }, inputs };
+    expect(pathOf(runFor(lab, 3.1, options)).filter((arrow) => !path.includes(arrow))).toEqual([]);
+    expect(pathOf(runFor(lab, 7, options))).toEqual(path);
+  }
+});
+
+it('draws an update in place of the delete', () => {
+  const session = runFor(lab, 4, { inputs: ['3s set app.updatesInsteadOfDeleting true'] });
+  expect(pathOf(session).slice(-2)).toEqual(['app>db write', 'app>cache update']);
+});
+
+it('draws an entry as reloading only when its lifetime has passed the mark', () => {
+  const knobs = { 'cache.refreshAtRatio': 0.6 };
+  const reloading = [2, 3, 4]
+    .map((toSec) => playVariant(lab, lesson, 'refresh-ahead', { knobs, figure: { toSec } }).session)
+    .flatMap((session) => (detailsOf(session).cards.cache?.widgets[0] as Slots).slots)
+    .filter(({ note }) => note?.includes('reloading'));
+  expect(reloading).not.toEqual([]);
+  for (const { life, lifeMark } of reloading) {
+    expect(lifeMark).toBeCloseTo(0.4);
+    expect(life).toBeLessThanOrEqual(0.4);
+  }
+});

@@ -1,0 +1,110 @@
+import type { Counted } from '../../scenario/lesson';
+import type { Opening } from '../../scenario/types';
+import type { Variant, Variants } from '../../scenario/variants';
+import { lab } from './lab';
+
+/** The application talks only to the cache. */
+export const inlineCache: Opening = {
+  cards: ['clients', 'app', 'cache', 'db'],
+  columns: [2, 1, 1],
+  opened: [
+    { id: 'app', shows: ['application:writer'], wide: 0.64, apart: 176, isSpare: true },
+    { id: 'cache', high: 1.15, apart: 196 },
+    { id: 'db', shows: ['values'], wide: 0.85 },
+  ],
+  unused: [['app', 'db']],
+};
+
+/** The application talks to both, and the cache never to the database. */
+const sideCache: Opening = {
+  cards: ['cache', 'clients', 'app', 'db'],
+  columns: [1, 2, 1],
+  opened: [
+    { id: 'cache', apart: 196 },
+    { id: 'app', shows: ['application:paths'], wide: 0.7, apart: 176 },
+    { id: 'db', shows: ['values'], wide: 0.85 },
+  ],
+  unused: [['cache', 'db']],
+};
+
+const readLatency: Counted = {
+  title: 'Mean read latency',
+  says: 'ms per read',
+  metric: 'app.readTimeMs',
+  stat: 'mean',
+};
+const slowDatabase = { button: 'Slow the database', inputs: ['0s..6s slow db 8'] };
+
+export const writeThrough: Variant = {
+  id: 'write-through',
+  title: 'Write-through',
+  summary: 'The cache passes each write to the database, and acknowledges it only when it is stored.',
+  knobs: { 'app.strategy': 'writeThrough' },
+  when: { 'app.strategy': 'writeThrough', 'app.writesInParallel': false },
+  fault: slowDatabase,
+  figure: { title: 'Mean write latency', says: 'ms per write', metric: 'app.writeTimeMs', stat: 'mean' },
+  code: ['handleWrite', 'afterDatabaseWrite', 'readThrough'],
+};
+
+export const variants: Variants = {
+  title: 'Strategy',
+  list: [
+    {
+      id: 'write-behind',
+      title: 'Write-behind',
+      summary: 'The cache acknowledges a write at once, and flushes it to the database later.',
+      keywords: ['write-back'],
+      knobs: {},
+      when: { 'app.strategy': 'writeBehind' },
+      code: ['handleWrite', 'readThrough'],
+    },
+    writeThrough,
+    {
+      id: 'cache-aside',
+      title: 'Cache-aside',
+      summary: 'After a miss, the application reads the database and fills the cache itself.',
+      keywords: ['look-aside', 'lazy loading'],
+      knobs: { 'app.strategy': 'cacheAside' },
+      diagram: sideCache,
+      fault: { button: 'Crash the cache', inputs: ['0s..2s crash cache'] },
+      figure: readLatency,
+      code: ['cacheAsideRead', 'writeThenInvalidate'],
+    },
+    {
+      id: 'read-through',
+      title: 'Read-through',
+      summary: 'The application reads only from the cache, which loads a missing key from the database.',
+      knobs: { 'app.strategy': 'readThrough' },
+      diagram: lab.opening,
+      fault: slowDatabase,
+      figure: readLatency,
+      code: ['readThrough', 'writeThenInvalidate'],
+    },
+    {
+      id: 'refresh-ahead',
+      title: 'Refresh-ahead',
+      summary: 'A hit on an entry that will soon expire makes the cache reload it in the background.',
+      knobs: { 'cache.ttlMs': 2000, 'cache.refreshAtRatio': 0.5, 'app.strategy': 'refreshAhead' },
+      when: { 'app.strategy': 'refreshAhead', 'cache.ttlMs': { above: 0 } },
+      diagram: lab.opening,
+      // Writes would delete most entries before they are old enough for a refresh.
+      fault: {
+        button: 'Only read, from a slow database',
+        inputs: ['0s..6s set clients.writeRatio 0', ...slowDatabase.inputs],
+      },
+      figure: readLatency,
+      code: ['readThrough', 'writeThenInvalidate'],
+    },
+    {
+      id: 'write-around',
+      title: 'Write-around',
+      summary: 'Writes are stored only in the database, and only reads fill the cache.',
+      knobs: { 'cache.ttlMs': 2000, 'app.strategy': 'writeAround' },
+      when: { 'app.strategy': 'writeAround' },
+      diagram: lab.opening,
+      fault: { button: 'Triple the reads and writes', inputs: ['0s..6s set clients.ratePerSec 120'] },
+      figure: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
+      code: ['writeAround', 'readThrough', 'afterDatabaseWrite'],
+    },
+  ],
+};

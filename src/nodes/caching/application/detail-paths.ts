@@ -1,0 +1,63 @@
+/** The card of an application under any strategy: how one read and one write ended, with the paths that they took. */
+import { STRATEGIES } from '../../../patterns/caching-strategies/index';
+import type { Lent, Watched } from '../../serving/details/contract';
+import { NO_NUMBER } from '../../serving/details/notes';
+import { hasFailed, keyOf, periodOf } from '../../serving/details/sent';
+import { keyWord, type Slot } from '../../serving/details/slots';
+import { lasting } from '../../serving/phrases';
+import { isStale } from '../reader';
+import { readPath, writePath } from './example-arrows';
+import { examplesOf, isHit, type Example } from './examples';
+import type { ApplicationContext } from './state';
+
+type Application = Watched<ApplicationContext['params']>;
+type Outcome = Pick<Slot, 'state' | 'note'>;
+
+function readOutcome({ params }: Application, read: Example, isOld: boolean): Outcome {
+  if (isOld) return { state: 'stale', note: ['got a stale value', 'stale'] };
+  if (read.refresh) return { state: 'held', note: ['hit on an ageing entry', 'hit'] };
+  if (isHit(read)) return { state: 'held', note: ['hit'] };
+  const loader = read.calls.find(({ message }) => message.to === params.database)?.message.from;
+  const cause = read.calls[0].reply?.message.status === 'completed' ? 'miss' : 'no cache';
+  return {
+    state: 'held',
+    note: loader ? [`${cause}: ${loader} loaded it`, `${loader} loaded it`, cause] : [cause],
+  };
+}
+
+function writeOutcome({ params: { database } }: Application, { calls }: Example): Outcome {
+  const path = calls.filter(({ fate }) => !fate).map(({ message }) => message.to);
+  if (!path.includes(database)) return { state: 'dim', note: ['acked before the flush', 'buffered'] };
+  return { state: 'dim', note: [path.length > 1 ? path.join(', then ') : `only to ${database}`] };
+}
+
+function slotOf(seen: Application, { request }: Example, outcome: Outcome): Slot {
+  const { type } = request.message;
+  const { fromUs, untilUs = seen.nowUs } = periodOf(seen, request);
+  return {
+    id: type,
+    title: `${type} ${keyWord(seen, keyOf(request))}`,
+    value: lasting(untilUs - fromUs),
+    ...(hasFailed(seen, request) ? { state: 'stale', note: ['failed'] } : outcome),
+  };
+}
+
+const emptySlot = (id: string): Slot => ({ id, title: `no recent ${id}`, state: 'absent' });
+
+export function paths(watched: Watched): Lent {
+  const seen = watched as Application;
+  const { read, write } = examplesOf(seen);
+  const isOld =
+    read !== undefined &&
+    seen.named(read.request.message.from).some((node) => isStale({ ...seen, node }, read.request));
+  const slots = [
+    read ? slotOf(seen, read, readOutcome(seen, read, isOld)) : emptySlot('read'),
+    write ? slotOf(seen, write, writeOutcome(seen, write)) : emptySlot('write'),
+  ];
+  return {
+    setting: STRATEGIES[seen.params.strategy].title,
+    said: NO_NUMBER,
+    widgets: [{ is: 'slots', slots, more: 0 }],
+    arrows: [...(read ? readPath(seen, read, isOld) : []), ...(write ? writePath(seen, write) : [])],
+  };
+}

@@ -1,0 +1,89 @@
+/** Chooses the read and the write that the diagram follows through an application, its cache and its database. */
+import { nextStep, type CacheStep } from '../../../patterns/caching-strategies/index';
+import type { Watched } from '../../serving/details/contract';
+import { hasFailed, keyOf, periodOf, sentOf, steadyUs, type Sent } from '../../serving/details/sent';
+import type { ReadBody } from '../messages';
+import { bodyOf } from '../reader';
+import type { ApplicationContext } from './state';
+
+type Params = ApplicationContext['params'];
+
+/** A client's request, and the calls that it has caused, the oldest first. */
+export type Example = { request: Sent; calls: readonly Sent[]; refresh?: Sent };
+
+const CHOSEN = { first: 0.9, every: 2, ago: 0 };
+/** In real seconds: how far back a read that shows the strategy is preferred to a later one. */
+const PREFERRED_SEC = 4;
+
+/** The other steps are named after their message. */
+const MESSAGE_TYPES: Partial<Record<CacheStep, string>> = {
+  writeDatabase: 'write',
+  deleteFromCache: 'delete',
+  updateCache: 'set',
+};
+
+/** The types of the messages that an application sends for a successful write, after the step `last`. */
+export function writeTypesOf(params: Params, last: CacheStep | null = null): string[] {
+  const step = nextStep(params.strategy, { op: 'write', last, ended: last && 'ok' }, params);
+  return step === 'respond' ? [] : [MESSAGE_TYPES[step] ?? step, ...writeTypesOf(params, step)];
+}
+
+/** Whether the present settings would send a request the same way. */
+function matchesSettings(seen: Watched<Params>, { request, calls }: Example): boolean {
+  const { params, node } = seen;
+  const own = calls.map(({ message }) => message).filter(({ from }) => from === node.id);
+  if (own.length === 0) return false;
+  if (request.message.type === 'read')
+    return params.strategy === 'cacheAside'
+      ? own[0].type === 'get'
+      : (own[0].body as ReadBody).refreshAhead === (params.strategy === 'refreshAhead');
+  const types = writeTypesOf(params);
+  return hasFailed(seen, request)
+    ? own[0].type === types[0]
+    : own.map(({ type }) => type).join() === types.join();
+}
+
+const endUsOf = (seen: Watched, { request }: Example): number => periodOf(seen, request).untilUs ?? Infinity;
+
+export const isHit = ({ calls }: Example): boolean => bodyOf(calls[0].reply?.message).hit === true;
+
+function finishedExamples(seen: Watched<Params>): Example[] {
+  const byRequest = new Map<number, Example & { calls: Sent[] }>();
+  // A refresh serves no request. It is sent together with the response to the hit that started it.
+  const refreshes = new Map<string, Sent>();
+  for (const sent of sentOf(seen)) {
+    const { from, to, type, request, sentAtUs } = sent.message;
+    if (request > 0 && to === seen.node.id) byRequest.set(request, { request: sent, calls: [] });
+    else if (request > 0) byRequest.get(request)?.calls.push(sent);
+    else if (from === seen.params.cache && type === 'read') refreshes.set(`${keyOf(sent)} ${sentAtUs}`, sent);
+  }
+  return [...byRequest.values()]
+    .filter((one) => endUsOf(seen, one) < Infinity && matchesSettings(seen, one))
+    .map((one) => ({
+      ...one,
+      refresh: refreshes.get(`${keyOf(one.request)} ${one.calls[0].reply?.message.sentAtUs}`),
+    }))
+    .sort((a, b) => endUsOf(seen, a) - endUsOf(seen, b));
+}
+
+/** A plain hit is the same under all strategies, unless writes leave the entry stale. */
+function showsStrategy({ strategy, bypassesCache }: Params, read: Example): boolean {
+  if (strategy === 'refreshAhead') return read.refresh !== undefined;
+  return strategy === 'writeAround' && bypassesCache ? isHit(read) : !isHit(read);
+}
+
+/** Both have ended, and stay for two seconds so that their arrows can be read. */
+export function examplesOf(seen: Watched<Params>): { read?: Example; write?: Example } {
+  const [all, untilUs] = [finishedExamples(seen), steadyUs(seen, CHOSEN)];
+  const choose = (some: readonly Example[]): Example | undefined =>
+    some.findLast((one) => endUsOf(seen, one) <= untilUs) ?? some.at(0);
+  const [reads, writes] = ['read', 'write'].map((type) =>
+    all.filter(({ request }) => request.message.type === type),
+  );
+  const preferred = reads.filter(
+    (one) =>
+      endUsOf(seen, one) > untilUs - PREFERRED_SEC * seen.secondUs &&
+      (hasFailed(seen, one.request) || showsStrategy(seen.params, one)),
+  );
+  return { read: choose(preferred) ?? choose(reads), write: choose(writes) };
+}
