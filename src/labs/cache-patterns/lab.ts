@@ -21,7 +21,7 @@ export const lab: Lab = {
   },
   opening: {
     cards: ['clients', 'app', 'cache', 'db'],
-    columns: [1, 1, 2],
+    columns: [2, 2],
     opened: [
       { id: 'app', shows: ['application:paths'], wide: 0.36, apart: 196 },
       { id: 'cache', high: 1.5, below: 56 },

@@ -25,10 +25,14 @@ function readOutcome({ params }: Application, read: Example, isOld: boolean): Ou
   };
 }
 
-function writeOutcome({ params: { database } }: Application, { calls }: Example): Outcome {
+function writeOutcome({ params }: Application, { calls }: Example): Outcome {
+  const { database, updatesInsteadOfDeleting } = params;
   const path = calls.filter(({ fate }) => !fate).map(({ message }) => message.to);
   if (!path.includes(database)) return { state: 'dim', note: ['acked before the flush', 'buffered'] };
-  return { state: 'dim', note: [path.length > 1 ? path.join(', then ') : `only to ${database}`] };
+  if (path.length === 1) return { state: 'dim', note: [`only to ${database}`] };
+  if (path[0] !== database) return { state: 'dim', note: [`through ${path[0]}`] };
+  const effect = `entry ${updatesInsteadOfDeleting ? 'updated' : 'deleted'}`;
+  return { state: 'dim', note: [`in ${database}, ${effect}`, effect] };
 }
 
 function slotOf(seen: Application, { request }: Example, outcome: Outcome): Slot {

@@ -123,7 +123,9 @@ function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
 
 export function writer(seen: Watched): Lent {
   const [writes, { thing = 'value', writer: who = 'a writer' } = {}] = [writesOf(seen), seen.names.words];
-  const [first, rows] = [writes.at(0), writes.toSorted((a, b) => a.key - b.key)];
+  const first = writes.at(0);
+  // A small phone keeps its last rows, so the followed write goes there.
+  const rows = [...writes.slice(1).sort((a, b) => a.key - b.key), ...writes.slice(0, 1)];
   const items = rows.map((write) => itemOf(seen, write));
   const isDown = seen.named((seen.params as Params).cache).some(({ up }) => !up);
   const outage = isDown ? ({ text: 'The cache is down.', stress: 'hurts' } as const) : undefined;

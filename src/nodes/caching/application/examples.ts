@@ -85,5 +85,6 @@ export function examplesOf(seen: Watched<Params>): { read?: Example; write?: Exa
       endUsOf(seen, one) > untilUs - PREFERRED_SEC * seen.secondUs &&
       (hasFailed(seen, one.request) || showsStrategy(seen.params, one)),
   );
-  return { read: choose(preferred) ?? choose(reads), write: choose(writes) };
+  const recentWrites = writes.filter((one) => endUsOf(seen, one) > untilUs - CHOSEN.every * seen.secondUs);
+  return { read: choose(preferred) ?? choose(reads), write: choose(recentWrites) };
 }

@@ -96,7 +96,11 @@ export const kind = defineNode({
   }),
   narration: {
     explains: ({ params: { cache, database, strategy, bypassesCache }, it, isGone }) => {
-      if (it === database) return 'keys that leave the cache cannot be loaded from {it} in time';
+      if (it === database && isGone) return 'keys that leave the cache cannot be loaded from {it} in time';
+      if (it === database)
+        return strategy === 'writeBehind'
+          ? 'cache misses wait for {it}'
+          : 'cache misses and writes wait for {it}';
       if (!isGone || it !== cache) return null;
       if (strategy === 'cacheAside') return `every read fails at {it}, then goes to ${database}`;
       const writesDirectly =

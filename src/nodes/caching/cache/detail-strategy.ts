@@ -59,9 +59,10 @@ export function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
     return { words: [`${fault}: ${effect}`, fault], stress: 'hurts' };
   }
   const { title } = STRATEGIES[settings.strategy];
+  const mechanism = mechanismOf(seen, settings, database.id);
   const isWaiting = settings.strategy === 'writeThrough' && slowWrites(seen, usersOf(seen)).length > 0;
   return {
-    words: [...mechanismOf(seen, settings, database.id).map((words) => `${title}: ${words}`), title],
+    words: [...mechanism.map((words) => `${title}: ${words}`), ...mechanism, title],
     stress: isWaiting ? 'warns' : 'calm',
   };
 }
