@@ -87,9 +87,10 @@ function verdictOf(seen: Watched, writes: readonly Write[], thing: string): Scre
   if (has('stranded')) return { text: 'Not all are stored.', stress: 'hurts' };
   if (has('slow')) return { text: 'Has to wait.', stress: 'warns' };
   if (!cacheOf(seen)) return { text: `No acked ${thing} is lost.`, stress: 'calm' };
+  const { strategy, database } = seen.params as Params;
   return has('failed')
     ? { text: 'Has to retry.', stress: 'warns' }
-    : { text: 'Acknowledged.', stress: 'calm' };
+    : { text: strategy === 'writeBehind' ? 'Acks at once.' : `Acks after ${database}.`, stress: 'calm' };
 }
 
 function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
