@@ -1,5 +1,5 @@
 import type { FixLesson } from '../../scenario/lesson';
-import { tokenBucket, variants } from './variants';
+import { sharedCounters, tokenBucket, variants } from './variants';
 
 export const lesson: FixLesson = {
   variants,
@@ -9,16 +9,7 @@ export const lesson: FixLesson = {
     'clients.ratePerSec': 6,
     'api.serviceTimeMs': 64,
   },
-  picture: {
-    opening: {
-      cards: ['clients', 'bot', 'gateways', 'api'],
-      columns: [2, 1, 1],
-      opened: [
-        { id: 'gateways', asOne: true, apart: 165 },
-        { id: 'api', shows: ['load'], wide: 1.25 },
-      ],
-    },
-  },
+  picture: { opening: sharedCounters },
   invitation: {
     is: 'Two clients and one bot share api. The gateways let every request through.',
     try: 'Let the bot flood. Who pays for it?',

@@ -1,16 +1,53 @@
+import type { Counted } from '../../scenario/lesson';
+import type { Opening } from '../../scenario/types';
 import type { Variant, Variants } from '../../scenario/variants';
+
+export const sharedCounters: Opening = {
+  cards: ['clients', 'bot', 'lb', 'gateways', 'store', 'api'],
+  columns: [2, 1, 2, 1],
+  opened: [
+    { id: 'gateways', asOne: true, wide: 1.25, below: 32 },
+    { id: 'api', shows: ['load'] },
+  ],
+};
+
+const localCounters: Opening = {
+  cards: ['clients', 'bot', 'lb', 'gateways', 'api'],
+  columns: [2, 1, 1, 1],
+  opened: [
+    { id: 'gateways', wide: 1.25 },
+    { id: 'api', shows: ['load'] },
+  ],
+};
+
+/** Every algorithm protects the clients. They differ in when they let the bot through. */
+const botServed: Counted = {
+  says: 'requests of bot served',
+  metric: 'bot.requests.completed',
+  stat: 'count',
+};
+
+function limitedBy(algorithm: string): Pick<Variant, 'knobs' | 'when' | 'figure'> {
+  const knobs = { 'gateways.limiterAlgorithm': algorithm, 'gateways.limiter': true };
+  return { knobs, when: knobs, figure: botServed };
+}
 
 export const tokenBucket: Variant = {
   id: 'token-bucket',
   title: 'Token bucket',
   summary: 'Each request takes a token from a bucket that refills at a steady rate.',
+  ...limitedBy('tokenBucket'),
   knobs: { 'gateways.limiter': true },
-  when: { 'gateways.limiter': true, 'gateways.limiterAlgorithm': 'tokenBucket' },
   code: ['tryConsume'],
 };
 
 export const variants: Variants = {
   title: 'Algorithm',
+  otherTitle: 'GCRA',
+  diagrams: [
+    { when: { 'gateways.limiter': true, 'gateways.scope': 'alone' }, diagram: localCounters },
+    { when: { 'gateways.limiterAlgorithm': 'gcra' }, diagram: sharedCounters },
+  ],
   list: [
     {
       id: 'none',
@@ -21,10 +58,38 @@ export const variants: Variants = {
     },
     tokenBucket,
     {
+      id: 'sliding-window-log',
+      title: 'Sliding window log',
+      summary: 'Each accepted request leaves a timestamp, which counts against the limit for one window.',
+      keywords: ['sliding log', 'rolling window'],
+      ...limitedBy('slidingLog'),
+      code: ['tryAppend'],
+    },
+    {
+      id: 'sliding-window-counter',
+      title: 'Sliding window counter',
+      summary:
+        'The count of this window, plus a shrinking share of the previous one, must stay within the limit.',
+      keywords: ['sliding counter'],
+      ...limitedBy('slidingCounter'),
+      code: ['tryCountWeighted'],
+    },
+    {
+      id: 'fixed-window',
+      title: 'Fixed window',
+      summary: 'A counter accepts requests up to the limit, and resets to zero when the next window begins.',
+      keywords: ['fixed window counter'],
+      ...limitedBy('fixedWindow'),
+      code: ['tryCount'],
+    },
+    {
       id: 'leaky-bucket',
       title: 'Leaky bucket',
       summary: 'Requests wait in a bounded queue that drains at a steady rate.',
-      knobs: { 'gateways.limiterAlgorithm': 'leakyBucket', 'gateways.limiter': true },
+      keywords: ['traffic shaping'],
+      ...limitedBy('leakyBucket'),
+      // In a full queue of 20, a request would wait longer than its client does.
+      knobs: { 'gateways.limiterBurst': 10, ...limitedBy('leakyBucket').knobs },
       code: ['tryEnqueue'],
     },
   ],

@@ -92,3 +92,9 @@ export function inspectDeciding({ latest }: Deciding): Plain {
   const { key, allowed, remaining } = latest;
   return { about: keyTitle(key), allowed, remaining };
 }
+
+/** What follows the word "client": its number, or the name of the source that has no other client. */
+export function clientName(key: number, nodes: readonly SeenNode[]): string {
+  const sender = senderOf({ client: key }, nodes);
+  return sender?.isAlone ? sender.name : String(key);
+}

@@ -24,12 +24,12 @@ export const limiterParams = {
       },
       {
         value: 'slidingLog',
-        title: 'sliding log',
+        title: 'sliding window log',
         help: 'stores the time of every accepted request: exact, but needs memory',
       },
       {
         value: 'slidingCounter',
-        title: 'sliding counter',
+        title: 'sliding window counter',
         help: 'estimates a sliding window from two counters',
       },
       { value: 'gcra', title: 'GCRA', help: 'works like a token bucket, but stores a single number' },

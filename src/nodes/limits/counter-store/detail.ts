@@ -1,33 +1,35 @@
-/** The detail view of a counter store: the buckets that gateways keep in it. */
+/** The detail view of a counter store: the limiters that gateways keep in it. */
+import { stateOf } from '../../../kernel/index';
 import type { Limiters } from '../../../patterns/rate-limiting/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/widgets';
+import type { CardDetail, Widget } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
-import type { Vessel } from '../../serving/details/vessel';
-import { bucketsIn } from '../buckets';
+import { limiterWidget, missingLimiters, storedLimiters } from '../limiter-widget';
 import { COUNTER_STORE, GATEWAY } from '../kinds';
 import type { StoreContext } from './index';
 import type { StoreState } from './state';
 
 type Store = Seen<StoreState, StoreContext['params']>;
 
-/** The limiters that were used last, when a gateway counts here. */
+/** The limiters for the settings of the first running gateway that counts here. */
 function limitersOf({ node, state, world }: Store): Limiters | undefined {
-  const isAsked = world.nodes.some(({ kind, params }) => {
+  const gateway = world.nodes.find(({ kind, params, present, up }) => {
     const { limiter, scope, store } = params as Readonly<Record<string, unknown>>;
-    return kind === GATEWAY && limiter === true && scope !== 'alone' && store === node.id;
+    return kind === GATEWAY && present && up && limiter === true && scope !== 'alone' && store === node.id;
   });
-  return isAsked ? state.rules.at(-1) : undefined;
+  const settings = gateway && stateOf(gateway, GATEWAY)?.limiters.settings;
+  return settings && storedLimiters(state.rules, settings);
 }
 
-function buckets(seen: Store): Vessel {
-  return bucketsIn(limitersOf(seen), seen, seen.rate('denied') > 0);
+function buckets(seen: Store): Widget {
+  const limiters = limitersOf(seen);
+  return limiters
+    ? limiterWidget(limiters, seen, seen.rate('denied') > 0)
+    : missingLimiters('gateway counts here');
 }
 
 function head(seen: Store): Pick<CardDetail, 'setting' | 'said'> {
-  const { refill } = buckets(seen);
-  const rule = refill === undefined ? 'a request costs one token' : `${refill}; a request costs one`;
-  return { setting: limitersOf(seen) ? rule : 'not in use', said: NO_NUMBER };
+  return { setting: limitersOf(seen) ? 'shared by the gateways' : 'not in use', said: NO_NUMBER };
 }
 
 export const detail = defineDetail<StoreState, StoreContext['params']>({
@@ -36,7 +38,7 @@ export const detail = defineDetail<StoreState, StoreContext['params']>({
   parts: { buckets },
   wires: (_, { node, world, count, secondUs }) => {
     const gateway = world.nodes.find(({ params, present }) => present && params.store === node.id);
-    const items = [{ id: 'no', text: 'no token', look: 'repeat' } as const];
+    const items = [{ id: 'no', text: 'over limit', look: 'repeat' } as const];
     return gateway && count('denied', secondUs) > 0 ? [{ from: node.id, to: gateway.id, items }] : [];
   },
 });

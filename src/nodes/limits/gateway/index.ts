@@ -269,9 +269,10 @@ export const kind = defineNode({
         return params.storeDown === 'open'
           ? 'the gateways fail open: they allow every request, without a limit'
           : 'the gateways fail closed: they reject every request';
-      return !isGone && count('refused') > 0
-        ? 'gateways reject only clients that are over their limit'
-        : null;
+      if (isGone || count('refused') === 0) return null;
+      return params.limitPer === 'everyone'
+        ? 'gateways reject any client once the common limit is reached'
+        : 'gateways reject only clients that are over their limit';
     },
     impact: [
       {

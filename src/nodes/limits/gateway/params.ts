@@ -52,12 +52,12 @@ export const gatewayParams = {
     options: [
       {
         value: 'alone',
-        title: 'in each gateway',
+        title: 'local, in each gateway',
         help: 'with k gateways, a client can get k times its limit',
       },
       {
         value: 'shared',
-        title: 'in the store',
+        title: 'shared, in the store',
         help: 'all gateways use the same counters; each request needs a round trip to the store',
       },
     ],

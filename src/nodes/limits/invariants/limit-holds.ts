@@ -1,6 +1,7 @@
 import { defineInvariant } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames } from '../../serving/invariants/support/trail';
+import { clientName } from '../limiting';
 import {
   chargeIdeal,
   DECIDING_ENTRIES,
@@ -25,7 +26,7 @@ export const invariant = defineInvariant<LimitMemo>({
       const settings = sound(verdict.settings);
       const waitUs = idealWaitUs(memo, verdict, settings);
       if (waitUs > 0) {
-        memo.broken ||= `Client ${verdict.key} was admitted ${seconds(waitUs)} before its limit allows.`;
+        memo.broken ||= `Client ${clientName(verdict.key, world.nodes)} was admitted ${seconds(waitUs)} before its limit allows.`;
         blame(memo.trail, world, verdict.key);
       }
       chargeIdeal(memo, verdict, settings);

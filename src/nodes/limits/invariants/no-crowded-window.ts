@@ -1,7 +1,8 @@
 import { defineInvariant } from '../../../kernel/index';
 import type { LimiterSettings } from '../../../patterns/rate-limiting/index';
-import { counted } from '../../serving/phrases';
+import { counted, lasting } from '../../serving/phrases';
 import { blame, blames } from '../../serving/invariants/support/trail';
+import { clientName } from '../limiting';
 import {
   chargeIdeal,
   DECIDING_ENTRIES,
@@ -32,7 +33,7 @@ export const invariant = defineInvariant<LimitMemo>({
       const limit = mostOf(verdict.settings);
       const log: LimiterSettings = { ...verdict.settings, algorithm: 'slidingLog', limit };
       if (idealWaitUs(memo, verdict, log) > 0) {
-        memo.broken ||= `Client ${verdict.key} got more than ${counted(limit, 'request')} in one window.`;
+        memo.broken ||= `Client ${clientName(verdict.key, world.nodes)} got more than ${counted(limit, 'request')} within ${lasting(log.periodUs)}.`;
         blame(memo.trail, world, verdict.key);
       }
       chargeIdeal(memo, verdict, log);

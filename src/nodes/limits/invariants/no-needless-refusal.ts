@@ -1,4 +1,5 @@
 import { defineInvariant } from '../../../kernel/index';
+import { clientName } from '../limiting';
 import { counted } from '../../serving/phrases';
 import {
   chargeIdeal,
@@ -23,7 +24,7 @@ export const invariant = defineInvariant<LimitMemo>({
       if (verdict.allowed) {
         if (!memo.letIn.includes(verdict.request)) chargeIdeal(memo, verdict, settings);
       } else if (idealWaitUs(memo, verdict, settings) === 0) {
-        memo.broken ||= `Client ${verdict.key} was rejected although it was within its limit.`;
+        memo.broken ||= `Client ${clientName(verdict.key, world.nodes)} was rejected although it was within its limit.`;
       }
     }
   },

@@ -8,6 +8,7 @@ import type { Coins } from './coins';
 import type { Crowd } from './crowd';
 import type { Gates } from './gates';
 import type { Lease } from './lease';
+import type { Limits } from './limits';
 import type { Log } from './log';
 import type { Screen } from './screen';
 import type { Seats } from './seats';
@@ -26,6 +27,7 @@ export type Widget =
   | Gates
   | Lanes
   | Lease
+  | Limits
   | Log
   | Parts
   | Race

@@ -70,13 +70,8 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     ]);
   },
   'rate-limiting': (broken, cured, price) => {
-    const replies = ({ arrows }: Step) =>
-      ['clients', 'bot'].map((id) => arrows.find(({ to }) => to === id)?.look);
-    expect([broken, cured, price].map(replies)).toEqual([
-      ['wrong', 'wrong'],
-      [undefined, 'repeat'],
-      ['repeat', undefined],
-    ]);
+    const reply = ({ arrows }: Step) => arrows.find(({ to }) => to === 'lb')?.text.split('|')[0];
+    expect([broken, cured, price].map(reply)).toEqual(['rejected', '429 for bot', '429 for clients']);
     expect(cured.of('vessel', 'gateways')[0].level).toBeLessThan(3);
     expect(price.said('api', 'g1')).toEqual([]);
   },
