@@ -19,7 +19,7 @@ type Vessel = WidgetData<'vessel'>;
 /** Above this count, the content is drawn as a fill level instead of as separate tokens. */
 const MAX_TOKENS = 40;
 const EMPTY_STYLE = { align: 'middle', ink: 'warn', isBold: true, size: 17 } as const;
-const CELL = { least: 13, most: 34 };
+const CELL = { least: 11, most: 34 };
 
 /** The centres of `count` cells, from the bottom up, and the cell size; null if they are too many or too small. */
 function cellsIn({ x, y, width, height }: Box, count: number): { middles: Point[]; cell: number } | null {
