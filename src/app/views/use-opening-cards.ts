@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
 import { useLesson } from '../state/lesson/store';
+import { usedCards } from '../state/lesson/unused';
 import { useGuide } from '../state/guide';
 import { activeFaults } from '../state/run/active-faults';
 import { useLab } from '../state/run/store';
@@ -13,7 +14,8 @@ import { useShownCards } from '../state/open-views';
  * fault on a hidden node, unless a lesson or a guide is active.
  */
 export function useOpeningCards(opening: Opening | null): readonly string[] | null {
-  const cards = opening?.cards ?? null;
+  const used = useLab(usedCards);
+  const cards = opening ? (opening.cards ?? null) : used;
   const hasLesson = useLesson(({ isOffered }) => isOffered);
   const isGuided = useGuide(({ guide }) => guide !== null);
   const needsHiddenNode = useLab((state) => {

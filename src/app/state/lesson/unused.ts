@@ -19,6 +19,11 @@ export function unusedViews(state: LabState): readonly string[] {
   return variantWithUnused(state)?.unused?.views ?? NONE;
 }
 
+/** The cards of a topology without the unused nodes; null if all are used. */
+export function usedCards(state: LabState): readonly string[] | null {
+  return variantWithUnused(state)?.diagram?.cards ?? null;
+}
+
 export function steppingLayout(state: LabState): Opening | undefined {
   return variantWithUnused(state)?.stepping ?? state.lab?.stepping;
 }
