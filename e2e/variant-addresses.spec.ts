@@ -43,8 +43,8 @@ test('a variant without settings survives a reload and Back @slow', async ({ pag
 
 test('an embed offers the fault of its variant, and Reset keeps the variant @slow', async ({ page }) => {
   await page.goto('/#/cap/embed/dark/paused/variant/cp');
-  await page.locator('[data-main-button]').click();
-  await expect(page.getByRole('button', { name: /^Heal/ })).toBeVisible();
+  await workbench(page).mainButton.click();
+  await expect(workbench(page).mainButton).toContainText('Heal');
   await page.getByRole('button', { name: 'Reset' }).click();
   await expect(page.getByRole('heading', { name: /^CP\. / })).toBeVisible();
   await expect(node(page, 'cp1')).toBeVisible();
@@ -64,7 +64,7 @@ test('the diagram of a guide follows a change of variant, until the guide goes o
   await chooseVariant(page, 'CA');
   await expect(node(page, 'ca1')).toBeVisible();
   await expect(node(page, 'ap1')).toBeHidden();
-  await page.getByRole('button', { name: /^Back to/ }).click();
+  await page.getByRole('button', { name: 'Back to the guide' }).click();
   await expect(node(page, 'ap1')).toBeVisible();
 });
 
