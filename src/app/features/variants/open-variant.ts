@@ -23,7 +23,7 @@ export function variantStartInUrl(labId: string, lab: Lab, lesson: Lesson | null
   return found.ok ? lesson && { ok: true, value: startOfVariant(lab, lesson, found.value) } : found;
 }
 
-function startOfVariant(lab: Lab, lesson: Lesson, variant: Variant): RunStart {
+export function startOfVariant(lab: Lab, lesson: Lesson, variant: Variant): RunStart {
   const start = defaultStartOf(lab, knobsOfVariant(lesson, variant));
   return {
     ...start,
