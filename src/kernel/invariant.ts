@@ -48,6 +48,8 @@ export interface Invariant<M = unknown> {
    * causes too.
    */
   blames?: (memo: M) => readonly BlamedEvent[];
+  /** For an invariant over several separate systems: a node of the one that has violated it. */
+  violatedIn?: (memo: M) => string | undefined;
   /** For an invariant that reports one concrete violation: that violation, once it is found. */
   finding?: (memo: M) => Finding | null;
   /** Provides a view with data from the memo. */
@@ -104,6 +106,7 @@ export interface InvariantStatus {
   brokenAtUs: number;
   brokenAtEvent: number;
   says: string;
+  violatedIn?: string;
   /** Its data for a view, if it provides any. */
   shows?: InvariantView;
 }
@@ -130,7 +133,8 @@ export function invariantStatuses({ model, world }: Run): InvariantStatus[] {
   return model.invariants.map((invariant, index) => {
     const { memo, brokenAtUs, brokenAtEvent } = world.invariants[index];
     const says = invariant.says(memo);
-    return { id: invariant.id, brokenAtUs, brokenAtEvent, says, shows: viewOfInvariant(invariant, memo) };
+    const [shows, violatedIn] = [viewOfInvariant(invariant, memo), invariant.violatedIn?.(memo)];
+    return { id: invariant.id, brokenAtUs, brokenAtEvent, says, shows, ...(violatedIn && { violatedIn }) };
   });
 }
 

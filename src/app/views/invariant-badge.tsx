@@ -6,6 +6,7 @@ import { currentLessonStep, lessonFor } from '../state/lesson/store';
 import { awaitsPrediction, useGuide } from '../state/guide';
 import { hoverHandlers } from '../state/hovered-link';
 import { MenuButton } from '../state/loading/menus';
+import { useShownCards } from '../state/open-views';
 import { controller } from '../state/run/controller';
 import { NONE, notify, useLab } from '../state/run/store';
 import { showChain } from '../state/why/store';
@@ -36,7 +37,8 @@ export function InvariantBadge() {
     return lessonStep && state.position.us <= lessonStep.toldUs ? lessonStep.index : null;
   });
   const statuses = useLab((state) => state.invariants);
-  const violations = violationsToShow(statuses, lesson, step);
+  const cards = useShownCards((state) => state.cards);
+  const violations = violationsToShow(statuses, lesson, step, cards);
   const isAwaitingPrediction = useGuide(awaitsPrediction);
   const firstViolation = violations.at(0);
   if (!firstViolation || isAwaitingPrediction) return null;

@@ -48,6 +48,7 @@ function violationsOf({ world, session, visibility }: NarrationContext): Violati
   const violations = world.invariants.flatMap(({ brokenAtUs: atUs, brokenAtEvent: event, memo }, index) => {
     if (atUs < 0) return [];
     const invariant = session.model.invariants[index];
+    if (!visibility.isRelated(invariant.violatedIn?.(memo) ?? '')) return [];
     const [first] = invariant.says(memo).split(/(?<=\.) (?=[A-Z])/);
     const hidden = visibility.hiddenIn(say`${first}`);
     if (hidden.some((id) => !visibility.isRelated(id))) return [];

@@ -3,7 +3,7 @@ import type { Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
 import { clipsOf, type Clip } from '../history/log';
 import type { Session } from '../session';
-import { inputsIn, mergeGroupFaults, type MergedFault } from './group-faults';
+import { affectedNodes, inputsIn, mergeGroupFaults, type MergedFault } from './group-faults';
 import type { Visibility } from './visibility';
 
 export interface UserAction {
@@ -42,7 +42,10 @@ export function newestActions(
   const clips = mergeGroupFaults(model, clipsOf(branch.inputs.filter(isPast), marks.filter(isPast)));
   const isRejected = ({ input }: Clip): boolean => inputsIn(input).every(({ id }) => refusals.reasonFor(id));
   const accepted = clips.filter((clip) => !isRejected(clip) && !HEALING_ACTIONS.includes(clip.input.action));
-  const action = newestIn(session, accepted, visibility);
+  const onScreen = accepted.filter(
+    ({ input }) => affectedNodes(input).length === 0 || visibility.concerns(input),
+  );
+  const action = newestIn(session, onScreen, visibility);
   const input = clips.findLast(isRejected)?.input;
   const actionUs = action ? (action.healedUs ?? action.input.atUs) : -1;
   // One click can make several inputs. If the others took effect, a rejected one among them is no news.

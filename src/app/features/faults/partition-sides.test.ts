@@ -6,7 +6,7 @@ import { buildModel } from '../../../scenario/build';
 import { builtIn, loadAllParts } from '../../../scenario/parts';
 import { describeRun } from '../../../worker/opened';
 import { diagramNodes } from '../../diagram/layout/lay-out-diagram';
-import { assignHiddenNodes } from './partition-sides';
+import { assignHiddenNodes, withCounterparts } from './partition-sides';
 
 async function firstPicture(id: string) {
   const lab = await loadLab(id);
@@ -59,4 +59,17 @@ it.each([
   ['job-scheduler', ['s1'], ['s1']],
 ])('in %s the side of %j is %j', async (id, left, side) => {
   expect((await firstPicture(id)).cut(left).a).toEqual(side);
+});
+
+it('divides the hidden stores of CAP like the one on screen', async () => {
+  const stacks = (await loadLab('cap'))?.stacks;
+  const stores = ['ap', 'cp', 'ca'];
+  const left = (store: string): string[] => [`north-${store}`, `${store}1`, `${store}3`];
+  const right = (store: string): string[] => [`${store}2`, `south-${store}`];
+  for (const store of stores)
+    expect(withCounterparts([left(store), right(store)], stacks).map((side) => side.toSorted())).toEqual(
+      [left, right].map((side) => stores.flatMap(side).sort()),
+    );
+  const uneven = [left('ap'), [...left('cp'), ...left('ca'), ...stores.flatMap(right)]] as const;
+  expect(withCounterparts(uneven, stacks)).toEqual(uneven);
 });

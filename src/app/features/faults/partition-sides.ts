@@ -1,10 +1,23 @@
 /** Assigns hidden nodes to the sides of a partition that the user drew. A node on neither side would reach both. */
 import type { RunDescription } from '../../../protocol/messages';
+import type { Lab } from '../../../scenario/types';
 
 type Node = Pick<RunDescription['nodes'][number], 'id' | 'group' | 'isSource'>;
 type Side = 0 | 1;
 type Weights = [number, number];
 type Sides = readonly [readonly string[], readonly string[]];
+
+/** In systems of the same shape, puts each hidden node on the side of its visible counterpart. */
+export function withCounterparts(visible: Sides, stacks: Lab['stacks'] = []): Sides {
+  const systems = stacks.map(({ rows }) => rows.flat());
+  const drawn = visible.flat();
+  const shown = systems.find((ids) => ids.some((id) => drawn.includes(id))) ?? [];
+  const extend = (side: readonly string[]): string[] => [
+    ...systems.flatMap((ids) => ids.filter((id, i) => !drawn.includes(id) && side.includes(shown[i] ?? ''))),
+    ...side,
+  ];
+  return [extend(visible[0]), extend(visible[1])];
+}
 
 /** @param visible the visible nodes on each side of the line */
 export function assignHiddenNodes(

@@ -6,7 +6,7 @@ import { middleOf } from '../../diagram/canvas/partition-line';
 import { partition } from '../../state/actions/actions';
 import { disarmTool } from '../../state/actions/fault-tool';
 import { notify, useLab } from '../../state/run/store';
-import { assignHiddenNodes } from './partition-sides';
+import { assignHiddenNodes, withCounterparts } from './partition-sides';
 import { viewAt, type Target } from './targets';
 
 /** A shorter drag is a click. */
@@ -38,8 +38,10 @@ function partitionAlong(targets: readonly Target[], line: Line): void {
     notify('A partition needs nodes on both sides of its line.', 'warn');
     return;
   }
-  const { opened } = useLab.getState();
-  partition(...assignHiddenNodes(sides, opened?.nodes ?? [], opened?.links ?? []));
+  const { opened, lab } = useLab.getState();
+  partition(
+    ...assignHiddenNodes(withCounterparts(sides, lab?.stacks), opened?.nodes ?? [], opened?.links ?? []),
+  );
   disarmTool();
 }
 

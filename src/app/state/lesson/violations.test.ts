@@ -36,3 +36,12 @@ it.each(testedLabs)(
   },
   120_000,
 );
+
+it('leaves out the violation of a system that is not on screen', () => {
+  const all = [{ id: 'consistent', brokenAtUs: 5, violatedIn: 'cp1' }];
+  expect([['ap1'], ['cp1'], null].map((cards) => violationsToShow(all, null, null, cards))).toEqual([
+    [],
+    all,
+    all,
+  ]);
+});

@@ -17,6 +17,7 @@ interface Memo {
   /** The disks may have changed since the last check. */
   stirred: boolean;
   broken: string;
+  violatedIn?: string;
   trail: Trail;
 }
 
@@ -49,6 +50,7 @@ export const invariant = defineInvariant<Memo>({
     memo.stirred = false;
   },
   blames,
+  violatedIn: ({ violatedIn }) => violatedIn,
   holds: ({ acknowledged }) => `Writes acknowledged: ${acknowledged}. None was silently overwritten.`,
 });
 
@@ -65,6 +67,7 @@ function lookForOwed(memo: Memo, world: SeenWorld): void {
     const there = versionsThere(world, store, key);
     if (!there.some(({ context }) => countIn(context, version.node) >= version.count)) {
       memo.broken ||= `Key ${key}: ${version.value} was acknowledged, and was overwritten by a write that had not seen it.`;
+      memo.violatedIn ??= nodesOfStore(world, store).at(0)?.id;
       blame(memo.trail, world, ...[version, ...there].map(({ value }) => value));
     }
     return false;

@@ -7,6 +7,7 @@ import { countTold, createScores, nodesOfStore, timesOfWrites, type Scores } fro
 interface Memo {
   scores: Scores;
   broken: string;
+  violatedIn?: string;
   trail: Trail;
 }
 
@@ -52,6 +53,7 @@ export const invariant = defineInvariant<Memo>({
     memo.broken ||= firstAnomaly(memo, world);
   },
   blames,
+  violatedIn: ({ violatedIn }) => violatedIn,
   holds: ({ scores }) => {
     const asked = [...scores.clients.values()].reduce((sum, one) => sum + one.asked, 0);
     return `Operations counted: ${asked}. None violates linearizability.`;
@@ -59,13 +61,14 @@ export const invariant = defineInvariant<Memo>({
   picture,
 });
 
-function firstAnomaly({ scores: { stores }, trail }: Memo, world: SeenWorld): string {
-  for (const [group, { firstAnomaly: says, firstValues }] of stores)
+function firstAnomaly(memo: Memo, world: SeenWorld): string {
+  for (const [group, { firstAnomaly: says, firstValues }] of memo.scores.stores)
     if (
       says !== '' &&
       nodesOfStore(world, group).every((node) => REFUSING.includes(String(node.params.whenSplit)))
     ) {
-      blameTimes(trail, ...timesOfWrites(world, firstValues));
+      memo.violatedIn = nodesOfStore(world, group).at(0)?.id;
+      blameTimes(memo.trail, ...timesOfWrites(world, firstValues));
       return says;
     }
   return '';
