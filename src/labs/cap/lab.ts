@@ -119,6 +119,7 @@ export const lab: Lab = {
     links: STORES.flatMap(linksOf),
   },
   knobs,
+  mainKnobs: ['cp.whenSplit', 'ap.conflicts', 'ca.silenceMs', 'cp.countsReached'],
   presets: [
     {
       id: 'read-only',

@@ -91,7 +91,12 @@ export function sidesOf({ world, named, nowUs }: Watched, store: unknown): Side[
     const ofKey = ended.filter(({ operation }) => operation.key === KEY);
     const untilUs = nowUs - Number(node.params.timeoutMs) * US_PER_MS;
     const writes = ofKey.filter((one) => writtenBy(one) !== undefined && one.invokedUs < untilUs);
-    return [{ client: node.id, server, ofKey, writes, isRefused: (ended.at(-1)?.outcome ?? 'ok') !== 'ok' }];
+    // A read-only side rejects writes, which says nothing about its reads.
+    const newest = ended.findLast(
+      (one) =>
+        server.params.whenSplit !== 'readOnly' || one.outcome === 'ok' || one.operation.kind === 'read',
+    );
+    return [{ client: node.id, server, ofKey, writes, isRefused: (newest?.outcome ?? 'ok') !== 'ok' }];
   });
   // Values are the numbers of their requests, so they grow with time.
   const writes = all.flatMap((one) => one.writes).sort((a, b) => a.request - b.request);

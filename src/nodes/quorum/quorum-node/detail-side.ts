@@ -7,7 +7,7 @@ import { QUORUM_NODE } from '../kinds';
 import { hasReceived } from '../read-seen';
 import { detectsSplits, heldBy, isSplit, sharedWordsFor, sidesOf, writtenBy, type Side } from '../sides-seen';
 import { takenNow } from './splitting';
-import type { QuorumParams } from './state';
+import { needsOf, type QuorumParams } from './state';
 
 type Node = Watched<QuorumParams>;
 
@@ -24,11 +24,28 @@ function takenBy(node: SeenNode) {
   return state ? takenNow(state, node.params as QuorumParams) : 'nothing';
 }
 
-function actionOf({ node, params }: Node, isMinority: boolean): LogStep {
+/** The replicas that a write needs. Undefined where they depend on its key. */
+function quorumOf({ node, params, world, named }: Node, ownSide: readonly string[]): LogList['quorum'] {
+  const [size, believed] = [named(params.group).length, ownSide.length];
+  if (size > params.replicas) return undefined;
+  const reached = ownSide.filter((id) => id === node.id || areConnected(world, node.id, id)).length;
+  const byPolicy =
+    params.whenSplit === 'stop' ? size : params.whenSplit === 'goOn' ? 1 : Math.floor(size / 2) + 1;
+  const needed = params.countsReached
+    ? needsOf(params, believed).write
+    : Math.max(byPolicy, needsOf(params, size).write);
+  return { size, believed, reached, needed };
+}
+
+function actionOf({ node, params }: Node, quorum: LogList['quorum']): LogStep {
   const taken = takenBy(node);
   if (taken === 'staleReads') return { text: 'Read-only', state: 'waits' };
   if (taken === 'nothing')
-    return { text: isMinority ? 'No quorum: rejects|Rejects' : 'Rejects', state: 'waits' };
+    return {
+      text: `${params.whenSplit === 'stop' ? 'Node missing' : 'No quorum'}: rejects|Rejects`,
+      state: 'waits',
+    };
+  if (quorum && quorum.reached < quorum.needed) return { text: 'Too few respond|Too few', state: 'waits' };
   if (!isSplit(node)) return { text: 'Serves', state: 'settled' };
   return params.whenSplit === 'goOn'
     ? { text: 'Serves anyway|Serves', state: 'settled' }
@@ -74,18 +91,22 @@ export function side(seen: Node): LogList | null {
     shows: 'oldest',
     most: 2,
   } as const;
-  const reached = stateOf(node, QUORUM_NODE)?.split?.side.length;
-  if (reached === undefined || !sides.some(({ server }) => server === node.id)) return list;
+  const ownSide = stateOf(node, QUORUM_NODE)?.split?.side;
+  if (!ownSide || !sides.some(({ server }) => server === node.id)) return list;
   const { length } = named(params.group);
-  const isMinority = 2 * reached <= length;
-  // A majority means nothing to a store that serves without one.
-  const standing = params.whenSplit === 'goOn' ? 'Reaches' : isMinority ? 'Minority:' : 'Majority:';
+  const [reached, quorum] = [ownSide.length, quorumOf(seen, ownSide)];
+  const usesMajority = params.whenSplit === 'majority' || params.whenSplit === 'readOnly';
+  const standing = usesMajority ? (2 * reached <= length ? 'Minority:' : 'Majority:') : 'Reaches';
+  const isUndetected = quorum && quorum.reached < reached;
+  // Its policy alone does not make a store available.
+  const waitsForOthers = params.whenSplit === 'goOn' && quorum && quorum.needed > 1;
   return {
     ...list,
-    name: `${standing} ${reached} of ${length}`,
-    above: { text: RULES[params.whenSplit], state: 'late' },
+    name: isUndetected ? 'Not yet detected' : `${standing} ${reached} of ${length}`,
+    quorum,
+    above: { text: waitsForOthers ? 'Always tries' : RULES[params.whenSplit], state: 'late' },
     below: hasClient(seen, sides)
-      ? actionOf(seen, isMinority)
+      ? actionOf(seen, quorum)
       : { text: 'Gets no requests|Idle', state: 'settled' },
   };
 }

@@ -23,8 +23,9 @@ function ownSide(seen: Clients): [own: Side | undefined, all: Side[]] {
   return [all.find(({ client }) => client === seen.node.id), all];
 }
 
-/** A confirmed write is old news once its user is refused. */
-const isWriter = ({ wrote, isRefused }: Side): boolean => !!wrote && !(isRefused && wrote.outcome === 'ok');
+/** A confirmed write is old news once its user is refused, or can only read. */
+const isWriter = ({ wrote, isRefused, last }: Side): boolean =>
+  !!wrote && !((isRefused || last?.result?.maybeOld) && wrote.outcome === 'ok');
 
 function shownOn({ values }: Side, seen: Clients): string {
   return values.map((value) => sharedWordsFor(seen, value)).join(' or ') || sharedWordsFor(seen, undefined);
@@ -63,6 +64,11 @@ function asReader(seen: Clients, own: Side, all: readonly Side[]): Pick<Screen, 
   }
   if (!own.last) return { items: [] };
   const shown: ScreenItem = { form: 'value', small, text: shownOn(own, seen), isLarge: true };
+  if (own.last.result?.maybeOld)
+    return {
+      items: [{ ...shown, end: 'may be stale', state: 'waits' }],
+      verdict: { text: `You get the last known ${noun}.`, stress: 'warns' },
+    };
   if (own.newer !== undefined)
     return {
       items: [

@@ -77,6 +77,8 @@ export type LogList = {
   isSpread?: true;
   /** It stands in place of no entries. */
   empty?: string;
+  /** Of `size` replicas, how many the node believes that it reaches, how many of those it does, and how many it needs. */
+  quorum?: { size: number; believed: number; reached: number; needed: number };
   /** What the node did before and after it looked at the list. */
   above?: LogStep & Pick<LogEntry, 'end'>;
   below?: LogStep & Pick<LogEntry, 'end'>;

@@ -6,10 +6,12 @@ import { disc, group, text, type Mark, type TextStyle } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
 import { wrapText, fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
 import { cellOf, disabledPlaceholder, RING_OFFSET, type Entry, type List } from './cell';
+import { quorumMarks } from './quorum';
 
 const GAP = 7;
 const FOLD_HEIGHT = 17;
 const NAME_HEIGHT = 22;
+const QUORUM_HEIGHT = 34;
 const VALUE_HEIGHT = 34;
 const PLACEHOLDER_HEIGHT = 54;
 /** Below this widget height, rows are shorter. */
@@ -145,6 +147,8 @@ export function drawList(list: List, size: Size): Mark[] {
   const [first, last] = list.levels && size.height >= TALL_FROM ? list.levels.map(levelled) : [];
   const below = last ?? (list.below && reserve(step + GAP, 'bottom', 1));
   if (list.below && below) marks.push(...stepMarks(list.below, below));
+  const quorum = list.quorum && reserve(QUORUM_HEIGHT, 'bottom');
+  if (list.quorum && quorum) marks.push(...quorumMarks(list.quorum, quorum));
   const above = first ?? (list.above && reserve(step + GAP, 'top'));
   if (list.above && above) marks.push(...stepMarks(list.above, above));
   if (first && last) {
