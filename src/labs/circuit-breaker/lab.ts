@@ -103,6 +103,7 @@ export const lab: Lab = {
   mainKnobs: [
     'caller.breaker',
     'caller.breakerFailureRatio',
+    'caller.breakerFailuresInARow',
     'caller.breakerOpenTimeMs',
     'caller.downstreamTimeoutMs',
     'caller.fallback',
@@ -374,9 +375,17 @@ export const lab: Lab = {
       functions: ['onResult', 'tryAcquirePermission', 'onTrialResult'],
     },
     { title: 'State machine', file: 'patterns/circuit-breaker/machine.ts' },
-    { title: 'Trip rule', file: 'patterns/circuit-breaker/trip-rule.ts' },
+    {
+      title: 'Trip rule',
+      file: 'patterns/circuit-breaker/trip-rule.ts',
+      functions: ['failureRateThreshold'],
+    },
     { title: 'Count-based window', file: 'patterns/circuit-breaker/count-window.ts' },
-    { title: 'Time-based window', file: 'patterns/circuit-breaker/time-window.ts' },
+    {
+      title: 'Time-based window',
+      file: 'patterns/circuit-breaker/time-window.ts',
+      functions: ['dropExpiredBuckets'],
+    },
     { title: 'Presets', file: 'patterns/circuit-breaker/presets.ts' },
     {
       title: 'Workers and queue',

@@ -1,4 +1,5 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { countWindow, variants } from './variants';
 
 export const lesson: FixLesson = {
   opening: {
@@ -8,6 +9,7 @@ export const lesson: FixLesson = {
     'links.latencyMs': 40,
     'dependency.showsRate': true,
   },
+  variants,
   invitation: {
     is: 'For each request, one worker of the caller waits up to a second for the dependency.',
     try: 'Make the dependency hang. What do the workers do?',
@@ -26,7 +28,7 @@ export const lesson: FixLesson = {
   impact: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count', toSec: 6 },
   cure: {
     button: 'Add a breaker',
-    knobs: { 'caller.breaker': true },
+    knobs: countWindow.knobs,
     setting: 'a breaker',
     startsCode: true,
     words: {

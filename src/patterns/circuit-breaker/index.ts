@@ -16,5 +16,7 @@ export { breakerChart } from './machine';
 export type { BreakerStateName } from './machine';
 export { playground as PLAYGROUND_BREAKER, PRESETS as BREAKER_PRESETS } from './presets';
 export type { BreakerSettings } from './settings';
-export { viewBreaker } from './view';
+export { nextTripTally, tripTallyOf } from './tally';
+export type { TripTally } from './tally';
+export { failuresInARow, viewBreaker } from './view';
 export type { BreakerView, WindowSlot } from './view';

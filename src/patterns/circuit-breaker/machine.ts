@@ -99,7 +99,7 @@ export type BreakerStateName = StateNameOf<typeof machine>;
 export const compiled = compileMachine(machine, {
   says: {
     'callEnds tooFewCalls': 'below minimum calls',
-    'callEnds tooManyFailures': 'failure rate too high',
+    'callEnds tooManyFailures': 'too many failures',
     'callEnds tooManySlowCalls': 'slow call rate too high',
     'halfOpen: callEnds tooFewCalls': 'too few trial results',
     'halfOpen: callEnds tooManyFailures': 'the trials fail',

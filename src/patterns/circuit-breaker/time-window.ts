@@ -34,7 +34,7 @@ export function createTimeWindow(windowUs: number, buckets: number, nowUs: numbe
 
 /** Adds to the current bucket, and removes old buckets. `calls` is 0 for the outcome of a call that is counted already. */
 export function countAt(window: TimeWindow, calls: 0 | 1, outcome: Outcome, nowUs: number): void {
-  moveOn(window, nowUs);
+  dropExpiredBuckets(window, nowUs);
   const at = placeOf(window, window.newest);
   addTo(window, at, calls, Number(isFailed(outcome)), Number(isSlow(outcome)));
 }
@@ -55,10 +55,18 @@ function placeOf(window: TimeWindow, bucket: number): number {
   return (bucket % bucketCount(window)) * NUMBERS;
 }
 
-function moveOn(window: TimeWindow, nowUs: number): void {
+/**
+ * Before a call is counted, the buckets that have become too old leave the window, with all their calls.
+ * @shown drops the expired buckets of its time window
+ */
+// prettier-ignore
+function dropExpiredBuckets(window: TimeWindow, nowUs: number): void {
   const present = Math.floor(nowUs / window.bucketUs);
-  // After a long time without calls every bucket is emptied only once, however much time has passed.
-  const first = Math.max(window.newest + 1, present - bucketCount(window) + 1);
+  // After a long time without calls, each bucket is emptied only once.
+  const oldest = present - bucketCount(window) + 1;
+  const first = Math.max(window.newest + 1, oldest);
+  // Each new bucket takes the place of the oldest one, whose calls,
+  // failures and slow calls are subtracted from the totals.
   for (let bucket = first; bucket <= present; bucket++) {
     const at = placeOf(window, bucket);
     const { counts } = window;

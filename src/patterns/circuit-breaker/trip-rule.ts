@@ -91,10 +91,19 @@ export function minimumNumberOfCalls(mode: BreakerStateName, settings: BreakerSe
   return mode === 'halfOpen' ? trialsNeeded(settings) : callsNeeded(settings);
 }
 
-/** The lowest failure rate that opens the breaker. */
+/**
+ * The lowest failure rate that opens the breaker. N failures in a row are a rate of 100 % among the last N calls.
+ * @shown looks up the failure rate that opens its breaker
+ */
+// prettier-ignore
 export function failureRateThreshold(breaker: Counting): number {
   const { tripRule, failureRatio } = breaker.settings;
-  return tripRule === 'consecutive' ? 1 : lowestRate(breaker, failureRatio);
+  // The window has exactly N places, and all must hold a failure.
+  // So after one success it takes N new failures to open.
+  if (tripRule === 'consecutive') return 1;
+
+  // The other rules tolerate successes between the failures.
+  return lowestRate(breaker, failureRatio);
 }
 
 /** The lowest rate of slow calls that opens the breaker. */

@@ -53,6 +53,11 @@ export function viewBreaker(breaker: Breaker): BreakerView {
   };
 }
 
+/** The failures since the last success, in a window of single calls. */
+export function failuresInARow({ calls, slots }: BreakerView): number {
+  return calls - 1 - slots.slice(0, calls).findLastIndex((slot) => slot !== 'failed');
+}
+
 function slotsOf({ window, settings }: Breaker): WindowSlot[] {
   if (window.kind === 'count') {
     return Array.from(window.ring, (_, index) => slotOfCall(outcomeAt(window, index)));

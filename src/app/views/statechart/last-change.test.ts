@@ -38,7 +38,7 @@ describe('the last change of a machine', () => {
     const { taken, refused: keys } = highlightsOf(breakerChart, opened, opened);
     expect(taken).toMatchObject({ from: 'closed', event: 'callEnds', guard: 'tooManyFailures', to: 'open' });
     expect([...keys]).toEqual(['closed callEnds tooFewCalls closed']);
-    expect(describeChange(breakerChart, opened)).toBe('closed → open at 8.412 s: failure rate too high');
+    expect(describeChange(breakerChart, opened)).toBe('closed → open at 8.412 s: too many failures');
     expect(describeRejections(breakerChart, opened)).toEqual(['guard is false: below minimum calls']);
   });
 
@@ -78,6 +78,6 @@ describe('the last change of a machine', () => {
     expect(lowerFirst('TCP state')).toBe('TCP state');
     const [counts, opens] = breakerChart.edges;
     expect(describeEdge(breakerChart, counts)).toBe('below minimum calls: stays closed');
-    expect(describeEdge(breakerChart, opens)).toBe('failure rate too high: to open');
+    expect(describeEdge(breakerChart, opens)).toBe('too many failures: to open');
   });
 });

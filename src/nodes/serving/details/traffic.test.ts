@@ -94,7 +94,7 @@ describe('the details of the labs about traffic', () => {
     const [window] = all('vessel');
     expect([window.state?.value, window.level, all('seats')[0].taken]).toEqual([
       'open',
-      window.mark?.level,
+      (window.trip?.tally.calls ?? NaN) / 2,
       0,
     ]);
   });

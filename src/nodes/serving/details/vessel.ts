@@ -1,4 +1,5 @@
 /** The widget *vessel*: something that fills and drains. */
+import type { TripTally } from '../../../patterns/circuit-breaker/index';
 import type { Item, LabelledValue } from './widgets';
 import type { Remark } from './notes';
 
@@ -27,9 +28,9 @@ export type Vessel = {
   isDamage?: boolean;
   /** What callers get in place of an answer while a breaker is open: `fallback`. */
   returns?: string;
-  /** The number of all calls in a window. */
-  calls?: number;
-  /** A line across it: where a breaker opens, or where a limit would be. */
+  /** What a breaker's trip rule counts, or with `isPast` what opened it. Captions go from the longest to the shortest. */
+  trip?: { tally: TripTally; isPast: boolean; counted: readonly string[]; rule: readonly string[] };
+  /** A line across it, where a limit would be. */
   mark?: { level: number; says: string };
   /** The level at which a pile without a limit overflows. */
   brim?: { level: number; says: string };

@@ -1,8 +1,15 @@
 /** The circuit breaker of a service, with the window of calls by which it decides. */
 import { policyStateOf } from '../../../kernel/index';
-import { viewBreaker, type Breaker, type BreakerStateName } from '../../../patterns/circuit-breaker/index';
+import {
+  nextTripTally,
+  tripTallyOf,
+  viewBreaker,
+  type Breaker,
+  type BreakerStateName,
+  type TripTally,
+} from '../../../patterns/circuit-breaker/index';
 import type { Seen } from '../details/contract';
-import type { Item, LabelledValue } from '../details/widgets';
+import type { LabelledValue } from '../details/widgets';
 import { hasFaultyLink, isWell, remark, type Remark } from '../details/notes';
 import type { Vessel } from '../details/vessel';
 import { CIRCUIT_BREAKER } from '../kinds';
@@ -19,23 +26,39 @@ const MODES: Readonly<Record<BreakerStateName, LabelledValue>> = {
   forcedOpen: { value: 'forced open', says: '', stress: 'hurts' },
   disabled: { value: 'disabled', says: '', stress: 'warns' },
 };
-const MOST_CALLS = 40;
 
-function windowOf(guard: Breaker): Omit<Vessel, 'is' | 'name' | 'holds'> {
-  const { mode, slots, calls, failed, slow, callsNeeded } = viewBreaker(guard);
-  const { tripRule, failureRatio, failuresInARow } = guard.settings;
-  const limit = Math.max(1, guard.window.kind === 'count' ? slots.length : Math.max(calls, callsNeeded));
-  const items = Array.from({ length: Math.min(calls, MOST_CALLS) }, (_, id): Item => {
-    if (id < failed) return { id, text: '', look: 'failed' };
-    return { id, text: '', look: id < Math.max(failed, slow) ? 'repeat' : 'answers' };
-  });
-  const mark =
-    tripRule === 'consecutive'
-      ? { level: failuresInARow, says: `opens at ${failuresInARow} in a row` }
-      : { level: failureRatio * limit, says: `opens at ${Math.round(100 * failureRatio)} % failed` };
-  // The trial calls have a rule of their own.
-  const isJudged = mode !== 'halfOpen' && limit >= callsNeeded;
-  return { level: failed, limit, items, calls, state: MODES[mode], ...(isJudged && { mark }) };
+function describeTally({ rule, failed, calls }: TripTally, isPast: boolean): string[] {
+  const short = rule === 'consecutive' ? `${failed} failed in a row` : `${failed} of ${calls} failed`;
+  if (isPast) return [`tripped: ${short}`, short];
+  return rule === 'countWindow' && calls > 1
+    ? [`${failed} of the last ${calls} calls failed`, short]
+    : [short];
+}
+
+/** What decides the next transition. */
+function describeRule(guard: Breaker, tally: TripTally): string[] {
+  const { mode, calls, callsNeeded } = viewBreaker(guard);
+  const { failureRatio, failuresInARow, threshold } = guard.settings;
+  if (mode === 'halfOpen') return [`${calls} of ${callsNeeded} trial results`];
+  if (tally.rule === 'consecutive') return [`opens at ${failuresInARow} in a row`];
+  if (mode === 'closed' && tally.calls < callsNeeded)
+    return [`needs ${callsNeeded} calls to decide`, `needs ${callsNeeded} calls`];
+  const opens = `opens ${threshold === 'above' ? 'above' : 'at'} ${Math.round(100 * failureRatio)} %`;
+  return [`${opens} failed`, opens];
+}
+
+function windowOf(
+  guard: Breaker,
+  trippedBy: TripTally | null,
+  nowUs: number,
+): Omit<Vessel, 'is' | 'name' | 'holds'> {
+  const { mode, settings } = guard;
+  const isPast = trippedBy?.rule === settings.tripRule;
+  const tally = isPast ? trippedBy : (mode === 'closed' ? tripTallyOf : nextTripTally)(guard, nowUs);
+  const counted =
+    isPast || mode === 'closed' ? describeTally(tally, isPast) : ['counts once it is closed', 'not counting'];
+  const trip = { tally, isPast, counted, rule: describeRule(guard, tally) };
+  return { level: tally.failed, limit: null, trip, state: MODES[mode] };
 }
 
 function breakerNote({ params, named, world, node }: Service, to: string, mode: BreakerStateName): Remark {
@@ -60,16 +83,16 @@ export function breaker(seen: Service): Vessel | null {
     shows,
   } = seen;
   const guards = dependencies.flatMap((to) => {
-    const guard = policyStateOf(node, policyKey(dependencies, to), CIRCUIT_BREAKER)?.breaker;
-    return guard ? { to, guard } : [];
+    const policy = policyStateOf(node, policyKey(dependencies, to), CIRCUIT_BREAKER);
+    return policy ? { to, guard: policy.breaker, trippedBy: policy.trippedBy } : [];
   });
   const shown = guards.find(({ guard }) => guard.mode !== 'closed') ?? guards.at(0);
   const place = { is: 'vessel', name: 'circuit breaker', holds: 'calls' } as const;
   if (shown)
     return {
       ...place,
-      ...windowOf(shown.guard),
-      returns: seen.params.fallback ? 'fallback' : 'refused',
+      ...windowOf(shown.guard, shown.trippedBy, seen.nowUs),
+      returns: seen.params.fallback ? 'fallback' : 'rejected',
       note: breakerNote(seen, shown.to, shown.guard.mode),
     };
   const note = remark('calm', 'every call is sent');

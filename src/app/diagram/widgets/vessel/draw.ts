@@ -206,23 +206,13 @@ function draw(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   return data.others ? drawBuckets(data, data.others, context) : drawTokens(data, context);
 }
 
-function describeVessel({
-  name,
-  isOff,
-  level,
-  limit,
-  holds,
-  calls = 0,
-  state,
-  workers,
-  note,
-}: Vessel): string {
+function describeVessel({ name, isOff, level, limit, holds, trip, state, workers, note }: Vessel): string {
   if (isOff) return `No ${name}.`;
   const count = `${formatNumber(Math.floor(level))}${limit === null ? '' : ` of ${formatNumber(limit)}`}`;
   const facts = {
     tokens: `${name}: ${count} tokens`,
     items: `${count} ${name}`,
-    calls: `${name}: ${formatNumber(level)} of the last ${formatNumber(calls)} calls failed`,
+    calls: `${name}: ${trip?.counted[0] ?? ''}`,
   };
   return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? labelledValueText(said) : [])), ...(note?.words.slice(0, 1) ?? [])].join('; ')}.`;
 }

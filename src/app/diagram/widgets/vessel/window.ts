@@ -1,19 +1,18 @@
-/** Draws a circuit breaker: a switch in the path of the calls, and below it the sliding window of recent calls. */
-import type { Item } from '../../../../protocol/messages';
-import type { Box, Point } from '../../canvas/geometry';
+/** Draws a circuit breaker: a switch in the path of the calls, and below it what its trip rule counts. */
+import type { Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
-import { formatNumber } from '../../../../ui/format';
 import { arrowMarks } from '../arrows';
 import type { WidgetData } from '../renderers';
 import { box, disc, line, text, type Ink, type Mark } from '../marks';
 import { noteMarks } from '../note';
-import { cross, tick } from '../icons';
 import { fitText, STRESS_INK } from '../text';
 import { DISABLED_PAINT } from './outline';
+import { tripRuleMarks } from './trip-rule';
 
 type Vessel = WidgetData<'vessel'>;
 
-const CALLS_PER_ROW = 10;
+/** The height that the trip rule needs at the bottom. */
+const TRIP_HEIGHT = 104;
 const CENTRED = { align: 'middle' } as const;
 const TITLE = { ...CENTRED, size: 17, isBold: true } as const;
 /** The tip of the switch's lever by the severity of the breaker's state, in fractions of the lever's length. */
@@ -27,42 +26,6 @@ const wire = (from: number, to: number, y: number, stroke: Ink): Mark =>
     ],
     { stroke, thick: 5 },
   );
-
-function callMarks(look: Item['look'] | undefined, at: Point, cell: number): Mark[] {
-  if (look === undefined) return [disc(at, 1.5, { fill: 'link' })];
-  if (look === 'failed') return [disc(at, cell / 2 - 1.5, { fill: 'bad' }), ...cross(at, cell / 6, 'on-acc')];
-  return [tick(at, look === 'repeat' ? 'warn' : 'acc')];
-}
-
-function windowMarks(
-  { level, limit, items = [], calls = 0, mark }: Vessel,
-  { x, y, width, height }: Box,
-): Mark[] {
-  const [windowSize, middle] = [limit ?? 0, x + width / 2];
-  const rows = Math.ceil(windowSize / CALLS_PER_ROW);
-  const cell = Math.min(24, width / CALLS_PER_ROW, (height - 40) / rows);
-  const callIcons = Array.from({ length: cell >= 13 && rows <= 4 ? windowSize : 0 }, (_, i) =>
-    callMarks(
-      items[i]?.look,
-      {
-        x: middle + ((i % CALLS_PER_ROW) + 0.5 - CALLS_PER_ROW / 2) * cell,
-        y: y + (Math.floor(i / CALLS_PER_ROW) + 0.5) * cell,
-      },
-      cell,
-    ),
-  );
-  const [failed, all] = [formatNumber(level), formatNumber(calls)];
-  return [
-    ...callIcons.flat(),
-    ...fitText(
-      [...(calls > 1 ? [`${failed} of the last ${all} calls failed`] : []), `${failed} of ${all} failed`],
-      { x: middle, y: y + height - 28 },
-      width,
-      { ...CENTRED, ink: 'ink' },
-    ),
-    ...fitText([mark?.says ?? ''], { x: middle, y: y + height - 10 }, width, CENTRED),
-  ];
-}
 
 function switchMarks(stress: keyof typeof LEVER_TIPS, width: number, y: number, length: number): Mark[] {
   const [from, to] = [(width - length) / 2, (width + length) / 2];
@@ -102,18 +65,22 @@ function rejectionMarks(words: string, { x, y }: Point): Mark[] {
   ];
 }
 
+/** The switch is in the middle, unless the trip rule needs the space below it. */
+function switchLevel(height: number, hasTrip: boolean): number {
+  if (height >= 280) return height * 0.46;
+  if (hasTrip) return height >= 200 ? 86 : 52;
+  return Math.max(height / 2, Math.min(height - 10, 62));
+}
+
 export function drawBreaker(data: Vessel, { width, height }: Size): Mark[] {
-  const { name, state, note, isOff } = data;
-  const isTall = height >= 250;
-  const [x, y] = [width / 2, isTall ? height * 0.46 : Math.max(height / 2, Math.min(height - 10, 62))];
+  const { name, state, note, isOff, trip } = data;
+  const [isTall, isLow] = [height >= 280, height < 200];
+  const hasTrip = trip !== undefined && height >= 116;
+  const [x, y] = [width / 2, switchLevel(height, hasTrip)];
   const frame = { x: 10, y: 1, width: width - 20, height: height - 2 };
-  const noteLines = noteMarks(
-    note,
-    { x, y: y + 26 },
-    frame.width - 16,
-    Math.min(3, Math.floor((height - y - 20) / 18)),
-    CENTRED,
-  );
+  const lines = Math.max(0, Math.min(3, Math.floor((height - y - 20 - (hasTrip ? TRIP_HEIGHT : 0)) / 18)));
+  const noteLines = noteMarks(note, { x, y: y + 26 }, frame.width - 16, lines, CENTRED);
+  const tripTop = y + 10 + 22 * lines;
   if (isOff)
     return [
       box(frame, 14, DISABLED_PAINT),
@@ -141,16 +108,11 @@ export function drawBreaker(data: Vessel, { width, height }: Size): Mark[] {
   return [
     box(frame, 14, { stroke: 'ink', thick: 2 }),
     ...titles,
-    ...(isTall && stress === 'hurts' ? rejectionMarks(data.returns ?? '', { x: x - 42, y }) : []),
-    ...switchMarks(stress, width, y, isTall ? 84 : 52),
+    ...(!isLow && stress === 'hurts' ? rejectionMarks(data.returns ?? '', { x: x - 42, y }) : []),
+    ...switchMarks(stress, width, y, isLow ? 52 : 84),
     ...noteLines,
-    ...(isTall
-      ? windowMarks(data, {
-          x: 18,
-          y: Math.max(y + 76, height - 98),
-          width: width - 36,
-          height: Math.min(92, height - y - 82),
-        })
+    ...(hasTrip
+      ? tripRuleMarks(trip, { x: 18, y: tripTop, width: width - 36, height: height - tripTop - 6 })
       : []),
   ];
 }

@@ -16,9 +16,11 @@ import {
   forgetCall,
   modeTimeLeftUs,
   reset,
+  tripTallyOf,
   viewBreaker,
   type Breaker,
   type BreakerStateName,
+  type TripTally,
 } from '../../../../patterns/circuit-breaker/index';
 import { optionsOn, type Change } from '../../../../patterns/machine/index';
 import { CIRCUIT_BREAKER } from '../../kinds';
@@ -32,13 +34,19 @@ export type BreakerPolicyState = {
   breaker: Breaker;
   /** The timer that ends the current state; `NO_EVENT` when there is none. */
   modeTimer: EventHandle;
+  /** For the diagram: what opened the breaker. Trial calls replace the breaker's own window. */
+  trippedBy: TripTally | null;
 };
 
 /** Records a step of the machine. A change of state may need a timer, or make one unnecessary. */
 function show(ctx: BreakerContext, state: BreakerPolicyState, change: Change | null): void {
   if (change === null) return;
   ctx.changeState(change);
-  if (change.from !== change.to) setModeTimer(ctx, state);
+  if (change.from === change.to) return;
+  if (change.from === 'closed' && change.to === 'open')
+    state.trippedBy = tripTallyOf(state.breaker, ctx.nowUs);
+  else if (change.to !== 'open' && change.to !== 'halfOpen') state.trippedBy = null;
+  setModeTimer(ctx, state);
 }
 
 /** A timer or the user changes the state. */
@@ -78,6 +86,7 @@ export const policy = definePolicy({
   init: (ctx): BreakerPolicyState => ({
     breaker: createBreaker(breakerSettings(ctx.params), ctx.nowUs),
     modeTimer: NO_EVENT,
+    trippedBy: null,
   }),
   before: (ctx, state, { to }) => {
     const { breaker } = state;

@@ -2,6 +2,7 @@
 import { isGood } from '../../../../kernel/index';
 import type { NodeId, SeenNode, Status, ProtocolStep, StepFormatter } from '../../../../kernel/index';
 import {
+  failuresInARow,
   viewBreaker,
   type Admission,
   type Breaker,
@@ -153,8 +154,7 @@ function counting({ breaker, before, change, status }: Result, isFine: boolean):
 /** The calls that count towards the limit. */
 function badCalls(view: BreakerView, { tripRule }: BreakerSettings, bySlow: boolean): number {
   if (bySlow) return view.slow;
-  if (tripRule !== 'consecutive') return view.failed;
-  return view.calls - 1 - view.slots.slice(0, view.calls).findLastIndex((slot) => slot !== 'failed');
+  return tripRule === 'consecutive' ? failuresInARow(view) : view.failed;
 }
 
 function tallyOf(

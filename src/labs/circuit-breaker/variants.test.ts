@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest';
+import { policyStateOf } from '../../kernel/index';
+import { loadDetails } from '../../nodes/details';
+import type { Vessel } from '../../nodes/serving/details/vessel';
+import { CIRCUIT_BREAKER } from '../../nodes/serving/kinds';
+import { policyKey } from '../../nodes/serving/service/dependencies';
+import { viewOfDetails } from '../../run/cards/details';
+import type { KnobValues } from '../../scenario/build';
+import { openLab } from '../testing/open-lab';
+import { playVariant } from '../testing/variants';
+import { lesson } from './lesson';
+
+const { lab } = await openLab('circuit-breaker');
+await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
+
+const HANG = lesson.break.inputs;
+const RULES = {
+  'consecutive-failures': 'consecutive',
+  'count-window': 'countWindow',
+  'time-window': 'timeWindow',
+};
+
+function drawn(id: string, inputs: readonly string[], toSec: number): Vessel | undefined {
+  const { session } = playVariant(lab, lesson, id, { fault: { inputs }, figure: { toSec } });
+  const { cards } = viewOfDetails(session, { cards: [{ id: 'caller', shows: ['breaker'] }], names: {} });
+  return cards.caller?.widgets.find((one) => one.is === 'vessel');
+}
+
+describe.each([1, 2, 3])('the trip rules with seed %i', (seed) => {
+  const rejected = (id: string, inputs: readonly string[], knobs?: KnobValues): number =>
+    playVariant(lab, lesson, id, {
+      seed,
+      knobs,
+      fault: { inputs },
+      figure: { metric: 'caller.refusedByBreaker', toSec: 5 },
+    }).value;
+
+  it('open in a total outage: the streak first, and the time window last', () => {
+    const [streak, count, time] = Object.keys(RULES).map((id) => {
+      const [, caller] = playVariant(lab, lesson, id, { seed, figure: { toSec: 5 } }).session.sim.world.nodes;
+      const breaker = policyStateOf(
+        caller,
+        policyKey(['dependency'], 'dependency'),
+        CIRCUIT_BREAKER,
+      )?.breaker;
+      return breaker?.mode === 'open' ? breaker.sinceUs : NaN;
+    });
+    expect(streak).toBeLessThan(count);
+    expect(count).toBeLessThan(time);
+  });
+
+  it('ignore a short burst only with a time window', () => {
+    const burst = ['0s..0.7s set dependency.failureRatio 1'];
+    expect(Object.keys(RULES).filter((id) => rejected(id, burst) === 0)).toEqual(['time-window']);
+  });
+
+  it('miss a partial outage if the ten failures that open a count window must come in a row', () => {
+    const partial = ['0s set dependency.failureRatio 0.45'];
+    expect(rejected('count-window', partial)).toBeGreaterThan(0);
+    expect(rejected('consecutive-failures', partial, { 'caller.breakerFailuresInARow': 10 })).toBe(0);
+  });
+});
+
+describe('the drawn trip rule', () => {
+  it.each(Object.entries(RULES))('of %s keeps what opened it through failed trials', (id, rule) => {
+    const tally = drawn(id, HANG, 5)?.trip?.tally;
+    expect(tally?.rule).toBe(rule);
+    expect(tally && tally.failed / tally.calls).toBeGreaterThanOrEqual(rule === 'consecutive' ? 1 : 0.5);
+    expect(drawn(id, HANG, 11)?.trip?.tally).toEqual(tally);
+  });
+
+  it.each(['consecutive', 'timeWindow'])('follows a live switch to %s, closed or open', (rule) => {
+    const switchedAt = (sec: number): Vessel['trip'] =>
+      drawn('count-window', [`${sec}s set caller.breakerTripRule ${rule}`, ...HANG], 4)?.trip;
+    expect(switchedAt(0)).toMatchObject({ isPast: true, tally: { rule } });
+    expect(switchedAt(3)).toMatchObject({ isPast: false, tally: { rule, failed: 0 } });
+  });
+
+  it('forgets calls without traffic only in a time window', () => {
+    const callsOf = (id: string): number | undefined =>
+      drawn(id, ['0s spike clients 0'], 6)?.trip?.tally.calls;
+    expect(['count-window', 'time-window'].map(callsOf)).toEqual([20, 0]);
+  });
+});
