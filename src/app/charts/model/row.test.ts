@@ -381,10 +381,10 @@ describe('after a change of settings', () => {
       return row.first.find(({ id }) => id === 'hit-ratio')?.comparison;
     };
     const ratioOf = (fromSec: number, toSec: number) => {
-      const [hits, lookups] = ['hits', 'lookups'].map((name) =>
+      const [hits, misses] = ['hits', 'missedAgain'].map((name) =>
         runViewOf(session).count(`cache.${name}`, fromSec, toSec),
       );
-      return formatRatio(hits / lookups);
+      return formatRatio(hits / (hits + misses));
     };
     expect(comparisonAt(10)).toBeUndefined();
     expect(comparisonAt(20.5)).toBe(`${ratioOf(11, 20)} since 11 s; previous setting: ${ratioOf(3, 10)}`);
