@@ -3,8 +3,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
+import { inputsOf } from '../labs/testing/runs';
+import { createLog } from '../run/history/log';
 import { sampleStatistics } from '../run/sweep/statistics';
 import type { RunSummary } from '../run/metrics/view';
+import { smallMoment } from '../scenario/testing/moments';
+import { recordingText } from '../scenario/write-moment';
 import { fileOf, folder, sim } from './testing/sim';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -39,6 +43,18 @@ describe('sweep --json', () => {
     const alone = await sim('run', 'load-balancing', ...GIVEN, ...knobs, '--seed', '4', '--json');
     expect(runs[10]).toEqual({ ...JSON.parse(alone.out), told: undefined });
     expect(Object.keys(runs[10].knobs)).toEqual(['lb.serverTimeoutMs', 'lb.strategy', 'servers.present']);
+  });
+
+  it('leaves out a recording’s changes of the varied setting, and warns of a typed one', async () => {
+    const log = createLog(inputsOf(['1s slow s2 5', '2s set s1.workers 9']));
+    const file = fileOf('changed.faultline.json', recordingText({ ...smallMoment, log }));
+    const words = ['--vary', 'servers.workers=3', '--seeds', '1..1', '--input', '3s set s2.workers 8'];
+    const { out, err } = await sim('sweep', file, ...words, '--workers', '1', '--json');
+    expect((JSON.parse(out) as RunSummary).inputs).toEqual([
+      expect.stringContaining('slow s2'),
+      '3s set s2.workers 8',
+    ]);
+    expect(err).toContain('"3s set s2.workers 8" overrides a varied setting');
   });
 
   it('prints the same for any number of workers', async () => {

@@ -19,6 +19,7 @@ export function LiveRaceView({ live }: { live: LiveRace }) {
   return (
     <>
       {!hasSlots && <LiveLines live={live} hoveredId={hoveredId} onHover={setHoveredId} />}
+      <p className={styles.summary}>Hit ratio of all reads since the start of this run</p>
       <Table
         race={race}
         coloured={!hasSlots}

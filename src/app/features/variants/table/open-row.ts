@@ -3,7 +3,7 @@ import { useDialogs } from '../../../state/dialogs';
 import { useLesson } from '../../../state/lesson/store';
 import { controller } from '../../../state/run/controller';
 import { notify } from '../../../state/run/store';
-import { specOf } from './plan';
+import { SEED_COUNT, specOf } from './plan';
 import type { Row } from './table';
 import type { OpenLab } from './user-run';
 
@@ -17,7 +17,7 @@ export async function openRow(state: OpenLab, { variant, run }: Row): Promise<vo
   if (!(await controller.openUndoable(`open “${variant.title}”`, { spec, at, playing: false }))) return;
   useLesson.setState({ isOffered: true, chosenAfter: null });
   notify(
-    `Opened “${variant.title}” with seed ${run.seed}, at the end of the measurement. Undo takes you back.`,
+    `Opened “${variant.title}” with seed ${run.seed}, one of the row’s ${SEED_COUNT} runs. Undo takes you back.`,
     'calm',
     undefined,
     'sweep',
