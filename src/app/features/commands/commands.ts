@@ -4,8 +4,7 @@ import { labEntries } from '../../../labs/index';
 import type { NodeDetails } from '../../../protocol/messages';
 import { OWN_LAB } from '../../../scenario/types';
 import { requestFit } from '../../diagram/canvas/fit';
-import { compareCommands, compareEntry } from '../compare/compare-commands';
-import { compareAllCommand } from '../variants/compare-command';
+import { compareCommands, compareEntries } from '../compare/compare-commands';
 import { armTool, disarmTool, useFaultTool } from '../../state/actions/fault-tool';
 import { formatSpeed } from '../../../ui/format';
 import { guideCommands } from '../guide/guide-commands';
@@ -118,8 +117,7 @@ export function allCommands(state: LabState, details: ReadonlyMap<string, NodeDe
     ...whyCommands(state),
     ...exportCommands(state),
     ...viewCommands(state),
-    compareEntry(state),
-    ...[compareAllCommand(state) ?? []].flat(),
+    ...compareEntries(state),
     ...pageCommands(state),
     ...labCommands(state),
     ...selectCommands(state),

@@ -12,12 +12,13 @@ import {
   pin,
   showBaseline,
 } from '../../views/comparison/open';
+import { compareAllCommand } from '../variants/compare-command';
 
 const GROUP = 'Compare';
 
-/** The palette's one entry for all ways to compare. */
-export function compareEntry(state: LabState): Command {
-  return {
+/** The palette's entries: one for all ways to compare runs, and the table of a lab's variants. */
+export function compareEntries(state: LabState): Command[] {
+  const ofRuns: Command = {
     id: 'compare',
     group: 'Views',
     title: 'Compare…',
@@ -25,6 +26,7 @@ export function compareEntry(state: LabState): Command {
     choices: compareCommands(state),
     run: openComparison,
   };
+  return [ofRuns, compareAllCommand(state)].filter((command) => command !== null);
 }
 
 /** The commands for comparing runs that are available now. */

@@ -19,8 +19,9 @@ export interface Column {
 
 export function columnsOf({ lab, lesson, opened }: OpenLab, results: readonly VariantResult[]): Column[] {
   const qualifies = ({ signals }: VariantResult): boolean => !hasRequests(opened) || signals.throughput > 0;
+  const { says, stat } = labFigureOf(lesson);
   // The label is written to follow a number, as in "12 of 200 keys moved".
-  const label = labFigureOf(lesson).says.replace(/^(of \d+|ms|%) (.*)/, '$2 ($1)');
+  const label = says.replace(/^(of \d+|ms|%) (.*)/, '$2 ($1)') + (stat === 'last' ? ', at the end' : '');
   const figure: Column = {
     title: label.replace(/^[a-z](?!\d)/, (letter) => letter.toUpperCase()),
     better: 'less',

@@ -133,6 +133,7 @@ describe('the plan', () => {
 describe('the ranking', () => {
   it.each([
     ['rate-limiting', ['1s crash store'], { 'gateways.scope': 'shared' }, ['none']],
+    ['load-balancing', ['1s add s5'], {}, []],
     ['cap', ['1s crash ap1'], {}, ['cp', 'ca']],
     ['cap', ['1s cut cp1<->cp2'], {}, ['ap', 'ca']],
     ['cap', ['1s crash ap1', '1s crash cp1', '1s crash ca1'], {}, []],
@@ -147,6 +148,15 @@ describe('the ranking', () => {
     },
     60_000,
   );
+
+  it('leaves out a variant that runs with another load than the user has chosen', async () => {
+    const { table } = await compared('saga', ['1s slow payments 2'], 0, { 'web.ratePerSec': 1 });
+    expect(table.rows.map(({ note }) => note)).toEqual([
+      '',
+      '',
+      'Not ranked: does not keep your request rate.',
+    ]);
+  }, 60_000);
 
   it('counts a client that the fault starts as used', async () => {
     const { state, plan } = await planned('rate-limiting', ['1s..3s set bot.ratePerSec 20'], 0, {

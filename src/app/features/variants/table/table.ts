@@ -6,14 +6,14 @@ import { splitTarget } from '../../../state/run/store';
 import { columnsOf, isBest, type Column } from './columns';
 import { describeMethod, describeFaults } from './heading';
 import { SEED_COUNT, type TablePlan } from './plan';
-import { roleOf, type Input, type OpenLab } from './user-run';
+import { replacesTraffic, roleOf, type Input, type OpenLab } from './user-run';
 
 /** The results so far, row after row and within a row by seed. */
 export type Results = readonly (Jobs['variantRun']['result'] | undefined)[];
 
 interface Cell {
   mean: string;
-  /** Empty if all seeds agree. */
+  /** With the number of seeds, if some had nothing to measure. Empty if all agree. */
   range: string;
   isBest: boolean;
 }
@@ -45,10 +45,12 @@ function cellOf(column: Column, results: readonly VariantResult[]): Omit<Cell, '
   const { min, max } = sampleRange(values);
   const [low, high] = [column.format(min), column.format(max)];
   const [number = '', unit] = low.split(' ');
-  return {
-    mean: column.format(sampleStatistics(values).mean),
-    range: low === high ? '' : `${unit === high.split(' ')[1] ? number : low}–${high}`,
-  };
+  const { mean, count } = sampleStatistics(values);
+  const parts = [
+    low !== high && `${unit === high.split(' ')[1] ? number : low}–${high}`,
+    count > 0 && count < values.length && `in ${count} of ${values.length} seeds`,
+  ];
+  return { mean: column.format(mean), range: parts.filter(Boolean).join(' ') };
 }
 
 function violationsOf({ opened }: OpenLab, results: readonly VariantResult[]): string[] {
@@ -74,6 +76,7 @@ function missedFaults(faults: readonly Input[], results: readonly VariantResult[
 }
 
 function whyNotRanked(missed: readonly Input[], { unused, rejected }: VariantResult): string {
+  if (missed.length === 0) return 'Not ranked: does not keep your request rate.';
   const names = new Set(missed.filter(({ id }) => unused.includes(id)).map(targetName));
   return `Not ranked: ${names.size > 0 ? `does not use ${[...names].join(', ')}.` : (rejected[missed[0]?.id ?? ''] ?? '')}`;
 }
@@ -86,12 +89,16 @@ export function tableOf(state: OpenLab, plan: TablePlan | null, all: Results): T
     const succeeded = ended.filter((one) => 'signals' in one);
     const results = succeeded.length === SEED_COUNT ? succeeded : [];
     const problem = ended.find((one) => 'problem' in one)?.problem;
-    return { variant, results, problem, missed: missedFaults(faults, results), run: plan?.rows[index]?.[0] };
+    const run = plan?.rows[index]?.[0];
+    const hasOtherLoad = plan && run && replacesTraffic(state, plan.user, run.knobs);
+    return { variant, results, problem, missed: missedFaults(faults, results), hasOtherLoad, run };
   });
   const isComplete = all.filter(Boolean).length === list.length * SEED_COUNT;
   // By count, so that systems side by side are ranked if each has got a fault of its own.
   const fewestMissed = Math.min(faults.length - 1, ...measured.map(({ missed }) => missed.length));
-  const ranked = measured.filter(({ missed }) => missed.length === fewestMissed);
+  const ranked = measured.filter(
+    ({ missed, hasOtherLoad }) => missed.length === fewestMissed && !hasOtherLoad,
+  );
   const columns = columnsOf(
     state,
     measured.flatMap(({ results }) => results),

@@ -7,6 +7,7 @@ import { experimentSetup } from '../../../../scenario/experiment';
 import { lessonStepsOf, ownPress, type Lesson } from '../../../../scenario/lesson';
 import type { Lab } from '../../../../scenario/types';
 import { conditionsOf, faultOf } from '../../../../scenario/variants';
+import { initialKnobValue } from '../../../state/lesson/store';
 import { faultSettingResets } from '../../../state/run/fault-settings';
 import { splitTarget, type LabState } from '../../../state/run/store';
 
@@ -60,6 +61,17 @@ export function roleOf(state: OpenLab, input: Input): 'fault' | 'repair' | 'vari
     ({ target }) => splitTarget(target)[1] === splitTarget(input.target)[1],
   );
   return isHealable || alikeIn(faultOf(lesson)).length > 0 ? 'fault' : 'setting';
+}
+
+/** Whether a variant's settings undo a request rate that the user has chosen, as when it has clients of its own. */
+export function replacesTraffic(state: OpenLab, user: UserRun, knobs: RunSpec['knobs']): boolean {
+  return Object.entries(user.knobs).some(
+    ([target, value]) =>
+      target.endsWith('.ratePerSec') &&
+      value !== knobs[target] &&
+      value !== initialKnobValue(state, target) &&
+      state.lesson.variants?.list.every((variant) => variant.knobs[target] !== value),
+  );
 }
 
 export function userRunOf(state: OpenLab): UserRun {
