@@ -1,5 +1,6 @@
 import type { Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/types';
 import { experiments } from './experiments';
+import { openingOf } from './picture';
 
 /** Corners of a ring, clockwise from the top. */
 const CORNERS = [
@@ -122,7 +123,7 @@ export const lab: Lab = {
     links,
   },
   knobs,
-  mainKnobs: ['nodes.replicas', 'nodes.readLevel', 'nodes.writeLevel', 'nodes.handoff'],
+  mainKnobs: ['nodes.conflicts', 'nodes.replicas', 'nodes.readLevel', 'nodes.writeLevel'],
   presets: [
     {
       id: 'dynamo',
@@ -140,12 +141,6 @@ export const lab: Lab = {
       title: 'Cassandra with its drivers’ defaults',
       help: 'Level ONE for reads and writes, last write wins, and hints stored by the coordinator.',
       knobs: { 'nodes.readLevel': 'one', 'nodes.writeLevel': 'one', 'nodes.sendTo': 'all' },
-    },
-    {
-      id: 'write-all',
-      title: 'Write ALL, read ONE',
-      help: 'Reads are fast, but no write succeeds while a replica is down.',
-      knobs: { 'nodes.readLevel': 'one', 'nodes.writeLevel': 'all' },
     },
   ],
   charts: [
@@ -211,11 +206,7 @@ export const lab: Lab = {
       series: [{ label: 'resurrected', metric: all('revived'), stat: 'count', colour: 'bad' }],
     },
   ],
-  opening: {
-    cards: ['c1', 'c2', 's1', 's3', 's5'],
-    columns: [2, 3],
-    opened: [{ id: 'c1', wide: 0.28 }, { id: 's1' }, { id: 's3' }, { id: 's5' }],
-  },
+  opening: openingOf(undefined, ['c1', 'c2']),
   names: { words: { title: 'Price of a ticket', noun: 'price', value: '€#', unset: '€300' } },
   views: ['operation-timeline', 'space-time'],
   invariants: ['linearizable', 'no-stale-quorum-read', 'acknowledged-writes-kept'],
@@ -238,6 +229,7 @@ export const lab: Lab = {
     { title: 'Quorum counting', file: 'patterns/quorum/tally.ts', functions: ['checkQuorum'] },
     { title: 'Consistency levels', file: 'patterns/quorum/levels.ts', functions: ['quorumSize'] },
     { title: 'Versions', file: 'patterns/quorum/versions.ts', functions: ['supersedes'] },
+    { title: 'Stand-ins', file: 'nodes/quorum/quorum-node/coordinate.ts', functions: ['insteadOf'] },
     { title: 'Vector clocks', file: 'patterns/quorum/clock.ts' },
     { title: 'Replicas and hints', file: 'patterns/quorum/store.ts' },
     { title: 'Deletes', file: 'patterns/quorum/tombstones.ts' },

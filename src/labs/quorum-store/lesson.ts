@@ -1,5 +1,6 @@
 import type { FixLesson } from '../../scenario/lesson';
 import { openingOf } from './picture';
+import { quorum, variants } from './variants';
 
 export const lesson: FixLesson = {
   // With one copy for reads and writes, a read can miss a write even without a fault. So the writes begin at the press.
@@ -10,6 +11,7 @@ export const lesson: FixLesson = {
     'clients.writeRatio': 0,
   },
   picture: { opening: openingOf() },
+  variants,
   invitation: {
     is: 'Three servers replicate a price. A read or a write needs only one.',
     try: 'Isolate s3, and change the price.',
@@ -34,7 +36,7 @@ export const lesson: FixLesson = {
   cure: {
     button: 'Use majority quorums',
     setting: 'quorums',
-    knobs: { 'nodes.readLevel': 'quorum', 'nodes.writeLevel': 'quorum' },
+    knobs: quorum.knobs,
     words: {
       before: 'with R = W = 1',
       now: 'with R = W = 2',

@@ -1,10 +1,13 @@
 import type { Opening } from '../../scenario/types';
 
-/** A user, and the three replicas of the first key. */
-export function openingOf(shows?: readonly string[]): Opening {
+/** The replicas of the first key are in the middle, and each side of the lesson's partition is contiguous. */
+const SERVERS = ['s4', 's1', 's5', 's3', 's2'];
+
+/** A user and all servers, since any of them can coordinate a request or stand in for a replica. */
+export function openingOf(shows?: readonly string[], clients: readonly string[] = ['c1']): Opening {
   return {
-    cards: ['c1', 's1', 's3', 's5'],
-    columns: [1, 3],
-    opened: [{ id: 'c1', wide: 0.28, apart: 180, shows }, ...['s1', 's3', 's5'].map((id) => ({ id, shows }))],
+    cards: [...clients, ...SERVERS],
+    columns: [clients.length, SERVERS.length],
+    opened: [{ id: 'c1', wide: 0.24, apart: 160, shows }, ...SERVERS.map((id) => ({ id, shows }))],
   };
 }

@@ -1,13 +1,14 @@
 /** The read that the cards follow, with the write before it and the replicas that took part in each. */
-import { diskOf, isGood, logItem, type SeenNode, type Sent } from '../../kernel/index';
+import { diskOf, isGood, logItem, stateOf, type SeenNode, type Sent } from '../../kernel/index';
 import type { Version } from '../../patterns/quorum/index';
 import type { Names, Watched } from '../serving/details/contract';
 import { valueWords } from '../serving/details/screen';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';
 import type { QuorumMessages } from './messages';
+import { needsOf, replicasOf, type QuorumParams } from './quorum-node/state';
 
 /** A request of a client for the key, with its answer. */
-interface Answered {
+export interface Answered {
   type: 'read' | 'write';
   client: string;
   /** The node that the client asked. */
@@ -17,15 +18,30 @@ interface Answered {
   value: number | undefined;
   askedUs: number;
   toldUs: number;
-  /** The replicas that had answered when the client was told. */
+  /** The nodes whose responses counted for the quorum. */
   replicas: readonly string[];
+  /** The versions that the client got, and those that other nodes sent to the coordinator. */
+  versions: readonly Version[];
+  responses: ReadonlyMap<string, readonly Version[]>;
+  /** It succeeded with a quorum that the present settings ask for. */
+  fitsSettings: boolean;
 }
 
 export interface SeenRead {
   read: Answered;
   /** The last write that was confirmed before the read began. */
   write: Answered | undefined;
+  /** A failed write, while none succeeds. The cards show it in place of `write`. */
+  failedWrite: Answered | undefined;
   isStale: boolean;
+}
+
+/** The replicas of the key, and how many nodes a read and a write need. */
+interface Quorums {
+  holders: readonly string[];
+  read: number;
+  write: number;
+  isSloppy: boolean;
 }
 
 type Message = Sent<QuorumMessages>;
@@ -48,13 +64,22 @@ function newestOf(versions: readonly Version[]): Version | undefined {
   return versions.toSorted((a, b) => a.stampUs - b.stampUs).at(-1);
 }
 
-/** The values that have been sent to the watched node, and have arrived. */
-export function valuesReceived({ recent, node }: Watched): number[] {
+export function quorumsOf({ world }: Watched, node: SeenNode): Quorums {
+  const params = node.params as QuorumParams;
+  const members = world.nodes.filter(({ id }) => diskOf(node, QUORUM_NODE)?.members.includes(id));
+  // Only a running node has the ring.
+  const state = members.map((one) => stateOf(one, QUORUM_NODE)).find(Boolean);
+  const holders = state ? replicasOf(state, params, KEY) : members.filter(newestOn).map(({ id }) => id);
+  return { holders, ...needsOf(params, holders.length), isSloppy: params.handoff === 'sloppy' };
+}
+
+/** The versions of the key that other nodes have recently delivered to the watched node. */
+export function versionsReceived({ recent, node }: Watched): Version[] {
   return recent().flatMap(({ kind, subject }) => {
     const message = subject as Message;
     if (kind !== 'deliver' || message.to !== node.id || message.role === 'reply') return [];
-    return message.type === 'put' || message.type === 'repair'
-      ? message.body.versions.map(({ value }) => value)
+    return (message.type === 'put' || message.type === 'repair') && message.body.key === KEY
+      ? message.body.versions
       : [];
   });
 }
@@ -69,27 +94,55 @@ export function hasReceived({ recent, node }: Watched, request: number): boolean
   });
 }
 
-function answeredOf({ recent, world }: Watched): Answered[] {
-  const open = new Map<number, { askedUs: number; value?: number; replicas: string[] }>();
-  const holders = world.nodes.filter((node) => newestOn(node)).map(({ id }) => id);
+interface Pending {
+  askedUs: number;
+  value: number | undefined;
+  responses: Map<string, readonly Version[]>;
+  /** The read has its quorum, so later responses do not count. */
+  isRepairing?: true;
+}
+
+function isSinceLastInput({ troubleUs }: Watched, operation?: { askedUs: number }): boolean {
+  return operation !== undefined && operation.askedUs >= (troubleUs ?? 0);
+}
+
+function withQuorum(
+  seen: Watched,
+  quorums: Quorums,
+  operation: Omit<Answered, 'replicas' | 'fitsSettings'>,
+): Answered {
+  const { type, server, hasFailed, responses } = operation;
+  const { holders, isSloppy, [type]: needed } = quorums;
+  // A coordinator that is a replica or a stand-in takes part without a message.
+  const standsIn = isSloppy && isSinceLastInput(seen, operation) && responses.size < needed;
+  const isOwn = holders.includes(server) || standsIn || responses.size === 0;
+  const replicas = [...(isOwn ? [server] : []), ...responses.keys()].sort();
+  const fitsSettings =
+    !hasFailed && replicas.length === needed && (isSloppy || replicas.every((id) => holders.includes(id)));
+  return { ...operation, replicas, fitsSettings };
+}
+
+function answeredOf(seen: Watched, quorums: Quorums): Answered[] {
+  const open = new Map<number, Pending>();
   const found: Answered[] = [];
-  for (const { kind, subject, atUs } of recent()) {
+  for (const { kind, subject, atUs } of seen.recent()) {
     if (kind !== 'send' && kind !== 'deliver') continue;
     const message = subject as Message;
     const [asked, isFine] = [open.get(message.request), message.status !== null && isGood(message.status)];
+    if (message.type === 'repair' && asked) asked.isRepairing = true;
     if (message.type === 'get' || message.type === 'put') {
-      if (kind === 'deliver' && isFine) asked?.replicas.push(message.from);
+      if (kind === 'deliver' && isFine && !asked?.isRepairing)
+        asked?.responses.set(message.from, message.body?.versions ?? []);
     } else if (kind === 'send' && (message.type === 'read' || message.type === 'write')) {
-      const { type, from, to: client } = message;
+      const { type, from: server, to: client } = message;
       if (message.role === 'request' && message.body.key === KEY)
-        open.set(message.request, { askedUs: atUs, value: message.body.value, replicas: [] });
+        open.set(message.request, { askedUs: atUs, value: message.body.value, responses: new Map() });
       if (message.role !== 'reply' || !asked) continue;
-      const value = type === 'write' ? asked.value : newestOf(message.body?.versions ?? [])?.value;
-      // A coordinator with a copy of its own takes part without a message.
-      const isOwn = holders.includes(from) || asked.replicas.length === 0;
-      const replicas = [...(isOwn ? [from] : []), ...asked.replicas].sort();
-      const { askedUs } = asked;
-      found.push({ type, client, server: from, hasFailed: !isFine, value, askedUs, toldUs: atUs, replicas });
+      open.delete(message.request);
+      const versions = message.body?.versions ?? [];
+      const value = type === 'write' ? asked.value : newestOf(versions)?.value;
+      const operation = { ...asked, type, client, server, hasFailed: !isFine, value, versions, toldUs: atUs };
+      found.push(withQuorum(seen, quorums, operation));
     }
   }
   return found;
@@ -106,29 +159,44 @@ export function isUnanswered({ recent }: Watched, client: SeenNode): boolean {
   return (reply?.atUs ?? 0) < last.invokedUs;
 }
 
+/** A client's recent reads that show the present settings and faults best. */
+function candidatesOf(seen: Watched, answered: readonly Answered[], reader: string): SeenRead[] {
+  const isCurrent = (one?: Answered): boolean => isSinceLastInput(seen, one);
+  const isRecent = ({ toldUs }: Answered): boolean =>
+    toldUs > seen.nowUs - HELD.times * HELD.sec * seen.secondUs;
+  const writes = answered.filter(({ type, hasFailed }) => type === 'write' && !hasFailed);
+  const attempts = answered.filter((one) => one.type === 'write' && isCurrent(one) && isRecent(one));
+  const failed = attempts.every(({ hasFailed }) => hasFailed) ? attempts : [];
+  const all = answered
+    .filter((one) => one.type === 'read' && one.client === reader && isRecent(one))
+    .map((read): SeenRead => {
+      const isBefore = ({ toldUs }: Answered): boolean => toldUs < read.askedUs;
+      const write = writes.findLast(isBefore);
+      const gotUs = read.value === undefined ? 0 : writes.find(({ value }) => value === read.value)?.toldUs;
+      const isStale = !read.hasFailed && write !== undefined && (gotUs ?? Infinity) < write.askedUs;
+      return { read, write, failedWrite: failed.findLast(isBefore) ?? failed.at(0), isStale };
+    });
+  const current = all.filter(({ read }) => isCurrent(read));
+  return (
+    [current.filter(({ write }) => isCurrent(write)), current].find(({ length }) => length > 0) ??
+    all.filter(({ read, write }) => read.fitsSettings && write?.fitsSettings !== false)
+  );
+}
+
 /** A stale read, or else any; for the part `refusal` one that failed. It is one of the watched client, or else of the first. */
 export function followedRead(seen: Watched): SeenRead | undefined {
   const user = [seen.node, ...seen.world.nodes].find(({ kind }) => kind === STORE_CLIENT);
   if (!user || isUnanswered(seen, user)) return undefined;
   const reader = user.id;
   const stepUs = HELD.sec * seen.secondUs;
-  const answered = answeredOf(seen);
-  const writes = answered.filter(({ type, hasFailed }) => type === 'write' && !hasFailed);
-  const all = answered
-    .filter(
-      ({ type, client, toldUs }) =>
-        type === 'read' && client === reader && toldUs > seen.nowUs - HELD.times * stepUs,
-    )
-    .map((read): SeenRead => {
-      const write = writes.findLast(({ toldUs }) => toldUs < read.askedUs);
-      const gotUs = read.value === undefined ? 0 : writes.find(({ value }) => value === read.value)?.toldUs;
-      const isStale = !read.hasFailed && write !== undefined && (gotUs ?? Infinity) < write.askedUs;
-      return { read, write, isStale };
-    });
+  const server = [...seen.named(String(user.params.to)), ...seen.world.nodes].find(
+    ({ kind }) => kind === QUORUM_NODE,
+  );
+  const quorums = quorumsOf(seen, server ?? user);
+  const all = candidatesOf(seen, answeredOf(seen, quorums), reader);
   // Those are easiest to follow that the client sends straight to a replica.
   const isDirect = (one?: Answered): boolean => one?.client === reader && one.replicas.includes(one.server);
-  const holders = seen.world.nodes.flatMap((node) => (newestOn(node) ? node.id : []));
-  const isAtHolder = ({ read }: SeenRead): boolean => holders.includes(read.server) || writes.length === 0;
+  const isAtHolder = ({ read }: SeenRead): boolean => quorums.holders.includes(read.server);
   const good = all.filter(({ read }) => !read.hasFailed);
   const some = [
     seen.shows.includes('refusal') ? all.filter((one) => one.read.hasFailed && isAtHolder(one)) : [],

@@ -146,15 +146,27 @@ function chosenOf(ctx: QuorumContext, replicas: readonly string[], needed: numbe
   return chosen;
 }
 
-/** The node that replaces a replica that cannot be reached: another replica, or a stand-in; null for none. */
+/**
+ * The node that replaces a replica that cannot be reached: another replica, or a stand-in; null for none.
+ * @shown looks for a node to replace an unreachable replica
+ */
+// prettier-ignore
 export function insteadOf(
-  ctx: QuorumContext,
-  state: QuorumNodeState,
-  { key, asked }: Operation,
+  ctx: QuorumContext, state: QuorumNodeState, operation: Operation,
 ): string | null {
-  const { replicas, standIns } = sidesOf(ctx, state, key);
-  const others = [...replicas, ...(ctx.params.handoff === 'sloppy' ? standIns : [])];
-  return others.find((node) => !asked.includes(node) && !isSuspect(ctx, state, node)) ?? null;
+  // The first N nodes on the ring are the replicas of the key.
+  const { replicas, standIns } = sidesOf(ctx, state, operation.key);
+
+  // A sloppy quorum continues along the ring. A stand-in keeps a
+  // write as a hint, and its response counts for the quorum.
+  const isSloppy = ctx.params.handoff === 'sloppy';
+  const candidates = isSloppy ? [...replicas, ...standIns] : replicas;
+
+  for (const node of candidates) {
+    const isAsked = operation.asked.includes(node);
+    if (!isAsked && !isSuspect(ctx, state, node)) return node;
+  }
+  return null;
 }
 
 /** Sends a request to another node. The tally counts it, unless it is a repair. */

@@ -124,8 +124,8 @@ const quorumParams = {
       },
       {
         value: 'vectorClocks',
-        title: 'both stay as siblings',
-        help: 'vector clocks show whether one writer had seen the other version',
+        title: 'vector clocks',
+        help: 'both stay as siblings, unless one writer had seen the other version',
       },
     ],
     default: 'lastWriteWins',

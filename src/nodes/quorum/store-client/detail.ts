@@ -4,7 +4,7 @@ import { defineDetail } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { listed } from '../../serving/phrases';
 import { STORE_CLIENT } from '../kinds';
-import { followedRead, isUnanswered, KEY, wordsFor, type SeenRead } from '../read-seen';
+import { followedRead, isUnanswered, KEY, wordsFor, type Answered, type SeenRead } from '../read-seen';
 import {
   followedWrite,
   nounOf,
@@ -15,6 +15,25 @@ import {
   titleOf,
   type Clients,
 } from './detail-side';
+
+function writeItem({ names }: Clients, { value, replicas, hasFailed }: Answered): ScreenItem {
+  const text = wordsFor(names, value);
+  return hasFailed
+    ? { form: 'value', small: `A change to ${text}`, text: 'Failed', end: 'too few replicas', state: 'waits' }
+    : { form: 'value', small: 'It is changed to', text, end: `saved on ${listed(replicas)}`, state: 'good' };
+}
+
+function resultOf({ names }: Clients, { value, versions }: Answered): string {
+  return versions.length > 1 ? `${versions.length} siblings` : wordsFor(names, value);
+}
+
+function verdictOf({ read, failedWrite, isStale }: SeenRead, noun: string): Screen['verdict'] {
+  if (read.hasFailed) return { text: `You get no ${noun}.`, stress: 'warns' };
+  if (isStale) return { text: `You see a stale ${noun}.`, stress: 'hurts' };
+  if (failedWrite) return { text: 'The write failed.', stress: 'warns' };
+  if (read.versions.length > 1) return { text: 'You must merge them.', stress: 'warns' };
+  return { text: `The right ${noun}.`, stress: 'calm' };
+}
 
 function screen(seen: Clients): Screen | null {
   if (sidedServer(seen)) return null;
@@ -29,28 +48,21 @@ function screen(seen: Clients): Screen | null {
     };
   const followed = followedRead(seen);
   if (!followed) return { ...empty, items: [] };
-  const [{ read, write, isStale }, noun] = [followed, nounOf(seen)];
-  const changed = (write ? [write] : []).map(({ value, replicas }): ScreenItem => ({
-    form: 'value',
-    small: 'It is changed to',
-    text: wordsFor(seen.names, value),
-    end: `saved on ${listed(replicas)}`,
-    state: 'good',
-  }));
-  const got = { form: 'value', small: write ? 'Then you read' : 'You read' } as const;
-  if (read.hasFailed)
-    return {
-      ...empty,
-      items: [...changed, { ...got, text: 'Rejected', end: `by ${read.server}`, state: 'waits' }],
-      verdict: { text: `You get no ${noun}.`, stress: 'warns' },
-    };
-  const value = { ...got, text: wordsFor(seen.names, read.value), end: `from ${listed(read.replicas)}` };
+  const { read, isStale } = followed;
+  const write = followed.failedWrite ?? followed.write;
+  const got = { form: 'value', small: write?.hasFailed === false ? 'Then you read' : 'You read' } as const;
+  const result: ScreenItem = read.hasFailed
+    ? { ...got, text: 'Rejected', end: `by ${read.server}`, state: 'waits' }
+    : {
+        ...got,
+        text: resultOf(seen, read),
+        end: `from ${listed(read.replicas)}`,
+        ...(isStale && { state: 'harm' }),
+      };
   return {
     ...empty,
-    items: [...changed, isStale ? { ...value, state: 'harm' } : value],
-    verdict: isStale
-      ? { text: `You see a stale ${noun}.`, stress: 'hurts' }
-      : { text: `The right ${noun}.`, stress: 'calm' },
+    items: write ? [writeItem(seen, write), result] : [result],
+    verdict: verdictOf(followed, nounOf(seen)),
   };
 }
 
@@ -59,32 +71,22 @@ function arrows(seen: Clients): Arrow[] {
   if (sidedServer(seen)) return sideArrows(seen);
   const followed = followedRead(seen);
   if (!followed) return [];
-  const [{ read, write, isStale }, user] = [followed, seen.node.id];
-  const legs = ({ type, value, replicas }: SeenRead['read'], order: number) =>
-    replicas.map((replica) => ({
-      replica,
-      label: {
-        text: `${type} ${wordsFor(seen.names, value)}|${type}`,
-        order,
-      },
-    }));
-  const written = (write?.client === user ? legs(write, 1) : []).map(({ replica, label }): Arrow => ({
-    ...label,
-    from: user,
-    to: replica,
-    look: 'asks',
-  }));
-  const order = written.length > 0 ? 2 : 1;
-  if (read.hasFailed)
-    return [
-      ...written,
-      { from: user, to: read.server, text: 'read', look: 'refused', fate: 'turned-back', order },
-    ];
-  const look = isStale ? 'wrong' : 'answers';
-  return [
-    ...written,
-    ...legs(read, order).map(({ replica, label }): Arrow => ({ ...label, from: replica, to: user, look })),
-  ];
+  const [{ read, write, failedWrite, isStale }, user] = [followed, seen.node.id];
+  return [failedWrite ?? write ?? [], read]
+    .flat()
+    .filter(({ client }) => client === user)
+    .sort((a, b) => a.askedUs - b.askedUs)
+    .flatMap((operation, i): Arrow[] => {
+      const [{ type, server, replicas, hasFailed }, order] = [operation, i + 1];
+      if (hasFailed)
+        return [{ from: user, to: server, text: type, look: 'refused', fate: 'turned-back', order }];
+      const label = { text: `${type} ${resultOf(seen, operation)}|${type}`, order };
+      return replicas.map((replica) =>
+        type === 'write'
+          ? { ...label, from: user, to: replica, look: 'asks' }
+          : { ...label, from: replica, to: user, look: isStale ? 'wrong' : 'answers' },
+      );
+    });
 }
 
 /** Sessions without a script wait for their answers, so two runs share the user and the key, but no request. */

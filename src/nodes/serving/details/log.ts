@@ -21,6 +21,8 @@ export type LogEntry = {
   state: 'settled' | 'fresh' | 'tentative' | 'due' | 'late' | 'harm' | 'gap' | 'good' | 'waits';
   /** In a row, it stands for very many entries, which are drawn as ticks. */
   isMany?: boolean;
+  /** Inside `loops`, it is struck out, and omitted where room is short. */
+  isOverwritten?: boolean;
   /** It has a ring, and stays in sight. */
   isFollowed?: boolean;
 };
@@ -35,7 +37,7 @@ export type LogRow = {
   said?: LabelledValue;
   /** A bracket below some positions, with its words from the longest to the shortest. */
   note?: { from: number; to: number; words: readonly string[]; stress?: Stress };
-  /** The sets that its only entry belongs to, as named loops around it. They overlap where it is in both. */
+  /** The sets that its entries belong to, as named loops that overlap around them. A `gap` is dashed. */
   loops?: { left?: LogStep; right?: LogStep };
   /** The row is a defence that is switched off. These words stand in its place, from the longest to the shortest. */
   off?: readonly string[];

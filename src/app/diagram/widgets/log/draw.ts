@@ -25,12 +25,12 @@ const firstWording = (words?: string): string | undefined => words?.split('|')[0
 function describeEntries(entries: readonly Entry[]): string[] {
   return entries
     .filter(({ isFollowed }, i) => isFollowed === true || i >= entries.length - MAX_DESCRIBED_ENTRIES)
-    .map(({ at, text, end, token, state }) =>
+    .map(({ at, text, end, token, state, isOverwritten }) =>
       joined([
         token === undefined ? '' : `token ${token}`,
         firstWording(text) ?? String(at),
         end,
-        STATES[state],
+        isOverwritten ? 'overwritten' : STATES[state],
       ]),
     );
 }

@@ -1,0 +1,54 @@
+import type { Variant, Variants } from '../../scenario/variants';
+
+/** A strict quorum: hints may be stored, but only replicas count. */
+function strict(read: string, write: string): Pick<Variant, 'knobs' | 'when' | 'code'> {
+  const knobs = { 'nodes.readLevel': read, 'nodes.writeLevel': write };
+  return {
+    knobs,
+    when: { ...knobs, 'nodes.handoff': ['off', 'hints'] },
+    code: ['quorumSize', 'checkQuorum'],
+  };
+}
+
+const one: Variant = {
+  ...strict('one', 'one'),
+  id: 'one',
+  title: 'ONE',
+  summary: 'A read or a write waits for one replica, which need not be the same for both.',
+  keywords: ['consistency level ONE'],
+};
+
+export const quorum: Variant = {
+  ...strict('quorum', 'quorum'),
+  id: 'quorum',
+  title: 'QUORUM',
+  summary: 'Reads and writes wait for a majority of the replicas, and any two majorities overlap.',
+  keywords: ['consistency level QUORUM', 'strict quorum'],
+};
+
+const all: Variant = {
+  ...strict('all', 'all'),
+  id: 'all',
+  title: 'ALL',
+  summary: 'Reads and writes wait for every replica, and fail if one is unreachable.',
+  keywords: ['consistency level ALL'],
+};
+
+const writeAll: Variant = {
+  ...strict('one', 'all'),
+  id: 'write-all-read-one',
+  title: 'Write ALL, read ONE',
+  summary: 'A write waits for every replica, so a read needs only one of them.',
+  keywords: ['ROWA', 'read one write all'],
+};
+
+const sloppy: Variant = {
+  id: 'sloppy-quorum',
+  title: 'Sloppy quorum',
+  summary:
+    'Another node stands in for an unreachable replica: it keeps writes as hints, and counts for the quorum.',
+  knobs: { ...quorum.knobs, 'nodes.handoff': 'sloppy' },
+  code: ['insteadOf', 'checkQuorum'],
+};
+
+export const variants: Variants = { title: 'Consistency level', list: [one, quorum, all, writeAll, sloppy] };
