@@ -72,22 +72,10 @@ export const lab: Lab = {
   ],
   presets: [
     {
-      id: 'tcp',
-      title: 'Blocking in all stages',
-      help: 'As with TCP and threads: a sender waits when the next buffer is full, up to the clients.',
-      knobs: { 'reader.policy': 'block', 'inner.policy': 'block' },
-    },
-    {
       id: 'executor',
       title: 'Java thread pool',
       help: 'Executors.newFixedThreadPool has an unbounded queue. Senders are not slowed down, and the memory fills.',
       knobs: { 'reader.policy': 'unbounded', 'inner.policy': 'unbounded', 'writer.memoryMb': 20 },
-    },
-    {
-      id: 'telemetry',
-      title: 'Newest data first',
-      help: 'For measurements and positions: an old value is useless when there is a newer one.',
-      knobs: { 'reader.policy': 'dropOldest', 'inner.policy': 'dropOldest' },
     },
     {
       id: 'prefetch',

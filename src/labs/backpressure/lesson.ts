@@ -1,4 +1,5 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { credits, variants } from './variants';
 
 export const lesson: FixLesson = {
   opening: {
@@ -18,6 +19,7 @@ export const lesson: FixLesson = {
     },
     inputs: ['0s slow writer 10'],
   },
+  variants,
   invitation: {
     is: 'Items pass through reader, parser and writer. Each has an unbounded queue.',
     try: 'Slow the writer. Where do the items go?',
@@ -35,7 +37,7 @@ export const lesson: FixLesson = {
   impact: { says: 'items lost', metric: '{reader,parser,writer}.itemsLost', stat: 'count', toSec: 5 },
   cure: {
     button: 'Add backpressure',
-    knobs: { 'reader.policy': 'shed', 'inner.policy': 'credits' },
+    knobs: credits.knobs,
     setting: 'backpressure',
     words: {
       during:

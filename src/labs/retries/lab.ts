@@ -102,16 +102,6 @@ export const lab: Lab = {
   ],
   presets: [
     {
-      id: 'naive',
-      title: 'Immediate retries in a loop',
-      help: 'Two more attempts at once, no budget, and a queue that is almost never full.',
-      knobs: {
-        'clients.retryBackoff': 'immediate',
-        'clients.retryBudget': false,
-        'api.queueCapacity': 10_000,
-      },
-    },
-    {
       id: 'aws-sdk',
       title: 'AWS SDK, standard mode',
       help: 'Three attempts, full jitter up to 20 s, and a bucket of tokens that retries use up.',

@@ -1,6 +1,5 @@
 import type { FixLesson } from '../../scenario/lesson';
-
-const FAILED = 'clients.requests.{failed,rejected,timedOut,dropped}';
+import { FAILED, retryBudget, variants } from './variants';
 
 export const lesson: FixLesson = {
   opening: {
@@ -10,6 +9,7 @@ export const lesson: FixLesson = {
     // The updaters are not in the first picture. Their conflicts would set the response time.
     'updaters.updaters': 1,
   },
+  variants,
   invitation: {
     is: 'Clients send api 30 req/s. They make up to three attempts, with no retry budget.',
     try: 'Stall api for two seconds. Will it recover?',
@@ -39,7 +39,7 @@ export const lesson: FixLesson = {
     button: 'Add a retry budget',
     setting: 'a budget',
     recovery: 'failed in the last second',
-    knobs: { 'clients.retryBudget': true },
+    knobs: retryBudget.knobs,
     words: {
       during:
         'Same stall, but each retry costs a token. Requests failed: {#total.before without a budget}, {#total with it}.',

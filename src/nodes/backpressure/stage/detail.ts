@@ -8,7 +8,15 @@ import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/det
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
 import { counted } from '../../serving/phrases';
 import { STAGE } from '../kinds';
-import { LOSSES, type Losses, type StageContext, type StageState } from './state';
+import {
+  discardKey,
+  DISCARDS,
+  LOSSES,
+  type Discards,
+  type Losses,
+  type StageContext,
+  type StageState,
+} from './state';
 
 type Stage = Seen<StageState, StageContext['params']>;
 
@@ -28,17 +36,65 @@ function head({ params }: Stage): Pick<CardDetail, 'setting' | 'said'> {
   return { setting: SETTINGS[params.policy], said: NO_NUMBER };
 }
 
-function noteOf({ state, params, count, secondUs }: Stage): Remark {
+/** Consecutive items have consecutive labels, which show their age. */
+const labelOf = (request: number): string => String(request % 1000);
+
+const dropsItems = ({ policy }: StageContext['params']): boolean =>
+  policy === 'dropNewest' || policy === 'dropOldest';
+
+/** What the present policy has dropped or rejected: how many items, and the last one if that was just now. */
+function discardsOf({ node, params, world, nowUs, secondUs }: Watched<StageContext['params']>): {
+  count: number;
+  last?: string;
+} {
+  const noted = (world.notes.get(DISCARDS) as Discards | undefined)?.get(discardKey(node.id, params));
+  if (!noted) return { count: 0 };
+  return { count: noted.count, last: nowUs - noted.atUs <= secondUs ? labelOf(noted.request) : undefined };
+}
+
+function isRejecting(seen: Watched<StageContext['params']>): boolean {
+  return !dropsItems(seen.params) && discardsOf(seen).last !== undefined;
+}
+
+function flowControlOf(seen: Stage): Vessel['flowControl'] {
+  const [{ state }, rule] = [seen, seen.params.policy];
+  if (rule === 'unbounded') return undefined;
+  if (rule === 'block') {
+    const count = state.door.length;
+    return { rule, count, isActive: count > 0, words: [`${count} waiting to enter`, `${count} waiting`] };
+  }
+  // Only stages take credits. The items of other senders are rejected when the buffer is full.
+  if (rule === 'credits' && state.publishers.size > 0) {
+    const count = state.buffer.reserved;
+    const credits = counted(count, 'credit');
+    return { rule, count, isActive: count === 0, words: [`${credits} granted`, credits] };
+  }
+  const { count, last } = discardsOf(seen);
+  const isActive = last !== undefined;
+  if (!dropsItems(seen.params)) return { rule: 'shed', count, isActive, words: [`${count} rejected`] };
+  const where = rule === 'dropNewest' ? 'on arrival' : 'at the head';
+  return {
+    rule,
+    count,
+    isActive,
+    lastDropped: last,
+    words: [`${count} dropped ${where}`, `${count} dropped`],
+  };
+}
+
+function noteOf(seen: Stage): Remark {
+  const { state, params, count, secondUs } = seen;
   const level = buffered(state.buffer);
   const danger =
     params.itemKb > 0 && params.memoryMb > 0 ? 'if this goes on, it runs out of memory' : 'no backpressure';
   const isFilling = level > params.bound && count('requests.arrived', secondUs) > 0;
   if (params.policy === 'unbounded') return isFilling ? remark('hurts', danger) : remark('calm');
-  if (count('refused', secondUs) > 0) return remark('warns', 'buffer full: new items are rejected');
-  const pushesBack = params.policy === 'credits' || params.policy === 'block';
-  return pushesBack && level >= 0.7 * params.bound
-    ? remark('warns', 'backpressure: its sender must wait')
-    : remark('calm');
+  if (isRejecting(seen)) return remark('warns', 'buffer full: new items are rejected');
+  const pushesBack =
+    params.policy === 'credits'
+      ? state.publishers.size > 0 && level >= 0.7 * params.bound
+      : state.door.length > 0;
+  return pushesBack ? remark('warns', 'backpressure: its sender must wait') : remark('calm');
 }
 
 /** The items that fit into the memory, where they are few enough to be drawn. */
@@ -92,10 +148,11 @@ function buffer(seen: Stage): Vessel {
     level: buffered(state.buffer),
     limit: isBounded ? params.bound : null,
     ...(!isBounded && { mark: { level: params.bound, says: 'no limit' }, brim: brimOf(params) }),
-    note: noteOf(seen),
+    note: dropsItems(params) ? undefined : noteOf(seen),
+    flowControl: flowControlOf(seen),
     items: waiting.map(({ request }, i): Item => {
       const look = !isBounded && waiting.length > params.bound ? 'wrong' : 'asks';
-      return { id: `${request} ${first + i}`, text: '', look };
+      return { id: `${request} ${first + i}`, text: dropsItems(params) ? labelOf(request) : '', look };
     }),
     workers: {
       said,
@@ -106,16 +163,9 @@ function buffer(seen: Stage): Vessel {
   };
 }
 
-/** Items go forwards. Backwards go the answer to a client, or the word that a stage has no room. */
-function arrows({
-  node,
-  world,
-  params,
-  count,
-  nowUs,
-  secondUs,
-  recent,
-}: Watched<StageContext['params']>): Arrow[] {
+/** Items go forwards. Backwards go the answer to a client, credits, or the word that a stage has no room. */
+function arrows(seen: Watched<StageContext['params']>): Arrow[] {
+  const { node, world, params, nowUs, secondUs, recent } = seen;
   const entry = recent().findLast(
     ({ kind, subject }) =>
       kind === 'deliver' && (subject as Message).to === node.id && (subject as Message).role === 'request',
@@ -126,11 +176,15 @@ function arrows({
   const sender = world.nodes.find(({ id }) => id === from);
   if (!node.up || !sender?.up || hasFaultyLink(world, node, sender)) return [];
   const item: Arrow = { from, to: node.id, text: 'items', look: 'asks' };
-  if (count('refused', secondUs) > 0) return [item, { ...back, text: 'rejected', look: 'repeat' }];
+  if (isRejecting(seen)) return [item, { ...back, text: 'rejected', look: 'repeat' }];
   const isHeld = (stateOf(sender, STAGE)?.outgoing.length ?? 0) > 0;
-  if (isHeld && params.policy !== 'unbounded')
+  const grantsCredits = params.policy === 'credits' && sender.kind === STAGE;
+  if (isHeld && grantsCredits)
+    return [item, { ...back, text: 'no credits: wait|no credits|wait', look: 'repeat' }];
+  if ((stateOf(node, STAGE)?.door.length ?? 0) > 0)
     return [item, { ...back, text: 'full: wait|wait', look: 'repeat' }];
   if (entry.atUs < nowUs - IDLE_SEC * secondUs) return [];
+  if (grantsCredits) return [item, { ...back, text: 'request(n)|credits', look: 'note' }];
   return sender.kind === STAGE ? [item] : [item, { ...back, text: 'accepted', look: 'answers' }];
 }
 

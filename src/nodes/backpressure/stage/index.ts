@@ -206,6 +206,13 @@ export const kind = defineNode({
       count('requests.rejected') > 0 ? 'the buffers have filled up, back to {me}' : null,
     impact: [
       { metric: 'itemsLost', one: 'item was lost', many: 'items were lost', stays: true },
+      { metric: 'dropped', one: 'item was dropped', many: 'items were dropped', stays: true },
+      {
+        metric: 'refusedDownstream',
+        one: 'accepted item was shed',
+        many: 'accepted items were shed',
+        stays: true,
+      },
       { metric: 'buffered', one: 'item is queued', many: 'items are queued' },
     ],
   },

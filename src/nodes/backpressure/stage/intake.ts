@@ -18,7 +18,18 @@ import {
 } from '../../../patterns/backpressure/index';
 import { timeUs } from '../../serving/distribution-params';
 import type { ItemRequest, StageMessages } from '../messages';
-import { boundOf, hold, letGo, type Item, type StageContext, type StageState, type Waiting } from './state';
+import {
+  boundOf,
+  discardKey,
+  DISCARDS,
+  hold,
+  letGo,
+  type Discards,
+  type Item,
+  type StageContext,
+  type StageState,
+  type Waiting,
+} from './state';
 
 /** A publisher has started, or has no demand. It is told again how much has been requested. */
 export function onReady(
@@ -120,7 +131,15 @@ function admit(ctx: StageContext, state: StageState, one: Waiting): void {
   const lost = offered.evicted.length + (offered.outcome === 'dropped' ? 1 : 0);
   if (lost > 0) ctx.count('dropped', lost);
   if (offered.outcome === 'rejected') ctx.count('refused');
+  for (const item of offered.evicted) noteDiscard(ctx, item.request);
+  if (offered.outcome !== 'accepted') noteDiscard(ctx, message.request);
   ctx.reply(message, offered.outcome === 'rejected' ? 'rejected' : 'completed');
+}
+
+function noteDiscard(ctx: StageContext, discarded: number): void {
+  const discards = ctx.observer.notes<Discards>(DISCARDS, () => new Map());
+  const key = discardKey(ctx.id, ctx.params);
+  discards.set(key, { count: (discards.get(key)?.count ?? 0) + 1, request: discarded, atUs: ctx.nowUs });
 }
 
 /**

@@ -22,6 +22,14 @@ export type StageContext = Context<typeof stageParams, StageMessages>;
 export const LOSSES = 'stage losses';
 export type Losses = Map<string, number>;
 
+/** The observer's notes: by `discardKey`, the number of dropped or rejected items, and the last of them. */
+export const DISCARDS = 'stage discards';
+export type Discards = Map<string, { count: number; request: number; atUs: number }>;
+
+export function discardKey(stage: string, { policy }: StageContext['params']): string {
+  return `${stage} ${policy}`;
+}
+
 /** An item inside a stage. */
 export type Item = {
   /** Number of the logical request of the item. */

@@ -97,6 +97,15 @@ export type RaceStep = {
   leaves?: readonly string[];
 };
 
+/** The backoff before each retry: the range that the settings allow, and a sample of the waits that took place. */
+export type Waits = {
+  is: 'attempts';
+  form: 'waits';
+  /** The largest size of a sample. */
+  places: number;
+  retries: readonly { attempt: number; minUs: number; maxUs: number; samplesUs: readonly number[] }[];
+};
+
 export type Try = { message: Message; bar: Bar };
 
 /** The oldest first. A reply that comes after the caller has given up does not count. */

@@ -1,4 +1,5 @@
 /** The widget *vessel*: something that fills and drains. */
+import type { Overflow } from '../../../patterns/backpressure/index';
 import type { TripTally } from '../../../patterns/circuit-breaker/index';
 import type { Item, LabelledValue } from './widgets';
 import type { Remark } from './notes';
@@ -34,6 +35,18 @@ export type Vessel = {
   mark?: { level: number; says: string };
   /** The level at which a pile without a limit overflows. */
   brim?: { level: number; says: string };
+  /** How a bounded buffer keeps to its limit. */
+  flowControl?: {
+    rule: Exclude<Overflow, 'unbounded'>;
+    /** The granted credits, the waiting items, or the items dropped or rejected so far. */
+    count: number;
+    /** The count with its label, from the longest wording to the shortest. */
+    words: readonly string[];
+    /** The rule is holding back or discarding items now. */
+    isActive: boolean;
+    /** The label of an item that has just been dropped. */
+    lastDropped?: string;
+  };
   /** What is the matter with it now. */
   state?: LabelledValue;
   /** What it is, or what its level means. */

@@ -13,7 +13,7 @@ import type { Log } from './log';
 import type { Screen } from './screen';
 import type { Seats } from './seats';
 import type { Slots } from './slots';
-import type { Lanes, Parts, Race, Shares } from './tries';
+import type { Lanes, Parts, Race, Shares, Waits } from './tries';
 import type { Values } from './values';
 import type { Vessel } from './vessel';
 
@@ -36,7 +36,8 @@ export type Widget =
   | Shares
   | Slots
   | Values
-  | Vessel;
+  | Vessel
+  | Waits;
 
 /** A request, message or entry with a stable id. It looks the same on a link and in every widget. */
 export type Item = {

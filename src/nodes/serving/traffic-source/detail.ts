@@ -1,15 +1,17 @@
-/** The detail view of clients: their requests with all tries, and the retry budget. */
+/** The detail view of clients: their requests with all tries, the retry budget, and the backoff. */
 import { policyName, policyStateOf, US_PER_MS, US_PER_S, type Message } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { attemptsOf, type AttemptRow, type Attempts } from '../details/attempts';
 import { defineDetail, type Seen, type Watched } from '../details/contract';
 import type { CardDetail, Wire } from '../details/widgets';
 import { tryItem } from '../details/items';
+import type { Waits } from '../details/tries';
 import type { Vessel } from '../details/vessel';
 import { TRAFFIC_SOURCE } from '../kinds';
 import { counted, lasting } from '../phrases';
 import type { RetryPolicyState } from '../policies/retry/index';
 import type { SourceContext, SourceState } from './index';
+import { waitsOf } from './waits';
 
 type Clients = Seen<SourceState, SourceContext['params']>;
 
@@ -64,6 +66,11 @@ function budget({ node }: Clients): Vessel | null {
   };
 }
 
+function backoff(seen: Clients): Waits | null {
+  const retry = policyStateOf(seen.node, 'request', RETRY);
+  return retry && waitsOf(seen, retry.settings);
+}
+
 /** Cards read their rates over so many real seconds too. */
 const RATE_SEC = 2.5;
 
@@ -89,7 +96,7 @@ function labelledValueOf(
 export const detail = defineDetail<SourceState, SourceContext['params']>({
   kind: TRAFFIC_SOURCE,
   head,
-  parts: { attempts, budget },
+  parts: { attempts, budget, backoff },
   item: (message, seen) => (seen.params.retry ? tryItem(message, seen) : null),
   wires: (sampled, seen) => sampled.map((wire) => ({ ...wire, said: labelledValueOf(wire, seen) })),
 });

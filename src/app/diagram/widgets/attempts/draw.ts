@@ -12,8 +12,9 @@ import { drawLanes, describeLanes, type Lanes } from './lanes';
 import { drawParts, describeParts, type Parts } from './parts';
 import { drawRace, describeRace, type Race } from './race';
 import { drawShares, describeShares, type Shares } from './shares';
+import { drawWaits, describeWaits, type Waits } from './waits';
 
-type Attempts = Exclude<WidgetData<'attempts'>, Lanes | Parts | Race | Shares>;
+type Attempts = Exclude<WidgetData<'attempts'>, Lanes | Parts | Race | Shares | Waits>;
 type Row = Attempts['rows'][number];
 
 const AXIS_HEIGHT = 20;
@@ -121,14 +122,16 @@ function describe({ rows }: Attempts): string[] {
 }
 
 export const drawer: WidgetRenderer<WidgetData<'attempts'>> = {
-  widthNeeds: () => ({ least: 190, grows: 1 }),
+  widthNeeds: ({ form }) => (form === 'waits' ? { least: 112, grows: 0.3 } : { least: 190, grows: 1 }),
   draw: (data, place) => {
+    if (data.form === 'waits') return drawWaits(data, place);
     if (data.form === 'race') return drawRace(data, place);
     if (data.form === 'shares') return drawShares(data, place);
     if (data.form === 'lanes') return drawLanes(data, place, place.nowUs);
     return data.form === 'parts' ? drawParts(data, place, place.nowUs) : draw(data, place, place.nowUs);
   },
   describe: (data) => {
+    if (data.form === 'waits') return describeWaits(data);
     if (data.form === 'race') return describeRace(data);
     if (data.form === 'shares') return describeShares(data);
     if (data.form === 'lanes') return describeLanes(data);

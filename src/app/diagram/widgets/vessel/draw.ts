@@ -206,7 +206,8 @@ function draw(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   return data.others ? drawBuckets(data, data.others, context) : drawTokens(data, context);
 }
 
-function describeVessel({ name, isOff, level, limit, holds, trip, state, workers, note }: Vessel): string {
+function describeVessel(data: Vessel): string {
+  const { name, isOff, level, limit, holds, trip, state, workers, note, flowControl } = data;
   if (isOff) return `No ${name}.`;
   const count = `${formatNumber(Math.floor(level))}${limit === null ? '' : ` of ${formatNumber(limit)}`}`;
   const facts = {
@@ -214,7 +215,7 @@ function describeVessel({ name, isOff, level, limit, holds, trip, state, workers
     items: `${count} ${name}`,
     calls: `${name}: ${trip?.counted[0] ?? ''}`,
   };
-  return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? labelledValueText(said) : [])), ...(note?.words.slice(0, 1) ?? [])].join('; ')}.`;
+  return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? labelledValueText(said) : [])), ...[note, flowControl].flatMap((one) => one?.words[0] ?? [])].join('; ')}.`;
 }
 
 export const drawer: WidgetRenderer<Vessel> = {

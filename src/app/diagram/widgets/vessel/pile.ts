@@ -7,6 +7,7 @@ import { around, box, disc, group, line, ORIGIN, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { inkOf, itemMarks, itemWidth } from '../icons';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
+import { creditMark, FLOW_CONTROL_HEIGHT, flowControlMarks } from './flow-control';
 import { disabledVesselMarks, vesselOutline } from './outline';
 
 type Vessel = WidgetData<'vessel'>;
@@ -138,25 +139,54 @@ function moreMarks(count: number, { x, width }: Box, pileTop: number): Mark[] {
   return fitText([`${formatNumber(count)} more`], at, width - 8, textStyle);
 }
 
+/** A buffer that drops items labels them, and keeps that size while it is empty. */
+function hasLabels({ items = [], flowControl }: Vessel): boolean {
+  return items.some(({ text: words }) => words !== '') || flowControl?.rule.startsWith('drop') === true;
+}
+
+/** What stands above and below the container, the space that this leaves, and the flow control if it has room. */
+function frameOf(
+  data: Vessel,
+  { width, height }: DrawContext<Vessel>,
+): { frame: Mark[]; top: number; floor: number; flowControl: Vessel['flowControl'] } {
+  const { state, workers } = data;
+  const isNarrow = (width < 150 && !data.flowControl) || labelledValueWidth(countOf(data), 24) > width;
+  const [head, below] = headerOf(data, width, isNarrow);
+  const flowControl = height - below >= 100 && width >= 90 ? data.flowControl : undefined;
+  const strip = flowControl ? FLOW_CONTROL_HEIGHT : 0;
+  const stripBelow = flowControl?.rule === 'dropOldest' ? strip : 0;
+  const note = height - strip >= 200 && !data.isOff ? data.note : undefined;
+  const hasWorkers = workers !== undefined && height >= 190;
+  const bottom = height - (hasWorkers ? 58 : workers ? 2 : 24);
+  const frame = [
+    ...head,
+    ...noteMarks(note, { x: width / 2, y: below + 10 }, width, 2, { align: 'middle' }),
+    ...(hasWorkers ? workerMarks(data, width, bottom + 21) : []),
+    ...(state && !workers && labelledValueWidth(state, 15) <= width + 14
+      ? labelledValueMarks(state, { x: width / 2, y: bottom + 15 }, 15, 'middle')
+      : []),
+  ];
+  return {
+    frame,
+    top: below + (note ? 42 : 0) + strip - stripBelow,
+    floor: bottom - stripBelow,
+    flowControl,
+  };
+}
+
 export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   const { width, height } = context;
   if (height < MIN_FULL_HEIGHT)
     return data.isOff
       ? disabledVesselMarks(data.name, { x: 1, y: 1, width: width - 2, height: height - 2 })
       : drawRow(data, context);
-  const { level, limit, mark, brim, items = [], state } = data;
-  const [head, below] = headerOf(data, width, width < 150 || labelledValueWidth(countOf(data), 24) > width);
-  const note = height >= 200 && !data.isOff ? data.note : undefined;
-  const top = below + (note ? 42 : 0);
-  const hasWorkers = data.workers !== undefined && height >= 190;
-  const floor = height - (hasWorkers ? 58 : data.workers ? 2 : 24);
+  const { level, limit, mark, brim, items = [] } = data;
+  const { frame, top, floor, flowControl } = frameOf(data, context);
   const inner = Math.min(width - 12, MAX_WIDTH);
   const most = Math.max(level, limit ?? brim?.level ?? 0);
   const placesIn = (one: (typeof CELLS)[number]): number =>
     Math.floor(inner / one.width) * Math.floor((floor - top - 4) / one.height);
-  const cell =
-    CELLS.slice(items.some(({ text: words }) => words !== '') ? 0 : 1).find((one) => placesIn(one) >= most) ??
-    CELLS[3];
+  const cell = CELLS.slice(hasLabels(data) ? 0 : 1).find((one) => placesIn(one) >= most) ?? CELLS[3];
   const across = itemsPerRow(
     Math.max(1, Math.floor(inner / cell.width)),
     limit,
@@ -185,17 +215,15 @@ export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   const free = Array.from({ length: Math.max(0, Math.min(limit ?? 0, placesIn(cell)) - level) }, (_, i) =>
     placeOf(level + i),
   );
+  const reserved = data.flowControl?.rule === 'credits' ? data.flowControl.count : 0;
   const marks: Mark[] = [
-    ...head,
-    ...noteMarks(note, { x: width / 2, y: below + 10 }, width, 2, { align: 'middle' }),
+    ...frame,
     vesselOutline(body, { stroke: isFull(data) ? 'warn' : 'ink3', thick: 2.5 }),
     { is: 'dots', places: free.flatMap(({ x, y }) => [x, y]), radius: 1.5, fill: 'link' },
+    ...free.slice(0, reserved).map((at) => creditMark(at, cell.height * 0.36)),
     ...widgetItems,
     ...(fits ? [] : moreMarks(level - shown.length, body, pileTop)),
-    ...(hasWorkers ? workerMarks(data, width, floor + 21) : []),
-    ...(state && !data.workers && labelledValueWidth(state, 15) <= width + 14
-      ? labelledValueMarks(state, { x: width / 2, y: floor + 15 }, 15, 'middle')
-      : []),
+    ...(flowControl ? flowControlMarks(flowControl, body, width) : []),
   ];
   if (brim) {
     const y = Math.max(body.y, placeOf(brim.level).y + cell.height / 2);

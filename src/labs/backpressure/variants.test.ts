@@ -1,0 +1,91 @@
+import { describe, expect, it } from 'vitest';
+import { loadDetails } from '../../nodes/details';
+import type { Vessel } from '../../nodes/serving/details/vessel';
+import { viewOfDetails } from '../../run/cards/details';
+import type { Figure } from '../../scenario/lesson';
+import { openLab } from '../testing/open-lab';
+import { playVariant } from '../testing/variants';
+import { lesson } from './lesson';
+import { variants } from './variants';
+
+const { lab } = await openLab('backpressure');
+await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
+
+const IDS = variants.list.map(({ id }) => id);
+const SLOW = lesson.break.inputs;
+
+describe.each([1, 2, 3])('the strategies with random arrivals and seed %i', (seed) => {
+  const measure = (id: string, figure?: Partial<Figure>, inputs = SLOW): number =>
+    playVariant(lab, lesson, id, {
+      seed,
+      figure,
+      fault: { inputs },
+      knobs: { 'clients.arrivals': 'poisson' },
+    }).value;
+
+  it('lose accepted items unless they push back', () => {
+    expect(IDS.filter((id) => measure(id) === 0)).toEqual(['credits', 'blocking']);
+    expect(measure('unbounded', { toSec: 5 }, ['0s spike clients 3x 1s'])).toBe(0);
+  });
+
+  it('reject clients with credits, and let them time out with blocking', () => {
+    const having = (end: string): string[] =>
+      IDS.slice(1).filter((id) => measure(id, { metric: `clients.requests.${end}` }) > 0);
+    expect([having('rejected'), having('timedOut')]).toEqual([['credits'], ['blocking']]);
+  });
+
+  it('drop as many items at either end, but finish fresher ones without the oldest', () => {
+    const age = { metric: 'writer.ageMs', stat: 'mean' } as const;
+    expect(measure('drop-oldest')).toBe(measure('drop-newest'));
+    expect(measure('drop-oldest', age)).toBeLessThan(measure('drop-newest', age));
+  });
+});
+
+describe('the drawn buffer', () => {
+  function drawn(
+    id: string,
+    inputs: readonly string[],
+    figure?: Partial<Figure>,
+  ): Partial<Vessel> & { value: number } {
+    const { session, value } = playVariant(lab, lesson, id, {
+      fault: { inputs },
+      figure: { toSec: 2.7, ...figure },
+    });
+    const { cards } = viewOfDetails(session, { cards: [{ id: 'writer' }], names: {} });
+    return { ...cards.writer?.widgets.find((one) => one.is === 'vessel'), value };
+  }
+
+  it.each([
+    ['credits', 'credits', 'promised', 'last'],
+    ['blocking', 'block', 'atDoor', 'last'],
+    ['drop-newest', 'dropNewest', 'dropped', 'count'],
+    ['drop-oldest', 'dropOldest', 'dropped', 'count'],
+    ['load-shedding', 'shed', 'refused', 'count'],
+  ] as const)('of %s counts as the simulation does, also after a live switch', (id, rule, metric, stat) => {
+    for (const from of [id, 'unbounded', 'credits']) {
+      const { flowControl, value } = drawn(from, [`0s set inner.policy ${rule}`, ...SLOW], {
+        metric: `writer.${metric}`,
+        stat,
+      });
+      expect(flowControl).toMatchObject({ rule, count: value, isActive: true });
+    }
+  });
+
+  it.each([
+    ['drop-newest', 1],
+    ['drop-oldest', -1],
+  ])('of %s shows the item that fell out at its end', (id, sign) => {
+    const { items = [], flowControl } = drawn(id, SLOW);
+    const signs = items.map(({ text }) => Math.sign(Number(flowControl?.lastDropped) - Number(text)));
+    expect(new Set(signs)).toEqual(new Set([sign]));
+  });
+
+  it('keeps no dropped item of the previous strategy', () => {
+    const { flowControl } = drawn('drop-newest', [
+      ...SLOW,
+      '2s spike clients 0',
+      '2.6s set inner.policy dropOldest',
+    ]);
+    expect(flowControl).toMatchObject({ rule: 'dropOldest', count: 0, isActive: false });
+  });
+});

@@ -1,0 +1,70 @@
+import type { KnobValues } from '../../scenario/build';
+import type { Variant, Variants } from '../../scenario/variants';
+
+const inAllStages = (policy: string): KnobValues => ({ 'reader.policy': policy, 'inner.policy': policy });
+
+export const credits: Variant = {
+  id: 'credits',
+  title: 'Credits',
+  summary:
+    'A stage sends only the items that the next has requested, and a full first stage rejects new ones.',
+  keywords: ['credit-based flow control'],
+  knobs: { 'reader.policy': 'shed', 'inner.policy': 'credits' },
+  // Clients take no credits, so a full reader rejects their items with either policy.
+  when: { 'reader.policy': ['shed', 'credits'], 'inner.policy': 'credits' },
+  code: ['requestItems', 'offer'],
+};
+
+export const variants: Variants = {
+  title: 'Strategy',
+  otherTitle: 'Mixed',
+  figure: {
+    says: 'accepted items lost',
+    metric: '{reader,parser,writer}.{itemsLost,dropped,refusedDownstream}',
+    stat: 'count',
+    toSec: 15,
+  },
+  list: [
+    {
+      id: 'unbounded',
+      title: 'Unbounded queue',
+      summary: 'Each stage queues every item that arrives, for as long as its memory lasts.',
+      knobs: {},
+      when: inAllStages('unbounded'),
+      code: ['offer'],
+    },
+    credits,
+    {
+      id: 'blocking',
+      title: 'Blocking',
+      summary: 'An item waits outside a full buffer, and its sender is blocked until a slot is free.',
+      keywords: ['blocking queue'],
+      knobs: inAllStages('block'),
+      code: ['offer'],
+    },
+    {
+      id: 'drop-newest',
+      title: 'Drop newest',
+      summary: 'A full buffer discards the item that arrives, and does not tell its sender.',
+      keywords: ['tail drop'],
+      knobs: inAllStages('dropNewest'),
+      code: ['offer'],
+    },
+    {
+      id: 'drop-oldest',
+      title: 'Drop oldest',
+      summary:
+        'A full buffer discards the item that has waited longest, to make room for the one that arrives.',
+      keywords: ['head drop'],
+      knobs: inAllStages('dropOldest'),
+      code: ['offer'],
+    },
+    {
+      id: 'load-shedding',
+      title: 'Load shedding',
+      summary: 'A full buffer rejects the item that arrives, and its sender gets an error at once.',
+      knobs: inAllStages('shed'),
+      code: ['offer'],
+    },
+  ],
+};
