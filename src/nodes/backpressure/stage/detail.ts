@@ -1,5 +1,5 @@
 /** The detail view of a stage: the items in its buffer, and its workers. */
-import { stateOf, type Message } from '../../../kernel/index';
+import { stateOf, type Message, type SeenNode } from '../../../kernel/index';
 import { buffered } from '../../../patterns/backpressure/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
@@ -52,6 +52,10 @@ function discardsOf({ node, params, world, nowUs, secondUs }: Watched<StageConte
   return { count: noted.count, last: nowUs - noted.atUs <= secondUs ? labelOf(noted.request) : undefined };
 }
 
+function hasWaitingSenders(node: SeenNode): boolean {
+  return (stateOf(node, STAGE)?.door.length ?? 0) > 0;
+}
+
 function isRejecting(seen: Watched<StageContext['params']>): boolean {
   return !dropsItems(seen.params) && discardsOf(seen).last !== undefined;
 }
@@ -67,7 +71,7 @@ function flowControlOf(seen: Stage): Vessel['flowControl'] {
   if (rule === 'credits' && state.publishers.size > 0) {
     const count = state.buffer.reserved;
     const credits = counted(count, 'credit');
-    return { rule, count, isActive: count === 0, words: [`${credits} granted`, credits] };
+    return { rule, count, isActive: count === 0, words: [`${credits} left`, credits] };
   }
   const { count, last } = discardsOf(seen);
   const isActive = last !== undefined;
@@ -130,17 +134,22 @@ function buffer(seen: Stage): Vessel {
   const isBounded = params.policy !== 'unbounded';
   const waiting = items.slice(first, first + MOST_ITEMS).filter((item) => item !== null);
   const isNextDown = seen.named(params.downstream).some(({ up }) => !up);
+  const isNextFull = seen.named(params.downstream).some(hasWaitingSenders);
   const isHeld = blocked >= params.workers;
   // Any other blocked worker only waits for the receipt of its item.
   const isBlocked = (worker: number): boolean =>
-    isHeld || state.outgoing.some((one) => one.worker === worker);
-  const said: LabelledValue = isHeld
-    ? {
-        value: '',
-        says: `${counted(blocked, 'worker')} ${isNextDown ? 'cannot send' : 'blocked'}`,
-        stress: 'warns',
-      }
-    : { value: '', says: `${busy} of ${counted(params.workers, 'worker')} busy` };
+    isHeld ||
+    (isNextFull && workers[worker] === 'blocked') ||
+    state.outgoing.some((one) => one.worker === worker);
+  const held = workers.filter((item, i) => item === 'blocked' && isBlocked(i)).length;
+  const said: LabelledValue =
+    held > 0
+      ? {
+          value: '',
+          says: `${counted(held, 'worker')} ${isNextDown ? 'cannot send' : 'blocked'}`,
+          stress: 'warns',
+        }
+      : { value: '', says: `${busy} of ${counted(params.workers, 'worker')} busy` };
   return {
     is: 'vessel',
     name: 'items queued',
@@ -179,10 +188,8 @@ function arrows(seen: Watched<StageContext['params']>): Arrow[] {
   if (isRejecting(seen)) return [item, { ...back, text: 'rejected', look: 'repeat' }];
   const isHeld = (stateOf(sender, STAGE)?.outgoing.length ?? 0) > 0;
   const grantsCredits = params.policy === 'credits' && sender.kind === STAGE;
-  if (isHeld && grantsCredits)
-    return [item, { ...back, text: 'no credits: wait|no credits|wait', look: 'repeat' }];
-  if ((stateOf(node, STAGE)?.door.length ?? 0) > 0)
-    return [item, { ...back, text: 'full: wait|wait', look: 'repeat' }];
+  if (isHeld && grantsCredits) return [item, { ...back, text: 'no credits: wait|0 credits', look: 'repeat' }];
+  if (hasWaitingSenders(node)) return [item, { ...back, text: 'full: wait|wait', look: 'repeat' }];
   if (entry.atUs < nowUs - IDLE_SEC * secondUs) return [];
   if (grantsCredits) return [item, { ...back, text: 'request(n)|credits', look: 'note' }];
   return sender.kind === STAGE ? [item] : [item, { ...back, text: 'accepted', look: 'answers' }];

@@ -202,15 +202,14 @@ export const kind = defineNode({
   }),
   noteMeaning: ({ type }: Message) => (type === 'demand' ? 'news' : 'beat'),
   narration: {
-    explains: ({ count }) =>
-      count('requests.rejected') > 0 ? 'the buffers have filled up, back to {me}' : null,
+    explains: ({ count }) => (count('requests.rejected') > 0 ? 'the buffer of {me} is full' : null),
     impact: [
       { metric: 'itemsLost', one: 'item was lost', many: 'items were lost', stays: true },
       { metric: 'dropped', one: 'item was dropped', many: 'items were dropped', stays: true },
       {
         metric: 'refusedDownstream',
-        one: 'accepted item was shed',
-        many: 'accepted items were shed',
+        one: 'rejected item was discarded',
+        many: 'rejected items were discarded',
         stays: true,
       },
       { metric: 'buffered', one: 'item is queued', many: 'items are queued' },

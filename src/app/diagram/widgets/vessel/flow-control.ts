@@ -57,17 +57,22 @@ function barrierMarks(waiting: number, { x, y, width }: Box, ink: Ink): Mark[] {
   ];
 }
 
-function ruleMarks(data: FlowControl, body: Box, width: number, ink: Ink): Mark[] {
+function ruleMarks(data: FlowControl, limit: number, body: Box, width: number, ink: Ink): Mark[] {
   const [y, floor, middle] = [body.y - 15, body.y + body.height, width / 2];
   switch (data.rule) {
     case 'block':
       return barrierMarks(data.count, body, ink);
     case 'credits': {
-      const shown = Math.min(data.count, Math.floor((width - 30) / 6));
+      const shown = Math.min(limit, Math.floor((width - 30) / 8));
       const pitch = Math.min(14, (width - 30) / shown);
       return [
         ...arrow([[20, y]], { x: 0, y }, -1, ink),
-        ...Array.from({ length: shown }, (_, i) => creditMark({ x: 29 + i * pitch, y }, 5)),
+        ...Array.from({ length: shown }, (_, i) => {
+          const at = { x: 29 + i * pitch, y };
+          return i * limit < data.count * shown
+            ? creditMark(at, 5)
+            : disc(at, 5, { stroke: ink, thick: 1, dash: [2, 2] });
+        }),
       ];
     }
     case 'shed': {
@@ -94,12 +99,12 @@ function ruleMarks(data: FlowControl, body: Box, width: number, ink: Ink): Mark[
   }
 }
 
-export function flowControlMarks(data: FlowControl, body: Box, width: number): Mark[] {
+export function flowControlMarks(data: FlowControl, limit: number, body: Box, width: number): Mark[] {
   const { rule, isActive, words } = data;
   const alarm = rule === 'dropNewest' || rule === 'dropOldest' ? 'bad' : 'warn';
   const y = rule === 'dropOldest' ? body.y + body.height + 40 : body.y - 38;
   return [
-    ...ruleMarks(data, body, width, isActive ? alarm : 'ink3'),
+    ...ruleMarks(data, limit, body, width, isActive ? alarm : 'ink3'),
     ...fitText(words, { x: width / 2, y }, width, {
       align: 'middle',
       ink: isActive ? alarm : 'ink2',

@@ -223,7 +223,7 @@ export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
     ...free.slice(0, reserved).map((at) => creditMark(at, cell.height * 0.36)),
     ...widgetItems,
     ...(fits ? [] : moreMarks(level - shown.length, body, pileTop)),
-    ...(flowControl ? flowControlMarks(flowControl, body, width) : []),
+    ...(flowControl ? flowControlMarks(flowControl, limit ?? 0, body, width) : []),
   ];
   if (brim) {
     const y = Math.max(body.y, placeOf(brim.level).y + cell.height / 2);
