@@ -21,6 +21,8 @@ export interface ScalePlace extends Box {
 
 /** Sizes that mirror `scale-buttons.module.css`. */
 const PX = { button: 26, gap: 4, label: 16 };
+/** The room above the tile of a collapsed group for the tag of a fault. */
+const TAG_HEIGHT = 12;
 /** Costs, relative to one pixel of distance from the group. Those of cards and links are per covered square pixel. */
 const COST = { card: 10, link: 0.1, stacked: 12, fromCorner: 0.02 };
 
@@ -46,7 +48,10 @@ function positionsAt(spans: readonly (readonly [number, number])[], length: numb
 }
 
 function obstaclesIn({ cards, headings = [] }: Diagram): Box[] {
-  return [...cards, ...headings];
+  const tags = cards.flatMap(({ level, nodes, x, y, width }) =>
+    level === 'tile' && nodes.length > 1 ? { x, y: y - TAG_HEIGHT, width, height: TAG_HEIGHT } : [],
+  );
+  return [...cards, ...tags, ...headings];
 }
 
 function isFree(place: Box, obstacles: readonly Box[]): boolean {
