@@ -85,18 +85,6 @@ export const lab: Lab = {
   mainKnobs: ['planner.scheme', 'app.keySkew', 'app.ratePerSec', 'planner.splitsAbove'],
   presets: [
     {
-      id: 'by-hash',
-      title: 'By hash',
-      help: 'A hash scatters the keys: all shards have equal load, and every report reads from all of them.',
-      knobs: { 'planner.scheme': 'hash' },
-    },
-    {
-      id: 'customers',
-      title: 'A directory of customers',
-      help: 'Every 200 keys belong to one customer, who has an entry in the directory. A split moves whole customers.',
-      knobs: { 'planner.scheme': 'directory' },
-    },
-    {
       id: 'hot-start',
       title: 'A hot first shard',
       help: 'The first keys get most requests. The planner splits any shard with more than 1.6 times the mean load.',
@@ -145,9 +133,9 @@ export const lab: Lab = {
     },
   ],
   opening: {
-    cards: ['router', 'shards'],
-    columns: [1, 1],
-    opened: [{ id: 'router', wide: 0.29, isSpare: true }, { id: 'shards' }],
+    cards: ['app', 'router', 'shards'],
+    columns: [2, 1],
+    opened: [{ id: 'router', wide: 0.5, isSpare: true }, { id: 'shards' }],
   },
   names: { words: { row: 'order' } },
   views: ['shard-map', 'statechart', 'space-time'],

@@ -1,7 +1,9 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { hash, variants } from './variants';
 
 export const lesson: FixLesson = {
   opening: { 'pairs.ratePerSec': 0, 'reports.ratePerSec': 0, 'app.keySkew': 0 },
+  variants,
   invitation: {
     is: 'A database is split into four shards. Each has one range of the order numbers.',
     try: 'Send a burst of new orders.',
@@ -26,7 +28,7 @@ export const lesson: FixLesson = {
   impact: { says: 'orders failed', metric: 'app.requests.{failed,rejected,timedOut,dropped}', stat: 'count' },
   cure: {
     button: 'Shard by hash',
-    knobs: { 'planner.scheme': 'hash' },
+    knobs: hash.knobs,
     setting: 'a hash',
     words: {
       before: 'by range',

@@ -9,13 +9,15 @@ export interface Routed {
   type: string;
   /** Its first key. */
   key: number;
+  /** The length of a scan; 1 for other requests. */
+  span: number;
   /** By the shards that were asked: how each has answered; null while it has not. */
   ends: Map<string, Status | null>;
   /** The shards that it never reached. */
   missed: Set<string>;
 }
 
-export const ROUTED_SHOWN = 8;
+export const ROUTED_SHOWN = 5;
 /** In real seconds. The sample changes once a second, and its requests have had this time for an answer. */
 const SETTLED_SEC = 0.5;
 /** In real seconds. Older requests would pass for traffic that has stopped. */
@@ -40,7 +42,14 @@ export function lastRouted({ recent, world, nowUs, secondUs }: Watched): Routed[
     const key = asked.keys?.[0] ?? asked.from;
     const isEarly = atUs <= untilUs || all.size < ROUTED_SHOWN;
     if (!all.has(request) && isEarly && key !== undefined)
-      all.set(request, { request, type, key, ends: new Map(), missed: new Set() });
+      all.set(request, {
+        request,
+        type,
+        key,
+        span: (asked.to ?? key + 1) - key,
+        ends: new Map(),
+        missed: new Set(),
+      });
     all.get(request)?.ends.set(to, null);
     all.get(request)?.missed.delete(to);
   }

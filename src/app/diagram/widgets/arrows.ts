@@ -198,9 +198,10 @@ function arrowsBetween(
         ? (arrow.at - 0.5) * edgeLength
         : evenOffset + (evenOffset > 0 ? clearance : -clearance);
     const [atA, atB] = spans.map(([first, last]) => (first + last) / 2 + (isHorizontal ? offsetY : offsetX));
+    const nearestY = Math.max(a.y + ROW.least / 2, Math.min(atB ?? 0, a.y + a.height - ROW.least / 2));
     const [start, end] = isHorizontal
       ? [
-          { x: a.x + a.width, y: atA ?? 0 },
+          { x: a.x + a.width, y: arrow.fansOut ? nearestY : (atA ?? 0) },
           { x: b.x, y: atB ?? 0 },
         ]
       : [

@@ -28,4 +28,6 @@ export type Arrow = {
   at?: number;
   /** The same between cards that stand one above the other. */
   across?: number;
+  /** It is one of several from a tall card to a column at its right, and starts as near to its target as it can. */
+  fansOut?: true;
 };

@@ -7,6 +7,7 @@ import type { Circle } from './circle';
 import type { Coins } from './coins';
 import type { Crowd } from './crowd';
 import type { Gates } from './gates';
+import type { Keymap } from './keymap';
 import type { Lease } from './lease';
 import type { Limits } from './limits';
 import type { Log } from './log';
@@ -25,6 +26,7 @@ export type Widget =
   | Coins
   | Crowd
   | Gates
+  | Keymap
   | Lanes
   | Lease
   | Limits

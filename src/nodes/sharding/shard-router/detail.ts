@@ -1,13 +1,18 @@
 /** The detail view of a router: how it has found the shards of the last requests. */
-import { kindName } from '../../../kernel/index';
-import { keepsOrder } from '../../../patterns/sharding/index';
+import { diskOf, kindName } from '../../../kernel/index';
+import { keepsOrder, type ShardMap } from '../../../patterns/sharding/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
+import type { Keymap } from '../../serving/details/keymap';
 import { NO_NUMBER } from '../../serving/details/notes';
-import type { Slot, Slots } from '../../serving/details/slots';
+import type { Slots } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
-import { lastRouted, refusersOf, rowWord, type Routed } from '../routed';
-import type { RouterState } from './state';
+import { SHARD } from '../kinds';
+import { lastRouted, refusersOf, ROUTED_SHOWN, rowWord, type Routed } from '../routed';
+import { placementOf } from './keymap';
+import type { RouterContext, RouterState } from './state';
+
+type Params = RouterContext['params'];
 
 /** The widest report of the sample, or else all its requests. Their answers play no part, so two runs follow the same. */
 function followed(seen: Watched): Routed[] {
@@ -19,44 +24,35 @@ function followed(seen: Watched): Routed[] {
 const shardsOf = (some: readonly Routed[]): string[] =>
   [...new Set(some.flatMap(({ ends }) => [...ends.keys()]))].sort();
 
-function askedOf(seen: Watched, some: readonly Routed[]): Slot {
-  const [word, keys, place] = [
-    rowWord(seen),
-    some.map(({ key }) => key),
-    { id: 'asked', state: 'held' } as const,
-  ];
-  if (some[0].type === 'scan')
-    return { ...place, title: 'report', note: [`scans a range of ${word}s`, 'range scan'] };
-  return {
-    ...place,
-    title: `a sample of ${some.length}`,
-    note: [`${word}s ${Math.min(...keys)} to ${Math.max(...keys)}`, counted(some.length, word)],
-  };
+/** The key of a request, or keys from the start to the end of a scan. */
+function keysOf({ key, span }: Routed): number[] {
+  const length = Math.min(span, ROUTED_SHOWN);
+  return Array.from({ length }, (_, i) => key + Math.round((i * (span - 1)) / Math.max(1, length - 1)));
 }
 
-function lookup(seen: Seen<RouterState>): Slots {
-  const [{ map }, some] = [seen.state, followed(seen)];
-  if (!map || some.length === 0)
-    return { is: 'slots', slots: [{ id: 'asked', title: 'no recent request', state: 'absent' }], more: 0 };
-  const [shards, refused] = [shardsOf(some), some.filter((one) => refusersOf(one).length > 0).length];
-  const rule: Slot = keepsOrder(map)
-    ? { id: 'rule', title: 'no hash', note: [`the ${map.scheme} decides`], state: 'off' }
-    : { id: 'rule', title: 'hash', note: ['scatters the keys'], state: 'loading' };
-  const found: Slot =
-    some[0].type === 'scan' && !keepsOrder(map) && shards.length > 1
-      ? { id: 'found', title: `to all ${shards.length} shards`, state: 'warns' }
-      : {
-          id: 'found',
-          title: shards.length > 1 ? `to ${shards.length} shards` : `all to ${shards[0]}`,
-          state: 'held',
-        };
+function captionOf(seen: Watched, map: ShardMap, some: readonly Routed[]): Keymap['caption'] {
+  if (some.length === 0) return { words: ['no recent request'], stress: 'calm' };
+  const [shards, isScan] = [shardsOf(some), some[0].type === 'scan'];
+  const isScattered = isScan && !keepsOrder(map) && shards.length > 1;
+  const target = shards.length > 1 ? `${isScattered ? 'all ' : ''}${shards.length} shards` : shards[0];
+  const sent = `${isScan ? 'a scan' : counted(some.length, rowWord(seen))} to ${target}`;
   const lost = some.filter(({ missed }) => missed.size > 0).length;
-  const note =
-    lost > 0
-      ? [`${lost} of these ${some.length} did not arrive`, `${lost} lost`]
-      : [`it rejects ${refused} of these ${some.length}`, `${refused} rejected`];
-  const impact: Partial<Slot> | false = lost + refused > 0 && { state: 'stale', note };
-  return { is: 'slots', slots: [askedOf(seen, some), rule, { ...found, ...impact }], more: 0, isChain: true };
+  const refused = some.filter((one) => refusersOf(one).length > 0).length;
+  if (lost + refused === 0)
+    return { words: [`sample: ${sent}`, sent], stress: isScattered ? 'warns' : 'calm' };
+  const failed = lost > 0 ? `${lost} lost` : `${refused} rejected`;
+  return { words: [`${sent}, ${failed}`, failed], stress: 'hurts' };
+}
+
+function lookup(seen: Seen<RouterState>): Keymap | Slots {
+  const [{ map }, some] = [seen.state, followed(seen)];
+  if (!map) return { is: 'slots', slots: [{ id: 'map', title: 'no shard map', state: 'absent' }], more: 0 };
+  return {
+    is: 'keymap',
+    ...placementOf(map, some.flatMap(keysOf)),
+    owners: seen.world.nodes.flatMap(({ id, kind }) => (kind === SHARD ? id : [])),
+    caption: captionOf(seen, map, some),
+  };
 }
 
 function arrows(seen: Watched): Arrow[] {
@@ -67,14 +63,23 @@ function arrows(seen: Watched): Arrow[] {
     const [from, isScan] = [seen.node.id, own[0].type === 'scan'];
     const text = isScan ? 'report' : `${counted(own.length, rowWord(seen))}|${own.length}`;
     const fate = own.every(({ missed }) => missed.has(to)) ? 'lost' : undefined;
-    if (refused > 0) return { from, to, text, look: 'wrong', fate, note: `${refused} rejected` };
-    return { from, to, text, look: isScan && own[0].ends.size > 1 ? 'repeat' : 'asks', fate };
+    const arrow = { from, to, text, fate, fansOut: true } as const;
+    if (refused > 0) return { ...arrow, look: 'wrong', note: `${refused} rejected` };
+    return { ...arrow, look: isScan && own[0].ends.size > 1 ? 'repeat' : 'asks' };
   });
 }
 
-export const detail = defineDetail<RouterState, unknown>({
+/** A router learns of a migration only when a shard redirects one of its requests. */
+function isMapOutdated({ state: { map }, params, named }: Seen<RouterState, Params>): boolean {
+  return (
+    map !== null &&
+    named(params.shards).some((shard) => (diskOf(shard, SHARD)?.map?.version ?? 0) > map.version)
+  );
+}
+
+export const detail = defineDetail<RouterState, Params>({
   kind: kindName<RouterState>('shard-router'),
-  head: () => ({ said: NO_NUMBER }),
+  head: (seen) => ({ said: NO_NUMBER, setting: isMapOutdated(seen) ? 'outdated map' : undefined }),
   parts: { lookup },
   follows: (seen) =>
     followed(seen)

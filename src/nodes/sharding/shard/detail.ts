@@ -35,6 +35,10 @@ function partOf(seen: Watched): string {
   return map?.scheme === 'hash' ? `shard for ${rowWord(seen)}s by their hash` : part;
 }
 
+function capacityOf({ params, node }: Watched<Params>): number {
+  return (params.workers * 1000) / Math.max(1, params.serviceTimeMs * node.slow);
+}
+
 function requests(seen: Watched<Params>): Slots {
   // The header shows the fault in place of the keys.
   if ((!seen.node.up || isCutOff(seen.world, seen.node)) && partOf(seen) !== '') {
@@ -45,11 +49,7 @@ function requests(seen: Watched<Params>): Slots {
   const slots = lastRouted(seen).flatMap((one, column) =>
     one.ends.has(seen.node.id) && !one.missed.has(seen.node.id) ? { ...slotOf(seen, one), column } : [],
   );
-  const { workers, serviceTimeMs } = seen.params;
-  const [reach, limit] = [
-    seen.rate('requests.arrived'),
-    (workers * 1000) / Math.max(1, serviceTimeMs * seen.node.slow),
-  ];
+  const [reach, limit] = [seen.rate('requests.arrived'), capacityOf(seen)];
   return {
     is: 'slots',
     slots,
@@ -63,8 +63,9 @@ function head(seen: Seen<ShardState, Params>): Pick<CardDetail, 'setting' | 'sai
   const { state, params, count, secondUs } = seen;
   const { leaving } = state.durable;
   const setting = leaving ? `moves keys to ${leaving.transfer.to}` : partOf(seen) || 'has no keys';
+  const says = seen.rate('requests.arrived') > capacityOf(seen) ? 'overloaded' : 'long queue';
   if (waitingCount(state.station) > params.queueCapacity / 2)
-    return { setting, said: { value: '', says: 'overloaded', stress: 'hurts' } };
+    return { setting, said: { value: '', says, stress: 'hurts' } };
   const isIdle = count('requests.arrived', 2 * secondUs) === 0;
   return { setting, said: isIdle ? { value: '', says: 'idle' } : NO_NUMBER };
 }

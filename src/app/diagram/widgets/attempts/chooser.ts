@@ -31,11 +31,11 @@ export function ringInk(row: number): Ink {
 }
 
 /** @param at clockwise from the top, from 0 to 1 */
-function onCircle(at: number, radius: number): [number, number] {
+export function onCircle(at: number, radius: number): [number, number] {
   return [radius * Math.sin(2 * Math.PI * at), -radius * Math.cos(2 * Math.PI * at)];
 }
 
-function clockwiseArrow(from: number, to: number, radius: number): Mark[] {
+export function clockwiseArrow(from: number, to: number, radius: number): Mark[] {
   return [
     line(
       Array.from({ length: 21 }, (_, i) => onCircle(from + ((to - from) * i) / 20, radius)),

@@ -87,7 +87,7 @@ it('orders in a row lie on one shard by range, and by hash a report lies on all'
     return ['s1', 's2', 's3', 's4'].map((id) => of(id).slots.filter((slot) => slot.title === title).length);
   };
   expect((await shardsIn(0, 'order')).slice(0, 3)).toEqual([0, 0, 0]);
-  expect(Math.max(...(await shardsIn(1, 'order')))).toBeLessThan(8);
+  expect(Math.max(...(await shardsIn(1, 'order')))).toBeLessThan(5);
   const reports = await shardsIn(2, 'report');
   expect(reports[0]).toBeGreaterThan(0);
   expect(new Set(reports).size).toBe(1);
