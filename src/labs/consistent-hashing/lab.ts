@@ -18,10 +18,11 @@ export const lab: Lab = {
   },
   firstBreak: 'crash node-2',
   opening: {
-    cards: ['router'],
-    columns: [1],
-    opened: [{ id: 'router' }],
-    view: { id: 'hash-ring', share: 0.4 },
+    cards: ['clients', 'router', 'nodes', 'db'],
+    columns: [2, 2],
+    folded: ['nodes'],
+    opened: [{ id: 'router', apart: 56 }],
+    view: { id: 'hash-ring', share: 0.36, isLeft: true },
   },
   scenario: {
     version: 1,
@@ -185,7 +186,11 @@ export const lab: Lab = {
       file: 'patterns/consistent-hashing/ring.ts',
       functions: ['nextVirtualNode', 'createRing'],
     },
-    { title: 'Rendezvous', file: 'patterns/consistent-hashing/rendezvous.ts' },
+    {
+      title: 'Rendezvous',
+      file: 'patterns/consistent-hashing/rendezvous.ts',
+      functions: ['rendezvousOwner'],
+    },
     { title: 'Jump', file: 'patterns/consistent-hashing/jump.ts' },
     { title: 'Maglev', file: 'patterns/consistent-hashing/maglev.ts' },
     { title: 'Bounded loads', file: 'patterns/consistent-hashing/bounds.ts' },

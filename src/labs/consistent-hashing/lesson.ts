@@ -1,7 +1,9 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { ringWithVirtualNodes, variants } from './variants';
 
 export const lesson: FixLesson = {
   opening: { 'router.scheme': 'modulo' },
+  variants,
   invitation: {
     is: 'Five cache nodes share 200 keys. The owner of a key is its hash modulo five.',
     try: 'Add a sixth node.',
@@ -24,7 +26,7 @@ export const lesson: FixLesson = {
   cure: {
     button: 'Use consistent hashing',
     setting: 'a ring',
-    knobs: { 'router.scheme': 'ring' },
+    knobs: ringWithVirtualNodes.knobs,
     words: {
       before: 'with modulo',
       now: 'with a ring',

@@ -14,6 +14,8 @@ export type RingPicture = {
   /** Null for a scheme without points. */
   points: Float64Array | null;
   pointOwners: Int32Array | null;
+  /** Rendezvous hashing: the score of each node for one key, if possible one that the last change moved. */
+  scores?: { key: number; values: readonly number[] };
   /** For each key in the picture: its hash, its owner, and 1 when its owner has not served it yet. */
   positions: Float64Array;
   owners: Int32Array;

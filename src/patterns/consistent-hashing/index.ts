@@ -8,6 +8,7 @@ export { md5 } from './md5';
 export type { Member } from './member';
 export { createPlacement, firstThatTakes, holdersOf, ownerOf, positionOf, SCHEMES } from './placement';
 export type { Placement, PlacementOptions, Scheme } from './placement';
+export { scoresOf } from './rendezvous';
 export { arcShares, createRing, nextVirtualNode, walkRing } from './ring';
 export type { Ring } from './ring';
 export { searchSteps } from './search';

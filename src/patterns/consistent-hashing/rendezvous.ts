@@ -27,14 +27,33 @@ function bidOf({ hash, ids, weights, weighted }: Rendezvous, key: string, place:
   return weighted ? -weights[place] / ln((bid + 0.5) / 4294967296) : bid;
 }
 
-/** The place of the node with the highest score; among equal scores, the one whose id comes first. */
-export function rendezvousOwner(rendezvous: Rendezvous, key: string): number {
+/** The scores of all nodes for a key. Without weights they are scaled to [0, 1). */
+export function scoresOf(rendezvous: Rendezvous, key: string): number[] {
+  const { ids, weighted } = rendezvous;
+  return ids.map((_, place) => bidOf(rendezvous, key, place) / (weighted ? 1 : 4294967296));
+}
+
+/**
+ * The index of the node with the highest score for a key; among equal scores, the one whose id comes first.
+ * @shown scores every node for {key}
+ * @value best, rendezvousOwner: {$ < 0 ? 'none' : rendezvous.ids[$]}
+ */
+// prettier-ignore
+export function rendezvousOwner(
+  rendezvous: Rendezvous, key: string,
+): number {
   const { ids } = rendezvous;
   let best = -1;
   let highest = -1;
-  for (let place = 0; place < ids.length; place++) {
-    const bid = bidOf(rendezvous, key, place);
-    if (bid > highest || (bid === highest && ids[place] < ids[best])) [best, highest] = [place, bid];
+  for (let node = 0; node < ids.length; node++) {
+    // The score is a hash of the key and this node's id, so it stays
+    // when other nodes join or leave.
+    const score = bidOf(rendezvous, key, node);
+    const winsTie = score === highest && ids[node] < ids[best];
+    if (score > highest || winsTie) {
+      best = node;
+      highest = score;
+    }
   }
   return best;
 }

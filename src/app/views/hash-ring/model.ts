@@ -66,22 +66,29 @@ export function nodeStyleAt(index: number): NodeStyle {
 }
 
 export function describeScheme({ points }: RingPicture): string {
-  return points ? 'A ring: each node owns its ranges of hashes' : 'No ring: a formula picks the owner';
+  return points ? 'A key belongs to the next point clockwise' : 'No ring: a formula picks the owner';
 }
 
 /** An example hash, small enough for mental arithmetic. */
 const EXAMPLE_HASH = 26;
 
-/** Explains, in several lines, how a scheme without a ring picks a key's owner. */
-export function describeFormula({ scheme, ids, before }: RingPicture): string {
+/** The nodes before the last change; empty unless it changed their number. */
+export function previousIds({ ids, before }: RingPicture): readonly string[] {
+  return before && before.ids.length !== ids.length ? before.ids : [];
+}
+
+/** Explains, in two lines, how a scheme without a ring picks a key's owner. */
+export function describeFormula(picture: RingPicture): string {
+  const { scheme, ids, scores } = picture;
+  const best = scores && ids[scores.values.indexOf(Math.max(...scores.values))];
+  if (best) return `The highest score wins:\n${best}`;
   if (scheme !== 'modulo' || ids.length === 0) return 'A formula picks\nthe owner of each key';
-  const moduloText = (all: readonly string[]): string =>
-    `${EXAMPLE_HASH} modulo ${all.length} = ${EXAMPLE_HASH % all.length}`;
-  const ownerIn = (all: readonly string[]): string => all[EXAMPLE_HASH % all.length] ?? '';
-  const previousIds = before?.ids ?? [];
-  if (previousIds.length === 0 || previousIds.length === ids.length)
-    return `A key with hash ${EXAMPLE_HASH}:\n${moduloText(ids)},\nso ${ownerIn(ids)} owns it`;
-  return `A key with hash ${EXAMPLE_HASH}\nwas on ${ownerIn(previousIds)}:\n${moduloText(previousIds)}\nis now on ${ownerIn(ids)}:\n${moduloText(ids)}`;
+  const lookupIn = (all: readonly string[]): string =>
+    `${EXAMPLE_HASH} modulo ${all.length} = ${EXAMPLE_HASH % all.length}, ${all[EXAMPLE_HASH % all.length] ?? ''}`;
+  const previous = previousIds(picture);
+  return previous.length === 0
+    ? `A key with hash ${EXAMPLE_HASH}:\n${lookupIn(ids)}`
+    : `Was: ${lookupIn(previous)}\nNow: ${lookupIn(ids)}`;
 }
 
 /** The nodes to highlight, and the key count with its caption for the centre of the ring. */

@@ -2,13 +2,14 @@
 import type { RingPicture } from '../../../nodes/placement/view';
 import { Button } from '../../../ui/button';
 import { formatNumber } from '../../../ui/format';
-import { ViewScaleButtons } from '../../diagram/canvas/scale-buttons';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
+import { Drawing } from '../../diagram/detail/drawing';
 import { useUnreachableNodes } from '../cluster/use-unreachable-nodes';
 import { Aside } from '../frame';
 import { showBeside } from '../../state/open-views';
 import { useLab } from '../../state/run/store';
-import { arcsOf, INNER_RADIUS, keyCoordinates, coordinatesAt } from './geometry';
+import { FORMULA_SIZE, formulaMarks } from './formula';
+import { arcsOf, INNER_RADIUS, OUTER_RADIUS, keyCoordinates, coordinatesAt } from './geometry';
 import styles from './overview.module.css';
 import { movedFrom, ownerOf, describeFormula, describeScheme, pickHighlight, type Highlight } from './model';
 import { Arcs, type NodeStyles } from './ring';
@@ -25,14 +26,25 @@ export function Overview({ picture, nodeStyles, router }: Props & { router: stri
   const unreachable = useUnreachableNodes(router).filter((id) => summaries[id]?.life !== 'absent');
   const highlight = pickHighlight(picture, unreachable);
   const showsFormula = !picture.points && highlight.tone !== 'bad';
+  const formula = formulaMarks(picture);
   return (
     <Aside label="Hash ring" title={describeScheme(picture)}>
       <div className={styles.ring} style={{ color: `var(--${showsFormula ? 'ink' : highlight.tone})` }}>
         {picture.points && (
           <svg viewBox="-234 -234 468 468" aria-hidden="true">
             <Arcs picture={picture} nodeStyles={highlightedStyles(nodeStyles, highlight)} />
+            <Points points={picture.points} />
             <OwnerLabels picture={picture} />
             <KeyDots picture={picture} highlight={highlight} />
+          </svg>
+        )}
+        {formula.length > 0 && (
+          <svg
+            className={styles.formula}
+            viewBox={`0 0 ${FORMULA_SIZE.width} ${FORMULA_SIZE.height}`}
+            aria-hidden="true"
+          >
+            <Drawing marks={formula} />
           </svg>
         )}
         {showsFormula ? (
@@ -42,7 +54,6 @@ export function Overview({ picture, nodeStyles, router }: Props & { router: stri
             <b>{formatNumber(highlight.count)}</b> {highlight.lines.join('\n')}
           </p>
         )}
-        <ViewScaleButtons member={picture.ids.at(0)} />
       </div>
       <p className={styles.foot}>
         <Button
@@ -65,6 +76,26 @@ function highlightedStyles(nodeStyles: NodeStyles, { nodes, tone }: Highlight): 
       ? `var(--${tone})`
       : `color-mix(in srgb, var(--ink2) ${22 + ((index * 3) % 7) * 7}%, var(--ground))`;
   return new Map([...nodeStyles].map(([id, look], index) => [id, { ...look, colour: colourOf(id, index) }]));
+}
+
+/** More points than this would hide the arcs. */
+const MAX_POINTS = 240;
+
+/** A tick for each point of a node. The fewer there are, the thicker they are. */
+function Points({ points }: { points: Float64Array }) {
+  if (points.length > MAX_POINTS) return null;
+  const ticks = Array.from(points, (position) => {
+    const [from, to] = [coordinatesAt(position, INNER_RADIUS - 8), coordinatesAt(position, OUTER_RADIUS + 2)];
+    return `M${from.x} ${from.y}L${to.x} ${to.y}`;
+  });
+  return (
+    <path
+      d={ticks.join('')}
+      stroke="var(--ink)"
+      strokeWidth={Math.min(6, 120 / points.length)}
+      pointerEvents="none"
+    />
+  );
 }
 
 /** The smallest hash range with enough space for its owner's name. */

@@ -1,7 +1,16 @@
 /** Draws the hash ring for a still image, with the nodes of interest highlighted. Pure. */
 import type { HashRing, RingPicture } from '../../../nodes/placement/view';
 import { formatNumber } from '../../../ui/format';
-import { disc, line, ORIGIN, outline, text, type Ink, type Mark } from '../../diagram/widgets/marks';
+import {
+  disc,
+  flattenMarks,
+  line,
+  ORIGIN,
+  outline,
+  text,
+  type Ink,
+  type Mark,
+} from '../../diagram/widgets/marks';
 import { wrapText } from '../../diagram/widgets/text';
 import { arcSegments } from '../../diagram/still/marks-pen';
 import {
@@ -13,6 +22,7 @@ import {
 } from '../../diagram/still/part';
 import { activeClips } from '../../state/run/active-faults';
 import { unreachableNodes } from '../cluster/reachability';
+import { FORMULA_SIZE, formulaMarks } from './formula';
 import {
   angleOf,
   arcsOf,
@@ -30,7 +40,6 @@ const DRAWING_RADIUS = 234;
 const MAX_NUMBERED_POINTS = 12;
 const DISC_RADIUS = 9;
 const BOLD = { size: 15, isBold: true };
-const OWNERSHIP_RULE = 'A key belongs to the next point clockwise';
 
 function arcMarks({ points, pointOwners, ids }: RingPicture, highlight: Highlight, scale: number): Mark[] {
   if (!points || !pointOwners) return [];
@@ -139,7 +148,9 @@ export const hashRingStill: ViewStill = (snapshot, width) => {
     } as const;
     return text(one, { x: 0, y: showsFormula ? y : y + (isNumber ? -6 : 4) }, textStyle);
   });
-  const scheme = picture.points ? OWNERSHIP_RULE : describeScheme(picture);
+  const scheme = describeScheme(picture);
+  const formula = formulaMarks(picture);
+  const formulaTop = -10 * lines.length - 16 - (formula.length > 0 ? FORMULA_SIZE.height : 0);
   const [legend] = legendMarks(
     picture.points ? legendItems(picture) : [],
     { x: 6 - width / 2, y: DRAWING_RADIUS * scale },
@@ -147,7 +158,7 @@ export const hashRingStill: ViewStill = (snapshot, width) => {
   );
   const [title] = sentenceMarks(
     scheme,
-    { x: 0, y: picture.points ? -DRAWING_RADIUS * scale - 20 : -10 * lines.length - 44 },
+    { x: 0, y: picture.points ? -DRAWING_RADIUS * scale - 20 : formulaTop - 28 },
     width,
     {
       size: 13,
@@ -157,6 +168,7 @@ export const hashRingStill: ViewStill = (snapshot, width) => {
   return {
     marks: [
       ...title,
+      ...flattenMarks(formula, { x: -FORMULA_SIZE.width / 2, y: formulaTop }),
       ...arcMarks(picture, highlight, scale),
       ...(!picture.points
         ? []

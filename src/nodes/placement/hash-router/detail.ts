@@ -21,7 +21,8 @@ const OVERFULL = 1.8;
 function head({ state: { layout }, params }: Router): Pick<CardDetail, 'setting' | 'said'> {
   const rules: Partial<Record<string, string>> = {
     modulo: `owner = hash modulo ${layout.ids.length}`,
-    ring: `a ring: ${counted(params.virtualNodes, 'virtual node')} each`,
+    ring: `a ring: ${params.virtualNodes === 1 ? 'one point' : `${params.virtualNodes} virtual nodes`} each`,
+    rendezvous: 'owner = highest score',
   };
   return { setting: rules[params.scheme] ?? `owner by ${params.scheme}`, said: NO_NUMBER };
 }
@@ -76,7 +77,10 @@ function owners(seen: Router): Slots {
       id,
       title: isNew ? `${id}, new` : id,
       state: isFullest ? 'warns' : moved > kept ? 'stale' : 'held',
-      note: [moved > 0 ? `${moved} keys moved here` : counted(kept, 'key'), String(kept + moved)],
+      note:
+        moved > 0
+          ? [`${counted(moved, 'key')} moved here`, `${moved} moved here`, `+${moved}`]
+          : [counted(kept, 'key'), String(kept)],
       dotRoom: Math.ceil(most / unit) + 1,
       dots: [
         { look: isFullest ? 'repeat' : 'asks', count: Math.ceil(kept / unit) },

@@ -79,6 +79,7 @@ export const kind = defineNode({
   inspect,
   pictures: [picture],
   narration: {
+    events: [{ metric: 'keysMoved', one: 'key got a new owner', many: 'keys got a new owner' }],
     explains: ({ state, params, it, isGone }) =>
       isGone && params.ejectAfter === 0 && params.copies === 1 && state?.nodes.some(({ id }) => id === it)
         ? '{me} still sends {it} the requests for its keys'

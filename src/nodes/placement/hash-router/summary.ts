@@ -1,8 +1,8 @@
 /** The card of a hash router, its data in the inspector, and the picture of its ring. */
 import type { NodeSummary, ParamsOf, Picture, Plain } from '../../../kernel/index';
-import { hashOf } from '../../../patterns/consistent-hashing/index';
+import { hashOf, scoresOf } from '../../../patterns/consistent-hashing/index';
 import type { HashRing, RingPicture } from '../view';
-import { keyName, sharesOf } from './layout';
+import { keyName, sharesOf, type Layout } from './layout';
 import { hashRouterParams } from './params';
 import type { HashRouterState } from './state';
 
@@ -66,6 +66,16 @@ const KEYS_DRAWN = 400;
 
 export const picture: Picture<HashRing, HashRouterState, Params> = { name: 'hash-ring', draw: drawRing };
 
+function exampleScores(
+  { placement: { table }, ids, owners }: Layout,
+  from: Layout | null,
+): Pick<RingPicture, 'scores'> {
+  if (table.scheme !== 'rendezvous') return {};
+  const moved = from ? owners.findIndex((owner, key) => from.ids[from.owners[key]] !== ids[owner]) : -1;
+  const key = Math.max(0, moved);
+  return { scores: { key, values: scoresOf(table, keyName(key)) } };
+}
+
 /** The data for the view of the ring. */
 function drawRing({ nodes, layout, last, cold }: HashRouterState, params: Params): RingPicture {
   const { placement, ids, owners } = layout;
@@ -81,6 +91,7 @@ function drawRing({ nodes, layout, last, cold }: HashRouterState, params: Params
     ids: [...ids],
     points: table.scheme === 'ring' ? table.points : null,
     pointOwners: table.scheme === 'ring' ? table.owners : null,
+    ...exampleScores(layout, from),
     positions: Float64Array.from({ length: drawn }, (_, key) => hashOf(params.hash, keyName(key))),
     owners: owners.slice(0, drawn),
     before: from === null ? null : { ids: [...from.ids], owners: from.owners.slice(0, drawn) },
