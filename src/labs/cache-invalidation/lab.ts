@@ -12,8 +12,8 @@ export const lab: Lab = {
   },
   firstBreak: 'crash bus',
   opening: {
-    cards: ['clients', 'apps', 'db', 'bus'],
-    columns: [1, 1, 2],
+    cards: ['clients', 'lb', 'apps', 'db', 'bus'],
+    columns: [2, 1, 2],
     opened: [
       { id: 'clients', shows: ['cache-level:price'], wide: 1, apart: 108, isSpare: true },
       { id: 'apps', wide: 2.9, apart: 190 },
@@ -155,6 +155,7 @@ export const lab: Lab = {
     { title: 'Invalidations', file: 'nodes/caching/cache-level/news.ts', functions: ['applyRemoteWrite'] },
     { title: 'Reads', file: 'nodes/caching/cache-level/requests.ts', functions: ['handleRead'] },
     { title: 'Cache entries', file: 'patterns/cache-levels/level.ts', functions: ['putEntry'] },
+    { title: 'Expiry', file: 'patterns/cache/cache.ts', functions: ['lookup'] },
     { title: 'Topic', file: 'nodes/pub-sub/topic/index.ts' },
   ],
 };

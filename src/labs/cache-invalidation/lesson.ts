@@ -1,14 +1,8 @@
 import type { FixLesson } from '../../scenario/lesson';
-import { lab } from './lab';
+import { diagram, eventBased, variants } from './variants';
 
 /** The changes end before the step pauses, so that none is under way in its picture. */
 const WRITES = '0s..4s set clients.writeRatio 0.05';
-/** The database stays closed, so that the bus is level with all servers. */
-const opening = { ...lab.opening, opened: lab.opening?.opened?.filter(({ id }) => id !== 'db') };
-/** The same cards, without the links that would cross the arrows of the bus. */
-const busOnly = {
-  opening: { ...opening, unused: ['app1', 'app2', 'app3'].map((id) => [id, 'db'] as const) },
-};
 
 export const lesson: FixLesson = {
   opening: { 'apps.onNews': 'ignore', 'apps.ttlMs': 60_000, 'clients.writeRatio': 0, 'clients.keys': 3 },
@@ -17,7 +11,8 @@ export const lesson: FixLesson = {
     inputs: ['0s set clients.writeRatio 0.05'],
     price: { inputs: ['0s set clients.writeRatio 0.05', '0s cut bus->app2'] },
   },
-  picture: { opening },
+  variants,
+  picture: { opening: diagram },
   invitation: {
     is: 'Three servers each keep a local cache of the prices in db.',
     try: 'Change some prices. Which price will a reader see?',
@@ -39,10 +34,9 @@ export const lesson: FixLesson = {
   cure: {
     button: 'Invalidate the caches',
     setting: 'invalidation',
-    knobs: { 'apps.onNews': 'invalidate' },
+    knobs: eventBased.knobs,
     words: {
       atSec: 5,
-      picture: busOnly,
       during: 'The same changes. Now {bus} tells the other servers to delete their entry.',
       outcome:
         'The {bus} tells the other servers to delete the entry. Stale reads: {#total.before without invalidation}, {#total with invalidation}.',
@@ -57,7 +51,6 @@ export const lesson: FixLesson = {
       breaks: 'no-stale-read',
       trouble: 'prices change, and app2 loses the bus',
       atSec: 5,
-      picture: busOnly,
       during: 'The prices change again, but no message passes between {app2} and {bus}.',
       outcome:
         'The limit: a lost message leaves a stale entry. {app2} cannot reach the {bus}, and {#total read|reads} got a stale price.',

@@ -42,8 +42,8 @@ describe('presets', BUSY, () => {
   });
 
   it('with all defences nobody waits once the cache is warm, and the database reads no more than it must', () => {
-    const [all, none] = ['all-defences', 'no-defence'].map((id) =>
-      runViewOf(runFor(lab, 40, { knobs: preset(id) })),
+    const [all, none] = [preset('all-defences'), { 'apps.loading': 'everyone' }].map((knobs) =>
+      runViewOf(runFor(lab, 40, { knobs })),
     );
     expect(all.quantile('responseTimeMs', 0.99, 5, 40)).toBeLessThan(200);
     expect(none.quantile('responseTimeMs', 0.99, 5, 40)).toBeGreaterThan(500);

@@ -87,12 +87,6 @@ export const lab: Lab = {
   ],
   presets: [
     {
-      id: 'no-defence',
-      title: 'No protection',
-      help: 'Every reader that misses a key loads it.',
-      knobs: { 'apps.loading': 'everyone' },
-    },
-    {
       id: 'all-defences',
       title: 'All protections',
       help: 'A lock, early refresh, a grace period of 20 s and jitter. No reader waits for the database once the cache is warm.',
@@ -172,7 +166,7 @@ export const lab: Lab = {
     { title: 'Freshness', file: 'patterns/cache-refresh/freshness.ts', functions: ['chooseLoader'] },
     { title: 'Single flight', file: 'patterns/cache-refresh/single-flight.ts', functions: ['joinFlight'] },
     { title: 'Locks', file: 'patterns/cache-refresh/locks.ts' },
-    { title: 'Server', file: 'nodes/caching/application/tasks.ts' },
+    { title: 'Server', file: 'nodes/caching/application/tasks.ts', functions: ['warmNext'] },
     { title: 'Cache', file: 'patterns/cache/cache.ts' },
   ],
 };

@@ -1,4 +1,5 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { lock, variants } from './variants';
 
 export const lesson: FixLesson = {
   // The traffic begins when the cache is warm, because a cold start is a stampede too.
@@ -13,6 +14,7 @@ export const lesson: FixLesson = {
     'clients.ratePerSec': 45,
     'db.serviceTimeMs': 1000,
   },
+  variants,
   invitation: {
     is: 'Readers request the page “home”, a hot key. It is cached, so db is idle.',
     try: 'Let that cache entry expire.',
@@ -35,7 +37,7 @@ export const lesson: FixLesson = {
   cure: {
     button: 'Lock the key while it loads',
     setting: 'a lock',
-    knobs: { 'apps.loading': 'lock' },
+    knobs: lock.knobs,
     words: {
       during: 'The same key expires. Now only the reader who gets its lock loads it, and the others wait.',
       outcome:

@@ -89,3 +89,7 @@ export function copySlot(
       ttlUs < LONG_LIFE_US && { life: Math.min(1, (expiresAtUs - seen.nowUs) / ttlUs) }),
   };
 }
+
+export function secondsLeft(us: number): string {
+  return `${Math.ceil(us / US_PER_S)} s`;
+}

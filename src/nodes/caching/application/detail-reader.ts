@@ -3,10 +3,21 @@ import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
 import { ago, keyWord } from '../../serving/details/slots';
+import { counted } from '../../serving/phrases';
+import { STALE_PERIODS, type StalePeriods } from '../cache/state';
 import { bodyOf, phoneOf, readArrows, readsOf, readWords, storeOf } from '../reader';
+import { loadsOf } from './loads';
 
 /** By then the queue of a stampede is full, as it is for most of its readers. */
 const CHOSEN = { first: 0.7, every: 2, ago: 0 };
+
+function isStaleHit({ world }: Watched, look: Sent): boolean {
+  const period = (world.notes.get(STALE_PERIODS) as StalePeriods | undefined)?.get(
+    `${look.message.to} ${keyOf(look)}`,
+  );
+  const atUs = look.reply?.message.sentAtUs ?? -1;
+  return period !== undefined && period.fromUs <= atUs && atUs <= period.untilUs;
+}
 
 function lookArrows(seen: Watched, trip: readonly Sent[]): Arrow[] {
   const looks = trip.filter(({ message }) => message.type === 'get');
@@ -24,6 +35,7 @@ function lookArrows(seen: Watched, trip: readonly Sent[]): Arrow[] {
   if (!look.reply) return [asked];
   const [{ hit, locked }, back] = [bodyOf(look.reply.message), { from: to, to: from, fate: look.reply.fate }];
   if (look.reply.message.status !== 'completed') return [asked, { ...back, text: 'error', look: 'wrong' }];
+  if (isStaleHit(seen, look)) return [asked, { ...back, text: 'stale hit|stale', look: 'repeat' }];
   if (locked) return [asked, { ...back, text: 'locked: wait|wait', look: 'repeat' }];
   return [asked, { ...back, text: hit ? 'hit' : 'miss', look: hit ? 'answers' : 'wrong' }];
 }
@@ -54,12 +66,75 @@ function loadArrows(seen: Watched, read: Sent, trip: readonly Sent[]): Arrow[] {
   ];
 }
 
-export function reader(seen: Watched): Lent {
+/** The loads in progress that are not one reader's own: one for each server under single flight, or those in the background. */
+function sharedLoadArrows(seen: Watched, key: number): Arrow[] {
+  const warming = loadsOf(seen.world.nodes).filter(({ reason }) => reason === 'warmUp').length;
+  const arrows = seen.world.nodes.flatMap((node): Arrow[] => {
+    const task = loadsOf([node]).find(
+      (one) => one.reason === 'warmUp' || (one.key === key && (one.leads || one.reason === 'renewal')),
+    );
+    const load =
+      task &&
+      sentOf(seen).findLast(
+        (one) => one.message.from === node.id && one.message.type === 'read' && keyOf(one) === task.key,
+      );
+    if (!task || !load) return [];
+    const words = {
+      request: { text: `${node.id}: one load|load` },
+      renewal: { text: `reload ${keyWord(seen, key)}|reload`, note: 'in the background|background' },
+      warmUp: { text: `preload ${counted(warming, 'key')}|preload` },
+    }[task.reason];
+    return [
+      {
+        ...words,
+        from: node.id,
+        to: load.message.to,
+        look: 'asks',
+        fate: load.fate,
+        sentUs: load.message.sentAtUs,
+      },
+    ];
+  });
+  return [...new Map(arrows.map((arrow) => [arrow.text, arrow])).values()];
+}
+
+/** The calls that serve a read. Under single flight they may be those of an earlier read at its server. */
+function callsOf(seen: Watched, read: Sent): Sent[] {
+  const own = tripOf(seen, read);
+  if (
+    own.length > 1 ||
+    seen.named(read.message.to).at(0)?.params.loading !== 'singleFlight' ||
+    read.reply?.message.status === 'failed'
+  )
+    return own;
+  const shared = sentOf(seen).findLast(
+    (one) =>
+      one.message.type === 'get' &&
+      one.message.from === read.message.to &&
+      one.message.request > 0 &&
+      one.message.sentAtUs <= (read.arrivedUs ?? -1) &&
+      keyOf(one) === keyOf(read),
+  );
+  return shared ? tripOf(seen, shared) : own;
+}
+
+/** None while the traffic is stopped, and after that the first new read. */
+function followed(seen: Watched): Sent | undefined {
+  if (seen.node.trafficFactor === 0) return undefined;
   const [reads, untilUs] = [readsOf(seen), steadyUs(seen, CHOSEN)];
-  const read = reads.findLast(({ message }) => message.sentAtUs <= untilUs) ?? reads.at(0);
-  const widgets = [phoneOf(seen, read)];
-  if (!read) return { widgets };
-  const trip = tripOf(seen, read);
-  const arrows = [...readArrows(seen, read), ...lookArrows(seen, trip), ...loadArrows(seen, read, trip)];
-  return { widgets, follows: readWords(seen, read), period: periodOf(seen, read), arrows };
+  const late = reads.filter(({ message }) => message.sentAtUs > untilUs - seen.secondUs);
+  return late.findLast(({ message }) => message.sentAtUs <= untilUs) ?? late.at(0) ?? reads.at(-1);
+}
+
+export function reader(seen: Watched): Lent {
+  const read = followed(seen);
+  const [phone, shared] = [phoneOf(seen, read), sharedLoadArrows(seen, read ? keyOf(read) : 0)];
+  if (!read)
+    return { widgets: [{ ...phone, verdict: { text: 'No readers yet.', stress: 'calm' } }], arrows: shared };
+  const trip = callsOf(seen, read);
+  if (phone.verdict?.stress === 'calm' && trip.some((one) => isStaleHit(seen, one)))
+    phone.verdict = { text: 'Gets the old page.', stress: 'warns' };
+  const loads = shared.length > 0 ? shared : loadArrows(seen, read, trip);
+  const arrows = [...readArrows(seen, read), ...lookArrows(seen, trip), ...loads];
+  return { widgets: [phone], follows: readWords(seen, read), period: periodOf(seen, read), arrows };
 }

@@ -1,5 +1,5 @@
 /** The detail view of an application: the readers that load a key, and those that wait for them. */
-import { stateOf } from '../../../kernel/index';
+import { stateOf, type SeenNode } from '../../../kernel/index';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import { keyWord, type Slot, type Slots } from '../../serving/details/slots';
@@ -9,12 +9,13 @@ import { lostLoads } from '../lost-loads';
 import { paths } from './detail-paths';
 import { reader } from './detail-reader';
 import { writer } from './detail-writer';
+import { loadsOf } from './loads';
 import { LOADING } from './params';
-import type { ApplicationContext, ApplicationState } from './state';
+import type { ApplicationContext, ApplicationState, Task } from './state';
 
 type Application = Seen<ApplicationState, ApplicationContext['params']>;
 
-function loadsOf(seen: Application): Slot {
+function loadsSlot(seen: Application): Slot {
   const { loads } = seen.state;
   const all = [...loads.values()].reduce((sum, count) => sum + count, 0);
   if (all === 0) return { id: 'loads', title: 'no load', state: 'absent' };
@@ -52,23 +53,63 @@ function waitersOf(seen: Application): Slot {
 
 function readers(seen: Application): Slots | null {
   if (seen.params.strategy !== 'cacheAside') return null;
-  return { is: 'slots', slots: [loadsOf(seen), waitersOf(seen)], more: 0 };
+  return { is: 'slots', slots: [loadsSlot(seen), waitersOf(seen)], more: 0 };
 }
 
 const statesOf = ({ members }: Watched) => members.flatMap((node) => stateOf(node, APPLICATION) ?? []);
 
+const isRequest = ({ reason }: Task): boolean => reason === 'request';
+
 /** The readers that have no answer yet. */
 const openIn = (seen: Watched): number =>
-  statesOf(seen).reduce((sum, { tasks, sharing }) => sum + tasks.size + sharing, 0);
+  statesOf(seen).reduce(
+    (sum, { tasks, sharing }) => sum + [...tasks.values()].filter(isRequest).length + sharing,
+    0,
+  );
+
+/** Single flight in one server: the readers that lead, and those that share their result. */
+function flightSlot(node: SeenNode): Slot {
+  const [state, place] = [stateOf(node, APPLICATION), { id: node.id, title: node.id }];
+  if (!state) return { ...place, state: 'absent', note: ['down'] };
+  const loads = loadsOf([node]).length;
+  return {
+    ...place,
+    state: loads > 0 ? 'loading' : 'held',
+    note:
+      loads > 0
+        ? [`${counted(loads, 'load')}, ${state.sharing} wait`, counted(loads, 'load')]
+        : ['merges reads'],
+    dots: [
+      { look: 'asks', count: [...state.tasks.values()].filter(isRequest).length },
+      { look: 'repeat', count: state.sharing },
+    ],
+  };
+}
+
+/** The readers that load a key, or else the loads that no reader waits for. */
+function loadersSlot(loads: readonly Task[]): Slot {
+  const [id, count] = ['loads', loads.filter(isRequest).length];
+  const keys = new Set(loads.map(({ key }) => key)).size;
+  if (keys === 0) return { id, title: 'nobody waits for a load', state: 'absent' };
+  if (count === 0) {
+    const title = `${loads[0].reason === 'warmUp' ? 'preload' : 'reload'} ${counted(keys, 'key')}`;
+    return { id, title, state: 'loading', note: ['in the background', 'background'] };
+  }
+  const hasDuplicates = loads.length > keys;
+  return {
+    id,
+    title: keys > 1 ? `load ${keys} keys` : hasDuplicates ? 'all load it' : 'one loads it',
+    state: hasDuplicates ? 'stale' : 'loading',
+    dots: [{ look: hasDuplicates ? 'wrong' : 'asks', count }],
+  };
+}
 
 /** The readers in a group of applications, a dot each: above those that deal with the cache, below those that load. */
 function servers(seen: Watched): Slots | null {
   if (seen.shows.length === 0) return null;
   const tasks = statesOf(seen).flatMap((state) => [...state.tasks.values()]);
-  const loads = statesOf(seen)
-    .flatMap((state) => [...state.loads.values()])
-    .reduce((sum, count) => sum + count, 0);
-  const others = Math.max(0, openIn(seen) - loads);
+  const loads = loadsOf(seen.members);
+  const others = openIn(seen) - loads.filter(isRequest).length;
   const isHeld =
     tasks.some(({ heldUpSinceUs }) => heldUpSinceUs >= 0) && seen.node.params.loading !== 'everyone';
   const above: Slot = {
@@ -77,25 +118,21 @@ function servers(seen: Watched): Slots | null {
     state: isHeld ? 'warns' : 'held',
     dots: [{ look: isHeld ? 'repeat' : 'asks', count: others }],
   };
-  const below: Slot = {
-    id: 'loads',
-    title: loads > 1 ? 'all load it' : loads > 0 ? 'one loads it' : 'nobody waits for a load',
-    state: loads > 1 ? 'stale' : loads > 0 ? 'loading' : 'absent',
-    ...(loads > 0 && { dots: [{ look: loads > 1 ? 'wrong' : 'asks', count: loads }] }),
-  };
   const down = seen.members.filter(({ up }) => !up).map(({ id }) => id);
   const caption: Slots['caption'] =
     down.length > 0
       ? { words: [`down: ${down.join(', ')}`], stress: 'hurts' }
       : { words: ['A dot is a reader'] };
-  return { is: 'slots', slots: [above, below], more: 0, caption };
+  const slots =
+    seen.node.params.loading === 'singleFlight' ? seen.members.map(flightSlot) : [above, loadersSlot(loads)];
+  return { is: 'slots', slots, more: 0, caption };
 }
 
 export const detail = defineDetail<ApplicationState, ApplicationContext['params']>({
   kind: APPLICATION,
   head: (seen) => {
     const [{ strategy, loading }, value] = [seen.params, openIn(seen)];
-    if (seen.members.length > 1) return { setting: '', said: { value, says: 'waiting' } };
+    if (seen.members.length > 1) return { setting: '', said: { value, says: 'in flight' } };
     const { title } =
       strategy === 'cacheAside' && loading !== 'everyone' ? LOADING[loading] : STRATEGIES[strategy];
     return { setting: title, said: { value, says: 'in flight' } };

@@ -275,12 +275,25 @@ export function warmUp(ctx: ApplicationContext, state: ApplicationState): void {
   for (let i = 0; i < WARMED_AT_ONCE; i++) warmNext(ctx, state);
 }
 
-function warmNext(ctx: ApplicationContext, state: ApplicationState): void {
+/**
+ * Cache warming: a server that has started loads the most popular keys. The end of each load starts the next.
+ * @shown looks for the next key to preload
+ */
+// prettier-ignore
+function warmNext(
+  ctx: ApplicationContext, state: ApplicationState,
+): void {
   const { warming } = state;
   const { warmKeys } = ctx.params;
   if (warming.left === 0 || warmKeys === 0) return;
+
+  // Keys are numbered by popularity.
   const key = warming.next % warmKeys;
   warming.next = key + 1;
   warming.left--;
-  start(ctx, state, taskOf('warmUp', key, 'cacheAside'), FROM_THE_START);
+
+  // A read that no client waits for. It skips a key that is cached
+  // or that another server has locked, so servers share the work.
+  const task = taskOf('warmUp', key, 'cacheAside');
+  start(ctx, state, task, FROM_THE_START);
 }

@@ -1,4 +1,5 @@
 /** One change of a value on its way to the other servers, and one read of it at such a server. */
+import { stateOf } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { hasFaultyLink } from '../../serving/details/notes';
@@ -6,22 +7,27 @@ import { keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serv
 import { keyWord, valueWord, type Slot } from '../../serving/details/slots';
 import { CACHE_LEVEL } from '../kinds';
 import { bodyOf, isStale, phoneOf, readArrows, readsOf, readWords, storeOf } from '../reader';
+import { changeLogOf, type Change } from './changes';
 
 const CHOSEN = { first: 0.6, every: 1, ago: 0.35 };
 const CANDIDATES = 30;
 /** In real seconds: so long after a server has sent a write on, its writer has the confirmation. */
 const CONFIRMED_SEC = 0.3;
-const VERBS: Partial<Record<string, string>> = {
-  invalidate: 'invalidate',
-  tag: 'invalidate',
-  update: 'update',
-};
+/** In real seconds: how long an entry says what a remote write did to it. */
+const CHANGE_SHOWN_SEC = 8;
 
-/** The last write of a key that a server has passed on to the database. */
+export const tagOf = (key: number, tags: number): string => `tag ${(key % tags) + 1}`;
+
+/** The last write of a key that a server has passed on to the database under its present strategy. */
 function lastWrite(seen: Watched, key: number): Sent | undefined {
   const store = storeOf(seen)?.id;
   return sentOf(seen).findLast(
-    (one) => one.message.type === 'write' && one.message.to === store && one.reply && keyOf(one) === key,
+    (one) =>
+      one.message.type === 'write' &&
+      one.message.to === store &&
+      one.reply &&
+      keyOf(one) === key &&
+      one.message.sentAtUs >= (changeLogOf(seen.world, one.message.from)?.sinceUs ?? 0),
   );
 }
 
@@ -63,8 +69,15 @@ function newsOf(seen: Watched, write: Sent): Sent[] {
 function writeArrows(seen: Watched, write: Sent): Arrow[] {
   const [key, { from, to }] = [keyOf(write), write.message];
   const [name, price] = [keyWord(seen, key), valueWord(seen, key, bodyOf(write.message).value ?? 0)];
-  const verb = VERBS[String(seen.named(from).at(0)?.params.onNews)];
-  if (!verb)
+  const { onNews, tags } = seen.named(from)[0].params;
+  const tag = tagOf(key, Number(tags));
+  const texts: Partial<Record<string, string>> = {
+    invalidate: `invalidate ${name}|invalidate`,
+    tag: `invalidate ${tag}|${tag}`,
+    update: `set ${name} ${price}|${price}`,
+  };
+  const text = texts[String(onNews)];
+  if (!text)
     return [
       {
         from,
@@ -78,7 +91,7 @@ function writeArrows(seen: Watched, write: Sent): Arrow[] {
   return newsOf(seen, write).map(({ message, fate }): Arrow => ({
     from: message.from,
     to: message.to,
-    text: `${verb} ${name}|${verb}`,
+    text,
     look: 'note',
     sentUs: message.sentAtUs,
     fate,
@@ -91,30 +104,52 @@ export function price(seen: Watched): Lent {
   const widgets = [phoneOf(seen, read)];
   if (!read) return { widgets };
   const write = lastWrite(seen, keyOf(read));
+  const server = serverOf(seen, read)?.id;
+  // The read is drawn from the balancer on.
   const arrows = [
-    ...readArrows(seen, read, serverOf(seen, read)?.id),
+    ...(server
+      ? readArrows(seen, read, server).map((arrow) => ({
+          ...arrow,
+          [arrow.to === server ? 'from' : 'to']: read.message.to,
+        }))
+      : []),
     ...(write ? writeArrows(seen, write) : []),
   ];
   return { widgets, follows: readWords(seen, read), period: periodOf(seen, read), arrows };
 }
 
-/** Marks the copy of the server that the last write has passed, and those that its news has replaced. */
-export function withChange(seen: Watched, slot: Slot): Slot {
-  const [key, { id, params }] = [Number(slot.id), seen.node];
-  const write =
-    params.tells !== '' && (slot.state === 'held' || slot.state === 'absent') && lastWrite(seen, key);
-  if (!write) return slot;
-  if (write.message.from === id)
-    return slot.state === 'held' ? { ...slot, state: 'hit', note: ['changed here'] } : slot;
-  const heardUs = newsOf(seen, write).find(({ message }) => message.to === id)?.arrivedUs;
-  if (heardUs === undefined || VERBS[String(params.onNews)] !== 'invalidate') return slot;
-  const served = sentOf(seen).findLast(
-    (one) => one.message.to === id && one.reply && one.reply.message.sentAtUs < heardUs && keyOf(one) === key,
-  );
-  const old = bodyOf(served?.reply?.message).value;
-  const was = old === undefined ? undefined : valueWord(seen, key, old);
-  if (slot.state === 'absent') return { ...slot, note: was ? [`deleted ${was}`, 'deleted'] : ['deleted'] };
+function withRemoteChange(seen: Watched, slot: Slot, { cause, oldValue, entry }: Change): Slot {
+  const key = Number(slot.id);
+  const [was, isAbsent] = [valueWord(seen, key, oldValue), slot.state === 'absent'];
+  if (entry) {
+    const isStored = stateOf(seen.node, CACHE_LEVEL)?.level.entries.get(key)?.leftAtUs === entry.leftAtUs;
+    return isStored && !isAbsent ? { ...slot, was, note: ['overwritten'] } : slot;
+  }
+  if (cause !== key) {
+    const other = keyWord(seen, cause);
+    if (seen.node.params.onNews !== 'tag') return slot;
+    return {
+      ...slot,
+      note: isAbsent ? [`deleted with ${other}`, 'deleted too'] : ['reloaded too', 'reloaded'],
+    };
+  }
+  if (isAbsent) return { ...slot, note: [`deleted ${was}`, 'deleted'] };
   return was === slot.value
     ? slot
     : { ...slot, was, note: ['deleted, then reloaded', 'deleted, reloaded', 'reloaded'] };
+}
+
+/** Marks the copy of the server that the last write has passed, and those that its news has replaced. */
+export function withChange(seen: Watched, slot: Slot): Slot {
+  const [key, { id, params }] = [Number(slot.id), seen.node];
+  if (params.tells === '' || (slot.state !== 'held' && slot.state !== 'absent')) return slot;
+  const [write, change] = [lastWrite(seen, key), changeLogOf(seen.world, id)?.changes.get(key)];
+  if (
+    slot.state === 'held' &&
+    write?.message.from === id &&
+    (write.reply?.arrivedUs ?? 0) > (change?.atUs ?? 0)
+  )
+    return { ...slot, state: slot.lifeLabel ? 'held' : 'hit', note: ['changed here'] };
+  const isRecent = change && seen.nowUs - change.atUs < CHANGE_SHOWN_SEC * seen.secondUs;
+  return isRecent ? withRemoteChange(seen, slot, change) : slot;
 }

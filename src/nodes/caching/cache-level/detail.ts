@@ -1,15 +1,15 @@
 /** The detail view of a cache level: its copies beside the truth, and its part of the funnel that the levels make. */
 import { stateOf } from '../../../kernel/index';
-import { peek } from '../../../patterns/cache/index';
+import { peek, type CacheEntry } from '../../../patterns/cache/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { firstKeys, keysAsked, keyWord, type Slot, type Slots } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
-import { copySlot, databaseOf, KEYS_SHOWN, MOST_KEYS } from '../copies';
+import { copySlot, databaseOf, KEYS_SHOWN, MOST_KEYS, secondsLeft } from '../copies';
 import { CACHE_LEVEL } from '../kinds';
 import { page, versions } from './detail-page';
-import { price, withChange } from './detail-price';
+import { price, tagOf, withChange } from './detail-price';
 import type { CacheLevelState, LevelContext } from './state';
 
 type Params = LevelContext['params'];
@@ -17,17 +17,41 @@ type Level = Seen<CacheLevelState, Params>;
 
 const OFF: Slot = { id: 'off', title: 'cache is off', state: 'off', isWide: true };
 
+/** The countdown of an entry, where expiry is what ends it. */
+function lifetimeOf(
+  { params, nowUs }: Level,
+  { storedAtUs, expiresAtUs }: CacheEntry,
+  ttlUs: number,
+): Partial<Slot> {
+  const isSliding = params.ttlMode === 'sliding';
+  if (params.tells === '' || expiresAtUs + ttlUs === Infinity || (params.onNews !== 'ignore' && !isSliding))
+    return {};
+  const life = Math.min(1, (expiresAtUs - nowUs) / ttlUs);
+  const lifeRenewed = Math.min(life, (expiresAtUs - storedAtUs - ttlUs) / ttlUs);
+  const left = secondsLeft(expiresAtUs - nowUs);
+  return isSliding && lifeRenewed > 0
+    ? { life, lifeRenewed, lifeLabel: left, note: ['renewed by a hit', 'renewed'] }
+    : { life, lifeLabel: left };
+}
+
+function settingOf({ versioned, ttlMode, ttlMs, onNews }: Params): string {
+  if (versioned) return 'revalidates reads';
+  if (ttlMs > 0 && ttlMode === 'sliding') return 'hits restart the TTL';
+  return ttlMs > 0 && onNews === 'ignore' ? 'waits for expiry' : 'local cache';
+}
+
 /** The copies that would be served, by key. Of several copies of one key, a stale one is shown. */
 function copiesOf(seen: Level): Map<number, Slot> {
   const [database, slots] = [databaseOf(seen), new Map<number, Slot>()];
   for (const { level } of seen.members.flatMap((node) => stateOf(node, CACHE_LEVEL) ?? [])) {
     const { cache, entries } = level;
     for (const name of cache.keys.slice(1, MOST_KEYS)) {
-      const [copy, expiresAtUs = 0] = [entries.get(name), peek(cache, name)?.expiresAtUs];
+      const [copy, entry] = [entries.get(name), peek(cache, name)];
       // The name of a private copy begins with its client.
       const key = Number(String(name).split('/').at(-1));
-      if (!copy || expiresAtUs <= seen.nowUs || slots.get(key)?.state === 'stale') continue;
-      slots.set(key, copySlot(seen, database, key, { ...copy, expiresAtUs }, cache.ttlUs));
+      if (!copy || !entry || entry.expiresAtUs <= seen.nowUs || slots.get(key)?.state === 'stale') continue;
+      const slot = copySlot(seen, database, key, { ...entry, ...copy }, cache.ttlUs);
+      slots.set(key, { ...lifetimeOf(seen, entry, cache.ttlUs), ...slot });
     }
   }
   return slots;
@@ -41,7 +65,7 @@ function head(seen: Level): Pick<CardDetail, 'setting' | 'said'> {
   const value = [...copiesOf(seen).values()].filter(({ state }) => state === 'stale').length;
   const says = value === 1 ? 'stale entry' : 'stale entries';
   return {
-    setting: params.tells === '' ? setting : 'local cache',
+    setting: params.tells === '' ? setting : settingOf(params),
     said: { value, says, stress: value > 0 ? 'hurts' : 'calm' },
   };
 }
@@ -50,13 +74,18 @@ function copies(seen: Level): Slots {
   if (!seen.params.on) return { is: 'slots', slots: [OFF], more: 0 };
   const held = copiesOf(seen);
   const keys = firstKeys([...held.keys(), ...keysAsked(seen)], seen.params.tells === '' ? KEYS_SHOWN : 3);
+  const { onNews, tags } = seen.params;
+  if (onNews === 'tag') keys.sort((a, b) => (a % tags) - (b % tags));
   const slots = keys.map(
     (key): Slot =>
       held.get(key) ?? { id: key, title: keyWord(seen, key), state: 'absent', note: ['not cached'] },
   );
   return {
     is: 'slots',
-    slots: slots.map((slot) => withChange(seen, slot)),
+    slots: slots.map((slot) => ({
+      ...withChange(seen, slot),
+      ...(onNews === 'tag' && { tag: tagOf(Number(slot.id), tags) }),
+    })),
     more: held.size - keys.filter((key) => held.has(key)).length,
   };
 }

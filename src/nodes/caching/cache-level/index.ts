@@ -15,6 +15,7 @@ import { MESSAGE_NAMES } from '../message-names';
 import type { LevelMessages, LevelRequest } from '../messages';
 import { warmKeys } from '../warm';
 import { brokerSubscription } from './broker';
+import { resetChangeLog } from './changes';
 import { onRemoteWrite } from './news';
 import { cacheLevelParams } from './params';
 import { endRequest, serve, takeCopy } from './requests';
@@ -63,6 +64,7 @@ function onParams(ctx: LevelContext, state: CacheLevelState): void {
   level.cache.ttlMode = ttlMode;
   if (level.cache.capacity !== capacity) resizeLevel(level, capacity, randomOf(ctx));
   evictUntouched(state);
+  resetChangeLog(ctx, 'settings');
   if (!on) deleteAllEntries(state);
   showFill(ctx, state);
 }
@@ -115,7 +117,10 @@ export const kind = defineNode({
   },
   traits: [timeout(NEXT), brokerSubscription, skippingDead],
   state: stateAtStart,
-  onStart: warmUp,
+  onStart: (ctx, state) => {
+    resetChangeLog(ctx, 'start');
+    warmUp(ctx, state);
+  },
   onMessage,
   onProbe: probeForwarder,
   works: {

@@ -9,6 +9,7 @@ import {
 } from '../../../patterns/cache-levels/index';
 import type { LevelMessages } from '../messages';
 import { acknowledge, hasBroker, isFromBroker, publish } from './broker';
+import { logChanges } from './changes';
 import { storeEntry, showFill, touchKey, type CacheLevelState, type LevelContext } from './state';
 
 /** Tells other levels about a write that has passed this level. */
@@ -27,7 +28,9 @@ export function onRemoteWrite(
   const { key, copy } = isFromBroker(message) ? { key: acknowledge(ctx, message), copy: null } : message.body;
   const { onNews: strategy, forgetsNews } = ctx.params;
   if (strategy !== 'ignore') touchKey(ctx, state, key);
-  const deleted = applyRemoteWrite(ctx, state, strategy, key, copy, { allowsStaleSets: forgetsNews });
+  const deleted = logChanges(ctx, state, key, () =>
+    applyRemoteWrite(ctx, state, strategy, key, copy, { allowsStaleSets: forgetsNews }),
+  );
   if (strategy === 'ignore') return;
   ctx.count('newsHeard');
   if (deleted > 0) ctx.count('invalidated', deleted);

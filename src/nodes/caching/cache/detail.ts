@@ -7,7 +7,6 @@ import { clientFields } from '../../serving/client-fields';
 import { defineDetail, type KindDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
-import { isCutOff } from '../../serving/details/reach';
 import {
   ago,
   firstKeys,
@@ -26,7 +25,7 @@ import { evictionOptions } from './eviction-options';
 import { aside, clients, group } from './detail-group';
 import { reader } from './detail-reader';
 import { captionOf, strategyOf, withRefreshAhead } from './detail-strategy';
-import { lockOf } from './lock';
+import { stampedeSlots } from './detail-stampede';
 import type { cacheParams } from './params';
 import { shelfOf } from './shelf';
 import { countEntries, LOSSES, SHELF_PLACES, type CacheNodeState, type Losses } from './state';
@@ -100,20 +99,10 @@ function copies(seen: Cache): Slots {
   const { state, params } = seen;
   const database = databaseOf(seen);
   if (params.capacity <= SHELF_PLACES) return shelfOf(seen, (key) => slotOf(seen, database, key));
+  const stampede = stampedeSlots(seen, (key) => slotOf(seen, database, key));
+  if (stampede) return stampede;
   const held = state.cache.keys.slice(1, MOST_KEYS).filter((key) => state.cache.slotOf.has(key));
-  const lock = seen.world.nodes.some((node) => Number(node.params.hotRatio) > 0) ? lockOf(seen) : [];
   const keys = firstKeys([...held.map(Number), ...keysAsked(seen)], KEYS_SHOWN);
-  if (lock.length > 0) {
-    const hot: Slot = {
-      note: [
-        isCutOff(seen.world, seen.node) ? 'the hot key, out of reach' : 'the hot key: readers get this entry',
-        'the hot key',
-      ],
-      ...slotOf(seen, database, 0),
-      isWide: true,
-    };
-    return { is: 'slots', slots: [hot, ...lock], more: 0 };
-  }
   const more = countEntries(state) - keys.filter((key) => state.cache.slotOf.has(key)).length;
   const slots = keys.map((key) => slotOf(seen, database, key));
   return { is: 'slots', slots, more, caption: captionOf(seen, database) };

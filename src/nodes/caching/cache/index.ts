@@ -43,6 +43,7 @@ import {
   evictUntouched,
   randomOf,
   DATABASE,
+  HOT_KEY,
   LOSSES,
   REMEMBERED,
   showFill,
@@ -55,9 +56,6 @@ import {
 import { cacheStandby, isFromCopy, replicateKey, replicateServed, takeAsCopy } from './standby';
 
 export type { CacheNodeState } from './state';
-
-/** The key that clients ask for most often. */
-const HOT_KEY = 0;
 
 function stateAtStart(ctx: CacheContext): CacheNodeState {
   const { capacity, policy, ttlMode } = ctx.params;

@@ -21,6 +21,10 @@ export function lockOf(seen: Watched): Slot[] {
         note: ['every miss starts a load', 'each miss loads'],
       },
     ];
+  if (loading === 'singleFlight')
+    return [
+      { ...place, title: 'no lock', state: 'dim', note: ['each server loads once', 'a load per server'] },
+    ];
   const { title } = LOADING[loading];
   const count = users
     .flatMap((user) => stateOf(user, APPLICATION) ?? [])

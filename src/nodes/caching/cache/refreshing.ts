@@ -10,7 +10,15 @@ import {
   type RefreshRules,
 } from '../../../patterns/cache-refresh/index';
 import type { GetBody } from '../messages';
-import { ttlUsOf, type CacheContext, type CacheNodeState, type LookupResult } from './state';
+import {
+  REMEMBERED,
+  STALE_PERIODS,
+  ttlUsOf,
+  type StalePeriods,
+  type CacheContext,
+  type CacheNodeState,
+  type LookupResult,
+} from './state';
 
 function rulesOf(ctx: CacheContext): RefreshRules {
   const { ttlJitterRatio, graceMs, missingTtlMs, forgetsMissing } = ctx.params;
@@ -34,6 +42,10 @@ export function whoLoads(
   const facts = found?.facts ?? null;
   const isStale = facts !== null && ctx.nowUs >= facts.freshUntilUs;
   if (isStale) ctx.count('staleServed');
+  if (isStale && key < REMEMBERED)
+    ctx.observer
+      .notes<StalePeriods>(STALE_PERIODS, () => new Map())
+      .set(`${ctx.id} ${key}`, { fromUs: facts.freshUntilUs, untilUs: ctx.nowUs });
   const lockUs = looksFirst ? 0 : lockMs * US_PER_MS;
   // An entry without facts is fresh as long as it is found, even when a sliding TTL of 0 µs ends it now.
   const freshUntilUs = Math.max(found?.entry?.expiresAtUs ?? Infinity, ctx.nowUs + 1);

@@ -92,6 +92,13 @@ function noteLookup(ctx: CacheContext, state: CacheNodeState): void {
 /** So many lookups, evicted keys, expired keys and lost writes are remembered. */
 export const REMEMBERED = 32;
 
+/** The key that clients ask for most often. */
+export const HOT_KEY = 0;
+
+/** By cache and key, the last period in which an expired entry was served. */
+export type StalePeriods = Map<string, { fromUs: number; untilUs: number }>;
+export const STALE_PERIODS = 'cacheStalePeriods';
+
 /** Key of the policies for calls to the database. */
 export const DATABASE = 'database';
 

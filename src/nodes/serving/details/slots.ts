@@ -25,6 +25,12 @@ export type Slot = {
   life?: number;
   /** A threshold on the bar of `life`, such as that of a refresh. */
   lifeMark?: number;
+  /** A few words at the end of that bar: `48 s left`. */
+  lifeLabel?: string;
+  /** The part of `life` that hits have added under a sliding TTL. */
+  lifeRenewed?: number;
+  /** In a grid, a band with this name joins the neighbours that share it. */
+  tag?: string;
   /** A dot for each of the things that are in it. */
   dots?: readonly { look: Item['look']; count: number }[];
   /** It is the case that is followed, and twice as wide. */

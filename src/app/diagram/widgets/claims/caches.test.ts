@@ -58,7 +58,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     const sentences = cured.arrows.filter(({ from }) => from === 'bus').map(({ to }) => to);
     expect([...sentences, cured.arrow('app', 'bus')?.from].sort()).toEqual(['app1', 'app2', 'app3']);
     expect((limit.arrow('bus', 'app2') ?? limit.arrow('app2', 'bus'))?.fate).toBe('lost');
-    expect(limit.arrow('app', 'clients')?.look).toBe('wrong');
+    expect(limit.arrow('app', 'lb')?.look).toBe('wrong');
   },
   'cache-eviction': (...steps) => {
     expect(steps.map((one) => one.arrow('cache', 'readers')?.text)).toEqual(['miss', 'hit', 'miss']);

@@ -14,6 +14,8 @@ const OVERFLOW_WIDTH = 48;
 const MIN_COLUMN_WIDTH = 64;
 /** The length of an arrow in a chain. */
 const ARROW_LENGTH = 20;
+/** The height of a tag's band, and the row height from which it is drawn. */
+const TAG = { height: 16, needs: 44 };
 
 const spanOf = ({ isWide }: Slot): number => (isWide ? 2 : 1);
 
@@ -34,6 +36,20 @@ function rowsOf(slots: readonly Slot[], { width, height }: Box): Slot[][] | null
 
 function maxRowSpan(rows: readonly Slot[][]): number {
   return Math.max(...rows.map((row) => row.reduce((sum, slot) => sum + spanOf(slot), 0)));
+}
+
+/** Draws one band under the slots of each tag. `cell` is the space under the first slot of the row. */
+function tagMarks(row: readonly Slot[], cell: Box): Mark[] {
+  return row.flatMap(({ tag }, i) => {
+    if (tag === undefined || tag === row[i - 1]?.tag) return [];
+    const width = row.filter((slot) => slot.tag === tag).length * cell.width - GAP;
+    const x = cell.x + i * cell.width;
+    const centre = { x: x + width / 2, y: cell.y + cell.height / 2 };
+    return [
+      box({ ...cell, x, width }, cell.height / 2, { fill: 'line2' }),
+      ...fitText([tag], centre, width, { size: 12, isBold: true, ink: 'ink', align: 'middle' }),
+    ];
+  });
 }
 
 /**
@@ -60,12 +76,15 @@ export function gridMarks(
     const top = room.y + (room.height + GAP - cellHeight * rows.length) / 2;
     const marks = rows.flatMap((row, i) => {
       let { x } = room;
-      return row.map((slot) => {
-        const size = { width: cellWidth * spanOf(slot) - GAP, height: cellHeight - GAP };
+      const height = row[0]?.tag !== undefined && cellHeight >= TAG.needs ? TAG.height : 0;
+      const band = { x, y: top + (i + 1) * cellHeight - GAP - height, width: cellWidth, height };
+      const cells = row.map((slot) => {
+        const size = { width: cellWidth * spanOf(slot) - GAP, height: cellHeight - GAP - height };
         x += size.width + GAP;
         const at = { x: x - GAP - size.width / 2, y: top + i * cellHeight + size.height / 2 };
         return group(`slot ${slot.id}`, at, slotMarks(slot, size));
       });
+      return height > 0 ? [...cells, ...tagMarks(row, band)] : cells;
     });
     const at = { x: room.x + cellWidth * maxRowSpan(rows) + 2, y: room.y + room.height / 2 };
     return hiddenCount > 0

@@ -152,14 +152,50 @@ function struckValueMarks(previous: string | undefined, { x, y }: Point, width: 
   ];
 }
 
+/** Draws the remaining lifetime along the bottom. What hits have added to it is an arrow. */
+function lifeMarks(
+  { life = 0, lifeMark, lifeLabel = '', lifeRenewed = 0, state }: Slot,
+  { width, height }: Size,
+): Mark[] {
+  const textStyle: TextStyle = { size: 12, ink: state === 'hit' ? 'on-acc' : 'ink', align: 'end' };
+  const labelWidth = widthOf(lifeLabel, textStyle) + 5;
+  const hasLabel = lifeLabel !== '' && labelWidth <= width - 44;
+  const bar = {
+    x: 10 - width / 2,
+    y: height / 2 - 12,
+    width: width - 20 - (hasLabel ? labelWidth : 0),
+    height: 4,
+  };
+  const [end, y] = [bar.x + bar.width * life, bar.y + 2];
+  const fill =
+    state === 'stale' ? 'bad' : state === 'warns' || life < (lifeMark ?? EXPIRY_WARNING) ? 'warn' : 'acc';
+  const arrow: PathSegment[] = [
+    [end - bar.width * lifeRenewed, y],
+    [end - 2, y],
+    [end - 7, y - 4],
+    [end - 7, y + 4],
+    [end - 2, y],
+  ];
+  return [
+    box(bar, 2, { fill: 'ground' }),
+    box({ ...bar, width: bar.width * (life - lifeRenewed) }, 2, { fill }),
+    ...(lifeRenewed > 0 ? [line(arrow, { stroke: 'ok', thick: 4 })] : []),
+    ...(lifeMark === undefined
+      ? []
+      : [box(around({ x: bar.x + bar.width * lifeMark, y }, 2, 12), 1, { fill: 'ink' })]),
+    ...(hasLabel ? [text(lifeLabel, { x: width / 2 - 8, y: y - 1 }, textStyle)] : []),
+  ];
+}
+
 function contentOf(slot: Slot, { width, height }: Size): Mark[] {
-  const { life: ttlFraction, lifeMark, dots } = slot;
-  const hasBar = ttlFraction !== undefined && height >= (lifeMark === undefined ? 72 : 40);
+  const { life, lifeMark, lifeLabel, dots } = slot;
+  const hasBar = life !== undefined && height >= ((lifeMark ?? lifeLabel) === undefined ? 72 : 40);
+  const labelHeight = lifeLabel === undefined ? 0 : 6;
   const linesWithin = (room: number): Line[] => linesOf(slot, width - (width > 100 ? 16 : 8), room);
-  const free = height - 6 - (hasBar ? 12 : 0);
+  const free = height - 6 - (hasBar ? 12 + labelHeight : 0);
   const lines = linesWithin(dots && height >= 64 ? Math.max(36, Math.min(free - 24, free * 0.6)) : free);
   const dotsHeight = dots && height >= 64 ? Math.min(64, free - heightOf(lines) - 10) : 0;
-  let y = -(heightOf(lines) + dotsHeight + (hasBar ? 10 : 0)) / 2;
+  let y = -(heightOf(lines) + dotsHeight + (hasBar ? 10 + labelHeight : 0)) / 2;
   const marks: Mark[] = [];
   for (const { words: one, ...textStyle } of lines) {
     marks.push(text(one, { x: 0, y: y + textStyle.size / 2 }, { ...textStyle, align: 'middle' }));
@@ -174,17 +210,7 @@ function contentOf(slot: Slot, { width, height }: Size): Mark[] {
     y += textStyle.size + LINE_GAP;
   }
   if (dotsHeight > 0) marks.push(...dotMarks(slot, { width: width - 16, height: dotsHeight }, y));
-  if (!hasBar) return marks;
-  const bar = { x: 10 - width / 2, y: height / 2 - 12, width: width - 20, height: 4 };
-  const fill = slot.state === 'stale' ? 'bad' : ttlFraction < (lifeMark ?? EXPIRY_WARNING) ? 'warn' : 'acc';
-  return [
-    ...marks,
-    box(bar, 2, { fill: 'ground' }),
-    box({ ...bar, width: bar.width * ttlFraction }, 2, { fill }),
-    ...(lifeMark === undefined
-      ? []
-      : [box(around({ x: bar.x + bar.width * lifeMark, y: bar.y + 2 }, 2, 12), 1, { fill: 'ink' })]),
-  ];
+  return hasBar ? [...marks, ...lifeMarks(slot, { width, height })] : marks;
 }
 
 /** The minimum width at which a slot can show its name. */
@@ -195,6 +221,6 @@ export function minSlotWidth({ title, short, value = '' }: Slot, height: number)
   return Math.max(value === '' ? 54 : 62, longest + 10);
 }
 
-export function describeSlot({ title, state, value, note = [] }: Slot): string {
-  return `${[title, value, state === 'stale' ? 'wrong' : '', note[0]].filter(Boolean).join(', ')}.`;
+export function describeSlot({ title, state, value, note = [], tag, lifeLabel }: Slot): string {
+  return `${[title, value, state === 'stale' ? 'wrong' : '', note[0], tag, lifeLabel].filter(Boolean).join(', ')}.`;
 }

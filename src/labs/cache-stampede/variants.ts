@@ -1,0 +1,95 @@
+import type { Opening } from '../../scenario/types';
+import type { KnobConditions, Variant, VariantFault, Variants } from '../../scenario/variants';
+import { lab } from './lab';
+
+/** The lesson preloads its hot key, so only more keys than that count as warming. */
+const UNMIXED: KnobConditions = { 'cache.graceMs': 0, 'cache.earlyRefresh': 0, 'apps.warmKeys': [0, 1] };
+
+/** The load lasts long enough to be watched, and ends within its timeout. */
+const slowReload: VariantFault = {
+  button: 'Slow db, expire the hot key',
+  inputs: ['0s..3s slow db 2.2', '0s do cache expire'],
+};
+
+const tallCache: Opening = {
+  ...lab.opening,
+  opened: lab.opening?.opened?.map((card) => (card.id === 'cache' ? { ...card, high: 4.2 } : card)),
+};
+
+export const lock: Variant = {
+  id: 'lock',
+  title: 'Lock',
+  summary: 'The first reader that misses locks the key in the cache and loads it, while all others wait.',
+  keywords: ['mutex'],
+  knobs: { 'apps.loading': 'lock' },
+  when: { ...UNMIXED, 'apps.loading': 'lock' },
+  code: ['chooseLoader'],
+};
+
+export const variants: Variants = {
+  title: 'Protection',
+  list: [
+    {
+      id: 'unprotected',
+      title: 'Unprotected',
+      summary: 'Every reader that misses a key loads it from the database.',
+      knobs: {},
+      when: { ...UNMIXED, 'apps.loading': 'everyone' },
+      code: ['chooseLoader'],
+    },
+    lock,
+    {
+      id: 'single-flight',
+      title: 'Single flight',
+      summary: 'Each server loads a missing key once, and its other readers share that result.',
+      keywords: ['request coalescing'],
+      knobs: { 'apps.loading': 'singleFlight' },
+      when: { ...UNMIXED, 'apps.loading': 'singleFlight' },
+      fault: slowReload,
+      code: ['joinFlight'],
+    },
+    {
+      id: 'stale-while-revalidate',
+      title: 'Stale-while-revalidate',
+      summary: 'An expired entry is still served for a grace period, while it is reloaded in the background.',
+      knobs: { 'apps.loading': 'lock', 'cache.graceMs': 20_000 },
+      when: { ...UNMIXED, 'cache.graceMs': { above: 0 } },
+      // An entry gets its grace period, like its TTL, when it is stored.
+      restarts: true,
+      fault: slowReload,
+      code: ['chooseLoader'],
+    },
+    {
+      id: 'early-refresh',
+      title: 'Early refresh',
+      summary:
+        'Each hit may reload the entry in the background, with a probability that grows as expiry nears.',
+      keywords: ['XFetch', 'probabilistic early expiration'],
+      knobs: { 'apps.loading': 'lock', 'cache.ttlMs': 6000, 'cache.earlyRefresh': 1 },
+      when: { ...UNMIXED, 'cache.earlyRefresh': { above: 0 }, 'cache.ttlMs': { above: 0 } },
+      restarts: true,
+      // It cannot foresee an expiry by hand.
+      fault: { button: 'Slow the database', inputs: ['0s..6s slow db 2'] },
+      code: ['chooseLoader'],
+    },
+    {
+      id: 'warming',
+      title: 'Warming',
+      summary: 'A server that starts loads the most popular keys into the cache, without waiting for a miss.',
+      keywords: ['cache warming', 'preloading'],
+      knobs: { 'apps.warmKeys': 8 },
+      when: { ...UNMIXED, 'apps.loading': 'everyone', 'apps.warmKeys': { above: 1 } },
+      restarts: true,
+      diagram: tallCache,
+      fault: {
+        button: 'Restart with an empty cache',
+        inputs: [
+          '0s..3.2s spike clients 0',
+          ...[1, 2, 3].map((n) => `0s..0.4s crash app${n}`),
+          '0s do cache empty',
+        ],
+      },
+      code: ['warmNext'],
+    },
+  ],
+};
