@@ -61,7 +61,7 @@ export const variants: Variants = {
       when: { ...EXPIRY, 'apps.ttlMode': 'sliding' },
       // The rare keys expire within the fault, and the hot one stays stale.
       fault: {
-        button: 'Cut the TTL, change a hot price',
+        button: 'Cut TTL, change prices',
         inputs: [
           '0s..8s set clients.keySkew 3',
           '0s..4s set clients.writeRatio 0.05',

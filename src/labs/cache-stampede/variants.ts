@@ -82,10 +82,10 @@ export const variants: Variants = {
       restarts: true,
       diagram: tallCache,
       fault: {
-        button: 'Restart with an empty cache',
+        button: 'Force a cold start',
         inputs: [
           '0s..3.2s spike clients 0',
-          ...[1, 2, 3].map((n) => `0s..0.4s crash app${n}`),
+          ...[1, 2, 3].map((n) => `0s..0.4s kill app${n}`),
           '0s do cache empty',
         ],
       },

@@ -85,7 +85,6 @@ function writeArrows(seen: Watched, write: Sent): Arrow[] {
         text: `save ${name} ${price}|${price}`,
         look: 'asks',
         sentUs: write.message.sentAtUs,
-        note: 'the others are not told|nobody is told',
       },
     ];
   return newsOf(seen, write).map(({ message, fate }): Arrow => ({
