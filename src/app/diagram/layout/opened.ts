@@ -27,7 +27,7 @@ const MIN_SIZE = { width: 220, inChain: 156, height: 38, besideName: 90 };
 /** The minimum and preferred length of links. Those of an expanded card are longer, because they carry items. */
 const LINKS = { opened: [56, 148], chain: [44, 148], other: [32, 64], none: [6, 20] } as const;
 /** The margin for a link that curves around a card, and the diagram width from which it is reserved. */
-const SIDE_ARC = { width: 40, from: 1000 };
+const SIDE_ARC = { width: 40, from: 1000, denseFrom: 700 };
 /** `share`: the total height to divide. `least`, `most`: the height of an expanded card. The rest are gaps. */
 const PHONE = { share: 400, least: 104, most: 220, gap: 30, apart: 48, tiles: 6 };
 /** On a phone, with more expanded cards than `cards`, they are shorter and closer together. */
@@ -159,7 +159,9 @@ function columnOf(
 function rightMargin({ lanes, routes }: Slots, room: LayoutSpace): number {
   const last = lanes.at(-1) ?? [];
   const hasArc = last.some((slot, i) => last.slice(i + 2).some((other) => areLinked(routes, slot, other)));
-  return hasArc && room.width >= SIDE_ARC.from ? SIDE_ARC.width : 0;
+  // On the left, the curves between many cards would put their fault markers on the arrows.
+  const isDense = lanes.length === 2 && last.filter(openedIn).length > MANY.cards;
+  return hasArc && room.width >= (isDense ? SIDE_ARC.denseFrom : SIDE_ARC.from) ? SIDE_ARC.width : 0;
 }
 
 /** Aligns collapsed cards with the rows of the expanded card to their right, if they fit. */
