@@ -47,11 +47,11 @@ function entryMarks(all: readonly Entry[], bounds: Box): Mark[] {
 export function drawLoops({ entries, loops = {}, note }: Rows['rows'][number], size: Size): Mark[] {
   const noteHeight = size.height >= 3 * NOTE_HEIGHT ? NOTE_HEIGHT : 0;
   const height = Math.min(MAX_SIZE.height, size.height - noteHeight - 2);
-  if (height < 22) return [];
+  if (height < STACK.least) return [];
   const middle = { x: size.width / 2, y: (size.height - noteHeight) / 2 };
   const cell = {
     width: Math.min(MAX_SIZE.cell, size.width * 0.4),
-    height: Math.max(18, height * (entries.length > 1 ? 0.8 : 0.6)),
+    height: Math.max(STACK.least, height * (entries.length > 1 ? 0.8 : 0.6)),
   };
   const reach = cell.width / 2 + height / 4;
   const textStyle = { size: size.width < 520 ? 13 : 16, isBold: true, align: 'middle' } as const;
