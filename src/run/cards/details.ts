@@ -153,6 +153,13 @@ function hasFault({ model, sim }: Session, { from, to }: Wire | Arrow): boolean 
   return model.links.some((link, i) => isBetween(link) && sim.world.links[i].rules.length > 0);
 }
 
+/** The arrows of a group's card replace those of its members, which would be drawn on top of them. */
+function arrowsOf(drafts: readonly Draft[]): Arrow[] {
+  const groups = drafts.filter(({ seen, arrows }) => seen.members.length > 1 && arrows.length > 0);
+  const members = groups.flatMap(({ seen }) => seen.members.map(({ id }) => id));
+  return drafts.flatMap(({ id, arrows }) => (members.includes(id) ? [] : arrows));
+}
+
 /**
  * A card can borrow its detail from another kind, with an entry `kind:name` in `shows`. Returns that kind and name, or
  * two empty strings for a card that uses its own detail.
@@ -199,6 +206,6 @@ export function viewOfDetails(session: Session, { cards, ...options }: DetailsRe
     nowUs: session.playheadUs,
     cards: Object.fromEntries(held.map(({ id, detail }) => [id, detail])),
     wires,
-    arrows: held.flatMap(({ arrows }) => arrows.map((one) => ({ ...one, isFaulty: hasFault(session, one) }))),
+    arrows: arrowsOf(held).map((one) => ({ ...one, isFaulty: hasFault(session, one) })),
   };
 }
