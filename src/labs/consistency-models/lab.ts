@@ -1,4 +1,5 @@
 import type { ChartSeries, Lab, LabKnob, ScenarioNode } from '../../scenario/types';
+import { overview } from './diagram';
 import { experiments } from './experiments';
 import { presets } from './presets';
 
@@ -131,11 +132,7 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['c.model', 'c.means', 'c.writeRatio', 'c.keys'],
-  opening: {
-    cards: ['c', 'replicas'],
-    columns: [1, 1],
-    opened: [{ id: 'c', wide: 0.28, apart: 170 }, { id: 'replicas' }],
-  },
+  opening: overview,
   names: {
     keys: ['Auction: a bicycle', 'Auction: a guitar', 'Auction: a lamp'],
     words: { value: '€#', write: 'bid' },
@@ -164,6 +161,7 @@ export const lab: Lab = {
       file: 'patterns/consistency/token.ts',
       functions: ['requiredWrites', 'updateToken'],
     },
+    { title: 'Choosing a replica', file: 'patterns/consistency/routing.ts', functions: ['needsPrimary'] },
     { title: 'What each model guarantees', file: 'patterns/consistency/models.ts' },
     { title: 'Replica state', file: 'patterns/consistency/copy.ts' },
     { title: 'Checker: session guarantees', file: 'patterns/consistency/past.ts' },

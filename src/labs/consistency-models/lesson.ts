@@ -1,6 +1,9 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { overview } from './diagram';
+import { ownWritesMissed, readYourWrites, variants } from './variants';
 
 export const lesson: FixLesson = {
+  variants,
   opening: { 'c.model': 'eventual', 'c.moveRatio': 0, 'replicas.pullEveryMs': 1500 },
   invitation: {
     is: 'Each user bids at one replica. The others get the bid after a replication lag.',
@@ -17,12 +20,12 @@ export const lesson: FixLesson = {
         'Users bid at one replica, and reloaded from a lagging one. {#total reads} missed the user’s own bid.',
     },
   },
-  impact: { says: 'read-your-writes violations', metric: 'c.readYourWrites', stat: 'count' },
+  impact: ownWritesMissed,
   chart: { says: 'read-your-writes violations' },
   cure: {
     button: 'Guarantee read-your-writes',
     setting: 'read-your-writes',
-    knobs: { 'c.model': 'readYourWrites' },
+    knobs: readYourWrites.knobs,
     words: {
       before: 'without a token',
       now: 'with a token',
@@ -38,14 +41,7 @@ export const lesson: FixLesson = {
     words: {
       before: 'without a token',
       picture: {
-        opening: {
-          cards: ['c', 'replicas'],
-          columns: [1, 1],
-          opened: [
-            { id: 'c', wide: 0.28, apart: 170, shows: ['wait'] },
-            { id: 'replicas', shows: ['wait'] },
-          ],
-        },
+        opening: { ...overview, opened: overview.opened.map((card) => ({ ...card, shows: ['wait'] })) },
       },
       during:
         'A request waits until its replica has caught up. So far {#total request has|requests have} had to wait.',

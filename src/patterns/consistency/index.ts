@@ -8,5 +8,6 @@ export { GUARANTEES, PROMISES, promises, type Guarantee, type Model } from './mo
 export { createLasts, linksFor, type Entry, type Lasts, type Operation } from './operation';
 export type { Finding } from './past';
 export { hasApplied, includes, isNewer, type Place, type VersionVector, type Write } from './reach';
+export { isSessionModel, needsPrimary, sendsToken } from './routing';
 export { createToken, forgetOthers, requiredWrites, updateToken, type Token } from './token';
 export { tell } from './words';

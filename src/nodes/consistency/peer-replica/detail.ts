@@ -4,6 +4,7 @@ import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import { valueWords } from '../../serving/details/screen';
 import { lasting } from '../../serving/phrases';
+import { enforcementOf } from '../enforcement';
 import { PEER_REPLICA } from '../kinds';
 import { followedVisit, rankOf, writesOf, type Visit } from '../visit';
 
@@ -12,6 +13,19 @@ type Params = { group: string };
 /** So many writes are shown, up to those of the user. */
 const COLUMNS = 6;
 
+/** What the replica of the second operation did, which had to have the value `mine`. */
+function servingWords({ first, then, waitedUs, waitedForFirst }: Visit, mine: string, got: string): string[] {
+  if (then.kind === 'write')
+    return waitedForFirst
+      ? [`it held ${got} back until its dependency ${mine} came`, `${got} waited for ${mine}`]
+      : [`it applied ${got} only after its dependency ${mine}`, `${got} after ${mine}`];
+  if (waitedUs === 0) return [`returned ${got}`];
+  if (!waitedForFirst) return [`it waited to catch up, and then returned ${got}`, `waited, returned ${got}`];
+  const awaited =
+    first.kind === 'write' ? `your ${mine}, and only then replied` : `${mine}, which you had already read`;
+  return [`it waited for ${awaited}`, `waited for ${mine}`];
+}
+
 function noteOf({ node, names, shows }: Watched, visit: Visit, had: number, got: number): LogRow['note'] {
   const { first, then, isHarmed: isImpacted, waitedUs } = visit;
   const [mine, read] = [valueWords(names, had), got > 0 ? valueWords(names, got) : 'nothing'];
@@ -19,20 +33,19 @@ function noteOf({ node, names, shows }: Watched, visit: Visit, had: number, got:
     const words = [`returned ${read}: it did not have ${mine} yet`, `returned ${read}`];
     return { from: got || had, to: got || had, words, stress: 'hurts' };
   }
-  if (node.id === then.replica && node.id !== first.replica) {
-    const over = { from: got, to: got };
-    if (waitedUs === 0) return { ...over, words: [`returned ${read}`] };
-    if (shows.includes('wait'))
+  if (node.id === then.replica && (node.id !== first.replica || then.kind === 'write')) {
+    const over = { from: then.kind === 'write' || visit.waitedForFirst ? had : got, to: got };
+    if (visit.waitedForFirst && shows.includes('wait'))
       return {
         ...over,
         words: [`you waited ${lasting(waitedUs)} until ${mine} came`, 'you waited'],
         stress: 'warns',
       };
-    return { ...over, words: [`it waited for your ${mine}, and only then replied`, `waited for ${mine}`] };
+    return { ...over, words: servingWords(visit, mine, read) };
   }
   const words = [
     first.kind === 'write'
-      ? `your ${names.words?.write ?? 'write'} of ${mine} was saved here`
+      ? `${first.session === then.session ? 'your' : 'another user’s'} ${names.words?.write ?? 'write'} of ${mine} was saved here`
       : `you read ${mine} here`,
     `${mine} here`,
   ];
@@ -62,18 +75,29 @@ function log(seen: Watched<Params>): LogRows {
     const isRead = at === got && node.id === visit?.then.replica;
     const isFollowed = isRead || (at === had && node.id === visit?.first.replica);
     const read = visit?.isHarmed ? 'harm' : visit?.waitedUs ? waited : 'fresh';
-    const here = isRead ? read : isFollowed ? 'fresh' : 'settled';
+    const wasAwaited = at === had && node.id === visit?.then.replica && visit.waitedForFirst;
+    const here = isRead ? read : isFollowed ? 'fresh' : wasAwaited ? 'late' : 'settled';
     // The replica that answered is shown as it was then.
     const cameLater = visit?.isHarmed === true && node.id === visit.then.replica && at > got;
     const state = cameLater ? (at === had ? 'gap' : 'due') : stamp <= reach[site] ? here : 'due';
     return { at, text: valueWords(names, at), state, isFollowed };
   });
   const note = (visit && noteOf(seen, visit, had, got)) ?? noteOnMissing(entries);
-  return { is: 'log', form: 'row', group: params.group, rows: [{ entries, note }], most: COLUMNS };
+  const { primary, readsFromPrimary } = enforcementOf(seen);
+  const said = readsFromPrimary
+    ? { value: '', says: node.id === primary ? 'the primary' : 'gets no requests' }
+    : undefined;
+  return { is: 'log', form: 'row', group: params.group, rows: [{ entries, note, said }], most: COLUMNS };
+}
+
+function roleOf(seen: Watched): string {
+  const { primary, readsFromPrimary } = enforcementOf(seen);
+  if (seen.node.id !== primary) return 'a replica';
+  return readsFromPrimary ? 'serves all reads and writes' : 'primary: orders all writes';
 }
 
 export const detail = defineDetail({
   kind: PEER_REPLICA,
-  head: () => ({ setting: 'a replica', said: NO_NUMBER }),
+  head: (seen: Watched<Params>) => ({ setting: roleOf(seen), said: NO_NUMBER }),
   lasting: { log, wait: (seen: Watched<Params>) => (seen.shows.includes('wait') ? log(seen) : null) },
 });

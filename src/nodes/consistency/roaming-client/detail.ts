@@ -1,14 +1,23 @@
-/** The detail view of roaming clients: the phone of one user who writes a key and then reads it. */
+/** The detail view of roaming clients: the phone of one user who uses a key twice. */
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import { valueWords, type Screen } from '../../serving/details/screen';
 import { counted, lasting } from '../../serving/phrases';
+import { enforcementOf } from '../enforcement';
 import { ROAMING_CLIENT } from '../kinds';
-import { followedVisit, rankOf, writesOf } from '../visit';
+import { followedVisit, rankOf, writesOf, type Visit } from '../visit';
 
 type Clients = Watched<{ sessions: number }>;
 
-function shownOf(seen: Clients) {
+/** A visit with the values of its two operations, and the lab's word for a write. */
+type Shown = Visit & { had: string; got: string; noun: string };
+
+const UNAVAILABLE: Pick<Screen, 'items' | 'verdict'> = {
+  items: [{ form: 'hole', text: 'No reads or writes', small: 'both need the primary' }],
+  verdict: { text: 'Unavailable.', stress: 'hurts' },
+};
+
+function shownOf(seen: Clients): Shown | null {
   const visit = followedVisit(seen);
   if (visit?.client !== seen.node.id) return null;
   const writes = writesOf(seen.world, visit.then.key);
@@ -18,16 +27,31 @@ function shownOf(seen: Clients) {
   return { ...visit, had, got, noun: seen.names.words?.write ?? 'write' };
 }
 
+function goodVerdict({ first, then, had, got, noun }: Shown): string {
+  if (then.kind === 'write') return `${got} follows ${had}.`;
+  if (first.kind === 'read') return 'It did not go back.';
+  return `You see ${got !== had ? 'a newer' : first.session === then.session ? 'your' : 'their'} ${noun}.`;
+}
+
 function screen(seen: Clients): Screen {
   const [shown, who] = [shownOf(seen), `one of ${counted(seen.params.sessions, 'user')}`];
-  if (!shown) return { is: 'screen', title: 'Your data', of: '', who, items: [] };
+  if (!shown)
+    return {
+      is: 'screen',
+      title: 'Your data',
+      of: '',
+      who,
+      ...(enforcementOf(seen).isUnavailable ? UNAVAILABLE : { items: [] }),
+    };
   const { first, then, isHarmed: isImpacted, waitedUs, had, got, noun } = shown;
   const isSlow = waitedUs > 0 && seen.shows.includes('wait');
   const wrote = first.kind === 'write';
-  const [bad, good] = wrote
-    ? [`Your ${noun} is gone.`, `You see ${got === had ? 'your' : 'a newer'} ${noun}.`]
-    : ['It went back in time.', 'It did not go back.'];
-  const end = `from ${then.replica}`;
+  const whose = first.session === then.session ? 'Your' : 'Another user’s';
+  const bad = wrote ? `${whose} ${noun} is gone.` : 'It went back in time.';
+  const [next, end] =
+    then.kind === 'write'
+      ? [`Then you ${noun}`, `saved at ${then.replica}`]
+      : ['You reload', `from ${then.replica}`];
   return {
     is: 'screen',
     title: seen.names.keys?.[then.key] ?? `Key ${then.key}`,
@@ -36,17 +60,17 @@ function screen(seen: Clients): Screen {
     items: [
       {
         form: 'value',
-        small: wrote ? `Your ${noun}` : 'You read',
+        small: wrote ? `${whose} ${noun}` : 'You read',
         text: had,
         end: `${wrote ? 'saved at' : 'from'} ${first.replica}`,
         state: 'good',
       },
       ...(isSlow
-        ? [{ form: 'value', small: 'You reload, and wait', text: lasting(waitedUs), state: 'waits' } as const]
+        ? [{ form: 'value', small: `${next}, and wait`, text: lasting(waitedUs), state: 'waits' } as const]
         : []),
       {
         form: 'value',
-        small: isSlow ? 'Then you see' : 'You reload',
+        small: isSlow ? 'Then you see' : next,
         text: got,
         end,
         ...(isImpacted && { state: 'harm' }),
@@ -55,39 +79,59 @@ function screen(seen: Clients): Screen {
     verdict:
       isImpacted || isSlow
         ? { text: isImpacted ? bad : 'Correct, but slow.', stress: isImpacted ? 'hurts' : 'warns' }
-        : { text: good, stress: 'calm' },
+        : { text: goodVerdict(shown), stress: 'calm' },
   };
 }
 
+/** The second request, with what it requires of its replica. */
+function requestText({ first, then, isInToken, had, got, noun }: Shown, toPrimary?: boolean): string {
+  if (then.kind === 'write')
+    return `${noun} ${got}, depends on ${had}|${got} depends on ${had}|${got} after ${had}|${got}`;
+  const token = `token: ${first.kind === 'write' ? 'wrote' : 'read'} ${had}`;
+  if (isInToken) return `reload, ${token}|${token}|token ${had}|reload`;
+  return toPrimary ? 'reload at the primary|reload' : 'reload';
+}
+
 function arrows(seen: Clients): Arrow[] {
-  const shown = shownOf(seen);
-  if (!shown) return [];
-  const { client, first, then, isHarmed: isImpacted, waitedUs, had, got, noun } = shown;
-  const [reload, note] =
-    waitedUs > 0
-      ? [`reload, session token ${had}|token ${had}|reload`, `after ${lasting(waitedUs)}`]
-      : ['reload'];
+  const [shown, { primary, readsFromPrimary, isUnavailable }] = [shownOf(seen), enforcementOf(seen)];
+  if (!shown) {
+    const text = 'every read and write|all requests';
+    return isUnavailable && primary
+      ? [{ from: seen.node.id, to: primary, text, look: 'asks', fate: 'lost', sentUs: seen.nowUs }]
+      : [];
+  }
+  const { client, first, then, isHarmed: isImpacted, waitedUs, waitedForFirst, had, got, noun } = shown;
+  const note = waitedUs > 0 ? `after ${lasting(waitedUs)}` : undefined;
+  const [origin, response] = [first.place?.site ?? first.replica, then.kind === 'write' ? 'saved' : got];
+  const whose = first.session === then.session ? '' : 'another user’s ';
   const before: Arrow =
     first.kind === 'write'
-      ? { from: client, to: first.replica, text: `${noun} ${had}|${had}`, look: 'asks', order: 1 }
-      : { from: first.replica, to: client, text: had, look: 'answers', order: 1 };
+      ? { from: client, to: first.replica, text: `${whose}${noun} ${had}|${had}`, look: 'asks', order: 1 }
+      : { from: first.replica, to: client, text: `read ${had}|${had}`, look: 'answers', order: 1 };
   const copy: Arrow = {
-    from: first.replica,
+    from: origin,
     to: then.replica,
     text: `replication of ${had}|replicate ${had}`,
     look: 'asks',
-    across: 0.6,
+    across: 0.45,
     ...(isImpacted
       ? { fate: 'on-its-way', note: 'replication lag|lag' }
-      : { note: waitedUs > 0 ? `lag: waited ${lasting(waitedUs)}|came late` : 'came in time' }),
+      : { note: waitedForFirst ? `lag: waited ${lasting(waitedUs)}|came late` : 'came in time' }),
   };
   // A newer write can answer the read, although this one has not arrived.
-  const isCopyKnown = isImpacted || waitedUs > 0 || got === had;
+  const isCopyKnown = isImpacted || shown.isInToken || got === had;
   return [
     before,
-    { from: client, to: then.replica, text: reload, look: 'asks', order: 2 },
-    { from: then.replica, to: client, text: got, look: isImpacted ? 'wrong' : 'answers', note, order: 3 },
-    ...(first.kind === 'write' && first.replica !== then.replica && isCopyKnown ? [copy] : []),
+    { from: client, to: then.replica, text: requestText(shown, readsFromPrimary), look: 'asks', order: 2 },
+    {
+      from: then.replica,
+      to: client,
+      text: response,
+      look: isImpacted ? 'wrong' : 'answers',
+      note,
+      order: 3,
+    },
+    ...(![origin, first.replica].includes(then.replica) && isCopyKnown ? [copy] : []),
   ];
 }
 

@@ -8,8 +8,11 @@ import {
   createToken,
   forgetOthers,
   GUARANTEES,
+  isSessionModel,
+  needsPrimary,
   requiredWrites,
   promises,
+  sendsToken,
   updateToken,
   type Token,
 } from '../../../patterns/consistency/index';
@@ -75,18 +78,6 @@ function begin(
   });
 }
 
-/** Tells whether only the first replica can serve the operation. */
-function needsPrimary({ params }: ClientContext, kind: 'read' | 'write'): boolean {
-  const { model, means } = params;
-  if (model === 'linearizable' || (model === 'sequential' && kind === 'write')) return true;
-  return isOfSessions(params) && means === 'primary';
-}
-
-/** Tells whether the model gives guarantees to each session separately. These can be implemented in several ways. */
-function isOfSessions({ model }: ClientContext['params']): boolean {
-  return model !== 'eventual' && model !== 'bounded' && model !== 'sequential' && model !== 'linearizable';
-}
-
 function replicaFor(
   ctx: ClientContext,
   { replicas, avoided }: RoamingClientState,
@@ -94,10 +85,10 @@ function replicaFor(
   kind: 'read' | 'write',
 ): string {
   const all = askable(ctx, ctx.params.to);
-  if (needsPrimary(ctx, kind)) return all[0];
+  if (needsPrimary(ctx.params.model, ctx.params.means, kind)) return all[0];
   const choice = thoseWhoAnswer(avoided, all, ctx.nowUs);
   const last = replicas.get(place);
-  const stays = ctx.params.means === 'sticky' && isOfSessions(ctx.params);
+  const stays = ctx.params.means === 'sticky' && isSessionModel(ctx.params.model);
   const isThere = last !== undefined && choice.includes(last);
   if (isThere && (stays || ctx.uniform('moves') >= ctx.params.moveRatio)) return last;
   const others = choice.filter((id) => id !== last);
@@ -116,7 +107,7 @@ function askOf(
   const { key, kind } = operation;
   const token = tokenOf(tokens, place);
   if (params.remembersOneKey) forgetOthers(token, key);
-  const carries = params.model === 'sequential' || (isOfSessions(params) && params.means === 'token');
+  const carries = sendsToken(params.model, params.means);
   const needs = carries ? requiredWrites(params.model, token, kind === 'read' ? 'read' : 'write') : {};
   if (kind !== 'read') return { key, needs, value: operation.value };
   return params.model === 'bounded' ? { key, needs, withinUs: params.boundMs * US_PER_MS } : { key, needs };

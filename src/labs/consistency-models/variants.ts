@@ -1,0 +1,87 @@
+import type { Counted } from '../../scenario/lesson';
+import type { Opening } from '../../scenario/types';
+import type { Variant, Variants } from '../../scenario/variants';
+import { overview } from './diagram';
+
+const primaryOnly: Opening = {
+  ...overview,
+  unused: [
+    ['c', 's2'],
+    ['c', 's3'],
+  ],
+};
+
+export const ownWritesMissed: Counted = {
+  says: 'read-your-writes violations',
+  metric: 'c.readYourWrites',
+  stat: 'count',
+};
+
+/** Sticky sessions select no variant, because they lose the guarantee with their replica. */
+function sessionModel(model: string): Pick<Variant, 'knobs' | 'when' | 'code'> {
+  return {
+    knobs: { 'c.model': model },
+    when: { 'c.model': model, 'c.means': ['token', 'primary'] },
+    code: ['hasApplied', 'requiredWrites', 'updateToken', 'needsPrimary'],
+  };
+}
+
+const eventual: Variant = {
+  id: 'eventual',
+  title: 'Eventual',
+  summary: 'Any replica responds at once with what it has, and the replicas converge later.',
+  keywords: ['eventual consistency'],
+  knobs: {},
+  when: { 'c.model': 'eventual' },
+  figure: ownWritesMissed,
+};
+
+export const readYourWrites: Variant = {
+  ...sessionModel('readYourWrites'),
+  id: 'read-your-writes',
+  title: 'Read-your-writes',
+  summary: 'A read is served only by a replica that has the user’s own writes.',
+  keywords: ['read-after-write consistency'],
+  figure: ownWritesMissed,
+};
+
+const monotonicReads: Variant = {
+  ...sessionModel('monotonicReads'),
+  id: 'monotonic-reads',
+  title: 'Monotonic reads',
+  summary: 'A read is served only by a replica that has everything that the user has read before.',
+  figure: { says: 'reads that went back in time', metric: 'c.monotonicReads', stat: 'count' },
+};
+
+const causal: Variant = {
+  ...sessionModel('causal'),
+  id: 'causal',
+  title: 'Causal',
+  summary:
+    'Each read or write depends on all that its user has read or written, and replicas apply that first.',
+  keywords: ['causal consistency'],
+  figure: { says: 'causality violations', metric: 'c.brokenPromises', stat: 'count' },
+};
+
+const strong: Variant = {
+  id: 'strong',
+  title: 'Strong (linearizable)',
+  summary: 'The primary serves every request, so a read sees all writes that finished before it began.',
+  keywords: ['strong consistency', 'linearizability'],
+  knobs: { 'c.model': 'linearizable' },
+  diagram: primaryOnly,
+  fault: { button: 'Crash the primary', inputs: ['0s crash s1'] },
+  code: ['needsPrimary'],
+};
+
+export const variants: Variants = {
+  title: 'Model',
+  list: [eventual, readYourWrites, monotonicReads, causal, strong],
+  figure: { says: 'stale reads', metric: 'c.newest', stat: 'count' },
+  diagrams: [
+    {
+      when: { 'c.means': 'primary', 'c.model': ['readYourWrites', 'monotonicReads', 'causal'] },
+      diagram: primaryOnly,
+    },
+  ],
+};
