@@ -127,18 +127,6 @@ export const lab: Lab = {
       knobs: { 'dbs.waitsFor': 'none', 'dbs.shipEveryMs': 0 },
     },
     {
-      id: 'semi-synchronous',
-      title: 'Semi-synchronous',
-      help: 'A write waits for one of the two replicas, and both must respond before one of them is promoted.',
-      knobs: { 'dbs.waitsFor': 'some', 'dbs.shipEveryMs': 0, 'witness.answers': 2 },
-    },
-    {
-      id: 'synchronous',
-      title: 'Synchronous',
-      help: 'A write waits for both replicas. No write is lost, but none is accepted while one replica is down.',
-      knobs: { 'dbs.waitsFor': 'all', 'dbs.shipEveryMs': 0 },
-    },
-    {
       id: 'not-fenced',
       title: 'Without self-fencing',
       help: 'A stale primary continues after its lease expires, and the witness does not wait for the expiry.',
@@ -198,10 +186,10 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'waitsForReplicasMs', of: 'dbs', stat: 'mean' }],
     },
   ],
-  mainKnobs: ['dbs.waitsFor', 'dbs.shipEveryMs', 'witness.leaseMs'],
+  mainKnobs: ['dbs.waitsFor', 'apps.readsFrom', 'dbs.shipEveryMs', 'witness.leaseMs'],
   opening: {
-    cards: ['app1', 'witness', 'dbs'],
-    columns: [2, 1],
+    cards: ['app1', 'witness', 'db2', 'db1', 'db3'],
+    columns: [2, 3],
     opened: [{ id: 'app1', wide: 0.3 }, { id: 'dbs' }],
   },
   names: { words: { title: 'Your address', value: '# Mill Lane' } },

@@ -1,11 +1,21 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { semiSynchronous, variants } from './variants';
 
 export const lesson: FixLesson = {
+  variants,
   picture: {
     opening: {
-      cards: ['app1', 'dbs'],
-      columns: [1, 1],
-      opened: [{ id: 'app1', wide: 0.3, apart: 170 }, { id: 'dbs' }],
+      // Arrows join only neighbours, so the primary stands between its replicas.
+      cards: ['apps', 'users', 'db2', 'db1', 'db3'],
+      columns: [2, 3],
+      folded: ['users'],
+      opened: [
+        { id: 'apps', asOne: true, wide: 0.3, apart: 190 },
+        { id: 'db1' },
+        { id: 'db2' },
+        // It is higher, so that a level arrow from the phone reaches it in a low window.
+        { id: 'db3', high: 1.1 },
+      ],
     },
   },
   invitation: {
@@ -31,7 +41,7 @@ export const lesson: FixLesson = {
   cure: {
     button: 'Replicate semi-synchronously',
     setting: 'a replica’s ack',
-    knobs: { 'dbs.waitsFor': 'some', 'dbs.shipEveryMs': 0, 'witness.answers': 2 },
+    knobs: semiSynchronous.knobs,
     words: {
       before: 'with async',
       now: 'with semi-sync',

@@ -1,13 +1,25 @@
 /** The detail view of a router: the phone of one user who has saved something, and what the primary has of it. */
-import type { Entry } from '../../../patterns/replication/index';
+import { entryAt, type Entry } from '../../../patterns/replication/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
+import { areConnected } from '../../serving/details/reach';
 import { valueWords, type Screen, type ScreenItem } from '../../serving/details/screen';
-import { lasting } from '../../serving/phrases';
-import { copiesOf, entriesOf, numberOf, type Copies } from '../copies-seen';
+import { answerOf, sentOf } from '../../serving/details/sent';
+import { counted, lasting } from '../../serving/phrases';
+import { acksOf, type BlockedWrite } from '../acks';
+import { copiesOf, entriesOf, numberOf, type Copies, type Copy } from '../copies-seen';
 import { followedWrite, SEARCHED, type Saved } from '../saved-write';
 
 type Router = Watched<{ replicas: string }>;
+
+interface Example {
+  copies: Copies;
+  write: Saved | BlockedWrite;
+  number: number;
+}
+
+/** A database that has served a read within so many real seconds has an arrow for reads. */
+const READS_SEC = 2;
 
 function outcomeOf(seen: Router, copies: Copies, saved: Saved): Pick<Screen, 'items' | 'verdict'> {
   const { entry, copy, askedUs, toldUs, waitedUs } = saved;
@@ -27,13 +39,13 @@ function outcomeOf(seen: Router, copies: Copies, saved: Saved): Pick<Screen, 'it
     const items = [first, { ...told, small, end: 'your change' }];
     return { items, verdict: { text: 'Your change is safe.', stress: 'calm' } };
   }
-  if (waitedUs > 0) {
+  if (saved.ackedBy.length > 0) {
     const time: ScreenItem = {
       form: 'value',
       small: 'Saving took',
       text: lasting(tookUs),
       waited: waitedUs / tookUs,
-      end: `${lasting(waitedUs)} of it for the replica`,
+      end: `${lasting(waitedUs)} of it for ${counted(saved.ackedBy.length, 'ack')}`,
       state: 'waits',
     };
     return {
@@ -46,48 +58,79 @@ function outcomeOf(seen: Router, copies: Copies, saved: Saved): Pick<Screen, 'it
   return { items: [first], verdict: { text, stress: length > 1 ? 'calm' : 'warns' } };
 }
 
-function caseOf(seen: Router): { copies: Copies; saved: Saved; number: number } | undefined {
+function caseOf(seen: Router): Example | undefined {
   const copies = copiesOf(seen.world, seen.params.replicas);
-  const saved = copies && followedWrite(seen, copies);
-  return saved ? { copies, saved, number: numberOf(copies, saved.copy, saved.entry) } : undefined;
+  const write = copies && followedWrite(seen, copies);
+  return write ? { copies, write, number: numberOf(copies, write.copy, write.entry) } : undefined;
+}
+
+function contentOf(seen: Router, { copies, write, number }: Example): Pick<Screen, 'items' | 'verdict'> {
+  if ('toldUs' in write) return outcomeOf(seen, copies, write);
+  const { needed } = acksOf(seen, copies, write.copy);
+  const small = `${write.ackedBy.length} of ${counted(needed, 'ack')}`;
+  return {
+    items: [
+      { form: 'value', small: 'You wrote', text: valueWords(seen.names, number) },
+      { form: 'hole', text: write.hasTimedOut ? 'Timed out' : 'Saving…', small, state: 'waits' },
+    ],
+    verdict: { text: 'It is not confirmed.', stress: 'hurts' },
+  };
 }
 
 function screen(seen: Router): Screen {
   const one = caseOf(seen);
-  const outcome = one ? outcomeOf(seen, one.copies, one.saved) : { items: [] };
-  return { is: 'screen', title: seen.names.words?.title ?? 'Your data', of: '', who: 'one user', ...outcome };
+  const content = one ? contentOf(seen, one) : { items: [] };
+  return { is: 'screen', title: seen.names.words?.title ?? 'Your data', of: '', who: 'one user', ...content };
 }
 
-/** The way of the write from its primary to the next copy. */
-function copyingOf({ all, primary }: Copies, { copy, entry, waitedUs }: Saved, number: number): Arrow[] {
-  const other = copy === primary ? all.find((one) => one !== copy && one.kept >= entry.index) : primary;
-  if (!other) return [];
-  const sent = { from: copy.id, to: other.id, text: `replicate ${number}`, across: 0.3 };
+/** The way of the write from its primary to one replica, and the ack if the primary has waited for it. */
+function copyingOf({ world }: Router, { write, number }: Example, other: Copy): Arrow[] {
+  const { copy, entry, ackedBy } = write;
+  const sent: Arrow = { from: copy.id, to: other.id, text: `replicate ${number}`, look: 'asks', across: 0.2 };
+  const isSaved = 'toldUs' in write;
+  if (ackedBy.includes(other.id)) {
+    const note = isSaved ? `after ${lasting(write.waitedUs)}` : undefined;
+    return [sent, { from: other.id, to: copy.id, text: `ack ${number}`, look: 'repeat', across: 0.55, note }];
+  }
+  const unawaited = ackedBy.length > 0 ? 'this ack is not awaited|not awaited' : 'after “saved”';
+  const note = isSaved ? unawaited : 'no ack: the write waits for it|no ack';
+  if (entryAt(other.disk.store, entry.index)?.value === entry.value) return [{ ...sent, note }];
   if (entry.index > copy.kept)
-    return [
-      { ...sent, text: `${number} was never replicated|not sent`, look: 'wrong', fate: 'lost', across: 0.5 },
-    ];
-  const confirmed: Arrow = { from: other.id, to: copy.id, text: `ack ${number}`, look: 'answers' };
-  return waitedUs > 0
-    ? [
-        { ...sent, look: 'asks' },
-        { ...confirmed, look: 'repeat', across: 0.5, note: `after ${lasting(waitedUs)}` },
-      ]
-    : [{ ...sent, look: 'asks', note: 'after “saved”' }];
+    return [{ ...sent, text: `${number} was never replicated|not sent`, look: 'wrong', fate: 'lost' }];
+  if (!copy.isUp) return [{ ...sent, text: `${number} is not replicated|not sent`, fate: 'lost' }];
+  return [{ ...sent, note, fate: areConnected(world, copy.id, other.id) ? 'on-its-way' : 'lost' }];
+}
+
+function writeArrows(seen: Router, example: Example): Arrow[] {
+  const { copies, write, number } = example;
+  const [user, primary, acks] = [seen.node.id, write.copy.id, write.ackedBy.length];
+  const text = `saved ${acks > 0 ? `after ${counted(acks, 'ack')}` : 'at once'}|saved`;
+  const look = write.entry.index > write.copy.kept ? 'wrong' : 'answers';
+  return [
+    { from: user, to: primary, text: `${valueWords(seen.names, number)}|${number}`, look: 'asks' },
+    ...('toldUs' in write ? [{ from: primary, to: user, text, look } as const] : []),
+    ...copies.all.flatMap((other) => (other === write.copy ? [] : copyingOf(seen, example, other))),
+  ];
+}
+
+/** An arrow to each database that serves reads. Reads from before the last input may have followed another setting. */
+function readArrows(seen: Router): Arrow[] {
+  const { node, world, nowUs, secondUs, troubleUs } = seen;
+  const fromUs = Math.max(troubleUs ?? 0, nowUs - READS_SEC * secondUs);
+  const servers = sentOf(seen).flatMap((sent) => {
+    const { type, from, to, sentAtUs } = sent.message;
+    const isOwn = type === 'read' && from === node.id && sentAtUs >= fromUs;
+    return isOwn && answerOf(sent)?.status === 'completed' ? to : [];
+  });
+  return seen
+    .named(seen.params.replicas)
+    .filter(({ id }) => servers.includes(id) && areConnected(world, node.id, id))
+    .map(({ id }) => ({ from: node.id, to: id, text: 'reads', look: 'asks' }));
 }
 
 function arrows(seen: Router): Arrow[] {
   const one = caseOf(seen);
-  if (!one) return [];
-  const { copies, saved, number } = one;
-  const [user, primary] = [seen.node.id, saved.copy.id];
-  const note = saved.waitedUs > 0 ? 'after the ack|later' : 'before any ack|at once';
-  const look = saved.entry.index > saved.copy.kept ? 'wrong' : 'answers';
-  return [
-    { from: user, to: primary, text: `${valueWords(seen.names, number)}|${number}`, look: 'asks' },
-    { from: primary, to: user, text: 'saved', look, note },
-    ...copyingOf(copies, saved, number),
-  ];
+  return [...readArrows(seen), ...(one ? writeArrows(seen, one) : [])];
 }
 
 function follows(seen: Router): string | undefined {

@@ -1,11 +1,12 @@
 /** The detail view of a replica: its log, in the same columns as those of its group. */
-import { US_PER_MS } from '../../../kernel/index';
+import { stateOf as nodeStateOf, US_PER_MS } from '../../../kernel/index';
 import { lastIndex, type Entry } from '../../../patterns/replication/index';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import { areConnected } from '../../serving/details/reach';
 import { lasting } from '../../serving/phrases';
+import { acksOf } from '../acks';
 import { copiesOf, entriesOf, numberOf, tailOf, type Copies, type Copy } from '../copies-seen';
 import { REPLICA } from '../kinds';
 import { followedWrite } from '../saved-write';
@@ -20,7 +21,8 @@ const WINDOW = { newest: 120, around: 12 };
 
 /** So many of the last entries of a replaced primary stay in sight. */
 const KEPT_COLUMNS = 6;
-const WAITS = ['replicate, then “saved”', 'waits for an ack'];
+const WAITS = ['replicate, then “saved”', 'acks first'];
+const UNCONFIRMED = ['waiting for an ack', 'waiting'];
 
 function shownOf(copy: Copy, { primary, former, fork }: Copies): Entry[] {
   const [last, end] = [lastIndex(primary.disk.store), (former ?? fork).kept];
@@ -59,7 +61,7 @@ function noteOf(entries: readonly LogEntry[], own: Copy, { primary, former }: Co
     noteOver(entries, 'harm', ['users were told “saved”'], 'hurts') ??
     noteOver(entries, 'gap', ['not replicated'], 'hurts') ??
     (hasAll ? { from: saved - 2, to: saved, words: ['has every acknowledged write'] } : undefined) ??
-    noteOver(entries, 'tentative', own === primary && own.isUp ? WAITS : ['never acked']) ??
+    noteOver(entries, 'tentative', own === primary && own.isUp ? UNCONFIRMED : ['never acked']) ??
     noteOver(entries, 'fresh', ['acked, not yet replicated', 'not yet sent'], 'warns')
   );
 }
@@ -90,11 +92,14 @@ function log(seen: Watched<Params>): LogRows | null {
   // The same number of columns with and without lost writes, so that a fix moves no entry.
   const before = Array.from({ length: KEPT_COLUMNS - tail.length }, (_, i) => end - i);
   const keep = copies.former || tail.length > 0 ? [...tail, ...before] : [];
+  const leads = own === copies.primary && own.isUp;
   const hasWaited =
-    saved?.copy === own && own === copies.primary && own.isUp && !copies.former && saved.waitedUs > 0;
+    leads && !copies.former && saved?.copy === own && 'toldUs' in saved && saved.ackedBy.length > 0;
   const note =
     hasWaited && followed ? { from: followed, to: followed, words: WAITS } : noteOf(entries, own, copies);
-  const row = { entries, said: labelledValueOf(seen, own, copies), note };
+  const acks = acksOf(seen, copies, own);
+  const needsAcks = leads && acks.needed > 0 && !nodeStateOf(node, REPLICA)?.alone;
+  const row = { entries, note, ...(needsAcks ? { acks } : { said: labelledValueOf(seen, own, copies) }) };
   return { is: 'log', form: 'row', group: params.group, rows: [row], keep };
 }
 
@@ -107,8 +112,10 @@ function head({ state, params }: Seen<ReplicaState, Params>): Pick<CardDetail, '
       setting: params.shipEveryMs > 0 ? `${role}: ships its log every ${every}` : role,
       said: NO_NUMBER,
     };
+  const first = params.waitsForCount === 1 ? 'the first ack' : `${params.waitsForCount} acks`;
+  const awaited = params.waitsFor === 'all' ? 'every replica’s ack' : first;
   return {
-    setting: `${role}: waits for a replica’s ack`,
+    setting: `${role}: ${state.alone ? 'fell back to async' : `waits for ${awaited}`}`,
     said: NO_NUMBER,
   };
 }

@@ -35,6 +35,8 @@ export type LogRow = {
   empty?: string;
   /** It stands at the right: `2`, `behind`. */
   said?: LabelledValue;
+  /** In place of `said`: of `size` replicas, how many can acknowledge a write, and how many have to. */
+  acks?: { size: number; reached: number; needed: number };
   /** A bracket below some positions, with its words from the longest to the shortest. */
   note?: { from: number; to: number; words: readonly string[]; stress?: Stress };
   /** The sets that its entries belong to, as named loops that overlap around them. A `gap` is dashed. */

@@ -31,15 +31,15 @@ type Step = Awaited<ReturnType<typeof stepOf>>;
 
 const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> = {
   replication: (broken, cured, price) => {
-    expect([broken, cured, price].flatMap(({ verdicts }) => verdicts)).toEqual([
+    expect([broken, cured, price].map(({ of }) => of('screen', 'apps')[0].verdict?.text)).toEqual([
       'Your change is gone.',
       'Your change is safe.',
       'Safe, but slower.',
     ]);
-    expect([broken.fates, cured.fates]).toEqual([['lost'], []]);
+    expect([broken.fates, cured.fates]).toEqual([['lost', 'lost'], []]);
     expect(broken.rows[0].said?.value).toBe(broken.count('lostWrites'));
     const waited = price.phones[0].items[1].end?.split(' of ')[0];
-    expect(price.arrows.at(-1)?.note).toBe(`after ${String(waited)}`);
+    expect(price.arrows.find(({ text }) => text.startsWith('ack'))?.note).toBe(`after ${String(waited)}`);
   },
   cap: (broken, cured, price) => {
     expect(broken.verdicts.toSorted()).toEqual(['You see a stale price.', 'Your change is saved.']);

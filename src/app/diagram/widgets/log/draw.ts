@@ -48,13 +48,14 @@ function describeList({ name = 'A list', above, off, below, said, entries, empty
 }
 
 function describeRows({ rows }: Rows): string[] {
-  const heads = rows.map(({ name = 'A log', off, said, note, loops }) =>
+  const heads = rows.map(({ name = 'A log', off, said, acks, note, loops }) =>
     joined([
       name,
       off?.[0],
       firstWording(loops?.left?.text),
       firstWording(loops?.right?.text),
       said && labelledValueText(said),
+      acks && `a write needs acks from ${acks.needed} of ${acks.size} replicas, ${acks.reached} reachable`,
       note?.words[0],
     ]),
   );

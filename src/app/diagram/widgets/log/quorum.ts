@@ -3,7 +3,7 @@ import type { Box } from '../../canvas/geometry';
 import { cross, tick } from '../icons';
 import { box, disc, text, type Mark } from '../marks';
 import { fitText } from '../text';
-import type { List } from './cell';
+import type { List, Rows } from './cell';
 
 const PITCH = 25;
 
@@ -29,5 +29,21 @@ export function quorumMarks(
       width - end - 4,
       { ink, isBold: true },
     ),
+  ];
+}
+
+/** The same in the narrow space beside a row, with the words below the replicas. */
+export function ackMarks(acks: NonNullable<Rows['rows'][number]['acks']>, room: Box): Mark[] {
+  const { size, reached, needed } = acks;
+  const [width, middle] = [size * PITCH + 2, room.x + room.width / 2];
+  const loop = { x: middle - width / 2, y: room.y, width, height: PITCH - 1 };
+  const fits = width <= room.width && room.height >= loop.height;
+  const y = room.y + (fits ? PITCH + 8 : room.height / 2);
+  const style = { size: 12, ink: reached >= needed ? 'ok' : 'warn', isBold: true, align: 'middle' } as const;
+  return [
+    ...(fits ? quorumMarks({ ...acks, believed: reached }, loop) : []),
+    ...(y + 7 <= room.y + room.height
+      ? fitText([`needs ${needed}`], { x: middle, y }, room.width, style)
+      : []),
   ];
 }

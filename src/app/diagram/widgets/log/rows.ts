@@ -9,6 +9,7 @@ import { fitText, paragraph, STRESS_INK } from '../text';
 import { cellOf, disabledPlaceholder, RING_OFFSET, type Entry, type Rows } from './cell';
 import { columnsFor, isFold, MAX_COLUMNS, type Column } from './columns';
 import { drawLoops } from './loops';
+import { ackMarks } from './quorum';
 
 type Row = Rows['rows'][number];
 
@@ -61,7 +62,7 @@ function gridOf(logs: readonly Rows[], width: number): Grid {
   const entries = rows.flatMap((row) => row.entries);
   const nameWidth = Math.max(0, ...rows.map(({ name }) => (name ? widthOf(name, NAME) + 10 : 0)));
   const left = RING_OFFSET + 1 + nameWidth;
-  const room = width - left - RING_OFFSET - (rows.some(({ said }) => said) ? VALUE_WIDTH : 0);
+  const room = width - left - RING_OFFSET - (rows.some(({ said, acks }) => said ?? acks) ? VALUE_WIDTH : 0);
   const maxColumns = Math.min(...logs.map((one) => one.most ?? MAX_COLUMNS));
   const size = width < Math.min(WIDE, 180 * maxColumns) ? 13 : 16;
   const widest = Math.max(
@@ -243,11 +244,18 @@ export function drawRows(log: Rows, context: DrawContext<WidgetData<'log'>>): Ma
   const height = Math.min(HEIGHT.most, pitch - RING_OFFSET - noteHeight - padding);
   if (height < 14) return [];
   const top = Math.max(RING_OFFSET, Math.min((pitch - height) / 2, pitch - height - noteHeight - padding));
+  const side = {
+    x: context.width - VALUE_WIDTH + 4,
+    y: 0,
+    width: VALUE_WIDTH - 4,
+    height: height + noteHeight,
+  };
   return rows.map((row, i) =>
     group(i, { x: 0, y: i * pitch + top }, [
       ...rowMarks(row, grid, height, context.width),
+      ...(row.acks ? ackMarks(row.acks, side) : []),
       ...bookmarkMarks(log, row, grid, height),
-      ...(noteHeight === NOTE_HEIGHT ? noteMarks(row, grid, height, context.width) : []),
+      ...(noteHeight === NOTE_HEIGHT ? noteMarks(row, grid, height, row.acks ? side.x : context.width) : []),
     ]),
   );
 }

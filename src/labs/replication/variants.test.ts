@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest';
+import { loadDetails } from '../../nodes/details';
+import { viewOfDetails, type DetailsView } from '../../run/cards/details';
+import { runViewOf } from '../../run/metrics/view';
+import type { Session } from '../../run/session';
+import { openLab } from '../testing/open-lab';
+import { playVariant } from '../testing/variants';
+import { lesson } from './lesson';
+import { variants } from './variants';
+
+const { lab } = await openLab('replication');
+await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
+
+function detailsOf(session: Session): DetailsView {
+  return viewOfDetails(session, { cards: ['app1', 'db1'].map((id) => ({ id })), names: {} });
+}
+
+/** The other ends of the arrows whose label begins with a word. */
+function endsOf(session: Session, word: string, end: 'from' | 'to'): string[] {
+  return detailsOf(session).arrows.flatMap((arrow) => (arrow.text.startsWith(word) ? arrow[end] : []));
+}
+
+describe('the replication modes', () => {
+  it.each([1, 2, 3])('trade lost writes for latency and availability (seed %i)', (seed) => {
+    const [async, semi, sync] = variants.list.map(({ id }) => {
+      const { session, atUs } = playVariant(lab, lesson, id, { seed, fault: { inputs: ['0s crash db3'] } });
+      const [run, atSec] = [runViewOf(session), atUs / 1e6];
+      return {
+        lost: playVariant(lab, lesson, id, { seed, fault: lesson.break }).value,
+        waitMs: run.mean('db1.waitsForReplicasMs', 0, atSec),
+        goesOn: run.count('writesAcknowledged', atSec + 1) > 0,
+      };
+    });
+    expect(async.lost).toBeGreaterThan(0);
+    expect([async, semi, sync]).toMatchObject([
+      { waitMs: 0, goesOn: true },
+      { lost: 0, goesOn: true },
+      { lost: 0, goesOn: false },
+    ]);
+    expect(Math.min(semi.waitMs, sync.waitMs)).toBeGreaterThan(100);
+  });
+
+  it.each(variants.list)('draw only the acks of the new mode after a switch from $id', ({ id }) => {
+    for (const [needed, mode] of ['none', 'some', 'all'].entries()) {
+      const fault = { inputs: [`0s set dbs.waitsFor ${mode}`, '0s set dbs.shipEveryMs 0'] };
+      const { session } = playVariant(lab, lesson, id, { fault, figure: { toSec: 0.1 } });
+      const counts = Array.from({ length: 6 }, () => {
+        session.advance(session.playheadUs + 250_000);
+        return endsOf(session, 'saved', 'to').map(() => endsOf(session, 'ack', 'from').length);
+      });
+      expect(new Set(counts.flat())).toEqual(new Set([needed]));
+    }
+  });
+
+  it.each([
+    ['semi-synchronous', 1, ['app1']],
+    ['synchronous', 2, []],
+  ])('draw the missing ack of a crashed replica: %s', (id, needed, told) => {
+    const { session } = playVariant(lab, lesson, id, { fault: { inputs: ['0s crash db3'] } });
+    const { cards, arrows } = detailsOf(session);
+    expect(cards.db1?.widgets).toMatchObject([{ rows: [{ acks: { size: 2, reached: 1, needed } }] }]);
+    expect(arrows.filter(({ fate }) => fate)).toMatchObject([{ to: 'db3', fate: 'lost' }]);
+    expect([endsOf(session, 'ack', 'from'), endsOf(session, 'saved', 'to')]).toEqual([['db2'], told]);
+  });
+
+  it.each([
+    ['replicas', ['db2', 'db3']],
+    ['primary', ['db1']],
+  ])('draw reads from the %s', (setting, servers) => {
+    const fault = { inputs: [`0s set apps.readsFrom ${setting}`] };
+    const { session } = playVariant(lab, lesson, 'asynchronous', { fault, figure: { toSec: 1.5 } });
+    expect(endsOf(session, 'reads', 'to')).toEqual(servers);
+  });
+});
