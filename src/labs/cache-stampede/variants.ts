@@ -84,6 +84,7 @@ export const variants: Variants = {
       fault: {
         button: 'Force a cold start',
         inputs: [
+          '0s..8s set clients.keys 8',
           '0s..3.2s spike clients 0',
           ...[1, 2, 3].map((n) => `0s..0.4s kill app${n}`),
           '0s do cache empty',
