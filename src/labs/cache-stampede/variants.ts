@@ -23,6 +23,7 @@ export const lock: Variant = {
   keywords: ['mutex'],
   knobs: { 'apps.loading': 'lock' },
   when: { ...UNMIXED, 'apps.loading': 'lock' },
+  fault: slowReload,
   code: ['chooseLoader'],
 };
 

@@ -126,7 +126,7 @@ export function slotMarks(slot: Slot, size: Size): Mark[] {
   const { width, height } = size;
   const { paint, ink } = SLOT_STYLES[slot.state];
   const body = box(around(ORIGIN, width - 2, height - 2), Math.min(10, height / 4), paint);
-  if (!slot.hasLock || width < 260 || height < 56) return [body, ...contentOf(slot, size)];
+  if (!slot.hasLock || width < 160 || height < 56) return [body, ...contentOf(slot, size)];
   const content = group(
     'content',
     { x: PADLOCK_WIDTH / 2, y: 0 },
