@@ -93,7 +93,7 @@ function noteOf(seen: Stage): Remark {
     params.itemKb > 0 && params.memoryMb > 0 ? 'if this goes on, it runs out of memory' : 'no backpressure';
   const isFilling = level > params.bound && count('requests.arrived', secondUs) > 0;
   if (params.policy === 'unbounded') return isFilling ? remark('hurts', danger) : remark('calm');
-  if (isRejecting(seen)) return remark('warns', 'buffer full: new items are rejected');
+  if (isRejecting(seen)) return remark('warns', 'items that do not fit are rejected');
   const pushesBack =
     params.policy === 'credits'
       ? state.publishers.size > 0 && level >= 0.7 * params.bound
@@ -135,7 +135,7 @@ function buffer(seen: Stage): Vessel {
   const waiting = items.slice(first, first + MOST_ITEMS).filter((item) => item !== null);
   const isNextDown = seen.named(params.downstream).some(({ up }) => !up);
   const isNextFull = seen.named(params.downstream).some(hasWaitingSenders);
-  const isHeld = blocked >= params.workers;
+  const isHeld = blocked >= params.workers && (isNextDown || seen.count('worked', seen.secondUs) === 0);
   // Any other blocked worker only waits for the receipt of its item.
   const isBlocked = (worker: number): boolean =>
     isHeld ||
@@ -188,7 +188,8 @@ function arrows(seen: Watched<StageContext['params']>): Arrow[] {
   if (isRejecting(seen)) return [item, { ...back, text: 'rejected', look: 'repeat' }];
   const isHeld = (stateOf(sender, STAGE)?.outgoing.length ?? 0) > 0;
   const grantsCredits = params.policy === 'credits' && sender.kind === STAGE;
-  if (isHeld && grantsCredits) return [item, { ...back, text: 'no credits: wait|0 credits', look: 'repeat' }];
+  if (isHeld && grantsCredits && stateOf(node, STAGE)?.buffer.reserved === 0)
+    return [item, { ...back, text: 'no credits: wait|0 credits', look: 'repeat' }];
   if (hasWaitingSenders(node)) return [item, { ...back, text: 'full: wait|wait', look: 'repeat' }];
   if (entry.atUs < nowUs - IDLE_SEC * secondUs) return [];
   if (grantsCredits) return [item, { ...back, text: 'request(n)|credits', look: 'note' }];
