@@ -160,6 +160,8 @@ export interface LabKnob {
   title?: string;
   /** A range that is narrower than that of the parameter. */
   range?: readonly [min: number, max: number];
+  /** For a reference to a node: the nodes that Settings offers. */
+  options?: readonly { value: string; title: string; help: string }[];
   /** The heading above the knob. */
   section?: string;
 }

@@ -66,6 +66,10 @@ export function knobSpec(state: LabState, { target, title, range }: LabKnob): Pa
     (param === 'present' ? groupSizeSpec(state, name) : paramSpec(state, name, param));
   if (!baseSpec) return undefined;
   const titledSpec = title === undefined ? baseSpec : { ...baseSpec, title };
+  if (titledSpec.type === 'ref') {
+    const options = state.lab?.knobs.find((knob) => knob.target === target)?.options;
+    if (options) return { ...titledSpec, type: 'choice', options };
+  }
   if (titledSpec.type !== 'number' || !range) return titledSpec;
   return { ...titledSpec, min: Math.max(titledSpec.min, range[0]), max: Math.min(titledSpec.max, range[1]) };
 }
