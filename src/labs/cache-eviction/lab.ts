@@ -16,7 +16,7 @@ const charts: ChartSpec[] = [
   {
     id: 'policies',
     formerId: 'hit-ratio',
-    title: 'Hit ratio by policy',
+    title: 'Hit ratio, last 100 reads',
     unit: '%',
     help: 'Hit ratio over about the last hundred reads: adaptive policies, LRU, and the optimum.',
     top: 100,
@@ -24,7 +24,7 @@ const charts: ChartSpec[] = [
   },
   {
     id: 'cache-hits',
-    title: 'Overall hit ratio',
+    title: 'Hit ratio of all keys',
     unit: '',
     top: 1,
     help: 'Fraction of reads that the real cache served itself. It stores a key only after the database has responded, while the shadow caches do so at once. So at high read rates their hit ratios differ.',
@@ -99,6 +99,7 @@ export const lab: Lab = {
   knobs: [
     { target: 'cache.policy', section: 'Cache' },
     { target: 'cache.capacity', range: [1, 1000], section: 'Cache' },
+    { target: 'cache.ttlMs', range: [0, 120_000], section: 'Cache' },
     { target: 'readers.keyOrder', section: 'Reads' },
     { target: 'readers.changeEvery', range: [1, 10_000], section: 'Reads' },
     { target: 'readers.scanKeys', range: [1, 10_000], section: 'Reads' },
@@ -146,7 +147,7 @@ export const lab: Lab = {
   charts,
   mainKnobs: ['cache.policy', 'cache.capacity', 'readers.keyOrder', 'readers.keySkew'],
   victims: ['readers'],
-  hits: { of: 'hot keys', over: 'cache.{hits,missedAgain}' },
+  hits: { of: 'hot keys', over: 'cache.{hits,missedAgain,missedExpired}' },
   views: ['race', 'space-time'],
   invariants: ['cache-within-capacity', 'hits-were-stored', 'optimum-unbeaten'],
   outcomes: [
@@ -162,6 +163,9 @@ export const lab: Lab = {
     { title: 'Cache', file: 'patterns/cache/cache.ts', functions: ['store', 'lookup'] },
     { title: 'LRU', file: 'patterns/cache/lru.ts', functions: ['onLruAccess'] },
     { title: 'LFU', file: 'patterns/cache/lfu.ts', functions: ['onLfuAccess'] },
+    { title: 'TTL', file: 'patterns/cache/ttl.ts', functions: ['pickTtlVictim'] },
+    { title: 'FIFO', file: 'patterns/cache/fifo.ts', functions: ['pickFifoVictim'] },
+    { title: 'Random', file: 'patterns/cache/random.ts', functions: ['pickRandomVictim'] },
     { title: 'All-time LFU', file: 'patterns/cache/all-time-lfu.ts' },
     { title: 'CLOCK', file: 'patterns/cache/clock.ts' },
     { title: 'SIEVE', file: 'patterns/cache/sieve.ts' },

@@ -1,4 +1,5 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { lfu, variants } from './variants';
 
 export const lesson: FixLesson = {
   opening: {
@@ -10,6 +11,7 @@ export const lesson: FixLesson = {
     'readers.scanKeys': 5,
     'links.latencyMs': 15,
   },
+  variants,
   invitation: {
     is: 'Clients read six hot keys, and the cache has eight slots.',
     try: 'Start scans, which read cold keys only once.',
@@ -29,7 +31,7 @@ export const lesson: FixLesson = {
   cure: {
     button: 'Switch to LFU eviction',
     setting: 'LFU',
-    knobs: { 'cache.policy': 'lfu' },
+    knobs: lfu.knobs,
     words: {
       before: 'with LRU',
       now: 'with LFU',

@@ -1,5 +1,5 @@
 import type { Lab, ScenarioNode } from '../../scenario/types';
-import { experiments, JOB_ALONE, STATEFUL, THEORY, WAVES } from './experiments';
+import { experiments, JOB_ALONE, THEORY, WAVES } from './experiments';
 
 /** The capacity of one small server is the unit: eight requests per second. */
 const SERVER = { serviceTimeMs: 125, serviceShape: 'exponential', queueCapacity: 8, store: 'sessions' };
@@ -110,6 +110,15 @@ export const lab: Lab = {
   },
   knobs: [
     { target: 'clients.ratePerSec', range: [0, 400], section: 'Traffic' },
+    {
+      target: 'clients.to',
+      title: 'Main system',
+      section: 'Traffic',
+      options: [
+        { value: 'lb', title: 'small servers', help: 'requests go through the load balancer' },
+        { value: 'big', title: 'big server', help: 'requests go straight to one machine' },
+      ],
+    },
     { target: 'clients.mirrors', title: 'Mirror traffic to the big server', section: 'Traffic' },
     { target: 'clients.shape', section: 'Traffic' },
     { target: 'clients.peak', range: [1, 10], section: 'Traffic' },
@@ -155,14 +164,6 @@ export const lab: Lab = {
       knobs: { ...THEORY, 'clients.ratePerSec': 25.6, 'lb.atOnce': 1 },
     },
     {
-      id: 'stateful',
-      title: 'Sessions in memory',
-      help:
-        'Every server stores the sessions of its own clients, and each client always goes to the same server ' +
-        '(sticky sessions).',
-      knobs: STATEFUL,
-    },
-    {
       id: 'waves',
       title: 'A day in two minutes',
       help: 'Traffic rises and falls in waves, and the number of small servers follows it.',
@@ -184,8 +185,8 @@ export const lab: Lab = {
       help: 'Time from a client’s request to its successful response, including links, queues and the read of the session. With mirrored traffic, both systems get the same requests.',
       scale: 'log',
       series: [
-        { label: 'big', metric: 'clients.otherTimeMs', stat: 'p95', colour: 'warn' },
-        { label: 'small', metric: 'clients.timeMs', stat: 'p95', colour: 'calm' },
+        { label: 'mirror (big)', metric: 'clients.otherTimeMs', stat: 'p95', colour: 'warn' },
+        { label: 'main', metric: 'clients.timeMs', stat: 'p95', colour: 'calm' },
       ],
     },
     {
@@ -194,8 +195,8 @@ export const lab: Lab = {
       unit: '/s',
       help: 'Successful requests per second in each system.',
       series: [
-        { label: 'big', metric: 'clients.otherAnswers', stat: 'rate', colour: 'warn' },
-        { label: 'small', metric: 'clients.answers', stat: 'rate', colour: 'calm' },
+        { label: 'mirror (big)', metric: 'clients.otherAnswers', stat: 'rate', colour: 'warn' },
+        { label: 'main', metric: 'clients.answers', stat: 'rate', colour: 'calm' },
       ],
     },
     {
@@ -204,8 +205,8 @@ export const lab: Lab = {
       unit: '/s',
       help: 'Failed requests, and clients that were logged in and lost their session.',
       series: [
-        { label: 'errors, big', metric: 'clients.otherErrors', stat: 'rate', colour: 'warn' },
-        { label: 'errors, small', metric: 'clients.errors', stat: 'rate', colour: 'calm' },
+        { label: 'errors, mirror', metric: 'clients.otherErrors', stat: 'rate', colour: 'warn' },
+        { label: 'errors, main', metric: 'clients.errors', stat: 'rate', colour: 'calm' },
         {
           label: 'logged out',
           metric: ['clients.sessionsLost', 'clients.otherSessionsLost'],
@@ -250,7 +251,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  mainKnobs: ['clients.ratePerSec', 'lb.strategy', 'servers.inMemory', 'autoscaler.on'],
+  mainKnobs: ['clients.ratePerSec', 'lb.strategy', 'big.speed', 'autoscaler.target'],
   views: ['space-time'],
   invariants: ['sessions-kept', 'parts-in-order'],
   outcomes: [
@@ -270,7 +271,7 @@ export const lab: Lab = {
   ],
   experiments,
   code: [
-    { title: 'Sessions', file: 'nodes/scaling/session-server/index.ts', functions: ['findSession'] },
+    { title: 'Server', file: 'nodes/scaling/session-server/index.ts', functions: ['findSession', 'serve'] },
     {
       title: 'Scaling by utilisation',
       file: 'patterns/autoscaling/utilisation.ts',

@@ -1,4 +1,5 @@
 import type { FixLesson } from '../../scenario/lesson';
+import { stateless, variants } from './variants';
 
 const STICKY_SESSIONS = {
   'servers.inMemory': true,
@@ -10,6 +11,7 @@ const STICKY_SESSIONS = {
 export const lesson: FixLesson = {
   opening: { 'clients.mirrors': false, ...STICKY_SESSIONS },
   formerly: { opening: STICKY_SESSIONS, inputs: ['0s join s5'] },
+  variants,
   invitation: {
     is: 'Sticky sessions: each user goes to one of four servers, which keeps the session in memory.',
     try: 'Add a fifth server. What can go wrong?',
@@ -30,7 +32,7 @@ export const lesson: FixLesson = {
   impact: { says: 'users logged out', metric: 'clients.sessionsLost', stat: 'count' },
   cure: {
     button: 'Keep sessions in a store',
-    knobs: { 'servers.inMemory': false, 'big.inMemory': false },
+    knobs: stateless.knobs,
     setting: 'a session store',
     words: {
       during:

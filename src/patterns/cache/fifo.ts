@@ -7,6 +7,19 @@ export const fifo: EvictionRule<Ring> = {
   onInsert: linkLast,
   onAccess: () => undefined,
   onRemove: unlink,
-  pickVictim: firstOf,
+  pickVictim: pickFifoVictim,
   order: slotsOf,
 };
+
+/**
+ * FIFO: the victim is the entry that was stored first.
+ * @shown picks the oldest entry as the victim (FIFO)
+ * @value oldest, pickFifoVictim: slot {$}
+ * @value queue: slots {slotsOf($).join(' ')}
+ */
+function pickFifoVictim(queue: Ring): number {
+  // A new entry joins the end of the queue. A hit moves nothing,
+  // so a hot key leaves as early as one that was read once.
+  const oldest = firstOf(queue);
+  return oldest;
+}

@@ -25,6 +25,20 @@ export const random: EvictionRule<RandomOrder> = {
     slots.pop();
   },
 
-  pickVictim: ({ slots }, random) => slots[Math.floor(random() * slots.length)],
+  pickVictim: pickRandomVictim,
   order: ({ slots }) => slots.slice(),
 };
+
+/**
+ * Random: every entry is equally likely to be the victim.
+ * @shown picks a random entry as the victim
+ * @value pickRandomVictim: slot {$}
+ */
+// prettier-ignore
+function pickRandomVictim(
+  used: RandomOrder, uniform: () => number,
+): number {
+  // No order and no counts are kept, so a hit costs nothing.
+  const index = Math.floor(uniform() * used.slots.length);
+  return used.slots[index];
+}

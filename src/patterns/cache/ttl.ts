@@ -12,6 +12,19 @@ export const ttl: EvictionRule<Ring> = {
     if (renewed) moveLast(ring, slot);
   },
   onRemove: unlink,
-  pickVictim: firstOf,
+  pickVictim: pickTtlVictim,
   order: slotsOf,
 };
+
+/**
+ * TTL: the victim is the entry with the least time left.
+ * @shown picks the entry that expires first as the victim (TTL)
+ * @value expiresFirst, pickTtlVictim: slot {$}
+ * @value byExpiry: slots {slotsOf($).join(' ')}
+ */
+function pickTtlVictim(byExpiry: Ring): number {
+  // All entries get the same TTL, so a list is enough: an entry
+  // moves to the end whenever its TTL starts again.
+  const expiresFirst = firstOf(byExpiry);
+  return expiresFirst;
+}

@@ -6,6 +6,7 @@ import { answerOf, keyOf, periodOf, steadyUs, tripOf, type Sent } from '../../se
 import { keyWord, scanNumber } from '../../serving/details/slots';
 import { lasting } from '../../serving/phrases';
 import { phoneOf, readArrows, readsOf, readWords } from '../reader';
+import { LOOKUPS, type Lookups } from './state';
 
 const CHOSEN = { first: 0.6, every: 0.5, ago: 0.35 };
 const CANDIDATES = 6;
@@ -27,6 +28,16 @@ export function followed(seen: Watched): Sent | undefined {
   return reads.findLast(standsOut) ?? reads.at(-1);
 }
 
+/** Why the cache had to send this load. It is known for the last lookups of a small cache. */
+function reasonForMiss({ world }: Watched, load: Sent): string | undefined {
+  const { from, sentAtUs } = load.message;
+  const met = (world.notes.get(LOOKUPS) as Lookups | undefined)
+    ?.get(from)
+    ?.find(({ atUs }) => atUs === sentAtUs);
+  if (met?.expired?.key === keyOf(load)) return 'it had expired';
+  return met?.evicted.includes(keyOf(load)) ? 'it was evicted' : undefined;
+}
+
 export function reader(seen: Watched): Lent {
   const read = followed(seen);
   const phone = phoneOf(seen, read);
@@ -35,13 +46,11 @@ export function reader(seen: Watched): Lent {
   const load = tripOf(seen, read).find(
     ({ message }) => message.from === read.message.to && message.role === 'request',
   );
-  const first = readsOf(seen).find((one) => keyOf(one) === keyOf(read));
-  const note = (first?.reply?.arrivedUs ?? Infinity) < read.message.sentAtUs ? 'it was evicted' : undefined;
   const arrows: Arrow[] = readArrows(
     seen,
     read,
     undefined,
-    load ? { text: 'miss', look: 'wrong', note } : { text: 'hit' },
+    load ? { text: 'miss', look: 'wrong', note: reasonForMiss(seen, load) } : { text: 'hit' },
   );
   if (load) {
     const { from, to } = load.message;

@@ -36,11 +36,14 @@ type Cache = Seen<CacheNodeState, Params>;
 const VICTIMS: Partial<Record<Params['policy'], string>> = {
   lru: 'least recently used',
   lfu: 'least frequently used',
+  fifo: 'oldest entry',
+  ttl: 'entry that expires first',
 };
 
 function settingOf({ capacity, policy, ttlMs }: Params): string {
   const title = evictionOptions.find(({ value }) => value === policy)?.title ?? '';
   if (capacity > SHELF_PLACES && (ttlMs === 0 || ttlMs >= LONG_LIFE_US / US_PER_MS)) return 'caches values';
+  if (capacity <= SHELF_PLACES && policy === 'random') return 'evicts a random entry';
   const victim = VICTIMS[policy];
   if (capacity <= SHELF_PLACES)
     return victim ? `evicts the ${victim} (${title})` : `${counted(capacity, 'slot')}, evicts by ${title}`;

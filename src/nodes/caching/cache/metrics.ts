@@ -9,6 +9,7 @@ export const cacheMetrics = {
   fills: counter('fills', 'values loaded after a miss or for a refresh', 'less'),
   evictions: counter('entries', 'entries evicted because the cache was full', 'less'),
   missedAgain: counter('lookups', 'lookups that missed one of the last 32 evicted keys', 'less'),
+  missedExpired: counter('lookups', 'other lookups that missed a key whose entry had expired', 'less'),
   refusedFills: counter('fills', 'loaded values rejected because of a newer write or an earlier load'),
   queueLength: gauge('requests', 'requests queued for a lookup', 'less', 'memory'),
   entries: gauge('entries', 'entries stored', 'neither', 'memory'),

@@ -1,14 +1,15 @@
 /** A small cache with all its places, in the order of eviction, as the followed read has met it. */
 import { US_PER_S, type Message, type ParamsOf } from '../../../kernel/index';
-import type { EvictionPolicy } from '../../../patterns/cache/index';
+import { peek, type EvictionPolicy } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
 import type { Seen } from '../../serving/details/contract';
 import { keyOf } from '../../serving/details/sent';
 import { keyWord, scanNumber, type Shelf, type Slot, type Slots } from '../../serving/details/slots';
-import { counted } from '../../serving/phrases';
+import { LONG_LIFE_US } from '../copies';
 import { followed } from './detail-reader';
 import type { cacheParams } from './params';
 import { contentsOf, LOOKUPS, type CacheNodeState, type Contents, type Lookups } from './state';
+import { rankingOf, type AgedEntry } from './victim-rule';
 
 type Cache = Seen<CacheNodeState, ParamsOf<typeof cacheParams>>;
 
@@ -17,15 +18,8 @@ const SHOWN = { out: 6, scansOut: 2, reads: 12 };
 const HIT_SEC = 0.3;
 const UNUSED_SEC = 5;
 
-/** The entry that a policy keeps longest. Random victims have no order. */
-const SAFEST: Partial<Record<EvictionPolicy, string>> = {
-  lru: 'just used',
-  lfu: 'used most often',
-  allTimeLfu: 'used most often',
-  fifo: 'stored last',
-  random: '',
-  sampledLru: '',
-};
+/** These policies do not protect an entry that is read often. */
+const IGNORES_HITS: readonly EvictionPolicy[] = ['fifo', 'ttl', 'random'];
 
 type Read = { id: number; key: number; atUs: number; isHit: boolean };
 
@@ -60,11 +54,13 @@ function metBy(seen: Cache, reads: readonly Read[]): Contents & { wanted?: numbe
   return isRecent ? { ...met, wanted: lookup?.key } : contentsOf(seen.state, nowUs);
 }
 
-function captionOf({ names }: Cache, slots: readonly Slot[], out: readonly Slot[]): Slots['caption'] {
+function captionOf({ names, params }: Cache, slots: readonly Slot[], out: readonly Slot[]): Slots['caption'] {
   const things = `${names.words?.thing ?? 'key'}s`;
   const has = (state: Slot['state']): boolean => slots.some((slot) => slot.state === state);
+  if (out.length === 0 && params.ttlMs > 0)
+    return { words: ['Entries expire, even while there is room', 'Entries expire'] };
   if (out.length === 0) return { words: [`All ${things} that were read have a slot`] };
-  if (out.every(({ state }) => state === 'absent'))
+  if (!IGNORES_HITS.includes(params.policy) && out.every(({ state }) => state === 'absent'))
     return { words: [`Scans evict only each other: the hot ${things} stay`, 'Scans evict each other'] };
   if (has('warns'))
     return {
@@ -86,9 +82,9 @@ function captionOf({ names }: Cache, slots: readonly Slot[], out: readonly Slot[
 }
 
 /** The last victims, the newest last. Popular keys stay in sight longer than those of scans. */
-function outOf(seen: Cache, { evicted, held, wanted }: ReturnType<typeof metBy>): Slot[] {
+function outOf(seen: Cache, { evicted, held, wanted, expired }: ReturnType<typeof metBy>): Slot[] {
   return [...new Set(evicted.toReversed())]
-    .filter((key) => held.every((one) => one.key !== key))
+    .filter((key) => key !== expired?.key && held.every((one) => one.key !== key))
     .filter((key, i) => i < SHOWN.scansOut || scanNumber(seen, key) === 0)
     .filter((key, i) => i < SHOWN.out || key === wanted)
     .toReversed()
@@ -105,30 +101,39 @@ export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
   const every = readsOf(seen);
   const met = metBy(seen, every);
   const all = every.filter(({ atUs }) => atUs <= met.atUs);
-  const slots = met.held.toReversed().map(({ key, uses }): Slot => {
-    const slot: Slot = state.cache.slotOf.has(key)
-      ? slotOf(key)
-      : { id: key, title: keyWord(seen, key), state: 'held' };
-    if (slot.state !== 'held') return slot;
-    const last = all.findLast((one) => one.key === key);
-    const idleUs = met.atUs - (last?.atUs ?? seen.recent().at(0)?.atUs ?? met.atUs);
-    const counts = uses === null ? {} : { value: counted(uses, 'use') };
+  const lastRead = (key: number): Read | undefined => all.findLast((one) => one.key === key);
+  const entries = [...met.held.toReversed(), ...(met.expired ? [met.expired] : [])].map(
+    (entry): AgedEntry => {
+      const readAtUs = lastRead(entry.key)?.atUs ?? seen.recent().at(0)?.atUs ?? met.atUs;
+      const leftUs = Math.max(0, entry.expiresAtUs - met.atUs);
+      const life = leftUs < Infinity ? Math.min(1, leftUs / state.cache.ttlUs) : 1;
+      return { ...entry, idleUs: met.atUs - Math.max(readAtUs, entry.storedAtUs), leftUs, life };
+    },
+  );
+  const { ends, rule, values } = rankingOf(state.cache, entries);
+  const slots = entries.map(({ key, uses, idleUs, leftUs, life }, i): Slot => {
+    const named = { id: key, title: keyWord(seen, key) };
+    if (leftUs === 0) return { ...named, state: key === met.wanted ? 'stale' : 'absent', note: ['expired'] };
+    const isLive = (peek(state.cache, key)?.expiresAtUs ?? 0) > seen.nowUs;
+    const present: Slot = isLive ? slotOf(key) : { ...named, state: 'held' };
+    if (present.state !== 'held') return present;
+    const slot: Slot = {
+      ...present,
+      value: (uses === null ? present.value : undefined) ?? values?.[i],
+      life: state.cache.ttlUs < LONG_LIFE_US ? life : undefined,
+    };
     const isLit = met.wanted === undefined ? idleUs < HIT_SEC * secondUs : key === met.wanted;
-    if (last?.isHit && isLit) return { ...slot, ...counts, state: 'hit', note: ['hit'] };
+    if (lastRead(key)?.isHit && isLit) return { ...slot, state: 'hit', note: ['hit'] };
     if (scanNumber(seen, key) > 0)
-      return { ...slot, ...counts, state: 'dim', note: uses === null ? ['read once', 'once'] : [] };
+      return { ...slot, state: 'dim', note: values ? [] : ['read once', 'once'] };
     const note = [`idle ${Math.floor(idleUs / US_PER_S)} s`, 'idle'];
-    return idleUs < UNUSED_SEC * secondUs
-      ? { ...slot, ...counts }
-      : { ...slot, ...counts, state: 'warns', note };
+    return idleUs < UNUSED_SEC * secondUs ? slot : { ...slot, state: 'warns', note };
   });
   const out = outOf(seen, met);
   const reads = all.slice(-SHOWN.reads).map(({ id, key, isHit }): Shelf['reads'][number] => {
     const miss = scanNumber(seen, key) > 0 ? 'dim' : 'wrong';
     return { id, text: keyWord(seen, key), look: isHit ? 'asks' : miss, isHit };
   });
-  const safest = SAFEST[params.policy] ?? 'safest';
-  const ends = [safest, safest === '' ? '' : 'evicted next'] as const;
   const caption = captionOf(seen, slots, out);
-  return { is: 'slots', slots, more: 0, caption, shelf: { places: params.capacity, ends, out, reads } };
+  return { is: 'slots', slots, more: 0, caption, shelf: { places: params.capacity, ends, rule, out, reads } };
 }

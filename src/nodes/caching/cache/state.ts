@@ -63,12 +63,21 @@ export const LOSSES = 'cacheLosses';
 /** A cache with at most so many places is drawn with all of them. */
 export const SHELF_PLACES = 12;
 
+export type HeldEntry = Readonly<{
+  key: number;
+  uses: number | null;
+  storedAtUs: number;
+  expiresAtUs: number;
+}>;
+
 /** What a small cache holds at one moment. */
 export type Contents = {
   readonly $shared: true;
   readonly atUs: number;
   /** The next victim first. */
-  readonly held: readonly { readonly key: number; readonly uses: number | null }[];
+  readonly held: readonly HeldEntry[];
+  /** The entry that the lookup found expired, and removed. */
+  readonly expired: HeldEntry | null;
   /** The oldest first. */
   readonly evicted: readonly number[];
 };
@@ -77,16 +86,29 @@ export type Contents = {
 export type Lookups = Map<string, Contents[]>;
 export const LOOKUPS = 'cacheLookups';
 
-export function contentsOf({ cache, evicted }: Readonly<CacheNodeState>, atUs: number): Contents {
-  const held = entriesOf(cache).map(({ key }) => ({ key: Number(key), uses: usesOf(cache, key) }));
-  return { $shared: true, atUs, held, evicted: evicted.map(Number) };
+export function contentsOf(
+  { cache, evicted }: Readonly<CacheNodeState>,
+  atUs: number,
+  expired: CacheEntry | null = null,
+): Contents {
+  const heldOf = ({ key, storedAtUs, expiresAtUs }: CacheEntry): HeldEntry => ({
+    key: Number(key),
+    uses: usesOf(cache, key),
+    storedAtUs,
+    expiresAtUs,
+  });
+  const held = entriesOf(cache).map(heldOf);
+  // Without an order of eviction, a new entry is drawn in the slot of its victim.
+  if (cache.policy === 'random')
+    held.sort((a, b) => Number(cache.slotOf.get(b.key)) - Number(cache.slotOf.get(a.key)));
+  return { $shared: true, atUs, held, expired: expired && heldOf(expired), evicted: evicted.map(Number) };
 }
 
-function noteLookup(ctx: CacheContext, state: CacheNodeState): void {
+function noteLookup(ctx: CacheContext, state: CacheNodeState, expired: CacheEntry | null): void {
   const all = ctx.observer.notes<Lookups>(LOOKUPS, () => new Map());
   const own = all.get(ctx.id) ?? [];
   all.set(ctx.id, own);
-  if (own.push(contentsOf(state, ctx.nowUs)) > REMEMBERED) own.shift();
+  if (own.push(contentsOf(state, ctx.nowUs, expired)) > REMEMBERED) own.shift();
 }
 
 /** So many lookups, evicted keys, expired keys and lost writes are remembered. */
@@ -129,10 +151,13 @@ export function lookupIncludingStale(
 ): LookupResult | null {
   ctx.count('lookups');
   const found = lookup(state.cache, key, ctx.nowUs);
-  if (ctx.params.capacity <= SHELF_PLACES) noteLookup(ctx, state);
+  if (ctx.params.capacity <= SHELF_PLACES)
+    noteLookup(ctx, state, found.outcome === 'expired' ? found.entry : null);
   const entry = found.outcome === 'hit' ? found.entry : null;
   if (key < REMEMBERED && found.outcome === 'expired') state.expiredAtUs.set(key, found.entry.expiresAtUs);
   if (found.outcome === 'miss' && state.evicted.includes(key)) ctx.count('missedAgain');
+  else if (found.outcome === 'expired' || (entry === null && state.expiredAtUs.has(key)))
+    ctx.count('missedExpired');
   const facts = entry === null ? null : factsOf(state.refresh, entry);
   if (facts === null) state.refresh.facts.delete(key);
   else if (facts.missing && ctx.nowUs >= facts.freshUntilUs) return null;

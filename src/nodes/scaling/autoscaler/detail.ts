@@ -13,6 +13,7 @@ import { counted } from '../../serving/phrases';
 import { AUTOSCALER } from '../kinds';
 import type { ScalerContext, ScalerState } from './index';
 import { network } from './detail-network';
+import { againstTarget, fleet, percent } from './detail-target';
 
 type Scaler = Seen<ScalerState, ScalerContext['params']>;
 
@@ -24,8 +25,6 @@ const [LATELY_SEC, MANY, SLOW_MS] = [2.5, 0.05, 1000];
 
 /** So long a wait before a removal switches scaling down off. */
 const PAUSED_MS = 600_000;
-
-const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
 /** The busy share of the cores or the workers of some services; NaN where they have no limit. */
 function busyShare({ mean }: Watched, servers: readonly SeenNode[], gauge: string, param: string): number {
@@ -52,15 +51,14 @@ function signals(seen: Scaler): Slots {
   const servers = named(params.group).filter(
     (one) => one.up && one.kind === SERVICE && Number(one.params.cores) > 0,
   );
-  if (params.rule === 'backlog' || servers.length === 0) {
-    const [title, value] =
-      params.rule === 'backlog' ? ['backlog', String(state.backlog)] : ['busy', percent(state.utilisation)];
+  if (params.rule === 'backlog') {
     const slots: Slot[] = [
-      { id: 'load', title, value, state: 'held' },
+      { id: 'load', title: 'backlog', value: String(state.backlog), state: 'held' },
       { id: 'wanted', title: 'desired', value: String(state.wanted), state: 'held' },
     ];
     return { is: 'slots', slots, more: 0 };
   }
+  if (servers.length === 0) return againstTarget(seen);
   const [cpu, threads] = [
     busyShare(seen, servers, 'busyCores', 'cores'),
     busyShare(seen, servers, 'busyWorkers', 'workers'),
@@ -225,5 +223,5 @@ export const detail = defineDetail<ScalerState, ScalerContext['params']>({
   kind: AUTOSCALER,
   head: () => ({ said: NO_NUMBER }),
   parts: { signals },
-  lends: { users, servers, provisioner, network },
+  lends: { users, servers, provisioner, network, fleet },
 });

@@ -3,7 +3,7 @@ import { kindName } from '../../../kernel/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail, Item, LabelledValue } from '../../serving/details/widgets';
-import { NO_NUMBER } from '../../serving/details/notes';
+import { NO_NUMBER, remark } from '../../serving/details/notes';
 import { areConnected } from '../../serving/details/reach';
 import { seatsOf, type Seats } from '../../serving/details/seats';
 import type { Slot, Slots } from '../../serving/details/slots';
@@ -81,6 +81,38 @@ function seats({ state, params, nowUs }: Server): Seats {
   }));
 }
 
+/** The speeds of the machines among which a server is drawn. */
+const SIZES = [1, 2, 4, 8, 16];
+
+/** The machine among smaller and larger ones, and its load against its capacity. It is shown only on request. */
+function size({ node, params: { speed, workers, serviceTimeMs }, rate, shows }: Server): Slots | null {
+  if (!shows.includes('size')) return null;
+  const capacity = (1000 * speed * workers) / (serviceTimeMs * node.slow);
+  const load = rate('requests.arrived');
+  const isOverloaded = load > capacity;
+  const place = Math.max(
+    0,
+    SIZES.findLastIndex((one) => one <= speed),
+  );
+  const own: Slot = {
+    id: 'machine',
+    title: `${speed}× speed`,
+    value: `${Math.round(load)} req/s`,
+    note: [`capacity ~${Math.round(capacity)}`, `of ${Math.round(capacity)}`],
+    state: isOverloaded ? 'warns' : 'held',
+    life: Math.min(1, load / capacity),
+    isLoad: true,
+    isWide: true,
+  };
+  const slots = SIZES.map((one, i): Slot =>
+    i === place ? own : { id: one, title: `${one}×`, state: 'absent' },
+  );
+  const caption = isOverloaded
+    ? remark('warns', 'It needs a larger machine', 'too small')
+    : remark('calm', 'One machine, sized for the load', 'one machine');
+  return { is: 'slots', slots, more: 0, caption, isLadder: true };
+}
+
 function loginsLabel(seen: Server): LabelledValue {
   const { came, left } = movedOf(seen);
   if (showsQueue(seen))
@@ -92,6 +124,8 @@ function loginsLabel(seen: Server): LabelledValue {
 
 function head(seen: Server): Pick<CardDetail, 'setting' | 'said'> {
   const { inMemory, store } = seen.params;
+  if (inMemory && seen.shows.includes('size'))
+    return { said: { value: seen.state.sessions.size, says: 'local sessions' } };
   if (inMemory) return { said: loginsLabel(seen) };
   if (store === '') return {};
   return { setting: 'is stateless', said: NO_NUMBER };
@@ -100,5 +134,5 @@ function head(seen: Server): Pick<CardDetail, 'setting' | 'said'> {
 export const detail = defineDetail<SessionServerState, ServerContext['params']>({
   kind: kindName<SessionServerState>('session-server'),
   head,
-  parts: { logins, seats },
+  parts: { logins, seats, size },
 });

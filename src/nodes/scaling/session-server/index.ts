@@ -174,7 +174,16 @@ function acceptRequest(
   showLoad(ctx, station);
 }
 
-function serve(ctx: ServerContext, { message }: Job<ServedMessage>, worker: number): void {
+/**
+ * A larger machine does the same work in less time.
+ * @shown starts to serve a request
+ */
+// prettier-ignore
+function serve(
+  ctx: ServerContext, job: Job<ServedMessage>, worker: number,
+): void {
+  const { message } = job;
+  // Twice the speed halves the service time and doubles the capacity.
   const { speed, serviceTimeMs } = ctx.params;
   const workUs =
     message.type === 'task'

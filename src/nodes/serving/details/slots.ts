@@ -31,6 +31,8 @@ export type Slot = {
   lifeRenewed?: number;
   /** In a grid, a band with this name joins the neighbours that share it. */
   tag?: string;
+  /** The bar of `life` is a utilisation, which warns above its mark. */
+  isLoad?: boolean;
   /** A dot for each of the things that are in it. */
   dots?: readonly { look: Item['look']; count: number }[];
   /** It is the case that is followed, and twice as wide. */
@@ -43,9 +45,15 @@ export type Slot = {
   column?: number;
 };
 
+/** How a cache picks its victim. `shares` has a number from 0 to 1 for each slot. */
+export type VictimRule =
+  | { by: 'recency' | 'arrival' | 'chance' }
+  | { by: 'frequency' | 'expiry'; shares: readonly number[] };
+
 /** All places of a small cache, the next victim last. */
 export type Shelf = {
   places: number;
+  rule?: VictimRule;
   /** What stands at the left and at the right end; empty where the order says nothing. */
   ends: readonly [string, string];
   /** The last victims and the last reads, the newest last. */
@@ -81,6 +89,8 @@ export type Slots = {
   columns?: number;
   /** Each slot leads to the next one. */
   isChain?: boolean;
+  /** The slots are the sizes of one thing, from small to large. All but its present size are `absent`. */
+  isLadder?: boolean;
   /** The first slot stands above them and reads their outsides. The others stand below. */
   envelopes?: readonly Envelope[];
   /** In place of slots. */

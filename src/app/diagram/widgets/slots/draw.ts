@@ -6,7 +6,7 @@ import { group, type Mark } from '../marks';
 import { fitText, STRESS_INK } from '../text';
 import { envelopesMarks } from './envelopes';
 import { funnelMarks, LOAD_HEIGHT, loadMarks } from './funnel';
-import { chainMarks, columnMarks, gridMarks } from './grid';
+import { chainMarks, columnMarks, gridMarks, ladderMarks } from './grid';
 import { listsMarks } from './lists';
 import { shelfMarks } from './shelf';
 import { describeSlot } from './slot';
@@ -29,8 +29,11 @@ function draw(data: Slots, context: DrawContext<Slots>): Mark[] {
   }
   if (data.envelopes) return envelopesMarks(slots, data.envelopes, context);
   if (funnel) return funnelMarks(data, funnel, context);
-  const drawContent = (room: Box): Mark[] =>
-    lists ? listsMarks(lists, room) : data.isChain ? chainMarks(slots, room) : gridMarks(slots, more, room);
+  const drawContent = (room: Box): Mark[] => {
+    if (lists) return listsMarks(lists, room);
+    if (data.isLadder) return ladderMarks(slots, room);
+    return data.isChain ? chainMarks(slots, room) : gridMarks(slots, more, room);
+  };
   if (!caption || height < CAPTION.needs) return drawContent({ x: 0, y: 0, width, height });
   const textStyle = { size: 15, isBold: true, ink: STRESS_INK[caption.stress ?? 'calm'] };
   return [

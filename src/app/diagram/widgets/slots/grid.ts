@@ -11,6 +11,7 @@ const GAP = 6;
 const CELL = { width: 260, height: 150, lowest: 64 };
 /** The width reserved for the count of keys that are not shown. */
 const OVERFLOW_WIDTH = 48;
+const MIN_RUNG = { width: 36, height: 56 };
 const MIN_COLUMN_WIDTH = 64;
 /** The length of an arrow in a chain. */
 const ARROW_LENGTH = 20;
@@ -117,5 +118,24 @@ export function columnMarks(slots: readonly Slot[], columns: number, { width, he
     return slot
       ? group(`slot ${slot.id}`, at, slotMarks(slot, size))
       : box(around(at, 12, 2), 1, { fill: 'line2' });
+  });
+}
+
+/** Draws slots of growing height on one baseline. A small box has room only for the one that is not absent. */
+export function ladderMarks(slots: readonly Slot[], room: Box): Mark[] {
+  const pitch = room.width / maxRowSpan([[...slots]]);
+  if (pitch < MIN_RUNG.width || room.height < 2 * MIN_RUNG.height)
+    return gridMarks(
+      slots.filter(({ state }) => state !== 'absent'),
+      0,
+      room,
+    );
+  let { x } = room;
+  return slots.map((slot, i) => {
+    const width = pitch * spanOf(slot);
+    const height = MIN_RUNG.height + ((room.height - MIN_RUNG.height) * i) / (slots.length - 1);
+    x += width;
+    const at = { x: x - width / 2, y: room.y + room.height - height / 2 };
+    return group(`slot ${slot.id}`, at, slotMarks(slot, { width: width - GAP / 2, height }));
   });
 }

@@ -9,18 +9,20 @@ import { itemMarks, itemWidth } from '../icons';
 import { widthOf } from '../../../../ui/text-width';
 import { fitText, STRESS_INK } from '../text';
 import { slotMarks, type Slot } from './slot';
+import { RULE_HEIGHT, victimRuleMarks } from './victim-rule';
 
 type Shelf = NonNullable<WidgetData<'slots'>['shelf']>;
 
 const LABEL: TextStyle = { size: 15, ink: 'ink', isBold: true };
-const ROWS = { caption: 30, ends: 26, out: 62, reads: 74 };
+const ROWS = { caption: 30, ends: 26, out: 54, reads: 74 };
 const GAP = 6;
 /** If a slot would be narrower than this, the shelf has two rows. */
-const MIN_SLOT_WIDTH = 60;
+const MIN_SLOT_WIDTH = 52;
 
 function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[] {
   const [from, to] = [widthOf(first, LABEL) + 16, width - widthOf(last, LABEL) - 16];
-  if (first === '' || to - from < 12) return [];
+  if (last === '') return fitText([first], { x: 0, y }, width, LABEL);
+  if (to - from < 12) return [];
   const paint = { stroke: 'link' } as const;
   return [
     text(first, { x: 0, y }, LABEL),
@@ -108,8 +110,10 @@ export function shelfMarks(
 function shelfRowMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Size): Mark[] {
   const rowCount = width / shelf.places < MIN_SLOT_WIDTH && height >= 110 ? 2 : 1;
   const columns = Math.ceil(shelf.places / rowCount);
+  const rule = rowCount === 1 && height >= 190 ? shelf.rule : undefined;
+  const ruleHeight = rule ? RULE_HEIGHT : 0;
   const [endsHeight, evictedHeight, readsHeight] = [
-    height >= 90 ? ROWS.ends : 0,
+    height >= 90 ? ROWS.ends + ruleHeight : 0,
     height >= 150 ? ROWS.out : 0,
     height >= 240 ? ROWS.reads : 0,
   ];
@@ -135,7 +139,10 @@ function shelfRowMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: 
   const floor = top + rowHeight * rowCount;
   return [
     ...(endsHeight > 0
-      ? endMarks(shelf.ends, rowCount > 1 ? width : slotWidth * slots.length, top - 14)
+      ? endMarks(shelf.ends, rowCount > 1 ? width : slotWidth * slots.length, top - ruleHeight - 14)
+      : []),
+    ...(rule
+      ? [group('rule', { x: 0, y: top - ruleHeight }, victimRuleMarks(rule, slots.length, slotWidth))]
       : []),
     line(
       [

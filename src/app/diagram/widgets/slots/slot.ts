@@ -154,7 +154,7 @@ function struckValueMarks(previous: string | undefined, { x, y }: Point, width: 
 
 /** Draws the remaining lifetime along the bottom. What hits have added to it is an arrow. */
 function lifeMarks(
-  { life = 0, lifeMark, lifeLabel = '', lifeRenewed = 0, state }: Slot,
+  { life = 0, lifeMark, lifeLabel = '', lifeRenewed = 0, isLoad, state }: Slot,
   { width, height }: Size,
 ): Mark[] {
   const textStyle: TextStyle = { size: 12, ink: state === 'hit' ? 'on-acc' : 'ink', align: 'end' };
@@ -167,8 +167,8 @@ function lifeMarks(
     height: 4,
   };
   const [end, y] = [bar.x + bar.width * life, bar.y + 2];
-  const fill =
-    state === 'stale' ? 'bad' : state === 'warns' || life < (lifeMark ?? EXPIRY_WARNING) ? 'warn' : 'acc';
+  const isPastMark = isLoad ? life >= (lifeMark ?? 1) : life < (lifeMark ?? EXPIRY_WARNING);
+  const fill = state === 'stale' ? 'bad' : state === 'warns' || isPastMark ? 'warn' : 'acc';
   const arrow: PathSegment[] = [
     [end - bar.width * lifeRenewed, y],
     [end - 2, y],

@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import { loadDetails } from '../../nodes/details';
+import type { Slots } from '../../nodes/serving/details/slots';
+import { viewOfDetails } from '../../run/cards/details';
+import type { Session } from '../../run/session';
+import { openLab } from '../testing/open-lab';
+import { playVariant } from '../testing/variants';
+import { lesson } from './lesson';
+
+const { lab } = await openLab('cache-eviction');
+await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
+
+function drawn(session: Session, id: string, shows: string[] = []): Slots {
+  const { cards } = viewOfDetails(session, { cards: [{ id, shows }], names: {} });
+  return cards[id]?.widgets.find((one) => one.is === 'slots') ?? expect.fail();
+}
+
+describe.each([1, 2, 3])('the eviction policies with seed %i', (seed) => {
+  const misses = (id: string, inputs: readonly string[]): number =>
+    playVariant(lab, lesson, id, { seed, fault: { inputs } }).value;
+  const count = (id: string, metric: string, knobs = {}): number =>
+    playVariant(lab, lesson, id, { seed, knobs, fault: { inputs: [] }, figure: { metric, toSec: 40 } }).value;
+
+  it('keep the hot keys through scans only with LFU', () => {
+    const scans = lesson.break.inputs;
+    for (const id of ['lru', 'ttl', 'fifo', 'random'])
+      expect(misses(id, scans), id).toBeGreaterThan(misses('lfu', scans));
+  });
+
+  it('adapt to new hot keys sooner with LRU than with LFU', () => {
+    const shift = ['0s set readers.firstKey 6'];
+    expect(misses('lru', shift)).toBeLessThan(misses('lfu', shift));
+  });
+
+  it('miss while there is room only with a TTL', () => {
+    expect(['lru', 'lfu', 'ttl', 'fifo', 'random'].filter((id) => misses(id, []) > 0)).toEqual(['ttl']);
+  });
+
+  it('hit less with FIFO than with LRU when reads are skewed', () => {
+    const skewed = { 'readers.keys': 50, 'readers.keySkew': 1.2 };
+    expect(count('fifo', 'cache.hits', skewed)).toBeLessThan(count('lru', 'cache.hits', skewed));
+  });
+
+  it('hit in a loop that does not fit with random victims, and not with LRU', () => {
+    const loop = { 'readers.keyOrder': 'loop', 'readers.keys': 9 };
+    expect(['lru', 'random'].filter((id) => count(id, 'cache.hits', loop) > 0)).toEqual(['random']);
+  });
+});
+
+describe('the drawn cache', () => {
+  it.each([
+    ['lru', 'recency', 1],
+    ['lfu', 'frequency', -1],
+    ['ttl', 'expiry', -1],
+    ['fifo', 'arrival', -1],
+  ] as const)('has numbers that explain the order of eviction of %s', (id, by, direction) => {
+    const { slots, shelf } = drawn(playVariant(lab, lesson, id).session, 'cache');
+    const numbers = slots.map(({ value = '0' }) => direction * parseFloat(value));
+    expect(shelf?.rule?.by).toBe(by);
+    expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
+    expect(numbers[0]).toBeLessThan(numbers[7]);
+  });
+
+  it('has no rule for a policy without a drawing', () => {
+    const { session } = playVariant(lab, lesson, 'lru', { knobs: { 'cache.policy': 'arc' } });
+    expect(drawn(session, 'cache').shelf).toMatchObject({ places: 8, rule: undefined });
+  });
+});

@@ -1,0 +1,60 @@
+import type { Variant, Variants } from '../../scenario/variants';
+
+const TTL_MS = 2000;
+
+export const lfu: Variant = {
+  id: 'lfu',
+  title: 'LFU',
+  summary: 'The cache counts the uses of each entry, and evicts the one with the lowest count.',
+  keywords: ['least frequently used'],
+  knobs: { 'cache.policy': 'lfu' },
+  code: ['onLfuAccess'],
+};
+
+export const variants: Variants = {
+  title: 'Eviction',
+  list: [
+    {
+      id: 'lru',
+      title: 'LRU',
+      summary: 'A hit moves its entry to the front, and the cache evicts the one that has been idle longest.',
+      keywords: ['least recently used'],
+      knobs: {},
+      when: { 'cache.policy': 'lru' },
+      code: ['onLruAccess'],
+    },
+    lfu,
+    {
+      id: 'ttl',
+      title: 'TTL',
+      summary:
+        'Each entry expires after a fixed time, and a full cache evicts the one with the least time left.',
+      keywords: ['TTL eviction', 'time-based eviction'],
+      knobs: { 'cache.policy': 'ttl', 'cache.ttlMs': TTL_MS, 'shadows.ttlMs': TTL_MS },
+      when: { 'cache.policy': 'ttl', 'cache.ttlMs': { above: 0 } },
+      code: ['pickTtlVictim'],
+    },
+    {
+      id: 'fifo',
+      title: 'FIFO',
+      summary: 'The cache evicts entries in the order in which it stored them, however often they are read.',
+      keywords: ['first in, first out'],
+      knobs: { 'cache.policy': 'fifo' },
+      code: ['pickFifoVictim'],
+    },
+    {
+      id: 'random',
+      title: 'Random',
+      summary: 'The cache keeps no order and no counts, and every entry is equally likely to be evicted.',
+      keywords: ['random eviction', 'random replacement'],
+      knobs: { 'cache.policy': 'random' },
+      code: ['pickRandomVictim'],
+    },
+  ],
+  figure: {
+    says: 'hot-key misses',
+    metric: 'cache.{missedAgain,missedExpired}',
+    stat: 'count',
+    opposite: { says: 'hits', metric: 'cache.hits' },
+  },
+};

@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest';
+import { loadDetails } from '../../nodes/details';
+import type { Slots } from '../../nodes/serving/details/slots';
+import { viewOfDetails } from '../../run/cards/details';
+import type { Session } from '../../run/session';
+import { openLab } from '../testing/open-lab';
+import { playVariant } from '../testing/variants';
+import { lesson } from './lesson';
+
+const { lab } = await openLab('scaling');
+await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
+
+function drawn(session: Session, id: string, shows: string[] = []): Slots {
+  const { cards } = viewOfDetails(session, { cards: [{ id, shows }], names: {} });
+  return cards[id]?.widgets.find((one) => one.is === 'slots') ?? expect.fail();
+}
+
+const SPIKE = '0s spike clients 3x 30s';
+
+describe.each([1, 2, 3])('the ways to scale with seed %i', (seed) => {
+  const measure = (id: string, inputs: readonly string[], figure = {}): number =>
+    playVariant(lab, lesson, id, { seed, fault: { inputs }, figure }).value;
+
+  it.each(['0s join s5', '0s crash s2'])('log users out after %s only with stateful servers', (input) => {
+    const logouts = { metric: 'clients.sessionsLost' };
+    expect(measure('horizontal-stateful', [input], logouts)).toBeGreaterThan(0);
+    expect(measure('horizontal-stateless', [input], logouts)).toBe(0);
+  });
+
+  it('stop with the one machine, or with the store that they use', () => {
+    const answers = { metric: 'clients.answers', fromSec: 3 };
+    expect(measure('vertical', ['0s crash big'], answers)).toBe(0);
+    expect(measure('horizontal-stateless', ['0s crash sessions'], answers)).toBe(0);
+    expect(measure('horizontal-stateful', ['0s crash sessions'], answers)).toBeGreaterThan(0);
+  });
+
+  it('respond fastest on one machine', () => {
+    const [vertical, ...others] = [
+      'vertical',
+      'horizontal-stateful',
+      'horizontal-stateless',
+      'autoscaling',
+    ].map((id) => measure(id, [], { metric: 'clients.timeMs', stat: 'mean' }));
+    expect(vertical).toBeLessThan(Math.min(...others));
+  });
+
+  it('absorb a spike with a faster machine, or late with an autoscaler', () => {
+    const late = { fromSec: 10, toSec: 20 };
+    expect(measure('vertical', [SPIKE], late)).toBeGreaterThan(0);
+    expect(measure('vertical', [SPIKE, '0s set big.speed 8'], late)).toBe(0);
+    expect(measure('autoscaling', [SPIKE])).toBeGreaterThan(0);
+    expect(measure('autoscaling', [SPIKE], late)).toBeLessThan(
+      measure('horizontal-stateless', [SPIKE], late) / 2,
+    );
+  });
+});
+
+describe('the diagram', () => {
+  it.each([2, 4])('gives the capacity that a saturated machine of speed %i delivers', (speed) => {
+    const { session, value } = playVariant(lab, lesson, 'vertical', {
+      knobs: { 'big.speed': speed, 'big.serviceShape': 'constant' },
+      figure: { metric: 'clients.answers', fromSec: 4, toSec: 8 },
+    });
+    expect(drawn(session, 'big', ['size']).slots[Math.log2(speed)].note?.[0]).toBe(
+      `capacity ~${Math.round(value / 4)}`,
+    );
+  });
+
+  it('shows as starting the servers that run one boot time later', () => {
+    const serversAt = (toSec: number, states: readonly string[]): string[] =>
+      drawn(playVariant(lab, lesson, 'autoscaling', { figure: { toSec } }).session, 'servers', [
+        'autoscaler:fleet',
+      ]).slots.flatMap(({ title, state }) => (states.includes(state) ? title : []));
+    expect(serversAt(4, ['loading'])).not.toEqual([]);
+    expect(serversAt(4, ['held', 'loading'])).toEqual(serversAt(7, ['held']));
+  });
+});

@@ -1,0 +1,103 @@
+import type { Opening } from '../../scenario/types';
+import type { KnobConditions, Variant, VariantFault, Variants } from '../../scenario/variants';
+
+const ONLY_SMALL_SERVERS: KnobConditions = { 'clients.to': 'lb', 'clients.mirrors': false };
+
+const tripleTraffic: VariantFault = { button: 'Triple the traffic', inputs: ['0s spike clients 3x 30s'] };
+
+const oneMachine: Opening = {
+  cards: ['clients', 'big'],
+  columns: [1, 1],
+  opened: [
+    { id: 'clients', wide: 0.3, isSpare: true },
+    { id: 'big', shows: ['seats', 'size'] },
+  ],
+};
+
+const bothSystems: Opening = {
+  cards: ['clients', 'lb', 'big', 'servers', 'sessions'],
+  columns: [1, 1, 2, 1],
+  opened: [
+    { id: 'clients', wide: 0.72 },
+    { id: 'big', shows: ['logins'], isSpare: true },
+    { id: 'servers', shows: ['logins'], isSpare: true },
+    { id: 'sessions', shows: ['logins'], isSpare: true },
+  ],
+};
+
+/** Like the other horizontal variants it restarts, because moving the sessions of a running system logs everyone out. */
+export const stateless: Variant = {
+  id: 'horizontal-stateless',
+  title: 'Horizontal, stateless',
+  summary: 'Several servers read sessions from a shared store, so any of them can serve any user.',
+  keywords: ['horizontal scaling', 'scale out', 'stateless servers'],
+  knobs: { 'servers.inMemory': false, 'big.inMemory': false },
+  when: { ...ONLY_SMALL_SERVERS, 'servers.inMemory': false, 'autoscaler.on': false },
+  restarts: true,
+  code: ['findSession'],
+};
+
+export const variants: Variants = {
+  title: 'Scaling',
+  list: [
+    {
+      id: 'horizontal-stateful',
+      title: 'Horizontal, stateful',
+      summary:
+        'Several servers share the traffic, and each keeps the sessions of its users in its own memory.',
+      keywords: ['stateful servers', 'sessions in memory'],
+      knobs: {},
+      when: { ...ONLY_SMALL_SERVERS, 'servers.inMemory': true, 'autoscaler.on': false },
+      restarts: true,
+      code: ['findSession'],
+    },
+    stateless,
+    {
+      id: 'vertical',
+      title: 'Vertical',
+      summary: 'One server takes all the traffic, and more capacity means a faster machine.',
+      keywords: ['vertical scaling', 'scale up'],
+      knobs: { 'clients.to': 'big' },
+      diagram: oneMachine,
+      unused: {
+        nodes: ['lb', 'autoscaler', 'sessions', ...Array.from({ length: 8 }, (_, i) => `s${i + 1}`)],
+        views: [],
+      },
+      fault: tripleTraffic,
+      code: ['serve', 'findSession'],
+    },
+    {
+      id: 'autoscaling',
+      title: 'Autoscaling',
+      summary: 'An autoscaler adds and removes servers to keep their utilisation near a target.',
+      keywords: ['target tracking', 'elastic scaling'],
+      knobs: {
+        ...stateless.knobs,
+        'autoscaler.on': true,
+        'autoscaler.averageMs': 2000,
+        'autoscaler.addWaitMs': 1000,
+      },
+      when: { ...ONLY_SMALL_SERVERS, 'autoscaler.on': true },
+      restarts: true,
+      diagram: {
+        cards: ['clients', 'lb', 'autoscaler', 'servers', 'sessions'],
+        columns: [1, 2, 1, 1],
+        opened: [
+          { id: 'autoscaler', wide: 0.75, apart: 80 },
+          { id: 'servers', shows: ['autoscaler:fleet'], asOne: true },
+        ],
+      },
+      fault: tripleTraffic,
+      code: ['desiredReplicas', 'findSession'],
+    },
+  ],
+  figure: { says: 'errors and logouts', metric: 'clients.{errors,sessionsLost}', stat: 'count' },
+  diagrams: [
+    { when: { 'clients.to': 'lb', 'clients.mirrors': true }, diagram: bothSystems },
+    {
+      when: { 'clients.to': 'big', 'big.inMemory': false },
+      diagram: { ...oneMachine, cards: ['clients', 'big', 'sessions'], columns: [1, 1, 1] },
+    },
+  ],
+  otherTitle: 'Both, mirrored',
+};
