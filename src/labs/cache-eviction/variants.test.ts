@@ -42,7 +42,8 @@ describe.each([1, 2, 3])('the eviction policies with seed %i', (seed) => {
   });
 
   it('hit in a loop that does not fit with random victims, and not with LRU', () => {
-    const loop = { 'readers.keyOrder': 'loop', 'readers.keys': 9 };
+    // A load that is still in flight at the next read would act as a ninth slot.
+    const loop = { 'readers.keyOrder': 'loop', 'readers.keys': 9, 'db.serviceTimeMs': 5 };
     expect(['lru', 'random'].filter((id) => count(id, 'cache.hits', loop) > 0)).toEqual(['random']);
   });
 });

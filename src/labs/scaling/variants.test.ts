@@ -59,7 +59,7 @@ describe('the diagram', () => {
   it.each([2, 4])('gives the capacity that a saturated machine of speed %i delivers', (speed) => {
     const { session, value } = playVariant(lab, lesson, 'vertical', {
       knobs: { 'big.speed': speed, 'big.serviceShape': 'constant' },
-      figure: { metric: 'clients.answers', fromSec: 4, toSec: 8 },
+      figure: { metric: 'big.requests.completed', fromSec: 4, toSec: 8 },
     });
     expect(drawn(session, 'big', ['size']).slots[Math.log2(speed)].note?.[0]).toBe(
       `capacity ~${Math.round(value / 4)}`,

@@ -58,6 +58,7 @@ export const variants: Variants = {
       summary: 'One server takes all the traffic, and more capacity means a faster machine.',
       keywords: ['vertical scaling', 'scale up'],
       knobs: { 'clients.to': 'big' },
+      when: { 'clients.to': 'big', 'clients.mirrors': false },
       diagram: oneMachine,
       unused: {
         nodes: ['lb', 'autoscaler', 'sessions', ...Array.from({ length: 8 }, (_, i) => `s${i + 1}`)],
@@ -91,13 +92,18 @@ export const variants: Variants = {
       code: ['desiredReplicas', 'findSession'],
     },
   ],
-  figure: { says: 'errors and logouts', metric: 'clients.{errors,sessionsLost}', stat: 'count' },
+  figure: {
+    says: 'errors and logouts',
+    metric: 'clients.{errors,sessionsLost,otherErrors,otherSessionsLost}',
+    stat: 'count',
+  },
   diagrams: [
     { when: { 'clients.to': 'lb', 'clients.mirrors': true }, diagram: bothSystems },
     {
       when: { 'clients.to': 'big', 'big.inMemory': false },
       diagram: { ...oneMachine, cards: ['clients', 'big', 'sessions'], columns: [1, 1, 1] },
     },
+    { when: { 'clients.to': 'big' }, diagram: oneMachine },
   ],
-  otherTitle: 'Both, mirrored',
+  otherTitle: 'Mirrored traffic',
 };

@@ -49,7 +49,7 @@ function queued({ state }: Server): Vessel {
 function stateless({ node, world, params: { store }, named }: Server): Slots | null {
   const slot: Slot = named(store).some((one) => !areConnected(world, node.id, one.id))
     ? { id: 'store', title: 'store unreachable', short: 'no store', state: 'missed', isWide: true }
-    : { id: 'store', title: `gets sessions from ${store}`, short: 'stateless', state: 'held', isWide: true };
+    : { id: 'store', title: 'asks the session store', short: 'stateless', state: 'held', isWide: true };
   return store === '' ? null : { is: 'slots', slots: [slot], more: 0 };
 }
 

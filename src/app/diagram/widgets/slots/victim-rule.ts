@@ -15,7 +15,7 @@ const DIAL_STEPS = 24;
 const PIPS = [-1, 0, 1];
 
 /** A track from every entry back to the front. */
-function returnTrack([front, ...others]: readonly number[]): Mark[] {
+function returnTrack([front = 0, ...others]: readonly number[]): Mark[] {
   return [
     ...others.map((x) =>
       line(
@@ -94,9 +94,9 @@ export function victimRuleMarks(rule: VictimRule, count: number, pitch: number):
     case 'arrival':
       return [...label('one way: a hit moves nothing'), ...xs.flatMap(forwardArrow)];
     case 'frequency':
-      return xs.map((x, i) => countBar(x, rule.shares[i]));
+      return xs.map((x, i) => countBar(x, rule.shares[i] ?? 0));
     case 'expiry':
-      return xs.flatMap((x, i) => countdown(x, rule.shares[i]));
+      return xs.flatMap((x, i) => countdown(x, rule.shares[i] ?? 0));
     case 'chance':
       return xs.flatMap(die);
   }
