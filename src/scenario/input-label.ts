@@ -14,7 +14,7 @@ import type { Model } from '../kernel/model';
 import type { ParamSpec, ParamValue } from '../kernel/params';
 import { formatDuration } from '../kernel/time';
 import type { LabKnob } from './types';
-import { spell, valueText } from './wording';
+import { ratioText, spell, valueText } from './wording';
 
 type LabelledInput = Pick<Input, 'action' | 'target' | 'args'>;
 
@@ -149,7 +149,7 @@ function settingLabel(naming: Naming, { target, args: [value] }: LabelledInput):
   const isShared = knob
     ? naming.knobs?.some((other) => other !== knob && titleOf(other) === title)
     : !spec || naming.nodes.some(({ id, group }) => id !== name && group !== name && specOf(id, param));
-  const text = spec ? valueText(spec, value) : plainValue(value);
+  const text = spec ? (ratioText(param, value) ?? valueText(spec, value)) : plainValue(value);
   const owner = isShared && hasCard(naming, name) ? ` (${name})` : '';
   return `${title}${typeof value === 'string' ? ':' : ''} ${text || 'none'}${owner}`;
 }
@@ -182,12 +182,22 @@ function spikeLabel(naming: Naming, input: LabelledInput, targets: string[]): st
   return `Spike ${naming.isClosedLoop?.(targets[0]) ? 'up to ' : ''}${amountOf(input)}${from}`;
 }
 
+/** Whether the diagram has cards for a node's kind, but not for this node. A kind without any may be drawn by a view. */
+function isOmitted(naming: Naming, id: string): boolean {
+  const kind = nodesCalled(naming, id).at(0)?.kind;
+  return !hasCard(naming, id) && naming.nodes.some((node) => node.kind === kind && hasCard(naming, node.id));
+}
+
 function partitionLabel(naming: Naming, sides: readonly string[][]): string {
-  const [smaller, larger] = sides.toSorted((a, b) => a.length - b.length);
+  const drawn = sides.map((side) => side.filter((id) => !isOmitted(naming, id)));
+  const named = drawn.every(({ length }) => length > 0) ? drawn : sides;
+  const [smaller, larger] = named.toSorted((a, b) => a.length - b.length);
   const rest =
     larger.length > MAX_LISTED &&
-    naming.nodes.every(({ id, present }) => !present || smaller.includes(id) || larger.includes(id));
-  return `Partition ${nodeList(naming, smaller)} from ${rest ? 'the rest' : nodeList(naming, larger)}`;
+    naming.nodes.every(({ id, present }) => !present || sides.some((side) => side.includes(id)));
+  // Two names and the rest would not fit above a chart.
+  const first = rest && smaller.length > 1 ? `${smaller.length} nodes` : nodeList(naming, smaller);
+  return `Partition ${first} from ${rest ? 'the rest' : nodeList(naming, larger)}`;
 }
 
 /** `@` is the target and `#` the amount. Any other action is its name and its target. */

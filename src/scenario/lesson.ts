@@ -84,6 +84,8 @@ type Named = Pick<Figure, 'says' | 'metric'>;
 export interface Counted extends Figure {
   /** The title of the chart, if `says` does not make a good one. */
   title?: string;
+  /** Outside the lesson's steps it is charted as a cost of the pattern, not as damage. */
+  isCost?: true;
   /** The successes, drawn in a separate chart. The metric `less` is subtracted, such as responses to an attacker. */
   opposite?: Named & { less?: string };
   /** A second series for the chart of `opposite`, such as rejections. */

@@ -31,3 +31,10 @@ export function valueText(spec: ParamSpec, value: ParamValue): string {
   if (spec.type !== 'number') return String(value);
   return spec.unit === '×' ? `×${String(value)}` : `${String(value)} ${spec.unit}`.trim();
 }
+
+/** The value of a ratio parameter as a percentage: `30 %`. Undefined for other parameters. */
+export function ratioText(param: string, value: ParamValue): string | undefined {
+  return param.endsWith('Ratio') && typeof value === 'number'
+    ? `${Number((100 * value).toPrecision(4))} %`
+    : undefined;
+}

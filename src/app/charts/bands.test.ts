@@ -60,6 +60,7 @@ describe('labels', () => {
     ['load-balancing', 'set lb.strategy random', 'Load-balancing policy: random'],
     ['load-balancing', 'set s2.workers 3', 'Workers 3 (s2)'],
     ['circuit-breaker', 'set caller.breaker true', 'Circuit breaker on'],
+    ['circuit-breaker', 'set dependency.hangRatio 1', 'Hanging requests 100 %'],
     ['cap', 'spike south-ap 10', 'Spike ×10 from south-ap'],
   ])('in %s, %s', async (id, text, label) => {
     expect(labelsOf(await namingOf(id), `1s ${text}`)).toEqual([label]);
@@ -78,6 +79,13 @@ describe('labels', () => {
     expect(labelsOf(naming, '1s crash ops', '2s pause clients')).toEqual([
       'Crash the orchestrator',
       'Pause the clients',
+    ]);
+  });
+
+  it('count only the drawn replicas of a partition', async () => {
+    const naming = { ...(await namingOf('cap')), shown: ['cp1', 'cp2', 'cp3'] };
+    expect(labelsOf(naming, '1s partition cp1,ap1,ca1 | cp2,cp3,ap2')).toEqual([
+      'Partition cp1 from cp2 and cp3',
     ]);
   });
 

@@ -31,6 +31,7 @@ const readLatency: Counted = {
   title: 'Mean read latency',
   says: 'ms per read',
   metric: 'app.readTimeMs',
+  isCost: true,
   stat: 'mean',
 };
 const slowDatabase = { button: 'Slow the database', inputs: ['0s..6s slow db 8'] };
@@ -42,7 +43,13 @@ export const writeThrough: Variant = {
   knobs: { 'app.strategy': 'writeThrough' },
   when: { 'app.strategy': 'writeThrough', 'app.writesInParallel': false },
   fault: slowDatabase,
-  figure: { title: 'Mean write latency', says: 'ms per write', metric: 'app.writeTimeMs', stat: 'mean' },
+  figure: {
+    title: 'Mean write latency',
+    says: 'ms per write',
+    metric: 'app.writeTimeMs',
+    stat: 'mean',
+    isCost: true,
+  },
   code: ['handleWrite', 'afterDatabaseWrite', 'readThrough'],
 };
 

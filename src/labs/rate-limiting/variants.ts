@@ -24,6 +24,7 @@ const localCounters: Opening = {
 const botServed: Counted = {
   says: 'requests of bot served',
   metric: 'bot.requests.completed',
+  isCost: true,
   stat: 'count',
 };
 

@@ -37,6 +37,7 @@ const compensatedOrders: Counted = {
   title: 'Compensations',
   says: 'orders compensated',
   metric: '*.sagasCompensated',
+  isCost: true,
   stat: 'count',
 };
 

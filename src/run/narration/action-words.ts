@@ -8,6 +8,7 @@ import {
 } from '../../kernel/input';
 import { formatDuration } from '../../kernel/time';
 import type { Model } from '../../kernel/model';
+import { ratioText } from '../../scenario/wording';
 import type { RejectedAction, UserAction } from './user-action';
 import { fillTemplate, node, say } from './parts';
 import { numberWord } from './quantities';
@@ -126,8 +127,8 @@ function describeSetting(model: Model, { target, args }: Input): NarrationPart[]
   const spec = Object.hasOwn(kind.params, knob.param) ? kind.params[knob.param] : undefined;
   const who = model.nodeIndex.has(knob.node) ? node(knob.node) : { text: knob.node };
   if (!spec) return say`${knob.param} of ${who} is ${String(args[0])} now`;
-  if (knob.param.endsWith('Ratio'))
-    return say`“${spec.title}” of ${who} is ${Number((100 * Number(args[0])).toPrecision(4))} % now`;
+  const ratio = ratioText(knob.param, args[0]);
+  if (ratio) return say`“${spec.title}” of ${who} is ${ratio} now`;
   const option = spec.type === 'choice' ? spec.options.find(({ value }) => value === args[0]) : undefined;
   if (option) return say`“${spec.title}” of ${who} is now “${option.title}”`;
   const value = typeof args[0] === 'boolean' ? (args[0] ? 'on' : 'off') : String(args[0]);

@@ -93,7 +93,7 @@ function subtitleOf({ stat }: Counted, { member, sinceUs }: LessonChartData, { f
 }
 
 function inksOf(
-  step: ChartedStep | null,
+  { step, figure }: LessonInput['subject'],
   { value, points }: Curve,
   isAfterFault: boolean,
   atUs: number,
@@ -103,7 +103,7 @@ function inksOf(
   if (step?.tone === 'fixed')
     return { curve: highest(points) > 0 ? 'bad' : 'ok', number: value === 0 ? 'ok' : 'ink' };
   if (!isAfterFault) return { curve: 'acc', number: 'ink' };
-  const curve = step?.tone === 'cost' ? 'warn' : 'bad';
+  const curve = (step ? step.tone === 'cost' : figure?.isCost) ? 'warn' : 'bad';
   return { curve, number: value > 0 ? curve : 'ink' };
 }
 
@@ -118,12 +118,7 @@ export function lessonChart(input: LessonInput): Chart {
   const step = subject.figure && frame.forecast === undefined ? stepAt(subject, atUs) : null;
   const [current, other] = step ? curvesInStep(input, step, metric) : curvesInFreePlay(input, metric);
   const recovery = step && atUs >= step.staged.toldUs ? step.recovery : undefined;
-  const { curve, number } = inksOf(
-    step ?? subject.step,
-    current,
-    data.sinceUs > 0 && data.sinceUs <= atUs + 1,
-    atUs,
-  );
+  const { curve, number } = inksOf(subject, current, data.sinceUs > 0 && data.sinceUs <= atUs + 1, atUs);
   const endDot = (ofRun: Curve): Point[] => dots(ofRun.points.slice(-1));
   const series: Series[] = [
     ...(other
