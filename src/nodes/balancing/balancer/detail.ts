@@ -26,6 +26,18 @@ function whyOut({ state: { fleet } }: Balancer, id: string): Remark | undefined 
   return isOut && !fleet.panic ? remark('warns', 'unhealthy: no requests', 'unhealthy') : undefined;
 }
 
+/** Why a strategy favours a server that fails fast, and why it avoids a slow one. */
+const REASONS: Partial<Record<Balancer['params']['strategy'], { more: Remark; few: Remark }>> = {
+  leastConnections: {
+    more: remark('hurts', 'looks idle, so it gets more', 'looks idle: gets more'),
+    few: remark('warns', 'still busy, so it gets few', 'busy: gets few'),
+  },
+  peakEwma: {
+    more: remark('hurts', 'looks fast, so it gets more', 'looks fast: gets more'),
+    few: remark('warns', 'responds slowly, so it gets few', 'slow: gets few'),
+  },
+};
+
 /** @param weight its share beside an even one */
 function noteOf(
   { state: { fleet }, params }: Balancer,
@@ -35,13 +47,12 @@ function noteOf(
 ): Remark | undefined {
   if (own.length === 0 && !up) return remark('warns', 'down');
   if (!up && fleet.lookup) return remark('hurts', 'dead, but still called', 'still called');
-  const looksAtLoad = params.strategy === 'leastConnections' || params.strategy === 'peakEwma';
+  const reasons = REASONS[params.strategy];
   const ends = own.flatMap(({ bar }) => bar.end ?? []);
   const [errors, timeouts] = ['error', 'timeout'].map(
     (how) => ends.filter((end) => end === how).length > ends.length / 2,
   );
-  if (errors && looksAtLoad && weight > 1.2)
-    return remark('hurts', 'looks idle, so it gets more', 'looks idle: gets more');
+  if (errors && reasons && weight > 1.2) return reasons.more;
   if (errors || timeouts) return remark('hurts', errors ? 'these requests fail' : 'these time out');
   const open = fleet.servers[fleet.candidates.findIndex((one) => one.id === id)].inFlight;
   const others = (fleet.inFlight - open) / (fleet.servers.length - 1);
@@ -49,9 +60,7 @@ function noteOf(
     return LOAD_AWARE.includes(params.strategy)
       ? remark('hurts', 'far behind')
       : remark('hurts', 'far behind, but gets its share', 'far behind');
-  return looksAtLoad && weight < 0.5 && open > 0
-    ? remark('warns', 'still busy, so it gets few', 'busy: gets few')
-    : undefined;
+  return weight < 0.5 && open > 0 ? reasons?.few : undefined;
 }
 
 function servers(seen: Balancer): Shares {
@@ -91,6 +100,8 @@ function head({ params, state: { fleet } }: Balancer): Pick<CardDetail, 'setting
   if (fleet.panic) return { setting: 'panic: uses all servers', said: NO_NUMBER };
   if (fleet.lookup) return { setting: '', said: NO_NUMBER };
   if (fleet.ready) return { setting: 'load balancer', said: NO_NUMBER };
+  // Whether its turns alternate depends on the weights.
+  if (params.strategy === 'weightedInterleaved') return { setting: 'weighted round robin', said: NO_NUMBER };
   const title = balancerParams.strategy.options.find(({ value }) => value === params.strategy)?.title ?? '';
   return title.length > MAX_HEADLINE_CHARS
     ? { setting: title, said: NO_NUMBER }

@@ -113,7 +113,11 @@ function byClient(seen: Balancer): Rule {
   const clients = [...latest.values()].sort((a, b) => a.client - b.client);
   return {
     symbol: 'hash',
-    caption: ['Same client, same server. A dot is a request', 'Same client, same server'],
+    caption: [
+      'A sample of clients: each keeps its server',
+      'Sample: same client, same server',
+      'A sample of clients',
+    ],
     criterionOf: ({ id }) => ({
       is: 'clients',
       clients: clients.filter(({ to }) => to === id).slice(0, CLIENTS_PER_SERVER),
@@ -136,7 +140,11 @@ function onRing(seen: Balancer, servers: readonly Server[], memory: BoundedRing)
   const limit = capacityOf(memory.loadFactor, requests, servers.length);
   return {
     ring: ringOf(seen, memory),
-    caption: ['Clockwise to the first server that is not full', 'Clockwise, skipping full servers'],
+    caption: [
+      'Clockwise, skipping full servers. The bound follows the load',
+      'Skips full servers. The bound follows the mean load',
+      'Clockwise, skipping full servers',
+    ],
     criterionOf: ({ load }) => ({ is: 'load', load, limit }),
   };
 }

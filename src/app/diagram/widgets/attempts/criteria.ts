@@ -25,6 +25,10 @@ const MAX_WEIGHT_BLOCKS = 6;
 const duration = (ms: number): string =>
   ms < 999.5 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`;
 
+/** The value that `duration` shows, so that a reader can check a product. */
+const roundedMs = (ms: number): number =>
+  ms < 999.5 ? Math.round(ms) : 1000 * Number((ms / 1000).toFixed(1));
+
 /** A criterion in words, from the longest wording to the shortest. */
 export function criterionWords(criterion: Criterion): string[] {
   switch (criterion.is) {
@@ -37,7 +41,16 @@ export function criterionWords(criterion: Criterion): string[] {
     case 'load': {
       const { load, limit } = criterion;
       if (limit === undefined) return [`${load} in flight`];
-      return load >= limit
+      // The bound falls with the mean load, and requests that were assigned before stay.
+      if (load > limit)
+        return [
+          `${load} in flight, bound now ${limit}`,
+          `${load}, bound now ${limit}`,
+          `${load} > ${limit}: full`,
+          `${load} > ${limit}`,
+          'full',
+        ];
+      return load === limit
         ? [`${load} in flight: full`, `${load}: full`, 'full']
         : [`${load} of ${limit} in flight`, `load ${load}/${limit}`, `${load}/${limit}`];
     }
@@ -45,7 +58,7 @@ export function criterionWords(criterion: Criterion): string[] {
       const { latencyMs, requests } = criterion;
       if (latencyMs === null) return ['no response yet', 'unknown'];
       const product = `${duration(latencyMs)} × ${requests}`;
-      return [`${product} ≈ ${duration(latencyMs * requests)}`, product];
+      return [`${product} ≈ ${duration(roundedMs(latencyMs) * requests)}`, product];
     }
   }
 }

@@ -82,9 +82,16 @@ function remarkMarks(
   const weight = criterion?.is === 'turns' ? criterion.weight : undefined;
   const noteY = y + Math.max(thick, 28) / 2 + 13;
   const hasRoom = pitch >= (weight === undefined ? 54 : 66) && noteY + 8 <= height;
+  const words = hasRoom ? noteMarks(note, { x: width, y: noteY }, width - bend + 8, 1, { align: 'end' }) : [];
+  // The line that joins the turns passes behind the note.
+  const backdrops = (criterion?.is === 'turns' ? words : []).map((one) => {
+    const length = widthOf(one.text, one) + 4;
+    return box({ x: width - length, y: noteY - 9, width: length, height: 18 }, 4, { fill: 'panel' });
+  });
   return [
     ...(weight !== undefined && pitch >= 44 && y >= 28 ? weightMarks(weight, { x: width, y: y - 23 }) : []),
-    ...(hasRoom ? noteMarks(note, { x: width, y: noteY }, width - bend + 8, 1, { align: 'end' }) : []),
+    ...backdrops,
+    ...words,
   ];
 }
 

@@ -21,7 +21,7 @@ async function cardAt(strategy: Strategy, sec: number, knobs: KnobValues = {}, i
   session.advance(sec * 1e6);
   const details = await detailsAt(session, detailsRequestOf(lab, session, [{ id: 'lb' }]));
   const { rows, choice } = details.cards.lb?.widgets[0] as Shares;
-  return { session, choice, criteria: rows.flatMap(({ criterion }) => criterion ?? []) };
+  return { session, rows, choice, criteria: rows.flatMap(({ criterion }) => criterion ?? []) };
 }
 
 it('numbers the turns of the present strategy only', async () => {
@@ -50,6 +50,14 @@ it('gives a slow server the highest latency', async () => {
   const { criteria } = await cardAt('peakEwma', 9, {}, ['3s slow s3 10']);
   const latencies = criteria.map((one) => (one.is === 'latency' ? Number(one.latencyMs) : NaN));
   expect(latencies.indexOf(Math.max(...latencies))).toBe(2);
+});
+
+it.each([
+  ['leastConnections', /busy/],
+  ['peakEwma', /slowly/],
+] as const)('gives the reason for which %s avoids a slow server', async (strategy, reason) => {
+  const { rows } = await cardAt(strategy, 8, {}, ['3s slow s3 10']);
+  expect(rows[2].note?.words[0]).toMatch(reason);
 });
 
 it('shows only the clients of a crashed server as moved', async () => {
