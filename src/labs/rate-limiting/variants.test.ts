@@ -76,6 +76,14 @@ describe('the diagram', () => {
   it('counts a fixed window from its start', async () => {
     const { rows, count } = await drawn('fixed-window');
     expect(usedIn(rows)).toBe(count('store.granted', 12));
+    const previous = rows.reduce((sum, row) => sum + (row.form === 'counter' ? row.previous : 0), 0);
+    expect(previous).toBe(count('store.granted', 8) - count('store.granted', 12));
+  });
+
+  it('has the refill of a drained token bucket', async () => {
+    const { widget } = await drawn('token-bucket');
+    expect(widget).toMatchObject({ name: 'bot', refillPerSec: 5 });
+    expect(widget?.is === 'vessel' && widget.level % 1).toBeGreaterThan(0);
   });
 
   it('weights the previous window by its overlap', async () => {

@@ -13,6 +13,8 @@ export interface ClientLimit {
   /** The number of requests that would be accepted now. */
   remaining: number;
   isNearLimit: boolean;
+  /** The count of the previous fixed window. */
+  beforeReset?: number;
 }
 
 /** A longer log is sampled. */
@@ -42,18 +44,28 @@ export function limitRowOf(client: ClientLimit, settings: LimiterSettings): Limi
     case 'slidingCounter': {
       const { previousCount: previous, count: current } = state;
       const elapsed = atUs / periodUs - state.window;
-      const estimate = row(Number((previous * (1 - elapsed) + current).toFixed(1)), 'estimated');
-      const sum = `${previous} × ${Math.round(100 * (1 - elapsed))}% + ${current} ≈ ${estimate.used}`;
+      // The sum uses the rounded weight, so that a reader can check it.
+      const percent = Math.round(100 * (1 - elapsed));
+      const estimate = row(Math.round((previous * percent) / 10 + 10 * current) / 10, 'estimated');
+      const sum = `${previous} × ${percent} % + ${current} ≈ ${estimate.used}`;
       const reading = [`${sum} of ${limit}`, sum, ...estimate.reading];
       return { ...estimate, reading, form: 'two-counters', previous, current, elapsed };
     }
-    case 'fixedWindow':
+    case 'fixedWindow': {
+      const [previous, current] = [client.beforeReset ?? 0, state.count];
+      const counter = row(current, 'counted');
+      const across =
+        previous + current > limit ? [`${current} of ${limit}, plus ${previous} before the reset`] : [];
+      const reading = [...across, ...counter.reading];
       return {
-        ...row(state.count, 'counted'),
+        ...counter,
+        reading,
         form: 'counter',
-        current: state.count,
+        previous,
+        current,
         elapsed: atUs / periodUs - state.window,
       };
+    }
     case 'leakyBucket': {
       const backlog = state.backlog / periodUs;
       // A request that leaves at the start of its interval still counts in the backlog, but does not wait.
@@ -91,7 +103,7 @@ export function limitCaptionsOf(
       const leftUs = (Math.floor(atUs / periodUs) + 1) * periodUs - atUs;
       return {
         note: remark('calm', `counters reset every ${period}`, `reset every ${period}`),
-        axis: ['current window', `reset in ${(leftUs / US_PER_S).toFixed(1)} s`],
+        axis: ['previous: forgotten', `reset in ${(leftUs / US_PER_S).toFixed(1)} s`],
       };
     }
     case 'leakyBucket':

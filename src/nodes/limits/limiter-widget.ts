@@ -16,6 +16,7 @@ import { counted, listed } from '../serving/phrases';
 import { senderOf } from '../serving/senders';
 import { limitCaptionsOf, limitRowOf, ratePerSec, type ClientLimit } from './limiter-rows';
 import { keyTitle, roomOf } from './limiting';
+import { countBefore } from './window-history';
 
 /** So many limiters have their full size, and so many more token buckets are small. */
 const SHOWN = { large: 4, small: 24 };
@@ -35,21 +36,24 @@ function clientsOf({ byKey, settings }: Limiters, { node, nowUs, world }: Watche
       const client = clientOf(keyTitle(key, world.nodes), limiter);
       const isNamed = senderOf({ client: key }, world.nodes)?.isAlone === true;
       const isLow = client.remaining < limit / 2 && byKey.size > SHOWN.large;
-      return { ...client, key, rank: isLow ? client.remaining : limit + Number(!isNamed) };
+      const { state } = client.limiter;
+      const beforeReset =
+        state.algorithm === 'fixedWindow' ? countBefore(world, node.id, key, state.window) : 0;
+      return { ...client, key, beforeReset, rank: isLow ? client.remaining : limit + Number(!isNamed) };
     })
     .sort((a, b) => a.rank - b.rank || a.key - b.key);
 }
 
 /** Whose requests are rejected. It counts as damage when those are ordinary clients. */
-function noteOf({ world }: Watched, all: readonly ClientLimit[]): Remark | undefined {
+function noteOf({ world }: Watched, all: readonly ClientLimit[], perSec: number): Remark | undefined {
   const empty = all.filter(({ isNearLimit }) => isNearLimit).map(({ name }) => name);
   if (empty.length === 0) return undefined;
   if (empty.every((name) => world.nodes.some(({ id }) => id === name)))
     return remark(
       'warns',
-      `${listed(empty)} runs out of tokens, and only it is rejected`,
-      `only ${listed(empty)} runs out of tokens`,
-      `${listed(empty)} is rejected`,
+      `${listed(empty)} spent its burst: now ${perSec} req/s`,
+      `${listed(empty)} is limited to ${perSec}/s`,
+      `${listed(empty)} is limited`,
     );
   return remark(
     'hurts',
@@ -82,11 +86,12 @@ export function limiterWidget(limiters: Limiters, seen: Watched, isRefusing: boo
     };
   const [bucket, ...others] = clients
     .slice(0, SHOWN.large + SHOWN.small)
-    .map(({ name, remaining }): Vessel => ({
+    .map(({ name, remaining, limiter: { state } }): Vessel => ({
       is: 'vessel',
       name,
       holds: 'tokens',
-      level: remaining,
+      level: state.algorithm === 'tokenBucket' ? Math.max(0, state.level / settings.periodUs) : remaining,
+      refillPerSec: ratePerSec(settings),
       limit: settings.burst,
     }));
   const rate = `${counted(ratePerSec(settings), 'token')} a second`;
@@ -94,7 +99,8 @@ export function limiterWidget(limiters: Limiters, seen: Watched, isRefusing: boo
   return {
     ...bucket,
     refill,
-    note: (isRefusing ? noteOf(seen, clients) : undefined) ?? remark('calm', refill, rate),
+    note:
+      (isRefusing ? noteOf(seen, clients, ratePerSec(settings)) : undefined) ?? remark('calm', refill, rate),
     others: { count: clients.length - 1, first: others },
   };
 }

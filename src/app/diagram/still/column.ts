@@ -54,21 +54,6 @@ function rowsOf(cards: readonly Card[], arrows: readonly Ends[], links: readonly
 }
 
 /**
- * Finds a row of two senders that must be reversed. The card below them shows the second sender's token bucket first,
- * so that sender must be at the left.
- * @returns the index of that row, even while the buckets are disabled; otherwise −1
- */
-function swappedRow({ details }: DiagramSnapshot, rows: Rows): number {
-  return rows.findIndex(
-    (row, i) =>
-      row.length === 2 &&
-      details.cards[rows[i + 1]?.[0]?.id ?? '']?.widgets.some(
-        (one) => one.is === 'vessel' && one.holds === 'tokens' && (one.isOff ?? one.name === row[1]?.id),
-      ),
-  );
-}
-
-/**
  * The cards that get a lane beside the column, chosen greedily. All row-skipping links of such a card share its lane.
  */
 function hubsOf(skippingLinks: readonly Ends[]): string[] {
@@ -160,7 +145,6 @@ function endsIn({ details, opened }: DiagramSnapshot, { cards, ways }: Diagram) 
 /** Where the cards of a column stand. Drawings that share it keep their cards in place as arrows come and go. */
 export interface ColumnLayout {
   rows: Rows;
-  swapped: number;
   /** The cards that have a lane at the right for their links, and at the left for their arrows. */
   hubs: readonly string[];
   senders: readonly string[];
@@ -171,16 +155,14 @@ export interface ColumnLayout {
 export function layOutColumn(snapshot: DiagramSnapshot, wideLayout: Diagram, width: number): ColumnLayout {
   const { arrows, links } = endsIn(snapshot, wideLayout);
   const drawn = links.filter((ends) => ends !== null);
-  const baseRows = rowsOf(wideLayout.cards, arrows, drawn);
-  const swapped = swappedRow(snapshot, baseRows);
-  const order = baseRows.map((row, i) => (i === swapped ? row.toReversed() : row));
+  const order = rowsOf(wideLayout.cards, arrows, drawn);
   const hubs = hubsOf(drawn.filter((ends) => skipsRows(order, ends)));
   const senders = [...new Set(arrows.flatMap((ends) => (skipsRows(order, ends) ? ends.from : [])))];
   const [left = 0, right = 0] = [senders, hubs].map(
     ({ length }) => length && LANE.first + (length - 1) * LANE.pitch,
   );
   const rows = sizeCards(snapshot, order, left, width - left - right);
-  return { rows, swapped, hubs, senders, gaps: [] };
+  return { rows, hubs, senders, gaps: [] };
 }
 
 /** What skips rows and has no lane in the layout is left out. */
@@ -188,7 +170,7 @@ export function drawColumn(
   snapshot: DiagramSnapshot,
   wideLayout: Diagram,
   width: number,
-  { rows, swapped, hubs, senders, gaps }: ColumnLayout,
+  { rows, hubs, senders, gaps }: ColumnLayout,
 ): StillPart {
   const all = endsIn(snapshot, wideLayout);
   const arrows = all.arrows.filter((ends) => !skipsRows(rows, ends) || senders.includes(ends.from));
@@ -209,9 +191,6 @@ export function drawColumn(
       const lane = skipsRows(rows, arrow) ? { laneX: senders.indexOf(arrow.from) * LANE.pitch } : {};
       return gapOf(arrow) === i ? [{ ...arrow, ...lane, isDown: rowOf(rows, arrow.to) > i }] : [];
     });
-    // Requests that have passed the token buckets stay on their sender's side.
-    if (swapped >= 0 && i === swapped + 1)
-      gapArrows.sort((a, b) => Math.round(b.at ?? 0) - Math.round(a.at ?? 0));
     const isLinked = drawn.some((ends) => !skipsRows(rows, ends) && gapOf(ends) === i);
     const spans = row.length > 1 ? row : below;
     const parts = spans.map((span) => {

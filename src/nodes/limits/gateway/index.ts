@@ -40,6 +40,7 @@ import { probeForwarder } from '../../serving/routing';
 import { skippingDead } from '../../serving/traits/skipping-dead';
 import { timeout } from '../../serving/traits/timeout';
 import { createDeciding, EVERYONE, inspectDeciding, limitSlots, noteVerdict, verdictOf } from '../limiting';
+import { noteWindowCount } from '../window-history';
 import { GATEWAY } from '../kinds';
 import type { ClientRequest, CounterMessages, GatewayMessages, LimitBody } from '../messages';
 import { gatewayParams } from './params';
@@ -143,6 +144,7 @@ function decide(
 function obey(ctx: GatewayContext, state: GatewayState, message: ClientRequest, decision: Decision): void {
   const { settings } = state.limiters;
   noteVerdict(state.deciding, verdictOf(decision, nameOf(message), keyOf(ctx, message), ctx.nowUs, settings));
+  noteWindowCount(ctx, state.limiters, keyOf(ctx, message));
   carryOut(ctx, state, message, decision);
 }
 

@@ -125,7 +125,7 @@ describe('no stretch holds more than the limit', () => {
   it('breaks where two fixed windows meet', () => {
     expect(judge(noCrowdedWindow, { ...alone, limiterAlgorithm: 'fixedWindow' }, boundary)).toEqual({
       brokenAtMs: 1010,
-      says: 'Client 7 got more than 2 requests within 1 s.',
+      says: 'Client 7 had more than 2 requests accepted within 1 s.',
     });
   });
 

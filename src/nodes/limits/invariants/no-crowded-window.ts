@@ -33,7 +33,7 @@ export const invariant = defineInvariant<LimitMemo>({
       const limit = mostOf(verdict.settings);
       const log: LimiterSettings = { ...verdict.settings, algorithm: 'slidingLog', limit };
       if (idealWaitUs(memo, verdict, log) > 0) {
-        memo.broken ||= `Client ${clientName(verdict.key, world.nodes)} got more than ${counted(limit, 'request')} within ${lasting(log.periodUs)}.`;
+        memo.broken ||= `Client ${clientName(verdict.key, world.nodes)} had more than ${counted(limit, 'request')} accepted within ${lasting(log.periodUs)}.`;
         blame(memo.trail, world, verdict.key);
       }
       chargeIdeal(memo, verdict, log);

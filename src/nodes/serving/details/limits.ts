@@ -6,7 +6,8 @@ export type LimitState =
   /** The age of each timestamp, with its position in the log. From an age of 1 on it no longer counts. */
   | { form: 'timestamps'; entries: readonly { index: number; age: number }[] }
   | { form: 'two-counters'; previous: number; current: number; elapsed: number }
-  | { form: 'counter'; current: number; elapsed: number }
+  /** `previous` no longer counts. */
+  | { form: 'counter'; previous: number; current: number; elapsed: number }
   /** `progress`: the elapsed part of the interval between two departures. */
   | { form: 'queue'; progress: number }
   /** For an algorithm without a drawing of its own. */

@@ -17,6 +17,8 @@ export type Vessel = {
   limit: number | null;
   /** How it fills: `10 requests earn a token`. */
   refill?: string;
+  /** The tokens that time adds each second. */
+  refillPerSec?: number;
   /** How it drains: `a retry costs one`. */
   drain?: string;
   /** The oldest first. */

@@ -9,7 +9,7 @@ import { fitText } from '../text';
 export type Row = WidgetData<'limits'>['rows'][number];
 type RowOf<F extends Row['form']> = Extract<Row, { form: F }>;
 
-/** The share of the width for the window of a log or of a single counter. */
+/** The share of the width for the window of a log, and up to the reset of a single counter. */
 const WINDOW_SHARE = 0.8;
 const OUTLET_WIDTH = 60;
 
@@ -75,14 +75,17 @@ function twoCounterMarks(row: RowOf<'two-counters'>, { width, height }: Size): M
 }
 
 function counterMarks(row: RowOf<'counter'>, { width, height }: Size): Mark[] {
-  const end = width * WINDOW_SHARE;
-  const [bounds, nowX] = [{ x: 0, y: 0, width: end, height }, row.elapsed * end];
+  const [start, end] = [width * (1 - WINDOW_SHARE), width * WINDOW_SHARE];
+  const bounds = { x: start, y: 0, width: end - start, height };
+  const [before, nowX] = [{ ...bounds, x: 0, width: start }, start + row.elapsed * bounds.width];
   return [
+    fillLevel(before, row.previous / row.limit, 'link'),
+    ...counterBox(row.previous, before, 0, [3, 3]),
     fillLevel(bounds, row.current / row.limit, inkOfRow(row)),
     ...counterBox(row.current, bounds, nowX),
     ...counterBox(0, { ...bounds, x: end, width: width - end }, end, [3, 3]),
     vertical(nowX, 0, height, { stroke: inkOfRow(row), thick: 2 }),
-    ...[0, end].map((x) => vertical(x, -1, height + 1, { stroke: 'ink', thick: 3.5 })),
+    ...[start, end].map((x) => vertical(x, -1, height + 1, { stroke: 'ink', thick: 3.5 })),
   ];
 }
 

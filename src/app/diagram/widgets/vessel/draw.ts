@@ -73,11 +73,36 @@ function faucet({ x, y }: Point): Mark {
   return line(legs, { stroke: 'ink3', thick: 6 });
 }
 
+/** A faucet with a token that drops from it, and the rate. */
+function inflowMarks(perSec: number, { x, y, width }: Box): Mark[] {
+  return [
+    faucet({ x: x + 22, y: y - 18 }),
+    disc({ x: x + 22, y: y - 1 }, 3.5, { fill: 'acc' }),
+    ...fitText([`refill +${perSec}/s`, `+${perSec}/s`], { x: x + 31, y: y - 11 }, width - 28, {
+      size: 12,
+      ink: 'acc',
+      isBold: true,
+    }),
+  ];
+}
+
+/** A bucket that time refills still admits requests while it has no whole token in reserve. */
+function emptyMarks({ refillPerSec }: Vessel, { x, y, width, height }: Box): Mark[] {
+  const middle = { x: x + width / 2, y: y + height / 2 };
+  return refillPerSec
+    ? paragraph('spent as it refills', { ...middle, y: middle.y - 11 }, width - 10, 2, {
+        ...EMPTY_STYLE,
+        size: 13,
+      })
+    : fitText(['empty'], middle, width, EMPTY_STYLE);
+}
+
 function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
-  const { name, isOff, level, limit, refill, drain } = data;
+  const { name, isOff, level, limit, refill, refillPerSec, drain } = data;
   const middle = width / 2;
   const isTall = height >= 250;
-  const [above, below] = [isTall ? 58 : 0, isTall ? 62 : 42];
+  const hasInflow = refillPerSec !== undefined && height >= 84;
+  const [above, below] = [hasInflow ? 21 : isTall ? 58 : 0, isTall ? 62 : 42];
   const size = { width: Math.min(width - 6, 96), height: Math.min(184, height - above - below) };
   const top = above + (height - above - below - size.height) / 2;
   const body = { x: middle - size.width / 2, y: top, ...size };
@@ -86,14 +111,15 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   const isEmpty = level < 1;
   const floor = top + size.height;
   const count = {
-    value: Math.floor(level),
+    value: isEmpty && refillPerSec ? (Math.floor(10 * level) / 10).toFixed(1) : Math.floor(level),
     says: limit === null ? '' : `of ${formatNumber(limit)}`,
     stress: isEmpty ? 'warns' : 'calm',
   } as const;
   const inner = { x: body.x + 6, y: top + 2, width: size.width - 12, height: size.height - 8 };
   const small = { ...centred, size: 12 };
   return [
-    ...(isTall && refill
+    ...(hasInflow ? inflowMarks(refillPerSec, body) : []),
+    ...(isTall && refill && !hasInflow
       ? [
           ...paragraph(refill, { x: middle, y: top - 50 }, width, 2, small),
           faucet({ x: middle, y: top - 16 }),
@@ -101,9 +127,7 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
       : []),
     vesselOutline(body, { stroke: isEmpty ? 'warn' : 'ink3', thick: 2.5 }),
     ...contentMarks(data, inner),
-    ...(isEmpty && size.height >= 40
-      ? fitText(['empty'], { x: middle, y: top + size.height / 2 }, size.width, EMPTY_STYLE)
-      : []),
+    ...(isEmpty && size.height >= 40 ? emptyMarks(data, body) : []),
     ...(labelledValueWidth(count, 20) <= width
       ? labelledValueMarks(count, { x: middle, y: floor + 16 }, 20, 'middle')
       : []),
