@@ -91,6 +91,12 @@ it.each(
   }
 });
 
+it.each([2.4, 2.8, 3.5])('draws no lost message as current once the cache is back, at %d s', (toSec) => {
+  const { arrows } = detailsOf(playVariant(lab, lesson, 'cache-aside', { figure: { toSec } }).session);
+  expect(arrows).not.toEqual([]);
+  expect(arrows.filter(({ fate, isPast }) => fate === 'lost' && !isPast)).toEqual([]);
+});
+
 it('draws an update in place of the delete', () => {
   const session = runFor(lab, 4, { inputs: ['3s set app.updatesInsteadOfDeleting true'] });
   expect(pathOf(session).slice(-2)).toEqual(['app>db write', 'app>cache update']);

@@ -54,7 +54,8 @@ export function hasValues({ names }: Watched, database?: SeenNode): boolean {
 /** What the database has instead of a value. */
 function truthWords(seen: Watched, database: SeenNode, key: number, value: number): string[] {
   const truth = valueWord(seen, key, rowOf(database, key).value);
-  if (truth === valueWord(seen, key, value)) return ['another version'];
+  if (truth === valueWord(seen, key, value))
+    return ['an older write of the same value', 'old version', 'older'];
   return [`${database.id} has ${truth}`, `${database.id}: ${truth}`];
 }
 

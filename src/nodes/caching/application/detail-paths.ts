@@ -1,24 +1,35 @@
 /** The card of an application under any strategy: how one read and one write ended, with the paths that they took. */
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
+import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
-import { hasFailed, keyOf, periodOf } from '../../serving/details/sent';
-import { keyWord, type Slot } from '../../serving/details/slots';
+import { hasFailed, keyOf, periodOf, sentOf } from '../../serving/details/sent';
+import { ago, keyWord, type Slot } from '../../serving/details/slots';
 import { lasting } from '../../serving/phrases';
 import { isStale } from '../reader';
 import { readPath, writePath } from './example-arrows';
-import { examplesOf, isHit, type Example } from './examples';
+import { examplesOf, isHit, predatesRestart, type Example } from './examples';
 import type { ApplicationContext } from './state';
 
 type Application = Watched<ApplicationContext['params']>;
 type Outcome = Pick<Slot, 'state' | 'note'>;
 
-function readOutcome({ params }: Application, read: Example, isOld: boolean): Outcome {
+function isDeletedSince(seen: Application, { request }: Example): boolean {
+  const sinceUs = request.reply?.message.sentAtUs ?? Infinity;
+  return sentOf(seen).some(
+    (one) => one.message.type === 'delete' && keyOf(one) === keyOf(request) && (one.arrivedUs ?? 0) > sinceUs,
+  );
+}
+
+function readOutcome(seen: Application, read: Example, isOld: boolean): Outcome {
+  const { params } = seen;
   if (isOld) return { state: 'stale', note: ['got a stale value', 'stale'] };
   if (read.refresh) return { state: 'held', note: ['hit on an ageing entry', 'hit'] };
   if (isHit(read)) return { state: 'held', note: ['hit'] };
   const loader = read.calls.find(({ message }) => message.to === params.database)?.message.from;
   const cause = read.calls[0].reply?.message.status === 'completed' ? 'miss' : 'no cache';
+  if (loader && cause === 'miss' && isDeletedSince(seen, read))
+    return { state: 'held', note: [`${loader} loaded it, deleted since`, 'loaded, deleted since', cause] };
   return {
     state: 'held',
     note: loader ? [`${cause}: ${loader} loaded it`, `${loader} loaded it`, cause] : [cause],
@@ -38,10 +49,12 @@ function writeOutcome({ params }: Application, { calls }: Example): Outcome {
 function slotOf(seen: Application, { request }: Example, outcome: Outcome): Slot {
   const { type } = request.message;
   const { fromUs, untilUs = seen.nowUs } = periodOf(seen, request);
+  const name = `${type} ${keyWord(seen, keyOf(request))}`;
   return {
     id: type,
-    title: `${type} ${keyWord(seen, keyOf(request))}`,
-    value: lasting(untilUs - fromUs),
+    title: `${name}, ${lasting(untilUs - fromUs)}`,
+    short: name,
+    value: ago(seen.nowUs - untilUs),
     ...(hasFailed(seen, request) ? { state: 'stale', note: ['failed'] } : outcome),
   };
 }
@@ -58,10 +71,15 @@ export function paths(watched: Watched): Lent {
     read ? slotOf(seen, read, readOutcome(seen, read, isOld)) : emptySlot('read'),
     write ? slotOf(seen, write, writeOutcome(seen, write)) : emptySlot('write'),
   ];
+  const dated = (example: Example, arrows: Arrow[]): Arrow[] =>
+    predatesRestart(seen, example) ? arrows.map((arrow) => ({ ...arrow, isPast: true })) : arrows;
   return {
     setting: STRATEGIES[seen.params.strategy].title,
     said: NO_NUMBER,
     widgets: [{ is: 'slots', slots, more: 0 }],
-    arrows: [...(read ? readPath(seen, read, isOld) : []), ...(write ? writePath(seen, write) : [])],
+    arrows: [
+      ...(read ? dated(read, readPath(seen, read, isOld)) : []),
+      ...(write ? dated(write, writePath(seen, write)) : []),
+    ],
   };
 }

@@ -76,7 +76,7 @@ function itemOf(seen: Watched, { sent, key, price, end }: Write): ScreenItem {
     open: { small: 'saving …' },
     failed: isStored ? { small: `in ${database}, not acked` } : { small: 'not acked: retry', state: 'waits' },
     cached: { small: '“saved”, only in the cache' },
-    saved: { small: `saved in ${database}`, state: 'good' },
+    saved: isStored ? { small: `saved in ${database}`, state: 'good' } : { small: 'saved, then replaced' },
   };
   return { id: key, form: 'row', text: keyWord(seen, key), end: price, ...words[end] };
 }

@@ -2,7 +2,7 @@
 import type { Arrow } from '../../serving/details/arrows';
 import type { Watched } from '../../serving/details/contract';
 import { keyOf, type Sent } from '../../serving/details/sent';
-import { keyWord } from '../../serving/details/slots';
+import { ago, keyWord } from '../../serving/details/slots';
 import { bodyOf } from '../reader';
 import type { Example } from './examples';
 
@@ -36,6 +36,12 @@ function numbered(arrows: readonly Arrow[]): Arrow[] {
     .map((arrow, i) => ({ ...arrow, order: i + 1 }));
 }
 
+function refreshNote({ nowUs }: Watched, { reply }: Sent): string {
+  if (reply?.arrivedUs === undefined) return 'in the background: no reader waits|in the background';
+  const ended = `ended ${ago(nowUs - reply.arrivedUs)}`;
+  return `in the background, ${ended}|${ended}`;
+}
+
 export function readPath(seen: Watched, { calls, refresh }: Example, isStale: boolean): Arrow[] {
   const arrows = calls.flatMap((call) => [
     callArrow(seen, call, READ_VERBS[call.message.type] ?? 'get', 'asks'),
@@ -44,7 +50,7 @@ export function readPath(seen: Watched, { calls, refresh }: Example, isStale: bo
   if (refresh)
     arrows.push({
       ...callArrow(seen, refresh, 'reload', 'repeat'),
-      note: 'in the background: no reader waits|in the background',
+      note: refreshNote(seen, refresh),
     });
   return numbered(arrows);
 }

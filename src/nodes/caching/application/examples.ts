@@ -72,14 +72,23 @@ function showsStrategy({ strategy, bypassesCache }: Params, read: Example): bool
   return strategy === 'writeAround' && bypassesCache ? isHit(read) : !isHit(read);
 }
 
+/** Whether the cache or the database has restarted since the request began. */
+export function predatesRestart({ named, params }: Watched<Params>, { request }: Example): boolean {
+  return [...named(params.cache), ...named(params.database)].some(
+    ({ up, sinceUs }) => up && sinceUs > request.message.sentAtUs,
+  );
+}
+
 /** Both have ended, and stay for two seconds so that their arrows can be read. */
 export function examplesOf(seen: Watched<Params>): { read?: Example; write?: Example } {
   const [all, untilUs] = [finishedExamples(seen), steadyUs(seen, CHOSEN)];
   const choose = (some: readonly Example[]): Example | undefined =>
     some.findLast((one) => endUsOf(seen, one) <= untilUs) ?? some.at(0);
-  const [reads, writes] = ['read', 'write'].map((type) =>
-    all.filter(({ request }) => request.message.type === type),
-  );
+  const [reads, writes] = ['read', 'write'].map((type) => {
+    const ofType = all.filter(({ request }) => request.message.type === type);
+    const current = ofType.filter((one) => !predatesRestart(seen, one));
+    return current.length > 0 ? current : ofType;
+  });
   const preferred = reads.filter(
     (one) =>
       endUsOf(seen, one) > untilUs - PREFERRED_SEC * seen.secondUs &&
