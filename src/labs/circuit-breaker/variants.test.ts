@@ -76,6 +76,18 @@ describe('the drawn trip rule', () => {
     expect(switchedAt(3)).toMatchObject({ isPast: false, tally: { rule, failed: 0 } });
   });
 
+  it('says why a time window is still closed', () => {
+    expect(drawn('time-window', HANG, 2)?.note?.words[0]).toBe('older successes keep it closed');
+  });
+
+  it('agrees with the other cards soon after it opens', () => {
+    const { session } = playVariant(lab, lesson, 'count-window', { figure: { toSec: 2 } });
+    const cards = (lesson.picture?.opening ?? lab.opening)?.opened ?? [];
+    const shown = JSON.stringify(viewOfDetails(session, { cards, names: {} }).cards);
+    expect(shown).toContain('Gets a page, but no offers.');
+    expect(shown).not.toMatch(/Calls arrive|requests are rejected/);
+  });
+
   it('forgets calls without traffic only in a time window', () => {
     const callsOf = (id: string): number | undefined =>
       drawn(id, ['0s spike clients 0'], 6)?.trip?.tally.calls;

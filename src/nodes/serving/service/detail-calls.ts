@@ -1,5 +1,5 @@
 /** The circuit breaker of a service, with the window of calls by which it decides. */
-import { policyStateOf } from '../../../kernel/index';
+import { policyStateOf, stateOf, type SeenNode } from '../../../kernel/index';
 import {
   nextTripTally,
   tripTallyOf,
@@ -12,7 +12,7 @@ import type { Seen } from '../details/contract';
 import type { LabelledValue } from '../details/widgets';
 import { hasFaultyLink, isWell, remark, type Remark } from '../details/notes';
 import type { Vessel } from '../details/vessel';
-import { CIRCUIT_BREAKER } from '../kinds';
+import { CIRCUIT_BREAKER, SERVICE } from '../kinds';
 import { policyKey } from './dependencies';
 import type { ServiceState } from './state';
 import type { ServiceContext } from './context';
@@ -61,7 +61,29 @@ function windowOf(
   return { level: tally.failed, limit: null, trip, state: MODES[mode] };
 }
 
-function breakerNote({ params, named, world, node }: Service, to: string, mode: BreakerStateName): Remark {
+/** Whether a service calls nobody, because all its breakers are open. */
+export function hasStoppedCalling(node: SeenNode): boolean {
+  const dependencies = stateOf(node, SERVICE)?.dependencies ?? [];
+  const isOpen = (to: string): boolean =>
+    policyStateOf(node, policyKey(dependencies, to), CIRCUIT_BREAKER)?.breaker.mode === 'open';
+  return dependencies.length > 0 && dependencies.every(isOpen);
+}
+
+/** Whether the newest results of a time window are above the threshold, and the whole window is still below it. */
+function isDiluted(guard: Breaker, nowUs: number): boolean {
+  const [tally, { failureRatio }] = [tripTallyOf(guard, nowUs), guard.settings];
+  const newest = tally.rule === 'timeWindow' ? tally.buckets.findLast(({ calls }) => calls > 0) : undefined;
+  return (
+    newest !== undefined &&
+    newest.failed > failureRatio * newest.calls &&
+    tally.failed < failureRatio * tally.calls
+  );
+}
+
+function breakerNote({ params, named, world, node, nowUs }: Service, to: string, guard: Breaker): Remark {
+  const { mode } = guard;
+  if (mode === 'closed' && isDiluted(guard, nowUs))
+    return remark('warns', 'older successes keep it closed', 'too few failed');
   if (mode === 'halfOpen') return remark('warns', 'a few trial calls go through');
   if (mode === 'closed' || mode === 'disabled') return remark('calm', 'calls go through');
   if (named(to).every((callee) => isWell(callee) && !hasFaultyLink(world, node, callee)))
@@ -93,7 +115,7 @@ export function breaker(seen: Service): Vessel | null {
       ...place,
       ...windowOf(shown.guard, shown.trippedBy, seen.nowUs),
       returns: seen.params.fallback ? 'fallback' : 'rejected',
-      note: breakerNote(seen, shown.to, shown.guard.mode),
+      note: breakerNote(seen, shown.to, shown.guard),
     };
   const note = remark('calm', 'every call is sent');
   return shows.includes('breaker') ? { ...place, isOff: true, level: 0, limit: null, note } : null;

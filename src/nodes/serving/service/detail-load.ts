@@ -10,6 +10,7 @@ import { sentOf } from '../details/sent';
 import type { Slot, Slots } from '../details/slots';
 import { SERVICE } from '../kinds';
 import { senderOf } from '../senders';
+import { hasStoppedCalling } from './detail-calls';
 import { awaitedBy, type ServiceState } from './state';
 import type { ServiceContext } from './context';
 
@@ -105,8 +106,9 @@ function refusedByWall({ named }: Service, all: Seats, wall: Wall): Remark {
   return remark('warns', ...idle, `the full bulkhead rejected ${sender}s`, `${sender}s were rejected`);
 }
 
-function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): Remark {
-  const isRefusing = count('requests.rejected', secondUs) > 0;
+function crowded({ node, count, secondUs }: Service, { seats, queue, word }: Seats): Remark {
+  const isRelieved = hasStoppedCalling(node) && seats.includes(null);
+  const isRefusing = !isRelieved && count('requests.rejected', secondUs) > 0;
   if (queue.limit === 0)
     return isRefusing
       ? remark(
@@ -145,9 +147,13 @@ export function isUnused({ params, state, count, secondUs }: Service): boolean {
 }
 
 /** How the service is, in one tile. It is shown only on request. */
-export function health({ node, world, params, shows, count, secondUs }: Service): Slots | null {
+export function health(seen: Service): Slots | null {
+  const { node, world, params, shows, count, named, secondUs } = seen;
   if (!shows.includes('health')) return null;
-  const calls = count('requests.arrived', secondUs) > 0 ? 'Calls arrive.' : 'No call arrives.';
+  const hasCaller = sentOf(seen).some(
+    ({ message: { from, to } }) => to === node.id && !named(from).some(hasStoppedCalling),
+  );
+  const calls = hasCaller && count('requests.arrived', secondUs) > 0 ? 'Calls arrive.' : 'No call arrives.';
   const tile: Slot = isWell(node)
     ? {
         id: 'health',
