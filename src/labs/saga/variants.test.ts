@@ -21,7 +21,7 @@ function eventsIn({ session }: LessonRunResult): string[] {
     .map(({ from, to, text, fate }) => `${from} > ${to}: ${fate ?? text.split('|')[0]}`);
 }
 
-await loadDetails(['saga-participant']);
+await loadDetails(['saga-participant', 'saga-orchestrator']);
 
 it.each(STYLES)('stays %s when the traffic stops', (id) => {
   const inputs = ['0s set web.ratePerSec 0', '0s set app.ratePerSec 0'];
@@ -41,6 +41,17 @@ describe.each([1, 2, 3])('the styles of a saga, seed %i', (seed) => {
       expect(play(id, REJECT, { metric: '*.sagasCompensated' }).value).toBeGreaterThan(3);
       expect(play(id, [...REJECT, '0s set payments.stuckRatio 1']).value).toBeGreaterThan(3);
     }
+  });
+
+  it.each(STYLES)('never go back to an older order under %s', (id) => {
+    const { session } = play(id, REJECT, { toSec: 0.1 });
+    const cards = [{ id: 'web', shows: ['saga-orchestrator:buyer'] }];
+    const orders = Array.from({ length: 30 }, () => {
+      session.advance(session.sim.world.nowUs + 100_000);
+      return Number(/Order (\d+)/.exec(JSON.stringify(viewOfDetails(session, { cards, names: {} })))?.[1]);
+    });
+    expect(orders[0]).toBeGreaterThan(0);
+    expect(orders).toEqual(orders.toSorted((a, b) => a - b));
   });
 
   it('complete an order sooner with choreography', () => {

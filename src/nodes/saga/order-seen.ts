@@ -46,6 +46,9 @@ function chooseOrder<T extends OrderProgress>(
 ): T | undefined {
   const late = all.filter(({ beganAtUs }) => beganAtUs > nowUs - HELD_SEC.troubled * secondUs);
   const stepUs = HELD_SEC.calm * secondUs;
+  // An order in progress may still fail and be shown, so the cards do not move past it.
+  const reachedUs = late.find(({ mode }) => mode === 'forward')?.beganAtUs ?? nowUs;
+  const fromUs = Math.floor(reachedUs / stepUs) * stepUs;
   return (
     all.find(({ id }) => id === asked) ??
     // An order whose last step is stuck may be complete for its buyer, so it shows the trouble least.
@@ -53,7 +56,9 @@ function chooseOrder<T extends OrderProgress>(
     late.find(({ steps }) => steps.includes('refused')) ??
     late.find(({ steps }) => steps.includes('unknown')) ??
     late.find(({ steps }) => steps.includes('stuck')) ??
-    all.find(({ beganAtUs }) => beganAtUs >= Math.floor(nowUs / stepUs) * stepUs) ??
+    all.find(
+      ({ beganAtUs, endedAtUs }) => beganAtUs >= fromUs && (endedAtUs < 0 || endedAtUs > nowUs - stepUs),
+    ) ??
     all.at(-1)
   );
 }

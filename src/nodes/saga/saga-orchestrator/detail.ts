@@ -24,7 +24,7 @@ const stepOf = (name: string): number => ORDER_SAGA.findIndex(({ id }) => id ===
 function endOf({ saga: { mode, steps } }: SeenOrder): LogStep | undefined {
   if (mode === 'needsPerson') return { text: 'Manual intervention|Manual fix', state: 'harm' };
   if (!steps.includes('undone')) return undefined;
-  return { text: 'Compensation undoes them|Compensation', state: 'good' };
+  return { text: 'Earlier steps are compensated|Compensation', state: 'good' };
 }
 
 /** What the service of this role really has of the order. */
