@@ -1,8 +1,8 @@
 /** Draws the links, the messages in flight and the short animations (flashes) of one frame on a 2D canvas. */
-import { MESSAGE_STYLE, MESSAGE_STRIDE, type Traffic } from '../../../protocol/messages';
+import { MESSAGE_STYLE, MESSAGE_STRIDE, type Flash, type Traffic } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';
 import { formatNumber } from '../../../ui/format';
-import { curvePoint, headingOnTrack, pointOnTrack, type Curve, type Point } from './geometry';
+import { curvePoint, headingOnTrack, pointOnTrack, type Curve, type Point, type Track } from './geometry';
 import { flightKey, type ChainHighlights } from '../../state/why/highlights';
 import type { Palette } from '../../../ui/colours';
 import { drawLabels, type Label } from './link-labels';
@@ -42,6 +42,7 @@ const TAU = 2 * Math.PI;
 /** A link is one pixel wider each time its traffic doubles from this number of requests per second. */
 const RATE_UNIT = 10;
 const MAX_EXTRA_WIDTH = 5;
+const BOUNCE_LENGTH = 40;
 const FAINT_OPACITY = 0.22;
 
 /** The line width of a link for its message rate. The legend shows the same scale. */
@@ -302,15 +303,20 @@ function drawHighlightRing(context: Pen, at: Point, palette: Palette): void {
   context.stroke();
 }
 
-/** A dropped message is a fading cross, a rejected one bounces back, and a timeout is a shrinking pie. */
+/** A rejection bounces back along its own link, so that it does not land on that of another sender. */
+export function flashPoint(track: Track, { kind, along }: Pick<Flash, 'kind' | 'along'>, age: number): Point {
+  const bounce = kind === 'refuse' ? Math.min(0.5, BOUNCE_LENGTH / track.length) * Math.sqrt(age) : 0;
+  return pointOnTrack(track, along + bounce, { x: 0, y: 0 });
+}
+
+/** A dropped message is a fading cross, a rejected one a fading diamond, and a timeout is a shrinking pie. */
 export function drawFlash(context: Pen, flash: FlashView, palette: Palette): void {
   const { kind, at, age } = flash;
   context.globalAlpha = 1 - age;
   if (kind === 'drop') drawCross(context, { x: at.x, y: at.y + age * 14 }, 5, palette.bad, 2.5);
   else if (kind === 'refuse') {
-    const bounced = { x: at.x - 16 * age, y: at.y - 26 * Math.sin(age * Math.PI) };
-    drawDiamond(context, bounced, 5.5, palette.warn, palette.ground);
-    drawMinus(context, bounced, palette.warn);
+    drawDiamond(context, at, 5.5, palette.warn, palette.ground);
+    drawMinus(context, at, palette.warn);
   } else {
     context.beginPath();
     context.moveTo(at.x, at.y);

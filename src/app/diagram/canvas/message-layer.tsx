@@ -9,6 +9,7 @@ import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 import {
   drawFlash,
+  flashPoint,
   drawTimeoutLabel,
   drawLinks,
   drawMessages,
@@ -16,7 +17,7 @@ import {
   type DrawOptions,
 } from './draw';
 import { fitCanvas } from '../../../ui/fit-canvas';
-import { pointOnTrack, type Box } from './geometry';
+import { type Box } from './geometry';
 import { displayedFlashAge } from './reduced-motion';
 import styles from './canvas.module.css';
 import { measureLinks, sentCounters, type LinkRates } from './link-rates';
@@ -122,13 +123,12 @@ class Painter {
     this.flashes = this.flashes.filter((flash) => nowMs - flash.sinceMs < FLASH_MS);
     const labelledNodes = new Set<string>();
     for (const flash of this.flashes) {
-      const at = this.positionOf(flash);
+      // The link's arrows say whose requests are rejected.
+      if (flash.kind === 'refuse' && useReplacedLinks.getState().links.has(flash.link)) continue;
+      const age = displayedFlashAge((nowMs - flash.sinceMs) / FLASH_MS);
+      const at = this.positionOf(flash, age);
       if (!at) continue;
-      const flashView: FlashView = {
-        kind: flash.kind,
-        at,
-        age: displayedFlashAge((nowMs - flash.sinceMs) / FLASH_MS),
-      };
+      const flashView: FlashView = { kind: flash.kind, at, age };
       drawFlash(context, flashView, this.palette);
       if (flash.kind !== 'timeout' || labelledNodes.has(flash.node)) continue;
       labelledNodes.add(flash.node);
@@ -137,9 +137,9 @@ class Painter {
     if (this.flashes.length > 0) this.repaint();
   }
 
-  private positionOf(flash: Flash): { x: number; y: number } | null {
+  private positionOf(flash: Flash, age: number): { x: number; y: number } | null {
     const track = this.scene.tracks[flash.link];
-    if (track) return pointOnTrack(track, flash.along, { x: 0, y: 0 });
+    if (track) return flashPoint(track, flash, age);
     const box = this.boxes.get(flash.node);
     return box ? { x: box.x + box.width - 8, y: box.y - 6 } : null;
   }

@@ -150,11 +150,13 @@ export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.note
       : label(2);
   // On a slanted arrow the label can be lower than the middle.
   const labelY = Math.max(middle.y, ...words.flatMap((mark) => (mark.is === 'group' ? mark.y : [])));
-  const above = { x: middle.x, y: middle.y - 12 };
+  // The line of a partition crosses the middle, so the text stays on the sender's side.
+  const textShare = arrow.isCut ? 0.5 : 1;
+  const above = { x: along(from, to, textShare / 2).x, y: middle.y - 12 };
   const textStyle = { size: 12, ink: strokeOf(arrow), isBold: true, align: 'middle' } as const;
   return [
     ...marks,
-    ...(words.length > 0 ? words : fitText(arrow.text.split('|'), above, length - 4, textStyle)),
+    ...(words.length > 0 ? words : fitText(arrow.text.split('|'), above, length * textShare - 4, textStyle)),
     ...(room >= ROW.noted ? noteOf(arrow, { x: middle.x, y: labelY + 21 }, length - 4, 'middle') : []),
   ];
 }

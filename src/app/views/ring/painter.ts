@@ -1,8 +1,8 @@
 /** Draws the moving parts of a ring with every frame and without React state: links, messages, losses and timers. */
 import { DIAL_STRIDE, MESSAGE_STRIDE, type Flash, type Frame } from '../../../protocol/messages';
-import { drawFlash, drawLinks, drawMessages, type DrawOptions } from '../../diagram/canvas/draw';
+import { drawFlash, flashPoint, drawLinks, drawMessages, type DrawOptions } from '../../diagram/canvas/draw';
 import { fitCanvas } from '../../../ui/fit-canvas';
-import { pointOnTrack, type Point } from '../../diagram/canvas/geometry';
+import { type Point } from '../../diagram/canvas/geometry';
 import { labelOf, linkStateOf } from '../../diagram/canvas/link-state';
 import { readPalette, type Palette } from '../../../ui/colours';
 import type { Bundle, Cable, Scene } from '../../diagram/canvas/scene';
@@ -165,8 +165,8 @@ export class RingPainter {
     for (const { kind, link, along, sinceMs } of this.flashes) {
       const track = tracks[link];
       if (!track) continue;
-      const at = pointOnTrack(track, along, { x: 0, y: 0 });
-      drawFlash(context, { kind, at, age: displayedFlashAge((nowMs - sinceMs) / FLASH_MS) }, this.palette);
+      const age = displayedFlashAge((nowMs - sinceMs) / FLASH_MS);
+      drawFlash(context, { kind, at: flashPoint(track, { kind, along }, age), age }, this.palette);
     }
     if (this.flashes.length > 0) this.repaint();
   }

@@ -86,7 +86,7 @@ export function inspect(
   };
 }
 
-/** Why a node goes on alone, or the store without one node as long as no other is silent. */
+/** Why a node rejects requests or goes on alone, or the store goes on without one node as long as no other is silent. */
 export function explains({
   me,
   state,
@@ -94,9 +94,14 @@ export function explains({
   it,
   isGone,
   facesClients,
+  count,
 }: FaultContext<QuorumNodeState, QuorumParams>): string | null {
   if (state?.split?.side.length === 1 && takenNow(state, params) === 'all')
     return '{me} reaches no other replica, and responds from its own';
+  if (state && count('refusedSplit') > 0 && takenNow(state, params) !== 'all')
+    return params.whenSplit === 'stop'
+      ? '{me} cannot reach every replica, so it rejects requests'
+      : `{me} has no majority, so it rejects ${params.whenSplit === 'readOnly' ? 'writes' : 'requests'}`;
   if (state && !isGone && it !== me && state.disk.queue.length * params.writeTimeMs > params.replicaTimeoutMs)
     return `{me} is overloaded: it writes one value at a time, in ${params.writeTimeMs} ms (writeTimeMs)`;
   if (!isGone || state?.split !== null || state.silent.size !== 1 || !state.silent.has(it)) return null;
