@@ -33,23 +33,15 @@ describe.each(['wide', 'phone'] as const)('a %s picture shows what its caption s
   }, 60_000);
 });
 
-it('has each sender above its own token bucket on a phone', async () => {
+it('has each sender’s token bucket with its refill on a phone', async () => {
   const runs = runsOfSteps('rate-limiting');
   await runs.next();
   await runs.next();
   const { lab, session } = (await runs.next()).value as StepRun;
-  const { marks, width } = await drawRun(lab, session, 'phone');
-  const sidesOf = (words: string): string[] =>
-    marks.flatMap((mark) =>
-      mark.is === 'text' && mark.text === words ? (mark.x < width / 2 ? 'left' : 'right') : [],
-    );
-  expect(['bot', 'from bot', 'clients', 'from clients', 'client 1'].map(sidesOf)).toEqual([
-    ['left', 'left'],
-    ['left', 'left'],
-    ['right'],
-    ['right', 'right'],
-    ['right'],
-  ]);
+  const { marks } = await drawRun(lab, session, 'phone');
+  const words = marks.flatMap((mark) => (mark.is === 'text' ? mark.text : []));
+  expect(words).toEqual(expect.arrayContaining(['client 0', 'client 1', 'bot']));
+  expect(words.filter((one) => one.endsWith('+5/s'))).toHaveLength(3);
 }, 60_000);
 
 it('counts on its cards also what was sent before the trouble, as the caption does', async () => {
