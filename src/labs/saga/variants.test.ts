@@ -21,7 +21,7 @@ function eventsIn({ session }: LessonRunResult): string[] {
     .map(({ from, to, text, fate }) => `${from} > ${to}: ${fate ?? text.split('|')[0]}`);
 }
 
-await loadDetails(['saga-participant', 'saga-orchestrator']);
+await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
 
 it.each(STYLES)('stays %s when the traffic stops', (id) => {
   const inputs = ['0s set web.ratePerSec 0', '0s set app.ratePerSec 0'];
@@ -47,7 +47,7 @@ describe.each([1, 2, 3])('the styles of a saga, seed %i', (seed) => {
     const { session } = play(id, REJECT, { toSec: 0.1 });
     const cards = [{ id: 'web', shows: ['saga-orchestrator:buyer'] }];
     const orders = Array.from({ length: 30 }, () => {
-      session.advance(session.sim.world.nowUs + 100_000);
+      session.advance(session.playheadUs + 100_000);
       return Number(/Order (\d+)/.exec(JSON.stringify(viewOfDetails(session, { cards, names: {} })))?.[1]);
     });
     expect(orders[0]).toBeGreaterThan(0);

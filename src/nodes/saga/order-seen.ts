@@ -49,11 +49,13 @@ function chooseOrder<T extends OrderProgress>(
   // An order in progress may still fail and be shown, so the cards do not move past it.
   const reachedUs = late.find(({ mode }) => mode === 'forward')?.beganAtUs ?? nowUs;
   const fromUs = Math.floor(reachedUs / stepUs) * stepUs;
+  // A newer order can overtake it, and be rejected first.
+  const awaited = late.find(({ mode, beganAtUs }) => mode === 'forward' && beganAtUs > nowUs - stepUs);
   return (
     all.find(({ id }) => id === asked) ??
     // An order whose last step is stuck may be complete for its buyer, so it shows the trouble least.
     late.find(({ steps }) => steps.slice(0, -1).includes('stuck')) ??
-    late.find(({ steps }) => steps.includes('refused')) ??
+    late.find(({ id, steps }) => steps.includes('refused') && id <= (awaited?.id ?? id)) ??
     late.find(({ steps }) => steps.includes('unknown')) ??
     late.find(({ steps }) => steps.includes('stuck')) ??
     all.find(
