@@ -57,7 +57,6 @@ export const variants: Variants = {
         'A full buffer discards the item that has waited longest, to make room for the one that arrives.',
       keywords: ['head drop'],
       knobs: inAllStages('dropOldest'),
-      fault: { button: 'Triple the traffic', inputs: ['0s spike clients 3x 10s'] },
       code: ['offer'],
     },
     {
@@ -65,7 +64,6 @@ export const variants: Variants = {
       title: 'Load shedding',
       summary: 'A full buffer rejects the item that arrives, and its sender gets an error at once.',
       knobs: inAllStages('shed'),
-      fault: { button: 'Spike the traffic', inputs: ['0s spike clients 8x 10s'] },
       code: ['offer'],
     },
   ],

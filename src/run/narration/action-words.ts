@@ -242,7 +242,7 @@ export function describeHealing(input: Input): NarrationPart[] {
     case 'spike':
       return say`The ${Number(input.args[0]) > 1 ? 'spike' : 'drop'} in traffic from ${node(target)} has ended`;
     case 'set':
-      return say`The setting of ${parseParamTarget(target)?.node ?? target} is as it was`;
+      return say`The temporary change to ${parseParamTarget(target)?.node ?? target} has ended`;
     default: {
       const ends = parseLinkTarget(target);
       return ends ? say`${node(ends.from)} and ${node(ends.to)} reach each other as before` : say`It is over`;

@@ -73,7 +73,9 @@ function newestIn(
       (closedEarly && branch.inputs.some(({ atUs }) => atUs === endsAtUs)));
   const candidates = clips.filter((clip) => !hasEnded(clip) || isNews(clip));
   const newest = candidates.filter(({ input }) => input.atUs === candidates.at(-1)?.input.atUs);
-  const begun = newest.findLast(({ input }) => visibility.concerns(input)) ?? newest.at(-1);
+  const visible = newest.filter(({ input }) => visibility.concerns(input));
+  // A setting that comes with a fault only prepares it.
+  const begun = visible.findLast(({ input }) => input.action !== 'set') ?? visible.at(-1) ?? newest.at(-1);
   if (!begun) return null;
   const ended = candidates.filter(hasEnded);
   const endUs = Math.max(-1, ...ended.map(({ endsAtUs }) => endsAtUs ?? -1));

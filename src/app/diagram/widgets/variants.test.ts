@@ -5,9 +5,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../../kernel/message';
 import { ENTRY } from '../../../kernel/trace';
-import { footprintOf, sessionOf } from '../../../labs/testing/runs';
+import { sessionOf } from '../../../labs/testing/runs';
 import { takesAll } from '../../../labs/testing/sample';
 import { knobReaderOf, labsWithVariants, playVariant } from '../../../labs/testing/variants';
+import { momentOf } from '../../../run/testing/sessions';
 import { Session } from '../../../run/session';
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
@@ -16,6 +17,7 @@ import type { Lab } from '../../../scenario/types';
 import {
   changesToVariant,
   diagramOf,
+  faultOf,
   knobsOfVariant,
   labFigureOf,
   variantOf,
@@ -57,6 +59,10 @@ describe.each(await labsWithVariants())('the variants of $id', ({ id: labId, lab
     for (const variant of variants) {
       const { atUs, refusals, session: played } = playVariant(lab, lesson, variant.id);
       const session = new Session(builtIn, { ...played.spec, log: played.log }, { clockMs: () => 0 });
+      // A fault of its own would make any run differ.
+      const compared = variant.fault
+        ? playVariant(lab, lesson, variant.id, { fault: faultOf(lesson) }).session
+        : played;
       const { metric } = variant.figure ?? labFigureOf(lesson, variant);
       for (const [moment, us] of Object.entries({
         healthy: atUs,
@@ -70,7 +76,7 @@ describe.each(await labsWithVariants())('the variants of $id', ({ id: labId, lab
         const { still, flaws: ofStill } = await stillAt(drawn, session, 'wide');
         saveStill(`${labId}.${variant.id}.${moment}`, still);
         if (moment === 'end') stills.add(JSON.stringify(still.marks));
-        if (moment === 'end') runs.add(footprintOf(session, 0) + JSON.stringify(drawn.opening));
+        if (moment === 'end') runs.add(momentOf(compared).hash + JSON.stringify(drawn.opening));
         flaws.push(
           ...[
             ...refusals,
