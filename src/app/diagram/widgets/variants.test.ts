@@ -8,7 +8,6 @@ import { ENTRY } from '../../../kernel/trace';
 import { sessionOf } from '../../../labs/testing/runs';
 import { takesAll } from '../../../labs/testing/sample';
 import { knobReaderOf, labsWithVariants, playVariant } from '../../../labs/testing/variants';
-import { momentOf } from '../../../run/testing/sessions';
 import { Session } from '../../../run/session';
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
@@ -76,7 +75,7 @@ describe.each(await labsWithVariants())('the variants of $id', ({ id: labId, lab
         const { still, flaws: ofStill } = await stillAt(drawn, session, 'wide');
         saveStill(`${labId}.${variant.id}.${moment}`, still);
         if (moment === 'end') stills.add(JSON.stringify(still.marks));
-        if (moment === 'end') runs.add(momentOf(compared).hash + JSON.stringify(drawn.opening));
+        if (moment === 'end') runs.add(compared.sim.hashHex() + JSON.stringify(drawn.opening));
         flaws.push(
           ...[
             ...refusals,
