@@ -40,7 +40,7 @@ export interface SignalData {
   now: Signals;
   /** The signals before the first input, over at most the first ten seconds. */
   baseline: Signals;
-  /** The signals of all whole seconds since the latest input, or else since the start. */
+  /** The signals of all whole seconds since the latest input, without the warm-up. */
   steady?: Signals;
   /** If that input changed a setting: the same for the time since the input before it. */
   previous?: Signals;
@@ -68,6 +68,8 @@ export interface ChartRowData {
 /** With more windows, the bars would be too narrow to draw. */
 const MAX_WINDOWS = 60;
 const MAX_SINGLE_LATENCIES = 400;
+/** Caches are cold at first, which would count against the first setting. */
+const WARM_UP_US = 5 * US_PER_S;
 const BASELINE_US = 10 * US_PER_S;
 
 export function chartRowData(
@@ -114,7 +116,7 @@ function signalData(run: ReplayableRun, scope: SignalScope, grid: Grid, range: S
 function steadySignals(run: ReplayableRun, scope: SignalScope): Pick<SignalData, 'steady' | 'previous'> {
   const inputs = run.branch.inputs.filter(({ muted }) => !muted);
   const times = inputs.flatMap(({ atUs, untilUs }) => [atUs, untilUs ?? Infinity]);
-  const lastBefore = (us: number): number => Math.max(0, ...times.filter((one) => one < us));
+  const lastBefore = (us: number): number => Math.max(WARM_UP_US, ...times.filter((one) => one < us));
   const until = (us: number): Signals | undefined => {
     const [fromUs, toUs] = [Math.ceil(lastBefore(us) / US_PER_S) * US_PER_S, us - (us % US_PER_S)];
     return toUs > fromUs ? signalsIn(run, scope, [{ fromUs, toUs }])[0] : undefined;

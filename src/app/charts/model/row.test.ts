@@ -374,7 +374,7 @@ describe('the narration and the lesson chart after a fault', () => {
 describe('after a change of settings', () => {
   it('the hit ratio of all seconds since then stands beside that of the previous setting', async () => {
     const lab = (await loadLab('cache-eviction')) ?? expect.fail();
-    const session = sessionOf(lab, { inputs: ['2.5s slow db 2', '10.5s set readers.keys 4'] });
+    const session = sessionOf(lab, { inputs: ['5.5s slow db 2', '10.5s set readers.keys 4'] });
     const comparisonAt = (sec: number) => {
       session.advance(sec * 1e6);
       const { row } = rowAt(session, lab, subjectOf(lab, null, null));
@@ -387,6 +387,6 @@ describe('after a change of settings', () => {
       return formatRatio(hits / (hits + misses));
     };
     expect(comparisonAt(10)).toBeUndefined();
-    expect(comparisonAt(20.5)).toBe(`${ratioOf(11, 20)} since 11 s; previous setting: ${ratioOf(3, 10)}`);
+    expect(comparisonAt(20.5)).toBe(`${ratioOf(11, 20)} since 11 s; previous setting: ${ratioOf(6, 10)}`);
   });
 });

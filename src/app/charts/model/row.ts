@@ -115,7 +115,7 @@ function plottedOf(input: RowInput, data: ChartRowData): 'lesson' | 'failed' | '
   if (lesson.sinceUs === 0) return 'lesson';
   const isCalm =
     Math.max(highest(pointsFromPairs(lesson.points)), lesson.value || 0) <=
-    (lesson.member ? USUAL_BACKLOG : 0);
+    (lesson.member !== undefined || figure?.metric.endsWith('.queueLength') ? USUAL_BACKLOG : 0);
   const failures = failed?.value ?? 0;
   // A stale feed is counted at its lookup, also if the read then fails and nobody sees it.
   if (figure?.metric === 'oldLooks' && 2 * failures > lesson.value) return 'failed';
