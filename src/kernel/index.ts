@@ -50,7 +50,7 @@ export { isKilled } from './kill';
 export { changedNodes, diskOf, kindName, policyName, policyStateOf, stateOf } from './kinds';
 export type { KindName, SeenNode, SeenWorld } from './kinds';
 export { localTimeUs, type LifecycleEntry } from './lifecycle';
-export { pow } from './maths';
+export { exp, pow } from './maths';
 export { CANCEL, isAnswered, isConnectionError, isGood, isUnanswered } from './message';
 export type {
   CallEnd,

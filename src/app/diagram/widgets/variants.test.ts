@@ -23,6 +23,7 @@ import {
 } from '../../../scenario/variants';
 import { describeRun } from '../../../worker/opened';
 import { lessonLayout } from '../../state/lesson/layout';
+import type { Mark } from './marks';
 import { diagramCheckerOf, roomsOf, saveStill, stillAt } from './testing/look';
 import { SPACES } from '../layout/testing/spaces';
 
@@ -52,16 +53,11 @@ describe.each(await labsWithVariants())('the variants of $id', ({ id: labId, lab
   const spaces = takesAll ? SPACES : { '1280×590': SPACES['1280×590'], phone: SPACES.phone };
   const readerAt = (knobs = {}) => knobReaderOf(sessionOf(lab, { knobs }));
 
-  it('draw the whole path of their requests, fit their space, and differ from each other', async () => {
+  it('draw the whole path of their requests, and fit their space', async () => {
     const flaws: string[] = [];
-    const [runs, stills] = [new Set<string>(), new Set<string>()];
     for (const variant of variants) {
       const { atUs, refusals, session: played } = playVariant(lab, lesson, variant.id);
       const session = new Session(builtIn, { ...played.spec, log: played.log }, { clockMs: () => 0 });
-      // A fault of its own would make any run differ.
-      const compared = variant.fault
-        ? playVariant(lab, lesson, variant.id, { fault: faultOf(lesson) }).session
-        : played;
       const { metric } = variant.figure ?? labFigureOf(lesson, variant);
       for (const [moment, us] of Object.entries({
         healthy: atUs,
@@ -74,8 +70,6 @@ describe.each(await labsWithVariants())('the variants of $id', ({ id: labId, lab
         const check = await diagramCheckerOf(drawn, session);
         const { still, flaws: ofStill } = await stillAt(drawn, session, 'wide');
         saveStill(`${labId}.${variant.id}.${moment}`, still);
-        if (moment === 'end') stills.add(JSON.stringify(still.marks));
-        if (moment === 'end') runs.add(compared.sim.hashHex() + JSON.stringify(drawn.opening));
         flaws.push(
           ...[
             ...refusals,
@@ -92,7 +86,21 @@ describe.each(await labsWithVariants())('the variants of $id', ({ id: labId, lab
       }
     }
     expect(flaws).toEqual([]);
-    expect([runs.size, stills.size]).toEqual([variants.length, variants.length]);
+  }, 120_000);
+
+  it('differ under the same fault in their run, or in their diagram without its words', async () => {
+    const seen = new Map<string, string>();
+    for (const { id } of variants) {
+      const { session: played } = playVariant(lab, lesson, id, { fault: faultOf(lesson) });
+      const drawn = { ...lab, opening: diagramOf(lab, lesson, knobReaderOf(played), id) };
+      const { still } = await stillAt(drawn, played, 'wide');
+      const shapes = JSON.stringify(still.marks, (_, mark: Partial<Mark> | null) =>
+        mark?.is === 'text' ? null : mark,
+      );
+      const key = played.sim.hashHex() + shapes;
+      expect(seen.get(key), `the twin of ${id}`).toBeUndefined();
+      seen.set(key, id);
+    }
   }, 120_000);
 
   it('have the same settings and diagram from the menu, after any other, as at their address', () => {

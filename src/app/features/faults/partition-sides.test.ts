@@ -8,14 +8,14 @@ import { describeRun } from '../../../worker/opened';
 import { diagramNodes } from '../../diagram/layout/lay-out-diagram';
 import { assignHiddenNodes, withCounterparts } from './partition-sides';
 
-async function firstPicture(id: string) {
+async function firstPicture(id: string, hidden = '') {
   const lab = await loadLab(id);
   if (!lab) throw new Error(`There is no lab ${id}.`);
   const { nodes, links } = describeRun(buildModel(builtIn, lab.scenario), []);
   const absent = nodes.filter(({ present }) => !present).map((node) => node.id);
   const wish = { cards: lab.opening?.cards ?? null, opening: null, opened: [], absent };
   const drawn = diagramNodes(lab, nodes, wish).filter(({ present }) => present);
-  const ids = drawn.map((node) => node.id);
+  const ids = drawn.map((node) => node.id).filter((one) => one !== hidden);
   const cut = (left: readonly string[]) => {
     const right = ids.filter((one) => !left.includes(one));
     const [a, b] = assignHiddenNodes([left, right], nodes, links);
@@ -52,13 +52,13 @@ describe.each(testedLabs.map(({ id }) => id))('in the first picture of %s', (id)
 });
 
 it.each([
-  ['quorum-store', ['c1'], ['c1']],
-  ['quorum-store', ['c1', 's1'], ['c1', 's1']],
-  ['cache-patterns', ['app'], ['clients', 'app']],
-  ['cache-invalidation', ['clients', 'app1'], ['lb', 'clients', 'app1']],
-  ['job-scheduler', ['s1'], ['s1']],
-])('in %s the side of %j is %j', async (id, left, side) => {
-  expect((await firstPicture(id)).cut(left).a).toEqual(side);
+  ['quorum-store', ['c1'], ['c1'], ''],
+  ['quorum-store', ['c1', 's1'], ['c1', 's1'], ''],
+  ['cache-patterns', ['app'], ['clients', 'app'], 'clients'],
+  ['cache-invalidation', ['clients', 'app1'], ['lb', 'clients', 'app1'], 'lb'],
+  ['job-scheduler', ['s1'], ['s1'], ''],
+])('in %s the side of %j is %j', async (id, left, side, hidden) => {
+  expect((await firstPicture(id, hidden)).cut(left).a).toEqual(side);
 });
 
 it('divides the hidden stores of CAP like the one on screen', async () => {

@@ -1,6 +1,5 @@
 /** What a balancer's card shows of its strategy: the rule, and for each server the data that the rule reads. */
-import { mix32 } from '../../../kernel/hash';
-import type { Message } from '../../../kernel/index';
+import { mix32, type Message } from '../../../kernel/index';
 import type { BoundedRing } from '../../../patterns/balancing/bounded-ring';
 import { expectedLatencyMs, type PeakEwma } from '../../../patterns/balancing/peak-ewma';
 import { capacityOf } from '../../../patterns/consistent-hashing/capacity';

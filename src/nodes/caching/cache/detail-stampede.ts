@@ -1,5 +1,5 @@
 /** The card of a cache with a hot key: that entry beside its protection, or the keys that are preloaded. */
-import { US_PER_MS, type ParamsOf } from '../../../kernel/index';
+import { exp, US_PER_MS, type ParamsOf } from '../../../kernel/index';
 import { peek } from '../../../patterns/cache/index';
 import { factsOf } from '../../../patterns/cache-refresh/index';
 import type { Seen } from '../../serving/details/contract';
@@ -67,7 +67,7 @@ function refreshSlots(seen: Cache, hot: Slot): Slot[] | null {
     ];
   }
   if (params.earlyRefresh > 0 && leftUs < Infinity) {
-    const percent = 100 * Math.exp(-leftUs / (params.earlyRefresh * facts.loadUs));
+    const percent = 100 * exp(-leftUs / (params.earlyRefresh * facts.loadUs));
     const note = ['reload it; more near expiry', 'reload it early'];
     return [
       {
