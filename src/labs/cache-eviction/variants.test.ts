@@ -62,6 +62,18 @@ describe('the drawn cache', () => {
     expect(numbers[0]).toBeLessThan(numbers[7]);
   });
 
+  it.each([
+    [200, 'expired', 'out'],
+    [50_000, 'out', 'expired'],
+  ] as const)('lists the victims under a TTL of %i ms as %s', (ttlMs, filled, empty) => {
+    const { shelf } = drawn(
+      playVariant(lab, lesson, 'ttl', { knobs: { 'cache.ttlMs': ttlMs } }).session,
+      'cache',
+    );
+    expect(shelf?.[filled]).not.toEqual([]);
+    expect(shelf?.[empty]).toEqual([]);
+  });
+
   it('has no rule for a policy without a drawing', () => {
     const { session } = playVariant(lab, lesson, 'lru', { knobs: { 'cache.policy': 'arc' } });
     expect(drawn(session, 'cache').shelf).toMatchObject({ places: 8, rule: undefined });

@@ -114,3 +114,24 @@ it('draws an entry as reloading only when its lifetime has passed the mark', () 
     expect(life).toBeLessThanOrEqual(0.4);
   }
 });
+
+it('draws the value of an update on its arrow and in its entry', () => {
+  const { arrows, cards } = detailsOf(
+    runFor(lab, 4, {
+      knobs: { ...lesson.opening, 'app.strategy': 'cacheAside', 'app.updatesInsteadOfDeleting': true },
+    }),
+  );
+  const entries = (cards.cache?.widgets[0] as Slots).slots.map(
+    ({ title, value }) => `update ${title} = ${value?.split(' → ').at(-1)}`,
+  );
+  expect(entries).toContain(arrows.at(-1)?.text.split('|')[0]);
+});
+
+it('draws a deleted entry with its old value only', () => {
+  const deleted = [2, 3, 4]
+    .map((sec) => runFor(lab, sec, { knobs: { ...lesson.opening, 'app.strategy': 'cacheAside' } }))
+    .flatMap((session) => (detailsOf(session).cards.cache?.widgets[0] as Slots).slots)
+    .filter(({ was }) => was !== undefined);
+  expect(deleted).not.toEqual([]);
+  expect(deleted.filter(({ value }) => value !== undefined)).toEqual([]);
+});

@@ -1,4 +1,5 @@
 /** The card of an application under any strategy: how one read and one write ended, with the paths that they took. */
+import { stateOf } from '../../../kernel/index';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
@@ -6,6 +7,7 @@ import { NO_NUMBER } from '../../serving/details/notes';
 import { hasFailed, keyOf, periodOf, sentOf } from '../../serving/details/sent';
 import { ago, keyWord, type Slot } from '../../serving/details/slots';
 import { lasting } from '../../serving/phrases';
+import { CACHE } from '../kinds';
 import { isStale } from '../reader';
 import { readPath, writePath } from './example-arrows';
 import { examplesOf, isHit, predatesRestart, type Example } from './examples';
@@ -36,12 +38,15 @@ function readOutcome(seen: Application, read: Example, isOld: boolean): Outcome 
   };
 }
 
-function writeOutcome({ params }: Application, { calls }: Example): Outcome {
+function writeOutcome({ params, named }: Application, { calls, request }: Example): Outcome {
   const { database, updatesInsteadOfDeleting } = params;
   const path = calls.filter(({ fate }) => !fate).map(({ message }) => message.to);
   if (!path.includes(database)) return { state: 'dim', note: ['acked before the flush', 'buffered'] };
   if (path.length === 1) return { state: 'dim', note: [`only to ${database}`] };
   if (path[0] !== database) return { state: 'dim', note: [`through ${path[0]}`] };
+  const isCached = named(params.cache).some((node) => stateOf(node, CACHE)?.cache.slotOf.has(keyOf(request)));
+  if (isCached && !updatesInsteadOfDeleting)
+    return { state: 'dim', note: ['entry deleted, refilled since', 'deleted, refilled since', 'refilled'] };
   const effect = `entry ${updatesInsteadOfDeleting ? 'updated' : 'deleted'}`;
   return { state: 'dim', note: [`in ${database}, ${effect}`, effect] };
 }

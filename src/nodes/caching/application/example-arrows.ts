@@ -1,8 +1,9 @@
 /** The messages of one read and of one write, as arrows that are numbered in the order in which they were sent. */
+import { clientFields } from '../../serving/client-fields';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Watched } from '../../serving/details/contract';
 import { keyOf, type Sent } from '../../serving/details/sent';
-import { ago, keyWord } from '../../serving/details/slots';
+import { ago, keyWord, valueWord } from '../../serving/details/slots';
 import { bodyOf } from '../reader';
 import type { Example } from './examples';
 
@@ -55,12 +56,15 @@ export function readPath(seen: Watched, { calls, refresh }: Example, isStale: bo
   return numbered(arrows);
 }
 
+function writeArrow(seen: Watched, call: Sent): Arrow {
+  const verb = WRITE_VERBS[call.message.type] ?? 'write';
+  if (call.message.type !== 'set') return callArrow(seen, call, verb, 'note');
+  const { key = 0, value = 0 } = clientFields(call.message);
+  const [name, written] = [keyWord(seen, key), valueWord(seen, key, value)];
+  return arrowOf(call, `${verb} ${name} = ${written}|${name} = ${written}|${written}`, 'note');
+}
+
 /** Acknowledgements are left out, to keep room for the read. */
 export function writePath(seen: Watched, { calls }: Example): Arrow[] {
-  return numbered(
-    calls.flatMap((call) => [
-      callArrow(seen, call, WRITE_VERBS[call.message.type] ?? 'write', 'note'),
-      ...errorArrows(call),
-    ]),
-  );
+  return numbered(calls.flatMap((call) => [writeArrow(seen, call), ...errorArrows(call)]));
 }

@@ -1,7 +1,9 @@
 /** Chooses the read and the write that the diagram follows through an application, its cache and its database. */
+import { stateOf } from '../../../kernel/index';
 import { nextStep, type CacheStep } from '../../../patterns/caching-strategies/index';
 import type { Watched } from '../../serving/details/contract';
 import { hasFailed, keyOf, periodOf, sentOf, steadyUs, type Sent } from '../../serving/details/sent';
+import { CACHE } from '../kinds';
 import type { ReadBody } from '../messages';
 import { bodyOf } from '../reader';
 import type { ApplicationContext } from './state';
@@ -79,7 +81,14 @@ export function predatesRestart({ named, params }: Watched<Params>, { request }:
   );
 }
 
-/** Both have ended, and stay for two seconds so that their arrows can be read. */
+/** Whether the cache's entry is still as this write has left it. */
+function isLastWrite({ named, params }: Watched<Params>, { request }: Example): boolean {
+  return named(params.cache).some(
+    (cache) => stateOf(cache, CACHE)?.lastWrites.get(keyOf(request))?.request === request.message.request,
+  );
+}
+
+/** Both have ended, and stay for two seconds so that their arrows can be read; an update only until it is overwritten. */
 export function examplesOf(seen: Watched<Params>): { read?: Example; write?: Example } {
   const [all, untilUs] = [finishedExamples(seen), steadyUs(seen, CHOSEN)];
   const choose = (some: readonly Example[]): Example | undefined =>
@@ -95,5 +104,8 @@ export function examplesOf(seen: Watched<Params>): { read?: Example; write?: Exa
       (hasFailed(seen, one.request) || showsStrategy(seen.params, one)),
   );
   const recentWrites = writes.filter((one) => endUsOf(seen, one) > untilUs - CHOSEN.every * seen.secondUs);
-  return { read: choose(preferred) ?? choose(reads), write: choose(recentWrites) };
+  const updates = seen.params.updatesInsteadOfDeleting
+    ? recentWrites.filter((one) => isLastWrite(seen, one))
+    : [];
+  return { read: choose(preferred) ?? choose(reads), write: choose(updates) ?? choose(recentWrites) };
 }

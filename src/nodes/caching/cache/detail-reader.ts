@@ -34,7 +34,7 @@ function reasonForMiss({ world }: Watched, load: Sent): string | undefined {
   const met = (world.notes.get(LOOKUPS) as Lookups | undefined)
     ?.get(from)
     ?.find(({ atUs }) => atUs === sentAtUs);
-  if (met?.expired?.key === keyOf(load)) return 'it had expired';
+  if (met?.expired?.key === keyOf(load) || met?.expiredKeys.includes(keyOf(load))) return 'it had expired';
   return met?.evicted.includes(keyOf(load)) ? 'it was evicted' : undefined;
 }
 

@@ -3,7 +3,7 @@ import type { ParamsOf, SeenNode } from '../../../kernel/index';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
 import type { Seen, Watched } from '../../serving/details/contract';
 import { isCutOff } from '../../serving/details/reach';
-import type { Slot, Slots } from '../../serving/details/slots';
+import { valueWord, type Slot, type Slots } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
 import type { ApplicationContext } from '../application/state';
 import { hasValues, slowWrites, usersOf } from '../copies';
@@ -77,4 +77,19 @@ export function withRefreshAhead(seen: Cache, key: number, slot: Slot): Slot {
     ...(seen.params.ttlMode !== 'sliding' && { lifeMark: 1 - seen.params.refreshAtRatio }),
     ...(isReloading && { state: 'warns', note: ['reloading', 'reload'] }),
   };
+}
+
+/** Shows the value that an application's write has replaced in an entry, or removed with it. */
+export function withLastWrite(seen: Cache, key: number, slot: Slot): Slot {
+  const write = seen.state.lastWrites.get(key);
+  if (!write) return slot;
+  const was = write.previous === null ? undefined : valueWord(seen, key, write.previous);
+  if (write.isDelete)
+    return was !== undefined && ['absent', 'missed'].includes(slot.state)
+      ? { ...slot, was, note: ['deleted by a write', 'deleted'] }
+      : slot;
+  if (slot.state !== 'held' || slot.value === undefined || !settingsOf(seen)?.updatesInsteadOfDeleting)
+    return slot;
+  const value = was === undefined || was === slot.value ? slot.value : `${was} → ${slot.value}`;
+  return { ...slot, state: 'hit', value, note: ['set by a write', 'updated'] };
 }

@@ -24,7 +24,7 @@ import { isStranded } from '../stranded';
 import { evictionOptions } from './eviction-options';
 import { aside, clients, group } from './detail-group';
 import { reader } from './detail-reader';
-import { captionOf, strategyOf, withRefreshAhead } from './detail-strategy';
+import { captionOf, strategyOf, withLastWrite, withRefreshAhead } from './detail-strategy';
 import { stampedeSlots } from './detail-stampede';
 import type { cacheParams } from './params';
 import { shelfOf } from './shelf';
@@ -107,7 +107,7 @@ function copies(seen: Cache): Slots {
   const held = state.cache.keys.slice(1, MOST_KEYS).filter((key) => state.cache.slotOf.has(key));
   const keys = firstKeys([...held.map(Number), ...keysAsked(seen)], KEYS_SHOWN);
   const more = countEntries(state) - keys.filter((key) => state.cache.slotOf.has(key)).length;
-  const slots = keys.map((key) => slotOf(seen, database, key));
+  const slots = keys.map((key) => withLastWrite(seen, key, slotOf(seen, database, key)));
   return { is: 'slots', slots, more, caption: captionOf(seen, database) };
 }
 

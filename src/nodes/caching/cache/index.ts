@@ -70,6 +70,7 @@ function stateAtStart(ctx: CacheContext): CacheNodeState {
     flights: new Map(),
     refreshing: new Set(),
     evicted: [],
+    lastWrites: new Map(),
     expiredAtUs: new Map(),
     flush: startFlushing(ctx),
     flushIntervalMs: ctx.params.flushIntervalMs,

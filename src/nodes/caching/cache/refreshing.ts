@@ -13,6 +13,7 @@ import type { GetBody } from '../messages';
 import {
   REMEMBERED,
   STALE_PERIODS,
+  noteExpired,
   ttlUsOf,
   type StalePeriods,
   type CacheContext,
@@ -89,14 +90,17 @@ export type Arrival = {
  */
 export function keep<T>(
   ctx: CacheContext,
-  { cache, refresh, expiredAtUs }: CacheNodeState,
+  state: CacheNodeState,
   key: number,
   { loadUs, missing }: Arrival,
   put: () => T,
   otherwise: T,
 ): T {
   const { ttlMode, graceMs, earlyRefresh, ttlJitterRatio, servesTooOld } = ctx.params;
-  expiredAtUs.delete(key);
+  const { cache, refresh } = state;
+  noteExpired(ctx, state);
+  state.expiredAtUs.delete(key);
+  state.lastWrites.delete(key);
   // With a sliding TTL, a copy that is read often never expires.
   const plain =
     ttlMode === 'sliding' || (graceMs === 0 && earlyRefresh === 0 && ttlJitterRatio === 0 && !servesTooOld);

@@ -24,7 +24,9 @@ import type {
 import { keep, whoLoads } from './refreshing';
 import {
   randomOf,
+  cachedValue,
   countEvicted,
+  noteWrite,
   DATABASE,
   lookupIncludingStale,
   type CacheContext,
@@ -68,8 +70,11 @@ const set: Handler<'set'> = (ctx, state, message) => {
   const arrival = { loadUs: (loadMs ?? 0) * US_PER_MS, missing };
   const put = (): StoreResult =>
     letIn(state.cache, rule, key, { value, version }, token, ctx.nowUs, randomOf(ctx));
+  const previous = cachedValue(state, key);
   const { stored, evicted } = keep(ctx, state, key, arrival, put, NOT_KEPT);
   countEvicted(ctx, state, evicted);
+  if (stored && loadMs === undefined)
+    noteWrite(state, key, { request: message.request, isDelete: false, previous });
   if (message.body.unlocks === true) unlock(state.refresh.locks, key);
   if (loadMs !== undefined && (stored || missing)) state.toldToLoad.delete(key);
   if (stored && loadMs !== undefined) ctx.count('fills');
@@ -96,6 +101,8 @@ const unlockKey: Handler<'unlock'> = (ctx, state, message) => {
 /** The database has a newer value, so the copy and the buffered writes of the key are outdated. */
 const forget: Handler<'delete'> = (ctx, state, message) => {
   const { key } = message.body;
+  const previous = cachedValue(state, key) ?? state.lastWrites.get(key)?.previous ?? null;
+  noteWrite(state, key, { request: message.request, isDelete: true, previous });
   remove(state.cache, key);
   dropWrites(state.buffer, key);
   ctx.reply(message, 'completed');

@@ -54,9 +54,19 @@ function metBy(seen: Cache, reads: readonly Read[]): Contents & { wanted?: numbe
   return isRecent ? { ...met, wanted: lookup?.key } : contentsOf(seen.state, nowUs);
 }
 
-function captionOf({ names, params }: Cache, slots: readonly Slot[], out: readonly Slot[]): Slots['caption'] {
+function captionOf(
+  { names, params }: Cache,
+  slots: readonly Slot[],
+  { out, expired }: Pick<Shelf, 'out' | 'expired'>,
+): Slots['caption'] {
   const things = `${names.words?.thing ?? 'key'}s`;
   const has = (state: Slot['state']): boolean => slots.some((slot) => slot.state === state);
+  if (out.length > 0 && (expired.length > 0 || (params.policy === 'ttl' && params.ttlMs > 0)))
+    return {
+      words: ['Entries expire, and a full cache evicts some early', 'Entries expire or are evicted'],
+      stress: 'warns',
+    };
+  if (expired.length > 0) return { words: ['Expired entries make room for new ones', 'Entries expire'] };
   if (out.length === 0 && params.ttlMs > 0)
     return { words: ['Entries expire, even while there is room', 'Entries expire'] };
   if (out.length === 0) return { words: [`All ${things} that were read have a slot`] };
@@ -129,11 +139,19 @@ export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
     const note = [`idle ${Math.floor(idleUs / US_PER_S)} s`, 'idle'];
     return idleUs < UNUSED_SEC * secondUs ? slot : { ...slot, state: 'warns', note };
   });
-  const out = outOf(seen, met);
+  const victims = outOf(seen, met);
+  const expired = victims.filter(({ id }) => met.expiredKeys.includes(Number(id)));
+  const out = victims.filter((slot) => !expired.includes(slot));
   const reads = all.slice(-SHOWN.reads).map(({ id, key, isHit }): Shelf['reads'][number] => {
     const miss = scanNumber(seen, key) > 0 ? 'dim' : 'wrong';
     return { id, text: keyWord(seen, key), look: isHit ? 'asks' : miss, isHit };
   });
-  const caption = captionOf(seen, slots, out);
-  return { is: 'slots', slots, more: 0, caption, shelf: { places: params.capacity, ends, rule, out, reads } };
+  const caption = captionOf(seen, slots, { out, expired });
+  return {
+    is: 'slots',
+    slots,
+    more: 0,
+    caption,
+    shelf: { places: params.capacity, ends, rule, out, expired, reads },
+  };
 }

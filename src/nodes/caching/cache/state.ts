@@ -3,6 +3,7 @@ import { US_PER_MS, type Context, type EventHandle } from '../../../kernel/index
 import {
   entriesOf,
   lookup,
+  peek,
   sizeOf,
   store,
   usesOf,
@@ -31,6 +32,9 @@ import { replicate, type Standby } from '../../serving/traits/standby';
 
 export type CacheContext = Context<typeof cacheParams, CacheMessages>;
 
+/** `previous` is the value that it has replaced or removed. */
+type EntryWrite = { request: number; isDelete: boolean; previous: number | null };
+
 export type CacheNodeState = {
   cache: CacheState<number>;
   /** The further entries of a large warm cache. */
@@ -49,8 +53,10 @@ export type CacheNodeState = {
   refreshing: Set<number>;
   /** The keys that were evicted last, the oldest first. */
   evicted: CacheKey[];
-  /** For the lowest keys, when the copy that they lack has expired. */
+  /** For the lowest keys and the last victims, when their copy has expired. */
   expiredAtUs: Map<number, number>;
+  /** For the lowest keys, an application's update or delete, until the key is stored again. */
+  lastWrites: Map<number, EntryWrite>;
   /** The timer of the next flush, and its interval. */
   flush: EventHandle;
   flushIntervalMs: number;
@@ -80,6 +86,8 @@ export type Contents = {
   readonly expired: HeldEntry | null;
   /** The oldest first. */
   readonly evicted: readonly number[];
+  /** Keys whose last entry had expired before it was removed. */
+  readonly expiredKeys: readonly number[];
 };
 
 /** By cache, its contents right after each of its last lookups. */
@@ -87,7 +95,7 @@ export type Lookups = Map<string, Contents[]>;
 export const LOOKUPS = 'cacheLookups';
 
 export function contentsOf(
-  { cache, evicted }: Readonly<CacheNodeState>,
+  { cache, evicted, expiredAtUs }: Readonly<CacheNodeState>,
   atUs: number,
   expired: CacheEntry | null = null,
 ): Contents {
@@ -101,7 +109,14 @@ export function contentsOf(
   // Without an order of eviction, a new entry is drawn in the slot of its victim.
   if (cache.policy === 'random')
     held.sort((a, b) => Number(cache.slotOf.get(b.key)) - Number(cache.slotOf.get(a.key)));
-  return { $shared: true, atUs, held, expired: expired && heldOf(expired), evicted: evicted.map(Number) };
+  return {
+    $shared: true,
+    atUs,
+    held,
+    expired: expired && heldOf(expired),
+    evicted: evicted.map(Number),
+    expiredKeys: [...expiredAtUs.keys()],
+  };
 }
 
 function noteLookup(ctx: CacheContext, state: CacheNodeState, expired: CacheEntry | null): void {
@@ -109,6 +124,23 @@ function noteLookup(ctx: CacheContext, state: CacheNodeState, expired: CacheEntr
   const own = all.get(ctx.id) ?? [];
   all.set(ctx.id, own);
   if (own.push(contentsOf(state, ctx.nowUs, expired)) > REMEMBERED) own.shift();
+}
+
+/** Before a store in a small cache. Expired entries are removed lazily, so its victim may be one of them. */
+export function noteExpired(ctx: CacheContext, { cache, evicted, expiredAtUs }: CacheNodeState): void {
+  if (ctx.params.capacity > SHELF_PLACES || ctx.params.ttlMs === 0) return;
+  for (const key of expiredAtUs.keys())
+    if (key >= REMEMBERED && !evicted.includes(key)) expiredAtUs.delete(key);
+  for (const { key, expiresAtUs } of entriesOf(cache))
+    if (expiresAtUs <= ctx.nowUs) expiredAtUs.set(Number(key), expiresAtUs);
+}
+
+export function cachedValue({ cache }: CacheNodeState, key: number): number | null {
+  return peek(cache, key)?.value ?? null;
+}
+
+export function noteWrite({ lastWrites }: CacheNodeState, key: number, write: EntryWrite): void {
+  if (key < REMEMBERED) lastWrites.set(key, write);
 }
 
 /** So many lookups, evicted keys, expired keys and lost writes are remembered. */

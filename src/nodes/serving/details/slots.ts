@@ -17,7 +17,7 @@ export type Slot = {
    */
   state: 'held' | 'hit' | 'dim' | 'warns' | 'stale' | 'missed' | 'loading' | 'absent' | 'off';
   value?: string;
-  /** The value before it, which is struck out. */
+  /** The value before it, which is struck out. Without a `value` it takes that one's place. */
   was?: string;
   /** Wordings of one remark, the longest first. */
   note?: readonly string[];
@@ -59,6 +59,8 @@ export type Shelf = {
   /** The last victims and the last reads, the newest last. */
   out: readonly Slot[];
   reads: readonly (Item & { isHit: boolean })[];
+  /** Entries that had already expired when they lost their slot. They are not in `out`. */
+  expired: readonly Slot[];
 };
 
 /** The requests a second that reach a level, and those that go on to the next one. `limit`: the most that it can serve.

@@ -50,6 +50,7 @@ function describe({ slots, more, caption, shelf, funnel, lists = [], envelopes =
     ...lists.map(({ title, note = '' }) => `${title} ${note}`.trim()),
     shelf && `${formatNumber(slots.length)} of ${formatNumber(shelf.places)} slots are used`,
     shelf?.out.length && `Evicted last: ${shelf.out.map(({ title }) => title).join(', ')}`,
+    shelf?.expired.length && `Expired: ${shelf.expired.map(({ title }) => title).join(', ')}`,
     more > 0 && `It holds ${formatNumber(more)} more than these`,
   ].filter(Boolean);
   return [sentences.length > 0 ? `${sentences.join('. ')}.` : 'It holds these.', ...slots.map(describeSlot)];

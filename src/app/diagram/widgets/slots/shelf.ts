@@ -45,22 +45,30 @@ function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[
   ];
 }
 
-/** Draws the evicted entries, the newest tilted. Each keeps its group key, so it animates from its slot. */
-function evictedMarks(evicted: Shelf['out'], width: number, y: number): Mark[] {
+/** Draws removed entries to the left of `right`, the newest tilted. Each keeps its group key, so it animates from its slot. */
+function removedMarks(label: string, removed: Shelf['out'], right: number, width: number, y: number): Mark[] {
   const pitch = width > 800 ? 118 : 78;
   const size = { width: pitch - 8, height: width > 800 ? 48 : 36 };
-  const shown = evicted.slice(-Math.max(1, Math.floor((width - 80) / pitch)));
+  const shown = removed.slice(-Math.max(1, Math.floor((width - 80) / pitch)));
   const marks = shown.map((slot, i): Mark => {
-    const at = { x: width - (shown.length - i - 0.5) * pitch, y };
+    const at = { x: right - (shown.length - i - 0.5) * pitch, y };
     return {
       ...group(`slot ${slot.id}`, at, slotMarks(slot, size)),
       turn: i === shown.length - 1 ? 8 : 0,
     };
   });
-  const x = width - shown.length * pitch - 6;
+  const x = right - shown.length * pitch - 6;
   return shown.length === 0
     ? []
-    : [...fitText(['evicted'], { x, y }, x, { ...LABEL, align: 'end' }), ...marks];
+    : [...fitText([label], { x, y }, x - right + width, { ...LABEL, align: 'end' }), ...marks];
+}
+
+function victimMarks({ out, expired }: Shelf, width: number, y: number): Mark[] {
+  const room = out.length > 0 && expired.length > 0 ? width / 2 : width;
+  return [
+    ...removedMarks('expired', expired, room, room, y),
+    ...removedMarks('evicted', out, width, room, y),
+  ];
 }
 
 function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
@@ -152,7 +160,7 @@ function shelfRowMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: 
       { stroke: 'ink3', thick: 3 },
     ),
     ...slotGroups,
-    ...(evictedHeight > 0 ? evictedMarks(shelf.out, width, floor + (evictedHeight + spare) / 2) : []),
+    ...(evictedHeight > 0 ? victimMarks(shelf, width, floor + (evictedHeight + spare) / 2) : []),
     ...(readsHeight > 0 ? readMarks(shelf.reads, width, height - readsHeight) : []),
   ];
 }

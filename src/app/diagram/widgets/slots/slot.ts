@@ -49,7 +49,7 @@ const heightOf = (lines: readonly Line[]): number =>
 
 /** The most detailed lines of text that fit. */
 function linesOf(slot: Slot, room: number, height: number): Line[] {
-  const { title, short = title, state, value, note = [], isWide } = slot;
+  const { title, short = title, state, value = slot.was, note = [], isWide } = slot;
   const { ink, note: noteInk = ink } = SLOT_STYLES[state];
   const bold: TextStyle = { ink, isBold: true };
   const noteLine = lineOf(note, room, state === 'held' && room < 160 ? 13 : 15, { ink: noteInk });
@@ -206,6 +206,10 @@ function contentOf(slot: Slot, { width, height }: Size): Mark[] {
           { x: -widthOf(one, textStyle) / 2 - 8, y: y + textStyle.size / 2 },
           width,
         ),
+      );
+    else if (slot.value === undefined && slot.was !== undefined && one.endsWith(slot.was))
+      marks.push(
+        box(around({ x: 0, y: y + textStyle.size / 2 }, widthOf(one, textStyle) + 6, 2), 1, { fill: 'ink' }),
       );
     y += textStyle.size + LINE_GAP;
   }
