@@ -16,7 +16,7 @@ export const lesson: FixLesson = {
     is: 'Sticky sessions: each user goes to one of four servers, which keeps the session in memory.',
     try: 'Add a fifth server. What can go wrong?',
   },
-  broken: { 'sessions-kept': 'A user was logged out' },
+  broken: { 'sessions-kept': 'A session was not found' },
   break: {
     button: 'Add a fifth server',
     inputs: ['0s join s5'],

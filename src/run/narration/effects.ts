@@ -22,7 +22,7 @@ import {
   describeTransition,
   describeUnrecoveredMachine,
 } from './reactions';
-import { describeRequests } from './requests';
+import { describeErrorCount, describeRequests } from './requests';
 import { describeRetryStorm } from './retries';
 import { isSpike } from './spike';
 
@@ -138,7 +138,7 @@ function withReason(statement: Statement, why: string | NarrationPart[] | null):
 /** All faults have ended. The system has recovered only if the signals are back, and nothing was lost. */
 function afterHealing(context: NarrationContext): Candidate[] {
   const damage = describeDamage(context);
-  if (context.sinceUs < CHART_LAG_US) return [damage];
+  if (context.sinceUs < CHART_LAG_US) return [damage ?? describeErrorCount(context)];
   const requests = describeRequests(context);
   if (isTroubled(requests)) {
     const cause =

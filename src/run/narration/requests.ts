@@ -72,6 +72,12 @@ export function describeRequests(context: NarrationContext): Statement {
     : { ...theirs, parts: say`${brief}. ${capitalizeSentence(charted.parts)}` };
 }
 
+/** Only the count of the charts' errors, which says nothing about whether they go on. */
+export function describeErrorCount(context: NarrationContext): Statement | null {
+  const parts = describeErrors(clientsOf(context, { ...context.charts.scope, waits: undefined }));
+  return parts && { rule: 'healing', tone: 'warn', parts };
+}
+
 /** The clients on screen that the charts do not count, and that have had errors; null when there are none. */
 function otherVictims({ context, sources }: Clients): Clients | null {
   const { session, visibility } = context;

@@ -68,6 +68,8 @@ function minDisplayMs(old: Narration, next: Narration): number {
   // A narration that reports no impact is wrong as soon as there is some.
   if (old.rule === 'recovered' && next.rule === 'notRecovered') return 0;
   if (HEALTHY_RULES.includes(old.rule) && IMPACT_RULES.includes(next.rule)) return 0;
+  // Its count of errors would fall behind the chart's.
+  if (old.rule === 'healing' && next.rule === 'notRecovered') return 0;
   // Recovery can be fast, and the old text would claim that healing has not worked.
   if (old.rule === 'notRecovered') return ANNOUNCE_AFTER_MS;
   // The cards show failed requests immediately, and the narration must agree with them.

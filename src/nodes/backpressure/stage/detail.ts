@@ -71,7 +71,12 @@ function flowControlOf(seen: Stage): Vessel['flowControl'] {
   if (rule === 'credits' && state.publishers.size > 0) {
     const count = state.buffer.reserved;
     const credits = counted(count, 'credit');
-    return { rule, count, isActive: count === 0, words: [`${credits} left`, credits] };
+    return {
+      rule,
+      count,
+      isActive: count === 0,
+      words: [`its sender has ${credits}`, `grants ${credits}`, credits],
+    };
   }
   const { count, last } = discardsOf(seen);
   const isActive = last !== undefined;
@@ -94,6 +99,8 @@ function noteOf(seen: Stage): Remark {
   const isFilling = level > params.bound && count('requests.arrived', secondUs) > 0;
   if (params.policy === 'unbounded') return isFilling ? remark('hurts', danger) : remark('calm');
   if (isRejecting(seen)) return remark('warns', 'items that do not fit are rejected');
+  if (count('refusedDownstream', secondUs) > 0)
+    return remark('warns', `discards the items that ${params.downstream} rejects`, 'discards rejected items');
   const pushesBack =
     params.policy === 'credits'
       ? state.publishers.size > 0 && level >= 0.7 * params.bound

@@ -202,7 +202,16 @@ export const kind = defineNode({
   }),
   noteMeaning: ({ type }: Message) => (type === 'demand' ? 'news' : 'beat'),
   narration: {
-    explains: ({ count }) => (count('requests.rejected') > 0 ? 'the buffer of {me} is full' : null),
+    explains: ({ count, state, params: { policy } }) => {
+      if (count('requests.rejected') > 0) return 'the buffer of {me} is full';
+      if (policy === 'dropNewest' && count('dropped') > 0)
+        return 'when full, {me} drops the item that arrives';
+      if (policy === 'dropOldest' && count('dropped') > 0) return 'when full, {me} drops its oldest item';
+      if (!state) return null;
+      if (policy === 'block' && state.door.length > 0) return '{me} is full, and blocks its sender';
+      const isOutOfCredits = policy === 'credits' && state.publishers.size > 0 && state.buffer.reserved === 0;
+      return isOutOfCredits ? '{me} grants no credits until it has room' : null;
+    },
     impact: [
       { metric: 'itemsLost', one: 'item was lost', many: 'items were lost', stays: true },
       { metric: 'dropped', one: 'item was dropped', many: 'items were dropped', stays: true },

@@ -29,11 +29,15 @@ function movedOf(seen: Server): { came: number[]; left: number[] } {
   return { came: clientsOf(true), left: clientsOf(false) };
 }
 
-/** The card shows its queue in place of its sessions. Logouts come first, unless the server rejects calls. */
+/** A queue that outnumbers the sessions takes their place. Logouts come first, unless the server rejects calls. */
 function showsQueue(seen: Server): boolean {
   const { state, params, count, secondUs } = seen;
-  if (waitingCount(state.station) <= params.workers) return false;
-  return movedOf(seen).came.length === 0 || count('requests.rejected', secondUs) > 0;
+  const waiting = waitingCount(state.station);
+  if (waiting <= params.workers) return false;
+  return (
+    (waiting > state.sessions.size && movedOf(seen).came.length === 0) ||
+    count('requests.rejected', secondUs) > 0
+  );
 }
 
 function queued({ state }: Server): Vessel {
@@ -41,7 +45,7 @@ function queued({ state }: Server): Vessel {
   const items = Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, i): Item => ({
     id: `call ${i}`,
     text: '',
-    look: 'repeat',
+    look: 'note',
   }));
   return { is: 'vessel', name: 'calls queued', holds: 'items', level, limit: null, items, isCounted: true };
 }
@@ -97,7 +101,7 @@ function size({ node, params: { speed, workers, serviceTimeMs }, rate, shows }: 
   const own: Slot = {
     id: 'machine',
     title: `${speed}× speed`,
-    value: `${Math.round(load)} req/s`,
+    value: `${Math.round(load)} offered/s`,
     note: [`capacity ~${Math.round(capacity)}`, `of ${Math.round(capacity)}`],
     state: isOverloaded ? 'warns' : 'held',
     life: Math.min(1, load / capacity),
@@ -118,7 +122,7 @@ function loginsLabel(seen: Server): LabelledValue {
   if (showsQueue(seen))
     return { value: waitingCount(seen.state.station), says: 'calls queued', stress: 'warns' };
   if (came.length > 0) return { value: came.length, says: 'new logins here', stress: 'hurts' };
-  if (left.length > 0) return { value: left.length, says: 'sessions left behind', stress: 'warns' };
+  if (left.length > 0) return { value: left.length, says: 'left behind', stress: 'warns' };
   return { value: seen.state.sessions.size, says: 'local sessions' };
 }
 

@@ -11,7 +11,7 @@ export function logins({ node, world, shows }: Watched): Vessel | null {
   if (!shows.includes('logins')) return null;
   const pile = { is: 'vessel', holds: 'items', limit: null } as const;
   if (!world.nodes.some(({ params }) => params.store === node.id && params.inMemory === false))
-    return { ...pile, name: 'session store', isOff: true, level: 0 };
+    return { ...pile, name: 'session store in use', isOff: true, level: 0 };
   const keys = [...(diskOf(node, DATABASE)?.table.keys() ?? [])];
   const items = keys
     .slice(0, MOST_ITEMS)

@@ -16,16 +16,28 @@ import { waitsOf } from './waits';
 type Clients = Seen<SourceState, SourceContext['params']>;
 
 const RETRY = policyName<RetryPolicyState>('retry');
-const ENDS = ['completed', 'failed', 'rejected', 'timedOut', 'dropped'];
 /** From so many tries a request on, the retries are a load of their own. */
 const MANY_TRIES = 1.5;
 
-function head({ params, rate }: Clients): Pick<CardDetail, 'setting' | 'said'> {
-  const ended = ENDS.reduce((sum, how) => sum + rate(`requests.${how}`), 0);
+/** The number of each attempt that was sent lately. The metric `retries` would count it only when its call ends. */
+function attemptsSent({ node, recent, nowUs, secondUs }: Clients): number[] {
+  return recent()
+    .flatMap(({ kind, subject, atUs }) =>
+      kind === 'send' && atUs > nowUs - RATE_SEC * secondUs ? [subject as Message] : [],
+    )
+    .filter(({ from, role }) => from === node.id && role === 'request')
+    .map(({ attempt }) => attempt);
+}
+
+function head(seen: Clients): Pick<CardDetail, 'setting' | 'said'> {
+  const { params, rate } = seen;
+  const sent = params.retry ? attemptsSent(seen) : [];
+  const calls = sent.filter((attempt) => attempt === 1).length;
   const setting = params.timeoutMs > 0 ? `timeout: ${lasting(params.timeoutMs * US_PER_MS)}` : '';
-  if (!params.retry || !(ended > 0))
+  if (calls === 0)
     return { setting, said: { value: Math.round(rate('requests.arrived')), says: 'offered/s' } };
-  const tries = Math.round(10 * (1 + rate('retries') / ended)) / 10;
+  // Retries of older calls can lift the ratio above what any call has made.
+  const tries = Math.min(Math.max(...new Set(sent)), Math.round((10 * sent.length) / calls) / 10);
   const says = `${tries === 1 ? 'attempt' : 'attempts'} per call`;
   return { setting, said: { value: tries, says, stress: tries >= MANY_TRIES ? 'warns' : 'calm' } };
 }

@@ -49,7 +49,8 @@ function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
     const x = Math.max(along(bar.fromUs), end + (i > 0 ? 2 : 0));
     const width = Math.max(MIN_BAR_WIDTH, along(bar.untilUs ?? nowUs) - x - 2);
     // An attempt that has only just started does not yet fit left of the present.
-    if (x + width > (i > 0 && bar.untilUs === undefined ? along(nowUs) + 4 : room)) break;
+    if (i > 0 && x + width > along(nowUs) + 4) return marks;
+    if (x + width > room) break;
     const backoffLine = [
       [end + 3, 0],
       [x - 3, 0],

@@ -10,8 +10,7 @@ type FlowControl = NonNullable<WidgetData<'vessel'>['flowControl']>;
 export const FLOW_CONTROL_HEIGHT = 48;
 const ITEM_PITCH = 18;
 
-/** A credit, and the slot that is reserved for its item. */
-export function creditMark(at: Point, radius: number): Mark {
+function creditMark(at: Point, radius: number): Mark {
   return disc(at, radius, { stroke: 'ok', fill: 'ok', tint: 0.15 });
 }
 

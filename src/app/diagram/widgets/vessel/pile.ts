@@ -7,7 +7,7 @@ import { around, box, disc, group, line, ORIGIN, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { inkOf, itemMarks, itemWidth } from '../icons';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
-import { creditMark, FLOW_CONTROL_HEIGHT, flowControlMarks } from './flow-control';
+import { FLOW_CONTROL_HEIGHT, flowControlMarks } from './flow-control';
 import { disabledVesselMarks, vesselOutline } from './outline';
 
 type Vessel = WidgetData<'vessel'>;
@@ -215,12 +215,10 @@ export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   const free = Array.from({ length: Math.max(0, Math.min(limit ?? 0, placesIn(cell)) - level) }, (_, i) =>
     placeOf(level + i),
   );
-  const reserved = data.flowControl?.rule === 'credits' ? data.flowControl.count : 0;
   const marks: Mark[] = [
     ...frame,
     vesselOutline(body, { stroke: isFull(data) ? 'warn' : 'ink3', thick: 2.5 }),
     { is: 'dots', places: free.flatMap(({ x, y }) => [x, y]), radius: 1.5, fill: 'link' },
-    ...free.slice(0, reserved).map((at) => creditMark(at, cell.height * 0.36)),
     ...widgetItems,
     ...(fits ? [] : moreMarks(level - shown.length, body, pileTop)),
     ...(flowControl ? flowControlMarks(flowControl, limit ?? 0, body, width) : []),
