@@ -71,8 +71,11 @@ const set: Handler<'set'> = (ctx, state, message) => {
   const put = (): StoreResult =>
     letIn(state.cache, rule, key, { value, version }, token, ctx.nowUs, randomOf(ctx));
   const previous = cachedValue(state, key);
+  const lastWrite = state.lastWrites.get(key);
   const { stored, evicted } = keep(ctx, state, key, arrival, put, NOT_KEPT);
   countEvicted(ctx, state, evicted);
+  // A refused value leaves the entry as the last write left it.
+  if (!stored && lastWrite) noteWrite(state, key, lastWrite);
   if (stored && loadMs === undefined)
     noteWrite(state, key, { request: message.request, isDelete: false, previous });
   if (message.body.unlocks === true) unlock(state.refresh.locks, key);
