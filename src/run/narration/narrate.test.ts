@@ -200,7 +200,7 @@ describe('the line', () => {
       /^s2 restarted\. The system has recovered\. 15 requests timed out so far, none in the last \d+ s\.$/,
     );
     expect(lineOf(balancing, 20.1, '10s crash s2', '12s cut lb->s1', '20s heal')).toBe(
-      'All faults are healed.',
+      'All faults are healed. 39 requests failed since the first fault.',
     );
   });
 });
