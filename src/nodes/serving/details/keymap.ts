@@ -11,6 +11,8 @@ export type Keymap = {
   owners: readonly string[];
   /** Each has the positions from `from` to just before `to`. They ascend without gaps; a table may be an excerpt. */
   parts: readonly { from: number; to: number; owner: string }[];
+  /** During a migration on a ring: the final arcs of the owners that gain keys. */
+  planned?: Keymap['parts'];
   /** The sample, oldest first, with the position of each key. */
   keys: readonly { key: number; at: number }[];
   /** What became of the sample. */

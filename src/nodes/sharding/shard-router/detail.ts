@@ -8,6 +8,7 @@ import { NO_NUMBER } from '../../serving/details/notes';
 import type { Slots } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
 import { SHARD } from '../kinds';
+import { plannedArcs } from '../migration';
 import { lastRouted, refusersOf, ROUTED_SHOWN, rowWord, type Routed } from '../routed';
 import { placementOf } from './keymap';
 import type { RouterContext, RouterState } from './state';
@@ -49,7 +50,7 @@ function lookup(seen: Seen<RouterState>): Keymap | Slots {
   if (!map) return { is: 'slots', slots: [{ id: 'map', title: 'no shard map', state: 'absent' }], more: 0 };
   return {
     is: 'keymap',
-    ...placementOf(map, some.flatMap(keysOf)),
+    ...placementOf(map, some.flatMap(keysOf), plannedArcs(seen, map)),
     owners: seen.world.nodes.flatMap(({ id, kind }) => (kind === SHARD ? id : [])),
     caption: captionOf(seen, map, some),
   };

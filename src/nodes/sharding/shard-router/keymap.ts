@@ -2,7 +2,7 @@
 import { ownerOf, positionOf, positionsOf, rangeAt, type ShardMap } from '../../../patterns/sharding/index';
 import type { Keymap } from '../../serving/details/keymap';
 
-type Placement = Pick<Keymap, 'form' | 'rule' | 'parts' | 'keys'>;
+type Placement = Pick<Keymap, 'form' | 'rule' | 'parts' | 'keys' | 'planned'>;
 
 /** Of a longer directory, the page with the newest key is shown. */
 const PAGE_ENTRIES = 20;
@@ -37,12 +37,18 @@ function bucketsOf(map: ShardMap, keys: readonly number[]): Placement {
   };
 }
 
-export function placementOf(map: ShardMap, sample: readonly number[]): Placement {
+function ringRule(planned: Keymap['parts']): string[] {
+  const owners = [...new Set(planned.map(({ owner }) => owner))];
+  if (owners.length === 0) return ['next virtual node clockwise'];
+  return [`inner arcs: the new share of ${owners.sort().join(', ')}`, 'inner arcs: new shares'];
+}
+
+export function placementOf(map: ShardMap, sample: readonly number[], planned: Keymap['parts']): Placement {
   const keys = sample.filter((key) => positionOf(map, key) >= 0);
   if (map.scheme === 'directory') return directoryOf(map, keys);
   if (map.scheme === 'hash') return bucketsOf(map, keys);
   const positions = { parts: map.ranges, keys: keys.map((key) => ({ key, at: positionOf(map, key) })) };
   return map.scheme === 'range'
     ? { ...positions, form: 'ranges', rule: ['sorted keys, cut at boundaries', 'sorted keys'] }
-    : { ...positions, form: 'ring', rule: ['next virtual node clockwise'] };
+    : { ...positions, form: 'ring', planned, rule: ringRule(planned) };
 }

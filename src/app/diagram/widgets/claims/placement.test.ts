@@ -37,6 +37,18 @@ it('a shard router names the modulus only while it holds', async () => {
   expect(all.map(({ map }) => /modulo (\d)/.exec(map.rule.join())?.[1])).toEqual(['4', undefined, '5']);
 });
 
+it('a new shard is drawn with its final arcs and the rows that it receives', async () => {
+  const after = await shardsAt('consistent', 15, ['2s join s5']);
+  expect(after.map.planned).toEqual([]);
+  const sizeOf = (parts: Keymap['parts'] = []): number =>
+    parts.reduce((sum, { from, to }) => sum + to - from, 0);
+  for (const sec of [3, 4, 5]) {
+    const { cards, map } = await shardsAt('consistent', sec, ['2s join s5']);
+    expect(sizeOf(map.planned)).toBe(sizeOf(after.map.parts.filter(({ owner }) => owner === 's5')));
+    expect(JSON.stringify(cards.s5)).toMatch(/receives rows from s[1-4]/);
+  }
+});
+
 function pictureAfter(...inputs: string[]): RingPicture {
   const { sim } = runFor(hashing, 3, { inputs });
   const router = sim.world.nodes.find(({ id }) => id === 'router');

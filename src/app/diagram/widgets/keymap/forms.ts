@@ -130,33 +130,42 @@ function sector(from: number, to: number, radius: number): [number, number][] {
 
 function ring(data: Keymap, { width, height }: Size): Mark[] {
   const end = data.parts.at(-1)?.to ?? 1;
-  const owners = data.owners.filter((id) => data.parts.some(({ owner }) => owner === id));
+  const { planned = [] } = data;
+  const owners = data.owners.filter((id) => [...data.parts, ...planned].some(({ owner }) => owner === id));
   const radius = Math.min(width - 54, height) / 2 - 10;
   const newest = data.keys.at(-1);
   const example = newest ? [`hash(${newest.key})`, `→ ${partAt(data, newest.at)?.owner ?? ''}`] : [];
+  const paintFor = (id: string): Paint => ({
+    fill: inkOf(data, id),
+    ...(planned.length > 0 && !planned.some(({ owner }) => owner === id) && { tint: 0.45 }),
+  });
+  const band = (parts: readonly Part[], outer: number): Mark[] => [
+    ...owners.flatMap((id) => {
+      const path = parts.flatMap(({ from, to, owner }) =>
+        owner === id ? sector(from / end, to / end, outer) : [],
+      );
+      return path.length > 0 ? outline(path, paintFor(id)) : [];
+    }),
+    disc(ORIGIN, outer - 0.2 * radius, { fill: 'panel' }),
+  ];
+  // The arrow's tip is at the end of the key's arc. A shorter way than its head has no arrow.
+  const headAt = (newest ? (partAt(data, newest.at)?.to ?? 0) : 0) / end - 1.1 / (radius + 5);
   const marks = [
-    ...owners.map((id) =>
-      outline(
-        data.parts.flatMap(({ from, to, owner }) =>
-          owner === id ? sector(from / end, to / end, radius) : [],
-        ),
-        { fill: inkOf(data, id) },
-      ),
-    ),
-    disc(ORIGIN, 0.8 * radius, { fill: 'panel' }),
-    ...(newest ? clockwiseArrow(newest.at / end, newest.at / end + 0.04, radius + 5) : []),
+    ...band(data.parts, radius),
+    ...band(planned, 0.78 * radius),
+    ...(newest && headAt > newest.at / end ? clockwiseArrow(newest.at / end, headAt, radius + 5) : []),
     ...data.keys.map(({ at }) => {
       const [x, y] = onCircle(at / end, radius + 5);
       return disc({ x, y }, 5, KEY);
     }),
     ...example.flatMap((words, i) =>
-      fitText([words], { x: 0, y: (i - 0.5) * ROW_HEIGHT }, 1.5 * radius, NAME),
+      fitText([words], { x: 0, y: (i - 0.5) * ROW_HEIGHT }, (planned.length > 0 ? 1.1 : 1.5) * radius, NAME),
     ),
   ];
   const legend = owners.slice(0, Math.floor(height / ROW_HEIGHT)).flatMap((id, i, { length }) => {
     const y = height / 2 + (i - (length - 1) / 2) * ROW_HEIGHT;
     return [
-      box(around({ x: width - 44, y }, 10), 2, { fill: inkOf(data, id) }),
+      box(around({ x: width - 44, y }, 10), 2, paintFor(id)),
       ...fitText([id], { x: width - 35, y }, 35, { size: 12 }),
     ];
   });

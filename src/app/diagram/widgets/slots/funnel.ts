@@ -29,7 +29,11 @@ export function loadMarks({ reach: incoming, limit = incoming, overSec }: Funnel
     ...(filled >= 1 ? [box({ ...bar, width: filled }, 4, { fill: isOverloaded ? 'bad' : 'acc' })] : []),
     box({ x, y: 0, width: 2, height: 27 }, 1, { fill: 'ink' }),
     ...fitText([...scoped, `${rate} req/s`, `${rate}/s`], { x: 2, y: 7 }, x - 8, textStyle),
-    ...fitText([`capacity: ${capacity}/s`, `${capacity}/s`], { x: x + 8, y: 7 }, width - x - 8),
+    ...fitText(
+      [`mean capacity: ${capacity}/s`, `capacity: ${capacity}/s`, `${capacity}/s`],
+      { x: x + 8, y: 7 },
+      width - x - 8,
+    ),
   ];
 }
 
