@@ -99,6 +99,11 @@ export interface Highlight {
   lines: string[];
 }
 
+/** The nodes that the last change added. */
+export function newNodes({ ids, before }: RingPicture): string[] {
+  return ids.filter((id) => before && !before.ids.includes(id));
+}
+
 /** A node with more than this multiple of the mean number of keys is highlighted. */
 const OVERLOAD_FACTOR = 1.8;
 
@@ -107,10 +112,8 @@ const OVERLOAD_FACTOR = 1.8;
  * moved last, or all keys.
  * @param unreachable ids of the nodes that the router cannot reach
  */
-export function pickHighlight(
-  { ids, keys, shares, last, before, points }: RingPicture,
-  unreachable: readonly string[],
-): Highlight {
+export function pickHighlight(picture: RingPicture, unreachable: readonly string[]): Highlight {
+  const { ids, keys, shares, last, points } = picture;
   const unreachableOwners = ids.filter((id) => unreachable.includes(id));
   const ofAllKeysText = `of ${formatNumber(keys)} keys`;
   if (unreachableOwners.length > 0) {
@@ -130,7 +133,7 @@ export function pickHighlight(
     return { nodes: [fullest], tone: 'warn', count, lines: ['keys belong to', fullest] };
   }
   if (!last) return { nodes: [], tone: 'ink', count: keys, lines: ['keys'] };
-  const nodes = ids.filter((id) => before && !before.ids.includes(id));
+  const nodes = newNodes(picture);
   if (!points || nodes.length !== 1)
     return { nodes: [], tone: 'ink', count: last.moved, lines: [ofAllKeysText, 'got a new owner'] };
   return {

@@ -11,7 +11,15 @@ import { useLab } from '../../state/run/store';
 import { FORMULA_SIZE, formulaMarks } from './formula';
 import { arcsOf, INNER_RADIUS, OUTER_RADIUS, keyCoordinates, coordinatesAt } from './geometry';
 import styles from './overview.module.css';
-import { movedFrom, ownerOf, describeFormula, describeScheme, pickHighlight, type Highlight } from './model';
+import {
+  movedFrom,
+  newNodes,
+  ownerOf,
+  describeFormula,
+  describeScheme,
+  pickHighlight,
+  type Highlight,
+} from './model';
 import { Arcs, type NodeStyles } from './ring';
 
 interface Props {
@@ -32,7 +40,10 @@ export function Overview({ picture, nodeStyles, router }: Props & { router: stri
       <div className={styles.ring} style={{ color: `var(--${showsFormula ? 'ink' : highlight.tone})` }}>
         {picture.points && (
           <svg viewBox="-234 -234 468 468" aria-hidden="true">
-            <Arcs picture={picture} nodeStyles={highlightedStyles(nodeStyles, highlight)} />
+            <Arcs
+              picture={picture}
+              nodeStyles={highlightedStyles(nodeStyles, highlight, newNodes(picture))}
+            />
             <Points points={picture.points} />
             <OwnerLabels picture={picture} />
             <KeyDots picture={picture} highlight={highlight} />
@@ -56,6 +67,7 @@ export function Overview({ picture, nodeStyles, router }: Props & { router: stri
         )}
       </div>
       <p className={styles.foot}>
+        {picture.points && <span>Dots: keys. Grey arcs: {highlight.nodes.length > 0 && 'other '}nodes.</span>}
         <Button
           look="ghost"
           onClick={() => {
@@ -69,12 +81,18 @@ export function Overview({ picture, nodeStyles, router }: Props & { router: stri
   );
 }
 
-/** Colours the highlighted nodes by the highlight's tone, and all others in shades of grey. */
-function highlightedStyles(nodeStyles: NodeStyles, { nodes, tone }: Highlight): NodeStyles {
+/** Colours the highlighted nodes by the highlight's tone, a new one like its moved keys, and all others in shades of grey. */
+function highlightedStyles(
+  nodeStyles: NodeStyles,
+  { nodes, tone }: Highlight,
+  added: readonly string[],
+): NodeStyles {
   const colourOf = (id: string, index: number): string =>
     nodes.includes(id)
       ? `var(--${tone})`
-      : `color-mix(in srgb, var(--ink2) ${22 + ((index * 3) % 7) * 7}%, var(--ground))`;
+      : tone === 'warn' && added.includes(id)
+        ? 'var(--bad)'
+        : `color-mix(in srgb, var(--ink2) ${22 + ((index * 3) % 7) * 7}%, var(--ground))`;
   return new Map([...nodeStyles].map(([id, look], index) => [id, { ...look, colour: colourOf(id, index) }]));
 }
 
@@ -101,12 +119,15 @@ function Points({ points }: { points: Float64Array }) {
 /** The smallest hash range with enough space for its owner's name. */
 const MIN_LABELLED_RANGE = 2 ** 32 / 16;
 
-function OwnerLabels({ picture: { points, pointOwners, ids } }: { picture: RingPicture }) {
+function OwnerLabels({ picture }: { picture: RingPicture }) {
+  const { points, pointOwners, ids } = picture;
+  // With one point each, a new node is named however short its arc is.
+  const named = points?.length === ids.length ? newNodes(picture).at(0) : undefined;
   const arcs = points && pointOwners ? arcsOf(points, pointOwners) : [];
   return arcs
-    .filter(({ from, to }) => to - from >= MIN_LABELLED_RANGE)
+    .filter(({ from, to, owner }) => to - from >= MIN_LABELLED_RANGE || ids[owner] === named)
     .map(({ from, to, owner }) => {
-      const { x, y } = coordinatesAt((from + to) / 2, INNER_RADIUS - 14);
+      const { x, y } = coordinatesAt((from + to) / 2, INNER_RADIUS - 19);
       // Names in the lower half are turned over, so that none is upside down.
       const rotation = (180 * (from + to)) / 2 ** 32 + (y > 0 ? 180 : 0);
       return (
@@ -124,7 +145,8 @@ function OwnerLabels({ picture: { points, pointOwners, ids } }: { picture: RingP
 
 function KeyDots({ picture, highlight }: { picture: RingPicture; highlight: Highlight }) {
   return keyCoordinates(picture.positions).map(({ x, y }, key) => {
-    const ownerTone = highlight.nodes.includes(ownerOf(picture, key)) ? highlight.tone : 'acc';
+    const ownerTone =
+      highlight.tone === 'bad' && highlight.nodes.includes(ownerOf(picture, key)) ? highlight.tone : 'acc';
     const fill = `var(--${movedFrom(picture, key) === '' ? ownerTone : 'bad'})`;
     return <circle key={key} cx={x} cy={y} r="4.2" style={{ fill }} />;
   });
