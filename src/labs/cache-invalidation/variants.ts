@@ -59,15 +59,6 @@ export const variants: Variants = {
       keywords: ['sliding expiration'],
       knobs: { 'apps.ttlMode': 'sliding' },
       when: { ...EXPIRY, 'apps.ttlMode': 'sliding' },
-      // The rare keys expire within the fault, and the hot one stays stale.
-      fault: {
-        button: 'Cut TTL, change prices',
-        inputs: [
-          '0s..8s set clients.keySkew 3',
-          '0s..4s set clients.writeRatio 0.05',
-          '0s..8s set apps.ttlMs 3000',
-        ],
-      },
       code: ['lookup'],
     },
   ],

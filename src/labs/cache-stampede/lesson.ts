@@ -32,7 +32,7 @@ export const lesson: FixLesson = {
       atSec: 1,
     },
   },
-  chart: { title: 'Queries to db, rejected ones too' },
+  chart: { title: 'Queries sent to db' },
   impact: { says: 'db queries', metric: 'db.requests.arrived', stat: 'count' },
   cure: {
     button: 'Lock the key while it loads',

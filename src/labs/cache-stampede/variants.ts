@@ -71,6 +71,8 @@ export const variants: Variants = {
       restarts: true,
       // It cannot foresee an expiry by hand.
       fault: { button: 'Slow the database', inputs: ['0s..6s slow db 2'] },
+      // A reload is often in progress when the count begins.
+      figure: { says: 'new queries', metric: 'db.requests.arrived', stat: 'count' },
       code: ['chooseLoader'],
     },
     {

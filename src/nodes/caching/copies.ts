@@ -83,7 +83,7 @@ export function copySlot(
     id: key,
     title: keyWord(seen, key),
     state: isStale ? 'stale' : isBehind ? 'loading' : 'held',
-    ...(isBehind && { note: ['is being changed', 'changes'] }),
+    ...(isBehind && { note: ['write in flight', 'changes'] }),
     ...(hasValues(seen, database) && { value: valueWord(seen, key, value) }),
     ...(isStale && { note: [...truthWords(seen, database, key, value), 'stale'] }),
     ...(expiresAtUs < Infinity &&
@@ -92,5 +92,6 @@ export function copySlot(
 }
 
 export function secondsLeft(us: number): string {
-  return `${Math.ceil(us / US_PER_S)} s`;
+  const seconds = us / US_PER_S;
+  return `${seconds < 9.95 ? seconds.toFixed(1) : Math.round(seconds)} s`;
 }

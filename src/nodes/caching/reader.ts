@@ -79,7 +79,8 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
     };
   const item: ScreenItem = seen.names.values ? valueItem(seen, read) : { form: 'photo', text: name };
   const thing = seen.names.words?.thing ?? 'page';
-  if (!isStale(seen, read)) return { items: [item], verdict: { text: `Gets the ${thing}.`, stress: 'calm' } };
+  const text = item.end ? 'Read before the change.' : `Gets the ${thing}.`;
+  if (!isStale(seen, read)) return { items: [item], verdict: { text, stress: 'calm' } };
   return {
     items: [{ end: 'stale', ...item, state: 'harm' }],
     verdict: { text: `Gets a stale ${thing}.`, stress: 'hurts' },

@@ -128,6 +128,7 @@ function describeSetting(model: Model, { target, args }: Input): NarrationPart[]
   const who = model.nodeIndex.has(knob.node) ? node(knob.node) : { text: knob.node };
   if (!spec) return say`${knob.param} of ${who} is ${String(args[0])} now`;
   const ratio = ratioText(knob.param, args[0]);
+  if (ratio && knob.param === 'writeRatio') return say`Now ${ratio} of the requests from ${who} are writes`;
   if (ratio) return say`“${spec.title}” of ${who} is ${ratio} now`;
   const option = spec.type === 'choice' ? spec.options.find(({ value }) => value === args[0]) : undefined;
   if (option) return say`“${spec.title}” of ${who} is now “${option.title}”`;

@@ -166,5 +166,6 @@ export function spikeLabel(state: LabState, { clients }: MainSetting): string {
   const spike = activeClips(state).findLast(
     ({ input }) => input.action === 'spike' && isOfClients(input.target),
   );
-  return spike && clients !== undefined ? `spike ×${String(spike.input.args[0])}` : '';
+  if (!spike || clients === undefined) return '';
+  return spike.input.args[0] === 0 ? 'stopped' : `spike ×${String(spike.input.args[0])}`;
 }

@@ -1,10 +1,13 @@
 /** One read under cache-aside: its look into the cache, and the load that it makes or waits for. */
+import { stateOf } from '../../../kernel/index';
+import { peek } from '../../../patterns/cache/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
 import { ago, keyWord } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
 import { STALE_PERIODS, type StalePeriods } from '../cache/state';
+import { CACHE } from '../kinds';
 import { bodyOf, phoneOf, readArrows, readsOf, readWords, storeOf } from '../reader';
 import { loadsOf } from './loads';
 
@@ -17,6 +20,15 @@ function isStaleHit({ world }: Watched, look: Sent): boolean {
   );
   const atUs = look.reply?.message.sentAtUs ?? -1;
   return period !== undefined && period.fromUs <= atUs && atUs <= period.untilUs;
+}
+
+/** Whether the cache has stored the key since it answered this lookup. */
+function isRefilled({ named }: Watched, look: Sent): boolean {
+  return named(look.message.to).some((node) => {
+    const state = stateOf(node, CACHE);
+    const entry = state && peek(state.cache, keyOf(look));
+    return (entry?.storedAtUs ?? -1) > (look.reply?.message.sentAtUs ?? Infinity);
+  });
 }
 
 function lookArrows(seen: Watched, trip: readonly Sent[]): Arrow[] {
@@ -35,9 +47,10 @@ function lookArrows(seen: Watched, trip: readonly Sent[]): Arrow[] {
   if (!look.reply) return [asked];
   const [{ hit, locked }, back] = [bodyOf(look.reply.message), { from: to, to: from, fate: look.reply.fate }];
   if (look.reply.message.status !== 'completed') return [asked, { ...back, text: 'error', look: 'wrong' }];
-  if (isStaleHit(seen, look)) return [asked, { ...back, text: 'stale hit|stale', look: 'repeat' }];
-  if (locked) return [asked, { ...back, text: 'locked: wait|wait', look: 'repeat' }];
-  return [asked, { ...back, text: hit ? 'hit' : 'miss', look: hit ? 'answers' : 'wrong' }];
+  const past = isRefilled(seen, look) && { note: 'before the refill|earlier' };
+  if (isStaleHit(seen, look)) return [asked, { ...back, ...past, text: 'stale hit|stale', look: 'repeat' }];
+  if (locked) return [asked, { ...back, ...past, text: 'locked: wait|wait', look: 'repeat' }];
+  return [asked, { ...back, ...(!hit && past), text: hit ? 'hit' : 'miss', look: hit ? 'answers' : 'wrong' }];
 }
 
 function loadArrows(seen: Watched, read: Sent, trip: readonly Sent[]): Arrow[] {
@@ -79,6 +92,16 @@ function sharedLoadArrows(seen: Watched, key: number): Arrow[] {
         (one) => one.message.from === node.id && one.message.type === 'read' && keyOf(one) === task.key,
       );
     if (!task || !load) return [];
+    if (task.reason !== 'warmUp' && load.reply?.message.status === 'completed')
+      return [
+        {
+          from: load.message.to,
+          to: node.id,
+          text: keyWord(seen, key),
+          look: 'answers',
+          fate: load.reply.fate,
+        },
+      ];
     const words = {
       request: { text: `${node.id}: one load|load` },
       renewal: { text: `reload ${keyWord(seen, key)}|reload`, note: 'in the background|background' },
@@ -87,6 +110,7 @@ function sharedLoadArrows(seen: Watched, key: number): Arrow[] {
     return [
       {
         ...words,
+        ...(task.reason === 'renewal' && load.fate === 'on-its-way' && { note: 'on its way' }),
         from: node.id,
         to: load.message.to,
         look: 'asks',
@@ -130,7 +154,7 @@ export function reader(seen: Watched): Lent {
   const read = followed(seen);
   const [phone, shared] = [phoneOf(seen, read), sharedLoadArrows(seen, read ? keyOf(read) : 0)];
   if (!read)
-    return { widgets: [{ ...phone, verdict: { text: 'No readers yet.', stress: 'calm' } }], arrows: shared };
+    return { widgets: [{ ...phone, verdict: { text: 'No readers now.', stress: 'calm' } }], arrows: shared };
   const trip = callsOf(seen, read);
   if (phone.verdict?.stress === 'calm' && trip.some((one) => isStaleHit(seen, one)))
     phone.verdict = { text: 'Gets the old page.', stress: 'warns' };

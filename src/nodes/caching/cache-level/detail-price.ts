@@ -19,13 +19,14 @@ const CHANGE_SHOWN_SEC = 8;
 export const tagOf = (key: number, tags: number): string => `tag ${(key % tags) + 1}`;
 
 /** The last write of a key that a server has passed on to the database under its present strategy. */
-function lastWrite(seen: Watched, key: number): Sent | undefined {
+function lastWrite(seen: Watched, key: number, beforeUs = Infinity): Sent | undefined {
   const store = storeOf(seen)?.id;
   return sentOf(seen).findLast(
     (one) =>
       one.message.type === 'write' &&
       one.message.to === store &&
       one.reply &&
+      one.message.sentAtUs < beforeUs &&
       keyOf(one) === key &&
       one.message.sentAtUs >= (changeLogOf(seen.world, one.message.from)?.sinceUs ?? 0),
   );
@@ -45,9 +46,14 @@ function followed(seen: Watched): Sent | undefined {
   const weightOf = (read: Sent): number => {
     const [write, server] = [lastWrite(seen, keyOf(read))?.message, serverOf(seen, read)];
     if (!write || !server || write.from === server.id) return 0;
-    const isAfter = read.message.sentAtUs > write.sentAtUs + CONFIRMED_SEC * seen.secondUs;
+    const confirmed = lastWrite(
+      seen,
+      keyOf(read),
+      read.message.sentAtUs - CONFIRMED_SEC * seen.secondUs,
+    )?.message;
+    const isAfterEarlier = confirmed !== undefined && confirmed.from !== server.id;
     const isCut = [server, ...seen.named(write.from)].some((node) => hasFaultyLink(seen.world, node));
-    return (isAfter ? 4 : 1) + (isCut && isStale(seen, read) ? 2 : 0);
+    return (confirmed === write ? 5 : isAfterEarlier ? 2 : 1) + (isCut && isStale(seen, read) ? 2 : 0);
   };
   return readsOf(seen)
     .filter(({ message }) => message.sentAtUs <= untilUs)

@@ -29,6 +29,7 @@ function lifetimeOf(
   const life = Math.min(1, (expiresAtUs - nowUs) / ttlUs);
   const lifeRenewed = Math.min(life, (expiresAtUs - storedAtUs - ttlUs) / ttlUs);
   const left = secondsLeft(expiresAtUs - nowUs);
+  if (expiresAtUs - nowUs > ttlUs) return { life, lifeLabel: left, note: ['has the old TTL', 'old TTL'] };
   return isSliding && lifeRenewed > 0
     ? { life, lifeRenewed, lifeLabel: left, note: ['renewed by a hit', 'renewed'] }
     : { life, lifeLabel: left };
@@ -62,11 +63,17 @@ function head(seen: Level): Pick<CardDetail, 'setting' | 'said'> {
   const setting = `${members.length > 1 ? `${members.length} × ` : ''}${counted(params.capacity, 'slot')}`;
   // A lab may say where each level is.
   if (shows.includes('funnel')) return { setting: names.words?.[node.id] ?? setting, said: NO_NUMBER };
-  const value = [...copiesOf(seen).values()].filter(({ state }) => state === 'stale').length;
+  const states = [...copiesOf(seen).values()].map(({ state }) => state);
+  const [value, changing] = ['stale', 'loading'].map(
+    (wanted) => states.filter((state) => state === wanted).length,
+  );
   const says = value === 1 ? 'stale entry' : 'stale entries';
   return {
     setting: params.tells === '' ? setting : settingOf(params),
-    said: { value, says, stress: value > 0 ? 'hurts' : 'calm' },
+    said:
+      value === 0 && changing > 0
+        ? { value: changing, says: 'behind a write', stress: 'calm' }
+        : { value, says, stress: value > 0 ? 'hurts' : 'calm' },
   };
 }
 

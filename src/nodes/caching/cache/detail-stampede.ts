@@ -90,9 +90,7 @@ function refreshSlots(seen: Cache, hot: Slot): Slot[] | null {
 export function stampedeSlots(seen: Cache, slotOf: (key: number) => Slot): Slots | null {
   const lock = seen.world.nodes.some((node) => Number(node.params.hotRatio) > 0) ? lockOf(seen) : [];
   if (lock.length === 0) return null;
-  const note = isCutOff(seen.world, seen.node)
-    ? 'the hot key, out of reach'
-    : 'the hot key: readers get this entry';
+  const note = isCutOff(seen.world, seen.node) ? 'the hot key, out of reach' : 'the hot key, cached now';
   const hot: Slot = { note: [note, 'the hot key'], ...slotOf(HOT_KEY), isWide: true };
   return (
     warmedKeys(seen, slotOf) ?? { is: 'slots', slots: refreshSlots(seen, hot) ?? [hot, ...lock], more: 0 }

@@ -17,7 +17,6 @@ import type { AppendLog, Asked, Context, NodeSummary, Plain, Received } from '..
 import { bytesIn } from '../sizes';
 import { clientFields } from '../client-fields';
 import type { Row as Answer, StoreMessages, Write } from '../messages';
-import { counted } from '../phrases';
 import { busyMeter, createStation, QUEUED, queueSlots, waitingCount } from '../station';
 import type { Job, Station } from '../station';
 import { DATABASE } from '../kinds';
@@ -145,7 +144,7 @@ function summary(state: DatabaseState, params: DatabaseContext['params']): NodeS
       unit: 'ms per query',
       help: 'mean query latency',
     },
-    chip: rows > 0 ? { text: counted(rows, 'row'), tone: 'muted' } : undefined,
+    chip: rows > 0 ? { text: `${rows} written`, tone: 'muted' } : undefined,
     meters: [
       busyMeter(station, params.workers),
       { label: 'reads', text: { metric: 'reads', stat: 'rate' }, unit: '/s' },
