@@ -43,6 +43,8 @@ export interface Invariant<M = unknown> {
   check: (memo: M, world: SeenWorld, only: number) => boolean;
   /** A sentence that says how the invariant was violated, or what has been checked so far. */
   says: (memo: M) => string;
+  /** A violation as a clause for the narration, where `says` has raw keys and values that diagrams name differently. */
+  headline?: string;
   /**
    * Earlier events that contributed to the violation, such as the first of two loads. The *Why?* panel shows their
    * causes too.

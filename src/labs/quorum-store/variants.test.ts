@@ -105,3 +105,28 @@ it.each(['lastWriteWins', 'vectorClocks'])(
     );
   },
 );
+
+it.each([1, 2, 3])(
+  'ONE draws siblings with their clocks in each second of the partition (seed %i)',
+  (seed) => {
+    const session = play('one', { seed, knobs: { 'nodes.conflicts': 'vectorClocks' }, figure: { toSec: 1 } });
+    for (let sec = 1; sec <= 3; sec++) {
+      const clocks = rowsOf(session).map(
+        ({ entries }) => entries.filter(({ text }) => text?.includes('[')).length,
+      );
+      expect(Math.max(...clocks)).toBeGreaterThan(1);
+      session.advance(session.playheadUs + 1e6);
+    }
+  },
+);
+
+it.each([1, 2, 3])('a sloppy read is called right only if it has the written value (seed %i)', (seed) => {
+  const session = play('sloppy-quorum', { seed, figure: { toSec: 0 } });
+  const right = Array.from({ length: 20 }, () => {
+    session.advance(session.playheadUs + 100_000);
+    return viewOfDetails(session, { cards: [{ id: 'c1' }], names: {} }).cards.c1?.widgets ?? [];
+  })
+    .flat()
+    .flatMap((one) => (one.is === 'screen' && one.verdict?.text.includes('right') ? [one.items] : []));
+  expect(right.filter((items) => items[0].text !== items.at(-1)?.text)).toEqual([]);
+});

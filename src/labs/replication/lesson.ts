@@ -30,7 +30,7 @@ export const lesson: FixLesson = {
     words: {
       breaks: 'primary-has-acknowledged-writes',
       trouble: 'db1 crashes',
-      during: '{db1} has crashed, and a replica must be promoted. Acknowledged writes lost so far: {#total}.',
+      during: '{db1} has crashed, which forces a failover. Acknowledged writes lost so far: {#total}.',
       outcome:
         '{db1} crashed before it had replicated its last writes. A replica was promoted without them: ' +
         '{#total acknowledged writes} are lost.',

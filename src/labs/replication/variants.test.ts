@@ -64,11 +64,20 @@ describe('the replication modes', () => {
   });
 
   it.each([
-    ['replicas', ['db2', 'db3']],
-    ['primary', ['db1']],
-  ])('draw reads from the %s', (setting, servers) => {
+    ['replicas', 'reads', ['db2', 'db3']],
+    ['primary', 'all reads', ['db1']],
+  ])('draw reads from the %s', (setting, label, servers) => {
     const fault = { inputs: [`0s set apps.readsFrom ${setting}`] };
     const { session } = playVariant(lab, lesson, 'asynchronous', { fault, figure: { toSec: 1.5 } });
-    expect(endsOf(session, 'reads', 'to')).toEqual(servers);
+    expect(endsOf(session, label, 'to')).toEqual(servers);
+  });
+
+  it('draw the reads that go to a dead primary, and then to the new one', () => {
+    const knobs = { 'apps.readsFrom': 'primary' };
+    const { session } = playVariant(lab, lesson, 'asynchronous', { knobs, figure: { toSec: 1 } });
+    expect(detailsOf(session).arrows.at(-1)).toMatchObject({ to: 'db1', fate: 'lost' });
+    session.advance(session.playheadUs + 5e6);
+    const primary = session.sim.world.nodes.find(({ up, mode }) => up && mode === 'primary');
+    expect(endsOf(session, 'all reads', 'to')).toEqual([primary?.id]);
   });
 });

@@ -95,7 +95,10 @@ function withWaits(seen: Watched, pairs: readonly Pair[]): Visit[] {
 
 /** One who missed their own write, or else had to wait for it, or else any; for the part `wait`, who waited longest. */
 export function followedVisit(seen: Watched): Visit | undefined {
-  const [{ world, nowUs, secondUs }, { model, isUnavailable }] = [seen, enforcementOf(seen)];
+  const [{ world, nowUs, secondUs }, { model, isUnavailable, readsFromPrimary }] = [
+    seen,
+    enforcementOf(seen),
+  ];
   const stepUs = HELD.sec * secondUs;
   const stepOf = ({ then }: Visit): number => Math.floor(then.toldUs / stepUs);
   const recent = world.nodes.flatMap((node) => {
@@ -108,7 +111,11 @@ export function followedVisit(seen: Watched): Visit | undefined {
     ({ client, first, then, isHarmed }) =>
       isHarmed || [first, then].every(({ replica }) => areConnected(world, client, replica)),
   );
-  const all = possible.length > 0 ? possible : recent;
+  // At the primary one visit is as good as another, so none from before the last input is needed.
+  const current = possible.filter(
+    ({ then, isTypical }) => readsFromPrimary && isTypical && then.askedUs > (seen.troubleUs ?? 0),
+  );
+  const all = [current, possible].find(({ length }) => length > 0) ?? recent;
   const own = all.filter(({ isTypical }) => isTypical);
   const moved = own.filter(({ first, then }) => first.replica !== then.replica);
   const waited = moved.filter(({ waitedForFirst }) => waitedForFirst);

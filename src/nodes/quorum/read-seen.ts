@@ -1,11 +1,11 @@
 /** The read that the cards follow, with the write before it and the replicas that took part in each. */
 import { diskOf, isGood, logItem, stateOf, type SeenNode, type Sent } from '../../kernel/index';
-import type { Version } from '../../patterns/quorum/index';
+import { includes, type Rule, type Version } from '../../patterns/quorum/index';
 import type { Names, Watched } from '../serving/details/contract';
 import { valueWords } from '../serving/details/screen';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';
 import type { QuorumMessages } from './messages';
-import { needsOf, replicasOf, type QuorumParams } from './quorum-node/state';
+import { needsOf, replicasOf, ruleOf, type QuorumParams } from './quorum-node/state';
 
 /** A request of a client for the key, with its answer. */
 export interface Answered {
@@ -34,6 +34,8 @@ export interface SeenRead {
   /** A failed write, while none succeeds. The cards show it in place of `write`. */
   failedWrite: Answered | undefined;
   isStale: boolean;
+  /** The read has neither `write` nor a version that replaces it. It is not stale if it has a concurrent one. */
+  missesWrite: boolean;
 }
 
 /** The replicas of the key, and how many nodes a read and a write need. */
@@ -42,6 +44,7 @@ interface Quorums {
   read: number;
   write: number;
   isSloppy: boolean;
+  rule: Rule;
 }
 
 type Message = Sent<QuorumMessages>;
@@ -70,14 +73,20 @@ export function quorumsOf({ world }: Watched, node: SeenNode): Quorums {
   // Only a running node has the ring.
   const state = members.map((one) => stateOf(one, QUORUM_NODE)).find(Boolean);
   const holders = state ? replicasOf(state, params, KEY) : members.filter(newestOn).map(({ id }) => id);
-  return { holders, ...needsOf(params, holders.length), isSloppy: params.handoff === 'sloppy' };
+  return {
+    holders,
+    ...needsOf(params, holders.length),
+    isSloppy: params.handoff === 'sloppy',
+    rule: ruleOf(params),
+  };
 }
 
-/** The versions of the key that other nodes have recently delivered to the watched node. */
-export function versionsReceived({ recent, node }: Watched): Version[] {
-  return recent().flatMap(({ kind, subject }) => {
+/** The versions of the key that the watched node has recently received or, as a coordinator, sent. */
+export function versionsSeen({ recent, node }: Watched, untilUs = Infinity): Version[] {
+  return recent().flatMap(({ kind, subject, atUs }) => {
     const message = subject as Message;
-    if (kind !== 'deliver' || message.to !== node.id || message.role === 'reply') return [];
+    const isOwn = kind === 'deliver' ? message.to === node.id : kind === 'send' && message.from === node.id;
+    if (!isOwn || atUs > untilUs || message.role === 'reply') return [];
     return (message.type === 'put' || message.type === 'repair') && message.body.key === KEY
       ? message.body.versions
       : [];
@@ -160,13 +169,14 @@ export function isUnanswered({ recent }: Watched, client: SeenNode): boolean {
 }
 
 /** A client's recent reads that show the present settings and faults best. */
-function candidatesOf(seen: Watched, answered: readonly Answered[], reader: string): SeenRead[] {
+function candidatesOf(seen: Watched, answered: readonly Answered[], reader: string, rule: Rule): SeenRead[] {
   const isCurrent = (one?: Answered): boolean => isSinceLastInput(seen, one);
   const isRecent = ({ toldUs }: Answered): boolean =>
     toldUs > seen.nowUs - HELD.times * HELD.sec * seen.secondUs;
   const writes = answered.filter(({ type, hasFailed }) => type === 'write' && !hasFailed);
   const attempts = answered.filter((one) => one.type === 'write' && isCurrent(one) && isRecent(one));
   const failed = attempts.every(({ hasFailed }) => hasFailed) ? attempts : [];
+  const ownFailed = failed.filter(({ client }) => client === reader);
   const all = answered
     .filter((one) => one.type === 'read' && one.client === reader && isRecent(one))
     .map((read): SeenRead => {
@@ -174,7 +184,10 @@ function candidatesOf(seen: Watched, answered: readonly Answered[], reader: stri
       const write = writes.findLast(isBefore);
       const gotUs = read.value === undefined ? 0 : writes.find(({ value }) => value === read.value)?.toldUs;
       const isStale = !read.hasFailed && write !== undefined && (gotUs ?? Infinity) < write.askedUs;
-      return { read, write, failedWrite: failed.findLast(isBefore) ?? failed.at(0), isStale };
+      const missesWrite = !read.hasFailed && !includes(rule, read.versions, write?.versions ?? []);
+      const failedWrite =
+        ownFailed.findLast(isBefore) ?? ownFailed.at(0) ?? failed.findLast(isBefore) ?? failed.at(0);
+      return { read, write, failedWrite, isStale, missesWrite };
     });
   const current = all.filter(({ read }) => isCurrent(read));
   return (
@@ -183,7 +196,10 @@ function candidatesOf(seen: Watched, answered: readonly Answered[], reader: stri
   );
 }
 
-/** A stale read, or else any; for the part `refusal` one that failed. It is one of the watched client, or else of the first. */
+/**
+ * A read of siblings, a stale read, or else any; for the part `refusal` one that failed. It is one of the watched
+ * client, or else of the first.
+ */
 export function followedRead(seen: Watched): SeenRead | undefined {
   const user = [seen.node, ...seen.world.nodes].find(({ kind }) => kind === STORE_CLIENT);
   if (!user || isUnanswered(seen, user)) return undefined;
@@ -193,14 +209,16 @@ export function followedRead(seen: Watched): SeenRead | undefined {
     ({ kind }) => kind === QUORUM_NODE,
   );
   const quorums = quorumsOf(seen, server ?? user);
-  const all = candidatesOf(seen, answeredOf(seen, quorums), reader);
+  const all = candidatesOf(seen, answeredOf(seen, quorums), reader, quorums.rule);
   // Those are easiest to follow that the client sends straight to a replica.
   const isDirect = (one?: Answered): boolean => one?.client === reader && one.replicas.includes(one.server);
   const isAtHolder = ({ read }: SeenRead): boolean => quorums.holders.includes(read.server);
   const good = all.filter(({ read }) => !read.hasFailed);
   const some = [
     seen.shows.includes('refusal') ? all.filter((one) => one.read.hasFailed && isAtHolder(one)) : [],
+    good.filter(({ read }) => quorums.rule !== 'lastWriteWins' && read.versions.length > 1),
     good.filter(({ isStale }) => isStale),
+    good.filter(({ missesWrite }) => missesWrite),
     good.filter(({ read, write }) => write && read.value === write.value),
     good,
     all,

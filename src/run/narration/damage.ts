@@ -49,7 +49,7 @@ function violationsOf({ world, session, visibility }: NarrationContext): Violati
     if (atUs < 0) return [];
     const invariant = session.model.invariants[index];
     if (!visibility.isRelated(invariant.violatedIn?.(memo) ?? '')) return [];
-    const [first] = invariant.says(memo).split(/(?<=\.) (?=[A-Z])/);
+    const [first] = (invariant.headline ?? invariant.says(memo)).split(/(?<=\.) (?=[A-Z])/);
     const hidden = visibility.hiddenIn(say`${first}`);
     if (hidden.some((id) => !visibility.isRelated(id))) return [];
     const words =

@@ -12,7 +12,8 @@ type Clients = Watched<{ sessions: number }>;
 /** A visit with the values of its two operations, and the lab's word for a write. */
 type Shown = Visit & { had: string; got: string; noun: string };
 
-const UNAVAILABLE: Pick<Screen, 'items' | 'verdict'> = {
+const UNAVAILABLE: Pick<Screen, 'items' | 'verdict' | 'isServed'> = {
+  isServed: false,
   items: [{ form: 'hole', text: 'No reads or writes', small: 'both need the primary' }],
   verdict: { text: 'Unavailable.', stress: 'hurts' },
 };

@@ -31,6 +31,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'Reads see the newest write',
   explain:
     'A read returns the newest write that had been acknowledged to any client when the read began, or one that came later or at the same time.',
+  headline: 'a read missed a write that had already been acknowledged',
   on: ['send', 'deliver'],
   init: () => ({
     written: new Map<number, AppendLog<Written>>(),

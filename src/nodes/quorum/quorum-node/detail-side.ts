@@ -73,11 +73,20 @@ function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
   if (wrote && wrote.outcome !== 'ok' && writtenBy(wrote) !== own && hasReceived(seen, wrote.request)) {
     const text = sharedWordsFor(seen, writtenBy(wrote));
     const end = wrote.outcome === 'failed' ? 'rejected' : 'in doubt';
-    return [...(isBehind ? [] : [held]), { at: 2, text, end, state: 'waits' }];
+    return [...(isBehind && takenBy(node) === 'nothing' ? [] : [held]), { at: 2, text, end, state: 'waits' }];
   }
   if (!isBehind) return [held];
   const end = isSplit(node) || !node.up ? 'missing' : 'in flight';
   return [held, { at: 2, text: sharedWordsFor(seen, newest), end, state: isServed ? 'gap' : 'due' }];
+}
+
+function policyOf({ node, params }: Node, quorum: LogList['quorum']): string {
+  const { needed = 0, reached = 0 } = quorum ?? {};
+  // Its policy alone does not make a store available.
+  if (params.whenSplit === 'goOn' && needed > 1) return 'Always tries';
+  if (params.whenSplit === 'readOnly' && reached < needed && takenBy(node) === 'all')
+    return 'Read-only once it detects the split|Not yet read-only';
+  return RULES[params.whenSplit];
 }
 
 export function side(seen: Node): LogList | null {
@@ -98,13 +107,11 @@ export function side(seen: Node): LogList | null {
   const usesMajority = params.whenSplit === 'majority' || params.whenSplit === 'readOnly';
   const standing = usesMajority ? (2 * reached <= length ? 'Minority:' : 'Majority:') : 'Reaches';
   const isUndetected = quorum && quorum.reached < reached;
-  // Its policy alone does not make a store available.
-  const waitsForOthers = params.whenSplit === 'goOn' && quorum && quorum.needed > 1;
   return {
     ...list,
     name: isUndetected ? 'Not yet detected' : `${standing} ${reached} of ${length}`,
     quorum,
-    above: { text: waitsForOthers ? 'Always tries' : RULES[params.whenSplit], state: 'late' },
+    above: { text: policyOf(seen, quorum), state: 'late' },
     below: hasClient(seen, sides)
       ? actionOf(seen, quorum)
       : { text: 'Gets no requests|Idle', state: 'settled' },

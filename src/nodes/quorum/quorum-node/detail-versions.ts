@@ -1,12 +1,18 @@
 /** What a node stores of the followed key: a timestamped version, siblings with their vector clocks, or a hint. */
 import { diskOf } from '../../../kernel/index';
-import { countIn, vectorClockOf, type Version } from '../../../patterns/quorum/index';
+import {
+  countIn,
+  mergeVersions,
+  supersedes,
+  vectorClockOf,
+  type Version,
+} from '../../../patterns/quorum/index';
 import type { Watched } from '../../serving/details/contract';
 import type { LogEntry } from '../../serving/details/log';
 import { listed } from '../../serving/phrases';
 import { QUORUM_NODE } from '../kinds';
-import { KEY, quorumsOf, versionsReceived, wordsFor, type SeenRead } from '../read-seen';
-import type { QuorumParams } from './state';
+import { KEY, quorumsOf, versionsSeen, wordsFor, type SeenRead } from '../read-seen';
+import { ruleOf, type QuorumParams } from './state';
 
 type Node = Watched<QuorumParams>;
 type Cell = Omit<LogEntry, 'at'>;
@@ -16,8 +22,15 @@ function labelOf({ node, names, params }: Node, version: Version): string {
   const value = version.deleted ? 'deleted' : wordsFor(names, version.value);
   if (params.conflicts === 'lastWriteWins')
     return `${value} at ${(version.stampUs / 1e6).toFixed(2)} s|${value}`;
-  const [clock, members] = [vectorClockOf(version), diskOf(node, QUORUM_NODE)?.members ?? []];
-  return `${value} [${members.map((id) => countIn(clock, id)).join()}]|${value} [${version.node}:${version.count}, …]|${value}`;
+  // Merged into the clock, this dot would cover writes that the writer has not seen, and siblings would look ordered.
+  const hasGap =
+    ruleOf(params) === 'vectorClocks' && version.count > countIn(version.context, version.node) + 1;
+  const [clock, dot] = [
+    hasGap ? version.context : vectorClockOf(version),
+    `${version.node}:${version.count}`,
+  ];
+  const members = diskOf(node, QUORUM_NODE)?.members ?? [];
+  return `${value} [${members.map((id) => countIn(clock, id)).join()}]${hasGap ? `+${dot}` : ''}|${value} [${dot}, …]|${value}`;
 }
 
 function versionCells(seen: Node, versions: readonly Version[], state: Cell['state']): Cell[] {
@@ -25,8 +38,21 @@ function versionCells(seen: Node, versions: readonly Version[], state: Cell['sta
   if (versions.length === 0) return [{ text: `has ${unset}|${unset}`, state }];
   const cells = versions.map((one): Cell => ({ text: labelOf(seen, one), state }));
   if (seen.params.conflicts !== 'lastWriteWins' || versions.length > 1) return cells;
-  const older = versionsReceived(seen).findLast(({ stampUs }) => stampUs < versions[0].stampUs);
+  const older = versionsSeen(seen).findLast(({ stampUs }) => stampUs < versions[0].stampUs);
   return older ? [{ text: labelOf(seen, older), state: 'due', isOverwritten: true }, ...cells] : cells;
+}
+
+/** The versions of a replica outside the read: at the time of a read of siblings, or else now. */
+function siblingsOn(seen: Node, stored: readonly Version[], { read, write }: SeenRead): Version[] {
+  const [rule, untilUs] = [ruleOf(seen.params), read.versions.length > 1 ? read.toldUs : Infinity];
+  const written = write?.replicas.includes(seen.node.id) ? write.versions : [];
+  const known = new Set([
+    ...stored.filter(({ stampUs }) => stampUs <= untilUs),
+    ...versionsSeen(seen, untilUs),
+  ]);
+  return [...known]
+    .filter((one) => !written.some((own) => supersedes(rule, one, own)))
+    .reduce((kept, one) => mergeVersions(rule, kept, [one]), [...written]);
 }
 
 function replicaCells(seen: Node, followed: SeenRead | undefined): Cell[] {
@@ -34,15 +60,20 @@ function replicaCells(seen: Node, followed: SeenRead | undefined): Cell[] {
   const stored = diskOf(seen.node, QUORUM_NODE)?.store.get(KEY) ?? [];
   const write = followed?.failedWrite ? undefined : followed?.write;
   const state = write?.replicas.includes(id) ? 'fresh' : 'settled';
+  // Only the last cells are drawn, so the followed write goes there.
+  const rank = ({ value }: Version): number => (value === write?.value ? Number.MAX_VALUE : value);
+  const sorted = (versions: readonly Version[]): Version[] => versions.toSorted((a, b) => rank(a) - rank(b));
   if (followed?.read.replicas.includes(id) && !followed.read.hasFailed) {
     // The coordinator sends no response to itself, and shows the merged result.
     const { responses, versions } = followed.read;
-    return versionCells(seen, responses.get(id) ?? versions, followed.isStale ? 'harm' : state);
+    return versionCells(seen, sorted(responses.get(id) ?? versions), followed.isStale ? 'harm' : state);
   }
-  if (!write) return versionCells(seen, stored, state);
+  if (!followed || !write) return versionCells(seen, sorted(stored), state);
+  if (seen.params.conflicts !== 'lastWriteWins')
+    return versionCells(seen, sorted(siblingsOn(seen, stored, followed)), state);
   if (state === 'fresh') return versionCells(seen, write.versions, state);
   const value = wordsFor(seen.names, write.value);
-  return [...stored, ...versionsReceived(seen)].some((one) => one.value === write.value)
+  return [...stored, ...versionsSeen(seen)].some((one) => one.value === write.value)
     ? [{ text: `got ${value} later|${value}`, state }]
     : [{ text: `never got ${value}|missed ${value}|missed`, state: 'due' }];
 }

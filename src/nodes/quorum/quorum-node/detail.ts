@@ -7,7 +7,7 @@ import { NO_NUMBER, type LogRow, type LogRows, type LogStep } from '../../servin
 import { areConnected } from '../../serving/details/reach';
 import type { CardDetail, Stress } from '../../serving/details/widgets';
 import { QUORUM_NODE } from '../kinds';
-import { followedRead, quorumsOf, wordsFor, type Answered, type SeenRead } from '../read-seen';
+import { followedRead, newestOn, quorumsOf, wordsFor, type Answered, type SeenRead } from '../read-seen';
 import { detectsSplits } from '../sides-seen';
 import { side } from './detail-side';
 import { storedEntries } from './detail-versions';
@@ -25,6 +25,8 @@ function failedLoop(seen: Node, operation: Answered): LogStep | undefined {
   const [{ type }, { id }] = [operation, seen.node];
   const { holders, [type]: needed } = quorumsOf(seen, seen.node);
   const reached = holders.filter((one) => isReached(seen, operation, one));
+  if (reached.includes(id) && type === 'write' && newestOn(seen.node)?.value === operation.value)
+    return { text: 'failed, not rolled back|failed, but kept|failed, kept|kept', state: 'waits' };
   if (reached.includes(id)) return { text: `${type} failed|failed`, state: 'waits' };
   const lacking = holders
     .filter((one) => !reached.includes(one))
@@ -41,8 +43,18 @@ function loopOf(seen: Node, operation: Answered | undefined, state: LogStep['sta
   return { text: `${type} ${versions.length > 1 ? 'siblings' : wordsFor(seen.names, value)}|${type}`, state };
 }
 
-function noteOf(seen: Node, { read, write, failedWrite, isStale }: SeenRead): LogRow['note'] {
-  const note = (stress: Stress, ...words: string[]): LogRow['note'] => ({ from: 1, to: 1, words, stress });
+const note = (stress: Stress, ...words: string[]): LogRow['note'] => ({ from: 1, to: 1, words, stress });
+
+/** For a node that reaches too few replicas to coordinate any request. */
+function minorityNote(seen: Node): LogRow['note'] {
+  const [{ id, up }, { holders, read, write, isSloppy }] = [seen.node, quorumsOf(seen, seen.node)];
+  const { length } = holders.filter((one) => one === id || areConnected(seen.world, id, one));
+  return up && !isSloppy && length < Math.min(read, write)
+    ? note('warns', 'no quorum: requests fail here', 'no quorum: fails', 'no quorum')
+    : undefined;
+}
+
+function noteOf(seen: Node, { read, write, failedWrite, isStale, missesWrite }: SeenRead): LogRow['note'] {
   const [{ id }, quorums] = [seen.node, quorumsOf(seen, seen.node)];
   if (read.hasFailed) {
     if (read.server === id)
@@ -51,10 +63,11 @@ function noteOf(seen: Node, { read, write, failedWrite, isStale }: SeenRead): Lo
       ? note('calm', `${read.server} cannot reach this replica`, 'unreachable')
       : undefined;
   }
-  if (failedWrite || !read.replicas.includes(id)) return undefined;
+  if (!read.replicas.includes(id)) return minorityNote(seen);
+  if (failedWrite) return undefined;
   if (!write) return note('calm', `writes need ${quorums.write}`);
   const overlap = write.replicas.filter((one) => read.replicas.includes(one));
-  if (isStale)
+  if (isStale || missesWrite)
     return overlap.length === 0
       ? note('hurts', 'no overlap: another replica has the write', 'no overlap')
       : undefined;
@@ -64,13 +77,21 @@ function noteOf(seen: Node, { read, write, failedWrite, isStale }: SeenRead): Lo
 function copy(seen: Node): LogRows | null {
   if (detectsSplits(seen.node)) return null;
   const followed = followedRead(seen);
+  const entries = storedEntries(seen, followed);
+  const hasSiblings = entries.filter(({ isOverwritten }) => !isOverwritten).length > 1;
   const row: LogRow = {
-    entries: storedEntries(seen, followed),
+    entries,
     loops: {
       left: loopOf(seen, followed?.failedWrite ?? followed?.write, 'fresh'),
-      right: loopOf(seen, followed?.read, followed?.isStale ? 'harm' : 'good'),
+      right: loopOf(
+        seen,
+        followed?.read,
+        followed?.isStale ? 'harm' : followed?.missesWrite ? 'waits' : 'good',
+      ),
     },
-    note: followed && noteOf(seen, followed),
+    note: hasSiblings
+      ? note('warns', 'concurrent: no clock covers another, so all are kept', 'concurrent')
+      : followed && noteOf(seen, followed),
   };
   return { is: 'log', form: 'row', group: seen.params.group, rows: [row] };
 }

@@ -87,7 +87,14 @@ export function side(seen: Clients): Screen | null {
   if (!own) return null;
   const title = seen.names.clients?.[seen.params.script - 1] ?? 'Your app';
   const shown = isWriter(own) ? asWriter(seen, own) : asReader(seen, own, all);
-  return { is: 'screen', title, of: '', who: 'one user', ...shown };
+  return {
+    is: 'screen',
+    title,
+    of: '',
+    who: 'one user',
+    ...shown,
+    ...(!isWriter(own) && !own.isRefused && { isServed: true }),
+  };
 }
 
 /** The way of a confirmed write to the nodes of the other sides. */

@@ -16,22 +16,28 @@ import {
   type Clients,
 } from './detail-side';
 
-function writeItem({ names }: Clients, { value, replicas, hasFailed }: Answered): ScreenItem {
+function writeItem({ names, node }: Clients, { client, value, replicas, hasFailed }: Answered): ScreenItem {
   const text = wordsFor(names, value);
+  const who = client === node.id ? 'You' : 'Another user';
   return hasFailed
-    ? { form: 'value', small: `A change to ${text}`, text: 'Failed', end: 'too few replicas', state: 'waits' }
-    : { form: 'value', small: 'It is changed to', text, end: `saved on ${listed(replicas)}`, state: 'good' };
+    ? { form: 'value', small: `${who} sent ${text}`, text: 'Failed', end: 'too few replicas', state: 'waits' }
+    : { form: 'value', small: `${who} set it to`, text, end: `saved on ${listed(replicas)}`, state: 'good' };
 }
 
 function resultOf({ names }: Clients, { value, versions }: Answered): string {
   return versions.length > 1 ? `${versions.length} siblings` : wordsFor(names, value);
 }
 
-function verdictOf({ read, failedWrite, isStale }: SeenRead, noun: string): Screen['verdict'] {
+function verdictOf(
+  { read, write, failedWrite, isStale, missesWrite }: SeenRead,
+  noun: string,
+): Screen['verdict'] {
   if (read.hasFailed) return { text: `You get no ${noun}.`, stress: 'warns' };
   if (isStale) return { text: `You see a stale ${noun}.`, stress: 'hurts' };
   if (failedWrite) return { text: 'The write failed.', stress: 'warns' };
-  if (read.versions.length > 1) return { text: 'You must merge them.', stress: 'warns' };
+  if (read.versions.length > 1) return { text: 'Concurrent writes: you merge them.', stress: 'warns' };
+  if (missesWrite) return { text: 'Two writes raced. You miss the newer.', stress: 'warns' };
+  if (write && write.value !== read.value) return { text: 'Another write has replaced it.', stress: 'calm' };
   return { text: `The right ${noun}.`, stress: 'calm' };
 }
 
@@ -76,8 +82,8 @@ function arrows(seen: Clients): Arrow[] {
     .flat()
     .filter(({ client }) => client === user)
     .sort((a, b) => a.askedUs - b.askedUs)
-    .flatMap((operation, i): Arrow[] => {
-      const [{ type, server, replicas, hasFailed }, order] = [operation, i + 1];
+    .flatMap((operation, i, { length }): Arrow[] => {
+      const [{ type, server, replicas, hasFailed }, order] = [operation, length > 1 ? i + 1 : undefined];
       if (hasFailed)
         return [{ from: user, to: server, text: type, look: 'refused', fate: 'turned-back', order }];
       const label = { text: `${type} ${resultOf(seen, operation)}|${type}`, order };

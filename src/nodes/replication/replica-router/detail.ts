@@ -10,7 +10,7 @@ import { acksOf, type BlockedWrite } from '../acks';
 import { copiesOf, entriesOf, numberOf, type Copies, type Copy } from '../copies-seen';
 import { followedWrite, SEARCHED, type Saved } from '../saved-write';
 
-type Router = Watched<{ replicas: string }>;
+type Router = Watched<{ replicas: string; readsFrom: string }>;
 
 interface Example {
   copies: Copies;
@@ -113,10 +113,22 @@ function writeArrows(seen: Router, example: Example): Arrow[] {
   ];
 }
 
+/** Where the newest read went: to the database that the router takes for the primary, even if that is down. */
+function primaryReadArrows(seen: Router, fromUs: number): Arrow[] {
+  const from = seen.node.id;
+  const last = sentOf(seen).findLast(
+    ({ message }) => message.type === 'read' && message.from === from,
+  )?.message;
+  if (!last || last.sentAtUs < fromUs) return [];
+  const arrow: Arrow = { from, to: last.to, text: 'all reads|reads', look: 'asks', sentUs: last.sentAtUs };
+  return [areConnected(seen.world, from, last.to) ? arrow : { ...arrow, look: 'wrong', fate: 'lost' }];
+}
+
 /** An arrow to each database that serves reads. Reads from before the last input may have followed another setting. */
 function readArrows(seen: Router): Arrow[] {
   const { node, world, nowUs, secondUs, troubleUs } = seen;
   const fromUs = Math.max(troubleUs ?? 0, nowUs - READS_SEC * secondUs);
+  if (seen.params.readsFrom === 'primary') return primaryReadArrows(seen, fromUs);
   const servers = sentOf(seen).flatMap((sent) => {
     const { type, from, to, sentAtUs } = sent.message;
     const isOwn = type === 'read' && from === node.id && sentAtUs >= fromUs;
@@ -130,7 +142,7 @@ function readArrows(seen: Router): Arrow[] {
 
 function arrows(seen: Router): Arrow[] {
   const one = caseOf(seen);
-  return [...readArrows(seen), ...(one ? writeArrows(seen, one) : [])];
+  return [...(one ? writeArrows(seen, one) : []), ...readArrows(seen)];
 }
 
 function follows(seen: Router): string | undefined {

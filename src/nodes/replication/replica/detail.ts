@@ -93,6 +93,14 @@ function log(seen: Watched<Params>): LogRows | null {
   const before = Array.from({ length: KEPT_COLUMNS - tail.length }, (_, i) => end - i);
   const keep = copies.former || tail.length > 0 ? [...tail, ...before] : [];
   const leads = own === copies.primary && own.isUp;
+  // The bracket of blocked writes begins at the oldest.
+  if (leads && saved && !('toldUs' in saved))
+    keep.push(
+      ...entries
+        .filter(({ state }) => state === 'tentative')
+        .slice(0, 1)
+        .map(({ at }) => at),
+    );
   const hasWaited =
     leads && !copies.former && saved?.copy === own && 'toldUs' in saved && saved.ackedBy.length > 0;
   const note =

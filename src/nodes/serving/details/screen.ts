@@ -22,6 +22,8 @@ export type ScreenItem = {
 
 export type Screen = {
   is: 'screen';
+  /** Whether any request succeeds now. The metrics below the phone lag, and are omitted while they say the opposite. */
+  isServed?: boolean;
   /** `Your statement`. */
   title: string;
   /** `one of 20 customers`. */

@@ -20,7 +20,10 @@ function entryMarks(all: readonly Entry[], bounds: Box): Mark[] {
   const omitted = entries.length - shown.length;
   const width = bounds.width - (omitted > 0 ? STACK.count : 0);
   const height = (bounds.height + STACK.gap) / shown.length - STACK.gap;
-  const style = { size: height < 18 ? 12 : height > 24 && width > 190 ? 16 : 13, align: 'middle' } as const;
+  const style = {
+    size: height < 18 || omitted > 0 ? 12 : height > 24 && width > 190 ? 16 : 13,
+    align: 'middle',
+  } as const;
   const cells = shown.flatMap((entry, i) => {
     const top = bounds.y + i * (height + STACK.gap);
     const { marks, ink } = cellOf(entry, { x: bounds.x, y: top, width, height });
@@ -50,7 +53,7 @@ export function drawLoops({ entries, loops = {}, note }: Rows['rows'][number], s
   if (height < STACK.least) return [];
   const middle = { x: size.width / 2, y: (size.height - noteHeight) / 2 };
   const cell = {
-    width: Math.min(MAX_SIZE.cell, size.width * 0.4),
+    width: Math.min(MAX_SIZE.cell, size.width * (entries.length > 2 ? 0.45 : 0.4)),
     height: Math.max(STACK.least, height * (entries.length > 1 ? 0.8 : 0.6)),
   };
   const reach = cell.width / 2 + height / 4;

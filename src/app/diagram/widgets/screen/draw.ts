@@ -112,8 +112,14 @@ function draw(screen: Screen, { signals, ...size }: DrawContext<Screen>): Mark[]
     box(frame, 26, { fill: 'ground', stroke: 'link', thick: 2 }),
     ...screenMarks(screen, frame),
     ...fitText([screen.who], { x: size.width / 2, y: bottom - 9 }, size.width, { align: 'middle' }),
-    ...(signals ? signalsLine(signals, 'all here', size.width / 2, size.height - 8, size.width) : []),
+    ...(signals && !areOutdated(signals, screen)
+      ? signalsLine(signals, 'all here', size.width / 2, size.height - 8, size.width)
+      : []),
   ];
+}
+
+function areOutdated({ throughput, errors }: ClientSignals, { isServed }: Screen): boolean {
+  return throughput > 0 ? isServed === false : isServed === true && errors > 0;
 }
 
 /** Draws the request metrics of all the card's clients, of whom the phone shows one. */
@@ -145,7 +151,9 @@ function asPhone(screen: Screen, { width, height }: Size, { id: name, signals }:
       size: 12,
       align: 'middle',
     }),
-    ...(signals ? signalsLine(signals, name, width / 2, y + 26, width - 24) : []),
+    ...(signals && !areOutdated(signals, screen)
+      ? signalsLine(signals, name, width / 2, y + 26, width - 24)
+      : []),
   ];
 }
 
