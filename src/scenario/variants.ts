@@ -31,7 +31,7 @@ export interface Variant {
   knobs: KnobValues;
   /** The settings by which it is recognised; default: `knobs`. Without any, only its id selects it. */
   when?: KnobConditions;
-  /** It is replayed from the start although its settings could change during a run. */
+  /** A switch to or from it replays the run, although its settings could change during one. */
   restarts?: true;
   /** Default: the lesson's diagram. */
   diagram?: Opening;

@@ -57,7 +57,7 @@ export function inputsFor(state: LabState, variant: Variant): ActionRequest[] {
 export function needsReplay(state: LabState, variant: Variant): boolean {
   const restarts = (target: string): boolean => knobSpec(state, { target })?.restarts === true;
   return (
-    variant.restarts === true ||
+    [currentVariant(state), variant].some((one) => one?.restarts) ||
     (state.baseline ?? state.trial) !== null ||
     Object.keys(changesFor(state, variant)).some(restarts)
   );
