@@ -1,11 +1,15 @@
 /** What holds for the data of all variants. `app/diagram/widgets/variants.test.ts` checks their diagrams. */
 import { describe, expect, it } from 'vitest';
+import { narrate } from '../run/narration/index';
+import { textOf } from '../run/narration/parts';
 import { conditionsOf, faultOf } from '../scenario/variants';
 import { inputsOf } from './testing/runs';
 import { linksOf, partsOf } from './testing/story';
-import { labsWithVariants } from './testing/variants';
+import { labsWithVariants, playVariant } from './testing/variants';
 
-describe.each(await labsWithVariants())('the variants of $id', ({ lab, lesson, variants, story }) => {
+const labs = await labsWithVariants();
+
+describe.each(labs)('the variants of $id', ({ lab, lesson, variants, story }) => {
   it('have their own ids and titles, and one sentence each', () => {
     for (const field of ['id', 'title', 'summary'] as const)
       expect(new Set(variants.map((one) => one[field])).size).toBe(variants.length);
@@ -43,4 +47,23 @@ describe.each(await labsWithVariants())('the variants of $id', ({ lab, lesson, v
       variants.map(({ id, title }) => ({ text: title, target: `#variant:${id}` })),
     );
   });
+});
+
+const FOREIGN_REASONS = [
+  { labId: 'load-balancing', id: 'least-response-time', reason: 'its load' },
+  { labId: 'retries', id: 'backoff-with-jitter', reason: 'retry storm' },
+  {
+    labId: 'replication',
+    id: 'asynchronous',
+    reason: 'another database',
+    knobs: { 'apps.readsFrom': 'primary' },
+  },
+].flatMap((one) => labs.flatMap(({ id, lab, lesson }) => (id === one.labId ? { ...one, lab, lesson } : [])));
+
+it.each(FOREIGN_REASONS)('the narration of $id never says $reason', ({ lab, lesson, id, reason, knobs }) => {
+  const { session } = playVariant(lab, lesson, id, { knobs, figure: { toSec: 0.1 } });
+  for (let step = 0; step < 20; step++) {
+    session.advance(session.playheadUs + 200_000);
+    expect(textOf(narrate(session)?.parts ?? expect.fail())).not.toContain(reason);
+  }
 });

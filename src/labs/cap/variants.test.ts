@@ -62,6 +62,14 @@ describe('the stores of CAP', () => {
     expect(screens).not.toMatch(/You get no|The right/);
   });
 
+  it('mark a failed write that the minority stored before it detected the split, and say so to its reader', () => {
+    const inputs = [...lesson.break.inputs, '0s..1s set clients.writeRatio 1'];
+    const session = play({ knobs: { 'cp.whenSplit': 'readOnly' }, fault: { inputs } });
+    expect(JSON.stringify(widgetOf(session, 'cp1'))).toContain('in doubt');
+    expect(JSON.stringify(widgetOf(session, 'cp2'))).not.toContain('in doubt');
+    expect(JSON.stringify(widgetOf(session, 'north-cp'))).not.toContain('last known');
+  });
+
   it.each([
     ['cp', { 'cp.countsReached': true }],
     ['ap', { 'ap.conflicts': 'lastWriteWins' }],

@@ -70,7 +70,6 @@ const strong: Variant = {
   keywords: ['strong consistency', 'linearizability'],
   knobs: { 'c.model': 'linearizable' },
   diagram: primaryOnly,
-  fault: { button: 'Crash the primary', inputs: ['0s crash s1'] },
   code: ['needsPrimary'],
 };
 

@@ -16,6 +16,8 @@ export interface Side {
   newer: number | undefined;
   /** Its last operation on any key has failed. */
   isRefused: boolean;
+  /** The values of its writes that failed after they may have reached a replica. Nothing rolls those back. */
+  inDoubt: readonly number[];
   /** The followed write, where it is this side's. */
   wrote: OperationRecord | undefined;
 }
@@ -120,6 +122,7 @@ export function sidesOf({ world, named, nowUs }: Watched, store: unknown): Side[
       values: valuesOf(last),
       newer: writtenBy(missed.at(-1)),
       isRefused,
+      inDoubt: ofKey.flatMap((one) => (one.outcome === 'ok' ? [] : (writtenBy(one) ?? []))),
       wrote,
     };
   });

@@ -13,7 +13,7 @@ const RECENT_US = 5 * US_PER_S;
 /** A rise by this factor, both in requests and in calls per request, is not noise. */
 const AMPLIFICATION = 1.5;
 const MIN_PER_SEC = 5;
-/** For this long after a healing, the retries may be only those of requests that the fault has failed. */
+/** For this long after a fault or its healing, the retries may be only those of requests that the fault has failed. */
 const CATCH_UP_US = 3 * US_PER_S;
 
 function mayRetry({ params, kind }: ModelNode): boolean {
@@ -61,7 +61,7 @@ export function describeRetryStorm(context: NarrationContext): NarrationPart[] |
   const most = loads.sort((a, b) => b.now / b.usual - a.now / a.usual).at(0);
   if (!most) return null;
   const [now, usual] = [most.now, most.usual].map((rate) => grouped(Math.round(rate)));
-  const isCatchingUp = context.nowUs - (context.action.healedUs ?? -Infinity) < CATCH_UP_US;
+  const isCatchingUp = context.nowUs - (context.action.healedUs ?? context.startUs) < CATCH_UP_US;
   const cause = isCatchingUp ? 'retries add load' : 'a retry storm keeps the load high';
   return context.ifDrawn(
     say`${cause}: ${most.who} ${now} attempts/s instead of ${usual}, on average over the last seconds`,

@@ -111,6 +111,8 @@ function p50Series({ data, atUs }: SignalInput): Series[] {
 function p99Caption({ data: { now }, lab }: SignalInput): string {
   if (Number.isNaN(now.p99Ms)) return now.errors > 0 ? 'no p99: only errors' : 'no p99: none completed';
   const { timedOut } = now.errorsBy;
+  // Requests that fail fast are in no percentile. Where they are the majority, the caption says what is left.
+  if (!lab.waits && now.throughput === 0 && now.errors > 2 * timedOut) return 'p99 of timeouts only';
   return !lab.waits && timedOut > 0.01 * (timedOut + now.throughput) ? 'p99, with timeouts' : 'p99';
 }
 

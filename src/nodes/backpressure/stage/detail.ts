@@ -75,7 +75,7 @@ function flowControlOf(seen: Stage): Vessel['flowControl'] {
       rule,
       count,
       isActive: count === 0,
-      words: [`its sender has ${credits}`, `grants ${credits}`, credits],
+      words: [`${credits} granted or in transit`, `${credits} granted`, credits],
     };
   }
   const { count, last } = discardsOf(seen);
@@ -105,7 +105,8 @@ function noteOf(seen: Stage): Remark {
     params.policy === 'credits'
       ? state.publishers.size > 0 && level >= 0.7 * params.bound
       : state.door.length > 0;
-  return pushesBack ? remark('warns', 'backpressure: its sender must wait') : remark('calm');
+  const effect = params.policy === 'credits' ? 'one credit per free slot' : 'its sender must wait';
+  return pushesBack ? remark('warns', `backpressure: ${effect}`) : remark('calm');
 }
 
 /** The items that fit into the memory, where they are few enough to be drawn. */

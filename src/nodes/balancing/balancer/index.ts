@@ -306,6 +306,8 @@ function explains({
   if (lookup) return staleCopy(lookup, it, isGone);
   const isHealthy = candidates.some(({ id }, i) => id === it && health[i].mode === 'healthy');
   if (!isHealthy || ready?.includes(it) === false || params.breaker) return null;
+  if (!isGone && params.strategy === 'peakEwma')
+    return '{me} keeps {it} in rotation, but avoids it while its latency is higher';
   if (!isGone && LOAD_AWARE.includes(params.strategy))
     return '{me} keeps {it} in rotation, and routes to it as its load allows';
   return params.probes && !isGone

@@ -64,10 +64,11 @@ function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
   const isBehind = newest > (own ?? 0);
   const isServed = isBehind && isSplit(node) && takenBy(node) === 'all' && hasClient(seen, sides);
   const state = isServed ? 'harm' : isBehind ? 'settled' : 'fresh';
+  const isInDoubt = sides.some(({ inDoubt }) => inDoubt.includes(own ?? NaN));
   const held: LogEntry = {
     at: 1,
     text: sharedWordsFor(seen, own),
-    end: isBehind ? 'stale' : 'local value',
+    end: isInDoubt ? 'in doubt' : isBehind ? 'stale' : 'local value',
     state,
   };
   if (wrote && wrote.outcome !== 'ok' && writtenBy(wrote) !== own && hasReceived(seen, wrote.request)) {

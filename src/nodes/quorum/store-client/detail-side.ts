@@ -64,6 +64,11 @@ function asReader(seen: Clients, own: Side, all: readonly Side[]): Pick<Screen, 
   }
   if (!own.last) return { items: [] };
   const shown: ScreenItem = { form: 'value', small, text: shownOn(own, seen), isLarge: true };
+  if (own.last.result?.maybeOld && own.values.some((value) => own.inDoubt.includes(value)))
+    return {
+      items: [{ ...shown, end: 'never confirmed', state: 'waits' }],
+      verdict: { text: 'You read a write that is in doubt.', stress: 'warns' },
+    };
   if (own.last.result?.maybeOld)
     return {
       items: [{ ...shown, end: 'may be stale', state: 'waits' }],

@@ -299,8 +299,13 @@ export const kind = defineNode({
   narration: {
     retries: true,
     whileGone,
-    explains: ({ state, it, isGone, count }) =>
-      state && isGone && it !== state.lead.primary && state.avoided.has(it) && count('askedAgain') > 0
+    explains: ({ state, params, it, isGone, count }) =>
+      state &&
+      params.readsFrom !== 'primary' &&
+      isGone &&
+      it !== state.lead.primary &&
+      state.avoided.has(it) &&
+      count('askedAgain') > 0
         ? 'reads sent to {it} get no response, and are retried at another database'
         : null,
   },
