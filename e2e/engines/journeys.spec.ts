@@ -39,6 +39,18 @@ longTest('a lab plays its three steps', async ({ tab }) => {
   await isTrue(tab);
 });
 
+longTest('a variant opens at its address, and is compared with the others', async ({ tab }) => {
+  await tab.open('/#/rate-limiting/variant/leaky-bucket');
+  await tab.isAlive();
+  await tab.click('Let the bot flood');
+  await tab.click('Compare all');
+  await tab.shows('Mean and range of 5 seeds');
+  await tab.click('Fixed window');
+  await tab.shows(/Algorithm\s*Fixed window/);
+  await tab.click(/^Play/);
+  await isTrue(tab);
+});
+
 longTest('an outage plays on from its calm', async ({ tab }) => {
   const [baseline, trigger] = outage.stops;
   await tab.open('/#/outages/slack-2022');

@@ -143,7 +143,7 @@ export function labFigureOf(lesson: Lesson, variant?: Variant): Counted {
 
 /** What the lab's chart draws outside the lesson's steps. */
 export function variantFigure(lesson: Lesson, variant?: Variant): Counted | null {
-  const [first] = lessonStepsOf(lesson);
+  const first = lessonStepsOf(lesson).at(0);
   const ofLab = lesson.variants?.figure ?? (first && countedOf(lesson, first.id, first.now.figure));
   return variant?.figure ?? (ofLab ? { ...ofLab, metric: variant?.metric ?? ofLab.metric } : null);
 }
