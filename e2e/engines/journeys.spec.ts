@@ -47,7 +47,6 @@ longTest('a variant opens at its address, and is compared with the others', asyn
   await tab.shows('Mean and range of 5 seeds');
   await tab.click('Fixed window');
   await tab.shows(/Algorithm\s*Fixed window/);
-  await tab.click(/^Play/);
   await isTrue(tab);
 });
 

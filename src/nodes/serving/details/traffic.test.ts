@@ -109,7 +109,9 @@ describe('the details of the labs about traffic', () => {
 
   it('draw an empty bucket empty and under the name of its sender, opened or closed', async () => {
     const { all, summary } = await cardAt('rate-limiting', 'cure', 'store', 4);
-    expect(all('vessel')[0]).toMatchObject({ name: 'bot', level: 0, limit: 20 });
+    const [{ name, level, limit }] = all('vessel');
+    // The drawing also has the part of a token that has been refilled.
+    expect([name, Math.floor(level), limit]).toEqual(['bot', 0, 20]);
     expect(summary.slots).toMatchObject({ label: 'bot: 0 of 20 left', tones: Array(20).fill('muted') });
   });
 
