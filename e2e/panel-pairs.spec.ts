@@ -197,7 +197,7 @@ test('after a fault of their own, the main button heals it; after a click on tha
   await command(page, 'crash s3');
   await expect(mainButton).toHaveText('Heal s3');
   await mainButton.click();
-  await expect(mainButton).toHaveCount(0);
+  await expect(mainButton).toHaveText('Make s3 slow');
 
   await button(page, 'Back to the lesson').click();
   await expect(mainButton).toHaveAttribute('aria-busy', 'false');

@@ -1,4 +1,5 @@
 import type { Lab, ScenarioNode } from '../../scenario/types';
+import { overview } from './overview';
 import { PAGES } from '../shop-names';
 import { experiments } from './experiments';
 
@@ -17,16 +18,7 @@ export const lab: Lab = {
     try: 'Crash the cache and see the load on db.',
   },
   firstBreak: 'crash cache',
-  opening: {
-    cards: ['clients', 'apps', 'cache', 'db'],
-    columns: [1, 1, 2],
-    opened: [
-      { id: 'clients', shows: ['application:reader'], wide: 0.33, high: 0.5, apart: 112 },
-      { id: 'apps', shows: ['servers'], asOne: true, wide: 0.31, apart: 140, isSpare: true },
-      { id: 'cache', high: 1.6 },
-      { id: 'db', shows: ['failures', 'seats'], high: 2.2 },
-    ],
-  },
+  opening: overview,
   names: { keys: PAGES },
   scenario: {
     version: 1,

@@ -1,6 +1,6 @@
 import type { Opening } from '../../scenario/types';
 import type { KnobConditions, Variant, VariantFault, Variants } from '../../scenario/variants';
-import { lab } from './lab';
+import { overview } from './overview';
 
 /** The lesson preloads its hot key, so only more keys than that count as warming. */
 const UNMIXED: KnobConditions = { 'cache.graceMs': 0, 'cache.earlyRefresh': 0, 'apps.warmKeys': [0, 1] };
@@ -12,8 +12,8 @@ const slowReload: VariantFault = {
 };
 
 const tallCache: Opening = {
-  ...lab.opening,
-  opened: lab.opening?.opened?.map((card) => (card.id === 'cache' ? { ...card, high: 4.2 } : card)),
+  ...overview,
+  opened: overview.opened?.map((card) => (card.id === 'cache' ? { ...card, high: 4.2 } : card)),
 };
 
 export const lock: Variant = {

@@ -18,11 +18,10 @@ export const lab: Lab = {
   },
   firstBreak: 'crash node-2',
   opening: {
-    cards: ['clients', 'router', 'nodes', 'db'],
-    columns: [2, 2],
-    folded: ['nodes'],
-    opened: [{ id: 'router', apart: 56 }],
-    view: { id: 'hash-ring', share: 0.36, isLeft: true },
+    cards: ['router'],
+    columns: [1],
+    opened: [{ id: 'router' }],
+    view: { id: 'hash-ring', share: 0.4 },
   },
   scenario: {
     version: 1,

@@ -4,6 +4,15 @@ import { ringWithVirtualNodes, variants } from './variants';
 export const lesson: FixLesson = {
   opening: { 'router.scheme': 'modulo' },
   variants,
+  picture: {
+    opening: {
+      cards: ['clients', 'router', 'nodes', 'db'],
+      columns: [2, 2],
+      folded: ['nodes'],
+      opened: [{ id: 'router', apart: 56 }],
+      view: { id: 'hash-ring', share: 0.36, isLeft: true },
+    },
+  },
   invitation: {
     is: 'Five cache nodes share 200 keys. The owner of a key is its hash modulo five.',
     try: 'Add a sixth node.',
