@@ -43,6 +43,8 @@ longTest('a variant opens at its address, and is compared with the others', asyn
   await tab.open('/#/rate-limiting/variant/leaky-bucket');
   await tab.isAlive();
   await tab.click('Let the bot flood');
+  // An immediate second click on the main button would be a double click, which it ignores.
+  await tab.shows(/requests from bot (fail|were rejected)/);
   await tab.click('Compare all');
   await tab.shows('Mean and range of 5 seeds');
   await tab.click('Fixed window');
