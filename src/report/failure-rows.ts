@@ -4,6 +4,7 @@ import type { Failure, Report, Scale } from './findings';
 import { describeBaselineDoubt, UNSURE_NOTE } from './incidents/slo';
 import { asSentence, dataClauses, incidentCells, INCIDENT_HEADINGS, keepsGrowing } from './incidents/words';
 import { baselineWarning, failureNote, formatPercentRange } from './report-words';
+import { describeUnbroken } from './unbroken';
 
 /** Whether a failure has an effect that a reader must know of. */
 export const isNotable = ({ harms: hasImpact, also, incident, slo }: Failure): boolean =>
@@ -74,7 +75,13 @@ export function describeColumns({ failures, limitMs, scale }: Report): string {
 /** The sentences that follow the conclusion, apart from that on the SLO. */
 export const listCaveats = (report: Report): string[] => [
   ...new Set(
-    [...report.adds, ...report.warnings, ...report.scale.differences, baselineWarning(report) ?? []].flat(),
+    [
+      ...report.adds,
+      ...report.warnings,
+      ...report.scale.differences,
+      baselineWarning(report) ?? [],
+      describeUnbroken(report),
+    ].flat(),
   ),
 ];
 

@@ -123,6 +123,17 @@ export interface Coverage {
   isComplete: boolean;
 }
 
+/** A component into which no fault was injected, so that the report says nothing about its failure. */
+export interface UnbrokenComponent {
+  /** The name of the component. */
+  part: string;
+  /**
+   * `managed`: it is assumed to stay available. `client`: it sends the requests that are measured. `absent`: none of
+   * its instances runs at the start. `untried`: the report is incomplete.
+   */
+  reason: 'managed' | 'client' | 'absent' | 'untried';
+}
+
 /** The size at which the runs were made. All counts and rates in a report are those of the full system. */
 export interface Scale {
   /** Rates, workers, queues and other sizes were divided by up to this factor; 1 when all runs were at full size. */
@@ -146,6 +157,8 @@ export interface Report {
   calm: { perSec: Range; harmed: Range; p99Ms: number };
   /** Those that miss the SLO first, and then the worst first. An incomplete report may have none. */
   failures: Failure[];
+  /** Every component that has no row in `failures`. */
+  unbroken: UnbrokenComponent[];
   /** The most sensitive component first. */
   slowness: Slowness[];
   /** The capacity after a sudden step in load; null when the load was not raised. */

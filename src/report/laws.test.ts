@@ -127,6 +127,8 @@ function checkNames(scenario: Scenario, report: Report, fixSearch: FixSearch): v
   const drawn = cardsOf(scenario).map(({ name }) => name);
   const words = `${reportText(report)} ${fixesText(fixSearch)}`.split(/[^\w-]+/);
   expect(namesOf(scenario).filter((name) => !drawn.includes(name) && words.includes(name))).toEqual([]);
+  const broken = new Set(report.failures.map(({ part }) => part));
+  expect([...broken, ...report.unbroken.map(({ part }) => part)].sort()).toEqual(drawn.toSorted());
   for (const { part, run } of report.failures)
     expect(cardOf(scenario, part)?.members.map(({ id }) => id)).toContain(run.inputs[0].split(' ')[2]);
 }
@@ -173,7 +175,7 @@ for (const [nth, scenario] of fc.sample(drawings, { numRuns, seed: 1 }).entries(
     it('capacity is arithmetic, or the report says why not', () => {
       checkCapacity(scenario, report);
     });
-    it('only what was drawn is named', () => {
+    it('only what was drawn is named, and each component is broken or named as not broken', () => {
       checkNames(scenario, report, fixSearch);
     });
     it('each failure is told as an incident', () => {

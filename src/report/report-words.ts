@@ -2,7 +2,7 @@
  * Formats the sentences and figures of a resilience report, for the page and the command line. Those of incidents and
  * of the SLO are in `incidents/words.ts`.
  */
-import { cardsOf, groupOf, hasHelpers, isManaged } from '../scenario/cards/cards';
+import { cardsOf, groupOf, hasHelpers } from '../scenario/cards/cards';
 import { US_PER_S } from '../kernel/time';
 import type { Scenario } from '../scenario/types';
 import { counted } from '../scenario/wording';
@@ -125,20 +125,14 @@ export function describeUnzoned(scenario: Scenario, parts: readonly Part[]): str
     : [];
 }
 
-/** Notes for what the report injects no faults into: managed services, and the helper nodes of a card. */
+/** Notes for the helper nodes of a card, into which the report injects no faults. */
 export function describeSkippedHelpers(scenario: Scenario): string[] {
-  const managed = cardsOf(scenario)
-    .filter(isManaged)
-    .map(({ name }) => name);
-  const helpers = cardsOf(scenario)
+  return cardsOf(scenario)
     .filter(hasHelpers)
     .map(
       ({ name, part }) =>
         `Of ${name}, only the servers that hold data were broken. Its request routing and its ${part?.id === 'shard' ? 'shard map' : 'failover coordinator'} are assumed to stay available.`,
     );
-  return managed.length > 0
-    ? [`Taken as managed, so assumed to stay available and not broken: ${managed.join(', ')}.`, ...helpers]
-    : helpers;
 }
 
 export function formatRequestRate({ asked, fromUs, toUs }: Sample): string {

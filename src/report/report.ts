@@ -14,6 +14,7 @@ import type { ResiliencePlan, RunJob, TrialResult } from './runs/jobs';
 import { describeSizeEffects } from './scaling/size-effects';
 import { prepareRuns, type ReportSetup, type SetupOptions } from './setup';
 import { BUDGET_EVENTS } from './sizing';
+import { listUnbroken } from './unbroken';
 import { concludeReport } from './verdict';
 
 export interface ReportOptions extends SetupOptions {
@@ -150,6 +151,7 @@ class ReportWork {
         p99Ms: setup.p99Ms,
       },
       failures,
+      unbroken: listUnbroken(setup.survey, failures),
       slowness: search.slowness,
       ...loads,
       growth: setup.survey.growth,

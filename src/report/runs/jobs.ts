@@ -4,6 +4,7 @@
  */
 import type { Input } from '../../kernel/input';
 import type { Slo } from '../../scenario/slo';
+import type { UnbrokenComponent } from '../findings';
 import type { Scenario } from '../../scenario/types';
 import type { RunSpec } from '../../run/session';
 
@@ -50,6 +51,8 @@ export interface Survey {
   parts: Part[];
   /** Managed services. They are not broken, but can be the bottleneck. */
   managed: Part[];
+  /** All components that are not among `parts`. */
+  spared: UnbrokenComponent[];
   hasClients: boolean;
   /** The run got past its warm-up within the limit on events. */
   isPastWarmUp: boolean;

@@ -9,6 +9,7 @@ import type { ModelNode } from '../../kernel/model';
 import type { ParamSpec } from '../../kernel/params';
 import { US_PER_S } from '../../kernel/time';
 import { ENTRY } from '../../kernel/trace';
+import type { UnbrokenComponent } from '../findings';
 import type { SimulationFactory } from './simulation-factory';
 import type { JobOf, Part, Sliced, Survey } from './jobs';
 import { RequestTracker, type TrackedRequest } from './request-tracker';
@@ -51,9 +52,11 @@ export function* survey(factory: SimulationFactory, { fromUs, toUs }: JobOf<'sur
     const card = cardOf(factory.plan.scenario, name);
     return card !== undefined && isManaged(card);
   });
+  const parts = components.filter((part) => !managed.includes(part));
   return {
-    parts: components.filter((part) => !managed.includes(part)),
+    parts,
     managed,
+    spared: listSpared(factory, parts, managed),
     hasClients: factory.model.nodes.some(({ kind, present }) => kind.isSource && present),
     isPastWarmUp: endUs >= fromUs,
     asked: counted.length,
@@ -125,6 +128,19 @@ function componentNameOf(
     ].join();
   const isReference = (spec: ParamSpec | undefined): boolean => spec?.type === 'ref';
   return new Set(groups.get(group)?.map((index) => roleOf(nodes[index]))).size > 1 ? id : group;
+}
+
+function listSpared(
+  factory: SimulationFactory,
+  parts: readonly Part[],
+  managed: readonly Part[],
+): UnbrokenComponent[] {
+  const components = new Map(factory.model.nodes.map((node) => [componentNameOf(factory, node), node.kind]));
+  for (const { name } of parts) components.delete(name);
+  return [...components].map(([part, { isSource }]) => ({
+    part,
+    reason: isSource ? 'client' : managed.some(({ name }) => name === part) ? 'managed' : 'absent',
+  }));
 }
 
 function componentsOf(
