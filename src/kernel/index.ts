@@ -109,6 +109,10 @@ export type {
   Impact,
   KindNarration,
   FaultContext,
+  ReplicaGroup,
+  ReplicaLag,
+  Replication,
+  RunningReplica,
 } from './narration';
 export { formatDuration, US_PER_MS, US_PER_S } from './time';
 export type { EntryKind, NoteFacts, TraceEntry } from './trace';

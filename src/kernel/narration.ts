@@ -72,6 +72,34 @@ export interface NodeActionContext {
   count: (metric: string) => number;
 }
 
+export interface RunningReplica<S, P> {
+  id: string;
+  state: S;
+  params: P;
+}
+
+/** The running nodes that replicate the same data. */
+export interface ReplicaGroup<S, P> {
+  replicas: readonly RunningReplica<S, P>[];
+  nowUs: number;
+  /** The ordinary replication delay over their links. A kind adds the delays of its own settings. */
+  delayUs: number;
+  clockUsOf: (id: string) => number;
+}
+
+/** The data that a replica lacks: the number of items, and a text such as `116 log entries`. */
+export interface ReplicaLag {
+  count: number;
+  lacks: string;
+}
+
+export interface Replication<S, P> {
+  /** The parameter in which the replicas of the same data name the same group or node. */
+  groupParam: string;
+  /** What one of the group's replicas lacks; null when no missing data is overdue. It changes nothing. */
+  lagOf(me: RunningReplica<S, P>, group: ReplicaGroup<S, P>): ReplicaLag | null;
+}
+
 /** The narration for the nodes of a kind. Nothing here is specific to one fault or one lab. */
 export interface KindNarration<S = unknown, P = unknown> {
   /** Worst first: only one of them is reported. */
@@ -108,6 +136,8 @@ export interface KindNarration<S = unknown, P = unknown> {
   servesOld?: (state: S) => boolean;
   /** What another node, which has restarted, still waits for; null when it has fully recovered. */
   untilBack?: (downtime: DowntimeContext) => string | null;
+  /** For a replicated kind. Recovery is not complete while a replica lags. */
+  replication?: Replication<S, P>;
   /** How the node recovered, once the system is healthy again. */
   whenBack?: (downtime: DowntimeContext) => string | null;
   /** Why clients may notice nothing when one of several nodes is down. The text follows a colon. */

@@ -22,6 +22,7 @@ import {
   createStandby,
   endRelay,
   replicate,
+  standbyReplication,
   STANDBY_MESSAGES,
   standbyNote,
   standsBy,
@@ -223,6 +224,7 @@ export const kind = defineNode({
   summary,
   inspect,
   narration: {
+    replication: standbyReplication,
     impact: [
       {
         metric: 'writesLost',

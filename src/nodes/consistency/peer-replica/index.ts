@@ -14,6 +14,7 @@ import {
 } from '../../../patterns/consistency/index';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
+import { lagBehindSites, recordGrowth, writesFrom } from '../../serving/replica-lag';
 import { PEER_REPLICA } from '../kinds';
 import type { ClientRequest, ConsistencyMessages } from '../messages';
 import { peerReplicaParams } from './params';
@@ -98,11 +99,12 @@ function isReady(
   return othersOf(ctx).every((other) => (asked.get(other)?.clockUs ?? -Infinity) >= sinceUs);
 }
 
-function serve(ctx: ReplicaContext, { durable }: PeerReplicaState, message: ClientRequest): void {
-  const { copy } = durable;
+function serve(ctx: ReplicaContext, state: PeerReplicaState, message: ClientRequest): void {
+  const { copy } = state.durable;
   const { key, value, needs } = message.body;
   let write = copy.latest.get(key) ?? null;
   if (message.type === 'write' && value !== undefined) {
+    recordGrowth(state.growth, ctx.nowUs, writesFrom(state, ctx.id));
     write = accept(copy, ctx.id, ctx.clockUs(), { key, value, after: needs });
     ctx.stateChanged();
   }
@@ -193,7 +195,13 @@ export const kind = defineNode({
     every('pull', 'pullEveryMs', pullAll, { firstUs, setsFirst: true, isRoot: false }),
   ],
   disk: (ctx) => ({ copy: createCopy(), caughtUp: ctx.nowUs === 0 || othersOf(ctx).length === 0 }),
-  state: (_ctx, durable): PeerReplicaState => ({ durable, held: new Map(), waiting: [], asked: new Map() }),
+  state: (_ctx, durable): PeerReplicaState => ({
+    durable,
+    growth: [],
+    held: new Map(),
+    waiting: [],
+    asked: new Map(),
+  }),
   expects: { received: { read: 'needs', write: 'needs', pull: 'heard' }, answers: { pull: 'writes' } },
   onMessage,
   onCancel,
@@ -212,6 +220,11 @@ export const kind = defineNode({
   summary,
   inspect,
   narration: {
+    replication: {
+      groupParam: 'group',
+      lagOf: ({ state, params }, { replicas, nowUs, delayUs }) =>
+        lagBehindSites(state, replicas, nowUs - delayUs - params.pullEveryMs * US_PER_MS),
+    },
     explains: ({ count, isGone, it, me }) =>
       count('waited') > 0 && (isGone ? it !== me : it === '')
         ? 'a replica does not respond until it has the writes that the client needs'

@@ -1,4 +1,5 @@
 import type { Copy, Held } from '../../../patterns/consistency/index';
+import type { LogGrowth } from '../../serving/replica-lag';
 import type { ClientRequest } from '../messages';
 
 export type PeerReplicaState = {
@@ -7,6 +8,7 @@ export type PeerReplicaState = {
     /** False for a replica that joined later and has not had an answer from any other replica. */
     caughtUp: boolean;
   };
+  growth: LogGrowth;
   held: Held;
   waiting: ClientRequest[];
   /** For each replica, the time of the last successful question, by the replica's own clock and in true time. */

@@ -18,6 +18,7 @@ import { answerFetch, handOut, receiveFetch, receiveRecords, storeRecords } from
 import { brokerParams } from './params';
 import { sayAlive } from './reporting';
 import { createState, PEER, type BrokerContext, type BrokerDisk, type BrokerState } from './state';
+import { replication } from './lag';
 
 export type { BrokerState } from './state';
 
@@ -162,7 +163,7 @@ export const kind = defineNode({
   onMessage,
   onOutcome,
   summary,
-  narration: { whileGone: withoutBroker, spare: 'other brokers have replicas' },
+  narration: { replication, whileGone: withoutBroker, spare: 'other brokers have replicas' },
   inspect,
   pictures: [picture],
   noteMeaning: ({ type }) => (type === 'produce' ? 'news' : 'beat'),

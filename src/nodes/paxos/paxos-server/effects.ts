@@ -4,6 +4,7 @@ import { handle, type Effect, type News, type PaxosEvent } from '../../../patter
 import { answerCommand } from '../../serving/commands';
 import { compareEntry } from '../../serving/conflicts';
 import { holdBack } from '../../serving/disk';
+import { recordGrowth } from '../../serving/replica-lag';
 import type { PaxosMessages } from '../messages';
 import type { PaxosContext, PaxosNodeState } from './state';
 import { sayAboutBallot, sayAboutSlot } from './steps';
@@ -33,6 +34,7 @@ export function happen(ctx: PaxosContext, state: PaxosNodeState, event: PaxosEve
     ctx.step(sayAboutSlot, happened);
   }
   const { log } = state.durable;
+  if (log.length > learnt) recordGrowth(state.growth, ctx.nowUs, learnt);
   for (let i = learnt; i < log.length; i++) compareEntry(ctx, i, log.items[i].name);
   if (state.proposals.size !== open) ctx.gauge('openSlots', state.proposals.size);
   if (state.news.length === 0 && event.type !== 'start') return;

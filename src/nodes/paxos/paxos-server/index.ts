@@ -45,6 +45,7 @@ function createState(ctx: PaxosContext, durable: Durable): PaxosNodeState {
     timers: { patience: { timer: NO_EVENT, spanUs: 0 }, heartbeat: { timer: NO_EVENT, spanUs: 0 } },
     disk: createDisk<never>(),
     sinceUs: ctx.nowUs,
+    growth: [],
     lastChange: null,
     news: [],
     takenOver: null,

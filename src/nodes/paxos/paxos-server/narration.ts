@@ -1,15 +1,17 @@
 /** What the narration says of a Paxos cluster. */
 import {
   stateOf,
+  US_PER_MS,
   type DowntimeContext,
   type NodeActionContext,
   type KindNarration,
 } from '../../../kernel/index';
 import { quorumOf } from '../../../patterns/paxos/index';
 import { counted } from '../../serving/phrases';
+import { lagBy, overdueEntries } from '../../serving/replica-lag';
 import { PAXOS_SERVER } from '../kinds';
 import { valueText } from '../words';
-import type { PaxosNodeState } from './state';
+import type { PaxosContext, PaxosNodeState } from './state';
 
 function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   const others = nodes.flatMap((node) => {
@@ -53,10 +55,25 @@ function afterAction({
   };
 }
 
-export const narration: KindNarration<PaxosNodeState> = {
+export const narration: KindNarration<PaxosNodeState, PaxosContext['params']> = {
   leads: { mode: 'leader', says: 'is the leader' },
   spare: 'the other servers still make a quorum',
   whileGone,
+  replication: {
+    groupParam: 'group',
+    lagOf: ({ id, state, params }, { replicas, nowUs, delayUs }) => {
+      if (!state.durable.members.includes(id)) return null;
+      // The next heartbeat tells what is chosen, and may wait for two disk writes.
+      const dueUs = nowUs - delayUs - (params.heartbeatMs + 2 * params.diskMs) * US_PER_MS;
+      const missing = overdueEntries(
+        state.durable.log.length,
+        replicas,
+        (one) => one.durable.log.length,
+        dueUs,
+      );
+      return lagBy(missing, 'log entry', 'log entries');
+    },
+  },
   afterAction,
   explains: ({ state }) => (state?.role === 'candidate' ? asks('{me}', state) : null),
 };

@@ -3,6 +3,7 @@ import type { Context, Dial, StateChange } from '../../../kernel/index';
 import type { Effect, News, PaxosServer, TimerName, Vote } from '../../../patterns/paxos/index';
 import type { OpenCommands } from '../../serving/commands';
 import type { Disk } from '../../serving/disk';
+import type { LogGrowth } from '../../serving/replica-lag';
 import type { PaxosMessages } from '../messages';
 import type { params } from './params';
 
@@ -13,6 +14,7 @@ export type PaxosNodeState = PaxosServer &
     timers: Record<TimerName, Dial>;
     disk: Disk<Effect>;
     sinceUs: number;
+    growth: LogGrowth;
     lastChange: StateChange | null;
     /** What it did in its last event, for invariants. */
     news: News[];

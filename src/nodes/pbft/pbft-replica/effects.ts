@@ -1,6 +1,7 @@
 /** Carries out the effects of the pattern. */
 import type { Timer } from '../../../kernel/index';
 import { handle, type Effect, type News, type PbftEvent, type Reply } from '../../../patterns/pbft/index';
+import { recordGrowth } from '../../serving/replica-lag';
 import type { ReplicaContext, ReplicaState } from './state';
 import { tellSteps } from './steps';
 
@@ -20,6 +21,7 @@ export function happen(ctx: ReplicaContext, state: ReplicaState, event: PbftEven
   for (const effect of handle(state, event, facts)) carryOut(ctx, state, effect, fired);
   if (facts) tellSteps(ctx, { replica: state, facts, event });
   if (state.durable.store.seq !== executed) ctx.gauge('executed', state.durable.store.seq);
+  if (state.durable.store.seq > executed) recordGrowth(state.growth, ctx.nowUs, executed);
   if (state.news.length > 0 || event.type === 'start') ctx.stateChanged();
 }
 

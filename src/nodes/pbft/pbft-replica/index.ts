@@ -25,6 +25,7 @@ function createState(ctx: ReplicaContext, durable: Durable): ReplicaState {
   return Object.assign(createReplica(ctx.id, settingsOf(ctx.params), durable), {
     calls: new Map(),
     timers: { view: idle(), status: idle(), slow: idle() },
+    growth: [],
     roleStep: { sinceUs: ctx.nowUs, last: null },
     phaseStep: { seq: durable.store.seq + 1, sinceUs: ctx.nowUs, last: null },
     olderPhaseStep: null,

@@ -7,8 +7,8 @@ import {
 } from '../../../kernel/index';
 import { primaryOf, quorumOf, type Behaviour } from '../../../patterns/pbft/index';
 import { counted, linked } from '../../serving/phrases';
+import { lagBy, overdueEntries } from '../../serving/replica-lag';
 import { PBFT_REPLICA } from '../kinds';
-import { isBehind } from './summary';
 import type { ReplicaState } from './state';
 
 function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
@@ -32,10 +32,9 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
 }
 
 function untilBack({ gone }: DowntimeContext): string | null {
-  const state = stateOf(gone, PBFT_REPLICA);
-  if (state?.role === 'changing')
-    return `{${gone.id}} has requested a view change, and signs nothing until the new view`;
-  return state && isBehind(state) ? `{${gone.id}} is behind, and has to catch up` : null;
+  return stateOf(gone, PBFT_REPLICA)?.role === 'changing'
+    ? `{${gone.id}} has requested a view change, and signs nothing until the new view`
+    : null;
 }
 
 function afterAction({ count }: NodeActionContext): ReturnType<NonNullable<KindNarration['afterAction']>> {
@@ -68,6 +67,19 @@ export const narration: KindNarration<ReplicaState> = {
   ],
   whileGone,
   untilBack,
+  replication: {
+    groupParam: 'group',
+    lagOf: ({ id, state }, { replicas, nowUs, delayUs }) => {
+      if (!state.durable.members.includes(id) || state.settings.behaviour !== 'honest') return null;
+      const missing = overdueEntries(
+        state.durable.store.seq,
+        replicas,
+        (one) => one.durable.store.seq,
+        nowUs - delayUs,
+      );
+      return lagBy(missing, 'committed request');
+    },
+  },
   afterAction,
   explains: ({ state }) =>
     state?.role === 'primary' ? (AS_PRIMARY[state.settings.behaviour] ?? null) : null,

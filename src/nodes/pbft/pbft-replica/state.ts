@@ -1,6 +1,7 @@
 /** The state of a replica node: the replica of the pattern, and the data of its host. */
 import type { Asked, Context, Dial, StateChange } from '../../../kernel/index';
 import type { News, Replica, TimerName } from '../../../patterns/pbft/index';
+import type { LogGrowth } from '../../serving/replica-lag';
 import type { PbftMessages } from '../messages';
 import type { params } from './params';
 
@@ -13,6 +14,7 @@ export type ReplicaState = Replica & {
   /** The last call of each session that has no answer yet. */
   calls: Map<string, Asked<PbftMessages>>;
   timers: Record<TimerName, Dial>;
+  growth: LogGrowth;
   roleStep: Stepped;
   /** The phase of the newest number. */
   phaseStep: Stepped & { seq: number };

@@ -55,7 +55,7 @@ export const cluster: ClusterLabels = {
 };
 
 /** It cannot execute its next number, although later ones are committed or its own request has lost. */
-export function isBehind(state: Readonly<ReplicaState>): boolean {
+function isBehind(state: Readonly<ReplicaState>): boolean {
   const { slots, store } = state.durable;
   const next = slots.get(store.seq + 1);
   if (next && isOutvoted(state, next)) return true;

@@ -32,6 +32,7 @@ import {
   noteAsked,
   relay,
   replicate,
+  standbyReplication,
   STANDBY_MESSAGES,
   standbyHeadline,
   standbyNote,
@@ -300,6 +301,7 @@ export const kind = defineNode({
     ),
   }),
   narration: {
+    replication: standbyReplication,
     impact: [
       {
         metric: 'lost',

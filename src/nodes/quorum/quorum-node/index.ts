@@ -19,6 +19,7 @@ import { beat, onBeat, turnedAway, watchSplits } from './splitting';
 import { endOfWrite, onGet, onHandOff, onPut, showCounts } from './replica';
 import { createNode, emptyDisk, type QuorumContext, type QuorumNodeState } from './state';
 import { beginWrite, noteOwnCopy, onPutEnd } from './writing';
+import { replication } from './lag';
 
 export type { ClientAnswer, ClientBody } from '../messages';
 export type { QuorumNodeState } from './state';
@@ -205,6 +206,7 @@ export const kind = defineNode({
   summary,
   inspect,
   narration: {
+    replication,
     spare: 'enough replicas are left',
     explains,
     impact: [

@@ -19,6 +19,7 @@ import { answerCommand, keepCommand } from '../../serving/commands';
 import { compareEntry } from '../../serving/conflicts';
 import { holdBack, onWritten } from '../../serving/disk';
 import { noteReign } from '../../serving/elections';
+import { recordGrowth } from '../../serving/replica-lag';
 import type { RaftMessages } from '../messages';
 import type { Command, RaftContext, RaftNodeState } from './state';
 import { sayFacts } from './steps';
@@ -53,6 +54,7 @@ export function happen(
   }
   if (conflict && termAt(durable, conflict.index) === conflict.term)
     ctx.count('overwritten', last - conflict.index + 1);
+  if (lastIndex(durable) > last) recordGrowth(state.growth, ctx.nowUs, last);
   if (durable.currentTerm !== term) ctx.gauge('term', durable.currentTerm);
   if (durable.log.length !== length) ctx.gauge('logEntries', durable.log.length);
 }

@@ -20,6 +20,7 @@ import { raftServerParams, raftSettings } from './params';
 import { scaling } from './scaling';
 import type { RaftContext, RaftNodeState } from './state';
 import { election } from './votes';
+import { replication } from './lag';
 
 export type { RaftNodeState } from './state';
 
@@ -39,6 +40,7 @@ function createState(ctx: RaftContext, kept: Durable, isRestart: boolean): RaftN
   state.disk = createDisk();
   state.asked = new Map();
   state.askedCount = 0;
+  state.growth = [];
   state.lastChange = null;
   return state;
 }
@@ -133,6 +135,7 @@ export const kind = defineNode({
   pictures: [log, member, election, clash],
   steps,
   narration: {
+    replication,
     spare: 'a majority of the servers is enough',
     leads: { mode: 'leader', says: 'is the leader' },
     events: [

@@ -3,6 +3,7 @@ import type { Asked as Question, Context, EventHandle, StateChange } from '../..
 import type { Effect, RaftServer } from '../../../patterns/raft/index';
 import type { OpenCommands } from '../../serving/commands';
 import type { Disk } from '../../serving/disk';
+import type { LogGrowth } from '../../serving/replica-lag';
 import type { RaftMessages } from '../messages';
 import type { raftServerParams } from './params';
 
@@ -16,5 +17,6 @@ export type RaftNodeState = RaftServer &
     election: EventHandle;
     heartbeat: EventHandle;
     disk: Disk<Effect>;
+    growth: LogGrowth;
     lastChange: StateChange | null;
   };

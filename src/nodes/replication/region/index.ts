@@ -47,6 +47,7 @@ function createRegion(ctx: RegionContext, durable: RegionState['durable'], isRes
       : createState(ctx, durable, 'primary')),
     durable,
     peers: new Map(),
+    growth: [],
     held: [],
     front: createStation(),
     servers: 0,

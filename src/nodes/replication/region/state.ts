@@ -2,6 +2,7 @@ import type { Context, EventHandle } from '../../../kernel/index';
 import type { Copy } from '../../../patterns/consistency/index';
 import type { Backup } from '../../../patterns/regions/index';
 import type { Station } from '../../serving/station';
+import type { LogGrowth } from '../../serving/replica-lag';
 import type { ClientRequest, ReplicationMessages } from '../messages';
 import type { ReplicaDisk, ReplicaState } from '../replica/state';
 import type { regionParams } from './params';
@@ -26,6 +27,7 @@ type Held = { stamp: number; safeUs: number; message: ClientRequest; sinceUs: nu
 export type RegionState = Omit<ReplicaState, 'durable'> & {
   durable: ReplicaDisk & RegionDisk;
   peers: Map<string, Peer>;
+  growth: LogGrowth;
   held: Held[];
   /** The servers in front of the database, and how many of them run. */
   front: Station<ClientRequest>;

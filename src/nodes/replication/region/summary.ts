@@ -1,15 +1,17 @@
 /** The card of a region, its metrics, and its words for the narration. */
-import { counter, gauge, NO_EVENT, stateOf } from '../../../kernel/index';
+import { counter, gauge, NO_EVENT, stateOf, US_PER_MS } from '../../../kernel/index';
 import type { DowntimeContext, NodeSummary, KindNarration } from '../../../kernel/index';
 import type { Role } from '../../../patterns/replication/index';
 import { counted } from '../../serving/phrases';
 import { waitingCount } from '../../serving/station';
+import { lagBehindSites } from '../../serving/replica-lag';
 import { NAME_SERVICE, REGION } from '../kinds';
 import { failedChecks, isHealthy, isOffered, percentAt } from '../name-service/record';
 import { usersAt } from '../region-users/addresses';
 import { replicaMetrics } from '../replica/summary';
 import { hasPrimary } from './params';
 import type { RegionContext, RegionState } from './state';
+import { lagBehindPrimary } from '../replica/lag';
 
 export const regionMetrics = {
   ...replicaMetrics,
@@ -119,4 +121,12 @@ export const narration: KindNarration<RegionState, RegionContext['params']> = {
     return count('overloaded') > 0 ? '{me} rejected requests while all its servers were busy' : null;
   },
   whileGone,
+  replication: {
+    groupParam: 'group',
+    lagOf: (me, group) => {
+      if (hasPrimary(me.params)) return lagBehindPrimary(me, group);
+      const shipUs = Math.max(...group.replicas.map(({ params }) => params.shipEveryMs)) * US_PER_MS;
+      return lagBehindSites(me.state, group.replicas, group.nowUs - group.delayUs - shipUs);
+    },
+  },
 };

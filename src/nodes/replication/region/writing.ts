@@ -3,6 +3,7 @@ import { US_PER_MS, type Asked, type Message, type Timer, type ReceivedNote } fr
 import { beyond, type Write } from '../../../patterns/consistency/index';
 import { merge, safeAtUs, stamped } from '../../../patterns/regions/index';
 import { applyNext, write as append } from '../../../patterns/replication/index';
+import { recordGrowth, writesFrom } from '../../serving/replica-lag';
 import type { ReplicationMessages, StampedAnswer } from '../messages';
 import { shipEveryUs } from '../replica/shipping';
 import { othersOf, say } from '../replica/state';
@@ -38,6 +39,7 @@ function apply(ctx: RegionContext, state: RegionState, write: Write): void {
 }
 
 export function writeHere(ctx: RegionContext, state: RegionState, key: number, value: number): Write {
+  recordGrowth(state.growth, ctx.nowUs, writesFrom(state, ctx.id));
   const write = stamped(state.durable.copy, ctx.id, ctx.clockUs(), key, value);
   apply(ctx, state, write);
   return write;

@@ -26,6 +26,7 @@ import { noteRenewal, WITNESS } from './leading';
 import { describeBlockedWrites } from './narration';
 import { replicaParams } from './params';
 import { settle } from './serving';
+import { lagBehindPrimary } from './lag';
 
 export type {
   Grant,
@@ -76,6 +77,7 @@ export const kind = defineNode({
         many: 'replicated writes are not applied yet',
       },
     ],
+    replication: { groupParam: 'group', lagOf: lagBehindPrimary },
     whileGone: describeBlockedWrites,
     atRisk: ({ state, it, isGone, alsoGone }) => {
       const followers = state?.role === 'primary' && isGone ? [...state.followers] : [];

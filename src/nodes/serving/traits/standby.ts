@@ -11,9 +11,11 @@ import type {
   NoteMeaning,
   ParamsOf,
   Plain,
+  Replication,
   Trait,
 } from '../../../kernel/index';
 import { policy as timeoutPolicy } from '../policies/timeout/index';
+import { lagBy, recordGrowth, wasLongerAt, type LogGrowth } from '../replica-lag';
 import { forward } from '../routing';
 import { standbyParams } from '../standby-params';
 import { within } from './timeout';
@@ -38,6 +40,7 @@ export type Standby = Position & {
   yields: number;
   sinceUs: number;
   beatAtUs: number;
+  growth: LogGrowth;
 };
 
 /** Null without the setting. */
@@ -74,6 +77,7 @@ export function createStandby(ctx: Own): Standby | null {
     yields: 0,
     sinceUs: ctx.nowUs,
     beatAtUs: ctx.nowUs,
+    growth: [],
   };
 }
 
@@ -102,6 +106,7 @@ export function tellCopies(ctx: Own, type: string, body: Plain): void {
 /** Sends a change to the standbys. Without one, they fetch all data after the next heartbeat. */
 export function replicate(ctx: Own, { standby }: Copying, data?: Plain): void {
   if (!standby?.isPrimary) return;
+  recordGrowth(standby.growth, ctx.nowUs, standby.changes);
   const changes = ++standby.changes;
   if (data !== undefined) tellCopies(ctx, 'change', { $shared: true, term: standby.term, changes, data });
 }
@@ -237,6 +242,22 @@ export function withStandby<C extends Own, S extends Copying, Change, All extend
     messages: messagesOf(data),
   };
 }
+
+/** For `narration.replication` of the kind. */
+export const standbyReplication: Replication<Copying, unknown> = {
+  groupParam: 'copies',
+  lagOf: ({ state: { standby } }, { replicas, nowUs, delayUs }) => {
+    if (!standby) return null;
+    const primaries = replicas.flatMap(({ state }) => (state.standby?.isPrimary ? state.standby : []));
+    const primary = primaries.sort((a, b) => b.term - a.term).at(0);
+    if (!primary) return null;
+    const missing = primary.changes - standby.changes;
+    // The changes of different terms cannot be compared: the standby needs a full resync.
+    if (primary.term !== standby.term)
+      return { count: Math.max(1, missing), lacks: 'the primary’s current data' };
+    return wasLongerAt(primary.growth, standby.changes, nowUs - delayUs) ? lagBy(missing, 'update') : null;
+  },
+};
 
 /** For `steps.messages` of the kind. */
 export const STANDBY_MESSAGES = {

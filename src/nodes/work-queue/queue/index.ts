@@ -26,6 +26,7 @@ import {
   noteAsked,
   relay,
   replicate,
+  standbyReplication,
   STANDBY_MESSAGES,
   standbyNote,
   standsBy,
@@ -350,6 +351,7 @@ export const kind = defineNode({
   summary,
   inspect: (state: QueueState, { order }, clockUs) => inspectQueue(state, order === 'groups', clockUs),
   narration: {
+    replication: standbyReplication,
     explains: ({ state, params, isGone, count }) =>
       state && isGone && params.delivery === 'atMostOnce' && count('losses') > 0
         ? 'without acks, a job that its consumer did not finish is not delivered again'

@@ -13,6 +13,7 @@ import {
 import { compareEntry } from '../../serving/conflicts';
 import { counted } from '../../serving/phrases';
 import { noteReign } from '../../serving/elections';
+import { recordGrowth } from '../../serving/replica-lag';
 import type { ZabContext, ZabNodeState } from './state';
 import { tellSteps } from './steps';
 import { votersOf } from './votes';
@@ -45,6 +46,7 @@ function handleWithWrites(ctx: ZabContext, state: ZabNodeState, event: ZabEvent,
     const change = changeAt(state.memory, index);
     if (change) compareEntry(ctx, index, change.zxid, epochOf(change.zxid));
   }
+  if (lengthOf(state.memory) > stored) recordGrowth(state.growth, ctx.nowUs, stored);
   let writesAtOnce = false;
   for (const effect of effects) {
     if (effect.type !== 'write') carryOut(ctx, state, effect, fired);

@@ -23,6 +23,7 @@ function createState(ctx: ZabContext, durable: Durable): ZabNodeState {
     asked: new Map(),
     askedCount: 0,
     sinceUs: ctx.nowUs,
+    growth: [],
     lastChange: null,
   });
 }

@@ -4,11 +4,14 @@ import {
   isKilled,
   stateOf,
   US_PER_S,
+  US_PER_MS,
   type DowntimeContext,
   type KindNarration,
 } from '../../../kernel/index';
 import { isMajority } from '../../../patterns/zab/index';
+import { lagBy, overdueEntries } from '../../serving/replica-lag';
 import { ZAB_SERVER } from '../kinds';
+import type { ZabContext, ZabNodeState } from './state';
 
 /** The phase in which the others are, until one of them leads. */
 function whileGone({ gone, nodes }: DowntimeContext): string | null {
@@ -29,7 +32,7 @@ function whileGone({ gone, nodes }: DowntimeContext): string | null {
   return `no write is committed without the leader. Its followers notice only after ${seconds} s of silence`;
 }
 
-export const narration: KindNarration = {
+export const narration: KindNarration<ZabNodeState, ZabContext['params']> = {
   spare: 'a majority of the servers is enough',
   leads: { mode: 'leader', says: 'is the leader' },
   impact: [
@@ -40,6 +43,18 @@ export const narration: KindNarration = {
     },
   ],
   whileGone,
+  replication: {
+    groupParam: 'group',
+    lagOf: ({ id, state, params }, { replicas, nowUs, delayUs }) => {
+      if (!state.durable.members.includes(id)) return null;
+      // A commit waits for the disk write under way, and the one with the transaction.
+      const dueUs = nowUs - delayUs - 2 * params.diskMs * US_PER_MS;
+      return lagBy(
+        overdueEntries(state.delivered, replicas, (one) => one.delivered, dueUs),
+        'transaction',
+      );
+    },
+  },
   events: [
     {
       metric: 'truncated',

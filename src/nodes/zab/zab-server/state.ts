@@ -2,6 +2,7 @@
 import type { Context, EventHandle, StateChange } from '../../../kernel/index';
 import type { TimerName, ZabServer } from '../../../patterns/zab/index';
 import type { OpenCommands } from '../../serving/commands';
+import type { LogGrowth } from '../../serving/replica-lag';
 import type { ZabMessages } from '../messages';
 import type { zabServerParams } from './params';
 
@@ -15,5 +16,6 @@ export type ZabNodeState = ZabServer &
     timerUs: number;
     settling: EventHandle;
     sinceUs: number;
+    growth: LogGrowth;
     lastChange: StateChange | null;
   };
