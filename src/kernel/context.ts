@@ -128,8 +128,8 @@ export class NodeContext implements Context {
     return countLogicalStart(this.sim, this.node);
   }
 
-  endRequest(status: Status, startedAtUs: number, isAside?: boolean): void {
-    countLogicalEnd(this.sim, this.node, status, startedAtUs, isAside);
+  endRequest(status: Status, startedAtUs: number, isAside?: boolean, isWrite?: boolean): void {
+    countLogicalEnd(this.sim, this.node, status, startedAtUs, isAside, isWrite);
   }
 
   setTimer(name: string, delayUs: number, data: Plain = null): EventHandle {

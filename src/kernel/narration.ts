@@ -17,6 +17,8 @@ export interface Impact {
   plus?: string;
   /** The gauge is about the whole system: it is summed over the nodes of the kind, and told even if they are not drawn. */
   isShared?: true;
+  /** The gauge counts accepted work that waits for a consumer. There is no recovery unless it is being consumed. */
+  isBacklog?: true;
 }
 
 /**

@@ -115,7 +115,7 @@ describe('requests by the time they were asked', () => {
       answered: true,
     }));
     const rooms = [hour, 3 * hour].map((us) => countAll(steady, us).cohorts[0]?.length ?? 0);
-    expect(Math.max(...rooms)).toBeLessThanOrEqual(3 * (300 + 50 + 400 + 64));
+    expect(Math.max(...rooms)).toBeLessThanOrEqual(5 * (300 + 50 + 400 + 64));
     const metrics = countAll(steady, hour);
     const copy = copyMetrics(metrics);
     failAllInFlight(metrics, 0);

@@ -8,15 +8,17 @@ import type { FastWindow, Metrics } from './metrics';
 import type { Sparse } from './sparse';
 
 /**
- * Three counts for each window of `Metrics.fast`, and for the open window after them: started, succeeded and failed.
- * The array reaches at least to the last window in which a request started.
+ * Five counts for each window of `Metrics.fast`, and for the open window after them: started, succeeded and failed, and
+ * the writes among the last two. The array reaches at least to the last window in which a request started.
  */
 export type CohortCounts = Uint32Array;
 
-const STRIDE = 3;
+const STRIDE = 5;
 const STARTED = 0;
 const SUCCEEDED = 1;
 const FAILED = 2;
+/** The distance from a count to that of its writes. */
+const OF_WRITES = 2;
 /** The array grows by this many windows at a time. */
 const WINDOWS_ADDED = 64;
 
@@ -48,12 +50,20 @@ function growCounts(counts: CohortCounts | null, windows: number): CohortCounts 
 }
 
 /** Counts the end of a request in the window in which it started. */
-export function countCohortEnd(m: Metrics, node: number, startedAtUs: number, succeeded: boolean): void {
+export function countCohortEnd(
+  m: Metrics,
+  node: number,
+  startedAtUs: number,
+  succeeded: boolean,
+  isWrite = false,
+): void {
   const counts = m.cohorts[node];
   if (counts === null) return;
   // Most requests end in the window in which they started, which needs no search.
   const window = startedAtUs >= m.fromUs ? m.fast.length : firstWindowAfter(m.fast, startedAtUs);
-  counts[window * STRIDE + (succeeded ? SUCCEEDED : FAILED)]++;
+  const at = window * STRIDE + (succeeded ? SUCCEEDED : FAILED);
+  counts[at]++;
+  if (isWrite) counts[at + OF_WRITES]++;
 }
 
 /** Counts all of a node's requests in flight as failed, when the node stops. */
@@ -97,6 +107,25 @@ export function cohortsBetween(m: Metrics, fromUs: number, toUs: number, node?: 
     }
   }
   return sums;
+}
+
+/** For each window that ends in a period, or is open: the writes of some nodes that have ended, or their other requests. */
+export function endedCohorts(
+  m: Metrics,
+  [fromUs, toUs]: readonly [number, number],
+  nodes: readonly number[],
+  isWrite: boolean,
+): { ended: number[]; failed: number[] } {
+  const first = firstWindowAfter(m.fast, fromUs);
+  const length = (toUs === Infinity ? m.fast.length + 1 : firstWindowAfter(m.fast, toUs)) - first;
+  const sumAt = (at: number): number => nodes.reduce((sum, node) => sum + (m.cohorts[node]?.[at] ?? 0), 0);
+  const [succeeded, failed] = [SUCCEEDED, FAILED].map((outcome) =>
+    Array.from({ length }, (_, i) => {
+      const at = (first + i) * STRIDE + outcome;
+      return isWrite ? sumAt(at + OF_WRITES) : sumAt(at) - sumAt(at + OF_WRITES);
+    }),
+  );
+  return { ended: succeeded.map((count, i) => count + failed[i]), failed };
 }
 
 /**

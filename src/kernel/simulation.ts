@@ -50,7 +50,9 @@ export class Simulation {
   /** Called with a sentence when an input could not be carried out. */
   onRefusal: ((input: Input, sentence: string) => void) | null = null;
   /** Called when a logical request begins at a node, without a status, and when it ends. */
-  onRequest: ((node: number, sinceUs: number, status: Status | null, aside?: boolean) => void) | null = null;
+  onRequest:
+    | ((node: number, sinceUs: number, status: Status | null, aside?: boolean, isWrite?: boolean) => void)
+    | null = null;
   /** Called when a message is put on its link, also one that is then lost. */
   onSend: ((message: Message) => void) | null = null;
   /**

@@ -2,7 +2,14 @@
 import { DEFAULT_RECOVERY_SEC, type Slo } from '../scenario/slo';
 import type { Failure, Report, Scale } from './findings';
 import { describeBaselineDoubt, UNSURE_NOTE } from './incidents/slo';
-import { asSentence, dataClauses, incidentCells, INCIDENT_HEADINGS, keepsGrowing } from './incidents/words';
+import {
+  asSentence,
+  dataClauses,
+  evidenceClause,
+  incidentCells,
+  INCIDENT_HEADINGS,
+  keepsGrowing,
+} from './incidents/words';
 import { baselineWarning, failureNote, formatPercentRange } from './report-words';
 import { describeUnbroken } from './unbroken';
 
@@ -25,7 +32,23 @@ export function describeRowDetails(failure: Failure, summary: Report['slo']): st
   );
   const dataMiss = slo && incident.outcome !== 'lasts' && keepsGrowing(incident) && 'That misses the SLO.';
   const doubt = slo && summary && describeBaselineDoubt(slo, summary);
-  return [incident.cause, ...data, dataMiss, note, isMissUnexplained ? slo.reason : '', doubt]
+  const evidence = evidenceClause(incident);
+  const isWithinBudget =
+    slo?.passes === false && 100 * slo.success >= (summary?.target.successPercent ?? Infinity);
+  const lastingMiss =
+    isWithinBudget &&
+    incident.outcome === 'lasts' &&
+    'The error budget holds, but a row passes only with a recovery.';
+  return [
+    evidence && asSentence(evidence),
+    lastingMiss,
+    incident.cause,
+    ...data,
+    dataMiss,
+    note,
+    isMissUnexplained ? slo.reason : '',
+    doubt,
+  ]
     .filter(Boolean)
     .join(' ');
 }

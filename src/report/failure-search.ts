@@ -106,7 +106,9 @@ export class FailureSearch {
         failure?.isFullSize === false &&
         (worst.includes(failure) ||
           (failure === largest && failure.harmed[1] > failures[0].harmed[1] + IMPACT_THRESHOLD) ||
-          failure.slo?.isNearEdge === true ||
+          (failure.incident.missingEvidence === null
+            ? failure.slo?.isNearEdge === true
+            : this.size.hasEnoughRequests) ||
           (runs[0].tried.canLoseWrites && failure.incident.lostWrites[1] === 0) ||
           failure.sizeEffect?.mechanism === 'late-detection' ||
           (part.isRarelyUsed === true && fault.action === 'crash')),

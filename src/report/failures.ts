@@ -8,7 +8,7 @@ import {
   type RunTrial,
 } from './comparing';
 import type { Failure, Slowness } from './findings';
-import { sumOf } from './incidents/episodes';
+import { sumOf } from '../run/recovery/requests';
 import { dataImpactOf, severityOf, sharesBySecond, summarizeIncident } from './incidents/incident';
 import { judgeFailure } from './incidents/slo';
 import type { Fault, Part } from './runs/jobs';

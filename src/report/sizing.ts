@@ -1,5 +1,6 @@
 /** Fits a report into its budget. It counts events and reads no clock, so every machine makes the same runs. */
 import { US_PER_S } from '../kernel/time';
+import { DURING_FAULT } from '../run/recovery/requests';
 import { faultsToInject } from './failures';
 import type { Part, Survey } from './runs/jobs';
 
@@ -14,6 +15,8 @@ export const BUDGET_EVENTS = 1_500_000;
 /** The multiples of that unit for the further seeds of all faults, and for all slowdown thresholds. */
 export const BUDGET_SHARES = { seeds: 2.5, slowness: 1 };
 const SEEDS = 3;
+/** With fewer requests of a class in a run, the runs get longer: for so many, within this time and multiple of the budget. */
+const RARE = { below: 30, wanted: 60, mostSec: 300, budgets: 5 };
 /** A load test is as long as a run can be when the budget allows this many for each component. */
 const RUNS_PER_COMPONENT = 11;
 /** A run with a fault may take this multiple of the baseline's events, as in a retry storm. */
@@ -33,6 +36,8 @@ export interface ReportSize {
   seeds: number;
   fromUs: number;
   toUs: number;
+  /** A run at full size has enough of the rarest requests to tell whether they are affected. */
+  hasEnoughRequests: boolean;
   /** The limit on the events of one run with a fault. */
   mostEvents: number;
   /** The length of a load test, and the limit on its events. */
@@ -50,11 +55,24 @@ export interface SizingInputs {
   scale: number;
 }
 
+/** The usual time for a fault, or a multiple of it if that gives enough requests of a rare class. */
+function faultSecFor(
+  { parts, eventsPerSec, rarestPerSec }: Survey,
+  { faultSec, budget, scale }: SizingInputs,
+): number {
+  if (rarestPerSec * faultSec >= RARE.below) return faultSec;
+  const affordableSec =
+    (RARE.budgets * budget) / (eventsPerSec * scale * parts.flatMap(faultsToInject).length);
+  const sec =
+    FAULT_SEC * Math.floor(Math.min(RARE.wanted / rarestPerSec, RARE.mostSec, affordableSec) / FAULT_SEC);
+  return rarestPerSec * sec >= DURING_FAULT.unaffected ? Math.max(faultSec, sec) : faultSec;
+}
+
 /** A heavy system that cannot be scaled down gets fewer seeds, a shorter warm-up and shorter load tests. */
-export function sizeReport(
-  { parts, eventsPerSec }: Survey,
-  { warmUpSec, faultSec, limitUs, budget, scale }: SizingInputs,
-): ReportSize {
+export function sizeReport(survey: Survey, inputs: SizingInputs): ReportSize {
+  const { parts, eventsPerSec, rarestPerSec } = survey;
+  const { warmUpSec, limitUs, budget, scale } = inputs;
+  const faultSec = faultSecFor(survey, inputs);
   const limitSec = limitUs / US_PER_S;
   const affordableSec = budget / eventsPerSec;
   const fit = (sec: number, least: number, most: number): number =>
@@ -73,6 +91,7 @@ export function sizeReport(
     seeds: fit(1.5 + (BUDGET_SHARES.seeds * affordableSec) / secPerSeed, 1, SEEDS),
     fromUs: fromSec * US_PER_S,
     toUs: (fromSec + faultSec) * US_PER_S,
+    hasEnoughRequests: rarestPerSec * faultSec >= DURING_FAULT.unaffected,
     mostEvents: eventsFor(faultSec, MAX_FAULT_EVENTS),
     loadTest: { holdUs: loadSec * US_PER_S, mostEvents: eventsFor(loadSec, 3) },
     cuts: fromSec < warmUpSec ? [`The system warmed up for ${fromSec} s instead of ${warmUpSec} s.`] : [],

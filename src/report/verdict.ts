@@ -109,6 +109,8 @@ function headline(findings: ReportFindings, worst: Failure): Pick<Report, 'says'
       : when.replace(/^the (leader|primary) of \S+/, 'its $1');
     return { says: `The weakest component is ${name}: when ${what}, ${consequence}.`, weakest };
   };
+  if (incident.missingEvidence !== null && !hasImpact && dataClauses(incident).length === 0)
+    return { says: `There is no all-clear: when ${title}, ${incident.missingEvidence}.`, weakest: null };
   const ending = incident.outcome === 'recovers' ? `, for ${formatDuration(incident)}` : '';
   if (spreads)
     return nameWeakest(

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findIncidentSpan, type Series } from './episodes';
+import { type Series } from '../../run/recovery/requests';
+import { findIncidentSpan } from './episodes';
 
 const NOISE = 0.002;
 const TOLERATED = NOISE + 0.005;

@@ -1,11 +1,5 @@
 /** Finds out when an incident ends, from the counts of a run over time. */
-import { ln } from '../../kernel/maths';
-
-/** The requests that were sent in each interval, and those of them that failed or were slow. */
-export interface Series {
-  sent: readonly number[];
-  harmed: readonly number[];
-}
+import { evidenceOf, shareOf, sumOf, type Series } from '../../run/recovery/requests';
 
 /** A stretch of intervals with too many failed or slow requests. */
 interface Episode {
@@ -23,20 +17,6 @@ const MIN_QUIET = { intervals: 30, pauses: 2 };
 /** It must also be so long that this many requests would have suffered, had the incident gone on. */
 const MIN_SPARED_REQUESTS = 6;
 
-export const sumOf = (values: readonly number[], from = 0, to = values.length): number =>
-  values.slice(from, to).reduce((a, b) => a + b, 0);
-
-export const shareOf = ({ sent, harmed }: Series, from = 0, to = sent.length): number =>
-  sumOf(harmed, from, to) / Math.max(1, sumOf(sent, from, to));
-
-function evidenceOf(sent: number, harmed: number, tolerated: number): number {
-  if (harmed < MIN_EPISODE_REQUESTS || harmed <= tolerated * sent) return 0;
-  const good = sent - harmed;
-  return (
-    harmed * ln(harmed / (tolerated * sent)) + (good > 0 ? good * ln(good / ((1 - tolerated) * sent)) : 0)
-  );
-}
-
 /** The stretch between two intervals that differs most clearly from the tolerated share. */
 function clearestEpisode({ sent, harmed }: Series, tolerated: number, first: number, end: number): Episode {
   const isBad = (i: number): boolean => i >= first && i < end && harmed[i] > tolerated * sent[i];
@@ -46,7 +26,8 @@ function clearestEpisode({ sent, harmed }: Series, tolerated: number, first: num
     for (let i = from, all = 0, bad = 0; i < end; i++) {
       all += sent[i];
       bad += harmed[i];
-      const evidence = isBad(i) && !isBad(i + 1) ? evidenceOf(all, bad, tolerated) : 0;
+      const isEnd = isBad(i) && !isBad(i + 1) && bad >= MIN_EPISODE_REQUESTS;
+      const evidence = isEnd ? evidenceOf(all, bad, tolerated) : 0;
       if (evidence > best.evidence) best = { from, to: i + 1, evidence };
     }
   }

@@ -144,7 +144,7 @@ describe('an incident', () => {
       slo: { successPercent: 50, latencyMs: 800 },
     };
     const { incident, slo } = crash(lenient, 'jobs');
-    expect([incident.outcome, slo?.passes]).toEqual(['lasts', true]);
+    expect([incident.outcome, slo?.passes]).toEqual(['lasts', false]);
   });
 
   it('rounds the lost writes of a scaled-down copy', () => {

@@ -1,35 +1,46 @@
 /** Tells a failure as an incident: how long it lasts, what it costs, and what remains. */
 import { US_PER_S } from '../../kernel/time';
+import { growthOf } from '../../run/recovery/backlogs';
 import { rangeOf, IMPACT_THRESHOLD, type TrialComparison } from '../comparing';
-import type { Failure } from '../findings';
+import type { Failure, Range } from '../findings';
 import type { Timeline } from '../runs/jobs';
-import { findIncidentSpan, shareOf, sumOf, type Series } from './episodes';
+import { shareOf, sumOf, type Series } from '../../run/recovery/requests';
+import { findIncidentSpan } from './episodes';
+import { judgeClasses, TOLERATED_SHARE, type ClassVerdict } from './evidence';
 import type { FailureIncident, IncidentBacklog } from './types';
 import { keepsGrowing } from './words';
 
-/** A system counts as healthy up to this share of failed or slow requests above its baseline. */
-const TOLERATED_SHARE = 0.005;
-/** A stricter SLO lowers that to its error budget, but not below this much above the baseline. */
+/** A stricter SLO lowers the tolerated share to its error budget, but not below this much above the baseline. */
 const MIN_TOLERATED_SHARE = 0.0002;
 /** An incident that begins this soon after the fault is its doing, even if only one seed shows it. */
 const PROMPT_US = 2 * US_PER_S;
-/** The end of a run, from which the lasting effects are taken. */
+/** The lasting effects are taken from the last third of a run, and at least from this time. */
 const END_US = 10 * US_PER_S;
-/** Fewer additional messages than this number, or than this share of the new ones, are no backlog. */
+/** A queue that is being consumed varies by this number of messages, or this share of the new ones. */
 const BACKLOG_NOISE = { messages: 10, share: 0.02 };
-/** A lasting share below this ranks among the failures that end. */
-const MARGINAL_SHARE = 0.02;
+/** Lasting shares below these, of all requests and of each class, rank among the failures that end. */
+const MARGINAL = { all: 0.02, ofClass: 0.1 };
 /** A lost write weighs as much as many failed requests, since nobody retries it. A delayed message weighs less. */
 const DATA_WEIGHT = { lostWrite: 100, delayedMessage: 0.5, most: 0.5 };
 
 export const intervalsIn = ({ stepUs }: Timeline, us: number): number => Math.round(us / stepUs);
+
+const endIntervals = (timeline: Timeline): number =>
+  Math.max(intervalsIn(timeline, END_US), Math.floor(timeline.sent.length / 3));
 
 /** The baseline may have run on a copy of another size. Its counts of requests stay, since they give only shares. */
 function baselineTimeline({ tried, baseline: { timeline } }: TrialComparison): Timeline {
   const convert = (counts: number[]): number[] =>
     counts.map((count) => (count * timeline.scale) / tried.timeline.scale);
   const { lost, messages, backlog } = timeline;
-  return { ...timeline, lost: convert(lost), messages: convert(messages), backlog: convert(backlog) };
+  const backlogs = new Map([...timeline.backlogs].map(([name, lengths]) => [name, convert(lengths)]));
+  return {
+    ...timeline,
+    lost: convert(lost),
+    messages: convert(messages),
+    backlog: convert(backlog),
+    backlogs,
+  };
 }
 
 /** Closed-loop clients send nothing while they wait, so the requests that they lack count as failed. */
@@ -66,9 +77,9 @@ export function sharesBySecond(comparison: TrialComparison): number[] {
 }
 
 /** The rise of a series in each half of the run's last seconds, per second. */
-function finalRates(timeline: Timeline, name: 'backlog' | 'lost' | 'messages'): [number, number] {
+function finalRates(timeline: Timeline, name: 'backlog' | 'messages'): [number, number] {
   const values = timeline[name];
-  const half = Math.min(intervalsIn(timeline, END_US / 2), (values.length - 1) >> 1);
+  const half = Math.min(endIntervals(timeline) >> 1, (values.length - 1) >> 1);
   if (half < 1) return [0, 0];
   const [a, b, c] = [2, 1, 0].map((halves) => values[values.length - 1 - halves * half]);
   const sec = (half * timeline.stepUs) / US_PER_S;
@@ -83,7 +94,22 @@ export function backlogGrowth(timeline: Timeline): number {
   return rate >= least && Math.min(...rates) > rate / 4 ? rate : 0;
 }
 
-export const isLosingAtEnd = (timeline: Timeline): boolean => Math.min(...finalRates(timeline, 'lost')) > 0;
+/** The growth per second of the backlogs that have not drained in the second half of a run, however slow it is. */
+export function lastingGrowth(timeline: Timeline, baseline?: Timeline): number {
+  const perSample = [...timeline.backlogs].map(([name, lengths]) => {
+    const usual = baseline?.backlogs.get(name) ?? lengths.slice(0, lengths.length >> 2);
+    return growthOf(lengths, usual);
+  });
+  return sumOf(perSample) * intervalsIn(timeline, US_PER_S);
+}
+
+/** Whether writes were lost at the end of a run, and not only once. */
+export function isLosingAtEnd(timeline: Timeline): boolean {
+  const { lost, steadyIntervals } = timeline;
+  const losses = lost.flatMap((count, i) => (count > (lost[i - 1] ?? 0) ? i : []));
+  const end = lost.length - Math.min(endIntervals(timeline), lost.length >> 1);
+  return steadyIntervals === 0 && losses.length > 1 && losses[losses.length - 1] >= end;
+}
 
 /** The rise of a count beyond the baseline's and its random variation. */
 const beyond = (count: number, usual: number): number =>
@@ -94,7 +120,7 @@ function measureRun(comparison: TrialComparison) {
   const [timeline, usual] = [tried.timeline, baselineTimeline(comparison)];
   const { scale, stepUs, slo } = timeline;
   const series = seriesOf(comparison, 'harmed');
-  const end = (one: Series): number => Math.max(0, one.sent.length - intervalsIn(timeline, END_US));
+  const end = (one: Series): number => Math.max(0, one.sent.length - endIntervals(timeline));
   // An overloaded baseline gets worse with time.
   const usualShare = Math.max(shareOf(usual), shareOf(usual, end(usual)));
   const tolerated = Math.min(
@@ -106,8 +132,10 @@ function measureRun(comparison: TrialComparison) {
   const lostWrites = scale * beyond(final(timeline, 'lost'), final(usual, 'lost'));
   const piledUp = final(timeline, 'backlog') - Math.max(0, ...usual.backlog);
   const intake = sumOf(finalRates(timeline, 'messages')) / 2;
-  const growth = Math.max(0, backlogGrowth(timeline) - backlogGrowth(usual));
-  const isGrowing = piledUp >= BACKLOG_NOISE.messages && growth > BACKLOG_NOISE.share * intake;
+  const finalGrowth = backlogGrowth(timeline) - backlogGrowth(usual);
+  const isClear = piledUp >= BACKLOG_NOISE.messages && finalGrowth > BACKLOG_NOISE.share * intake;
+  const growth = isClear ? finalGrowth : lastingGrowth(timeline, usual);
+  const isGrowing = growth > 0;
   const hasBacklog = piledUp >= Math.max(BACKLOG_NOISE.messages, intake / 2) || isGrowing;
   return {
     sec: span.hasRecovered ? (span.to * stepUs) / US_PER_S : null,
@@ -115,12 +143,15 @@ function measureRun(comparison: TrialComparison) {
     /** A lasting share above this is no noise. */
     noise: Math.min(4 * IMPACT_THRESHOLD, IMPACT_THRESHOLD + 3 * usualShare),
     requests: Math.max(0, Math.round((run.share - shareOf(usual)) * (run.asked + run.unsent))),
-    remains: span.hasRecovered
-      ? 0
-      : Math.max(0, (shareOf(series, Math.max(span.from, end(series))) - usualShare) / (1 - usualShare)),
+    remains: Math.max(
+      0,
+      (shareOf(series, Math.max(span.from, end(series))) - usualShare) / (1 - usualShare) || 0,
+    ),
     lostWrites: Math.round(lostWrites),
     keepsLosing: lostWrites > 0 && isLosingAtEnd(timeline),
-    messages: hasBacklog ? Math.round(scale * (final(timeline, 'backlog') - final(usual, 'backlog'))) : 0,
+    messages: hasBacklog
+      ? Math.max(1, Math.round(scale * (final(timeline, 'backlog') - final(usual, 'backlog'))))
+      : 0,
     growsPerSec: isGrowing ? scale * growth : 0,
     backlogShare: isGrowing ? Math.min(1, growth / Math.max(growth, intake)) : 0,
   };
@@ -143,21 +174,52 @@ function summarizeBacklog(all: readonly RunIncident[]): IncidentBacklog | null {
   };
 }
 
+/** Why runs without lasting failures still show no recovery; null when they show one. */
+function findMissingEvidence(
+  runs: readonly TrialComparison[],
+  classes: readonly ClassVerdict[],
+): string | null {
+  const unknown = classes.find(({ state }) => state === 'unknown');
+  if (unknown)
+    return `too few ${unknown.name} were sent to tell whether they ${unknown.end > 0 ? 'recover' : 'are affected'}`;
+  const lagging = runs.flatMap(({ tried, baseline }) =>
+    baseline.laggingReplica ? [] : (tried.laggingReplica ?? []),
+  );
+  return 2 * lagging.length > runs.length ? `${lagging[0].id} still lacks ${lagging[0].lacks}` : null;
+}
+
 /** @param runs the runs of one fault, one for each seed */
 export function summarizeIncident(runs: readonly TrialComparison[]): FailureIncident {
   const all = runs.map(measureRun);
+  const classes = judgeClasses(runs);
+  const failing = classes
+    .filter(({ state }) => state === 'failing')
+    .sort((a, b) => b.share - a.share)
+    .at(0);
   // One run that stays clearly broken is no noise: the system can get stuck.
-  const lasts = isMostly(all, ({ sec }) => sec === null) || all.some(({ remains, noise }) => remains > noise);
-  const durations = all.flatMap(({ sec }) => sec ?? []);
-  const hasImpact =
+  const keepsFailing =
+    failing !== undefined ||
+    isMostly(all, ({ sec }) => sec === null) ||
+    all.some(({ sec, remains, noise }) => sec === null && remains > noise);
+  const missingEvidence = keepsFailing ? null : findMissingEvidence(runs, classes);
+  const lasts = keepsFailing || missingEvidence !== null;
+  const isInAllRequests =
     isMostly(all, ({ sec }) => sec !== 0) || all.some(({ sec, isPrompt }) => isPrompt && sec !== null);
+  // The incident of a rare class may be too small to show among all requests.
+  const classSec =
+    Math.max(0, ...classes.map(({ end }) => end)) / intervalsIn(runs[0].tried.timeline, US_PER_S);
+  const inRuns = isInAllRequests ? all.flatMap(({ sec }) => sec ?? []).filter((sec) => sec > 0) : [];
+  const durationSec: Range =
+    inRuns.length > 0 ? [Math.min(...inRuns), Math.max(classSec, ...inRuns)] : [classSec, classSec];
   return {
-    outcome: lasts ? 'lasts' : hasImpact ? 'recovers' : 'none',
-    durationSec: lasts ? null : hasImpact ? rangeOf(durations.filter((sec) => sec > 0)) : [0, 0],
+    outcome: lasts ? 'lasts' : durationSec[1] > 0 ? 'recovers' : 'none',
+    missingEvidence,
+    failingClass: failing ? { name: failing.name, share: failing.share } : null,
+    durationSec: lasts ? null : durationSec,
     watchedSec: Math.round(Math.min(...runs.map(({ run }) => run.toUs - run.fromUs)) / US_PER_S),
     requests: rangeOf(all.map(({ requests }) => requests)),
-    remains: lasts ? rangeOf(all.map(({ remains }) => remains)) : [0, 0],
-    cause: lasts ? (runs.find(({ tried }) => tried.cause !== null)?.tried.cause ?? null) : null,
+    remains: keepsFailing ? rangeOf(all.map(({ remains }) => remains)) : [0, 0],
+    cause: keepsFailing ? (runs.find(({ tried }) => tried.cause !== null)?.tried.cause ?? null) : null,
     lostWrites: rangeOf(all.map(({ lostWrites }) => lostWrites)),
     keepsLosing: isMostly(all, ({ keepsLosing }) => keepsLosing),
     backlog: summarizeBacklog(all),
@@ -168,8 +230,10 @@ export function summarizeIncident(runs: readonly TrialComparison[]): FailureInci
 
 /** The class of an incident for ranking: 2 when it does not end and is more than marginal, 0 when there is none. */
 export function severityOf(incident: FailureIncident): number {
-  const { outcome, remains, backlog, lostWrites } = incident;
-  const isOutage = outcome === 'lasts' && sumOf(remains) / 2 > MARGINAL_SHARE;
+  const { outcome, remains, failingClass, backlog, lostWrites } = incident;
+  const isOutage =
+    outcome === 'lasts' &&
+    (sumOf(remains) / 2 > MARGINAL.all || (failingClass?.share ?? 0) > MARGINAL.ofClass);
   if (isOutage || keepsGrowing(incident)) return 2;
   return Number(outcome !== 'none' || backlog !== null || lostWrites[1] > 0);
 }

@@ -5,9 +5,18 @@ import { counted } from '../../scenario/wording';
 import type { TrialComparison } from '../comparing';
 import type { Coverage, Failure } from '../findings';
 import type { TrialResult } from '../runs/jobs';
-import { shareOf, sumOf, type Series } from './episodes';
-import { backlogGrowth, intervalsIn, isLosingAtEnd, seriesOf } from './incident';
+import { shareOf, sumOf, type Series } from '../../run/recovery/requests';
+import {
+  backlogGrowth,
+  intervalsIn,
+  isLosingAtEnd,
+  lastingGrowth,
+  seriesOf,
+  severityOf,
+  summarizeIncident,
+} from './incident';
 import type { FailureIncident, SloSummary, SloVerdict } from './types';
+import { requestsClause } from './words';
 
 /** A failure is watched for at least this long after the SLO must hold again. */
 const MIN_JUDGED_SEC = 20;
@@ -96,6 +105,24 @@ function withDataVerdict(verdict: SloVerdict, keepsLosing: boolean, isBacklogGro
   };
 }
 
+/** A run as if the latency limit were that of the SLO. */
+function underSloLimit(result: TrialResult): TrialResult {
+  const { timeline } = result;
+  const classes = timeline.classes.map((one) => ({ ...one, harmed: one.missed }));
+  return { ...result, timeline: { ...timeline, harmed: timeline.missed, classes } };
+}
+
+/** A failure that is not shown to end does not pass, even if the error budget covers it. */
+function withRecoveryVerdict(verdict: SloVerdict, runs: readonly TrialComparison[]): SloVerdict {
+  const incident = summarizeIncident(
+    runs.map((one) => ({ ...one, tried: underSloLimit(one.tried), baseline: underSloLimit(one.baseline) })),
+  );
+  if (incident.outcome !== 'lasts') return verdict;
+  const isCertain = severityOf(incident) === 2;
+  const reason = `The error budget holds, but ${requestsClause(incident)}.`;
+  return { ...verdict, passes: false, reason, isCertain, isNearEdge: !isCertain };
+}
+
 /** The verdict on one failure; null for a system without an SLO. */
 export function judgeFailure(runs: readonly TrialComparison[], incident: FailureIncident): SloVerdict | null {
   const { slo } = runs[0].tried.timeline;
@@ -116,11 +143,12 @@ export function judgeFailure(runs: readonly TrialComparison[], incident: Failure
   }
   const endsNearDeadline =
     incident.outcome === 'recovers' && Math.abs((incident.durationSec?.[1] ?? 0) - sec) < EDGE.sec;
-  return withDataVerdict(
+  const withData = withDataVerdict(
     { ...verdict, isNearEdge: verdict.isNearEdge || endsNearDeadline },
     incident.keepsLosing,
     (incident.backlog?.growsPerSec ?? 0) > 0,
   );
+  return withData.passes && incident.outcome === 'lasts' ? withRecoveryVerdict(withData, runs) : withData;
 }
 
 /** The verdict on the runs without a failure; null for a system without an SLO. */
@@ -133,7 +161,7 @@ export function judgeBaseline(baselines: readonly TrialResult[]): SloVerdict | n
   return withDataVerdict(
     judgeCounts(slo, counts, 'Without a failure'),
     baselines.every(({ timeline }) => isLosingAtEnd(timeline)),
-    baselines.every(({ timeline }) => backlogGrowth(timeline) > 0),
+    baselines.every(({ timeline }) => backlogGrowth(timeline) + lastingGrowth(timeline) > 0),
   );
 }
 

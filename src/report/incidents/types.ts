@@ -4,15 +4,19 @@ import type { Range } from '../findings';
 
 /** What a failure does over time, beyond the baseline. The fault lasts for the whole run. Counts are of the full system. */
 export interface FailureIncident {
-  /** `none`: requests fare as in the baseline. `recovers`: they do so again. `lasts`: no recovery within the run. */
+  /** `none`: requests fare as in the baseline. `recovers`: they do so again. `lasts`: the runs show no recovery. */
   outcome: 'none' | 'recovers' | 'lasts';
+  /** With `lasts`, when no requests are seen to keep failing: the evidence that is missing, as a clause. Else null. */
+  missingEvidence: string | null;
+  /** The class of requests that keeps failing most, such as `writes`, with its own share; null when none does. */
+  failingClass: { name: string; share: number } | null;
   /** The time from the fault to the last affected request, in the runs that have an incident. Null when the outcome is `lasts`. */
   durationSec: Range | null;
   /** How long the failure was watched. */
   watchedSec: number;
   /** The additional requests that fail or are slow in that time. */
   requests: Range;
-  /** The additional share of failed or slow requests in the last 10 s; 0 in a run that recovers. */
+  /** The additional share of failed or slow requests in the last third of that time; 0 in a run that recovers. */
   remains: Range;
   /** The mechanism that prevents a recovery although instances are left, in sentences; null when none is known. */
   cause: string | null;

@@ -11,6 +11,9 @@ export const INCIDENT_HEADINGS = {
   slo: 'SLO',
 } as const;
 
+/** A class is named when its share of failures is this many times that of all requests. */
+const RARE_CLASS_FACTOR = 10;
+
 export const formatCount = (range: Range, one: string, many: string): string =>
   `${formatAmountRange(range)} ${range[0] === 1 && range[1] === 1 ? one : many}`;
 
@@ -22,9 +25,9 @@ function formatLostWrites({ lostWrites, countStep }: FailureIncident, one: strin
   return `${low === 0 ? 'up to ' : ''}${countStep > 1 ? 'about ' : ''}${count}`;
 }
 
-/** `3.1–3.4 s`, `no recovery`, or a dash when requests are not affected. */
-export function formatDuration({ outcome, durationSec }: FailureIncident): string {
-  if (durationSec === null) return 'no recovery';
+/** `3.1–3.4 s`, `no recovery`, `unknown`, or a dash when requests are not affected. */
+export function formatDuration({ outcome, durationSec, missingEvidence }: FailureIncident): string {
+  if (durationSec === null) return missingEvidence === null ? 'no recovery' : 'unknown';
   return outcome === 'none' ? '–' : `${formatAmountRange(durationSec)} s`;
 }
 
@@ -37,7 +40,7 @@ export function incidentCells({
   return {
     lasts: formatDuration(incident),
     costs: outcome === 'none' ? '–' : formatAmountRange(requests),
-    remains: outcome === 'lasts' ? formatPercentRange(remains) : '–',
+    remains: outcome === 'lasts' && incident.missingEvidence === null ? formatPercentRange(remains) : '–',
     slo: slo ? `${slo.passes ? 'pass' : 'FAIL'}${slo.isCertain ? '' : '?'}` : '',
   };
 }
@@ -63,6 +66,14 @@ export function dataClauses(incident: FailureIncident): string[] {
 
 export const asSentence = (clause: string): string => `${clause[0].toUpperCase()}${clause.slice(1)}.`;
 
+/** What the share of all requests hides: missing evidence, or a rare class that keeps failing. Null for neither. */
+export function evidenceClause({ missingEvidence, failingClass, remains }: FailureIncident): string | null {
+  if (missingEvidence !== null) return `no recovery is shown, as ${missingEvidence}`;
+  if (!failingClass || failingClass.share <= RARE_CLASS_FACTOR * remains[1]) return null;
+  const { name, share } = failingClass;
+  return `${share > 0.995 ? 'all' : `${formatPercentRange(share)} of`} ${name} are failed or slow`;
+}
+
 /**
  * What happens to the requests, in lower case.
  * @param impacted the share to name when there is no recovery; by default that at the end
@@ -70,6 +81,9 @@ export const asSentence = (clause: string): string => `${clause[0].toUpperCase()
 export function requestsClause(incident: FailureIncident, impacted: Range = incident.remains): string {
   const { outcome, durationSec, requests, watchedSec } = incident;
   if (outcome === 'none') return 'requests are not affected';
+  const evidence = evidenceClause(incident);
+  if (evidence !== null)
+    return `${evidence}${incident.failingClass ? `, with no recovery in ${watchedSec} s` : ''}`;
   if (durationSec)
     return `${formatCount(requests, 'request is', 'requests are')} failed or slow, and the system recovers after ${formatAmountRange(durationSec)} s`;
   const share = impacted[0] > 0.995 ? 'all' : `${formatPercentRange(impacted)} of`;
@@ -89,8 +103,10 @@ export function formatIncident(incident: FailureIncident): string {
       ? `${formatPercentRange(remains)} at the end`
       : formatCount(requests, 'request', 'requests');
   const parts = [
-    outcome !== 'none' &&
-      `${outcome === 'recovers' ? 'recovers after ' : ''}${formatDuration(incident)} (${detail})`,
+    incident.missingEvidence !== null
+      ? 'no recovery shown'
+      : outcome !== 'none' &&
+        `${outcome === 'recovers' ? 'recovers after ' : ''}${formatDuration(incident)} (${detail})`,
     lostWrites[1] > 0 && formatLostWrites(incident, 'lost write', 'lost writes'),
     backlog !== null && (backlog.growsPerSec > 0 ? 'a growing backlog' : 'a backlog'),
   ];

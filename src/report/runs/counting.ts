@@ -3,7 +3,7 @@ import { SAMPLE_INTERVAL_US } from '../capacity/load-monitor';
 import type { RequestCounts, TrialResult } from './jobs';
 import type { RequestTracker, TrackedRequest } from './request-tracker';
 
-const isHarmed = ({ isGood, sentUs, endedUs }: TrackedRequest, limitUs: number): boolean =>
+export const isHarmed = ({ isGood, sentUs, endedUs }: TrackedRequest, limitUs: number): boolean =>
   !isGood || endedUs - sentUs > limitUs;
 
 /** Counts the requests of each sampling interval, each request once, as the run goes on. */

@@ -1,8 +1,10 @@
 /** Samples what clients do not see during a run: acknowledged writes that are lost, and messages that pile up. */
 import { drawnLinks } from '../../builder/links';
+import { sampleGauges } from '../../kernel/gauges';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { SKIPPED_WRITES, type SkippedWrites } from '../../nodes/serving/service/skipped-writes';
+import { backlogsOf } from '../../run/recovery/backlogs';
 import { cardOf } from '../../scenario/cards/cards';
 import type { RequestTracker } from './request-tracker';
 import { readMetric, type SimulationFactory } from './simulation-factory';
@@ -10,8 +12,7 @@ import { storesWrites } from './write-paths';
 
 /** The metrics in which the node kinds count acknowledged writes or messages that are gone. */
 const LOSS_METRICS = ['lostWrites', 'writesLost', 'droppedWrites', 'itemsLost', 'lost'];
-/** The gauges of messages that no consumer has processed, and the counters of new messages. */
-const BACKLOG_METRICS = ['waiting', 'postponed', 'dead'];
+/** The counters of new messages. */
 const INTAKE_METRICS = ['accepted', 'published'];
 
 export class DataMonitor {
@@ -19,6 +20,7 @@ export class DataMonitor {
   readonly lost: number[] = [];
   readonly messages: number[] = [];
   readonly backlog: number[] = [];
+  readonly backlogs = new Map<string, number[]>();
   private readonly sim: Simulation;
   private readonly factory: SimulationFactory;
   private readonly metrics: Record<'lost' | 'messages', string[]>;
@@ -38,7 +40,7 @@ export class DataMonitor {
         .filter((name) => sim.model.catalog.places.has(name));
     this.sim = sim;
     this.factory = factory;
-    this.brokers = nodes.filter((node) => namesOf([node], INTAKE_METRICS).length > 0);
+    this.brokers = nodes.filter((node) => backlogsOf(sim.kindOf(node)).length > 0);
     // Some kinds count their losses for the whole run.
     const lost = LOSS_METRICS.flatMap((name) =>
       sim.model.catalog.places.has(name) ? name : namesOf(nodes, [name]),
@@ -53,8 +55,11 @@ export class DataMonitor {
     return metrics.reduce((all, metric) => all + readMetric(this.sim, metric), 0);
   }
 
-  private heldBy({ id }: SimNode): number {
-    return this.sum(BACKLOG_METRICS.map((metric) => `${id}.${metric}`));
+  private heldBy(node: SimNode): number {
+    // No consumer has processed a dead letter either.
+    const metrics = [...backlogsOf(this.sim.kindOf(node)).map(({ metric }) => metric), 'dead'];
+    sampleGauges(this.sim, node, this.sim.world.nowUs);
+    return this.sum(metrics.map((metric) => `${node.id}.${metric}`));
   }
 
   private hasLiveStandby({ index, params }: SimNode): boolean {
@@ -64,14 +69,19 @@ export class DataMonitor {
   }
 
   read(): void {
-    let [backlog, lostWithMemory] = [0, 0];
+    let lostWithMemory = 0;
+    const sample = this.backlog.length;
     for (const [i, node] of this.brokers.entries()) {
+      const { group } = this.sim.model.nodes[node.index];
+      const lengths = this.backlogs.get(group) ?? [];
+      this.backlogs.set(group, lengths);
+      lengths[sample] ??= 0;
       if (node.up) this.held[i] = this.heldBy(node);
       else if (this.hasLiveStandby(node)) continue;
       if (!node.up && node.params.memoryOnly === true) lostWithMemory += this.held[i];
-      else backlog += this.held[i];
+      else lengths[sample] += this.held[i];
     }
-    this.backlog.push(backlog);
+    this.backlog.push([...this.backlogs.values()].reduce((all, lengths) => all + lengths[sample], 0));
     this.messages.push(this.sum(this.metrics.messages) - this.before.messages);
     const counted = this.sum(this.metrics.lost) - this.before.lost + lostWithMemory;
     // The gauge of a node that is down may be 0, but a loss stays.

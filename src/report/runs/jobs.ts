@@ -61,6 +61,8 @@ export interface Survey {
   /** The p99 latency of successful requests; null if there were none. */
   p99Us: number | null;
   eventsPerSec: number;
+  /** The rate of the rarest class of requests, at full size. */
+  rarestPerSec: number;
   /** The time that the autoscalers need to start all their instances; null when none can add one. */
   scalingUs: number | null;
   hasColdCache: boolean;
@@ -161,6 +163,13 @@ export interface Backlog {
   partitions: { topic: string; count: number } | null;
 }
 
+/** The part of a timeline that is about one class of requests, such as `writes of buyers`. */
+export interface ClassTimeline extends Pick<Timeline, 'sent' | 'harmed' | 'missed'> {
+  name: string;
+  /** A path of links leads from its clients to the component with the fault. */
+  canReachFault: boolean;
+}
+
 /** What was measured in each interval since the fault. Its counts are neither scaled nor extrapolated. */
 export interface Timeline {
   stepUs: number;
@@ -170,11 +179,14 @@ export interface Timeline {
   sent: number[];
   harmed: number[];
   missed: number[];
+  classes: ClassTimeline[];
   slo: Slo | null;
   /** At the end of each interval: the acknowledged writes lost and the messages accepted so far, and the backlog. */
   lost: number[];
   messages: number[];
   backlog: number[];
+  /** The parts of that backlog by component, since a small one that grows can hide beside a busy one. */
+  backlogs: Map<string, number[]>;
   /** In a run that has settled, the number of final intervals that stand for the rest of the window; else 0. */
   steadyIntervals: number;
 }
@@ -205,6 +217,8 @@ export interface TrialResult extends RequestCounts {
   pools: PoolLoad[];
   /** The component that the fault hit, if its replicas had already fallen behind in applying writes. */
   laggingPart: string | null;
+  /** A running replica that has not caught up at the end, other than the one with the fault. */
+  laggingReplica: { id: string; lacks: string } | null;
   /** Why requests may still fail at the end although instances are left, in sentences; null when no reason is known. */
   cause: string | null;
   /** A crashed component that got its first call only seconds later, so that its callers noticed the crash late. */

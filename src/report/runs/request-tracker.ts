@@ -8,7 +8,7 @@ import type { Sliced } from './jobs';
 
 export interface TrackedRequest {
   source: number;
-  /** The type of its first message. */
+  /** The type of its first message, or `write` once its client has ended it as one. */
   type: string;
   sentUs: number;
   /** Infinity while the request is pending. */
@@ -42,9 +42,9 @@ export class RequestTracker {
       const request = this.requestOf(message);
       if (request?.type === '') request.type = message.type;
     };
-    sim.onRequest = (source, sentUs, status) => {
+    sim.onRequest = (source, sentUs, status, _isAside, isWrite = false) => {
       if (status === null) this.requests.push({ source, type: '', sentUs, endedUs: Infinity, isGood: false });
-      else this.end(source, sentUs, isGood(status));
+      else this.end(source, sentUs, isGood(status), isWrite);
     };
   }
 
@@ -55,7 +55,7 @@ export class RequestTracker {
   }
 
   /** The kernel identifies a finished request only by its source and send time, so it is found by binary search. */
-  private end(source: number, sentUs: number, good: boolean): void {
+  private end(source: number, sentUs: number, good: boolean, isWrite: boolean): void {
     const { requests } = this;
     let low = 0;
     for (let high = requests.length; low < high;) {
@@ -68,6 +68,7 @@ export class RequestTracker {
       if (request.source !== source || request.endedUs < Infinity) continue;
       request.endedUs = this.sim.world.nowUs;
       request.isGood = good;
+      if (isWrite) request.type = 'write';
       return;
     }
   }
@@ -77,7 +78,7 @@ export class RequestTracker {
   }
 
   /** The class of a request: `reads`, `writes of buyers`. */
-  classOf({ source, type }: TrackedRequest): string {
+  classOf({ source, type }: Pick<TrackedRequest, 'source' | 'type'>): string {
     const what = type === 'read' ? 'reads' : type === 'write' ? 'writes' : 'requests';
     return this.hasOneSource ? what : `${what} of ${this.sim.model.nodes[source].group}`;
   }

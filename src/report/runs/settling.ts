@@ -2,6 +2,7 @@
 import { isRelevant } from '../../kernel/params';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { hasDrained } from '../../run/recovery/backlogs';
 import { SAMPLE_INTERVAL_US } from '../capacity/load-monitor';
 import type { DataMonitor } from './data-monitor';
 import type { RequestCounts } from './jobs';
@@ -113,6 +114,9 @@ export class SettlingMonitor {
       isShareSteady(sent, harmed) &&
       !beginsWithIncident(sent, harmed) &&
       !this.data.losesSince(from) &&
+      [...this.data.backlogs.values()].every((lengths) =>
+        hasDrained(lengths.slice(-this.steadySamples >> 1), lengths.slice(0, 1)),
+      ) &&
       ![this.data.backlog, ...this.queued].some((lengths) => isGrowing(lengths.slice(from)))
     );
   }

@@ -10,6 +10,7 @@ import type { ParamSpec } from '../../kernel/params';
 import { US_PER_S } from '../../kernel/time';
 import { ENTRY } from '../../kernel/trace';
 import type { UnbrokenComponent } from '../findings';
+import { classRates } from '../scaling/scale-down';
 import type { SimulationFactory } from './simulation-factory';
 import type { JobOf, Part, Sliced, Survey } from './jobs';
 import { RequestTracker, type TrackedRequest } from './request-tracker';
@@ -62,6 +63,10 @@ export function* survey(factory: SimulationFactory, { fromUs, toUs }: JobOf<'sur
     asked: counted.length,
     p99Us: p99Of(counted),
     eventsPerSec,
+    rarestPerSec: Math.min(
+      (counted.length * factory.scale * US_PER_S * toUs) / (endUs * (toUs - fromUs)),
+      ...classRates(factory.full.model),
+    ),
     hasColdCache: isCold,
     cacheWarmUpUs: isCold
       ? Math.min(CACHE_WARM_UP.sec, Math.floor(CACHE_WARM_UP.events / eventsPerSec / factory.scale)) *

@@ -4,9 +4,12 @@ import type { Input } from '../../kernel/input';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
+import { laggingReplicas } from '../../run/recovery/replicas';
 import { cardOf, isManaged } from '../../scenario/cards/cards';
 import { readMetric, type SimulationFactory } from './simulation-factory';
 import type { Sliced, Timeline, Trial, TrialResult } from './jobs';
+import { lacksEvidence } from '../incidents/evidence';
+import { ClassCounter } from './request-classes';
 import { RequestTracker } from './request-tracker';
 import { scalingInputs } from './autoscaling';
 import { LoadMonitor, QUEUE_METRIC, SAMPLE_INTERVAL_US } from '../capacity/load-monitor';
@@ -52,7 +55,8 @@ export function* runTrial(factory: SimulationFactory, trial: Trial): Sliced<Tria
   const laggingPart = findLaggingPart(factory, sim, targets);
   const findLateCalledPart = watchFirstCalls(factory.plan.scenario, sim, action === 'crash' ? targets : []);
   return {
-    ...(yield* measureWindow(factory, sim, trial, monitor, pools)),
+    ...(yield* measureWindow(factory, sim, trial, targets, monitor, pools)),
+    laggingReplica: laggingReplicas(sim).find(({ id }) => targets.every((one) => one.id !== id)) ?? null,
     pools: pools.loads(),
     laggingPart,
     cause: describeCause(sim, factory.plan.scenario, targets),
@@ -76,6 +80,7 @@ function* measureWindow(
   factory: SimulationFactory,
   sim: Simulation,
   trial: Trial,
+  targets: readonly SimNode[],
   monitor: LoadMonitor | null,
   pools: PoolMonitor,
 ) {
@@ -86,11 +91,14 @@ function* measureWindow(
   const tailUs = Math.ceil(Math.max(limitUs, sloLimitUs) / SAMPLE_INTERVAL_US) * SAMPLE_INTERVAL_US;
   const tracker = new RequestTracker(sim, mostEvents);
   const counter = new IntervalCounter(tracker, fromUs, limitUs);
+  const classes = new ClassCounter(factory, tracker, targets, { fromUs, limitUs, sloLimitUs });
   const data = new DataMonitor(factory, sim);
   const settling = trial.endsWhenSettled && !isLoadTest ? new SettlingMonitor(sim, data, trial.toUs) : null;
   let us = fromUs;
   const isSettled = (): boolean =>
-    (us - fromUs) % SETTLING_CHECK_US === 0 && settling?.isSettled(counter.countUntil(us - tailUs)) === true;
+    (us - fromUs) % SETTLING_CHECK_US === 0 &&
+    settling?.isSettled(counter.countUntil(us - tailUs)) === true &&
+    !lacksEvidence(classes.countUntil(us - tailUs));
   const isInconclusive = (): boolean =>
     isLoadTest && us < fromUs + MAX_EXTENSION.us && monitor?.isInconclusive() === true;
   function* runWhile(shouldContinue: () => boolean): Sliced<void> {
@@ -120,10 +128,12 @@ function* measureWindow(
     sent: counts.map(({ asked }) => asked),
     harmed: counts.map(({ harmed }) => harmed),
     missed: sloCounter.countUntil(measuredToUs).map(({ harmed }) => harmed),
+    classes: classes.countUntil(measuredToUs),
     slo,
     lost: data.lostWrites(tracker).slice(0, counts.length),
     messages: data.messages.slice(0, counts.length),
     backlog: data.backlog.slice(0, counts.length),
+    backlogs: data.backlogs,
     steadyIntervals,
   };
   return {

@@ -60,6 +60,12 @@ export const configuredRate = (model: Model): number =>
 
 const writeRateOf = (source: ModelNode): number => rateOf(source) * Number(source.params.writeRatio);
 
+/** The configured rates of the reads and of the writes of each client, where it has any. */
+export const classRates = (model: Model): number[] =>
+  sourcesOf(model)
+    .flatMap((source) => [writeRateOf(source), rateOf(source) - writeRateOf(source)])
+    .filter((perSec) => perSec > 0);
+
 const isPerClient = ({ node, name, sizeClass }: SizedParam): boolean =>
   (sizeClass === 'limit' || sizeClass === 'burst') &&
   (node.params.limitPer === 'client' || (node.kind.kind === 'api-gateway' && name !== 'limiterLimit'));
@@ -103,8 +109,7 @@ export function chooseFactor(model: Model, scenario: Scenario): number {
     (least, one) => Math.min(least, maxFactorOf(one, autoscaled.includes(one.node.group), divisor)),
     configuredRate(model) / LEAST.perSec,
   );
-  const forRareClasses = sourcesOf(model)
-    .flatMap((source) => [writeRateOf(source), rateOf(source) - writeRateOf(source)])
+  const forRareClasses = classRates(model)
     .map((perSec) => perSec / LEAST.classPerSec)
     .filter((allowed) => allowed * RARE_CLASS_ALLOWANCE >= floorToPowerOfTwo(factor));
   return floorToPowerOfTwo(Math.min(factor, ...forRareClasses));

@@ -3,10 +3,14 @@ import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { compare, type TrialComparison } from '../comparing';
+import { summarizeFailure } from '../failures';
+import type { Failure } from '../findings';
 import { watchSecFor } from '../incidents/slo';
-import type { Fault, Trial, TrialResult } from '../runs/jobs';
+import { ReportRuns } from '../report-runs';
+import type { Fault, Part, Trial, TrialResult } from '../runs/jobs';
 import { createJobRunner } from '../runs/runner';
-import { planOf } from './breaking';
+import { prepareRuns } from '../setup';
+import { inThreadRunner, planOf } from './breaking';
 
 const FROM_US = 3_300_000;
 
@@ -25,4 +29,24 @@ export function runFault(scenario: Scenario, fault: Fault, change: Partial<Trial
     (one) => run({ does: 'trial', ...trial, fault: one }) as TrialResult,
   );
   return compare(trial, tried, baseline);
+}
+
+/** One row with the seeds and the length that its report would choose; null for a system that gets no report. */
+export async function reportRow(
+  scenario: Scenario,
+  choose: (parts: Part[]) => Fault,
+): Promise<Failure | null> {
+  const plan = planOf(scenario);
+  const runJob = inThreadRunner(plan);
+  const setup = await prepareRuns(plan, runJob, {});
+  if (typeof setup === 'string') return null;
+  const fault = choose(setup.size.parts);
+  const part = setup.size.parts.find(({ name }) => name === fault.part);
+  if (!part) return null;
+  const { run } = new ReportRuns(setup.trials, runJob);
+  return summarizeFailure({
+    part,
+    fault,
+    runs: await Promise.all(setup.trials.map((_, i) => run(fault, i))),
+  });
 }

@@ -2,6 +2,7 @@
 import { US_PER_S } from '../../kernel/time';
 import type { NarrationContext } from './context';
 import { describeDamage, hasAnyDamage } from './damage';
+import { describeBacklog, describeLaggingReplica } from './evidence';
 import { describeImpact } from './impact';
 import {
   describeCatchUp,
@@ -64,7 +65,7 @@ export function withoutDetail(statements: readonly Statement[]): readonly Statem
   const isDetail =
     (statements.length > 1 && rule === 'impact' && last === statements.at(-1)) ||
     (statements.length === MAX_STATEMENTS &&
-      (rule === 'errors' || rule === 'errorsStopped' || rule === 'reaction'));
+      ['errors', 'unproven', 'errorsStopped', 'reaction'].includes(rule ?? ''));
   return isDetail ? statements.filter((one) => one !== last) : statements;
 }
 
@@ -93,7 +94,7 @@ function duringFault(context: NarrationContext): Candidate[] {
   const requests = describeRequests(context);
   const impact = unlessRepeated(describeImpact(context), damage);
   const isAffected = damage !== null || impact !== null || isTroubled(requests);
-  const hasErrors = ['outage', 'errors', 'errorsStopped'].includes(requests.rule);
+  const hasErrors = ['outage', 'errors', 'unproven', 'errorsStopped'].includes(requests.rule);
   // A kind knows only its own nodes, so its good news must not hide a problem elsewhere.
   const custom = describeCustomAction(context);
   const isContradicted = custom?.tone === 'good' && (damage !== null || isTroubled(requests));
@@ -171,6 +172,8 @@ function describeUnfinishedRecovery(context: NarrationContext): NarrationPart[] 
     describeCatchUp(context) ??
     (leadership?.tone === 'warn' ? leadership.parts : null) ??
     describeImpact(context, 'ongoing')?.parts ??
+    describeBacklog(context) ??
+    describeLaggingReplica(context) ??
     describeUnrecoveredMachine(context);
   return rest ?? (down ? (context.ifDrawn(say`${node(down.id)} is down`) ?? say`a node is down`) : null);
 }

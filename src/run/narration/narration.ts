@@ -36,6 +36,8 @@ export type NarrationRule =
   | 'errors'
   | 'pending'
   | 'degraded'
+  /** Errors have paused, but the requests that failed are not shown to succeed again. */
+  | 'unproven'
   | 'errorsStopped'
   | 'usualErrors'
   | 'idle'

@@ -15,6 +15,7 @@ import {
   type Signals,
 } from '../metrics/signals';
 import type { NarrationContext } from './context';
+import { describeFailedClass, isProven, judgeClasses } from './evidence';
 import type { NarrationPart, Statement } from './narration';
 import { capitalizeSentence, link, nodes, say } from './parts';
 import { countWords } from './quantities';
@@ -47,6 +48,8 @@ interface Clients {
   baseline: Signals;
   /** How long a response may normally take. */
   expectedMs: number;
+  /** When the oldest request was sent that may have been in flight at the first fault. */
+  fromUs: number;
 }
 
 /** The state of the requests that the charts count, and the errors of other clients on screen. */
@@ -59,7 +62,8 @@ export function describeRequests(context: NarrationContext): Statement {
   const theirs = describeClients(others);
   const isFailing = ({ rule }: Statement): boolean => rule === 'outage' || rule === 'errors';
   if (charted.rule === 'noImpact' || charted.rule === 'tooEarly')
-    return isFailing(theirs) || theirs.rule === 'errorsStopped' ? theirs : charted;
+    return isFailing(theirs) || ['unproven', 'errorsStopped'].includes(theirs.rule) ? theirs : charted;
+  if (charted.rule === 'errorsStopped' && theirs.rule === 'unproven') return { ...charted, rule: 'unproven' };
   const { from, now } = others;
   if (!isFailing(theirs) || now.errorRate === 0) return charted;
   // No chart has their count, so a second one would only confuse.
@@ -106,11 +110,12 @@ function clientsOf(context: NarrationContext, scope: SignalScope): Clients {
   const who = names.length > MAX_NAMED_CLIENTS ? countWords(names.length, 'client') : nodes(names);
   const from = names.length > 0 ? say` from ${who}` : [];
   const expectedMs = Math.max(MIN_EXPECTED_MS, 1.2 * baseline.p99Ms || 0);
-  return { context, sources, from, now, previous, baseline, expectedMs };
+  const fromUs = Math.max(0, Math.round(context.startUs - expectedMs * US_PER_MS));
+  return { context, sources, from, now, previous, baseline, expectedMs, fromUs };
 }
 
 function describeClients(clients: Clients): Statement {
-  const { context, sources, from, now, expectedMs } = clients;
+  const { context, sources, from, now } = clients;
   const errors = describeErrors(clients);
   const andErrors = (parts: NarrationPart[]): NarrationPart[] =>
     errors ? say`${errors}, and ${parts}` : parts;
@@ -142,9 +147,12 @@ function describeClients(clients: Clients): Statement {
     if (now.inFlight === 0) return idle;
   }
   const isUsual = errors !== null && hasUsualErrors(clients);
-  const quiet = quietUs < US_PER_S ? '' : `, none in the last ${Math.floor(quietUs / US_PER_S)} s`;
   if (isFailing && !isUsual)
-    return { rule: 'errors', tone: 'bad', parts: say`${errors}${describeErrorRate(clients) || quiet}` };
+    return {
+      rule: 'errors',
+      tone: 'bad',
+      parts: say`${errors}${describeErrorRate(clients) || describeQuiet(quietUs)}`,
+    };
   if (pending) return { rule: 'pending', tone: 'warn', parts: andErrors(pending) };
   const degraded =
     describeCancelled(clients) ??
@@ -153,13 +161,31 @@ function describeClients(clients: Clients): Statement {
     describeThroughput(clients);
   if (degraded) return { rule: 'degraded', tone: 'warn', parts: andErrors(degraded) };
   if (isUsual) return { rule: 'usualErrors', tone: 'calm', parts: say`${errors}, about as often as before` };
-  // Without a success since the last error or the action, the absence of errors proves nothing.
-  const isProven = lastEndUs(clients, ['completed']) > context.nowUs - Math.min(quietUs, context.sinceUs);
-  if (errors)
-    return { rule: isProven ? 'errorsStopped' : 'pending', tone: 'warn', parts: say`${errors}${quiet}` };
-  return isProven && context.sinceUs >= Math.max(QUIET_US, 2 * expectedMs * US_PER_MS)
-    ? { rule: 'noImpact', tone: 'calm', parts: say`no request${from} fails` }
-    : { rule: 'tooEarly', tone: 'calm', parts: say`no request${from} has failed so far` };
+  return describeCalm(clients, errors, quietUs);
+}
+
+const describeQuiet = (us: number): string =>
+  us < US_PER_S ? '' : `, none in the last ${Math.floor(us / US_PER_S)} s`;
+
+/** Nothing is wrong at the playhead. That is good news only as far as successes prove it. */
+function describeCalm(clients: Clients, errors: NarrationPart[] | null, quietUs: number): Statement {
+  const { context, sources, from, fromUs, expectedMs } = clients;
+  const hasSuccess = lastEndUs(clients, ['completed']) > context.nowUs - Math.min(quietUs, context.sinceUs);
+  const classes = judgeClasses(context, sources.nodes, fromUs);
+  const isSure = classes.every(isProven);
+  if (!errors) {
+    const isDue = hasSuccess && context.sinceUs >= Math.max(QUIET_US, 2 * expectedMs * US_PER_MS);
+    const parts = say`no request${from} ${isDue && isSure ? 'fails' : 'has failed so far'}`;
+    return { rule: isDue ? 'noImpact' : 'tooEarly', tone: 'calm', parts };
+  }
+  const parts = say`${errors}${describeQuiet(quietUs)}`;
+  if (!hasSuccess || isSure) return { rule: hasSuccess ? 'errorsStopped' : 'pending', tone: 'warn', parts };
+  const failed = describeFailedClass(context, classes);
+  return {
+    rule: 'unproven',
+    tone: 'warn',
+    parts: failed ? say`${errors}; ${failed}` : say`${parts}, which is too short to be sure`,
+  };
 }
 
 /** When a request last ended with one of these statuses; −1 for never. */
@@ -185,8 +211,7 @@ function isSilent(clients: Clients): boolean {
 }
 
 /** A number of requests, linked to those that were in flight at the first fault or sent since. */
-function linkedCount({ context, sources, from, expectedMs }: Clients, count: number): NarrationPart[] {
-  const fromUs = Math.max(0, Math.round(context.startUs - expectedMs * US_PER_MS));
+function linkedCount({ context, sources, from, fromUs }: Clients, count: number): NarrationPart[] {
   const ids = sources.names.length > 0 && { from: sources.nodes.map((i) => context.world.nodes[i].id) };
   return say`${link(countWords(count, 'request'), { asked: [fromUs, Infinity], ...ids })}${from}`;
 }

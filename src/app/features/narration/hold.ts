@@ -15,7 +15,13 @@ const IMPACT_RULES: readonly Narration['rule'][] = ['errors', 'pending', 'outage
 /** Rules that report no impact, or a full recovery. */
 const HEALTHY_RULES: readonly Narration['rule'][] = ['tooEarly', 'noImpact', 'recovered'];
 /** Rules whose text can include a count of failed requests. */
-const FAILURE_RULES: readonly Narration['rule'][] = ['errors', 'outage', 'errorsStopped', 'invariant'];
+const FAILURE_RULES: readonly Narration['rule'][] = [
+  'errors',
+  'outage',
+  'unproven',
+  'errorsStopped',
+  'invariant',
+];
 
 /** The narration on the screen. */
 export interface HeldNarration {

@@ -24,7 +24,10 @@ export function FailureRow({ failure, report: { scale, slo: summary }, onClick }
   const [course, ...facts] = {
     none: [describeNoIncident(failure)],
     recovers: [`Recovers after ${lasts}`, requests],
-    lasts: ['No recovery', requests, `${remains} at the end`],
+    lasts:
+      incident.missingEvidence === null
+        ? ['No recovery', requests, `${remains} at the end`]
+        : ['Not enough evidence'],
   }[incident.outcome];
   const size = formatRowSize(failure, scale);
   return (

@@ -221,7 +221,7 @@ export const kind = defineNode({
         many: 'rejected items were discarded',
         stays: true,
       },
-      { metric: 'buffered', one: 'item is queued', many: 'items are queued' },
+      { metric: 'buffered', one: 'item is queued', many: 'items are queued', isBacklog: true },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks' },

@@ -125,7 +125,7 @@ function onOutcome(ctx: ClientContext, state: RoamingClientState, end: Ended<Cli
   if (open === null || state.sessions[place].serial !== serial) return;
   if (isAnswered(end)) noteAnswer(ctx, state, place, end.answer, end.to);
   else endBadly(ctx, state, place, end);
-  ctx.endRequest(end.status, open.invokedUs);
+  ctx.endRequest(end.status, open.invokedUs, false, open.operation.kind !== 'read');
   think(ctx, state, place);
 }
 

@@ -223,6 +223,7 @@ export const kind = defineNode({
         metric: 'waiting',
         one: 'event is queued for a subscriber',
         many: 'events are queued for subscribers',
+        isBacklog: true,
       },
     ],
   },

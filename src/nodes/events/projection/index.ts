@@ -208,7 +208,9 @@ export const kind = defineNode({
       .map(([account, { version, balanceCents }]) => ({ account, version, balanceCents })),
   }),
   pictures: [picture],
-  narration: { impact: [{ metric: 'lag', one: 'event is missing', many: 'events are missing' }] },
+  narration: {
+    impact: [{ metric: 'lag', one: 'event is missing', many: 'events are missing', isBacklog: true }],
+  },
   unaffectedBy: { skew: 'uses positions, not time' },
   roots: ['poll'],
   steps: {

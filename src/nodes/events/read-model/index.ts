@@ -213,7 +213,9 @@ export const kind = defineNode({
   inspect,
   pictures: [picture],
   noteMeaning: () => 'answer',
-  narration: { impact: [{ metric: 'lag', one: 'event is missing', many: 'events are missing' }] },
+  narration: {
+    impact: [{ metric: 'lag', one: 'event is missing', many: 'events are missing', isBacklog: true }],
+  },
   unaffectedBy: {
     skew: 'uses versions, not time',
     drift: 'receives its events from the bus and measures no time',

@@ -176,7 +176,12 @@ export const kind = defineNode({
   narration: {
     impact: [
       { metric: 'outbox', one: 'order waits in the outbox', many: 'orders wait in the outbox' },
-      { metric: 'open', one: 'accepted order is not done', many: 'accepted orders are not done' },
+      {
+        metric: 'open',
+        one: 'accepted order is not done',
+        many: 'accepted orders are not done',
+        isBacklog: true,
+      },
     ],
     explains: ({ state, params, it, isGone, count }) => {
       if (count('notQueued') > 0) return `{me} accepts an order only when ${params.queue} has taken it`;

@@ -221,7 +221,7 @@ export const kind = defineNode({
     outbox: [...durable.outbox.values()].slice(0, 10).map(({ key, number }) => ({ request: key, number })),
   }),
   narration: {
-    impact: [{ metric: 'outbox', one: 'event is pending', many: 'events are pending' }],
+    impact: [{ metric: 'outbox', one: 'event is pending', many: 'events are pending', isBacklog: true }],
   },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {

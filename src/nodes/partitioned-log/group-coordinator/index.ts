@@ -313,6 +313,7 @@ export const kind = defineNode({
         metric: 'lag',
         one: 'record is not consumed yet',
         many: 'records are not consumed yet',
+        isBacklog: true,
         isShared: true,
       },
     ],

@@ -309,7 +309,7 @@ export const kind = defineNode({
         many: 'copies for subscribers were lost',
         stays: true,
       },
-      { metric: 'waiting', one: 'message is queued', many: 'messages are queued' },
+      { metric: 'waiting', one: 'message is queued', many: 'messages are queued', isBacklog: true },
     ],
   },
   unaffectedBy: { slow: 'does no processing of its own', skew: 'compares no clocks' },

@@ -147,7 +147,7 @@ function onOutcome(ctx: StoreContext, state: StoreClientState, end: Ended<Client
     endBadly(ctx, state, place, end);
   }
   countWrongAnswers(ctx, state.store, state.durable.history);
-  ctx.endRequest(end.status, open.invokedUs);
+  ctx.endRequest(end.status, open.invokedUs, false, open.operation.kind !== 'read');
   if (ctx.params.script === 0) think(ctx, state, place);
 }
 

@@ -123,7 +123,7 @@ function succeed(ctx: ClientContext, state: ClientState, place: number, answer: 
   state.seen.set(open.operation.key, value);
   ctx.count('answered');
   if (!ok) ctx.count('refusedSwaps');
-  ctx.endRequest('completed', open.invokedUs);
+  ctx.endRequest('completed', open.invokedUs, false, open.operation.kind !== 'read');
   think(ctx, state, place);
 }
 
@@ -132,7 +132,7 @@ function giveUp(ctx: ClientContext, state: ClientState, place: number): void {
   const open = closeOperation(state.durable, place, 'unknown', ctx.nowUs);
   if (open === null) return;
   ctx.count('unknown');
-  ctx.endRequest('timedOut', open.invokedUs);
+  ctx.endRequest('timedOut', open.invokedUs, false, open.operation.kind !== 'read');
   state.sessions[place] = openSession(state, ctx.id);
   think(ctx, state, place);
 }

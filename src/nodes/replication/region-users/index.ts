@@ -101,7 +101,7 @@ function ask(ctx: UsersContext, state: RegionUsersState, timer: Timer): void {
 
 function onOutcome(ctx: UsersContext, state: RegionUsersState, end: Ended<ReplicationMessages>): void {
   if (end.type !== 'resolve') {
-    ctx.endRequest(end.status, end.startedAtUs);
+    ctx.endRequest(end.status, end.startedAtUs, false, end.type === 'write');
     if (!isGood(end.status)) ctx.stateChanged();
     else if (end.type === 'write') {
       ctx.count('writesAcknowledged');

@@ -312,7 +312,7 @@ export const kind = defineNode({
         many: 'orders need manual intervention',
         stays: true,
       },
-      { metric: 'underway', one: 'order is open', many: 'orders are open' },
+      { metric: 'underway', one: 'order is open', many: 'orders are open', isBacklog: true },
       { metric: 'sagasCompensated', one: 'order was compensated', many: 'orders were compensated' },
     ],
   },

@@ -225,7 +225,12 @@ export const kind = defineNode({
         stays: true,
       },
       { metric: 'sagasCompensated', one: 'order was compensated', many: 'orders were compensated' },
-      { metric: 'outbox', one: 'event waits to be acknowledged', many: 'events wait to be acknowledged' },
+      {
+        metric: 'outbox',
+        one: 'event waits to be acknowledged',
+        many: 'events wait to be acknowledged',
+        isBacklog: true,
+      },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks' },

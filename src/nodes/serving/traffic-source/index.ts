@@ -171,7 +171,12 @@ function targetOf(ctx: SourceContext, { targets }: SourceState): string {
 function onOutcome(ctx: SourceContext, state: SourceState, end: Ended<ClientMessages>): void {
   const { user, key, atLeast } = end.data as { user: number; key: number; atLeast: number };
   // The keys of a scan lie beyond the usual ones.
-  ctx.endRequest(end.status, end.startedAtUs, key >= ctx.params.firstKey + ctx.params.keys);
+  ctx.endRequest(
+    end.status,
+    end.startedAtUs,
+    key >= ctx.params.firstKey + ctx.params.keys,
+    end.type === 'write',
+  );
   ctx.gauge('inFlight', --state.inFlight);
   if (isGood(end.status)) ctx.observe('responseTimeMs', (ctx.nowUs - end.startedAtUs) / US_PER_MS);
   if (end.attempts > 1) ctx.count('retries', end.attempts - 1);

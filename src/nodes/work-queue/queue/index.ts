@@ -358,8 +358,8 @@ export const kind = defineNode({
         : null,
     impact: [
       { metric: 'lost', one: 'job was lost', many: 'jobs were lost', stays: true },
-      { metric: 'waiting', one: 'job is queued', many: 'jobs are queued' },
-      { metric: 'postponed', one: 'job waits for a retry', many: 'jobs wait for a retry' },
+      { metric: 'waiting', one: 'job is queued', many: 'jobs are queued', isBacklog: true },
+      { metric: 'postponed', one: 'job waits for a retry', many: 'jobs wait for a retry', isBacklog: true },
       {
         metric: 'dead',
         one: 'job failed too often and is in the dead-letter queue',
