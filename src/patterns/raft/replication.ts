@@ -9,6 +9,7 @@ import type { Fact } from './facts';
 import { append, entriesFrom, lastIndex, lastOfTerm, termAt, type Content, type Entry } from './log';
 import type { AppendReply } from './messages';
 import { countOf, majorityReaches, peerOf, type Peer, type RaftServer } from './server';
+import { canLogsDiverge } from './settings';
 import { transitionRole, persist, send, type Context } from './context';
 
 /** The most entries per message. */
@@ -36,6 +37,7 @@ function enrolPeers(server: RaftServer, ctx: Context): void {
       id,
       next: lastIndex(server.durable) + 1,
       match: 0,
+      matchRound: 0,
       probing: true,
       probed: false,
       round: 0,
@@ -136,9 +138,12 @@ export function onAppendReply(server: RaftServer, from: string, reply: AppendRep
     if (peer.next <= lastIndex(server.durable)) sendEntries(server, peer, ctx);
     if (reply.index <= peer.match) return;
     peer.match = reply.index;
+    peer.matchRound = server.round;
     ctx.facts?.push(confirmation(server, peer));
     advanceCommitIndex(server, ctx);
-  } else if (isNews(peer, reply)) {
+  } else {
+    if (hasLostEntries(server, peer, reply)) peer.match = 0;
+    else if (!isNews(peer, reply)) return;
     peer.next = Math.max(peer.match + 1, nextToTry(server, reply));
     peer.probing = true;
     ctx.facts?.push({ type: 'goesBack', follower: from, next: peer.next });
@@ -159,6 +164,19 @@ function confirmation(server: RaftServer, { id: follower, match: index }: Peer):
     isOfOldTerm: hasMajority && termAt(durable, index) !== durable.currentTerm && !settings.countsOldTerms,
     ...countOf(server, holders.filter((id) => isMember(config, id)).length),
   };
+}
+
+/**
+ * Tells whether a refusal proves that the follower has lost entries that it had confirmed [RAFT28]. A delayed or
+ * duplicated refusal looks the same, so the request must have been sent after the confirmation arrived.
+ */
+function hasLostEntries({ settings }: RaftServer, peer: Peer, reply: AppendReply): boolean {
+  const { round, index, hintIndex, hintTerm } = reply;
+  const isOfOldTerm = hintIndex === 0;
+  const missingIndex = hintTerm === 0 ? hintIndex : index;
+  if (isOfOldTerm || round <= peer.matchRound || missingIndex > peer.match) return false;
+  const isEmpty = hintTerm === 0 && hintIndex === 1;
+  return isEmpty || !canLogsDiverge(settings);
 }
 
 /** Tells whether a refusal answers the last request and not an older one. */

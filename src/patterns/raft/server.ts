@@ -62,6 +62,8 @@ export type Peer = {
   /** Index of the next entry to send, and the highest index up to which both logs are known to be equal. */
   next: number;
   match: number;
+  /** The leader's round when `match` last rose. Requests of later rounds were sent after that. */
+  matchRound: number;
   /** The leader does not know yet where the logs differ. It sends one message at a time, until one is accepted. */
   probing: boolean;
   /** A probe is in flight. */

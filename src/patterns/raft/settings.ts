@@ -58,3 +58,11 @@ export type RaftSettings = Shared &
     readonly snapshotEntries: number;
     readonly membership: MembershipMode;
   };
+
+/** Tells whether a broken rule lets a follower with an intact disk contradict entries that it has confirmed. */
+export function canLogsDiverge(settings: RaftSettings): boolean {
+  const { votesTwice, ignoresLogs, countsOldTerms, halfIsEnough, changesTooEarly, membership } = settings;
+  return (
+    votesTwice || ignoresLogs || countsOldTerms || halfIsEnough || changesTooEarly || membership === 'naive'
+  );
+}

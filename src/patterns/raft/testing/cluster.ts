@@ -156,6 +156,13 @@ export class Cluster {
     this.let(id, { type: 'start' });
   }
 
+  /** Restarts a server with an empty disk. Messages stay in flight. */
+  wipe(id: string): void {
+    const { settings, config } = this.server(id);
+    this.servers.set(id, createServer(id, settings, config.members));
+    this.let(id, { type: 'start' });
+  }
+
   /** Sends a client's request to a server. @returns the token of the answer */
   ask(id: string, operation: Operation, session = 'c', serial = ++this.tokens): number {
     const token = ++this.tokens;
