@@ -4,6 +4,8 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import Markdown from 'react-markdown';
 import { expect, it } from 'vitest';
 import { toMermaid } from '../builder/mermaid/to-mermaid';
+import type { Failure } from '../report/findings';
+import type { Fix } from '../report/fixes/types';
 import { formatComponentTable } from '../report/markdown/assumptions';
 import { reportMarkdown, type ReportDocument } from '../report/markdown/report-markdown';
 import { escapeText, formatCodeBlock } from '../report/markdown/syntax';
@@ -96,15 +98,118 @@ it('states the assumptions and the incidents, with what the user typed as text',
   const html = render(markdown);
   expect(html.match(/(?<=<h\d>).*(?=<\/h)/g)).toEqual([
     `Resilience: ${asHtml(NASTY.replaceAll('\n', ' '))}`,
-    ...['Assumptions', 'Capacity', 'Single failures', 'Fixes', 'Replays'],
+    ...['Single points of failure', 'Best fixes', 'Single failures', 'Capacity', 'The model'],
   ]);
   expect(html).not.toMatch(/<(em|a)\b/);
   expect(html.match(/<code class="[\w-]+/g)).toHaveLength(2);
   for (const table of markdown.match(/(^\|.*\n)+/gm) ?? [])
     expect(new Set(table.trimEnd().split('\n').map(countCells)).size).toBe(1);
   expect(markdown).toMatch(/\| api \| Service \| 1 \| Workers: 4 \*\*\(guess\)\*\*; .*Service time: 30 ms/);
-  expect(markdown).toMatch(/\| api crashes silently \| 100 % \| no recovery \|.*\*\*FAIL\*\* \| run 2 \|/);
+  expect(markdown).toMatch(
+    /\| api crashes silently or refuses connections \| 100 % \| no recovery \|.*\*\*FAIL\*\* \| run 2 \|/,
+  );
   expect(markdown).toMatch(/# run 2\nfaultline run a.json --seed \d .*--input "[\d.]+m?s crash api"\n/);
+});
+
+function markdownOf(failures: Failure[], fixes: Fix[] = [], isComplete = true): Promise<string> {
+  return reportMarkdown(builtIn, {
+    scenario,
+    report: { ...report, failures, coverage: { ...report.coverage, isComplete } },
+    fixSearch: { mends: fixes, unmended: [], untried: [] },
+    replay: { source: ownReplaySource(scenario), address: null, command: 'faultline run a.json' },
+  });
+}
+
+/** The crash of the only service, with another title and other figures. */
+function failureOf(title: string, share = 1, incident: Partial<Failure['incident']> = {}): Failure {
+  const [crash] = report.failures;
+  return {
+    ...crash,
+    title,
+    harmed: [share, share],
+    incident: { ...crash.incident, ...incident },
+    run: { ...crash.run },
+  };
+}
+
+const unfolded = (markdown: string): string => markdown.replace(/<details>[^]*?<\/details>/g, '');
+
+it('names each single point of failure once, and no failure that ends', async () => {
+  const backlog = { messages: [18, 18] as [number, number], growsPerSec: 0.6, share: 1 };
+  const blip = failureOf('1 of 2 servers of web crashes silently', 0.1, {
+    outcome: 'recovers',
+    durationSec: [3, 3],
+  });
+  const markdown = await markdownOf([
+    failureOf('api crashes silently'),
+    failureOf('api refuses connections', 0.5),
+    failureOf('jobs crashes silently', 0.02),
+    failureOf('mailer crashes silently', 0, { outcome: 'none', backlog }),
+    { ...failureOf('db is 5 times slower'), fault: 'slow' },
+    failureOf('cron crashes silently', 0, { missingEvidence: 'no request needed it' }),
+    blip,
+  ]);
+  const [, section] = markdown.split('\n### ');
+  expect(section.match(/^- .*/gm)).toEqual([
+    '- All or nearly all requests fail or are slow: **api**',
+    '- Some requests stay failed or slow: **jobs** (2 %)',
+    '- The backlog keeps growing: **mailer**',
+    '- Not shown to recover: **cron**',
+  ]);
+  expect(unfolded(section)).toContain('Not broken: clients');
+  expect(await markdownOf([blip])).toContain('None found');
+  expect(await markdownOf([blip], [], false)).not.toContain('None found');
+});
+
+it('merges only equal rows, and keeps the run of each fault', async () => {
+  const markdown = await markdownOf([
+    failureOf('a crashes silently'),
+    failureOf('b crashes silently', 0.5),
+    failureOf('a refuses connections'),
+    failureOf('b refuses connections', 0.5, { lostWrites: [3, 3] }),
+  ]);
+  expect(markdown.match(/(?<=^\| )[ab] .*?(?= \|)/gm)).toEqual([
+    'a crashes silently or refuses connections',
+    'b crashes silently',
+    'b refuses connections',
+  ]);
+  // Run 1 is the load test, so the third fault has run 4.
+  expect(markdown).toContain('- a refuses connections: run 4');
+});
+
+it('shows the fixes of three components, and folds the others and the method', async () => {
+  const fixes = ['a1', 'a2', 'b1', 'c1', 'd1'].map((says): Fix => ({
+    says,
+    why: '</details><b>',
+    part: says[0],
+    cures: `${says[0]} crashes silently`,
+    alsoCures: [],
+    before: [1, 1],
+    after: [0, 0],
+    incidents: null,
+    slo: null,
+    sloBefore: null,
+    costs: '+40 € a month.',
+    euros: 40,
+    harmsElsewhere: says === 'b1',
+    run: report.failures[0].run,
+    scenario,
+  }));
+  const markdown = await markdownOf(report.failures, fixes);
+  expect(markdown.match(/^\d\. .*/gm)).toEqual([
+    '1. **a1.** When a crashes silently: 100 % → 0 % failed or slow. +40 € a month.',
+    '2. **b1.** When b crashes silently: 100 % → 0 % failed or slow. +40 € a month. It makes another failure worse.',
+    '3. **c1.** When c crashes silently: 100 % → 0 % failed or slow. +40 € a month.',
+  ]);
+  for (const text of ['**a2.**', '**d1.**', 'runs in all', 'Each fault stays', 'Workers: 4']) {
+    expect(markdown).toContain(text);
+    expect(unfolded(markdown)).not.toContain(text);
+  }
+  // HTML lasts until a blank line, and escapes do not work inside it.
+  for (const html of markdown
+    .split('\n\n')
+    .filter((block) => /(?<!\\)</.test(block) && !block.startsWith('```')))
+    expect(html.trim()).toMatch(/^(<details>\n<summary>[\w ,:%-]+<\/summary>|<\/details>)$/);
 });
 
 it('embeds the diagram without the comments of an export', async () => {
@@ -119,7 +224,7 @@ it('links each incident to its run', async () => {
   const links = render(markdown).match(/(?<=href=")[^"]+/g) ?? [];
   expect(links).toHaveLength(markdown.split('[replay]').length - 1);
   const { run } = report.failures[0];
-  const moment = (await openLink(links[1]))?.recorded?.moment;
+  const moment = (await openLink(links[0] ?? ''))?.recorded?.moment;
   expect(moment).toMatchObject({ seed: run.seed, scenario: { slo: scenario.slo } });
   expect(moment && currentBranch(moment.log).inputs.map(formatInput)).toEqual(run.inputs);
 });

@@ -24,6 +24,9 @@ export const NO_REPORT = {
 export const defaultLimitMs = (p99Ms: number): number =>
   Math.max(MIN_DEFAULT_LIMIT_MS, Number((2 * p99Ms).toPrecision(2)));
 
+export const joinWithConjunction = (names: readonly string[], conjunction: string): string =>
+  [names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(` ${conjunction} `);
+
 function formatRange(range: Range, show: (value: number) => string): string {
   return [...new Set(range.map(show))].join('–');
 }

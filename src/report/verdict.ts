@@ -6,13 +6,10 @@ import { isBaselineTight } from './incidents/slo';
 import { dataClauses, formatCount, formatDuration, requestsClause } from './incidents/words';
 import type { Coverage, Failure, Load, Report } from './findings';
 import type { Part } from './runs/jobs';
-import { formatAmountRange, formatPercentRange } from './report-words';
+import { formatAmountRange, formatPercentRange, joinWithConjunction } from './report-words';
 
 type ReportConclusion = Pick<Report, 'says' | 'weakest' | 'adds'>;
 type ReportFindings = Omit<Report, keyof ReportConclusion>;
-
-export const joinWithConjunction = (names: readonly string[], conjunction: string): string =>
-  [names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(` ${conjunction} `);
 
 /** `api, db and zones a and b` */
 export function listComponents(names: readonly string[], zones: readonly string[] = []): string {
@@ -29,6 +26,10 @@ const formatShareOf = (impacted: Failure['harmed']): string =>
 export const lagsAtBaseline = (load: Load | null): load is Load & { fallsBehind: true } =>
   load !== null && load.fallsBehind && load.times[1] < 1;
 
+/** Whether the loss of a component affects all requests, or nearly all. */
+export const isTotalOutage = ({ fault, harms: hasImpact, harmed: impacted }: Failure): boolean =>
+  fault !== 'slow' && hasImpact && impacted[0] >= 1 - IMPACT_THRESHOLD;
+
 function describeCoverage({ tried, planned, untried }: Coverage, parts: readonly Part[]): string {
   const zones = parts.filter(({ isZone }) => isZone).map(({ name }) => name);
   const count = `${tried} of ${counted(planned, 'fault')} ${tried === 1 ? 'was' : 'were'} tried`;
@@ -44,10 +45,7 @@ export function concludeReport(findings: ReportFindings, parts: readonly Part[])
   const [first] = failures;
   // The worst row of each single point of failure.
   const fatalFailures = failures
-    .filter(
-      ({ fault, harms: hasImpact, harmed: impacted }) =>
-        fault !== 'slow' && hasImpact && impacted[0] >= 1 - IMPACT_THRESHOLD,
-    )
+    .filter(isTotalOutage)
     .filter((one, i, all) => all.findIndex(({ part }) => part === one.part) === i);
   const singlePoints = fatalFailures.flatMap(({ part }) => parts.filter(({ name }) => name === part));
   if (lagsAtBaseline(load))
@@ -131,7 +129,7 @@ function headline(findings: ReportFindings, worst: Failure): Pick<Report, 'says'
     : concludeSlight(findings, worst);
 }
 
-const isAlwaysDown = ({ calm: baseline }: ReportFindings): boolean =>
+export const isAlwaysDown = ({ calm: baseline }: ReportFindings): boolean =>
   baseline.harmed[1] >= 1 - IMPACT_THRESHOLD;
 
 const ALWAYS_DOWN = {

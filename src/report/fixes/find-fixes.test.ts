@@ -94,7 +94,7 @@ it('says what it tried when nothing helps', async () => {
   const fixSearch = await fixed(buildScenario(steps, { 'clients.ratePerSec': 15 }), { limits });
   expect(fixSearch.mends.filter(({ cures }) => cures.includes('crashes'))).toEqual([]);
   expect(fixesText(fixSearch)).toMatch(
-    /Nothing helps much when db crashes silently, or when db refuses connections\. Tried: a shorter timeout/,
+    /Nothing helps much when db crashes silently or refuses connections\. Tried: a shorter timeout/,
   );
 });
 
@@ -109,7 +109,7 @@ it('gives fixes as they come, can be stopped, and then says what it has not trie
   const stopped = await findFixes(builtIn, report, ask, { whenStopped, onFixes });
   expect(new Set(stopped.mends.map((one) => one.part))).toEqual(new Set(['api']));
   expect(stopped.untried).toContain('db crashes silently');
-  expect(fixesText(stopped)).toMatch(/No fix was tried for these: .*db crashes silently/);
+  expect(fixesText(stopped)).toMatch(/No fix was tried when .*db.* crashes silently/);
 
   const coverage = { ...report.coverage, tried: 0, isComplete: false };
   const text = fixesText(await findFixes(builtIn, { ...report, failures: [], coverage }, ask));

@@ -41,13 +41,13 @@ it.each([
 
 it('joins the failures against which the same was tried', () => {
   const unmended = [
-    describeNoFix('a crashes', ['x', 'y']),
+    describeNoFix('a crashes silently', ['x', 'y']),
     describeNoFix('b crashes', ['y']),
-    describeNoFix('c crashes', ['x', 'y']),
+    describeNoFix('c crashes silently', ['x', 'y']),
     'Another note.',
   ];
   expect(unfixedNotes({ mends: [], unmended, untried: [] })).toEqual([
-    'Nothing helps much when a crashes, or when c crashes. Tried: x and y.',
+    'Nothing helps much when a or c crashes silently. Tried: x and y.',
     unmended[1],
     unmended[3],
   ]);

@@ -1,9 +1,9 @@
 /** Formats the fixes that were found, for the page, the command line and the clipboard. */
+import { describeFaults } from '../fault-lists';
 import type { Range, Report } from '../findings';
 import { isBaselineTight } from '../incidents/slo';
 import { formatIncident } from '../incidents/words';
-import { formatAmountRange, formatPercentRange } from '../report-words';
-import { joinWithConjunction } from '../verdict';
+import { formatAmountRange, formatPercentRange, joinWithConjunction } from '../report-words';
 import { mean, MIN_GAIN } from './outcome';
 import type { Fix, FixSearch } from './types';
 
@@ -76,7 +76,7 @@ export function describeIncidentGain(fix: Fix): string {
   return [
     incidents && `Before: ${formatIncident(incidents.before)}. After: ${formatIncident(incidents.after)}.`,
     describeSloGain(fix),
-    alsoCures.length > 0 && `It also helps when ${joinWithConjunction(alsoCures, 'and when')}.`,
+    alsoCures.length > 0 && describeFaults('It also helps', alsoCures),
   ]
     .filter((sentence) => typeof sentence === 'string')
     .join(' ');
@@ -86,7 +86,7 @@ export function describeIncidentGain(fix: Fix): string {
 export function describeGaps({ coverage, slo }: Report, untried: readonly string[]): string[] {
   const { tried, planned, isComplete } = coverage;
   return [
-    untried.length > 0 && `No fix was tried for these: ${untried.join('; ')}.`,
+    untried.length > 0 && describeFaults('No fix was tried', untried),
     !isComplete &&
       `The report is incomplete (${tried} of ${planned} failures tried), so more may need a fix.`,
     slo?.baseline.passes === false && 'The SLO is missed even without a failure, so start with the baseline.',
@@ -96,7 +96,8 @@ export function describeGaps({ coverage, slo }: Report, untried: readonly string
   ].filter((sentence) => sentence !== false);
 }
 
-const [NO_FIX, TRIED] = ['Nothing helps much when ', '. Tried: '];
+const NOTHING_HELPS = 'Nothing helps much';
+const [NO_FIX, TRIED] = [`${NOTHING_HELPS} when `, '. Tried: '];
 
 export const describeNoFix = (title: string, techniques: readonly string[]): string =>
   `${NO_FIX}${title}${TRIED}${joinWithConjunction(techniques, 'and')}.`;
@@ -111,7 +112,7 @@ export function unfixedNotes({ mends: fixes, unmended }: FixSearch): string[] {
     const titles = unmended
       .filter((other) => other.endsWith(ending))
       .map((other) => other.slice(NO_FIX.length, -ending.length));
-    return `${NO_FIX}${titles.join(', or when ')}${ending}`;
+    return describeFaults(NOTHING_HELPS, titles) + ending.slice(1);
   });
   return [...new Set(notes)];
 }

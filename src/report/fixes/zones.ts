@@ -3,7 +3,7 @@ import { repeatedTopic } from '../../builder/growth';
 import { valuesOf } from '../../builder/kinds';
 import { setManaged, setZones, zonesOf } from '../../builder/members';
 import { cardOf, cardsOf, type DrawnCard } from '../../scenario/cards/cards';
-import { joinWithConjunction } from '../verdict';
+import { joinWithConjunction } from '../report-words';
 import { isDatabase, isObjectStore, MANAGED_CATCH, replicationSteps } from './durability';
 import { neededInstances, sized } from './growing';
 import { applyIdeas, linksInto, roundMs, set, skippingSteps, valuesAt } from './ideas';

@@ -4,9 +4,10 @@
  */
 import { counted } from '../../scenario/wording';
 import { isSlight } from '../failures';
+import { groupBy } from '../fault-lists';
 import type { Report } from '../findings';
-import { formatAmountRange } from '../report-words';
-import { joinWithConjunction, listComponents } from '../verdict';
+import { formatAmountRange, joinWithConjunction } from '../report-words';
+import { listComponents } from '../verdict';
 import type { Guess, Guesswork, TriedGuess, Variation } from './types';
 
 export const GUESSES_HEADING = 'Sensitivity to guessed values';
@@ -149,7 +150,7 @@ function capacitySensitivity({ load, slowRise }: Report, { tried, untried }: Sen
       : 'The';
   return {
     guesses,
-    says: [`${opening} ${what} depends most on ${joinWithConjunction(titles(guesses), 'and')}.`],
+    says: [`${opening} ${what} depends most on ${listFirstFew(titles(guesses), 'and')}.`],
   };
 }
 
@@ -208,12 +209,29 @@ export const sensitivitySummary = ({ says }: Guesswork): string =>
 
 export const capitalised = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 
-/** The notes below the rows, about guesses that were not tested. */
-export function untestedNotes({ untried, fixed }: Guesswork): string[] {
+/** A phrase for each setting: `the workers of api and db`. */
+export function mergeGuessTitles(guesses: readonly Guess[]): string[] {
+  return groupBy(titles(guesses), (title) => /^(?:“.*”|.*) of /.exec(title)?.[0] ?? '').map(
+    ([setting, some]) => {
+      const owners = some.map((title) => title.slice(setting.length));
+      return setting + joinWithConjunction(owners, 'and');
+    },
+  );
+}
+
+/** The guesses that were not tested, by the reason. */
+export function listUntested({ untried, fixed }: Guesswork): { label: string; phrases: string[] }[] {
   return [
-    untried.length > 0 ? `Not tried: ${titles(untried).join(', ')}.` : [],
-    fixed.length > 0 ? `Cannot be halved or doubled: ${titles(fixed).join(', ')}.` : [],
-  ].flat();
+    { label: 'Not tried:', phrases: mergeGuessTitles(untried) },
+    { label: 'Cannot be halved or doubled:', phrases: mergeGuessTitles(fixed) },
+  ].filter(({ phrases }) => phrases.length > 0);
+}
+
+/** The same as notes below the rows. */
+export function untestedNotes(analysis: Guesswork): string[] {
+  return listUntested(analysis).map(
+    ({ label, phrases: [first, ...rest] }) => `${label} ${[first, ...rest.map(capitalised)].join('. ')}.`,
+  );
 }
 
 export function guessesText(analysis: Guesswork): string {

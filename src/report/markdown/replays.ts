@@ -6,7 +6,7 @@ import { digitsOf } from '../../scenario/revision';
 import type { Sample } from '../findings';
 import type { Fix } from '../fixes/types';
 import { formatReplayCommand, ownReplaySource, replayMoment, type ReplaySource } from '../replay';
-import { formatCodeBlock, formatSection } from './syntax';
+import { formatCodeBlock, formatFold } from './syntax';
 
 export interface ReplayOptions {
   source: ReplaySource;
@@ -19,7 +19,7 @@ export interface ReplayOptions {
 export interface Replays {
   /** The cell that refers to a run; empty when it cannot be replayed. */
   cellOf: (run: Sample) => string;
-  /** The section with the commands, and the definitions of the links. */
+  /** The fold with the commands, and the definitions of the links. */
   appendix: string;
 }
 
@@ -63,7 +63,7 @@ export async function prepareReplays(
     commands.length > 0 && 'These commands repeat the runs.',
     fixes.some(({ run }) => !cells.has(run)) && '`report --json` has the scenario of each fix.',
   ];
-  const appendix = formatSection('### Replays', [
+  const appendix = formatFold('Replays', [
     notes.filter(Boolean).join(' '),
     commands.length > 0 ? formatCodeBlock('sh', commands.join('\n')) : '',
     definitions.join('\n'),

@@ -3,37 +3,32 @@ import { costOf } from '../../builder/cost';
 import type { Kinds } from '../../builder/kinds';
 import { toMermaid } from '../../builder/mermaid/to-mermaid';
 import type { Scenario } from '../../scenario/types';
-import {
-  describeColumns,
-  describeRowDetails,
-  describeSloTarget,
-  FAILURE_HEADINGS,
-  formatFailureCells,
-  isNotable,
-  listCaveats,
-} from '../failure-rows';
+import { describeColumns, describeSloTarget, isNotable, listCaveats } from '../failure-rows';
 import type { Report } from '../findings';
 import type { FixSearch } from '../fixes/types';
-import { describeIncidentGain, formatGain, unfixedNotes } from '../fixes/words';
 import type { Guesswork } from '../guesses/types';
-import { guessRows, GUESSES_HEADING, untestedNotes } from '../guesses/words';
-import { incidentCells } from '../incidents/words';
+import { guessRows, GUESSES_HEADING, listUntested, mergeGuessTitles } from '../guesses/words';
 import {
+  baselineWarning,
   describeReportMethod,
   formatAmountRange,
   formatPercentRange,
   loadRows,
   SLOWNESS_HEADING,
 } from '../report-words';
+import { describeUnbroken } from '../unbroken';
 import { describeNetwork, formatComponentTable } from './assumptions';
+import { formatFailures } from './failures';
+import { formatFixes } from './fixes';
 import { prepareReplays, type ReplayOptions, type Replays } from './replays';
+import { formatSinglePoints } from './single-points';
 import {
   escapeText,
   formatCodeBlock,
+  formatFold,
   formatList,
   formatParagraph,
   formatSection,
-  formatTable,
 } from './syntax';
 
 export interface ReportDocument {
@@ -55,17 +50,25 @@ export async function reportMarkdown(kinds: Kinds, document: ReportDocument): Pr
   const replays = await prepareReplays(replay, runs, fixSearch?.mends ?? []);
   // The comments repeat every node, for an import. A reader has the table of components.
   const diagram = toMermaid(kinds, scenario).replace(/^ *%%.*\n/gm, '');
+  const besideVerdict = [...report.adds, baselineWarning(report)];
+  const warnings = listCaveats(report).filter(
+    (one) => ![...besideVerdict, describeUnbroken(report)].includes(one),
+  );
   const markdown = formatSection(`## Resilience: ${escapeText(scenario.title)}`, [
-    `**${escapeText(report.says)}** ${formatParagraph(...listCaveats(report))}`.trimEnd(),
-    formatParagraph(report.slo?.says ?? null),
-    appliedFixes.length > 0 ? `**Fixes already applied:** ${escapeText(appliedFixes.join('. '))}.` : '',
+    `**${escapeText(report.says)}** ${formatParagraph(...besideVerdict, report.slo?.says ?? null)}`.trimEnd(),
     formatMissing(document),
+    formatSinglePoints(report),
+    formatFixes(fixSearch, replays),
+    appliedFixes.length > 0 ? `**Fixes already applied:** ${escapeText(appliedFixes.join('. '))}.` : '',
+    formatSection('### Warnings', [formatList(warnings.map(escapeText))]),
+    formatFailures(report, replays),
+    formatCapacity(report, replays),
+    formatGuesses(guesses),
+    '### The model',
+    'All results come from a simulation of this model in Faultline, and not from measuring the real system.',
     formatCodeBlock('mermaid', diagram),
     formatAssumptions(kinds, document),
-    formatGuesses(guesses),
-    formatCapacity(report, replays),
-    formatFailures(report, replays),
-    formatFixes(fixSearch, replays),
+    formatMethod(report),
     replays.appendix,
   ]);
   return `${markdown}\n`;
@@ -91,22 +94,35 @@ function formatAssumptions(kinds: Kinds, { scenario, report }: ReportDocument): 
       ? `Cost: ${cost.toLocaleString('en')} € a month, at ${scenario.prices ? 'the prices set for this system' : 'the default prices'}.`
       : null,
     describeNetwork(scenario),
-    `Method: one failure at a time, and no network faults. ${describeReportMethod({ ...report, cuts: [] })}`,
-    ...report.cuts,
   ];
-  return formatSection('### Assumptions', [
-    'All results come from a simulation of these values in Faultline, and not from measuring the real system.',
+  return formatFold('Assumptions', [
     formatComponentTable(kinds, scenario),
     formatList(items.flatMap((item) => (item === null ? [] : escapeText(item)))),
   ]);
 }
 
+function formatMethod(report: Report): string {
+  return formatFold('Method', [
+    formatParagraph(
+      'One failure at a time, and no network faults.',
+      describeReportMethod({ ...report, cuts: [] }),
+    ),
+    report.failures.length > 0 ? formatParagraph(describeColumns(report)) : '',
+    formatList(report.cuts.map(escapeText)),
+  ]);
+}
+
 function formatGuesses(guesses: Guesswork | undefined): string {
   if (!guesses) return '';
-  const first = guessRows(guesses).flatMap(({ guess, isFirst }) => (isFirst ? guess.title : []));
+  const first = guessRows(guesses).flatMap(({ guess, isFirst }) => (isFirst ? guess : []));
+  const [conclusion, ...details] = guesses.says;
   return formatSection(`### ${GUESSES_HEADING}`, [
-    formatParagraph(...guesses.says, ...untestedNotes(guesses)),
-    first.length > 0 ? `**Measure first:** ${escapeText(first.join(', '))}.` : '',
+    formatParagraph(conclusion),
+    formatSection('**Measure first:**', [formatList(mergeGuessTitles(first).map(escapeText))]),
+    formatFold('The guesses in detail', [
+      formatParagraph(...details),
+      ...listUntested(guesses).flatMap(({ label, phrases }) => [label, formatList(phrases.map(escapeText))]),
+    ]),
   ]);
 }
 
@@ -119,43 +135,6 @@ function formatCapacity(report: Report, { cellOf }: Replays): string {
   return formatSection('### Capacity', [
     ...loads,
     formatParagraph(...report.growth),
-    slowdowns.length > 0 ? formatParagraph(`${SLOWNESS_HEADING}: ${slowdowns.join('; ')}.`) : '',
-  ]);
-}
-
-function formatFailures(report: Report, { cellOf }: Replays): string {
-  const { failures, scale } = report;
-  const rows = failures.filter(isNotable).map((failure) => [
-    ...formatFailureCells(failure, scale)
-      .map(escapeText)
-      .map((cell) => (/^FAIL\??$/.test(cell) ? `**${cell}**` : cell)),
-    escapeText(describeRowDetails(failure, report.slo)),
-    cellOf(failure.run),
-  ]);
-  const harmless = failures
-    .filter((failure) => !isNotable(failure))
-    .map(
-      (failure) =>
-        failure.title + (failure.slo?.isCertain === false ? ` (${incidentCells(failure).slo})` : ''),
-    );
-  const lead = `No impact${report.slo ? ', and within the SLO' : ''}:`;
-  return formatSection('### Single failures', [
-    formatTable([...FAILURE_HEADINGS, 'Note', 'Run'], rows),
-    harmless.length > 0 ? `**${lead}** ${escapeText(harmless.join('; '))}.` : '',
-    failures.length > 0 ? formatParagraph(describeColumns(report)) : '',
-  ]);
-}
-
-function formatFixes(fixSearch: FixSearch | undefined, { cellOf }: Replays): string {
-  if (!fixSearch) return formatSection('### Fixes', ['No fix was tried.']);
-  const rows = fixSearch.mends.map((fix) => [
-    `**${escapeText(fix.says)}.** ${escapeText(fix.why)}`,
-    ...[fix.cures, `${formatGain(fix)}. ${describeIncidentGain(fix)}`, fix.costs].map(escapeText),
-    cellOf(fix.run),
-  ]);
-  return formatSection('### Fixes', [
-    rows.length > 0 ? 'Each fix was simulated on its own, against its failure and without one.' : '',
-    formatTable(['Fix', 'When', 'Effect', 'Trade-offs', 'Run'], rows),
-    formatList(unfixedNotes(fixSearch).map(escapeText)),
+    formatFold(SLOWNESS_HEADING, [formatList(slowdowns.map(escapeText))]),
   ]);
 }

@@ -56,3 +56,12 @@ export function formatSection(heading: string, blocks: readonly string[]): strin
   const filled = blocks.filter((block) => block !== '');
   return filled.length > 0 ? [heading, ...filled].join('\n\n') : '';
 }
+
+/**
+ * Blocks that are hidden until the reader opens them; empty when all of them are. The blank lines keep them Markdown.
+ * @param summary HTML, in which Markdown's escapes do not work, so never a text of the user
+ */
+export function formatFold(summary: string, blocks: readonly string[]): string {
+  const section = formatSection(`<details>\n<summary>${summary}</summary>`, blocks);
+  return section && `${section}\n\n</details>`;
+}

@@ -1,5 +1,6 @@
 /** Names the mechanism by which the size of a system changes the impact of a failure. */
 import { IMPACT_THRESHOLD, type TrialComparison } from '../comparing';
+import { describeFaults } from '../fault-lists';
 import type { Failure, SizeEffect } from '../findings';
 import type { PoolLoad } from '../runs/jobs';
 
@@ -51,15 +52,15 @@ const EXPLANATIONS: Record<SizeEffect['mechanism'], (names: string) => string> =
     `callers learn of a crash of ${names} only from their own calls, and made none for seconds; at a higher rate they notice it sooner`,
 };
 
-/** A sentence on the rows whose impact depends on the size of the system; none when there are none. */
+/** A note for each mechanism by which the impact of some rows depends on the size of the system. */
 export function describeSizeEffects(failures: readonly Failure[]): string[] {
-  const effects = failures.flatMap(({ sizeEffect }) => sizeEffect ?? []);
-  const reasons = Object.entries(EXPLANATIONS).flatMap(([mechanism, explain]) => {
-    const names = new Set(effects.filter((one) => one.mechanism === mechanism).map(({ part }) => part));
-    return names.size > 0 ? explain([...names].join(', ')) : [];
+  return Object.entries(EXPLANATIONS).flatMap(([mechanism, explain]) => {
+    const rows = failures.filter(({ sizeEffect }) => sizeEffect?.mechanism === mechanism);
+    if (rows.length === 0) return [];
+    const names = new Set(rows.map(({ sizeEffect }) => sizeEffect?.part));
+    const titles = rows.map(({ title }) => title);
+    return `${describeFaults('Size matters', titles)} The reason: ${explain([...names].join(', '))}.`;
   });
-  const titles = failures.flatMap(({ sizeEffect, title }) => (sizeEffect ? title : []));
-  return titles.length > 0 ? [`Size matters when ${titles.join(', and when ')}: ${reasons.join('; ')}.`] : [];
 }
 
 const NEARLY_FULL = 0.75;
