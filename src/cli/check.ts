@@ -8,13 +8,19 @@ import { judgeLesson } from '../run/lesson/judge';
 import { judgeExperiment } from '../run/grading/experiment';
 import { judgeOutage } from '../run/grading/outage';
 import { builtIn, loadParts } from '../scenario/parts';
+import { isFile } from './file';
+import { checkSlides } from './slides/check';
 
 /** The time at which the buttons of the lesson steps are pressed. */
 const PRESS_SEC = 11;
 
-/** Runs every experiment and every lesson step of a lab, or the facts of an outage. The exit code is 1 when a claim did not hold. */
+/**
+ * Runs every experiment and every lesson step of a lab, the facts of an outage, or the slides of a file. The exit code is
+ * 1 when a claim did not hold.
+ */
 export async function checkLab(id: string, json: boolean): Promise<void> {
   const lab = await loadLab(labIdOf(id));
+  if (!lab && isFile(id) && !/^outages\/[\w-]+$/.test(id)) return checkSlides(id, json);
   if (!lab) throw noSuchLab(id);
   await loadParts(lab.scenario, lab.invariants);
   const tell = (title: string, held: boolean, says: string): void => {

@@ -146,15 +146,16 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     runsNothing: true,
   },
   check: {
-    args: '<lab or outage>',
+    args: '<lab, outage or file>',
     most: 1,
-    takes: 'one lab',
-    summary: 'Verify what a lab or an outage claims.',
+    takes: 'one lab or file',
+    summary: 'Verify what a lab or an outage claims, or the slides of a talk.',
     details: [
       'It runs every experiment and guided step of a lab, and says whether the expected result came true. Each fact of an outage is tried with 30 seeds.',
+      'A file is a talk or a guide. Each slide is opened and run, and each fault is printed with the number of its slide. The exit code is 0 when everything holds, and 1 otherwise.',
     ],
     options: [JSON_OUTPUT],
-    examples: ['retries', 'slack-2022 --json'],
+    examples: ['retries', 'talk.json --json'],
   },
   challenges: {
     args: '[<challenge>]',

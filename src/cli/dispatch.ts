@@ -78,7 +78,7 @@ async function dispatch(words: string[], entry: URL): Promise<void> {
     throw new UsageError('results needs the files with the results, or - for standard input.');
   else if (subject === undefined)
     throw new UsageError(
-      `${command} needs the name of a lab${command === 'run' || command === 'report' ? ', or a scenario file' : ''}.`,
+      `${command} needs the name of a lab${command === 'run' || command === 'report' ? ', or a scenario file' : command === 'check' ? ', or the file of a talk' : ''}.`,
     );
   else if (command === 'run') await runLab(host, subject, values);
   else if (command === 'mermaid')

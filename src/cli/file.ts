@@ -9,6 +9,7 @@ import { ownSubject, scopeOfLab, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
 import { createLog } from '../run/history/log';
 import { labForOwnSystem, labNamedIn, labAtRevision } from '../run/history/saved-moment';
+import { findSlideLab } from '../run/history/saved-slide';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import { builtIn, loadAllParts, loadParts } from '../scenario/parts';
 import { isChallenge, jsonOf, placedInFile, sizeProblem, type FileContent } from '../scenario/file';
@@ -19,6 +20,7 @@ import { readShortMoment } from '../scenario/read-moment-link';
 import { unpack } from '../scenario/pack';
 import { isRecording, readRecording } from '../scenario/recording';
 import { labRevision } from '../scenario/revision';
+import { isRunSlide, type Talk } from '../scenario/talk';
 import { CODE_LAB, type Program } from '../scenario/types';
 import { counted } from '../scenario/wording';
 import { readJson } from '../patterns/reading/json';
@@ -28,6 +30,7 @@ import { mermaidIn } from '../builder/mermaid/sign';
 import { savedVariantProblem } from '../scenario/variant-id';
 import { guessesText } from './guesses';
 import { note } from './note';
+import { describeUnknownLab } from './slides/names';
 
 /** In JSON, a byte of code takes at most six. */
 const RECORDING_BYTES = 8_000_000;
@@ -48,14 +51,7 @@ export async function openFile(path: string): Promise<Subject> {
     throw new UsageError(
       `${path} is a challenge, and no system. judge takes it before the file of a design.`,
     );
-  const read = await readWithKinds(builtIn, loadParts, { name: path, bytes });
-  if (!read.ok)
-    throw new UsageError(
-      isCodeFile(path)
-        ? `${path} is code, and no system. test takes it after the name of an exercise.`
-        : read.problem,
-    );
-  const subject = await withParts(await subjectOf(path, read.value));
+  const subject = await withParts(await subjectOf(path, await readContent(path, bytes)));
   try {
     buildModel(builtIn, subject.scenario, subject.recorded?.moment.knobs);
   } catch (error) {
@@ -63,6 +59,18 @@ export async function openFile(path: string): Promise<Subject> {
     throw new UsageError(`${path} was not opened: ${placedInFile(bytes, error.message, error.path)}`);
   }
   return subject;
+}
+
+/** @throws UsageError for a file that cannot be read */
+export async function readContent(path: string, bytes: Uint8Array): Promise<FileContent> {
+  const read = await readWithKinds(builtIn, loadParts, { name: path, bytes });
+  if (!read.ok)
+    throw new UsageError(
+      isCodeFile(path)
+        ? `${path} is code, and no system. test takes it after the name of an exercise.`
+        : read.problem,
+    );
+  return read.value;
 }
 
 async function withParts(subject: Subject): Promise<Subject> {
@@ -98,11 +106,18 @@ async function openFlowchart(path: string, text: string): Promise<Subject> {
   return ownSubject(path, read.value.scenario);
 }
 
+async function describeTalk(path: string, { slides }: Talk): Promise<string> {
+  const lines = [
+    `${path} is a talk of ${counted(slides.length, 'slide')}, and no single run: verify it with check, or drop it on the page to present it.`,
+  ];
+  for (const [index, slide] of slides.entries())
+    if (isRunSlide(slide) && !(await findSlideLab(slide)))
+      lines.push(`Slide ${index + 1}: ${describeUnknownLab(slide.lab)}`);
+  return lines.join('\n');
+}
+
 async function subjectOf(path: string, content: FileContent): Promise<Subject> {
-  if ('talk' in content)
-    throw new UsageError(
-      `${path} is a talk of ${counted(content.talk.slides.length, 'slide')}, and no single run: drop it on the page to present it.`,
-    );
+  if ('talk' in content) throw new UsageError(await describeTalk(path, content.talk));
   if ('guide' in content) return openGuide(path, content.guide);
   if (content.moment) return openRecording(path, content.moment);
   return ownSubject(path, content.scenario, (await labForOwnSystem(content.scenario)).invariants);

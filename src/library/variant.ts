@@ -44,7 +44,11 @@ export function scopeOfRun(
   return scopeOf(lab, diagramOf(lab, lesson, valueOf, id)?.cards, figure?.metric);
 }
 
-function finalSettings(catalogue: Catalogue, { scenario, knobs, inputs, untilUs }: SweepPlan): KnobReader {
+/** The settings at the end of a run. */
+export function finalSettings(
+  catalogue: Catalogue,
+  { scenario, knobs, inputs, untilUs }: Pick<SweepPlan, 'scenario' | 'knobs' | 'inputs' | 'untilUs'>,
+): KnobReader {
   const { nodes } = buildModel(catalogue, scenario, knobs);
   const changes = inputs
     .filter(

@@ -15,7 +15,7 @@ import { Session } from '../session';
 export type Resumable<T> = Generator<void, T>;
 
 /** Session options for headless runs. With a frozen clock, the session takes no further checkpoints. */
-const HEADLESS = { clockMs: () => 0, recorded: false };
+export const HEADLESS = { clockMs: () => 0, recorded: false };
 
 /** Runs a computation to its end without pausing. */
 export function runToCompletion<T>(steps: Resumable<T>): T {

@@ -277,6 +277,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'run/code/listing',
     // Links and files open with the scenario of their version, as on the command line.
     'run/history/saved-moment',
+    'run/history/saved-slide',
     'types:scenario',
     // The page only uses its address and never runs it.
     'worker/main',

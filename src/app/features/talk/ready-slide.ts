@@ -1,15 +1,12 @@
 /** Has the worker run a slide up to its moment, off screen. */
 import type { Checked } from '../../../patterns/reading/checked';
 import type { ResponseOf, StagedLessonStep } from '../../../protocol/messages';
-import { createLog } from '../../../run/history/log';
-import { isSameRun } from '../../../run/history/saved-moment';
+import { isAsSaved, slideStart, type SlideLab } from '../../../run/history/saved-slide';
 import { US_PER_S } from '../../../kernel/time';
-import { ENGINE_REVISION } from '../../../scenario/revision';
-import { slideSetup, slideUs, type RunSlide } from '../../../scenario/talk';
+import type { RunSlide } from '../../../scenario/talk';
 import { LATEST_START_SEC } from '../lesson/player';
 import { RunAhead } from '../../state/run/run-ahead';
 import type { RunStart } from '../../state/run/run-position';
-import type { SlideLab } from './slide-labs';
 
 export interface SlideRun {
   staged: StagedLessonStep | null;
@@ -26,13 +23,10 @@ export class ReadySlide {
   private readonly lab: SlideLab;
 
   constructor(slide: RunSlide, lab: SlideLab) {
-    const { inputs, ...setup } = slideSetup(lab.lab, slide);
-    const log = createLog(inputs);
-    const at = { branch: log.current, us: slideUs(slide), events: slide.events ?? Number.MAX_SAFE_INTEGER };
     this.slide = slide;
     this.lab = lab;
-    this.start = { spec: { ...setup, log, variant: slide.variant }, at, playing: false };
-    this.ahead = setup.scenario.programs ? undefined : new RunAhead(slide.lab, this.start);
+    this.start = { ...slideStart(lab.lab, slide), playing: false };
+    this.ahead = lab.lab.scenario.programs ? undefined : new RunAhead(slide.lab, this.start);
     this.result = this.examine().then(
       (value) => ({ ok: true, value }),
       (error: unknown) => ({ ok: false, problem: error instanceof Error ? error.message : String(error) }),
@@ -47,12 +41,8 @@ export class ReadySlide {
   }
 
   /** Compares the slide with the state that its run has reached. */
-  differsFrom({ position, hash: reached }: ResponseOf<'moment'>): boolean {
-    const { engine = ENGINE_REVISION, hash = null, events } = this.slide;
-    const isSame =
-      events === undefined ||
-      isSameRun({ engine, hash, us: slideUs(this.slide), events }, { ...position, hash: reached });
-    return !this.lab.isKnown || !isSame;
+  differsFrom({ position, hash }: ResponseOf<'moment'>): boolean {
+    return !this.lab.isKnown || !isAsSaved(this.slide, { ...position, hash });
   }
 
   /** The worker keeps the runs of the last few lesson steps, from which it draws their charts. */

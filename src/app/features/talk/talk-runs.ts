@@ -5,6 +5,7 @@
 import { US_PER_S } from '../../../kernel/time';
 import type { StagedLessonStep } from '../../../protocol/messages';
 import { OTHER_VERSION } from '../../../run/history/saved-moment';
+import type { SlideLab } from '../../../run/history/saved-slide';
 import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/talk';
 import { savedVariantProblem } from '../../../scenario/variant-id';
 import { restoreLinkZoom } from '../../charts/live/link-zoom';
@@ -24,7 +25,7 @@ import { coverScreen, dropCover, uncoverScreen, untilDrawn } from '../../state/s
 import { noteGuideInputs, type SlideRuns } from '../guide/move-run';
 import { restoreSelection } from '../share/open';
 import { ReadySlide, type SlideRun } from './ready-slide';
-import type { LoadedTalk, SlideLab } from './slide-labs';
+import type { LoadedTalk } from './slide-labs';
 
 /** The way to a slide takes at most this many real seconds, as in a guide that somebody has made. */
 const LONGEST_WAY_SEC = 12;
