@@ -106,7 +106,7 @@ it('states the assumptions and the incidents, with what the user typed as text',
     expect(new Set(table.trimEnd().split('\n').map(countCells)).size).toBe(1);
   expect(markdown).toMatch(/\| api \| Service \| 1 \| Workers: 4 \*\*\(guess\)\*\*; .*Service time: 30 ms/);
   expect(markdown).toMatch(
-    /\| api crashes silently or refuses connections \| 100 % \| no recovery \|.*\*\*FAIL\*\* \| run 2 \|/,
+    /\| api crashes silently or refuses connections \| 100 % \| no recovery \|.*\*\*FAIL\*\* \|.* run 2 \|/,
   );
   expect(markdown).toMatch(/# run 2\nfaultline run a.json --seed \d .*--input "[\d.]+m?s crash api"\n/);
 });
