@@ -3,7 +3,7 @@ import { jumpIn, rightRaft, slowestTempting } from './exercise-case';
 import { requestPath } from './path-case';
 import { holdSimjs, mm1Simjs } from './peer-simjs';
 import { processorMs } from './processor';
-import { findingsSec, firstRowsSec, peakMemoryGb, realFixesSec } from './real-size-case';
+import { findingsSec, firstRowsSec } from './real-size-case';
 import { fixesSec, reportSec } from './report-case';
 import { slowestVerdict } from './verdict-case';
 
@@ -21,8 +21,6 @@ export const nodeCases: typeof cases = {
   'mm1-simjs': mm1Simjs,
   'real-size-first': firstRowsSec,
   'real-size-findings': findingsSec,
-  'real-size-fixes': realFixesSec,
-  'real-size-memory': peakMemoryGb,
   report: reportSec,
   'request-path': requestPath,
   'simjs-processor': () => holdSimjs(processorMs),

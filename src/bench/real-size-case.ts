@@ -5,10 +5,13 @@ import { setParam } from '../builder/edits';
 import { setZones } from '../builder/members';
 import type { Edit } from '../builder/settle';
 import type { ParamValues } from '../kernel/params';
+import { limitHeapGrowth } from '../library/heap';
+import { inThreads } from '../library/threads';
+import type { Report } from '../report/findings';
 import { findFixes } from '../report/fixes/find-fixes';
 import { FIX_KINDS } from '../report/fixes/kinds';
 import { makeReport, type ReportOptions } from '../report/report';
-import { dispatchTo } from '../report/runs/jobs';
+import { dispatchTo, type ResiliencePlan } from '../report/runs/jobs';
 import { createJobRunner } from '../report/runs/runner';
 import { cardOf } from '../scenario/cards/cards';
 import { PALETTE } from '../scenario/cards/palette';
@@ -21,6 +24,7 @@ const PER_SEC = 10_000;
 /** The rate for the test of the cases. */
 const TRIAL_PER_SEC = 5;
 const FIRST_ROWS = 3;
+const THREADS = 2;
 const ZONES = ['a', 'b', 'c'];
 const POD = { workers: 200, cores: 4, queueCapacity: 200 };
 const DATABASE = { workers: 64, serviceTimeMs: 4, applyTimeMs: 0.2 };
@@ -66,16 +70,20 @@ export function drawShop(perSec: number): Scenario {
   return set(shop, 'clients', { ratePerSec: perSec });
 }
 
-async function reported(options: ReportOptions = {}) {
+async function loadPlan(): Promise<ResiliencePlan> {
   await Promise.all([loadParts({ nodes: PALETTE }, []), loadParts(FIX_KINDS, [])]);
   const scenario = drawShop(size.share === 1 ? PER_SEC : TRIAL_PER_SEC);
-  const plan = { scenario, knobs: {}, seed: 1, invariants: [], inputs: [] };
+  return { scenario, knobs: {}, seed: 1, invariants: [], inputs: [] };
+}
+
+async function reported(options: ReportOptions = {}): Promise<{ report: Report; startMs: number }> {
+  const plan = await loadPlan();
   const startMs = processorMs();
   const run = createJobRunner(builtIn, plan);
   const ask = dispatchTo([(job) => Promise.resolve(run(job))]);
   const report = await makeReport(plan, ask, options);
   if (typeof report === 'string') throw new Error(report);
-  return { report, ask, startMs };
+  return { report, startMs };
 }
 
 const secondsSince = (startMs: number): number => (processorMs() - startMs) / 1000;
@@ -104,18 +112,33 @@ export async function findingsSec(): Promise<number> {
   return secondsSince(startMs);
 }
 
-/** Seconds of processor time after the findings. */
-export async function realFixesSec(): Promise<number> {
-  const { report, ask } = await reported();
-  const startMs = processorMs();
-  const { mends: fixes, unmended } = await findFixes(builtIn, report, ask);
-  check(fixes.length + unmended.length > 0, 'No fix was tried.');
-  return secondsSince(startMs);
+export interface FixesCost {
+  /** From the end of the findings: the time by the clock, and the processor time for each thread. */
+  elapsedSec: number;
+  processorSec: number;
+  /** The peak memory of the process, over findings and fixes. */
+  peakGb: number;
 }
 
-/** The peak memory of findings and fixes in GB, for two threads. Each may need as much as this one did. */
-export async function peakMemoryGb(): Promise<number> {
-  const beforeKb = process.memoryUsage.rss() / 1024;
-  await realFixesSec();
-  return (2 * process.resourceUsage().maxRSS - beforeKb) / 1024 / 1024;
+/**
+ * Makes the report and its fixes in two threads, as the command line does.
+ * @param thread a script that calls `serveThread`
+ */
+export async function measureFixes(thread: URL): Promise<FixesCost> {
+  const plan = await loadPlan();
+  const host = { catalogue: builtIn, note: console.error, thread };
+  limitHeapGrowth();
+  return inThreads(host, 'report', plan, THREADS, async (threads) => {
+    const ask = dispatchTo(threads);
+    const report = await makeReport(plan, ask, {});
+    if (typeof report === 'string') throw new Error(report);
+    const [clockStartMs, startMs] = [performance.now(), processorMs()];
+    const { mends: fixes, unmended } = await findFixes(builtIn, report, ask);
+    check(fixes.length + unmended.length > 0, 'No fix was tried.');
+    return {
+      elapsedSec: (performance.now() - clockStartMs) / 1000,
+      processorSec: secondsSince(startMs) / THREADS,
+      peakGb: process.resourceUsage().maxRSS / 1024 / 1024,
+    };
+  });
 }

@@ -1,6 +1,7 @@
 /** The rows of the benchmark's table: the measured number, its comparison, and the goal. */
 import { codeRows } from './code-rows';
 import { firstVisits } from './first-visit';
+import { fixesRows } from './fixes-rows';
 import { labRows } from './lab-rows';
 import { median } from './measure';
 import {
@@ -82,18 +83,6 @@ export function singleRows(stage: Stage): SingleRow[] {
   ];
 }
 
-/** Memory does not depend on the processor, so it is not scaled. */
-function memoryRow(stage: Stage): SingleRow {
-  return {
-    name: 'ten components at 10,000 req/s: memory of 2 threads, Node',
-    goal: '< 1 GB',
-    measure: async () => {
-      const gb = await inNode(stage.setting)('real-size-memory');
-      return { says: `${gb.toFixed(2)} GB`, met: gb < 1 };
-    },
-  };
-}
-
 /** Work that may take no longer than its goal. */
 function timeRows(stage: Stage): SingleRow[] {
   const node = inNode(stage.setting);
@@ -111,8 +100,7 @@ function timeRows(stage: Stage): SingleRow[] {
     // The survey and the baseline come one after the other, so the first rows gain nothing from a second core.
     seconds('ten components at 10,000 req/s: first rows, 1 core', 'real-size-first', 10, FAST),
     seconds('ten components at 10,000 req/s: all findings, 2 cores', 'real-size-findings', 60, FAST, 2),
-    seconds('ten components at 10,000 req/s: fixes after that, 2 cores', 'real-size-fixes', 60, FAST, 2),
-    memoryRow(stage),
+    ...fixesRows(stage),
     // The first two seeds run on one core, and a bad design has no more.
     seconds('slowest verdict of a challenge on a bad design, 1 core', 'verdict-bad', 1, FAST),
     seconds('slowest verdict of a challenge on a good design, 2 cores', 'verdict-good', 5, FAST, 2),

@@ -1,4 +1,5 @@
 /** `report`: injects faults into each component of a system, raises its load, and prints the incidents and fixes. */
+import { limitHeapGrowth } from '../library/heap';
 import type { Host } from '../library/host';
 import { readKnobs } from '../library/knobs';
 import { sourceOf } from '../library/moment';
@@ -66,6 +67,7 @@ export async function printReport(host: Host, subject: string, options: ReportWo
     // A run of a recording would have its inputs too.
     command: hasInputs && nameOf(found) === subject ? null : `${COMMAND} run ${quoted(nameOf(found))}`,
   };
+  limitHeapGrowth();
   const results = await inThreads(host, 'report', plan, readWorkers(options.workers), (threads) =>
     untilInterrupted((whenStopped) =>
       analyze(host, plan, dispatchTo(threads), { limitMs, whenStopped, replay, isText: format === 'text' }),

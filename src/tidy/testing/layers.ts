@@ -84,6 +84,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'patterns/reading/*',
   ],
   bench: [
+    'library',
     'exercises',
     'challenges',
     'builder',
