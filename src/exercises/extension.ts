@@ -3,55 +3,105 @@
  * a budget of events allows, so they depend on the code. The inputs that result reproduce the run.
  */
 import type { Input } from '../kernel/input';
-import { stateOf } from '../kernel/kinds';
 import type { Simulation } from '../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../kernel/time';
-import { hasEnded, memoOf } from '../nodes/own-code/invariants/support/memo';
-import { CLIENTS } from '../nodes/own-code/messages';
-import { FURTHER_REQUESTS, type ClientAction } from '../nodes/own-code/own-clients/extension';
-import { OWN_CLIENTS } from '../nodes/own-code/own-clients/state';
-import { ClusterObserver } from '../run/search/cluster-observer';
-import { BRIEF_CRASH_MS, MoveGenerator } from '../run/search/move-generator';
-import type { Aim } from '../scenario/outcome';
-import type { Exercise } from './list';
+import { FURTHER_REQUESTS } from '../nodes/own-code/own-clients/extension';
+import { BRIEF_CRASH_MS } from '../run/search/move-generator';
+import { ExtendedRun, STEP_US, type ExtensionPlan } from './extended-run';
+import { crashAfterOverwrite } from './overwrite-crashes';
 
 const MINUTE_US = 60 * US_PER_S;
 /** Longer than a key that expires after a day, and than a lease of an hour. */
 const QUIET_US = 25 * 60 * MINUTE_US;
 const OUTAGE_US = 65 * MINUTE_US;
+const RETRY_GAPS_US = [20 * US_PER_S, 10 * MINUTE_US, QUIET_US];
+const LATE_RESPONSE_US = 2_200 * US_PER_MS;
 /** What shrinking tries in their place. */
 export const SHORTER_STRETCHES_US = [5, 15, 35, 65, 130, 330, 660, 2_000, 3_900].map((sec) => sec * US_PER_S);
 
 /** The events that timers and retries may take in a stretch. */
-const BUDGET = { quiet: 8_000, outage: 3_000 };
+const BUDGET = { quiet: 8_000, outage: 3_000, gap: 600 };
 const FEW_REQUESTS = 8;
-const STEP_US = 100 * US_PER_MS;
 
-export interface ExtensionPlan {
-  exercise: Exercise;
-  aim: Aim;
-  /** The end of a run with these inputs. */
-  endUsWith: (inputs: readonly Input[]) => number;
-  /** No stretch is longer. */
-  longestUs?: number;
-}
+const isLongSeed = (seed: number): boolean => seed % 10 === 5 || seed % 50 === 10;
+const isRetrySeed = (seed: number): boolean => seed % 20 === 17;
+const isOverwriteSeed = (seed: number): boolean => seed % 10 === 9;
 
-/** Of fifty seeds, five have a long stretch, and one has a burst. */
-export const isExtendedSeed = (seed: number): boolean => seed % 10 === 5 || seed % 50 === 10;
+/** The seed is extended in at least one exercise. */
+export const isExtendedSeed = (seed: number): boolean =>
+  isLongSeed(seed) || isRetrySeed(seed) || isOverwriteSeed(seed);
 
 /** @param sim a run at its usual end. @returns all its inputs */
 export function extend(sim: Simulation, inputs: readonly Input[], plan: ExtensionPlan): Input[] {
-  const { seed } = sim.world;
+  const play = extensionOf(sim.world.seed, plan);
+  if (!play) return [...inputs];
   const run = new ExtendedRun(sim, inputs, plan);
-  const [turn, { actions }] = [Math.floor(seed / 10), plan.aim];
-  const outages = ['pause', 'partition', 'crash'].filter((action) => actions.includes(action));
-  // Nodes that share a store have no messages that a partition could stop.
-  const usable = plan.aim.stores ? outages.filter((action) => action !== 'partition') : outages;
-  if (seed % 10 !== 5) burst(run, turn % 10 === 6 ? usable.at(-1) : undefined);
-  else if (usable.length > 0 && turn % 2 === 0) outage(run, usable[(turn / 2) % usable.length]);
-  else quiet(run, turn % 4 === 3 && actions.includes('pause'));
+  play(run, Math.floor(sim.world.seed / 10));
   sim.onSend = null;
   return run.inputs;
+}
+
+type Extension = (run: ExtendedRun, turn: number) => void;
+
+function extensionOf(seed: number, { aim: { actions, stores } }: ExtensionPlan): Extension | null {
+  if (isOverwriteSeed(seed)) return actions.includes('crash') ? crashAfterOverwrite : null;
+  // Nodes without a store keep sending each other messages, which makes these runs expensive.
+  if (isRetrySeed(seed))
+    return (stores || seed % 100 === 17) && (actions.includes('loss') || actions.includes('latency'))
+      ? lateRetries
+      : null;
+  const outages = ['pause', 'partition', 'crash'].filter((action) => actions.includes(action));
+  // Nodes that share a store have no messages that a partition could stop.
+  const usable = stores ? outages.filter((action) => action !== 'partition') : outages;
+  return (run, turn) => {
+    if (seed % 10 !== 5) burst(run, turn % 10 === 6 ? usable.at(-1) : undefined);
+    else if (usable.length > 0 && turn % 2 === 0) outage(run, usable[(turn / 2) % usable.length]);
+    else quiet(run, turn % 4 === 3 && actions.includes('pause'));
+  };
+}
+
+/**
+ * Calls time out, and the clients come back to their requests after longer and longer gaps. No node crashes, so a
+ * timer that was set after a timeout still fires.
+ */
+function lateRetries(run: ExtendedRun, turn: number): void {
+  const { nodes, actions } = run.plan.aim;
+  hideOutcomes(run, turn);
+  run.send('requests');
+  for (const gapUs of RETRY_GAPS_US) {
+    run.waitForFinalRequests();
+    const leftUs = run.stretch(gapUs, BUDGET.gap);
+    if (run.isOver) return;
+    // A pause takes nodes with periodic timers through the rest of the gap. Then their overdue timers fire.
+    if (leftUs > MINUTE_US && actions.includes('pause')) {
+      const pauses = nodes.map((node) => run.begin('pause', node));
+      run.wait(leftUs);
+      run.end(pauses, US_PER_S);
+    }
+    run.send('requests');
+  }
+  // A retry may only clear what has expired, and leave the work to the next one.
+  run.waitForRequests();
+  run.send('requests');
+}
+
+/** One node gets no responses, one loses some calls and some responses, and one gets its responses too late. */
+function hideOutcomes(run: ExtendedRun, turn: number): void {
+  const { nodes, stores, actions } = run.plan.aim;
+  run.send('requests', 2 * FURTHER_REQUESTS.requests);
+  const faults = [0, 1, 2].map((role) => {
+    const node = nodes[(turn + role) % nodes.length];
+    const peers = nodes.filter((id) => id !== node);
+    const callee = stores?.[role % stores.length] ?? peers.find((id) => id === run.leader) ?? peers[0];
+    if (stores) run.waitFor('message', node);
+    if (!actions.includes('loss') || (role === 2 && actions.includes('latency')))
+      return run.disturb('latency', `${callee}->${node}`, LATE_RESPONSE_US);
+    return role === 1
+      ? run.disturb('loss', `${callee}<->${node}`, 0.3)
+      : run.disturb('loss', `${callee}->${node}`, 1);
+  });
+  run.waitForRequests();
+  run.end(faults, US_PER_S);
 }
 
 /** Crashes leave requests half done, and then no client calls. Pausing all nodes makes their timers cost nothing. */
@@ -99,86 +149,4 @@ function burst(run: ExtendedRun, action?: string): void {
   if (aim.actions.includes('crash')) run.begin('crash', aim.nodes[0], BRIEF_CRASH_MS * US_PER_MS);
   run.wait(STEP_US);
   run.send('requests');
-}
-
-class ExtendedRun {
-  inputs: Input[];
-  readonly plan: ExtensionPlan;
-  readonly random: MoveGenerator;
-  private readonly sim: Simulation;
-  private readonly observer: ClusterObserver;
-
-  constructor(sim: Simulation, inputs: readonly Input[], plan: ExtensionPlan) {
-    const fromUs = plan.endUsWith(inputs) + STEP_US;
-    this.sim = sim;
-    this.inputs = [...inputs];
-    this.plan = plan;
-    this.random = new MoveGenerator(plan.aim, sim.world.seed, 'search/extension');
-    this.observer = new ClusterObserver(sim, { ...plan.aim, fromUs, untilUs: Infinity });
-  }
-
-  get nowUs(): number {
-    return this.observer.nowUs;
-  }
-
-  /** The remaining inputs are added even then, so that they are a fair run for corrected code. */
-  get isOver(): boolean {
-    return hasEnded(memoOf(this.sim.world));
-  }
-
-  send(action: ClientAction, count: number = FURTHER_REQUESTS[action]): void {
-    this.add({ action: 'do', target: CLIENTS, args: [action, String(count)], untilUs: null });
-  }
-
-  /** Without a duration, the fault lasts until `end`. @returns the id of its input */
-  begin(action: string, node: string, forUs?: number): string {
-    const others = this.plan.aim.nodes.filter((id) => id !== node);
-    const target = action === 'partition' ? `${node} | ${others.join()}` : node;
-    return this.add({ action, target, args: [], untilUs: forUs === undefined ? null : this.nowUs + forUs });
-  }
-
-  end(ids: readonly string[]): void {
-    this.inputs = this.inputs.map((one) => (ids.includes(one.id) ? { ...one, untilUs: this.nowUs } : one));
-    this.sim.setInputs(this.inputs);
-    this.wait(STEP_US);
-  }
-
-  wait(us: number): void {
-    if (this.isOver) this.observer.nowUs += us;
-    else this.observer.advanceBy(us);
-  }
-
-  waitForFinalRequests(): void {
-    this.wait(STEP_US * Math.ceil(Math.max(0, this.plan.endUsWith(this.inputs) - this.nowUs) / STEP_US));
-  }
-
-  /** Lets time pass, until the events are used up. */
-  stretch(forUs: number, events: number): void {
-    const untilUs = this.nowUs + Math.min(forUs, this.plan.longestUs ?? forUs);
-    const { world } = this.sim;
-    const lastEvent = world.events + events;
-    while (!this.isOver && this.sim.advance(untilUs - 1, lastEvent - world.events, true) > 0);
-    const isCutShort = this.isOver || world.events >= lastEvent;
-    const reachedUs = isCutShort ? (Math.floor(world.nowUs / STEP_US) + 1) * STEP_US : untilUs;
-    this.wait(Math.max(STEP_US, reachedUs - this.nowUs));
-  }
-
-  /** Waits until a node has just got an answer of a store, or has just acknowledged a request. */
-  nodeAtWork(): string {
-    const { nodes, stores } = this.plan.aim;
-    const cued = this.isOver ? [] : this.observer.waitFor(stores ? 'reply' : 'confirmation');
-    return cued.at(0) ?? this.random.pick(nodes);
-  }
-
-  waitForBurst(): void {
-    do this.wait(STEP_US);
-    while (!this.isOver && stateOf(this.sim.node(CLIENTS), OWN_CLIENTS)?.extension?.inBurst.size);
-  }
-
-  private add(input: Pick<Input, 'action' | 'target' | 'args' | 'untilUs'>): string {
-    const id = `f${this.inputs.length + 1}`;
-    this.inputs.push({ id, atUs: this.nowUs, ...input, muted: false });
-    this.sim.setInputs(this.inputs);
-    return id;
-  }
 }

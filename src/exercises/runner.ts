@@ -13,6 +13,7 @@ import { whyUnserved } from '../nodes/own-code/causes/cause';
 import { fanOut } from '../nodes/own-code/causes/fan-out';
 import { hasEnded, memoOf, type FoundViolation, type Memo } from '../nodes/own-code/invariants/support/memo';
 import { slowSpread } from '../nodes/own-code/causes/slow-spread';
+import type { Move } from '../run/search/move-generator';
 import { playMoves } from '../run/search/play-moves';
 import { drawMoves } from '../run/search/moves';
 import { buildModel, ScenarioProblem } from '../scenario/build';
@@ -56,7 +57,7 @@ function answerTo(job: CheckJob, { exercise, program, model, aim }: Setting): Ch
   const [endUs, challenge] = [endUsOf(program), challengeOf(exercise, program)];
   const sim = new Simulation(model, { seed, without: ['windows'] });
   if (inputs) sim.setInputs(inputs);
-  const trial = { seed, inputs: inputs ?? playMoves(sim, aim, moves ?? drawMoves(aim, seed)) };
+  const trial = { seed, inputs: inputs ?? playMoves(sim, aim, movesOf(job, aim)) };
   const memo = memoOf(sim.world);
   runUntil(sim, untilUs ?? endUs, job);
   // These are measured before any extension: right code may serve little in a burst or a long outage.
@@ -86,6 +87,9 @@ function answerTo(job: CheckJob, { exercise, program, model, aim }: Setting): Ch
     warnings: warningsOf(sim, program, isBaseline),
   };
 }
+
+const movesOf = ({ seed, moves, skipsUsualFaults }: CheckJob, aim: Aim): readonly Move[] =>
+  moves ?? (skipsUsualFaults ? [] : drawMoves(aim, seed));
 
 function runUntil(sim: Simulation, us: number, { atMostUs = us, mostEvents = Infinity }: CheckJob): void {
   const memo = memoOf(sim.world);

@@ -76,8 +76,10 @@ export async function shrinkFailure(
     }
   };
   if (isExtended) {
-    const shorter = movesOfSeed ? SHORTER_STRETCHES_US.filter((us) => us < longestGapUs(found)) : [];
-    await firstFailing(shorter.map((longestUs) => ({ longestUs })));
+    // The extension aims anew, so it finds the leader also when the earlier faults are gone.
+    const skipsUsualFaults = movesOfSeed !== null && (await firstFailing([{ skipsUsualFaults: true }])) === 0;
+    const shorter = movesOfSeed ? SHORTER_STRETCHES_US.filter((us) => us < longestGapUs(best)) : [];
+    await firstFailing(shorter.map((longestUs) => ({ longestUs, skipsUsualFaults })));
     return simplify();
   }
   const moves = movesOfSeed ?? [];

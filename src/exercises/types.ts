@@ -116,6 +116,8 @@ export interface CheckJob {
   moves?: readonly Move[];
   /** Shortens the long stretch of an extended seed. */
   longestUs?: number;
+  /** An extended seed gets only the faults of its extension. */
+  skipsUsualFaults?: boolean;
   /** The run stops at its usual end, and counts as cut short. */
   skipsExtension?: boolean;
   /** In place of the end of a checked run. */

@@ -16,6 +16,8 @@ const BROADCAST_WINDOW_US = 2 * US_PER_MS;
 /** A node that has sent a heartbeat this recently is still the leader, whatever else it sends. */
 const HEARTBEAT_VALID_US = 150 * US_PER_MS;
 
+/** A kind that has a disk keeps in its durable state the time of its last write, and the event of its last overwrite. */
+type Disk = { wroteUs?: number; overwroteIn?: number };
 type Broadcast = { type: string; atUs: number };
 
 export class ClusterObserver {
@@ -34,9 +36,11 @@ export class ClusterObserver {
   /** The targets of the search: its nodes, allowed faults and time range. */
   private readonly aim: Aim;
 
-  constructor(sim: Simulation, aim: Aim) {
+  /** @param earlier the messages that the nodes have sent each other so far, which show their roles */
+  constructor(sim: Simulation, aim: Aim, earlier: readonly Message[] = []) {
     this.sim = sim;
     this.aim = aim;
+    for (const message of earlier) this.observeMessage(message);
     sim.onSend = (message) => {
       this.observeMessage(message);
     };
@@ -67,7 +71,9 @@ export class ClusterObserver {
     const awaited: ClusterObserver['awaited'] = (this.awaited = { cue, node });
     while (!this.isOver && !awaited.seen && sim.advance(untilUs - 1, 1) > 0) {
       if (cue === 'write')
-        for (const id of aim.nodes) if (this.wroteUs(id) >= this.nowUs) this.recordCue(cue, id);
+        for (const id of aim.nodes)
+          if ((this.diskOf(id).wroteUs ?? -1) >= this.nowUs) this.recordCue(cue, id);
+      if (cue === 'overwrite') this.observeOverwrites();
     }
     this.awaited = null;
     const nextUs = (Math.floor(sim.world.nowUs / US_PER_MS) + 1) * US_PER_MS;
@@ -75,9 +81,15 @@ export class ClusterObserver {
     return awaited.seen ?? [];
   }
 
-  /** A kind that has a disk keeps the time of its last write in its durable state. */
-  private wroteUs(node: string): number {
-    return (this.sim.node(node).state as { durable?: { wroteUs?: number } } | null)?.durable?.wroteUs ?? -1;
+  private diskOf(node: string): Disk {
+    return (this.sim.node(node).state as { durable?: Disk } | null)?.durable ?? {};
+  }
+
+  private observeOverwrites(): void {
+    const { nodes, stores = [] } = this.aim;
+    const holder = [...nodes, ...stores].find((id) => this.diskOf(id).overwroteIn === this.sim.world.events);
+    const writer = holder && stores.includes(holder) ? this.sim.activity.delivered?.from : holder;
+    if (writer) this.recordCue('overwrite', writer);
   }
 
   private recordCue(cue: Cue, ...nodes: string[]): void {

@@ -10,6 +10,7 @@ import type { Aim } from '../../scenario/outcome';
  * - `request`: a client sent a request to a node.
  * - `confirmation`: a node responded to a client, other than with a read result or an error.
  * - `write`: a node wrote to its disk.
+ * - `overwrite`: a node changed or deleted a value on its disk or in a store.
  * - `message`: a node sent a message to a peer, or a change to a store.
  * - `reply`: a node responded to a peer, or a store responded to the node.
  * - `burst`: a node broadcast one message type to all peers.
@@ -19,6 +20,7 @@ export type Cue =
   | 'request'
   | 'confirmation'
   | 'write'
+  | 'overwrite'
   | 'message'
   | 'reply'
   | 'burst'

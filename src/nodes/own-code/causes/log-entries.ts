@@ -1,4 +1,5 @@
 /** The step at which a replicated log went wrong, from the writes to the disks. */
+import { isCrash } from '../invariants/support/spells';
 import { brief, isNested, jsonOf, parsed } from '../words';
 import { causeAt, isServed, NO_KEY, OTHER_VALUE, outcomeOf, seconds, type Op } from '../workloads/operation';
 import type { Change } from './changes';
@@ -16,9 +17,13 @@ import {
   writeWords,
 } from './node-step';
 import { arrowOf, askedBy, type Reason } from './reason';
+import { restartAfter } from './restart';
+import { changedAt, nameWords } from './variables';
 
 /** A stored value with more letters is no vote, and no length of a log. */
 const SMALL = 200;
+/** Each costs a replay of its node. */
+const MOST_RESTARTS = 3;
 
 /** A change of one entry. The entries are JSON, and empty for none. */
 type EntryWrite = { change: Change; index: number; before: string; after: string };
@@ -61,6 +66,26 @@ function blamed(change: Change, rest: string, facts: Facts, what?: string): Reas
   const [place, { says, arrows }] = [placeOfWrite(change, facts), triggerSentence(change, facts)];
   const did = what ? `${change.node} ${what}${place.words}` : writeWords(change, place);
   return { cause: causeAt(change, `${did}.${says}${rest}`, place.line), arrows };
+}
+
+/**
+ * A restart gave a node entries that its log no longer had. The other rules take the disk for the log, so they would
+ * misread such a run.
+ */
+export function restoredOldEntries(facts: Facts): Reason | undefined {
+  for (const crash of facts.spells.filter(isCrash).slice(-MOST_RESTARTS)) {
+    for (const variable of changedAt(crash.target, restartAfter(crash, facts), facts)) {
+      const [before, after] = [variable.before, variable.json].map((json) => entriesIn('', json));
+      const old = [...after].filter(
+        ([index, entry]) => termOf(entry) > 0 && termOf(entry) !== termOf(before.get(index) ?? '{}'),
+      );
+      if (before.size === 0 || old.length === 0) continue;
+      const entries = old.length === 1 ? 'an entry' : `${old.length} entries`;
+      const says = `${crash.target} crashed. Its restart brought back ${entries} of ${nameWords(variable)} that it had removed in memory, from index ${old[0][0]} on.`;
+      return { cause: { ...causeAt(crash, says, variable.line), isOfCrash: true }, faults: [crash] };
+    }
+  }
+  return undefined;
 }
 
 /** An event that left a log shorter, or a stored number lower, and stored no other entry. */
@@ -167,11 +192,23 @@ export function votedForOlderLog(writes: readonly EntryWrite[], facts: Facts): R
       .get(candidate)
       ?.find(({ change, after }) => change.event > vote.event && after !== '');
     if (!next || writes.find(({ after }) => after === next.after) !== next) continue;
+    if (mayHaveReloadedTail(vote, byNode.get(vote.node) ?? [], facts)) continue;
     const place = placeOfWrite(vote, facts);
     const says = `${vote.node} voted for ${candidate}${place.words}. Its own log ${endWords(own)}, and that of ${candidate} ${endWords(other)}. Then ${candidate} appended entries as the leader.`;
     return { cause: causeAt(vote, says, place.line), arrows: [arrowOf(request, { isWrong: true })] };
   }
   return undefined;
+}
+
+/** The voter has restarted with further entries on its disk behind the last that it stored, so its log's end is unknown. */
+function mayHaveReloadedTail(vote: Change, writes: readonly EntryWrite[], facts: Facts): boolean {
+  const earlier = writes.filter(({ change }) => change.event <= vote.event);
+  const last = earlier.findLast(({ after }) => after !== '');
+  if (!last || !earlier.findLast(({ index }) => index === last.index + 1)?.after) return false;
+  return facts.spells.some(
+    (one) =>
+      isCrash(one) && one.target === vote.node && last.change.event < one.event && one.event < vote.event,
+  );
 }
 
 type LogEnd = { index: number; term: number };

@@ -71,6 +71,7 @@ function store(ctx: Ctx, { durable }: OwnState, { key, value, line }: Effect & {
   const [event, atUs, before] = [ctx.observer.events, ctx.nowUs, durable.disk.get(key) ?? ''];
   appendToLog(durable.writes, { $shared: true, event, atUs, line, key, before, after: value });
   durable.wroteUs = atUs;
+  if (before !== '' && before !== value) durable.overwroteIn = event;
   if (value === '') durable.disk.delete(key);
   else durable.disk.set(key, value);
 }

@@ -48,6 +48,8 @@ export type OwnState = {
     disk: Map<string, string>;
     /** The time of the last write to it. */
     wroteUs?: number;
+    /** The last event that changed or deleted a stored value. */
+    overwroteIn?: number;
     /** All writes to it, from which the cause of a failure is found. */
     writes: AppendLog<Write>;
     /** The guest before any start, and all its events since. The search for a cause replays them. */
