@@ -1,6 +1,6 @@
 /**
  * The law of recovery: a minute after its faults have ended, a system answers 95 % of what the same run answers without
- * them, and the members of its groups share the work as there.
+ * them, the members of its groups share the work as there, and its rate of messages has levelled off.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAllParts } from '../scenario/parts';
@@ -13,11 +13,14 @@ import {
   openSystem,
   systemIds,
   type Shortfall,
+  type System,
   type Trial,
 } from './testing/recovery';
 
 const LONG = process.env.FAULTLINE_LONG !== undefined;
 const LONG_TRIALS = 20;
+/** So many of them are repeated with random switches, which makes twenty times the sample of the short test. */
+const LONG_SWITCH_TRIALS = 4;
 /** The short test gives one trial to each system at this distance in the list. */
 const SHORT_STEP = 5;
 
@@ -27,6 +30,18 @@ function excuses(entry: Lasting, judge: Judge, trial: Trial, { of }: Shortfall):
   if ('group' in entry) return of === entry.group && trial.faults.some((fault) => entry.after.test(fault));
   const remedied = judge({ ...trial, knobs: { ...trial.knobs, ...entry.remedy } });
   return remedied?.every((other) => other.of !== of) ?? false;
+}
+
+function trialsOf(system: System): Trial[] {
+  const place = systemIds.indexOf(system.id);
+  // The systems of the short test get consecutive numbers, so that it has each type of trial.
+  const first = place % SHORT_STEP === 0 ? place / SHORT_STEP : place;
+  return [
+    ...Array.from({ length: LONG ? LONG_SWITCH_TRIALS : 1 }, (_, i) =>
+      drawTrial(system, (first + i) % LONG_TRIALS, true),
+    ),
+    ...Array.from({ length: LONG ? LONG_TRIALS : 0 }, (_, number) => drawTrial(system, number, false)),
+  ];
 }
 
 beforeAll(loadAllParts);
@@ -39,9 +54,8 @@ describe('a minute after healing', { timeout: LONG ? 3_600_000 : 120_000 }, () =
     const system = await openSystem(id);
     const judge = judgeOf(system);
     const lasting = LASTING.filter((entry) => entry.system === id);
-    const numbers = LONG ? Array.from({ length: LONG_TRIALS }, (_, number) => number) : [sampled.indexOf(id)];
-    const judged = numbers.flatMap((number) => {
-      const trial = drawTrial(system, number);
+    const trials = trialsOf(system);
+    const judged = trials.flatMap((trial) => {
       const found = judge(trial);
       return found ? [{ trial, found }] : [];
     });
@@ -51,13 +65,24 @@ describe('a minute after healing', { timeout: LONG ? 3_600_000 : 120_000 }, () =
         .map(({ says }) => `${commandOf(id, trial)}: ${says}`),
     );
     expect(unexcused).toEqual([]);
-    expect(judged.length).toBeGreaterThan(numbers.length / 2);
+    expect(judged.length).toBeGreaterThan(trials.length / 2);
   });
 
   it.each(LASTING)('$system is not: $why', async (entry) => {
     const judge = judgeOf(await openSystem(entry.system));
     const found = judge(entry.example) ?? [];
     expect(found.some((one) => excuses(entry, judge, entry.example, one))).toBe(true);
+  });
+
+  it('a rate of messages that keeps growing is noticed, and a higher but level one is not', () => {
+    const scenario = systemOf(
+      part('clients', 'traffic-source', { to: 'api', ratePerSec: 2 }),
+      part('api', 'service'),
+    );
+    // Spikes multiply, so the rate doubles from each measured stretch to the next: 2, 4, 8 and 16 requests a second.
+    const faults = [90, 105, 150].map((sec) => `${sec}s..400s spike clients 2`);
+    expect(judgeOf({ scenario })({ knobs: {}, faults })).toMatchObject([{ of: 'messages' }]);
+    expect(judgeOf({ scenario })({ knobs: {}, faults: ['10s..400s spike clients 8'] })).toEqual([]);
   });
 
   it('a service without a timeout is not, and the law notices it', () => {

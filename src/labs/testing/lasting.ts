@@ -86,6 +86,21 @@ export const LASTING: readonly Lasting[] = [
     remedy: { 'ops.startUpMs': 70_000 },
   },
   {
+    system: 'consistent-hashing',
+    why: 'A database that slows down under load answers after the timeout, so no cache is refilled and the load stays.',
+    example: { knobs: { 'db.slowsDown': true }, faults: ['10s..11s spike clients 5'] },
+    remedy: { 'db.slowsDown': false },
+  },
+  {
+    system: 'consistent-hashing',
+    why: 'One worker is overloaded even without faults. Only expired entries are served then, and a crash loses them.',
+    example: {
+      knobs: { 'db.workers': 1, 'nodes.servesTooOld': true },
+      faults: [0, 1, 2, 3, 4].map((i) => `15s..20s crash node-${i}`),
+    },
+    remedy: { 'db.workers': 2 },
+  },
+  {
     system: 'saga',
     why: 'At the highest traffic, events that are sent again without a backoff overload a participant for two minutes.',
     example: { knobs: { 'app.ratePerSec': 50 }, faults: ['10s..30s pause payments'] },

@@ -27,7 +27,7 @@ export interface Trial {
   faults: readonly string[];
 }
 
-/** What is not as in the run without faults: the `answers`, or the shares of the group with this name. */
+/** What is not as in the run without faults: the `answers`, the `messages`, or the shares of the group with this name. */
 export interface Shortfall {
   of: string;
   says: string;
@@ -37,6 +37,10 @@ const HEALED_SEC = 30;
 const FROM_SEC = HEALED_SEC + 60;
 /** The comparison ends at the first of these times at which it holds. Longer stretches average chance out. */
 const UNTIL_SECS = [FROM_SEC + 15, FROM_SEC + 60, FROM_SEC + 240];
+/** The rate of messages is measured between each two of these times. */
+const SAMPLE_SECS = [HEALED_SEC + 15, FROM_SEC, ...UNTIL_SECS];
+/** A rate of messages is level if it is within this factor of the rate before it, or of the rate without faults. */
+const MOST_GROWTH = 1.1;
 const LEAST_ANSWERS = 0.95;
 /** A member must have this part of the share that the member of the same rank has without faults. */
 const LEAST_SHARE = 0.75;
@@ -44,6 +48,8 @@ const LEAST_SHARE = 0.75;
 const SMALL_SHARE = 0.25;
 /** Some knobs make very much traffic. Such a run is not tried. */
 const MOST_EVENTS = 1_500_000;
+/** A run with faults is stopped as a runaway at `MOST_EVENTS` more than this multiple of the events without them. */
+const RUNAWAY_FACTOR = 10;
 
 const EXAMPLES = join(import.meta.dirname, '../../../docs/systems');
 
@@ -78,8 +84,30 @@ function turnsOf({ nodes }: Model): KnobValues[] {
   );
 }
 
-/** The trial with this number. In turn it has one fault or two, and the knobs are turned or not. */
-export function drawTrial({ id, scenario, turns }: System, number: number): Trial {
+/** Each switch of each group with its other value, also those that a lab does not offer as knobs. */
+function flipsOf(model: Model): KnobValues[] {
+  return turnsOf(model).filter((turn) => typeof Object.values(turn)[0] === 'boolean');
+}
+
+/** Flips up to three random switches. One that does not go with the other settings is left as it is. */
+function withRandomSwitches(
+  scenario: Scenario,
+  knobs: KnobValues,
+  pick: <T>(list: readonly T[]) => T,
+): KnobValues {
+  const flips = flipsOf(buildModel(builtIn, scenario));
+  if (flips.length === 0) return knobs;
+  return [pick(flips), pick(flips), pick(flips)].reduce(
+    (all, flip) => (modelOf(scenario, { ...all, ...flip }) ? { ...all, ...flip } : all),
+    knobs,
+  );
+}
+
+/**
+ * The trial with this number. In turn it has one fault or two, and the knobs are turned or not.
+ * @param mayFlip gives random switches to two trials in three
+ */
+export function drawTrial({ id, scenario, turns }: System, number: number, mayFlip: boolean): Trial {
   const streams = createStreams();
   const offset = streamOffset(streams, number, `recovery/${id}`);
   const pick = <T>(list: readonly T[]): T => list[nextBelow(streams.words, offset, list.length)];
@@ -104,7 +132,8 @@ export function drawTrial({ id, scenario, turns }: System, number: number): Tria
     const targets = action === 'partition' ? [sides] : pick([[target], [target], group ? mates : [target]]);
     return targets.map((one) => `${when} ${action} ${one}${value}${unit}`);
   };
-  return { knobs, faults: number % 2 === 0 ? draw() : [...draw(), ...draw()] };
+  const faults = number % 2 === 0 ? draw() : [...draw(), ...draw()];
+  return { knobs: mayFlip && number % 3 > 0 ? withRandomSwitches(scenario, knobs, pick) : knobs, faults };
 }
 
 /** Null for knobs that do not go together. */
@@ -122,39 +151,55 @@ interface Done {
   asked: number;
   answers: number;
   work: number[];
+  /** Since the start of the run. */
+  events: number;
+  /** Messages a second in the last two stretches of `SAMPLE_SECS`. */
+  messageRates: [before: number, last: number];
 }
 
 /** Work that a node holds rather than counts. */
 const HELD: Readonly<Partial<Record<string, string>>> = { 'chat-gateway': 'connections' };
 
-/** A run that goes on when it is asked about a later time. It gives null when it has too many events. */
-function watch(model: Model, faults: readonly string[]): (untilSec: number) => Done | null {
+/** The totals of a run at one of the `SAMPLE_SECS`. */
+interface Sample {
+  counters: Float64Array;
+  gauges: Float64Array;
+  messages: number;
+  events: number;
+}
+
+/** Gives null when the run needs more events than allowed to reach the time. */
+type Watched = (untilSec: number, mostEvents?: number) => Done | null;
+
+/** A run that goes on when it is asked about a later one of the `SAMPLE_SECS`. */
+function watch(model: Model, faults: readonly string[]): Watched {
   const sim = new Simulation(model, { without: ['windows', 'hash'] });
   sim.setInputs(inputsOf(faults));
-  const { metrics } = sim.world;
   const place = (name: string): number => model.catalog.places.get(name)?.index ?? NaN;
-  const seen = new Map<number, Float64Array>();
-  const done = new Map<number, Done>();
-  const countersAt = (sec: number): Float64Array => {
-    if (!seen.has(sec)) sim.advance(sec * US_PER_S, sec === FROM_SEC ? MOST_EVENTS : Infinity);
-    const counters = seen.get(sec) ?? metrics.counters.slice();
-    seen.set(sec, counters);
-    return counters;
-  };
-  return (untilSec) => {
-    const before = countersAt(FROM_SEC);
-    if (faults.length === 0 && sim.nextUs() <= FROM_SEC * US_PER_S) return null;
-    const after = countersAt(untilSec);
-    const count = (name: string): number => after[place(name)] - before[place(name)];
+  const samples: Sample[] = [];
+  const rateUpTo = (i: number): number =>
+    (samples[i].messages - samples[i - 1].messages) / (SAMPLE_SECS[i] - SAMPLE_SECS[i - 1]);
+  return (untilSec, mostEvents = Infinity) => {
+    const last = SAMPLE_SECS.indexOf(untilSec);
+    for (const sec of SAMPLE_SECS.slice(samples.length, last + 1)) {
+      const limit = faults.length === 0 && sec <= FROM_SEC ? MOST_EVENTS : mostEvents;
+      sim.advance(sec * US_PER_S, limit - sim.world.events);
+      if (sim.nextUs() <= sec * US_PER_S) return null;
+      const { metrics, links, events } = sim.world;
+      const messages = links.reduce((sum, { sent }) => sum + sent, 0);
+      samples.push({ counters: metrics.counters.slice(), gauges: metrics.gauges.slice(), messages, events });
+    }
+    const [before, after] = [samples[SAMPLE_SECS.indexOf(FROM_SEC)], samples[last]];
+    const count = (name: string): number => after.counters[place(name)] - before.counters[place(name)];
     const workOf = (id: string, held?: string): number =>
-      held === undefined ? count(`${id}.requests.arrived`) : metrics.gauges[place(`${id}.${held}`)];
-    const found = done.get(untilSec) ?? {
+      held === undefined ? count(`${id}.requests.arrived`) : after.gauges[place(`${id}.${held}`)];
+    return {
       asked: count('requests.arrived'),
       answers: count('requests.completed'),
       work: model.nodes.map(({ id, kind }) => workOf(id, HELD[kind.kind])),
+      events: after.events,
+      messageRates: [rateUpTo(last - 1), rateUpTo(last)],
     };
-    done.set(untilSec, found);
-    return found;
   };
 }
 
@@ -171,6 +216,12 @@ function compare({ groups }: Model, baseline: Done, healed: Done, isLongest: boo
     !(isLongest && isAskedLessByChance(baseline, healed))
   )
     found.push({ of: 'answers', says: `${healed.answers} answers for ${baseline.answers}` });
+  const [[before, last], [, usualRate]] = [healed.messageRates, baseline.messageRates];
+  if (last > MOST_GROWTH * Math.max(before, usualRate))
+    found.push({
+      of: 'messages',
+      says: `messages grow from ${Math.round(before)} to ${Math.round(last)} a second, for ${Math.round(usualRate)}`,
+    });
   for (const [name, members] of groups) {
     // Another member may lead now, so members are compared by their rank.
     const [usual, now] = [baseline, healed].map(({ work }) => sharesOf(members.map((index) => work[index])));
@@ -193,7 +244,7 @@ function inPercent(shares: readonly number[]): string {
 
 /** A function that tells what a system lacks after a trial; null for a trial that cannot be run. */
 export function judgeOf({ scenario }: Pick<System, 'scenario'>): (trial: Trial) => Shortfall[] | null {
-  let untouched: ReturnType<typeof watch> | undefined;
+  let untouched: Watched | undefined;
   return ({ knobs, faults }) => {
     const model = modelOf(scenario, knobs);
     if (model === null) return null;
@@ -202,8 +253,10 @@ export function judgeOf({ scenario }: Pick<System, 'scenario'>): (trial: Trial) 
     let found: Shortfall[] = [];
     for (const untilSec of UNTIL_SECS) {
       const usual = baseline(untilSec);
-      const now = usual && healed(untilSec);
-      if (usual === null || now === null) return null;
+      if (usual === null) return null;
+      const mostEvents = MOST_EVENTS + RUNAWAY_FACTOR * usual.events;
+      const now = healed(untilSec, mostEvents);
+      if (now === null) return [{ of: 'messages', says: `over ${mostEvents} events for ${usual.events}` }];
       found = compare(model, usual, now, untilSec === UNTIL_SECS.at(-1));
       if (found.length === 0) break;
     }
