@@ -181,6 +181,19 @@ export function parseSides(target: string): [string[], string[]] | null {
   return sides.length === 2 && sides.every((side) => side.length > 0) ? [sides[0], sides[1]] : null;
 }
 
+/** Tells whether a network fault applies to the link from one node to another. */
+export function touchesLink(action: string, target: string, from: string, to: string): boolean {
+  if (action === 'isolate') return target === from || target === to;
+  if (action === 'partition') {
+    const sides = parseSides(target);
+    const side = (id: string): number => sides?.findIndex((ids) => ids.includes(id)) ?? -1;
+    return side(from) >= 0 && side(to) >= 0 && side(from) !== side(to);
+  }
+  const link = parseLinkTarget(target);
+  if (link === null) return false;
+  return (link.from === from && link.to === to) || (link.both && link.from === to && link.to === from);
+}
+
 /** The node or group and the parameter of a knob target: `lb.strategy`. */
 export function parseParamTarget(target: string): { node: string; param: string } | null {
   const dot = target.lastIndexOf('.');

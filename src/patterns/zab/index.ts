@@ -9,6 +9,6 @@ export type { Change } from './history';
 export { roleChart } from './machine';
 export type { Role } from './machine';
 export type { ZabMessage } from './messages';
-export { createServer, emptyDisk, isMajority, isServing } from './server';
+export { createServer, emptyDisk, isMajority, quorumOf, isServing } from './server';
 export type { Durable, ZabServer, ZabSettings } from './server';
 export { counterOf, epochOf, zxidText } from './zxid';

@@ -1,5 +1,6 @@
 /** Collects the data for the row of charts: the standard signals, the lesson chart, and the lab's own charts. */
 import { US_PER_S } from '../../kernel/time';
+import { quorumChangesOf, type QuorumChange } from '../../nodes/serving/quorums';
 import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/signals';
 import type { ChartSpec } from '../../scenario/types';
 import { chartData, type ChartData } from './charts';
@@ -59,6 +60,7 @@ export interface ChartRowData {
   failed: LessonChartData | null;
   /** Where and when the lesson step's fault first took effect. */
   acts: { node: string; us: number }[];
+  quorums: QuorumChange[];
   charts: ChartData[];
   /** The duration that one point of `charts` covers. */
   stepUs: number;
@@ -89,6 +91,7 @@ export function chartRowData(
     lesson: lesson && lessonChartData(run, scope, lesson, range),
     failed: lesson && lessonChartData(run, scope, { ...lesson, figure: null }, range),
     acts: lesson?.acts === undefined ? [] : firstCountTimes(run, lesson.acts, lesson.pressUs ?? 0),
+    quorums: quorumChangesOf(run.sim.world),
     charts: specs.map((spec) =>
       chartData(run.model, metrics, spec, range.fromUs - 2 * stepUs, endUs, stepUs),
     ),

@@ -1,7 +1,10 @@
 /** Finds what the system did by itself: changes of leader, counted protocol events, and transitions of state machines. */
 import { OUT_OF_MEMORY } from '../../kernel/lifecycle';
 import type { SimNode } from '../../kernel/world';
+import { quorumChangesOf } from '../../nodes/serving/quorums';
 import { machinesOf } from '../cards/summaries';
+import { clipsOf } from '../history/log';
+import { quorumLossAt } from '../history/quorum';
 import type { NarrationContext } from './context';
 import { affectedNodes } from './group-faults';
 import type { NarrationPart, Statement } from './narration';
@@ -29,6 +32,11 @@ export function describeLeadership(context: NarrationContext): Statement | null 
   return null;
 }
 
+function lacksQuorum({ session, world, marks }: NarrationContext, id: string): boolean {
+  const history = { quorums: quorumChangesOf(world), clips: clipsOf(session.branch.inputs, marks), marks };
+  return quorumLossAt(history, id, world.nowUs) !== null;
+}
+
 function describeCluster(context: NarrationContext, members: readonly SimNode[]): Statement | null {
   const { marks, startUs, action } = context;
   const { mode = '', says = '' } = context.kindOf(members[0]).narration?.leads ?? {};
@@ -41,13 +49,17 @@ function describeCluster(context: NarrationContext, members: readonly SimNode[])
     return elections.length > 0
       ? { rule: 'leaderless', tone: 'warn', parts: say`no node ${says} now` }
       : null;
+  const role = mode === 'primary' ? 'primary' : 'leader';
+  if (leaders.every((id) => lacksQuorum(context, id))) {
+    const who = leaders.length === 1 ? say`the ${role} ${nodes(leaders)}` : nodes(leaders);
+    return { rule: 'reaction', tone: 'warn', parts: say`${who} cannot reach a quorum` };
+  }
   const newest = elections.findLast((mark) => leaders.includes(mark.node));
   if (!newest || newest.atUs < startUs || (before?.node === newest.node && leaders.length === 1)) return null;
   const stale = leaders.filter((id) => id !== newest.node);
   const isDirect = startUs === action.input.atUs && action.healedUs === null;
   const parts = say`${node(newest.node)} ${says} ${isDirect ? `after ${formatSeconds(newest.atUs - startUs)}` : 'now'}`;
   if (stale.length === 0) return { rule: 'reaction', tone: 'good', parts };
-  const role = mode === 'primary' ? 'primary' : 'leader';
   const verb = stale.length === 1 ? 'has' : 'have';
   return {
     rule: 'reaction',

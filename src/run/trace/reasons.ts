@@ -4,7 +4,7 @@
  */
 import type { BlamedEvent } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
-import { parseLinkTarget, parseSides, takesDown } from '../../kernel/input';
+import { takesDown, touchesLink } from '../../kernel/input';
 import type { LostMessage, Message, Named } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { TraceEntry } from '../../kernel/trace';
@@ -112,18 +112,6 @@ function faultOnLink(
       touchesLink(input.action, input.target, from, to),
   );
   return clip ? past.entryOfInput(clip.input) : null;
-}
-
-export function touchesLink(action: string, target: string, from: string, to: string): boolean {
-  if (action === 'isolate') return target === from || target === to;
-  if (action === 'partition') {
-    const sides = parseSides(target);
-    const side = (id: string): number => sides?.findIndex((ids) => ids.includes(id)) ?? -1;
-    return side(from) >= 0 && side(to) >= 0 && side(from) !== side(to);
-  }
-  const link = parseLinkTarget(target);
-  if (link === null) return false;
-  return (link.from === from && link.to === to) || (link.both && link.from === to && link.to === from);
 }
 
 /** The last state transition of the policy that rejected a call, such as the opening of a circuit breaker. */

@@ -1,11 +1,11 @@
 /** Diagnoses a request: finds the call at which it failed or was delayed, and the user action that caused that. */
+import { touchesLink } from '../../kernel/input';
 import { isGood, type Message } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import { createRecorder, ENTRY, writeEntry } from '../../kernel/trace';
 import type { Hop } from '../trace/hop';
 import { hopsOf } from '../trace/hops';
 import type { Clip } from '../history/log';
-import { touchesLink } from '../trace/reasons';
 import { actionBehindLoss, targetsNode, nodeOf, overlaps } from './user-actions';
 import type { Arrival, ScannedRequest, Scan } from './scan';
 import { isStale } from './anomalies';

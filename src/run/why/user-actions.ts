@@ -1,10 +1,15 @@
 /** The user's actions as *Why?* needs them: which of them affect a node or link, and how a caption describes them. */
-import { parseLinkTarget, parseMessageTarget, parseParamTarget, type Input } from '../../kernel/input';
+import {
+  parseLinkTarget,
+  parseMessageTarget,
+  parseParamTarget,
+  touchesLink,
+  type Input,
+} from '../../kernel/input';
 import type { LostMessage } from '../../kernel/message';
 import type { Model, ModelNode } from '../../kernel/model';
 import { clipsOf, type Clip } from '../history/log';
 import type { TraceSource } from '../history/past';
-import { touchesLink } from '../trace/reasons';
 import { numberWord } from '../narration/quantities';
 
 const HEALING_ACTIONS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];

@@ -274,6 +274,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     // Two views give the queries and payloads of the shop to the real SQLite and to a real sanitiser.
     'patterns/web-defences/index',
     'run/history/log',
+    'run/history/quorum',
     // The Code panel lays the values of a call over the text of its function.
     'run/code/listing',
     // Links and files open with the scenario of their version, as on the command line.

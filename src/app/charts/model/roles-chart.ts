@@ -1,5 +1,6 @@
 /** Builds the lesson chart of a leader-based protocol: each server's role over time, and the time without a leader. */
-import type { Clip, Mark, RunDescription } from '../../../protocol/messages';
+import type { RunDescription } from '../../../protocol/messages';
+import { splitByQuorum, type ClusterHistory, type QuorumLoss } from '../../../run/history/quorum';
 import type { Ink } from '../../../ui/colours';
 import { epochInk } from '../../../ui/epochs';
 import { epochOf, familyOf, roleStyleOf } from '../roles/roles';
@@ -7,10 +8,8 @@ import { lanesOf, spansIn, type Lane, type Span } from '../roles/spans';
 import { formatTime, type Range } from '../time-axis';
 import type { Chart, Frame, Point, Series } from './chart';
 
-export interface RolesInput {
+export interface RolesInput extends ClusterHistory {
   nodes: RunDescription['nodes'];
-  marks: readonly Mark[];
-  clips: readonly Clip[];
   frame: Frame;
   sinceUs: number;
 }
@@ -37,45 +36,29 @@ function serverLanes({ nodes, marks }: RolesInput): Lane[] {
     .map((lane) => ({ ...lane, words: nodes.find(({ id }) => id === lane.node)?.cluster }));
 }
 
-/** The parts of a span in which a node is not isolated. */
-function whileReachable(span: Range, node: string, clips: readonly Clip[]): Range[] {
-  return clips
-    .filter(({ input }) => input.action === 'isolate' && input.target === node && !input.muted)
-    .reduce(
-      (parts, { input, endsAtUs }) =>
-        parts
-          .flatMap(({ fromUs, toUs }) => [
-            { fromUs, toUs: Math.min(toUs, input.atUs) },
-            { fromUs: Math.max(fromUs, endsAtUs ?? Infinity), toUs },
-          ])
-          .filter(({ fromUs, toUs }) => fromUs < toUs),
-      [span],
-    );
+type Bar = Span & { loss?: QuorumLoss | null };
+
+function isLeading(lane: Lane, span: Span): boolean {
+  return !span.paused && roleStyleOf(span, familyOf(lane)) === 'leader';
 }
 
-type Bar = Span & { isIsolated?: boolean };
-
-/** Splits the span of a leader at the start and end of its isolation. */
-function barsOf(lane: Lane, span: Span, clips: readonly Clip[]): Bar[] {
-  if (span.paused || roleStyleOf(span, familyOf(lane)) !== 'leader') return [span];
-  const edges = [
-    span.fromUs,
-    ...whileReachable(span, lane.node, clips).flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
-    span.toUs,
-  ];
-  return edges
-    .slice(1)
-    .map((toUs, i) => ({ ...span, fromUs: edges[i] ?? toUs, toUs, isIsolated: i % 2 === 0 }))
-    .filter(({ fromUs, toUs }) => fromUs < toUs);
+/** Splits the span of a leader where it loses or regains its quorum. */
+function barsOf(lane: Lane, span: Span, history: ClusterHistory): Bar[] {
+  if (!isLeading(lane, span)) return [span];
+  return splitByQuorum(history, lane.node, span).map((part) => ({ ...span, ...part }));
 }
 
-/** The periods of a range in which no running server that others can reach has the role of the leader. */
-function leaderlessPeriods(lanes: readonly Lane[], clips: readonly Clip[], { fromUs, toUs }: Range): Range[] {
+/** The periods of a range in which no running leader can reach a quorum. */
+function leaderlessPeriods(
+  lanes: readonly Lane[],
+  history: ClusterHistory,
+  { fromUs, toUs }: Range,
+): Range[] {
   const leaderSpans = lanes
     .flatMap((lane) =>
       spansIn(lane, fromUs, toUs, toUs)
-        .filter((span) => !span.paused && roleStyleOf(span, familyOf(lane)) === 'leader')
-        .flatMap((span) => whileReachable(span, lane.node, clips)),
+        .flatMap((span) => barsOf(lane, span, history))
+        .filter((bar) => isLeading(lane, bar) && !bar.loss),
     )
     .sort((a, b) => a.fromUs - b.fromUs);
   const gaps: Range[] = [];
@@ -98,7 +81,7 @@ function boxPoints({ fromUs, toUs }: Range, base: number, value: number): Point[
 function barOf(lane: Lane, span: Bar): { ink: Ink; isHatched: boolean; thick: number; text: string } {
   const family = familyOf(lane);
   const [roleStyle, epoch] = [roleStyleOf(span, family), epochOf(span, family)];
-  const outage = span.down ? 'down' : span.paused ? 'paused' : span.isIsolated ? 'isolated' : null;
+  const outage = span.down ? 'down' : span.paused ? 'paused' : span.loss;
   if (outage) return { ink: 'ink3', isHatched: true, thick: BAR_HEIGHT.down ?? 0, text: outage };
   const leaderLabel = `${lane.words?.leader ?? 'leader'}${epoch === null ? '' : `, ${family?.epoch ?? ''} ${epoch}`}`;
   const stateLabel = lane.words?.roles[span.mode]?.says.split(':')[0] ?? span.mode;
@@ -111,10 +94,10 @@ function barOf(lane: Lane, span: Bar): { ink: Ink; isHatched: boolean; thick: nu
 }
 
 export function rolesChart(input: RolesInput): Chart {
-  const { frame, sinceUs, clips } = input;
+  const { frame, sinceUs } = input;
   const { range, playheadUs } = frame;
   const lanes = serverLanes(input);
-  const gaps = leaderlessPeriods(lanes, clips, {
+  const gaps = leaderlessPeriods(lanes, input, {
     fromUs: range.fromUs,
     toUs: Math.min(range.toUs, playheadUs),
   });
@@ -128,7 +111,7 @@ export function rolesChart(input: RolesInput): Chart {
   const notes = lanes.flatMap((lane, i): NonNullable<Chart['notes']> => {
     const value = lanes.length - i - 0.5;
     const bars = spansIn(lane, range.fromUs, range.toUs, playheadUs).flatMap((span) =>
-      barsOf(lane, span, clips),
+      barsOf(lane, span, input),
     );
     const barLabels = bars.flatMap((span) => {
       const { ink, isHatched, thick, text } = barOf(lane, span);
@@ -143,7 +126,7 @@ export function rolesChart(input: RolesInput): Chart {
     });
     return [{ text: lane.node, value, ink: 'ink2' }, ...barLabels];
   });
-  const leaderlessUs = leaderlessPeriods(lanes, clips, { fromUs: sinceUs, toUs: playheadUs }).reduce(
+  const leaderlessUs = leaderlessPeriods(lanes, input, { fromUs: sinceUs, toUs: playheadUs }).reduce(
     (sum, gap) => sum + gap.toUs - gap.fromUs,
     0,
   );
@@ -157,7 +140,7 @@ export function rolesChart(input: RolesInput): Chart {
     id: 'lesson',
     title: `${leader.charAt(0).toUpperCase()}${leader.slice(1)} and ${epoch}`,
     subtitle: 'of each server',
-    help: `A thick bar is a ${leader}, a thinner one takes part in an election, and a line is a follower. Each ${epoch} has a colour. An isolated server may still hold the role, but that counts as time without a ${leader}.`,
+    help: `A thick bar is a ${leader}, a thinner one takes part in an election, and a line is a follower. Each ${epoch} has a colour. A server that cannot reach a quorum may still hold the role, but that counts as time without a ${leader}.`,
     isLesson: true,
     readings: [
       {

@@ -132,11 +132,13 @@ function inFlightData({ signals, atUs }: ChartRowData, sinceUs: number): LessonC
 function lessonOf(input: RowInput, frame: Frame): Chart[] {
   const { subject, forecast, other, opened, marks, earlier } = input;
   const data = forecast?.data ?? input.data;
-  const { lesson, atUs } = data;
+  const { lesson, atUs, quorums } = data;
   if (!lesson) return [];
   // A forecast does not record role changes.
   if (subject.showsRoles && !forecast)
-    return [rolesChart({ nodes: opened.nodes, marks, clips: input.clips, frame, sinceUs: lesson.sinceUs })];
+    return [
+      rolesChart({ nodes: opened.nodes, marks, clips: input.clips, quorums, frame, sinceUs: lesson.sinceUs }),
+    ];
   const plotted = plottedOf(input, data);
   const read = (one: ChartRowData): LessonChartData | null =>
     plotted === 'inFlight' ? inFlightData(one, lesson.sinceUs) : one[plotted];

@@ -4,7 +4,13 @@
  */
 import { counter, defineNode, gauge, NO_EVENT } from '../../../kernel/index';
 import type { Handler, NoteMeaning, Received, Timer } from '../../../kernel/index';
-import { createServer, emptyDisk, type Durable, type PaxosMessage } from '../../../patterns/paxos/index';
+import {
+  createServer,
+  emptyDisk,
+  quorumOf,
+  type Durable,
+  type PaxosMessage,
+} from '../../../patterns/paxos/index';
 import {
   COMMAND_FIELDS,
   commitLatencyMs,
@@ -14,6 +20,7 @@ import {
 } from '../../serving/commands';
 import { conflicts } from '../../serving/conflicts';
 import { createDisk, onWritten } from '../../serving/disk';
+import { recordQuorums } from '../../serving/quorums';
 import { PAXOS_SERVER } from '../kinds';
 import type { PaxosMessages } from '../messages';
 import { carryOut, happen, isFromServer } from './effects';
@@ -53,6 +60,7 @@ function createState(ctx: PaxosContext, durable: Durable): PaxosNodeState {
 }
 
 function onStart(ctx: PaxosContext, state: PaxosNodeState): void {
+  recordQuorums(ctx, { members: state.durable.members, size: quorumOf(state, 'voteQuorum') });
   happen(ctx, state, { type: 'start' });
 }
 

@@ -1,7 +1,14 @@
 /** A replica of a PBFT cluster whose replicated state is a sum. The protocol itself is in `patterns/pbft`. */
 import { counter, defineNode, gauge, NO_EVENT } from '../../../kernel/index';
 import type { Handler, NoteMeaning, Received, Timer } from '../../../kernel/index';
-import { createReplica, emptyDisk, type Durable, type TimerName } from '../../../patterns/pbft/index';
+import {
+  createReplica,
+  emptyDisk,
+  quorumOf,
+  type Durable,
+  type TimerName,
+} from '../../../patterns/pbft/index';
+import { recordQuorums } from '../../serving/quorums';
 import { PBFT_REPLICA } from '../kinds';
 import type { PbftMessages } from '../messages';
 import { happen } from './effects';
@@ -34,6 +41,7 @@ function createState(ctx: ReplicaContext, durable: Durable): ReplicaState {
 }
 
 function onStart(ctx: ReplicaContext, state: ReplicaState, isRestart: boolean): void {
+  recordQuorums(ctx, { members: state.durable.members, size: quorumOf(state) });
   happen(ctx, state, { type: isRestart ? 'restart' : 'start' });
 }
 

@@ -7,6 +7,7 @@ import type { StateChange, Sent, Timer, ReceivedNote } from '../../../kernel/ind
 import {
   entryAt,
   lastIndex,
+  quorumOf,
   termAt,
   type Entry,
   handle,
@@ -20,6 +21,7 @@ import { compareEntry } from '../../serving/conflicts';
 import { holdBack, onWritten } from '../../serving/disk';
 import { noteReign } from '../../serving/elections';
 import { recordGrowth } from '../../serving/replica-lag';
+import { recordQuorums } from '../../serving/quorums';
 import type { RaftMessages } from '../messages';
 import type { Command, RaftContext, RaftNodeState } from './state';
 import { sayFacts } from './steps';
@@ -34,7 +36,7 @@ export function happen(
   event: RaftEvent,
   fired: Timer | null = null,
 ): void {
-  const { commitIndex, durable } = state;
+  const { commitIndex, config, durable } = state;
   const { currentTerm: term } = durable;
   const { length } = durable.log;
   const last = lastIndex(durable);
@@ -55,8 +57,20 @@ export function happen(
   if (conflict && termAt(durable, conflict.index) === conflict.term)
     ctx.count('overwritten', last - conflict.index + 1);
   if (lastIndex(durable) > last) recordGrowth(state.growth, ctx.nowUs, last);
+  if (state.config !== config) recordQuorum(ctx, state);
   if (durable.currentTerm !== term) ctx.gauge('term', durable.currentTerm);
   if (durable.log.length !== length) ctx.gauge('logEntries', durable.log.length);
+}
+
+export function recordQuorum(
+  ctx: RaftContext,
+  { config: { members, newMembers }, settings }: RaftNodeState,
+): void {
+  const sets = newMembers === null ? [members] : [members, newMembers];
+  recordQuorums(
+    ctx,
+    ...sets.map((set) => ({ members: set, size: quorumOf(set.length, settings.halfIsEnough) })),
+  );
 }
 
 /** The first entry of an append at whose index the log has an entry of another term. */

@@ -12,7 +12,7 @@ import { RAFT_SERVER } from '../kinds';
 import type { RaftMessages } from '../messages';
 import { actions } from './actions';
 import { clash } from './clash';
-import { askServer, happen, isFromServer, onDisk } from './effects';
+import { askServer, happen, isFromServer, onDisk, recordQuorum } from './effects';
 import { firstDisk } from './first-logs';
 import { dial, summary, inspect, log, machinesOf, member } from './summary';
 import { steps } from './letters';
@@ -48,6 +48,7 @@ function createState(ctx: RaftContext, kept: Durable, isRestart: boolean): RaftN
 function onStart(ctx: RaftContext, state: RaftNodeState): void {
   const { durable } = state;
   happen(ctx, state, { type: 'start' });
+  recordQuorum(ctx, state);
   ctx.gauge('term', durable.currentTerm);
   ctx.gauge('commitIndex', state.commitIndex);
   ctx.gauge('logEntries', durable.log.length);
@@ -86,6 +87,7 @@ function fires(type: 'election' | 'heartbeat'): Handler<RaftContext, RaftNodeSta
 
 function onParams(ctx: RaftContext, state: RaftNodeState): void {
   state.settings = raftSettings(ctx.params);
+  recordQuorum(ctx, state);
 }
 
 export const kind = defineNode({

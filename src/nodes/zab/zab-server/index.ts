@@ -1,9 +1,10 @@
 /** A server of a Zab cluster, as in ZooKeeper. The protocol itself is in `patterns/zab`. */
 import { counter, defineNode, gauge, histogram, NO_EVENT } from '../../../kernel/index';
 import type { Handler, NoteMeaning, Received, Timer } from '../../../kernel/index';
-import { createServer, emptyDisk, type Durable, type TimerName } from '../../../patterns/zab/index';
+import { createServer, emptyDisk, quorumOf, type Durable, type TimerName } from '../../../patterns/zab/index';
 import { COMMAND_FIELDS, keepCommand, serverMessages } from '../../serving/commands';
 import { conflicts } from '../../serving/conflicts';
+import { recordQuorums } from '../../serving/quorums';
 import { ZAB_SERVER } from '../kinds';
 import type { ZabMessages } from '../messages';
 import { happen } from './effects';
@@ -29,6 +30,7 @@ function createState(ctx: ZabContext, durable: Durable): ZabNodeState {
 }
 
 function onStart(ctx: ZabContext, state: ZabNodeState): void {
+  recordQuorums(ctx, { members: state.durable.members, size: quorumOf(state) });
   happen(ctx, state, { type: 'start' });
   ctx.gauge('delivered', state.delivered);
 }
