@@ -17,6 +17,7 @@ import { updateLiveness, markDead } from './dead-peers';
 import { resolveTarget, failOverUs, UNREACHABLE_US, targetIndex, targetOf } from './targets';
 import { createCall, EMPTY_PAYLOAD, type Attempt, type Call } from './call-record';
 import { findCall, findCallById, type PolicyState, type SimNode } from './world';
+import { recordCallEnd } from './action-record';
 
 /** Starts a call. @returns its id, never 0 */
 export function startCall(
@@ -338,6 +339,7 @@ export function cancelCall(sim: Simulation, node: SimNode, id: number, isSilent?
 }
 
 function endCall(sim: Simulation, node: SimNode, call: Call, status: Status, body: Plain, by: string): void {
+  if (node.lastAction !== null) recordCallEnd(node.lastAction, call.id, status);
   call.id = 0;
   if (call.open.length > 0) call.open = [];
   cancelEvent(sim.world.queue, call.next);

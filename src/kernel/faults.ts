@@ -23,6 +23,7 @@ import type { Simulation } from './simulation';
 import { findUnlinkedPair } from './required-links';
 import { addNode, removeNode } from './scaling';
 import type { LinkRule, OpenClip, SimLink, SimNode } from './world';
+import { recordAction } from './action-record';
 
 /** The beginning or the end of an input. */
 export interface InputEdge {
@@ -137,7 +138,7 @@ function applyInstantOnNode(sim: Simulation, node: SimNode, input: Input): strin
       return wasPaused ? null : `${node.id} is not paused.`;
     }
     case 'do':
-      return runNodeAction(sim, node, String(input.args[0] ?? ''), String(input.args[1] ?? ''));
+      return runNodeAction(sim, node, input);
     case 'join':
       if (node.present) return `${node.id} is present already.`;
       sim.join(node.id);
@@ -154,12 +155,16 @@ function applyInstantOnNode(sim: Simulation, node: SimNode, input: Input): strin
   }
 }
 
-function runNodeAction(sim: Simulation, node: SimNode, name: string, arg: string): string | null {
+function runNodeAction(sim: Simulation, node: SimNode, { id, args }: Input): string | null {
   if (!node.up) return `${node.id} is down.`;
   if (node.pauses > 0) return `${node.id} is paused.`;
-  const action = sim.kindOf(node).actions?.[name];
+  const action = sim.kindOf(node).actions?.[String(args[0])];
   const rejection = action?.refuse?.(node.state, node.params) ?? null;
-  return rejection ?? action?.run(sim.enter(node), node.state, arg) ?? null;
+  if (!action || rejection !== null) return rejection;
+  const subjects = action.subjects?.(node.state, sim.world.nodes) ?? [];
+  return recordAction(sim.world, node, { inputId: id, subjects }, () =>
+    action.run(sim.enter(node), node.state, String(args[1] ?? '')),
+  );
 }
 
 /** Computes the combined effect of the open clips of one action on a node. */

@@ -11,7 +11,6 @@ export type {
   MetricSpec,
   StateChange,
   StateChart,
-  NodeAction,
   NoteMeaning,
   Picture,
   PolicyUse,
@@ -114,6 +113,7 @@ export type {
   Replication,
   RunningReplica,
 } from './narration';
+export type { ActionOutcome, ActionProgress, NodeAction } from './node-action';
 export { formatDuration, US_PER_MS, US_PER_S } from './time';
 export type { EntryKind, NoteFacts, TraceEntry } from './trace';
 export type { Handler, Handlers, Trait, WithParams } from './trait';

@@ -11,8 +11,10 @@ export interface Impact {
   metric: string;
   one: string;
   many: string;
-  /** A permanent loss, which no recovery undoes. The narration reports it before any good news. */
+  /** A permanent loss, which no recovery undoes. It comes before any good news, summed over all with these words. */
   stays?: true;
+  /** Permanent losses with the same name here count the same items in different ways. Only the largest is told. */
+  sameLoss?: string;
   /** A second counter, which is added to the first. */
   plus?: string;
   /** The gauge is about the whole system: it is summed over the nodes of the kind, and told even if they are not drawn. */
@@ -70,6 +72,8 @@ export interface NodeActionContext {
   nodes: readonly SeenNode[];
   /** No other fault is open. */
   isAlone: boolean;
+  /** The narration tells an invariant that was violated since the action. */
+  hasViolation: boolean;
   /** The increase of a counter, given by its full name, since the action. */
   count: (metric: string) => number;
 }
@@ -104,7 +108,7 @@ export interface Replication<S, P> {
 
 /** The narration for the nodes of a kind. Nothing here is specific to one fault or one lab. */
 export interface KindNarration<S = unknown, P = unknown> {
-  /** Worst first: only one of them is reported. */
+  /** Worst first: besides the permanent losses, only one of them is reported. */
   impact?: readonly Impact[];
   /** The state of being the leader, and the text that follows the name of the node in that state. */
   leads?: { mode: string; says: string };
@@ -136,6 +140,8 @@ export interface KindNarration<S = unknown, P = unknown> {
   ) => { says: string; tone: 'calm' | 'good' | 'warn' | 'bad' } | null;
   /** Tells whether readers now get stale data. Their card counts such reads as successes, so it shows a warning. */
   servesOld?: (state: S) => boolean;
+  /** Why reads can stay stale after the faults have ended, or null. The text follows a colon. */
+  whyStale?(params: P): string | null;
   /** What another node, which has restarted, still waits for; null when it has fully recovered. */
   untilBack?: (downtime: DowntimeContext) => string | null;
   /** For a replicated kind. Recovery is not complete while a replica lags. */

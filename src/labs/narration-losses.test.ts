@@ -11,6 +11,7 @@ import { loadLesson } from './lessons';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
 import { everyNth } from './testing/sample';
+import { falsehoodsOf } from './testing/narration';
 
 const ids = testedLabs.map(({ id }) => id);
 
@@ -61,6 +62,7 @@ describe.each(everyNth(ids, 4, 3))('the line of %s', { timeout: 60_000 }, (id) =
     for (const sec of [5, 7, 9, 11, 13, 16, 20, 24, 32]) {
       const line = lineAt(session, sec);
       if (lost() > 0) expect(line).not.toMatch(/the system has recovered|no request (from [^.]* )?fails/i);
+      expect(falsehoodsOf(session, narrate(session) ?? expect.fail()), line).toEqual([]);
       if (sec !== 24) continue;
       // The lesson's chart may add up several counters, or count only one node of a kind.
       const { value } = lessonChartData(session, {}, { figure }, { fromUs: 0, toUs: session.playheadUs });

@@ -10,9 +10,15 @@ export function formatRate(perSec: number): string {
   return perSec < 10 ? String(Number(perSec.toPrecision(2))) : Math.round(perSec).toLocaleString('en-US');
 }
 
-/** Throughput counts only successes. Its unit says so where they are not the whole traffic: some fail, or pile up. */
-export function throughputUnit(signals: Record<'throughput' | 'errors' | 'inFlight', number>): string {
-  const { throughput, errors, inFlight } = signals;
+/**
+ * Throughput counts only successes. Its unit says so where they are not the whole traffic: some fail, or pile up. A
+ * fallback is not "ok", so a throughput that includes some keeps the plain unit.
+ */
+export function throughputUnit(
+  signals: Record<'throughput' | 'fallback' | 'errors' | 'inFlight', number>,
+): string {
+  const { throughput, fallback, errors, inFlight } = signals;
+  if (fallback > 0) return 'req/s';
   return errors > 0 || inFlight > Math.max(MIN_PILE, 2 * throughput) ? 'ok/s' : 'req/s';
 }
 
@@ -27,4 +33,8 @@ export function formatRatio(share: number): string {
   if (Number.isNaN(share)) return '–';
   if (share <= 0 || share >= 1 || (share >= 0.01 && share <= 0.99)) return `${(100 * share).toFixed(0)} %`;
   return `${(100 * Math.min(0.999, Math.max(0.001, share))).toFixed(1)} %`;
+}
+
+export function formatFallbacks({ throughput, fallback }: Record<'throughput' | 'fallback', number>): string {
+  return `${formatRatio(fallback / throughput)} fallbacks`;
 }

@@ -27,7 +27,7 @@ export const lesson: FixLesson = {
     },
   },
   chart: { title: 'Orders left incomplete' },
-  impact: { says: 'stuck orders', metric: '*.{abandoned,sagasToPerson}', stat: 'count' },
+  impact: { says: 'stuck orders', metric: '*.{abandoned,sagasToPerson,parked}', stat: 'count' },
   cure: {
     button: 'Compensate earlier steps',
     knobs: orchestration.knobs,

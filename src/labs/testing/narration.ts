@@ -9,6 +9,8 @@ import { PLAIN_GRID, type SignalScope } from '../../scenario/signals';
 import type { Session } from '../../run/session';
 import { textOf } from '../../run/narration/parts';
 import type { Narration } from '../../run/narration/narration';
+import { totalsSince } from '../../run/metrics/exact-count';
+import { firstInputUs } from '../../run/metrics/lesson';
 
 /** Rules that say that nothing follows, or not yet. */
 export const DENIALS = ['tooEarly', 'noImpact'];
@@ -89,7 +91,48 @@ function wrongWords({ sim, playheadUs }: Session, { parts }: Narration): string[
   return [...[textOf(parts), ...cards].filter((text) => BAD_WORDS.test(text)), ...twice];
 }
 
+/** A count of a permanent loss is that of all nodes' counters with those words. After one input, no loss is left out. */
+function wrongLosses(session: Session, { parts, rule }: Narration): string[] {
+  const { model, branch } = session;
+  const text = textOf(parts);
+  const declared = model.nodes.flatMap(({ id, kind }) =>
+    (kind.narration?.impact ?? []).filter(({ stays }) => stays).map((impact) => ({ id, ...impact })),
+  );
+  const { places } = model.catalog;
+  return [...new Map(declared.map((loss) => [loss.many, loss])).values()].flatMap(
+    ({ one, many, sameLoss }) => {
+      const counters = declared
+        .filter((loss) => loss.many === many)
+        .flatMap(({ id, metric, plus = metric }) =>
+          [metric, plus].map((name) => places.get(`${id}.${name}`) ?? places.get(name)),
+        )
+        .flatMap((place) => (place?.type === 'counter' ? place.index : []));
+      if (counters.length === 0) return [];
+      const total = Math.round(
+        totalsSince(session, [...new Set(counters)], firstInputUs(session)).at(-1)?.total ?? 0,
+      );
+      const told = new RegExp(`([\\d,]+) (?:${one}|${many})(?:[^.;]*\\(([\\d,]+) in all\\))?`).exec(text);
+      const mayOmit = total === 0 || rule !== 'loss' || branch.inputs.length > 1 || sameLoss !== undefined;
+      const isRight = told ? (told.at(2) ?? told[1]) === grouped(total) : mayOmit;
+      return isRight ? [] : [`${total} ${many}`];
+    },
+  );
+}
+
+/** Clauses that the narration has twice. */
+function repeatedFacts(_session: Session, { parts }: Narration): string[] {
+  const clauses = textOf(parts)
+    .toLowerCase()
+    .replace(/ \(.*?\)| since [^.:;,]*| so far|\.$/g, '')
+    .split(/[.:;] |, and /);
+  return clauses
+    .filter((clause, i) => clauses.indexOf(clause) < i)
+    .map((clause) => `“${clause}” is said twice`);
+}
+
 /** What is false in the line at the playhead; empty when all is true. */
 export function falsehoodsOf(session: Session, narration: Narration, scope: SignalScope = {}): string[] {
-  return [wrongCounts, wrongStates, wrongWords].flatMap((law) => law(session, narration, scope));
+  return [wrongCounts, wrongStates, wrongWords, wrongLosses, repeatedFacts].flatMap((law) =>
+    law(session, narration, scope),
+  );
 }

@@ -99,7 +99,7 @@ describe('the line', BUSY, () => {
       /^The shop concatenates user text into SQL, so 20 searches/,
     );
     expect(lineAfter('injection', {}, 8)).toContain(
-      'No defence stopped it: 20 attempts read other people’s orders.',
+      '20 searches read others’ orders (see the first case). No defence stopped it.',
     );
   });
 

@@ -1,11 +1,19 @@
 /**
  * Users of a client. Each has a session, thinks, starts one operation, and waits for its end before it thinks again.
  */
-import { int, isUnanswered, real, US_PER_MS } from '../../kernel/index';
+import {
+  int,
+  isUnanswered,
+  real,
+  US_PER_MS,
+  type ActionOutcome,
+  type ActionProgress,
+} from '../../kernel/index';
 import type { CallEnd, Context, ParamsOf, Trait } from '../../kernel/index';
 import { closeOperation, type ClientHistory, type ClientOperation } from './client-history';
 import { shapeParam, timeUs } from './distribution-params';
 import { ASKING } from './step-words';
+import { outcomeOfRequest } from './outcomes';
 
 export const sessionParams = {
   sessions: int({
@@ -195,6 +203,17 @@ export function endBadly(
   closeOperation(durable, place, nothing ? 'failed' : 'unknown', ctx.nowUs);
 }
 
+/** The history knows more than the status of the request: a timed-out write may apply, and a comparison may fail. */
+function outcomeOfOperation(progress: ActionProgress<Sessions>): ActionOutcome | null {
+  const { items, length } = progress.state.durable.history;
+  const record = items.findLast(({ invokedUs }, i) => i < length && invokedUs === progress.atUs);
+  if (record?.outcome === 'unknown' && record.operation.kind !== 'read')
+    return { status: 'failed', says: 'it was not acknowledged, but may still take effect' };
+  if (record?.operation.kind === 'cas' && record.result?.ok === false)
+    return { status: 'failed', says: 'the key had another value' };
+  return outcomeOfRequest(progress);
+}
+
 /** An action that starts one operation now, in a separate session. */
 export function byHand<C, S extends Sessions>(
   begin: (ctx: C, state: S, place: number, arg: string) => void,
@@ -206,6 +225,7 @@ export function byHand<C, S extends Sessions>(
     help,
     refuse: (state: S) =>
       state.durable.open[BY_HAND] === null ? null : 'The last operation started by hand has no response yet.',
+    outcome: outcomeOfOperation,
     run: (ctx: C, state: S, arg: string) => {
       begin(ctx, state, BY_HAND, arg);
       return null;

@@ -9,6 +9,7 @@ import {
   type HttpResponse,
 } from '../../patterns/edge/index';
 import type { ExchangePicture, ExchangeView } from './view';
+import { outcomeOfRequest } from './outcomes';
 
 export type Noted = {
   /** When the request was sent. */
@@ -68,6 +69,7 @@ export function sendAction<S, P extends ParamSpecs, M extends Messages>(
     title: 'Send a request',
     help: 'Sends one request. In the Exchange view you can write it yourself.',
     takesText: true,
+    outcome: outcomeOfRequest,
     run: (ctx, state, text) => {
       const request = text === '' ? usual(ctx) : parseRequest(text);
       if (typeof request === 'string') return request;

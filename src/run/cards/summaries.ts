@@ -32,7 +32,10 @@ const READING_WINDOW_US = 2_500_000;
 const RECENT_ERRORS_US = 5_000_000;
 
 /** A client's signals in the charts' current window. The values of several clients can be summed. */
-export interface ClientSignals extends Pick<Signals, 'throughput' | 'errors' | 'inFlight' | 'waitingMs'> {
+export interface ClientSignals extends Pick<
+  Signals,
+  'throughput' | 'fallback' | 'errors' | 'inFlight' | 'waitingMs'
+> {
   windowUs: number;
   /** Requests have failed in the last seconds, though perhaps not in this window. */
   hasRecentErrors?: boolean;
@@ -145,10 +148,10 @@ function readsStaleData(sim: Simulation, reader: SimNode): boolean {
 }
 
 function clientSignals(run: MeasuredRun, { id }: SimNode, signals: Signals): ClientSignals {
-  const { throughput, errors, inFlight, waitingMs, fromUs, toUs } = signals;
+  const { throughput, fallback, errors, inFlight, waitingMs, fromUs, toUs } = signals;
   const counters = endCounters(signalSourcesOf(run.model, { node: id }), ERROR_REASONS);
   const hasRecentErrors = countIn(storedWindows(run, run.playheadUs - RECENT_ERRORS_US), counters) > 0;
-  return { throughput, errors, inFlight, waitingMs, windowUs: toUs - fromUs, hasRecentErrors };
+  return { throughput, fallback, errors, inFlight, waitingMs, windowUs: toUs - fromUs, hasRecentErrors };
 }
 
 function isHitRatio(value: number | string | Reading): boolean {

@@ -9,6 +9,7 @@ import {
 import { formatDuration } from '../../kernel/time';
 import type { Model } from '../../kernel/model';
 import { ratioText } from '../../scenario/wording';
+import type { AnyNodeKind } from '../../kernel/contract';
 import type { RejectedAction, UserAction } from './user-action';
 import { fillTemplate, node, say } from './parts';
 import { numberWord } from './quantities';
@@ -139,30 +140,47 @@ function describeSetting(model: Model, { target, args }: Input): NarrationPart[]
   return say`“${spec.title}” of ${who} is ${value}${unit} now`;
 }
 
+function kindOf({ nodes }: Model, { target }: Input): AnyNodeKind | undefined {
+  return nodes.find(({ id }) => id === target)?.kind;
+}
+
+function customActionOf(model: Model, input: Input): NonNullable<AnyNodeKind['actions']>[string] | undefined {
+  const { actions = {} } = kindOf(model, input) ?? {};
+  const name = String(input.args[0]);
+  return input.action === 'do' && Object.hasOwn(actions, name) ? actions[name] : undefined;
+}
+
+/** The title of an action with its object and its node: `“Remove s1 from the cluster” on s2`. */
+export function nameAction(model: Model, input: Input): NarrationPart[] {
+  const { action, target, args } = input;
+  const custom = customActionOf(model, input);
+  const arg = String(args[1] ?? '');
+  const title =
+    (arg === '' ? undefined : custom?.titleFor?.(arg)) ??
+    custom?.title ??
+    actionSpec(action)?.title ??
+    action;
+  return say`“${title}”${kindOf(model, input) ? say` on ${node(target)}` : ''}`;
+}
+
 /** Describes a kind's custom action with the kind's own template, or else with the title of its button. */
-function describeCustomAction(model: Model, { target, args }: Input): NarrationPart[] {
-  const index = model.nodeIndex.get(target);
-  const kind = index === undefined ? undefined : model.nodes[index].kind;
-  const name = String(args[0]);
-  const action = kind?.actions && Object.hasOwn(kind.actions, name) ? kind.actions[name] : undefined;
-  if (action?.done !== undefined) return fillTemplate(action.done, { me: target });
-  return say`You ran “${action?.title ?? name}” on ${node(target)}`;
+function describeCustomAction(model: Model, input: Input): NarrationPart[] {
+  const done = customActionOf(model, input)?.done;
+  return done === undefined
+    ? say`You ran ${nameAction(model, input)}`
+    : fillTemplate(done, { me: input.target });
 }
 
 /** Says that an action had no effect, and why. */
 export function describeRejection(model: Model, { input, reason }: RejectedAction): NarrationPart[] {
-  const { action, target, args } = input;
-  const kind = model.nodes.find(({ id }) => id === target)?.kind;
-  const custom = Object.entries(kind?.actions ?? {}).find(
-    ([name]) => action === 'do' && name === args[0],
-  )?.[1];
-  const title = custom?.title ?? actionSpec(action)?.title ?? action;
+  const { target } = input;
+  const [kind, custom] = [kindOf(model, input), customActionOf(model, input)];
   const clause = reason.replace(/\.$/, '').replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
   // The reason has the node's id, which may not be its name in the diagram.
   const why = kind && clause.startsWith(`${target} `) ? `it${clause.slice(target.length)}` : clause;
   const canDelegate = custom?.namesOthers && kind?.narration?.leads && /is (down|paused)$/.test(why);
   const hint = canDelegate ? '. The leader can do this for it' : '';
-  return say`“${title}”${kind ? say` on ${node(target)}` : ''} was rejected: ${why}${hint}`;
+  return say`${nameAction(model, input)} was rejected: ${why}${hint}`;
 }
 
 /** Says which other faults are still active, since they may contribute to the impact. */

@@ -2,7 +2,7 @@
 import { findingIn } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { NarrationContext } from './context';
-import { describeImpact, hasPermanentLoss } from './impact';
+import { describeLosses, hasPermanentLoss } from './losses';
 import type { NarrationPart, Statement } from './narration';
 import { link, node, say } from './parts';
 
@@ -27,7 +27,7 @@ export function describeDamage(context: NarrationContext): Statement | null {
   const violations = violationsOf(context).filter(({ atUs }) => atUs >= startUs);
   const news = violations.find(({ atUs }) => atUs >= action.input.atUs && nowUs - atUs < NEWS_US);
   // The count of a loss is on the chart, whereas its first case may be a request or a key that nothing shows.
-  const loss = describeImpact(context, 'permanent')?.parts;
+  const loss = describeLosses(context);
   if (news) {
     // Among several violations, the loss may belong to another one.
     const words = (violations.length === 1 ? loss : null) ?? news.parts;

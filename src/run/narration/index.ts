@@ -15,12 +15,16 @@ import { capitalizeSentence, say, textOf } from './parts';
 import { formatSeconds } from './quantities';
 import { findSelfHealing } from './reactions';
 import { describeSpike } from './spike';
-import { newestActions, type UserAction } from './user-action';
+import { newestActions, type UserAction, type RejectedAction } from './user-action';
 import { Visibility } from './visibility';
+import { describeOutcome } from './action-outcome';
+import { withoutRepeats } from './repeats';
 
 const TONES_WORST_FIRST = ['bad', 'warn', 'good', 'calm'] as const;
 /** The rules that the page acts on. If any statement has one, the narration has it, whatever comes first. */
 const LEADING_RULES: readonly Narration['rule'][] = ['invariant', 'outage', 'errors', 'notRecovered'];
+/** The inputs that ask the system to do something, as opposed to faults and settings. */
+const OPERATIONS: readonly string[] = ['do', 'add', 'remove', 'join', 'leave'];
 /** About as many characters as fit into three lines. */
 const MAX_LENGTH = 205;
 
@@ -31,15 +35,19 @@ export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): N
   const subject = rejection ?? action;
   if (!subject) return null;
   const context = action && new NarrationContext(session, action, charts, visibility, rejection !== null);
-  const statements: Statement[] = context ? describeEffects(context) : [];
+  const outcome = context && !rejection ? describeOutcome(context) : null;
   const opening = rejection
     ? describeRejection(session.model, rejection)
-    : context && describeAction(context);
-  const open = action ? otherOpenFaults(action, rejection !== null) : [];
+    : (outcome?.parts ?? (context ? describeAction(context) : []));
+  const effects = context ? withoutRepeats(context, opening, describeEffects(context)) : [];
+  const statements = effects.filter((one) => !readsAsSuccess(one, rejection, outcome));
+  const open = action
+    ? otherOpenFaults(action, rejection !== null).filter((fault) => !isReasonOf(rejection, fault))
+    : [];
   const faults = [subject.input, ...(action?.alsoOpen ?? [])];
   const textWith = (told: readonly Statement[]): NarrationPart[] =>
     [
-      opening ?? [],
+      opening,
       ...told.filter(({ followsAction }) => followsAction).map(({ parts }) => parts),
       ...(open.length > 0 ? [describeOpenFaults(open)] : []),
       ...told.filter(({ followsAction }) => !followsAction).map(({ parts }) => parts),
@@ -49,16 +57,38 @@ export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): N
       )
       .reduce((text, parts, i) => say`${text}${i > 0 ? ' ' : ''}${parts}.`, []);
   const whole = textWith(statements);
-  const rules = statements.map(({ rule }) => rule);
+  const all = outcome?.tone === 'warn' ? [outcome, ...statements] : statements;
+  const rules = all.map(({ rule }) => rule);
   return {
     parts: textOf(whole).length > MAX_LENGTH ? textWith(withoutDetail(statements)) : whole,
     rule:
       LEADING_RULES.find((rule) => rules.includes(rule)) ??
       (rejection ? 'rejected' : rules.at(0)) ??
+      outcome?.rule ??
       'healing',
-    tone: TONES_WORST_FIRST.find((tone) => statements.some((one) => one.tone === tone)) ?? 'calm',
+    tone: TONES_WORST_FIRST.find((tone) => all.some((one) => one.tone === tone)) ?? 'calm',
     aboutInput: subject.input.id,
   };
+}
+
+/** Whether a statement would read as the success of an action that has not worked, or not yet. */
+function readsAsSuccess(
+  { rule, tone }: Statement,
+  rejection: RejectedAction | null,
+  outcome: Statement | null,
+): boolean {
+  if (outcome?.rule === 'tooEarly') return rule === 'noImpact';
+  const hasNotWorked = rejection ? OPERATIONS.includes(rejection.input.action) : outcome?.tone === 'warn';
+  return (
+    hasNotWorked &&
+    (['noImpact', 'tooEarly', 'recovered'].includes(rule) || (rule === 'reaction' && tone === 'calm'))
+  );
+}
+
+/** Whether a rejection has named this fault as its reason. */
+function isReasonOf(rejection: RejectedAction | null, { action, target }: Input): boolean {
+  if (takesDown(action)) return rejection?.reason === `${target} is down.`;
+  return action === 'pause' && rejection?.reason === `${target} is paused.`;
 }
 
 /** The first sentence: the action, or its end. */

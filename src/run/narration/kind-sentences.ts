@@ -47,7 +47,7 @@ function nodesBeside(context: NarrationContext, gone: SimNode): SimNode[] {
   );
 }
 
-function countSinceAction(context: NarrationContext, metric: string): number {
+export function countSinceAction(context: NarrationContext, metric: string): number {
   const place = context.session.model.catalog.places.get(metric);
   return place?.type === 'counter' ? context.total([place.index], context.action.input.atUs) : 0;
 }
@@ -61,6 +61,7 @@ export function describeCustomAction(context: NarrationContext): Statement | nul
     actor: target,
     nodes,
     isAlone: isSingleFault,
+    hasViolation: context.world.invariants.some(({ brokenAtUs }) => brokenAtUs >= action.input.atUs),
     count: (metric) => countSinceAction(context, metric),
   });
   const parts = result && context.ifDrawn(withLinks(result.says));

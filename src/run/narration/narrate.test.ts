@@ -99,7 +99,7 @@ describe('the line', () => {
   it('says that an action was rejected, and forgets that when an edit makes it valid', () => {
     const session = runFor(raft, 12, { inputs: ['5s crash s1', '10s do s1 compact'] });
     const line = (): string => textOf(narrate(session)?.parts ?? []);
-    expect(line()).toMatch(/^“Compact the log” on s1 was rejected: it is down\. s1 is still down\./);
+    expect(line()).toMatch(/^“Compact the log” on s1 was rejected: it is down\.(?!.*still down)/);
     applyEditedLog(session, changeBranch(session.log, { inputs: session.branch.inputs.slice(1) }));
     session.seek(12_000_000);
     expect(line()).toMatch(/^You ran “Compact the log” on s1/);

@@ -2,7 +2,7 @@
 import type { SignalData, Signals } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
 import type { Ink } from '../../../ui/colours';
-import { formatRate, formatRatio, throughputUnit } from '../../../scenario/signal-format';
+import { formatRate, formatRatio, throughputUnit, formatFallbacks } from '../../../scenario/signal-format';
 import { formatTime } from '../time-axis';
 import type { Chart, Frame, Reading, Series } from './chart';
 import { anchorsOf, bars, steps, axisMaxOf } from './shapes';
@@ -182,7 +182,7 @@ export function comparisonSeries({ other, atUs }: SignalInput, read: (window: Si
 
 /** What became of the requests in a window without errors. */
 function outcomeWords({ throughput, fallback }: Signals): string {
-  if (fallback > 0) return `${formatRatio(fallback / throughput)} fallbacks`;
+  if (fallback > 0) return formatFallbacks({ throughput, fallback });
   return throughput > 0 ? 'no errors' : 'none completed';
 }
 
@@ -200,7 +200,8 @@ export function throughputChart(input: SignalInput): Chart {
     throughput * secondsOf(data.now),
     data.baseline.throughput * secondsOf(data.now),
   ];
-  const unit = throughputUnit({ throughput, errors, inFlight: data.now.inFlight });
+  const fallback = shownValue(input, (one) => one.fallback);
+  const unit = throughputUnit({ throughput, fallback, errors, inFlight: data.now.inFlight });
   const readings: Reading[] = [
     {
       number: formatRate(throughput),

@@ -26,7 +26,7 @@ const server: SummaryView = {
 };
 const clients = (throughput: number, inFlight: number, waitingMs = 3_000): SummaryView => ({
   ...server,
-  signals: { throughput, errors: 0, windowUs: 1_000_000, inFlight, waitingMs },
+  signals: { throughput, fallback: 0, errors: 0, windowUs: 1_000_000, inFlight, waitingMs },
 });
 
 it('writes percentages without decimals, and small rates with one', () => {

@@ -4,9 +4,14 @@ import { sessionOf } from '../../../labs/testing/runs';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { combineSignals, signalLabels } from './client-labels';
 
-/** The long label of the clients' card in the lab on load balancing, at each of some times. */
-async function labelsAt(input: string, seconds: number[]): Promise<string[]> {
-  const session = sessionOf((await loadLab('load-balancing')) ?? expect.fail(), { inputs: [input] });
+/** The long label of the clients' card in a lab, at each of some times. */
+async function labelsAt(
+  input: string,
+  seconds: number[],
+  lab = 'load-balancing',
+  knobs = {},
+): Promise<string[]> {
+  const session = sessionOf((await loadLab(lab)) ?? expect.fail(), { inputs: [input], knobs });
   return seconds.map((sec) => {
     session.advance(sec * 1e6);
     const { sim, playheadUs } = session;
@@ -27,4 +32,14 @@ it('says “no errors” only once the errors have stopped for a while', async (
 
 it('says that the throughput counts only successes while requests pile up', async () => {
   expect(await labelsAt('2s spike clients 10x 5s', [4])).toEqual([expect.stringMatching(/^\d+ ok\/s/)]);
+});
+
+it('calls no fallback “ok”, and gives their share in place of “no errors”', async () => {
+  // Without the dependency, every response is a fallback. Until the breaker opens, the caller also rejects some.
+  expect(
+    await labelsAt('2s crash dependency', [3, 9], 'circuit-breaker', { 'caller.fallback': true }),
+  ).toEqual([
+    expect.stringMatching(/^\d+ req\/s, \d+ % errors$/),
+    expect.stringMatching(/^\d+ req\/s, 100 % fallbacks$/),
+  ]);
 });

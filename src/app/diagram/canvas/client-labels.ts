@@ -1,7 +1,13 @@
 /** Aggregates and formats client metrics (throughput, error rate, requests in flight) for cards. Pure. */
 import type { ClientSignals, SummaryView } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/signals';
-import { formatRate, formatRatio, STUCK_MS, throughputUnit } from '../../../scenario/signal-format';
+import {
+  formatRate,
+  formatRatio,
+  STUCK_MS,
+  throughputUnit,
+  formatFallbacks,
+} from '../../../scenario/signal-format';
 
 /** The combined signals of all clients among these nodes; undefined when there are no clients. */
 export function combineSignals(summaries: readonly SummaryView[]): ClientSignals | undefined {
@@ -9,9 +15,10 @@ export function combineSignals(summaries: readonly SummaryView[]): ClientSignals
   return (
     first &&
     others.reduce(
-      (sum, { throughput, errors, inFlight, waitingMs, hasRecentErrors }) => ({
+      (sum, { throughput, fallback, errors, inFlight, waitingMs, hasRecentErrors }) => ({
         windowUs: sum.windowUs,
         throughput: sum.throughput + throughput,
+        fallback: sum.fallback + fallback,
         errors: sum.errors + errors,
         inFlight: sum.inFlight + inFlight,
         waitingMs: Math.max(sum.waitingMs, waitingMs),
@@ -33,6 +40,7 @@ export function throughputLabel(signals: ClientSignals): string {
 
 export function errorRateLabel(signals: ClientSignals): string {
   if (signals.errors > 0) return `${formatRatio(errorRateOf(signals))} errors`;
+  if (signals.fallback > 0) return formatFallbacks(signals);
   // The chart's window has no error, but one just before or after it may be on screen.
   if (signals.hasRecentErrors) return '';
   // While every request is still being retried, "no errors" would read as good news.
@@ -42,7 +50,10 @@ export function errorRateLabel(signals: ClientSignals): string {
 /** A long label with throughput and error rate, and a short one with whichever matters more. */
 export function signalLabels(signals: ClientSignals): [string, string] {
   const [throughput, errors] = [throughputLabel(signals), errorRateLabel(signals)];
-  return [errors === '' ? throughput : `${throughput}, ${errors}`, signals.errors > 0 ? errors : throughput];
+  return [
+    errors === '' ? throughput : `${throughput}, ${errors}`,
+    signals.errors + signals.fallback > 0 ? errors : throughput,
+  ];
 }
 
 export function windowLabel({ windowUs }: ClientSignals): string {

@@ -158,6 +158,10 @@ export const kind = defineNode({
       if (params.on) return 'caches serve only the keys that they hold, until those expire';
       return params.around === '' ? '{me} has no copies and no way around {it}' : null;
     },
+    whyStale: ({ on, tells, onNews, ttlMs }) =>
+      on && tells !== '' && onNews !== 'ignore'
+        ? `entries that missed a change stay stale until they ${ttlMs > 0 ? 'expire' : 'are replaced'}`
+        : null,
     spare: 'the level above sends its requests to another node',
   },
   unaffectedBy: { skew: 'compares no clocks' },

@@ -28,6 +28,7 @@ import {
   standsBy,
 } from '../../serving/traits/standby';
 import { timeout } from '../../serving/traits/timeout';
+import { outcomeOfCalls } from '../../serving/outcomes';
 import { CACHE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { CacheMessages, CacheRequest } from '../messages';
@@ -214,6 +215,7 @@ export const kind = defineNode({
         if (dirtyCount(state.buffer) === 0) return 'No write waits for a flush.';
         return state.buffer.flushing.length > 0 ? 'A flush is in progress.' : null;
       },
+      outcome: outcomeOfCalls,
       run: (ctx, state) => {
         ctx.log(`${ctx.id} flushes ${counted(flush(ctx, state), 'write')} on request`);
         return null;

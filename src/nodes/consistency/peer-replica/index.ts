@@ -14,6 +14,7 @@ import {
 } from '../../../patterns/consistency/index';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
+import { outcomeOfCalls } from '../../serving/outcomes';
 import { lagBehindSites, recordGrowth, writesFrom } from '../../serving/replica-lag';
 import { PEER_REPLICA } from '../kinds';
 import type { ClientRequest, ConsistencyMessages } from '../messages';
@@ -211,6 +212,7 @@ export const kind = defineNode({
     pull: {
       title: 'Fetch writes now',
       help: 'Asks all other replicas for writes that this one lacks.',
+      outcome: outcomeOfCalls,
       run: (ctx: ReplicaContext, state: PeerReplicaState) => {
         pullAll(ctx, state);
         return null;

@@ -138,6 +138,7 @@ export const kind = defineNode({
       title: 'Revoke ann’s tokens',
       help: 'Invalidates all tokens issued to ann so far. She can log in again. On the command line a name may follow.',
       takesText: true,
+      titleFor: (user) => `Revoke ${user}’s tokens`,
       run: revoke,
     },
   },

@@ -24,8 +24,10 @@ function riskAction(
   help: string,
 ): NodeAction<EngineState, typeof stationParams, PolicyMessages> {
   const level = isHigh ? 'high' : 'low';
+  const titleFor = (user: string): string => `${isHigh ? 'Raise' : 'Lower'} ${user}’s risk score`;
   return {
-    title: `${isHigh ? 'Raise' : 'Lower'} ann’s risk score`,
+    title: titleFor(userName(0)),
+    titleFor,
     help: `${help} On the command line a name may follow.`,
     takesText: true,
     run: (ctx, { durable: { risky } }, text) => {

@@ -10,6 +10,7 @@ import type { HttpMessages } from '../../serving/http';
 import type { Exchanges } from '../../serving/view';
 import { timeout } from '../../serving/traits/timeout';
 import { arrivals, noArrivals } from '../../serving/traits/arrivals';
+import { outcomeOfTests } from '../../serving/outcomes';
 import { TOKEN_CLIENT } from '../kinds';
 import { AUDIENCE, ISSUER, userName } from '../site';
 import { examplesOf, OFFICE, requestWith, TOKEN, usualRequests, wrongRequests } from './requests';
@@ -96,6 +97,7 @@ const actions: Record<string, NodeAction<ClientState, typeof clientParams, HttpM
   wrong: {
     title: 'Send bad requests',
     help: 'Sends each bad example in the Exchange view once.',
+    outcome: outcomeOfTests,
     run: (ctx, state) => {
       for (const { title, request } of wrongRequests(state, ctx.params))
         ask(ctx, state, { user: ctx.params.firstUser, request, by: 'test', label: title });
@@ -106,6 +108,7 @@ const actions: Record<string, NodeAction<ClientState, typeof clientParams, HttpM
     title: 'Try everything',
     help: 'Each user reads, writes and deletes a post, and reads the payroll, whatever the role allows.',
     offered: inOffice,
+    outcome: outcomeOfTests,
     run: (ctx, state) => {
       const { firstUser, users } = ctx.params;
       for (let user = firstUser; user < firstUser + users; user++)

@@ -16,6 +16,7 @@ import type {
 import { createBalances, follow, type StoredEvent } from '../../../patterns/event-sourcing/index';
 import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
+import { pendingWhile } from '../../serving/outcomes';
 import type { BalanceAnswer, EventMessages } from '../messages';
 import type { EventStream } from '../view';
 import { PROJECTION } from '../kinds';
@@ -195,6 +196,7 @@ export const kind = defineNode({
       title: 'Rebuild',
       help: 'Deletes all balances and applies every event again from the first one.',
       refuse: (state: ProjectionState) => (state.rebuilding ? 'The rebuild is in progress already.' : null),
+      outcome: ({ state }) => pendingWhile(state.rebuilding, 'it has not applied all events yet'),
       run: rebuild,
     },
   },

@@ -16,6 +16,7 @@ import type { StoredEvent } from '../../../patterns/event-sourcing/index';
 import { timeUs } from '../../serving/distribution-params';
 import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
+import { pendingWhile } from '../../serving/outcomes';
 import { sampleLag } from '../behind';
 import type { Ack, Delivery, EventMessages, QueryAnswer, Subscribe } from '../messages';
 import type { EventStream } from '../view';
@@ -206,6 +207,7 @@ export const kind = defineNode({
           : newest === 0
             ? 'There are no events for a rebuild.'
             : null,
+      outcome: ({ state }) => pendingWhile(state.durable.rebuilding, 'it has not applied all events yet'),
       run: rebuild,
     },
   },

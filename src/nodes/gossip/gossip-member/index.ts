@@ -19,6 +19,7 @@ import {
 } from '../../../patterns/gossip/index';
 import { admit, createStation, release, takeWaiting } from '../../serving/station';
 import { timeout } from '../../serving/traits/timeout';
+import { outcomeOfDelivery } from '../../serving/outcomes';
 import { GOSSIP_MEMBER } from '../kinds';
 import type { GossipMessages } from '../messages';
 import { step } from './effects';
@@ -126,6 +127,7 @@ export const kind = defineNode({
       title: 'Start a rumour',
       help: 'This member learns something that all should know.',
       refuse: (state) => (knowsRumour(state) ? `${state.id} knows the rumour already.` : null),
+      outcome: outcomeOfDelivery,
       run: (ctx, state) => {
         hearRumour(state);
         ctx.gauge('knowsRumour', 1);

@@ -141,6 +141,10 @@ export const kind = defineNode({
       title: 'Run a query',
       help: 'Runs a GraphQL query as the user Ada. Without a text it runs the prepared query once more.',
       takesText: true,
+      outcome: ({ state: { own } }) => {
+        if (typeof own === 'number') return { status: 'pending', says: 'the query has no result yet' };
+        return own?.error ? { status: 'failed', says: 'the query ended in an error' } : null;
+      },
       run: (ctx, state, text) => {
         begin(ctx, state, text.trim() || mainQuery(ctx.params), 1, { message: null, isMain: false });
         return null;

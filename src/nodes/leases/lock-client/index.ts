@@ -7,6 +7,7 @@ import type { Context, DowntimeContext, Ended, Handler, Handlers, Timer } from '
 import { trustsLease } from '../../../patterns/lease/index';
 import { timeUs } from '../../serving/distribution-params';
 import { timeout } from '../../serving/traits/timeout';
+import { pendingWhile } from '../../serving/outcomes';
 import { termsOf } from '../lease-params';
 import {
   createLeasing,
@@ -230,6 +231,7 @@ export const kind = defineNode({
       help: 'The process pauses for the length of a long pause when it has the lock and is about to write.',
       refuse: ({ phase, stallsNext }: LockClientState) =>
         phase === 'stalled' || stallsNext ? 'The process is paused or is about to pause.' : null,
+      outcome: ({ state }) => pendingWhile(state.stallsNext, 'it has not come to a write yet'),
       run: (_ctx: ClientContext, state: LockClientState) => {
         state.stallsNext = true;
         return null;

@@ -19,6 +19,7 @@ import { noteListing } from '../../serving/listed';
 import type { MeshMessages, RuleFile } from '../../serving/messages';
 import { REPORT_US } from '../../serving/service/sidecar';
 import { every } from '../../serving/traits/every';
+import { outcomeOfDelivery } from '../../serving/outcomes';
 import { CONTROL_PLANE } from '../kinds';
 import { beliefs } from './beliefs';
 import { certificateFor, configFor, routesOf, servicesOf, updateRoutes } from './config';
@@ -120,6 +121,7 @@ function fileAction(title: string, help: string, rules: number): ControlAction {
     help,
     refuse: (_state, { staged, canary }) =>
       staged && canary === '' ? 'There is no canary to test the file.' : null,
+    outcome: outcomeOfDelivery,
     run: (ctx, state) => {
       publishFile(ctx, state, rules);
       return null;
@@ -160,6 +162,7 @@ export const kind = defineNode({
       help: 'Restores the canary’s traffic weight.',
       refuse: ({ durable }) =>
         durable.trials.canary.mode === 'onTrial' ? 'The canary has not been rolled back.' : null,
+      outcome: outcomeOfDelivery,
       run: (ctx, state) => {
         retryCanary(ctx, state);
         return null;

@@ -16,6 +16,7 @@ import {
 } from '../../../patterns/partitioned-log/index';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
+import { outcomeOfDelivery } from '../../serving/outcomes';
 import { withoutCoordinator } from '../absence';
 import { GROUP_COORDINATOR } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
@@ -301,6 +302,7 @@ export const kind = defineNode({
     replay: {
       title: 'Reset offsets',
       help: 'The group starts again from the oldest record or from the given offset.',
+      outcome: outcomeOfDelivery,
       run: replay,
     },
   },

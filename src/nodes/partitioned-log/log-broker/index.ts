@@ -163,7 +163,19 @@ export const kind = defineNode({
   onMessage,
   onOutcome,
   summary,
-  narration: { replication, whileGone: withoutBroker, spare: 'other brokers have replicas' },
+  narration: {
+    replication,
+    whileGone: withoutBroker,
+    spare: 'other brokers have replicas',
+    impact: [
+      {
+        metric: 'acknowledgedLost',
+        one: 'acknowledged record was lost',
+        many: 'acknowledged records were lost',
+        stays: true,
+      },
+    ],
+  },
   inspect,
   pictures: [picture],
   noteMeaning: ({ type }) => (type === 'produce' ? 'news' : 'beat'),

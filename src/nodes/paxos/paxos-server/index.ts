@@ -21,6 +21,7 @@ import {
 import { conflicts } from '../../serving/conflicts';
 import { createDisk, onWritten } from '../../serving/disk';
 import { recordQuorums } from '../../serving/quorums';
+import { outcomeOfDelivery } from '../../serving/outcomes';
 import { PAXOS_SERVER } from '../kinds';
 import type { PaxosMessages } from '../messages';
 import { carryOut, happen, isFromServer } from './effects';
@@ -121,6 +122,7 @@ export const kind = defineNode({
       title: 'Start a ballot',
       help: 'The server proposes a value of its own for its first open slot. It starts higher ballots until that slot has a value.',
       refuse: ({ id, role }) => (role === 'stopped' ? `${id} is not a member of the cluster.` : null),
+      outcome: outcomeOfDelivery,
       run: (ctx, state, arg) => {
         const own = WORDS[state.durable.members.indexOf(ctx.id) % WORDS.length];
         if (arg.length > LONGEST_WORD) return `A value has at most ${LONGEST_WORD} letters.`;
@@ -132,6 +134,12 @@ export const kind = defineNode({
       title: 'Try to become leader',
       help: 'The election timeout of this server expires now, so it starts a ballot without a value of its own.',
       refuse: ({ id, role }) => (role === 'stopped' ? `${id} is not a member of the cluster.` : null),
+      outcome: ({ actor, state: { role }, count }) => {
+        if (role === 'leader' || count(actor, 'ballotsWon') > 0) return null;
+        return role === 'candidate'
+          ? { status: 'pending', says: 'it has no quorum of promises yet' }
+          : { status: 'failed', says: 'its ballot did not win' };
+      },
       run: (ctx, state) => {
         happen(ctx, state, { type: 'patience' });
         return null;

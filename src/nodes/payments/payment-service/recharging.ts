@@ -4,6 +4,7 @@
  */
 import { counter, isAnswered, type Asked, type Ended, type Shared } from '../../../kernel/index';
 import { clientFields } from '../../serving/client-fields';
+import { outcomeOfCalls } from '../../serving/outcomes';
 import type { PaymentMessages } from '../messages';
 import type { PaymentServiceState, ServiceContext } from './index';
 
@@ -103,6 +104,7 @@ export const restoreBalances = {
   title: 'Restore the balances',
   help: 'Loads the last written balances from the service’s records into the ledger. Later charges count as refunded.',
   offered: ({ balances }: { balances: string }) => balances !== '',
+  outcome: outcomeOfCalls,
   run(ctx: ServiceContext, { durable: { books } }: PaymentServiceState): null {
     for (const [id, account] of books) books.set(id, { ...account, isOwed: false });
     const balances = [...books].map(([id, { cents }]) => [id, cents] as const);

@@ -9,6 +9,7 @@ import { counted } from '../../serving/phrases';
 import type { Answers } from '../../serving/view';
 import { beginAsking, endAsking, goOn, noUsers, users } from '../../serving/traits/users';
 import { timeout } from '../../serving/traits/timeout';
+import { outcomeOfRequest } from '../../serving/outcomes';
 import { PBFT_CLIENT } from '../kinds';
 import type { PbftMessages } from '../messages';
 import { caseOf, requestText } from '../words';
@@ -177,6 +178,7 @@ export const kind = defineNode({
         [...open.values()].some(({ user }) => user === BY_HAND)
           ? 'The last request sent by hand is still pending.'
           : null,
+      outcome: outcomeOfRequest,
       run: (ctx, state) => {
         ask(ctx, state, BY_HAND);
         return null;

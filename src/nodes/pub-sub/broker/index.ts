@@ -308,6 +308,7 @@ export const kind = defineNode({
         one: 'copy for a subscriber was lost',
         many: 'copies for subscribers were lost',
         stays: true,
+        sameLoss: 'messages',
       },
       { metric: 'waiting', one: 'message is queued', many: 'messages are queued', isBacklog: true },
     ],

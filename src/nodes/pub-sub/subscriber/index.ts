@@ -209,7 +209,15 @@ export const kind = defineNode({
     seen: Object.fromEntries([...durable.seen].map(([subject, n]) => [`subject ${subject}`, n])),
   }),
   narration: {
-    impact: [{ metric: 'missed', one: 'message never arrived', many: 'messages never arrived', stays: true }],
+    impact: [
+      {
+        metric: 'missed',
+        one: 'message never arrived',
+        many: 'messages never arrived',
+        stays: true,
+        sameLoss: 'messages',
+      },
+    ],
     explains: ({ me, it, isGone, params }) => (isGone && it === me ? WHILE_AWAY[params.subscription] : null),
   },
   unaffectedBy: { skew: 'compares no clocks' },

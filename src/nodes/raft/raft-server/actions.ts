@@ -1,10 +1,12 @@
 /** The actions of a user on a Raft server, besides faults. */
 import { US_PER_MS, type NodeAction } from '../../../kernel/index';
 import { isMember, votersOf } from '../../../patterns/raft/index';
+import { listed } from '../../serving/phrases';
 import type { RaftMessages } from '../messages';
 import { happen } from './effects';
 import type { raftServerParams } from './params';
 import type { RaftContext, RaftNodeState } from './state';
+import { committedMembers, namedIn, outcomeOfChange, outcomeOfElection } from './outcomes';
 
 type Action = NodeAction<RaftNodeState, typeof raftServerParams, RaftMessages>;
 
@@ -24,11 +26,6 @@ export function wish(
   return null;
 }
 
-/** The servers that an action names, such as `s6,s7`; otherwise the server of the action. */
-function namedIn(arg: string, ctx: RaftContext): string[] {
-  return arg === '' ? [ctx.id] : arg.split(',');
-}
-
 function setTimer(ctx: RaftContext, state: RaftNodeState, afterMs: number): null {
   happen(ctx, state, { type: 'setTimer', afterUs: afterMs * US_PER_MS });
   ctx.log(`${ctx.id} sets its election timer to ${afterMs} ms`);
@@ -45,6 +42,7 @@ export const actions: Readonly<Record<string, Action>> = {
     title: 'Start an election',
     help: 'The election timeout of this server expires now, so it becomes a candidate.',
     refuse: hasTimer,
+    outcome: outcomeOfElection,
     run: (ctx, state) => {
       happen(ctx, state, { type: 'election' });
       return null;
@@ -71,6 +69,7 @@ export const actions: Readonly<Record<string, Action>> = {
     title: 'Make leader',
     help: 'The current leader sends all missing entries to this server and transfers leadership.',
     refuse: (state) => (state.role === 'leader' ? `${state.id} is the leader already.` : null),
+    outcome: outcomeOfElection,
     run: (ctx, state) => wish(ctx, state, 'transfer', [ctx.id]),
   },
   addMember: {
@@ -78,7 +77,10 @@ export const actions: Readonly<Record<string, Action>> = {
     help: 'The leader adds this server, or the named servers, to the cluster.',
     namesOthers: true,
     needsArgument: ({ config, id }) => (isMember(config, id) ? `${id} is a member already.` : null),
-    run: (ctx, state, arg) => wish(ctx, state, 'add', namedIn(arg, ctx)),
+    titleFor: (arg) => `Add ${listed(arg.split(','))} to the cluster`,
+    subjects: committedMembers,
+    outcome: (progress) => outcomeOfChange('add', progress),
+    run: (ctx, state, arg) => wish(ctx, state, 'add', namedIn(arg, ctx.id)),
   },
   removeMember: {
     title: 'Remove from the cluster',
@@ -86,7 +88,10 @@ export const actions: Readonly<Record<string, Action>> = {
     namesOthers: true,
     refuse: (state) =>
       isMember(state.config, state.id) || state.role !== 'stopped' ? null : `${state.id} is not a member.`,
-    run: (ctx, state, arg) => wish(ctx, state, 'remove', namedIn(arg, ctx)),
+    titleFor: (arg) => `Remove ${listed(arg.split(','))} from the cluster`,
+    subjects: committedMembers,
+    outcome: (progress) => outcomeOfChange('remove', progress),
+    run: (ctx, state, arg) => wish(ctx, state, 'remove', namedIn(arg, ctx.id)),
   },
   compact: {
     title: 'Compact the log',

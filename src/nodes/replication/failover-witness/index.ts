@@ -2,7 +2,16 @@
  * A failover witness: grants a lease to the primary of a group of replicas. When the lease expires, it promotes the
  * replica with the most advanced log.
  */
-import { defineNode, isAnswered, isGood, isUnanswered, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import {
+  defineNode,
+  isAnswered,
+  isGood,
+  isUnanswered,
+  NO_EVENT,
+  US_PER_MS,
+  type ActionOutcome,
+  type ActionProgress,
+} from '../../../kernel/index';
 import type {
   Context,
   Ended,
@@ -283,6 +292,16 @@ function failOver(ctx: WitnessContext, state: WitnessState, how: 'handOver' | 's
   return null;
 }
 
+function outcomeOfFailover({
+  state: { mode, durable },
+  calls,
+}: ActionProgress<WitnessState>): ActionOutcome | null {
+  if (mode === 'leaderless') return { status: 'failed', says: 'no replica was promoted' };
+  if (mode !== 'watching') return { status: 'pending', says: 'no replica has been promoted yet' };
+  const isSame = calls.some(({ type, to }) => type !== 'position' && to === durable.primary);
+  return isSame ? { status: 'failed', says: `{${durable.primary}} is still the primary` } : null;
+}
+
 /** A name service wants another primary in place of one that fails its checks. */
 function replace(ctx: WitnessContext, state: WitnessState, lost: string): void {
   const isPrimary = state.mode === 'watching' && state.durable.primary === lost;
@@ -309,12 +328,14 @@ export const kind = defineNode({
         'Promotes another replica (a planned switchover). The old primary first sends all missing writes, if ' +
         'it can, so that no write is lost.',
       refuse: refuseWhileChoosing,
+      outcome: outcomeOfFailover,
       run: (ctx, state) => failOver(ctx, state, 'handOver'),
     },
     failOverAtOnce: {
       title: 'Force failover',
       help: 'Promotes another replica at once. Writes that it lacks are lost, even acknowledged ones.',
       refuse: refuseWhileChoosing,
+      outcome: outcomeOfFailover,
       run: (ctx, state) => failOver(ctx, state, 'stop'),
     },
   },

@@ -56,6 +56,14 @@ export const actions: Record<string, NodeAction<RegionState, typeof regionParams
     title: 'Restore the backup',
     help: 'Writes the deleted rows again, from the last backup before the deletion.',
     refuse: (state) => unlessLeading(state) ?? (state.deleted > 0 ? null : 'No row is deleted.'),
+    outcome: ({ actor, count }) => {
+      const missing = count(actor, 'rowsNotInBackup');
+      if (missing === 0) return null;
+      return {
+        status: count(actor, 'rowsRestored') > 0 ? 'partial' : 'failed',
+        says: `no backup has the last write of ${counted(missing, 'row')}`,
+      };
+    },
     run: (ctx, state) => {
       const { rows, missing } = planRestore(state.durable.store, state.durable.backups);
       writeAll(ctx, state, rows);

@@ -1,5 +1,5 @@
 /** Replication of the log: replicas store and confirm the records of their primary. */
-import { US_PER_MS, type ReceivedNote } from '../../../kernel/index';
+import { US_PER_MS, type ReceivedNote, type ActionProgress } from '../../../kernel/index';
 import {
   applyNext,
   confirm,
@@ -11,6 +11,7 @@ import {
 } from '../../../patterns/replication/index';
 import { timeUs } from '../../serving/distribution-params';
 import { counted } from '../../serving/phrases';
+import { pendingWhile } from '../../serving/outcomes';
 import type { Confirmation, Lead, Missing, RecordsReply, ReplicationMessages } from '../messages';
 import { countLostAtDiscard } from './losses';
 import { depose, hearOf, openWhenReady } from './leading';
@@ -61,6 +62,8 @@ export const rebuild = {
   offered: ({ keepsDiverged }: { keepsDiverged: boolean }) => keepsDiverged,
   refuse: ({ divergedIn, durable }: ReplicaState) =>
     divergedIn === durable.term ? null : 'Its log has not diverged.',
+  outcome: ({ state }: ActionProgress<ReplicaState>) =>
+    pendingWhile(state.durable.store.applied === 0, 'it has applied nothing from the primary yet'),
   run(ctx: ReplicaContext, state: ReplicaState): null {
     const { durable } = state;
     countLostAtDiscard(ctx, durable, durable.acknowledged);

@@ -22,6 +22,7 @@ import { orderOf, waitUs } from '../ordering';
 import { SAGA_ORCHESTRATOR } from '../kinds';
 import { orchestratorIsBack, withoutOrchestrator } from '../absence';
 import { placeOf } from '../wording';
+import { outcomeOfRetry } from '../manual-retry';
 import { summary, inspect, orchestratorMetrics, picture, sayLeft } from './summary';
 import { machines, noteTransition, subjectOf } from './order-machine';
 import { orchestratorParams } from './params';
@@ -275,6 +276,16 @@ export const kind = defineNode({
       title: 'Retry manually',
       help: 'Resumes every saga that needs manual intervention from where it stopped.',
       refuse: (state: OrchestratorState) => (state.persons > 0 ? null : 'No saga needs manual intervention.'),
+      subjects: (state: OrchestratorState) => needingPerson(state).map(({ id }) => id),
+      outcome: (progress) => {
+        // A saga keeps its old state until the retry is in the log.
+        const hasEscalated = progress.count(progress.actor, 'sagasToPerson') > 0;
+        return outcomeOfRetry(progress, (id) => {
+          const saga = progress.state.sagas.get(id);
+          if (!saga) return 'ended';
+          return saga.mode === 'needsPerson' && hasEscalated ? 'stuck' : 'open';
+        });
+      },
       run: (ctx, state) => {
         for (const { id } of needingPerson(state)) write(ctx, state, id, 'personRetries', -1);
         return null;
@@ -305,12 +316,14 @@ export const kind = defineNode({
         one: 'order was left incomplete',
         many: 'orders were left incomplete',
         stays: true,
+        sameLoss: 'orders',
       },
       {
         metric: 'needPerson',
         one: 'order needs manual intervention',
         many: 'orders need manual intervention',
         stays: true,
+        sameLoss: 'orders',
       },
       { metric: 'underway', one: 'order is open', many: 'orders are open', isBacklog: true },
       { metric: 'sagasCompensated', one: 'order was compensated', many: 'orders were compensated' },

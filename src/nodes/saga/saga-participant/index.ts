@@ -19,6 +19,7 @@ import type { OrderRequest, SagaMessages, SagaReport } from '../messages';
 import { orderOf } from '../ordering';
 import { SAGA_PARTICIPANT } from '../kinds';
 import { withoutService } from '../absence';
+import { outcomeOfRetry } from '../manual-retry';
 import { observeEnd, onEventEnd, sayNews, sendAgain, sendAll, sendParked, tell, EVENT } from './events';
 import { summary, inspect, participantMetrics, picture } from './summary';
 import { participantParams } from './params';
@@ -196,6 +197,13 @@ export const kind = defineNode({
       help: 'Retries all events that have used up their attempts.',
       refuse: ({ durable }: ParticipantState) =>
         durable.parked.length > 0 ? null : 'No event needs manual intervention.',
+      subjects: ({ durable }: ParticipantState) => durable.parked.map(({ id }) => id),
+      outcome: (progress) =>
+        outcomeOfRetry(progress, (id) => {
+          const { outbox, parked } = progress.state.durable;
+          if (outbox.has(id)) return 'open';
+          return parked.some((event) => event.id === id) ? 'stuck' : 'ended';
+        }),
       run: (ctx, state) => {
         sendParked(ctx, state);
         return null;
@@ -217,12 +225,14 @@ export const kind = defineNode({
         one: 'order was left incomplete',
         many: 'orders were left incomplete',
         stays: true,
+        sameLoss: 'orders',
       },
       {
         metric: 'needPerson',
         one: 'order needs manual intervention',
         many: 'orders need manual intervention',
         stays: true,
+        sameLoss: 'orders',
       },
       { metric: 'sagasCompensated', one: 'order was compensated', many: 'orders were compensated' },
       {

@@ -17,6 +17,7 @@ import { bestServers, phasesOf, speedUp as lawOf } from '../../../patterns/batch
 import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
+import { pendingWhile } from '../../serving/outcomes';
 import { BATCH_JOB } from '../kinds';
 import type { JobMessages, PartBody } from '../messages';
 import { batchJobParams } from './params';
@@ -132,10 +133,14 @@ function figuresOf(where: string): Record<'jobs' | 'speedUp', MetricSpec> {
   };
 }
 
+function isBusy({ run, isDue }: SystemState): boolean {
+  return isDue || run !== null;
+}
+
 function summary({ systems }: BatchJobState, params: JobContext['params']): NodeSummary {
   const { done = null, servers = 0 } = systems.at(0) ?? {};
   const targets = [params.to, params.alsoTo];
-  const isRunning = systems.some(({ run, isDue }) => isDue || run !== null);
+  const isRunning = systems.some(isBusy);
   return {
     headline:
       done === null
@@ -185,8 +190,8 @@ export const kind = defineNode({
     run: {
       title: 'Run the job',
       help: 'Divides the work among all servers and runs it.',
-      refuse: ({ systems }: BatchJobState) =>
-        systems.some(({ run, isDue }) => isDue || run !== null) ? 'The job is running already.' : null,
+      refuse: ({ systems }: BatchJobState) => (systems.some(isBusy) ? 'The job is running already.' : null),
+      outcome: ({ state }) => pendingWhile(state.systems.some(isBusy), 'the job has not finished'),
       run: (ctx: JobContext, state: BatchJobState) => {
         for (const system of state.systems) system.isDue = true;
         askAll(ctx, state);

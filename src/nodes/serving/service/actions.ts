@@ -1,6 +1,7 @@
 /** The actions of a user on a service, besides those on every node. */
 import { US_PER_MS, type NodeAction } from '../../../kernel/index';
 import { keepRegistered } from '../traits/registering';
+import { outcomeOfCalls, pendingWhile } from '../outcomes';
 import { canDoWithout, policyKey } from './dependencies';
 import { scaleOut } from './loading';
 import type { serviceParams } from './params';
@@ -73,7 +74,7 @@ function act(ctx: ServiceContext, dependencies: readonly string[], action: strin
   const refusals = dependencies
     .filter((to) => canDoWithout(ctx.params, to))
     .map((to) => ctx.actOnPolicy(policyKey(dependencies, to), 'circuit-breaker', action));
-  return refusals.includes(null) ? null : (refusals[0] ?? null);
+  return refusals.includes(null) ? null : (refusals[0] ?? 'No optional dependency has a circuit breaker.');
 }
 
 export const serviceActions: Readonly<Record<string, ServiceAction>> = {
@@ -81,6 +82,7 @@ export const serviceActions: Readonly<Record<string, ServiceAction>> = {
     title: 'Shut down',
     help: 'Deregisters, keeps serving for the drain time, and stops.',
     offered: ({ registersAt }) => registersAt !== '',
+    outcome: ({ state }) => pendingWhile(state.draining, 'it keeps serving for the drain time'),
     run: (ctx, state) => {
       shutDown(ctx, state);
       return null;
@@ -106,6 +108,7 @@ export const serviceActions: Readonly<Record<string, ServiceAction>> = {
     done: '{me} asked for more capacity',
     offered: ({ loadsFrom }) => loadsFrom !== '',
     isUnsearched: true,
+    outcome: outcomeOfCalls,
     run: scaleOut,
   },
   forceOpen: breakerAction('Force open', 'Keeps the circuit breaker open until it is reset.', 'forceOpen'),

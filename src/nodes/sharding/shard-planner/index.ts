@@ -9,6 +9,7 @@ import { every } from '../../serving/traits/every';
 import { SHARD_PLANNER } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { MoveMessages, ShardLoad, ShardMessages } from '../messages';
+import { outcomeOfMigration } from '../outcomes';
 import { plannerMetrics, summary, inspect, machines, picture } from './summary';
 import { goOn, noteStep, STEP } from './moving';
 import { plannerParams } from './params';
@@ -152,6 +153,7 @@ export const kind = defineNode({
         keepsOrder(durable.map)
           ? null
           : 'With hashing, keys are spread over all shards. Add a shard instead.',
+      outcome: outcomeOfMigration,
       run: (ctx, state) => {
         wishSplit(ctx, state, '');
         return null;

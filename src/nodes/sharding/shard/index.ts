@@ -10,6 +10,7 @@ import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
 import { SHARD } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { MoveRequest, ShardMessages } from '../messages';
+import { outcomeOfMigration } from '../outcomes';
 import { summary, inspect, picture } from './summary';
 import { doAsAsked, loadOf, rowsOfWork } from './handover';
 import { shardParams } from './params';
@@ -94,12 +95,14 @@ export const kind = defineNode({
         if (rows === 0) return 'The shard has no keys to split off.';
         return map !== null && keepsOrder(map) ? null : SPREAD;
       },
+      outcome: outcomeOfMigration,
       run: wish('split'),
     },
     retire: {
       title: 'Retire',
       help: 'Moves all keys of this shard to other shards. Then the shard leaves.',
       offered: hasPlanner,
+      outcome: outcomeOfMigration,
       run: wish('retire'),
     },
   },

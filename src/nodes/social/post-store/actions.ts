@@ -1,6 +1,7 @@
 /** What a user can do with a photo of the celebrity. */
 import type { NodeAction } from '../../../kernel/index';
 import { audienceOf, CELEBRITY, FRIEND } from '../../../patterns/feed/follows';
+import { outcomeOfDelivery } from '../../serving/outcomes';
 import type { SocialMessages } from '../messages';
 import { enqueueFanOut } from './outbox';
 import type { postStoreParams } from './params';
@@ -26,6 +27,7 @@ export const actions: Record<string, NodeAction<PostStoreState, typeof postStore
     title: 'Let nova post',
     help: 'The celebrity nova posts one photo.',
     done: 'The celebrity nova posted a photo',
+    outcome: outcomeOfDelivery,
     run: (ctx, state) => {
       postPhoto(ctx, state);
       return null;
@@ -35,6 +37,7 @@ export const actions: Record<string, NodeAction<PostStoreState, typeof postStore
     title: 'Let her readers pull it',
     help: 'Her photo is written into no more feeds: each read pulls it. When no photo of nova is being fanned out, she posts one.',
     done: 'Readers now pull nova’s photo',
+    outcome: outcomeOfDelivery,
     run: (ctx, state) => {
       const { durable } = state;
       const isOpen = ({ id, audience }: Post): boolean =>
@@ -54,6 +57,7 @@ export const actions: Record<string, NodeAction<PostStoreState, typeof postStore
     help: 'A friend replies to her newest photo. A tenth of her followers follow him, and he has another worker.',
     done: 'A friend replied to nova’s photo',
     refuse: needsPhoto,
+    outcome: outcomeOfDelivery,
     run: (ctx, state) => {
       const answers = photoOf(state)?.id ?? 0;
       const audience = audienceOf(state.rules, FRIEND);

@@ -12,6 +12,7 @@ import { writerParams } from '../../partitioned-log/log-producer/params';
 import type { LogMessages } from '../../partitioned-log/messages';
 import type { TopicPartitions } from '../../partitioned-log/view';
 import { clientFields } from '../../serving/client-fields';
+import { outcomeOfDelivery } from '../../serving/outcomes';
 import { VOTE_INTAKE } from '../kinds';
 import type { VoterMessages, Ballot, IntakeState } from './state';
 
@@ -167,6 +168,7 @@ export const kind = defineNode({
       title: 'Close the poll',
       help: 'Only votes that the gateway has stamped until now count.',
       refuse: ({ durable }) => (durable.closedAtUs === null ? null : 'The poll is closed already.'),
+      outcome: outcomeOfDelivery,
       run: (ctx, { durable }) => {
         durable.closedAtUs = ctx.nowUs;
         ctx.log('the poll closes');

@@ -5,6 +5,7 @@ import { save } from '../../../patterns/tally/index';
 import { askForMap, createFinder, finding, noteFound } from '../../partitioned-log/log-broker/finding';
 import type { TopicPartitions } from '../../partitioned-log/view';
 import { counted } from '../../serving/phrases';
+import { outcomeOfDelivery } from '../../serving/outcomes';
 import { VOTE_TALLY } from '../kinds';
 import type { Report } from '../messages';
 import { withoutTally } from '../observing';
@@ -100,6 +101,7 @@ export const kind = defineNode({
     replay: {
       title: 'Replay from the start',
       help: 'The tally deletes its counts and snapshots, and replays the whole log.',
+      outcome: outcomeOfDelivery,
       run: (ctx, state) => {
         state.durable.clear();
         state.readings.clear();

@@ -15,6 +15,7 @@ import {
 } from '../../../patterns/web-defences/index';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
+import { outcomeOfDelivery } from '../../serving/outcomes';
 import { ACCOUNTS } from '../accounts';
 import { ATTACKS, type Attack } from '../attacks';
 import { CALL, timeoutParam } from '../calling';
@@ -86,6 +87,11 @@ function actionOf(attack: Attack): NodeAction<AttackerState, typeof params, WebM
     title,
     help,
     refuse: ({ left }) => (left.has(attack) ? 'This attack is still running.' : null),
+    outcome: (progress) =>
+      attack !== 'forgery' &&
+      progress.peers.some(({ id, isReachable }) => id === progress.actor.params.to && !isReachable)
+        ? { status: 'failed', says: 'it could not reach its target' }
+        : outcomeOfDelivery(progress),
     run: (ctx, { left }) => {
       left.set(attack, TRIES);
       if (attack !== 'forgery') ctx.setTimer('try', 0, attack);

@@ -35,6 +35,7 @@ export const WORDS: Readonly<Record<Attack, { title: string; help: string; does:
 export function afterAttack({
   action,
   count,
+  hasViolation,
 }: NodeActionContext): ReturnType<NonNullable<KindNarration['afterAction']>> {
   const attack = ATTACKS.find((one) => one === action);
   if (!attack) return null;
@@ -48,9 +49,9 @@ export function afterAttack({
   const isWrong = attack === 'guessing' && count('guessing.right') === 0;
   const found = attack === 'guessing' ? `, and ${isWrong ? 'none' : 'one'} was right` : '';
   const { does } = WORDS[attack];
-  const says =
-    stopped > 0
-      ? `${by} stopped ${stopped} of ${tries}; ${through} ${does}${found}`
-      : `no defence stopped it: ${tries} ${does}${found}`;
+  const defence = stopped > 0 ? `${by} stopped ${stopped} of ${tries}` : 'no defence stopped it';
+  // The invariant counts the attempts that got through, but for guessed passwords.
+  if (hasViolation && attack !== 'guessing') return { says: defence, tone: 'bad' };
+  const says = `${defence}${stopped > 0 ? `; ${through}` : `: ${tries}`} ${does}${found}`;
   return { says, tone: isWrong ? 'warn' : 'bad' };
 }

@@ -5,6 +5,7 @@ import { createServer, emptyDisk, quorumOf, type Durable, type TimerName } from 
 import { COMMAND_FIELDS, keepCommand, serverMessages } from '../../serving/commands';
 import { conflicts } from '../../serving/conflicts';
 import { recordQuorums } from '../../serving/quorums';
+import { pendingWhile } from '../../serving/outcomes';
 import { ZAB_SERVER } from '../kinds';
 import type { ZabMessages } from '../messages';
 import { happen } from './effects';
@@ -102,6 +103,7 @@ export const kind = defineNode({
       title: 'Look for a leader',
       help: 'This follower considers its leader dead now.',
       refuse: ({ id, upstream }) => (upstream ? null : `${id} follows no leader.`),
+      outcome: ({ state }) => pendingWhile(state.role === 'looking', 'it has not found one yet'),
       run: (ctx, state) => {
         happen(ctx, state, { type: 'silence' });
         return null;

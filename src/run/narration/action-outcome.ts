@@ -1,0 +1,61 @@
+/** Finds out whether an action that a node has accepted has also worked. */
+import type { ActionOutcome } from '../../kernel/node-action';
+import type { ScalingPhase } from '../../kernel/removal';
+import { US_PER_S } from '../../kernel/time';
+import { describeInput, nameAction } from './action-words';
+import type { NarrationContext } from './context';
+import { countSinceAction } from './kind-sentences';
+import type { NarrationPart, Statement } from './narration';
+import { say, withLinks } from './parts';
+
+/** Most actions take a few round trips. Only a longer wait is news. */
+const PENDING_AFTER_US = US_PER_S / 2;
+
+const SCALING_WORDS: Readonly<Record<ScalingPhase, string>> = {
+  admitting: 'its group has not accepted it yet',
+  releasing: 'it has not handed over its work yet',
+  draining: 'it still has open requests',
+};
+
+function findOutcome(context: NarrationContext): ActionOutcome | null {
+  const { target: actor, nodes, sinceUs } = context;
+  const { id, action, args } = context.action.input;
+  if (!actor?.present) return null;
+  if (action === 'add' || action === 'remove')
+    return actor.scaling && { status: 'pending', says: SCALING_WORDS[actor.scaling] };
+  const record = actor.lastAction;
+  // A restart has discarded the state that shows the outcome.
+  if (record?.inputId !== id || !actor.up || actor.sinceUs > record.atUs) return null;
+  return (
+    context.kindOf(actor).actions?.[String(args[0])].outcome?.({
+      ...record,
+      actor,
+      state: actor.state,
+      arg: String(args[1] ?? ''),
+      elapsedUs: sinceUs,
+      nodes,
+      count: (node, metric) => countSinceAction(context, `${node.id}.${metric}`),
+    }) ?? null
+  );
+}
+
+/** The first sentence of the narration: the action with its outcome; null when there is nothing to add to the action. */
+export function describeOutcome(context: NarrationContext): Statement | null {
+  const outcome = findOutcome(context);
+  if (!outcome) return null;
+  const { model } = context.session;
+  const { input } = context.action;
+  const { status, says } = outcome;
+  const detail = context.ifDrawn(say`: ${withLinks(says)}`) ?? [];
+  const unfinished = (verb: string): NarrationPart[] => say`${nameAction(model, input)} ${verb}${detail}`;
+  if (status === 'failed') return { rule: 'rejected', tone: 'warn', parts: unfinished('failed') };
+  if (status === 'pending')
+    return context.sinceUs < PENDING_AFTER_US
+      ? { rule: 'tooEarly', tone: 'calm', parts: describeInput(model, input) }
+      : { rule: 'pending', tone: 'warn', parts: unfinished('is pending') };
+  return {
+    rule: 'reaction',
+    tone: status === 'done' ? 'calm' : 'warn',
+    parts: say`${describeInput(model, input)}${detail}`,
+  };
+}
