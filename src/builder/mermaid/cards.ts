@@ -46,8 +46,7 @@ function withCard(kinds: Kinds, before: Scenario, guess: Guess, name: string, ro
   if (!added.ok) return { ok: false, problem: `At the box “${guess.label.slice(0, 40)}”: ${added.problem}` };
   const isWhole = !guess.box || guess.label.toLowerCase().replaceAll(' ', '-') === name.toLowerCase();
   const noted = or(setNote(added.value, name, isWhole ? '' : guess.label.slice(0, 200)), added.value);
-  const value =
-    guess.isManaged === undefined ? noted : or(setManaged(kinds, noted, name, guess.isManaged), noted);
+  const value = or(setManaged(kinds, noted, name, guess.isManaged === true), noted);
   const card = cardOf(value, name);
   if (card && passes)
     return { ok: true, value: changed(value, card.nodes, (node) => withParams(node, PASSING)) };

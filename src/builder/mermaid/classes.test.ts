@@ -43,7 +43,7 @@ describe('a network or a control object', () => {
     ['x[ECS service] --> t[Task definition] --> db', 'service'],
     ['x[ECS service] --> t[Fargate task] --> db', 'left-out'],
     ['x[Auto Scaling group] --> t[EC2 instances] --> db', 'left-out'],
-    ['x[VirtualService] --> api', 'balancer'],
+    ['x[VirtualService] --> api', 'balancer?'],
   ])('behind a load balancer, in “%s” x is: %s', (body, verdict) => {
     const { links, verdictOn } = chart(`users --> lb --> ${body}`);
     expect([verdictOn('x'), links.split(' ').length]).toEqual([verdict, 3]);
@@ -188,7 +188,7 @@ it('twins behind one path are a group, and behind two paths are not', () => {
     chart(
       `users --> Kong -->|/seats| a[Seat API 1] --> db; Kong -->|${path}| x[Seat API 2] --> db`,
     ).verdictOn('x');
-  expect([second('/seats'), second('/rows')]).toEqual(['', 'service']);
+  expect([second('/seats'), second('/rows')]).toEqual(['?', 'service']);
 });
 
 it('a member of a doubtful group is doubtful', () => {

@@ -5,7 +5,6 @@
 import type { Checked } from '../../patterns/reading/checked';
 import { checkScenario, LIMITS } from '../../scenario/schema';
 import { emptyScenario, type Scenario } from '../../scenario/types';
-import { cardOf } from '../../scenario/cards/cards';
 import type { Kinds } from '../kinds';
 import { linksOf, straighten } from './arrows';
 import { drawCards } from './cards';
@@ -28,9 +27,9 @@ import {
   keptGuessOf,
   leaveOutAsControl,
   readCount,
-  readHosting,
   weighBoxes,
 } from './parts';
+import { readRedundancy } from './redundancy';
 import { rowsOf, type Row } from './rows';
 import { titledPart } from './words';
 
@@ -91,7 +90,7 @@ function draftOf(
   weighBoxes(guesses, calls);
   guesses.forEach(readCount);
   if (!isExport) merge(guesses, calls, choices);
-  guesses.forEach(readHosting);
+  guesses.forEach(readRedundancy);
   const draft = new Draft(guesses, linksOf(guesses, arrows, choices, directions), chosen);
   if (!isExport) {
     publishChanges(draft);
@@ -131,8 +130,6 @@ export function fromMermaid(kinds: Kinds, text: string, chosen: Choices = new Ma
         drawn.value.scenario,
         free.map(([, name]) => name),
       );
-  for (const [guess, name] of free)
-    if (cardOf(scenario, name)?.count !== 1) guess.because.push('One server would be too few.');
   const valid = checkScenario(markMadeUp(kinds, scenario, names));
   if (!valid.ok) return valid;
   const rows = rowsOf(kinds, scenario, guesses, links, names);

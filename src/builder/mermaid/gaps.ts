@@ -143,14 +143,9 @@ function addBetween(draft: Draft, guess: Guess, own: readonly Link[]): void {
       const because = `“${label}” calls “${one.to.label}” too, and a source calls one component.`;
       moveTo(draft.add(between, label, part, because, false), 'A source calls one component.');
     } else if (hasSeveral && isAmong(['cdn', 'limiter'], guess)) {
-      const because = `It routes the requests that “${label}” passes on.`;
-      const router = draft.add(
-        `behind ${key}`,
-        part === 'cdn' ? 'origins' : 'routes',
-        'balancer',
-        because,
-        false,
-      );
+      const because = `It routes the requests that “${label}” passes on. It is no machine of its own, so a report does not break it.`;
+      const router = draft.add(`behind ${key}`, part === 'cdn' ? 'origins' : 'routes', 'balancer', because);
+      if (router) router.isManaged = router.count === undefined;
       draft.link(guess, router);
       moveTo(router, `“${label}” leads to one component.`);
     }

@@ -1,4 +1,4 @@
-/** Chooses rate, counts and timeouts with which a drawing answers its requests. It is arithmetic, and runs nothing. */
+/** Chooses rate, workers and timeouts with which a drawing answers its requests. It is arithmetic, and runs nothing. */
 import type { Scenario } from '../../scenario/types';
 import { cardOf, cardsOf, changed, type DrawnCard } from '../../scenario/cards/cards';
 import { setParam } from '../edits';
@@ -6,14 +6,13 @@ import { specOf, valuesOf, withParams, type Kinds } from '../kinds';
 import { callFacts, setCall } from '../link-settings';
 import { drawnLinks, reached } from '../links';
 import { loadsOf, type Load } from '../load';
-import { setCount } from '../members';
 
 /** Up to this load few requests wait. */
 const BASELINE = 0.6;
 const RATES = [60, 40, 30, 20, 15, 10, 5, 3, 2, 1, 0.5, 0.2, 0.1];
-/** Below this rate a run shows little. So servers are added first, where the flowchart gives no count. */
+/** Below this rate a run shows little. So workers are added first, where the flowchart gives no count. */
 const LIVELY = 10;
-const MOST_SERVERS = 4;
+const LARGEST_SIZE = 4;
 const TIMEOUTS = ['timeoutMs', 'downstreamTimeoutMs', 'visibilityTimeoutMs'];
 /** So many workers more has a service for each call that it can do without, so that a dead part cannot hold all. */
 const WAITING = 16;
@@ -38,11 +37,18 @@ function overloads(kinds: Kinds, scenario: Scenario): Load[] {
   return loadsOf(kinds, cold).filter(({ share }) => share > BASELINE);
 }
 
-function withServers(kinds: Kinds, scenario: Scenario, free: readonly string[]): Scenario {
-  return overloads(kinds, scenario).reduce((now, { name, share }) => {
-    const count = Math.min(MOST_SERVERS, Math.ceil(share / BASELINE));
-    const edit = free.includes(name) ? setCount(kinds, now, name, count) : undefined;
-    return edit?.ok ? edit.value : now;
+/** A larger instance, since more of them would be redundancy that the flowchart does not have. */
+function withWorkers(kinds: Kinds, scenario: Scenario, free: readonly string[]): Scenario {
+  const full = overloads(kinds, scenario).filter(({ name }) => free.includes(name));
+  return full.reduce((now, { name, share }) => {
+    const size = Math.min(LARGEST_SIZE, Math.ceil(share / BASELINE));
+    return changed(now, cardOf(now, name)?.nodes ?? [], (node) => {
+      const { workers, cores } = valuesOf(kinds, node);
+      return withParams(node, {
+        workers: Math.min(1000, size * Number(workers)),
+        cores: Math.min(64, size * Number(cores)),
+      });
+    });
   }, scenario);
 }
 
@@ -113,7 +119,7 @@ function withRoomForMessages(kinds: Kinds, scenario: Scenario): Scenario {
   );
 }
 
-/** @param free the services whose count may be raised */
+/** @param free the services that may get more workers */
 export function madeHealthy(
   kinds: Kinds,
   drawn: Scenario,
@@ -121,10 +127,12 @@ export function madeHealthy(
 ): { scenario: Scenario; says: string[] } {
   const open = withRoomForMessages(kinds, drawn);
   const roomy = withRoomToWait(kinds, open);
-  let [sized, limit] = [roomy, ''];
+  let [sized, limit, isEnlarged] = [roomy, '', false];
   for (const rate of RATES) {
     sized = atRate(kinds, sized, rate);
-    if (rate === LIVELY) sized = withServers(kinds, sized, free);
+    const larger = rate === LIVELY ? withWorkers(kinds, sized, free) : sized;
+    isEnlarged ||= larger !== sized;
+    sized = larger;
     const full = overloads(kinds, sized).at(0);
     if (!full) break;
     limit = full.name;
@@ -141,6 +149,7 @@ export function madeHealthy(
     rates.length > 0 ? `Load in req/s: ${rates.join(', ')}. ${why}`.trim() : '',
     open === drawn ? '' : `A rate limiter behind a queue or a topic allows ${MESSAGES} req/s.`,
     roomy === open ? '' : 'A service has more workers where it makes an optional call.',
+    isEnlarged ? 'A service has more workers where the usual number would be too few.' : '',
     scenario === sized ? '' : 'Timeouts are longer than usual where a request passes many components.',
   ];
   return { scenario, says: says.filter(Boolean) };

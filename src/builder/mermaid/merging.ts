@@ -1,24 +1,38 @@
 /** Boxes that are members of one part: a store and its replicas, numbered twins, or a person and their device. */
 import type { Choices } from './choices';
 import type { Arrow } from './diagram';
+import { weighInstances, withoutMarks } from './numbering';
 import { doubt, isAmong, isDrawn, neighboursIn, type Guess } from './parts';
 import { BROKERS, SOURCES, STORES } from './roles';
-import { COPY, ORIGINAL, plainWords } from './words';
+import { affirmedWords, COPY, ORIGINAL, plainWords } from './words';
 
-/** What tells equal boxes apart: a number, a letter or a place. */
-const MARK =
-  /[\s#(_-]{0,3}(?:\d{1,3}[a-z]?|(?<=[\s(_-])(?:[a-z]|east|west|north|south|eu|us|asia|az|task|instance|node|pod|zone|region|blue|green|active|primary|standby|replica))\)?$/i;
 /** "Service A" and "Service B" are more often two services than two instances. */
 const ANY_SERVICE = /^\P{L}*(?:micro-?)?(?:service|svc)$/iu;
-const REPLICATES = /replica|stand-?by/i;
+const REPLICATES = /replica|stand ?by/;
 
-function stemOf({ label }: Pick<Guess, 'label'>): string {
-  let stem = label.slice(0, 80);
-  while (MARK.test(stem) && !/\b(?:ec2|s3)$/i.test(stem)) stem = stem.replace(MARK, '');
-  return stem || label;
+/** These words do not say which data a store holds. */
+const OF_ANY_STORE = /^(?:\d+|[a-z]|db|database|read|only|hot|warm|a?sync)?$/;
+
+const stemOf = ({ label }: Guess): string => withoutMarks(label) || label;
+const wordsOf = ({ box }: Guess): string =>
+  affirmedWords(box?.lines.join(' , ') ?? '').replaceAll(' , ', ' ');
+
+/** "Followers DB" and "Secondary store" are replicas only beside a primary. */
+const isNamedCopy = (store: Guess, stores: readonly Guess[]): boolean =>
+  COPY.test(wordsOf(store)) &&
+  (!/follower|secondar/.test(wordsOf(store)) ||
+    REPLICATES.test(wordsOf(store)) ||
+    stores.some((one) => ORIGINAL.test(wordsOf(one))));
+
+/** Whether a label says that it is a replica, and names nothing that the original does not. */
+function isStatedCopy(copy: Guess, original: Guess): boolean {
+  const [own, known] = [copy, original].map((one) => wordsOf(one).split(/[^\p{L}\d]+/u));
+  return (
+    REPLICATES.test(wordsOf(copy)) &&
+    own.every((word) => COPY.test(word) || OF_ANY_STORE.test(word) || known.includes(word))
+  );
 }
 
-const wordsOf = ({ box }: Guess): string => plainWords(box?.lines.join(' ') ?? '');
 /** Of twins, "Web 1" names the group wherever it is written. */
 const byLabel = (a: Guess, b: Guess): number => Number(a.label > b.label) - Number(a.label < b.label);
 
@@ -33,14 +47,16 @@ export function merge(guesses: readonly Guess[], arrows: readonly Arrow[], count
   };
   const stores = guesses.filter((one) => isAmong(STORES, one)).sort(byLabel);
   const isReplicated = (from: Guess, to: Guess): boolean =>
-    arrows.some((one) => one.from === from.key && one.to === to.key && REPLICATES.test(one.text));
+    arrows.some(
+      (one) => one.from === from.key && one.to === to.key && REPLICATES.test(affirmedWords(one.text)),
+    );
   const isSameSort = (a: Guess, b: Guess): boolean =>
     a !== b && (a.part === b.part || (a.part === 'replica' && b.part === 'database'));
   const copies = stores.filter(
     (one) =>
       !one.isChosen &&
       !ORIGINAL.test(wordsOf(one)) &&
-      (COPY.test(wordsOf(one)) ||
+      (isNamedCopy(one, stores) ||
         stores.some(
           (from) =>
             isSameSort(from, one) &&
@@ -64,14 +80,16 @@ export function merge(guesses: readonly Guess[], arrows: readonly Arrow[], count
     const hasCopies = isAmong(['replica', 'key-value'], host);
     join(host, copy, `A word says that it is a replica of “${host.label}”.`, hasCopies);
     if (!hasCopies) doubt(copy, 'That component is drawn without replicas.');
+    else if (!isStatedCopy(copy, host)) doubt(copy, 'It may hold other data, and be unable to take over.');
   }
   for (const one of stores)
-    if (isDrawn(one) && !one.isChosen && one.part === 'database' && COPY.test(wordsOf(one))) {
+    if (isDrawn(one) && !one.isChosen && one.part === 'database' && isNamedCopy(one, stores)) {
       one.part = 'replica';
       one.because.push('A word says that it has replicas.');
     }
   mergeBrokers(guesses, arrows, join);
-  mergeEquals(guesses, arrows, join);
+  mergeTwins(guesses, arrows, join);
+  mergePeople(guesses, arrows, join);
   // A replica may have joined a box that is now a member itself.
   for (const guess of guesses) guess.host = guess.host?.host ?? guess.host;
 }
@@ -92,8 +110,21 @@ function mergeBrokers(guesses: readonly Guess[], arrows: readonly Arrow[], join:
   }
 }
 
-/** Twins become a group, and a person joins the device that sends their requests. */
-function mergeEquals(guesses: readonly Guess[], arrows: readonly Arrow[], join: Join): void {
+function weighTwins(twins: readonly Guess[], callers: readonly Guess[]): ReturnType<typeof weighInstances> {
+  // Shards split their data, and brokers become one instance. Neither adds redundancy.
+  if (isAmong(['shard', ...BROKERS], twins[0])) return 'stated';
+  const isBalanced = callers.some(({ part }) => part === 'balancer');
+  const evidence = weighInstances(
+    twins.map(({ label }) => label),
+    isBalanced,
+  );
+  // "Worker 1" above "mail" and "Worker 2" above "video" do different work.
+  const differs = new Set(twins.map(({ box }) => keyOfLines(box?.lines.slice(1) ?? []))).size > 1;
+  return !differs ? evidence : evidence === 'stated' ? 'guessed' : 'none';
+}
+
+/** Twins become a group. */
+function mergeTwins(guesses: readonly Guess[], arrows: readonly Arrow[], join: Join): void {
   const around = neighboursIn(guesses, arrows);
   for (const twins of twinsIn(guesses, arrows).filter(({ length }) => length > 1)) {
     const [host, ...guests] = twins;
@@ -114,6 +145,15 @@ function mergeEquals(guesses: readonly Guess[], arrows: readonly Arrow[], join: 
         doubt(guest, `It is named like “${host.label}”, but their callees differ, so it stays apart.`);
       continue;
     }
+    const evidence = weighTwins(twins, around(host).callers);
+    if (evidence === 'none') {
+      for (const guest of guests)
+        doubt(
+          guest,
+          `It is named like “${host.label}”, but nothing says that they are instances of one component.`,
+        );
+      continue;
+    }
     const unlike = isAmong([...STORES, ...BROKERS], host) ? [] : guests.filter(isUnlike);
     for (const guest of guests) {
       join(
@@ -123,6 +163,7 @@ function mergeEquals(guesses: readonly Guess[], arrows: readonly Arrow[], join: 
         !isAmong(BROKERS, host),
       );
       guest.isDoubtful = host.part === 'database' || ANY_SERVICE.test(stemOf(host));
+      if (evidence === 'guessed') doubt(guest, 'That one can stand in for the other is a guess.');
       if (unlike.includes(guest)) doubt(guest, 'Their callees differ, and the group calls them all.');
     }
     if (host.part === 'database') {
@@ -137,6 +178,11 @@ function mergeEquals(guesses: readonly Guess[], arrows: readonly Arrow[], join: 
       host.memberLabels = [host, ...guests].map(({ label }) => label);
     host.label = stemOf(host);
   }
+}
+
+/** A person joins the device that sends their requests. */
+function mergePeople(guesses: readonly Guess[], arrows: readonly Arrow[], join: Join): void {
+  const around = neighboursIn(guesses, arrows);
   const isDevice = (one: Guess): boolean =>
     one.part === 'clients' && around(one).callees.some(({ part }) => part !== 'clients');
   for (const person of guesses.filter((one) => one.part === 'clients' && !one.isChosen && !isDevice(one))) {
@@ -169,11 +215,13 @@ function originalOf(
   return originals.length === 1 || (originals.length > 1 && best.near > next.near) ? best.one : undefined;
 }
 
+const keyOfLines = (lines: readonly string[]): string =>
+  plainWords(lines.map(withoutMarks).join(' ')).replace(/[^\p{L}\d]/gu, '');
+
 /** Equal for twins. "Lambda" above "orders" is no twin of "Lambda" above "billing", so details count without a mark. */
 function twinName(guess: Guess): string {
   const details = stemOf(guess) === guess.label ? (guess.box?.lines.slice(1) ?? []) : [];
-  const stems = [guess.label, ...details].map((label) => stemOf({ label }));
-  return plainWords(stems.join(' ')).replace(/\P{L}/gu, '');
+  return keyOfLines([guess.label, ...details]) || guess.label;
 }
 
 function twinsIn(guesses: readonly Guess[], arrows: readonly Arrow[]): Guess[][] {

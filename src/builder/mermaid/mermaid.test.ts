@@ -163,7 +163,7 @@ describe('guesses', () => {
     ],
     [
       'api --> a[User Management] --> b[Cassandra DB]',
-      'api service 1, user-management service 1, cassandra-db key-value 3',
+      'api service 1, user-management service 1, cassandra-db key-value 1',
     ],
     ['lb --> a[Web 1] & b[Web 2]; cron --> a', 'lb balancer 1, Web service 2, cron job 1'],
     ['api; subgraph a; api --> r[Redis]; subgraph b [Cache]; r; end; end', 'api service 1, Redis cache 1'],

@@ -9,7 +9,6 @@ import { ASIDE, BROKERS, ENTRANCES, PASS_THROUGH, RELAYS, SOURCES, STORES } from
 import { overrule } from './overruling';
 import { isSettled, riskOf } from './risks';
 import { isProgramInCylinder, structureOf, type Placed, type Surroundings } from './structure';
-import { HOSTED } from './vocabulary';
 import { countOfBox, labelOf, phrasesIn, titledPart, type Term } from './words';
 
 export interface Guess {
@@ -23,9 +22,9 @@ export interface Guess {
   role?: string;
   /** Undefined where the import may choose it. */
   count?: number;
-  /** An export has written a count that was a guess. */
+  /** The count stays marked as a guess. */
   isCountGuessed?: boolean;
-  /** Undefined where the palette decides it. */
+  /** It is self-hosted unless this is true. */
   isManaged?: boolean;
   because: string[];
   isDoubtful: boolean;
@@ -121,19 +120,10 @@ export function readCount(guess: Guess): void {
   else {
     guess.count = found.count;
     guess.isManaged = false;
-    guess.because.push(`“${found.words}” is its count.`);
+    guess.isCountGuessed = !found.isClear;
+    if (found.isClear) guess.because.push(`“${found.words}” is its count.`);
+    else doubt(guess, `“${found.words}” is taken as its count, and may count something else.`);
   }
-}
-
-/** A product says who runs it. */
-export function readHosting(guess: Guess): void {
-  if (!guess.box || guess.card || guess.host || !partById(guess.part)?.hosting || (guess.count ?? 1) > 1)
-    return;
-  const terms = guess.isChosen ? [] : ownClues(guess.box).flatMap(({ term }) => term ?? []);
-  const said = terms.filter(({ role }) => role === guess.role).map(({ word }) => HOSTED.get(word));
-  guess.isManaged ??= said.find((one) => one !== undefined) ?? (guess.role === 'pooler' ? false : undefined);
-  if (guess.isManaged ?? partById(guess.part)?.hosting === 'managed')
-    guess.because.push('It is a managed service.');
 }
 
 /** A box that has the very name of its part needs no guess. */

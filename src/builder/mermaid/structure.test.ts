@@ -43,7 +43,7 @@ describe('a box', () => {
     ['[minio storage]', 'object-store'],
     ['[SendGrid API]', 'partner'],
     ['[OpenAI Embeddings API]', 'partner'],
-    ['["🗄️<br>Database (DynamoDB)"]', 'key-value'],
+    ['["🗄️<br>Database (DynamoDB)"]', 'key-value?'],
     ['[Stripe gateway]', 'partner'],
     ['[API replica 1]', 'service'],
     ['[Chat gateway] --> Redis', 'service'],
@@ -72,7 +72,7 @@ describe('a box', () => {
     ['[(Orders)]; subgraph DynamoDB; x; end', 'key-value'],
     ['[Server]', 'service?'],
     ['[(Postgres)] -->|CDC| Kafka', 'database'],
-    ['[Shop service] --> a[Pod 1] & b[Pod 2]', 'balancer'],
+    ['[Shop service] --> a[Pod 1] & b[Pod 2]', 'balancer?'],
     ['[Acme] --> y[Tax service]', 'service'],
     ['[(Orders API)] --> y[Tax service]', 'service'],
     ['[(Orders API)]', 'database'],
@@ -280,7 +280,7 @@ describe('architecture-beta', () => {
     expect(imported.scenario.title).toBe('Shop');
     expect(['db', 'files', 'api', 'web', 'j'].map((id) => verdictOn(imported, id))).toEqual([
       'database',
-      'object-store',
+      'object-store?',
       'service',
       'clients',
       'no row',

@@ -205,15 +205,21 @@ export const WRAPPERS =
     ' ',
   );
 
-const hosted = (words: string, isManaged: boolean): [string, boolean][] =>
-  words.split(/\s+/).map((word) => [word.replaceAll('-', ''), isManaged]);
+const setOf = (words: string): ReadonlySet<string> => new Set(words.replaceAll('-', '').split(/\s+/));
 
-/** Whether a product is a managed service, where the palette would start its component otherwise. */
-export const HOSTED: ReadonlyMap<string, boolean> = new Map([
-  ...hosted('sqs sns kinesis msk event-bridge event-hub event-grid service-bus cloud-tasks', true),
-  ...hosted(
-    `nginx ha-proxy traefik envoy caddy open-resty httpd varnish kong apisix tyk kraken-d zuul ocelot yarp
-      spring-cloud-gateway min-io nfs file-system local-storage`,
-    false,
-  ),
-]);
+/** The products that are taken for a provider's service. Any other is taken for software that the user runs. */
+export const MANAGED_PRODUCTS = setOf(
+  `route-53 cloud-dns traffic-manager azure-dns cloudflare-dns cloud-armor aws-shield global-accelerator
+    cloudflare-waf rds-proxy cloud-front cloudflare fastly akamai front-door bunny-cdn key-cdn vercel-edge
+    cloud-cdn azure-cdn alb nlb elb application-load-balancer network-load-balancer gclb cloud-load-balancing
+    apigee app-sync s3 gcs r2 efs cloud-storage supabase-storage firebase-storage azure-storage azure-files
+    adls backblaze wasabi digital-ocean-spaces do-spaces vercel-blob aliyun-oss tencent-cos sqs sns kinesis
+    firehose msk event-bridge event-hub event-grid service-bus cloud-tasks cloudflare-queue dynamo dynamo-db
+    dynamo-db-stream bigtable workers-kv`,
+);
+
+/** These usually name a network of machines or a routing rule, and no single machine. */
+export const DISTRIBUTED = setOf(
+  `cdn content-delivery-network edge-network dns geo-dns hosted-zone cluster-ip headless-service k8s-service
+    kubernetes-service virtual-service http-route target-group alb-listener listener-rule url-map forwarding-rule`,
+);

@@ -11,7 +11,7 @@ export const ORIGINAL = /\b(?:primary|master|leader)\b|主库/;
 /** What its author calls a service stays one, also where it only consumes messages. */
 export const CALLED_SERVICE = /service|svc|api\b/i;
 const COUNT =
-  /(?:×|\bx) ?(\d+)\b(?![.,]\d)|(?<=^|\()(\d+) ?(?:×|x\b)|(?<![\w.,:])(\d+) (?:instances|servers|replicas|nodes|pods)\b/i;
+  /(?<!\b\d+(?=×)|\b\d+ (?=[x×] ))(?:×|\bx) ?(\d+)\b(?![.,]\d)|(?<=^|\()(\d+) ?(?:×|x\b)(?! ?\d)|(?<![\w.,:])(\d+) (?:instances|servers|replicas|nodes|pods)\b/i;
 /** Names of processors and of certificates. */
 const NO_COUNT = /^x(?:32|64|86|509)$/i;
 
@@ -32,6 +32,10 @@ export const plainWords = (text: string): string =>
   withoutAccents(splitCamelCase(text))
     .replace(/[\s_/-]+/g, ' ')
     .toLowerCase();
+
+/** The plain words without those that the text denies, as in "no read replica". */
+export const affirmedWords = (text: string): string =>
+  plainWords(text).replace(/\b(?:no(?! sql)|not|non|without) [^,;()]*/g, '');
 
 /** Chinese, Japanese and Korean join their words, so each of their characters is a token. */
 const TOKEN =
@@ -125,10 +129,20 @@ export const labelOf = ({ lines: [first] }: Box): string =>
     .trim() || first;
 
 /** The words that look like a count, and their number if they can be one. */
-export function countOfBox(box: Box): { words: string; count?: number } | undefined {
+export function countOfBox(box: Box): { words: string; count?: number; isClear: boolean } | undefined {
   const found = box.lines.map((line) => COUNT.exec(line)).find(Boolean);
   if (!found) return undefined;
   const count = Number(found.slice(1).join(''));
   const isCount = titledPart(box) !== undefined || (!NO_COUNT.test(found[0]) && count <= LIMITS.nodes);
-  return { words: found[0], count: isCount && count > 0 ? count : undefined };
+  // It ends the name or stands alone, unlike those in "Mailer (retry x3)" and "2-10 pods".
+  const [before, after] = [
+    found.input.slice(0, found.index),
+    found.input.slice(found.index + found[0].length),
+  ];
+  const isInName = found.input === box.lines[0] && !/[(,:]|\d ?[-–] ?$|\b(?:to|max) $/i.test(before);
+  const isClear =
+    titledPart(box) !== undefined ||
+    (isInName && before === '') ||
+    ((isInName || /(?:^|[(,:])\s*$/.test(before)) && !/^\s*\p{L}/u.test(after));
+  return { words: found[0], count: isCount && count > 0 ? count : undefined, isClear };
 }

@@ -1,0 +1,125 @@
+/** An import assumes no redundancy in silence. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { runSystem } from '../../labs/testing/own-system';
+import { cardsOf, isManaged } from '../../scenario/cards/cards';
+import { builtIn } from '../../scenario/parts';
+import { fromMermaid, type Imported } from './from-mermaid';
+import { DISTRIBUTED, MANAGED_PRODUCTS } from './vocabulary';
+import { phrasesIn } from './words';
+
+const RUNS = { seed: 1, numRuns: process.env.FAULTLINE_LONG ? 1000 : 50 };
+
+function chart(body: string): Imported {
+  const imported = fromMermaid(builtIn, `graph LR; users --> ${body}`);
+  if (!imported.ok) throw new Error(imported.problem);
+  return imported.value;
+}
+
+/** Each redundant component: `managed` or its count, with a question mark if one of its rows has one. */
+function redundancyIn(body: string): string {
+  const { scenario, rows } = chart(body);
+  return cardsOf(scenario)
+    .filter((card) => isManaged(card) || card.count > 1)
+    .map((card) => {
+      const isMarked = rows.some((row) => row.card === card.name && row.isDoubtful);
+      return `${isManaged(card) ? 'managed' : card.count}${isMarked ? '?' : ''}`;
+    })
+    .join();
+}
+
+it.each([
+  ['g[Gateway service, written in Rust] --> Redis & a[Loan service] & b[Fine service]', ''],
+  ['g[AWS API Gateway] --> api', 'managed?'],
+  ['g[Gateway on AWS] --> api', ''],
+  ['g[Self-managed gateway] --> api', ''],
+  ['g[Managed load balancer] --> api', 'managed'],
+  ['g[Proxy behind ALB] --> api', ''],
+  ['g[ALB :8080] --> api', 'managed'],
+  ['CDN --> api', 'managed?'],
+  ['g["CDN (Varnish)"] --> api', ''],
+  ['g[Shop service] --> a[Pod 1] & b[Pod 2]', 'managed?,2'],
+  ['g --> api\n%% faultline: g is balancer', ''],
+  ['g[Nginx] --> api\n%% faultline: g is balancer managed', 'managed'],
+  ['api --> s[S3-compatible storage] & t["S3 (MinIO)"] & q[SQS :4566]', ''],
+  ['api --> q["Kafka (MSK)"] --> worker', 'managed'],
+  ['api --> RocksDB & Cassandra & d[DynamoDB Local]', ''],
+  ['api --> DynamoDB & c[Cassandra cluster]', '3?,3?'],
+  ['api --> s\n%% faultline: s is key-value', '3'],
+  ['api --> a[(Posts DB)] & b[(Followers DB)] & c[("MySQL, no read replica")]', ''],
+  ['api --> a[(Orders)] & b[(Orders replica)]', '2'],
+  ['api --> a[(Orders)] -->|replication| b[(ClickHouse)]', '2?'],
+  ['api --> a[(Read replica)]', '3?'],
+  ['a["API (3 replicas)"] --> b[Tax service x2]', '3,2'],
+  ['a["API (retry x3)"] --> b[Tax service 2-5 pods]', '3?,5?'],
+  ['a[Icon API 32 x 32] --> b["Tile API (16×16)"]', ''],
+  ['lb --> a[API 1] & b[API 2] & c[API N]', '3'],
+  ['lb --> a[API :3001] & b[API :3002]', '2?'],
+  ['lb --> a[API v1] & b[API v2]', ''],
+  ['api --> a[L1 cache] & b[L2 cache]', ''],
+  ['Kafka --> a[Worker 1] & b[Worker 2]', '2?'],
+  ['Kafka --> a[Worker 1<br>mail] & b[Worker 2<br>video]', ''],
+  ['Kafka --> a[Worker 32] & b[Worker 64]', ''],
+  ['Kafka --> a[Worker EU] & b[Worker US]', ''],
+])('%j has the redundancy “%s”', (body, redundancy) => {
+  expect(redundancyIn(body)).toBe(redundancy);
+});
+
+it('gives each message to the workers of both sizes', () => {
+  const { scenario } = chart('api --> Kafka --> a[Resize worker 64px] & b[Resize worker 512px]');
+  const { count } = runSystem(scenario, 6, ['5s crash users']);
+  // Two subscribers of a topic each get all that was published, and have a second to finish.
+  expect(count('Kafka.published')).toBeGreaterThan(5);
+  for (const size of [64, 512])
+    expect(count(`resize-worker-${size}px.requests.completed`)).toBe(count('Kafka.published'));
+});
+
+it('adds no instances to carry the load', () => {
+  const chain = Array.from('bcdfghjklmn', (letter) => `${letter}${letter}[Z${letter}o service]`).join(
+    ' --> ',
+  );
+  expect(chart(chain).notes.join()).toContain('more workers');
+  expect(redundancyIn(chain)).toBe('');
+});
+
+it('knows each word that is evidence', () => {
+  const words = [...MANAGED_PRODUCTS, ...DISTRIBUTED];
+  expect(words.filter((word) => phrasesIn(word)[0].terms.at(0)?.word !== word)).toEqual([]);
+});
+
+const names = fc.stringMatching(/^Z[aeiou][bdfgklmprt][aeiou][bfgkpt]$/);
+const roles = fc.constantFrom(
+  ...'gateway,API gateway,load balancer,proxy,ingress,firewall,rate limiter,service,worker,queue,topic,cache,DB,KV,bucket,file storage'.split(
+    ',',
+  ),
+);
+const callers = fc.constantFrom('', 'api -->', 'lb -->', 'api --> Kafka -->', 'api --> Queue -->');
+
+it('finds none in a random name with a role', () => {
+  const law = fc.property(callers, names, roles, (caller, name, role) => {
+    expect(redundancyIn(`${caller} x[${name} ${role}]`)).toBe('');
+  });
+  fc.assert(law, RUNS);
+}, 60_000);
+
+it('finds none in names that differ in a number with a unit, wherever it stands', () => {
+  const numbers = fc.uniqueArray(fc.oneof(fc.nat(3), fc.nat(2000)), { minLength: 2, maxLength: 3 });
+  const units = fc.oneof(
+    fc.constantFrom('p', 'k', 's', ' s', ' h', '%', ' MB'),
+    fc.stringMatching(/^ ?[kmp][bhst]$/),
+  );
+  const forms = fc.constantFrom('@ #', '# @', '@ (#)', '@<br>#', '@-#');
+  const law = fc.property(
+    callers,
+    fc.tuple(names, roles),
+    numbers,
+    fc.tuple(units, forms),
+    (caller, words, sizes, [unit, form]) => {
+      const boxes = sizes.map(
+        (size) => `n${size}["${form.replace('@', words.join(' ')).replace('#', `${size}${unit}`)}"]`,
+      );
+      expect(redundancyIn(`${caller} ${boxes.join(' & ')}`)).toBe('');
+    },
+  );
+  fc.assert(law, RUNS);
+}, 60_000);
