@@ -36,6 +36,7 @@ export type {
 } from './exchange';
 export type { Finding } from './finding';
 export type { Sampling } from './gauges';
+export type { LossCounting } from './losses';
 export { mix32, murmur3 } from './hash';
 export { takesDown } from './input';
 export {

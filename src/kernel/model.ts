@@ -65,6 +65,8 @@ export interface Model extends ModelParts {
   nodeMetrics: readonly NodeMetrics[];
   /** Indices of the nodes whose kinds sample gauges. */
   samplers: readonly number[];
+  /** Indices of the nodes whose kinds have `countLosses`. */
+  lossCounters: readonly number[];
   /** For each trigger, by its code: the invariants that are checked after it. */
   subscribers: readonly Subscribers[];
   /** Hashes of the names that runs use. All runs of the model share this cache, so a search computes them once. */
@@ -153,6 +155,7 @@ export function createModel(parts: ModelParts): Model {
     catalog,
     nodeMetrics: parts.nodes.map((node) => registerNode(catalog, node)),
     samplers: parts.nodes.flatMap(({ kind }, index) => (kind.sample ? [index] : [])),
+    lossCounters: parts.nodes.flatMap(({ kind }, index) => (kind.countLosses ? [index] : [])),
     subscribers: subscribersByTrigger(invariants),
     names: new NameTable(),
     runRequests,

@@ -14,6 +14,7 @@ import { dropAtDownNode } from './kill';
 import { bootNode, selfCrash, handlersOf, joinNode, leaveNode, park, type Handlers } from './lifecycle';
 import { CANCEL, type LossReason, type Message, type Named, type NodeId, type Status } from './message';
 import { sampleAndClose } from './gauges';
+import { recountLosses } from './losses';
 import type { Metrics } from './metrics';
 import type { Model } from './model';
 import { createStateChange } from './state-change';
@@ -216,6 +217,7 @@ export class Simulation {
 
   private beginEvent(atUs: number): void {
     const { world, windows, hash, without } = this;
+    if (this.model.lossCounters.length > 0) recountLosses(this, atUs);
     if (windows !== null && atUs >= windows.closesAtUs) sampleAndClose(this, atUs, !without.includes('past'));
     if (atUs !== world.nowUs) world.eventsBeforeNow = world.events;
     else if (world.events - world.eventsBeforeNow > MAX_SAME_TIME) throw livelockError(this.context.id);

@@ -68,7 +68,7 @@ it('no write is called safe in a database that was cut off before the cache cras
   });
   const cards = { ...lab, ...lesson?.picture }.opening?.opened ?? [];
   const shown = JSON.stringify(viewOfDetails(session, { cards, names: lab.names ?? {} }).cards);
-  expect(shown).toContain('flush did not arrive');
+  expect(shown).toMatch(/never flushed.*acked writes are lost/);
   expect(shown).not.toMatch(/safe in db|saved in db/);
 });
 

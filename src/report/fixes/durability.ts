@@ -1,11 +1,12 @@
 /** The edits that keep acknowledged writes through a failure. */
 import { convert } from '../../builder/edits';
 import { valuesOf } from '../../builder/kinds';
+import { drawnLinks } from '../../builder/links';
 import { setCount, setManaged } from '../../builder/members';
 import { andThen, type Edit } from '../../builder/settle';
 import type { ParamValues } from '../../kernel/params';
 import { cardOf, type DrawnCard } from '../../scenario/cards/cards';
-import { set, valuesAt, type Case, type Idea, type Step, type System } from './ideas';
+import { linksInto, set, valuesAt, type Case, type Idea, type Step, type System } from './ideas';
 
 /** How long the primary of a pair waits for its only replica before it goes on alone. */
 const FALL_BACK_MS = 500;
@@ -15,6 +16,22 @@ export const isObjectStore = ({ part }: DrawnCard): boolean => part?.id === 'obj
 
 export const isDatabase = (card: DrawnCard): boolean =>
   (card.front.kind === 'database' && !isObjectStore(card)) || card.part?.id === 'replica';
+
+/**
+ * Whether each instance keeps the only copy of its data in memory: a queue without a disk, or a cache that is the only
+ * store of a caller. More instances split that data, and a crash still deletes a share of it.
+ */
+export function holdsOnlyCopyInMemory(system: System, card: DrawnCard): boolean {
+  const { standby, memoryOnly, database } = valuesAt(system, card.name);
+  if (standby !== false) return false;
+  if (card.front.kind !== 'cache') return memoryOnly === true;
+  const links = drawnLinks(system.kinds, system.scenario);
+  const isStore = ({ part }: Partial<DrawnCard> = {}): boolean =>
+    part?.family === 'Data' && part.id !== 'cache';
+  const hasOtherStore = (caller: string): boolean =>
+    links.some(({ from, to }) => from === caller && isStore(cardOf(system.scenario, to)));
+  return database === '' && linksInto({ ...system, card }).some(({ from }) => !hasOtherStore(from));
+}
 
 export const MANAGED_CATCH =
   'The report assumes that a managed service stays available, and does not break it.';

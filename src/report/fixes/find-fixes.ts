@@ -18,6 +18,7 @@ import {
   mean,
   needsFix,
   outcomeOf,
+  preferLossless,
   quotedShares,
   scoreOf,
   type Offer,
@@ -215,8 +216,13 @@ class Search {
     const wantsMore = (): boolean =>
       count === 0 || (count === 1 && isLoss(problem) && this.events() < eventLimit);
     while (remaining.length > 0 && wantsMore()) {
-      const lowest = Math.min(...remaining.map(({ score }) => score));
-      const { candidate, score } = remaining.filter((one) => one.score <= lowest + MIN_SCORE_DIFFERENCE)[0];
+      const eligible = preferLossless(
+        remaining,
+        offers.map(({ score }) => score),
+      );
+      if (eligible.length === 0) break;
+      const lowest = Math.min(...eligible.map(({ score }) => score));
+      const { candidate, score } = eligible.filter((one) => one.score <= lowest + MIN_SCORE_DIFFERENCE)[0];
       if (!checked.has(candidate)) {
         // A copy that distorts a pool flatters a candidate, so another may be better after all.
         const outcome = await this.faithfulOutcome(problem, candidate);

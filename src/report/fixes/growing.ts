@@ -25,6 +25,9 @@ const STEPS = [0.25, 0.5];
 /** The sizes of a larger database instance that are tried against a slow one, as multiples. */
 const INSTANCE_SIZES = [2, 4];
 
+/** The fewest replicas of which a majority outlives one. */
+const QUORUM_REPLICAS = 3;
+
 const SHARDS_HELP = 'Each shard has only some of the keys, so fewer requests need any one of them.';
 
 export const sized =
@@ -174,11 +177,25 @@ function raisingConcurrency(one: Case): Idea[] {
   ];
 }
 
+/** With one replica of each key, more servers would only split the keys. */
+function replicatingKeys(one: Case): Idea {
+  const { name, count } = one.card;
+  const all = Math.max(count, QUORUM_REPLICAS);
+  return {
+    says: `Run ${all} servers of ${name}, with ${QUORUM_REPLICAS} replicas of each key`,
+    means: 'replicas',
+    why: 'When one dies, a majority of the replicas is left.',
+    steps: [sized(one, name, all), set(one.kinds, name, 'replicas', QUORUM_REPLICAS), ...skippingSteps(one)],
+  };
+}
+
 export function growing(one: Case): Idea[] {
   const { kinds, scenario, card } = one;
   const { name, part } = card;
   if (!part || part.id === 'partner') return [];
   if (isManaged(card) || isObjectStore(card)) return raisingConcurrency(one);
+  if (part.id === 'key-value' && valuesAt(one, name).replicas === 1 && one.isLost)
+    return [replicatingKeys(one)];
   const counts = countsFor(one);
   if (isDatabase(card)) return growingDatabase(one, counts);
   if (repeatedTopic(kinds, scenario, card) !== undefined) return growingSubscriber(one, counts);

@@ -72,6 +72,19 @@ export const isPointless = (later: Offer, earlier: Offer): boolean =>
   later.score >= (1 - MIN_GAIN) * earlier.score &&
   [undefined, later.candidate.catch].includes(earlier.candidate.catch);
 
+/**
+ * The candidates that may be offered next, of those that help. One that loses writes comes after all that lose none, and
+ * only if it is clearly better than each fix offered so far, its loss included.
+ */
+export function preferLossless<T extends { outcome: Outcome; score: number }>(
+  helping: readonly T[],
+  offeredScores: readonly number[],
+): T[] {
+  const lossless = helping.filter(({ outcome }) => outcome.incident.lostWrites[1] === 0);
+  if (lossless.length > 0) return lossless;
+  return helping.filter(({ score }) => offeredScores.every((offered) => score < (1 - MIN_GAIN) * offered));
+}
+
 /** A failure that lost writes before may lose about as many again. Any other loss is the edit's doing. */
 export const losesMore = (before: Range, after: Range): boolean =>
   after[0] > 2 * before[1] || mean(after) > 3 * before[1];

@@ -9,7 +9,7 @@ import type { LinkSettings } from '../../nodes/serving/operations';
 import { cardOf, cardsOf } from '../../scenario/cards/cards';
 import { counted } from '../../scenario/wording';
 import { deliversWrites } from '../runs/write-paths';
-import { keepingWrites, redelivering, usingManagedStore } from './durability';
+import { holdsOnlyCopyInMemory, keepingWrites, redelivering, usingManagedStore } from './durability';
 import { enlarging, growing, neededInstances, partitioning, sized } from './growing';
 import { applyIdeas, highestValue, linksInto, roundMs, set, skippingSteps, valuesAt } from './ideas';
 import type { Candidate, Case, Idea, Step } from './ideas';
@@ -28,7 +28,7 @@ export function candidatesFor(one: Case): Candidate[] {
     ...skipping(one),
     ...failingOverSooner(one),
     ...standingBy(one),
-    ...growing(one),
+    ...(one.isLost && holdsOnlyCopyInMemory(one, one.card) ? [] : growing(one)),
     ...caching(one, calls),
     ...(needs === null ? [...balancing(one, links), ...routing(one), ...calling(one, calls)] : []),
     ...(needs === null ? [...queueing(one, calls), ...budgeting(one)] : []),

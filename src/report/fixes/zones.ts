@@ -4,7 +4,13 @@ import { valuesOf } from '../../builder/kinds';
 import { setManaged, setZones, zonesOf } from '../../builder/members';
 import { cardOf, cardsOf, type DrawnCard } from '../../scenario/cards/cards';
 import { joinWithConjunction } from '../report-words';
-import { isDatabase, isObjectStore, MANAGED_CATCH, replicationSteps } from './durability';
+import {
+  holdsOnlyCopyInMemory,
+  isDatabase,
+  isObjectStore,
+  MANAGED_CATCH,
+  replicationSteps,
+} from './durability';
 import { neededInstances, sized } from './growing';
 import { applyIdeas, linksInto, roundMs, set, skippingSteps, valuesAt } from './ideas';
 import type { Candidate, Idea, Step, System } from './ideas';
@@ -57,7 +63,9 @@ function changeFor(system: System, card: DrawnCard, lost: string, headroom: numb
   const keepsData = part?.family === 'Data' || part?.family === 'Messages';
   const live = keepsData ? 1 : Math.ceil(headroom * neededInstances(system, card));
   const isAsync = part?.id === 'replica' && valuesOf(kinds, members[0]).waitsFor === 'none';
-  if (!isStranded && left >= live && !isAsync) return isQuorum ? wideningQuorum(system, card, lost) : null;
+  const isVolatile = holdsOnlyCopyInMemory(system, card);
+  if (!isStranded && left >= live && !isAsync && !isVolatile)
+    return isQuorum ? wideningQuorum(system, card, lost) : null;
   const all = Math.max(count, keepsData ? 2 : countToSurvive(live, zones.length));
   // To deal out the replicas of a spread database again would only move its primary to another zone.
   const staysInPlace = isDatabase(card) && !isStranded;
@@ -67,7 +75,7 @@ function changeFor(system: System, card: DrawnCard, lost: string, headroom: numb
     const says = count === 1 ? `${all} replicas of ${name}` : `semi-synchronous replicas of ${name}`;
     return { says, steps: [...replicationSteps(system, card, all), ...spread] };
   }
-  if (hasStandby === false && count === 1)
+  if (isVolatile || (hasStandby === false && count === 1))
     return { says: `a standby of ${name}`, steps: [set(kinds, name, 'standby', true), ...spread] };
   const competes =
     repeatedTopic(kinds, scenario, card) === undefined ? [] : [set(kinds, name, 'sharesTopics', true)];

@@ -1,9 +1,11 @@
 /** Samples what clients do not see during a run: acknowledged writes that are lost, and messages that pile up. */
 import { drawnLinks } from '../../builder/links';
 import { sampleGauges } from '../../kernel/gauges';
+import { stateOf } from '../../kernel/kinds';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { SKIPPED_WRITES, type SkippedWrites } from '../../nodes/serving/service/skipped-writes';
+import { QUEUE } from '../../nodes/work-queue/kinds';
 import { backlogsOf } from '../../run/recovery/backlogs';
 import { cardOf } from '../../scenario/cards/cards';
 import type { RequestTracker } from './request-tracker';
@@ -14,6 +16,9 @@ import { storesWrites } from './write-paths';
 const LOSS_METRICS = ['lostWrites', 'writesLost', 'droppedWrites', 'itemsLost', 'lost'];
 /** The counters of new messages. */
 const INTAKE_METRICS = ['accepted', 'published'];
+
+const holdersInFlight = (node: SimNode): string[][] =>
+  [...(stateOf(node, QUEUE)?.memory?.leases.values() ?? [])].map(({ holders }) => holders);
 
 export class DataMonitor {
   /** A value for each sample: the losses and new messages since monitoring began, and the unprocessed messages. */
@@ -28,6 +33,8 @@ export class DataMonitor {
   private readonly brokers: SimNode[];
   /** What each queue and topic held when it was last seen running. */
   private readonly held: number[];
+  /** For each queue that keeps its messages in memory, the consumers of each one that was in flight then. */
+  private readonly delivered: string[][][];
   private readonly skipped: NonNullable<SkippedWrites['writes']> = [];
   /** The length of `skipped` at each sample. */
   private readonly skippedCounts: number[] = [];
@@ -48,6 +55,7 @@ export class DataMonitor {
     this.metrics = { lost, messages: namesOf(this.brokers, INTAKE_METRICS) };
     this.before = { lost: this.sum(this.metrics.lost), messages: this.sum(this.metrics.messages) };
     this.held = this.brokers.map((node) => this.heldBy(node));
+    this.delivered = this.brokers.map(holdersInFlight);
     notes.set(SKIPPED_WRITES, { writes: this.skipped } satisfies SkippedWrites);
   }
 
@@ -60,6 +68,13 @@ export class DataMonitor {
     const metrics = [...backlogsOf(this.sim.kindOf(node)).map(({ metric }) => metric), 'dead'];
     sampleGauges(this.sim, node, this.sim.world.nowUs);
     return this.sum(metrics.map((metric) => `${node.id}.${metric}`));
+  }
+
+  /** A message in flight outlives its queue only at a consumer that runs. */
+  private countOrphans(broker: number): number {
+    const { nodes } = this.sim.world;
+    return this.delivered[broker].filter((holders) => !nodes.some(({ id, up }) => up && holders.includes(id)))
+      .length;
   }
 
   private hasLiveStandby({ index, params }: SimNode): boolean {
@@ -76,9 +91,10 @@ export class DataMonitor {
       const lengths = this.backlogs.get(group) ?? [];
       this.backlogs.set(group, lengths);
       lengths[sample] ??= 0;
+      if (node.up) this.delivered[i] = holdersInFlight(node);
       if (node.up) this.held[i] = this.heldBy(node);
       else if (this.hasLiveStandby(node)) continue;
-      if (!node.up && node.params.memoryOnly === true) lostWithMemory += this.held[i];
+      if (!node.up && node.params.memoryOnly === true) lostWithMemory += this.held[i] + this.countOrphans(i);
       else lengths[sample] += this.held[i];
     }
     this.backlog.push([...this.backlogs.values()].reduce((all, lengths) => all + lengths[sample], 0));

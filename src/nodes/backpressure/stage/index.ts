@@ -9,7 +9,15 @@ import { timeout } from '../../serving/traits/timeout';
 import { STAGE } from '../kinds';
 import type { StageMessages } from '../messages';
 import { onItem, onReady, refill, useParams } from './intake';
-import { handOver, onAnswer, onDemand, sendOn, DOWNSTREAM, sendClosedAgain } from './outflow';
+import {
+  countUndeliverable,
+  handOver,
+  onAnswer,
+  onDemand,
+  sendOn,
+  DOWNSTREAM,
+  sendClosedAgain,
+} from './outflow';
 import { stageParams } from './params';
 import { createState, LOSSES, showLoad, type Losses, type StageContext, type StageState } from './state';
 
@@ -172,8 +180,10 @@ export const kind = defineNode({
   onStart,
   timers: { ready: remind },
   works: { item: finishItem },
-  onLoss: (ctx, { buffer, busy, outgoing }) => {
-    const count = buffered(buffer) + busy + outgoing.length;
+  onLoss: (ctx, state) => {
+    const { buffer, busy, blocked, outgoing } = state;
+    // The item of a blocked worker is outgoing or sent.
+    const count = buffered(buffer) + busy - blocked + outgoing.length + countUndeliverable(ctx, state);
     ctx.count('itemsLost', count);
     ctx.observer.notes<Losses>(LOSSES, () => new Map()).set(ctx.id, count);
   },

@@ -2,8 +2,15 @@
  * The sending side of a stage: the items that it may send, those without an answer, and the workers that wait for
  * them.
  */
-import { isConnectionError, US_PER_MS, type CallEnd, type ReceivedNote } from '../../../kernel/index';
-import { heed, isLimited, maySend, nextNumber } from '../../../patterns/backpressure/index';
+import {
+  isConnectionError,
+  stateOf,
+  US_PER_MS,
+  type CallEnd,
+  type ReceivedNote,
+} from '../../../kernel/index';
+import { heed, isLimited, isNew, maySend, nextNumber } from '../../../patterns/backpressure/index';
+import { STAGE } from '../kinds';
 import type { Handover, StageMessages } from '../messages';
 import { refill } from './intake';
 import { letGo, type Outgoing, type StageContext, type StageState } from './state';
@@ -126,4 +133,17 @@ export function onDemand(
     state.outgoing.unshift(...again);
   }
   sendOn(ctx, state);
+}
+
+/** The sent items that the next stage does not have and is not getting, so that only another attempt would save them. */
+export function countUndeliverable(
+  { id, params, observer }: Pick<StageContext, 'id' | 'params' | 'observer'>,
+  { unanswered, outlet }: StageState,
+): number {
+  const [self, next] = [id, params.downstream].map((name) => observer.nodes.find((node) => node.id === name));
+  if (!self || !next) return unanswered.size;
+  const subscription = stateOf(next, STAGE)?.publishers.get(id)?.subscription;
+  if (subscription?.id !== outlet.subscription) return unanswered.size;
+  if (next.pauses > 0 || observer.reachedByReads(self).includes(next)) return 0;
+  return [...unanswered.keys()].filter((number) => isNew(subscription, number)).length;
 }

@@ -390,3 +390,17 @@ describe('whatever happens between stages', () => {
     expectClean(sim);
   });
 });
+
+it.each(['credits', 'block'])(
+  'a crash loses each accepted item once, also those sent into a cut link: %s',
+  (policy) => {
+    const inputs = [at(100, 'cut', 's1->s2'), at(200, 'restart', 'source'), at(3000, 'crash', 's1')];
+    const stages = [{ policy: 'block' }, { policy }];
+    const sim = pipeline({ source: SATURATED, stages, inputs: [at(0, 'crash', 'source'), ...inputs] });
+    sim.advance(4 * SEC);
+    // Each acknowledged item is lost, unless it has reached s2.
+    const accepted = counted(sim, 's1.requests.completed') - counted(sim, 's2.requests.completed');
+    expect(accepted).toBeGreaterThan(0);
+    expect(counted(sim, 's1.itemsLost')).toBe(accepted);
+  },
+);

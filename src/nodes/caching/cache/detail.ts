@@ -125,14 +125,17 @@ function losses(seen: Watched<Params>): Slots {
           id: key,
           title,
           state: 'absent',
-          note: [`safe in ${databaseOf(seen)?.id ?? 'the database'}`, 'not cached'],
+          note:
+            count > 0 && !databaseOf(seen)
+              ? ['not stored']
+              : [`safe in ${databaseOf(seen)?.id ?? 'the database'}`, 'not cached'],
         };
       return {
         id: key,
         title,
         state: 'stale',
         value: valueWord(seen, key, lost.value),
-        note: ['never flushed', 'lost'],
+        note: [seen.params.database === '' ? 'no other copy' : 'never flushed', 'lost'],
       };
     },
   );

@@ -125,6 +125,20 @@ describe('failures', () => {
   it('a flush that is on its way survives the crash of its cache', () => {
     const inputs = [at(1001, 'crash', 'cache')];
     const run = runPlan(nodesOf(), writesOf(3), { untilMs: 2000, inputs });
-    expect(rows(run)).toBe(3);
+    expect([rows(run), run.count('cache.writesLost')]).toEqual([3, 0]);
+  });
+
+  // Three writes leave at 1,000 ms and take 30 ms in the database. A fourth waits when the cache crashes at 1,010 ms.
+  it.each([
+    ['is stored', [], 1],
+    ['is stored, but not confirmed', [at(500, 'cut', 'db->cache')], 1],
+    ['waits at a paused database', [during(500, 1500, 'pause', 'db')], 1],
+    ['went into a cut link', [at(500, 'cut', 'cache->db')], 4],
+    ['dies with the database later', [at(1020, 'crash', 'db')], 4],
+    ['is rejected later', [at(1020, 'set', 'db.writeFailureRatio', 1)], 4],
+  ])('counts the writes that a crash loses when the batch in flight %s', (_how, faults, lost) => {
+    const inputs = [...faults, during(1010, 1900, 'crash', 'cache')];
+    const run = runPlan(nodesOf(), [...writesOf(3), behind(1005, 9, 1)], { untilMs: 2000, inputs });
+    expect([run.count('cache.writesLost'), rows(run)]).toEqual([lost, 4 - lost]);
   });
 });

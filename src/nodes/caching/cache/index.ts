@@ -35,6 +35,7 @@ import type { CacheMessages, CacheRequest } from '../messages';
 import { warmKeys } from '../warm';
 import { summary, inspect } from './summary';
 import { changeInterval, endFlush, flush, isFlush, onFlushTimer, startFlushing } from './flush';
+import { countLostWrites, noteWritesAtRisk } from './losses';
 import { cacheMetrics } from './metrics';
 import { cacheParams } from './params';
 import { expire } from './refreshing';
@@ -46,14 +47,11 @@ import {
   randomOf,
   DATABASE,
   HOT_KEY,
-  LOSSES,
-  REMEMBERED,
   showFill,
   touchKey,
   ttlUsOf,
   type CacheContext,
   type CacheNodeState,
-  type Losses,
 } from './state';
 import { cacheStandby, isFromCopy, replicateKey, replicateServed, takeAsCopy } from './standby';
 
@@ -176,11 +174,8 @@ export const kind = defineNode({
   timers: { flush: onFlushTimer },
   onOutcome,
   onParams,
-  onLoss: (ctx, { buffer }) => {
-    ctx.count('writesLost', buffer.waiting.size);
-    const lost = { count: buffer.waiting.size, writes: [...buffer.waiting.values()].slice(0, REMEMBERED) };
-    ctx.observer.notes<Losses>(LOSSES, () => new Map()).set(ctx.id, lost);
-  },
+  onLoss: noteWritesAtRisk,
+  countLosses: countLostWrites,
   actions: {
     empty: {
       title: 'Empty the cache',

@@ -17,7 +17,7 @@ export const cacheMetrics = {
   unsentWrites: gauge('writes', 'acknowledged writes that wait for the next flush', 'less', 'memory'),
   writesLost: counter(
     'writes',
-    'acknowledged writes that a crash deleted while they waited for a flush',
+    'acknowledged writes that a crash deleted before the database had them, or of which the cache was the only store',
     'less',
   ),
   writesBuffered: counter('writes', 'writes acknowledged before they were in the database'),

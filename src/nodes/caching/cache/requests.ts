@@ -21,6 +21,7 @@ import type {
   ReadAnswer,
   ThroughRequest,
 } from '../messages';
+import { unbackedWrites } from './losses';
 import { keep, whoLoads } from './refreshing';
 import {
   randomOf,
@@ -259,6 +260,7 @@ function writePlain(ctx: CacheContext, state: CacheNodeState, message: PlainWrit
   }
   const { key, value } = message.body;
   putInCache(ctx, state, key, value, ctx.nowUs);
+  unbackedWrites(ctx).set(key, { $shared: true, key, value, version: ctx.nowUs });
   ctx.reply(message, 'completed', { value, version: ctx.nowUs });
 }
 

@@ -62,8 +62,8 @@ export type CacheNodeState = {
   flushIntervalMs: number;
 };
 
-/** By cache, the number of writes that its last crash has deleted, and the oldest of them. */
-export type Losses = Map<string, { count: number; writes: BufferedWrite[] }>;
+/** By cache, the number of writes that its last crash has deleted, the first of them, and those still in flight. */
+export type Losses = Map<string, { count: number; writes: BufferedWrite[]; atRisk: BufferedWrite[] }>;
 export const LOSSES = 'cacheLosses';
 
 /** A cache with at most so many places is drawn with all of them. */
