@@ -36,12 +36,20 @@ function ownTerms({ part, role = part }: Guess, text: string): Term[] {
   );
 }
 
+/** Any unknown word or other product may say that it only imitates the service, as in "Acme S3". */
+function saysNothingElse(text: string): boolean {
+  return phrasesIn(text.replace(/\b(?:aws|amazon|azure|google|gcp|managed)\b/gi, '')).every(
+    ({ terms, hasOtherWords }) =>
+      !hasOtherWords && terms.every((term) => term.strength !== 'product' || isManagedProduct(term)),
+  );
+}
+
 function findManagedEvidence(guess: Guess, { lines, icons }: Box): Evidence | undefined {
   const text = lines.join('\n');
   const terms = ownTerms(guess, text);
   const product = terms.find(isManagedProduct);
   const stated = product ? spellingOf(product, text) : MANAGED.exec(affirmedWords(text))?.[0];
-  if (stated) return { says: `“${stated}”`, isStated: true };
+  if (stated) return { says: `“${stated}”`, isStated: saysNothingElse(text) };
   if (PROVIDER.test(affirmedWords(lines[0]))) return { says: 'the name of its provider', isStated: false };
   if (
     icons.some((icon) =>
@@ -58,11 +66,13 @@ function findManagedEvidence(guess: Guess, { lines, icons }: Box): Evidence | un
 }
 
 /** The words which say that the authors run it themselves. */
-function findObjection(guess: Guess, { lines }: Box, { isStated }: Evidence): string | undefined {
+function findObjection(guess: Guess, { lines }: Box): string | undefined {
   const text = lines.join('\n');
   const words = text.toLowerCase().replace(/[\s_-]+/g, ' ');
-  const software = ownTerms(guess, text).find(
-    (term) => term.strength === 'product' && !isManagedProduct(term) && !(isStated && term.word === 'kafka'),
+  const terms = ownTerms(guess, text);
+  const protocol = terms.some(isManagedProduct) ? 'kafka' : '';
+  const software = terms.find(
+    (term) => term.strength === 'product' && !isManagedProduct(term) && term.word !== protocol,
   );
   // "Azure Application Gateway" is the provider's own product.
   const isOfProvider =
@@ -75,7 +85,7 @@ function findObjection(guess: Guess, { lines }: Box, { isStated }: Evidence): st
 
 function readHosting(guess: Guess, box: Box): void {
   const evidence = findManagedEvidence(guess, box);
-  const objection = evidence && findObjection(guess, box, evidence);
+  const objection = evidence && findObjection(guess, box);
   guess.isManaged = evidence !== undefined && objection === undefined;
   if (!evidence) guess.because.push('Nothing says that it is managed, so it is one instance that can fail.');
   else if (objection)
