@@ -38,9 +38,14 @@ function withRare(scenario: Scenario, what: string, perSec: number): Scenario {
   return { ...scenario, nodes };
 }
 
+/** Five times a run of 300 s must stay cheap. */
+const lightDrawings = drawings
+  .filter(({ nodes }) => nodes.length <= 14)
+  .map((drawing) => withRare(drawing, 'all', 15));
+
 const cases = [
   ...fc
-    .sample(fc.tuple(drawings, numbers), { numRuns: 6 * TIMES, seed: 1 })
+    .sample(fc.tuple(lightDrawings, numbers), { numRuns: 6 * TIMES, seed: 1 })
     .map(([drawing, picks]) => ({ name: sketch(drawing), open: () => Promise.resolve(drawing), picks })),
   ...fc.sample(numbers, { numRuns: 4 * TIMES, seed: 1 }).map((picks) => {
     const { id } = pick(labEntries, picks[4]);

@@ -61,15 +61,15 @@ describe('the report', { timeout: 60_000 }, () => {
     expect([row.incident.watchedSec, row.slo?.passes]).toEqual([300, true]);
   });
 
-  it('judges a recovery for the SLO by the latency of the SLO', () => {
-    const even = tuned(mailing(30, 0), { 'api.workers': 100 });
-    // Five times 20 ms exceed a limit of 100 ms for good, but not the SLO's 5 s.
-    const run = runFault(
-      { ...even, slo: { ...slo, latencyMs: 5000 } },
-      { action: 'slow', part: 'api', factor: 5 },
-      { limitUs: 100_000 },
-    );
-    expect(outcomeOf([run])).toMatchObject({ incident: { outcome: 'lasts' }, slo: { passes: true } });
+  it('leaves it to the SLO how many successes may be slow', () => {
+    const roomy = tuned(mailing(30, 0), { 'api.workers': 100 });
+    const passes = (successPercent: number) => {
+      const scenario = { ...roomy, slo: { successPercent, latencyMs: 150 } };
+      const run = runFault(scenario, { action: 'slow', part: 'api', factor: 5 }, { limitUs: 150_000 });
+      return outcomeOf([run]).slo?.passes;
+    };
+    // Service times now have a mean of 100 ms, so some exceed 150 ms for good, but most do not.
+    expect([50, 99].map(passes)).toEqual([true, false]);
   });
 });
 

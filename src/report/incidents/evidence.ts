@@ -14,7 +14,7 @@ import type { ClassTimeline, TrialResult } from '../runs/jobs';
 /** Requests count as healthy up to this share of failed or slow ones above their baseline. */
 export const TOLERATED_SHARE = 0.005;
 
-export interface ClassVerdict extends RequestVerdict {
+interface ClassVerdict extends RequestVerdict {
   name: string;
   /** The additional share of the class that is failed or slow in the second half of the runs. */
   share: number;
@@ -49,4 +49,42 @@ export function judgeClasses(runs: readonly TrialComparison[]): ClassVerdict[] {
     const share = Math.max(0, shareOf(series, series.sent.length >> 1) - shareOf(usual));
     return { name, share, ...judgeClass(series, toleratedShare(usual, TOLERATED_SHARE), canReachFault) };
   });
+}
+
+function describeLaggingReplica(runs: readonly TrialComparison[]): string | null {
+  const lagging = runs.flatMap(({ tried, baseline }) =>
+    baseline.laggingReplica ? [] : (tried.laggingReplica ?? []),
+  );
+  return 2 * lagging.length > runs.length ? `${lagging[0].id} still lacks ${lagging[0].lacks}` : null;
+}
+
+/** Why runs without lasting failures still show no recovery; null when they show one. */
+export function findMissingEvidence(
+  runs: readonly TrialComparison[],
+  classes: readonly ClassVerdict[],
+): string | null {
+  const unknown = classes.find(({ state }) => state === 'unknown');
+  if (!unknown) return describeLaggingReplica(runs);
+  return `too few ${unknown.name} were sent to tell whether they ${unknown.end > 0 ? 'recover' : 'are affected'}`;
+}
+
+/** Whether the runs show that nothing lasts but a higher latency: each class succeeds, and no replica lags. */
+export function isOnlySlower(runs: readonly TrialComparison[]): boolean {
+  const results = runs.map(({ tried }) => tried);
+  const [errors, usual] = [results, runs.map(({ baseline }) => baseline)].map((some): Series => ({
+    sent: some.map(({ lateErrors }) => lateErrors.asked),
+    harmed: some.map(({ lateErrors }) => lateErrors.harmed),
+  }));
+  const hasEnough = ({ name, canReachFault }: ClassTimeline): boolean => {
+    const { sent } = pool(results, name);
+    return !canReachFault || sumOf(sent, sent.length >> 1) >= DURING_FAULT.least;
+  };
+  // A rare class that fails whole could hide among the errors of the baseline.
+  const isHidden = shareOf(errors) > 0 && judgeClasses(runs).some(({ share }) => share > 1 / 2);
+  return (
+    shareOf(errors) <= toleratedShare(usual, 0) &&
+    !isHidden &&
+    results[0].timeline.classes.every(hasEnough) &&
+    describeLaggingReplica(runs) === null
+  );
 }

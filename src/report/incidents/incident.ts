@@ -6,7 +6,7 @@ import type { Failure, Range } from '../findings';
 import type { Timeline } from '../runs/jobs';
 import { shareOf, sumOf, type Series } from '../../run/recovery/requests';
 import { findIncidentSpan } from './episodes';
-import { judgeClasses, TOLERATED_SHARE, type ClassVerdict } from './evidence';
+import { findMissingEvidence, judgeClasses, TOLERATED_SHARE } from './evidence';
 import type { FailureIncident, IncidentBacklog } from './types';
 import { keepsGrowing } from './words';
 
@@ -172,20 +172,6 @@ function summarizeBacklog(all: readonly RunIncident[]): IncidentBacklog | null {
     growsPerSec: Number(mean('growsPerSec').toPrecision(3)),
     share: mean('backlogShare'),
   };
-}
-
-/** Why runs without lasting failures still show no recovery; null when they show one. */
-function findMissingEvidence(
-  runs: readonly TrialComparison[],
-  classes: readonly ClassVerdict[],
-): string | null {
-  const unknown = classes.find(({ state }) => state === 'unknown');
-  if (unknown)
-    return `too few ${unknown.name} were sent to tell whether they ${unknown.end > 0 ? 'recover' : 'are affected'}`;
-  const lagging = runs.flatMap(({ tried, baseline }) =>
-    baseline.laggingReplica ? [] : (tried.laggingReplica ?? []),
-  );
-  return 2 * lagging.length > runs.length ? `${lagging[0].id} still lacks ${lagging[0].lacks}` : null;
 }
 
 /** @param runs the runs of one fault, one for each seed */

@@ -6,15 +6,8 @@ import type { TrialComparison } from '../comparing';
 import type { Coverage, Failure } from '../findings';
 import type { TrialResult } from '../runs/jobs';
 import { shareOf, sumOf, type Series } from '../../run/recovery/requests';
-import {
-  backlogGrowth,
-  intervalsIn,
-  isLosingAtEnd,
-  lastingGrowth,
-  seriesOf,
-  severityOf,
-  summarizeIncident,
-} from './incident';
+import { backlogGrowth, intervalsIn, isLosingAtEnd, lastingGrowth, seriesOf, severityOf } from './incident';
+import { isOnlySlower } from './evidence';
 import type { FailureIncident, SloSummary, SloVerdict } from './types';
 import { requestsClause } from './words';
 
@@ -105,19 +98,8 @@ function withDataVerdict(verdict: SloVerdict, keepsLosing: boolean, isBacklogGro
   };
 }
 
-/** A run as if the latency limit were that of the SLO. */
-function underSloLimit(result: TrialResult): TrialResult {
-  const { timeline } = result;
-  const classes = timeline.classes.map((one) => ({ ...one, harmed: one.missed }));
-  return { ...result, timeline: { ...timeline, harmed: timeline.missed, classes } };
-}
-
 /** A failure that is not shown to end does not pass, even if the error budget covers it. */
-function withRecoveryVerdict(verdict: SloVerdict, runs: readonly TrialComparison[]): SloVerdict {
-  const incident = summarizeIncident(
-    runs.map((one) => ({ ...one, tried: underSloLimit(one.tried), baseline: underSloLimit(one.baseline) })),
-  );
-  if (incident.outcome !== 'lasts') return verdict;
+function withRecoveryVerdict(verdict: SloVerdict, incident: FailureIncident): SloVerdict {
   const isCertain = severityOf(incident) === 2;
   const reason = `The error budget holds, but ${requestsClause(incident)}.`;
   return { ...verdict, passes: false, reason, isCertain, isNearEdge: !isCertain };
@@ -148,7 +130,9 @@ export function judgeFailure(runs: readonly TrialComparison[], incident: Failure
     incident.keepsLosing,
     (incident.backlog?.growsPerSec ?? 0) > 0,
   );
-  return withData.passes && incident.outcome === 'lasts' ? withRecoveryVerdict(withData, runs) : withData;
+  // How many successes may be slow is for the SLO alone to say.
+  const isUnrecovered = incident.outcome === 'lasts' && !isOnlySlower(runs);
+  return withData.passes && isUnrecovered ? withRecoveryVerdict(withData, incident) : withData;
 }
 
 /** The verdict on the runs without a failure; null for a system without an SLO. */

@@ -1,7 +1,11 @@
 /** Counts the tracked requests of a trial: in all, by class, and over time. */
+import { US_PER_S } from '../../kernel/time';
 import { SAMPLE_INTERVAL_US } from '../capacity/load-monitor';
 import type { RequestCounts, TrialResult } from './jobs';
 import type { RequestTracker, TrackedRequest } from './request-tracker';
+
+/** A request that has no response this long after the latency limit is not merely slow. */
+const HANGS_US = 2 * US_PER_S;
 
 export const isHarmed = ({ isGood, sentUs, endedUs }: TrackedRequest, limitUs: number): boolean =>
   !isGood || endedUs - sentUs > limitUs;
@@ -74,4 +78,13 @@ export function countRequests(
     counts.harmed = Math.round(counts.harmed);
   }
   return { ...all, sorts, firstImpactUs, meanUs: good.us / Math.max(1, good.count) };
+}
+
+/** The requests that were sent between two times, and those that ended with an error or hang. */
+export function countErrors({ requests }: RequestTracker, fromUs: number, toUs: number): RequestCounts {
+  const sent = requests.filter(({ sentUs }) => sentUs >= fromUs && sentUs < toUs);
+  const errors = sent.filter(
+    ({ isGood, sentUs, endedUs }) => !isGood && (endedUs < Infinity || sentUs < toUs - HANGS_US),
+  );
+  return { asked: sent.length, harmed: errors.length };
 }

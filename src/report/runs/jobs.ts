@@ -164,7 +164,7 @@ export interface Backlog {
 }
 
 /** The part of a timeline that is about one class of requests, such as `writes of buyers`. */
-export interface ClassTimeline extends Pick<Timeline, 'sent' | 'harmed' | 'missed'> {
+export interface ClassTimeline extends Pick<Timeline, 'sent' | 'harmed'> {
   name: string;
   /** A path of links leads from its clients to the component with the fault. */
   canReachFault: boolean;
@@ -207,6 +207,8 @@ export interface TrialResult extends RequestCounts {
   toUs: number;
   /** When the first failed or slow request was sent; null if there was none. */
   firstImpactUs: number | null;
+  /** The requests of the second half of the run, and those that failed outright. They are not scaled. */
+  lateErrors: RequestCounts;
   /** The counts for each class of requests, such as `reads`. */
   sorts: Map<string, RequestCounts>;
   /** The mean latency of successful requests. */

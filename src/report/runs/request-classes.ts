@@ -5,16 +5,11 @@ import { requestTypesOf } from '../../run/recovery/requests';
 import { cardOf } from '../../scenario/cards/cards';
 import { SAMPLE_INTERVAL_US } from '../capacity/load-monitor';
 import { isHarmed } from './counting';
-import type { ClassTimeline } from './jobs';
+import type { ClassTimeline, Trial } from './jobs';
 import type { RequestTracker } from './request-tracker';
 import type { SimulationFactory } from './simulation-factory';
 
-/** The start of the count, the latency limit, and that of the SLO. */
-interface Limits {
-  fromUs: number;
-  limitUs: number;
-  sloLimitUs: number;
-}
+type Limits = Pick<Trial, 'fromUs' | 'limitUs'>;
 
 export class ClassCounter {
   private readonly classes = new Map<string, ClassTimeline>();
@@ -41,7 +36,7 @@ export class ClassCounter {
       const canReachFault = targets.some(({ id }) => id !== node.id && used.has(nameOf(id)));
       const entries = requestTypesOf(node).map((type) => {
         const name = tracker.classOf({ source, type });
-        const counts = this.classes.get(name) ?? { name, canReachFault, sent: [], harmed: [], missed: [] };
+        const counts = this.classes.get(name) ?? { name, canReachFault, sent: [], harmed: [] };
         this.classes.set(name, counts);
         return [type === 'write' ? type : 'other', counts] as const;
       });
@@ -49,12 +44,12 @@ export class ClassCounter {
     });
   }
 
-  /** Counts each request once, as the run goes on. @param toUs at least both latency limits in the past */
+  /** Counts each request once, as the run goes on. @param toUs at least the latency limit in the past */
   countUntil(toUs: number): ClassTimeline[] {
-    const { fromUs, limitUs, sloLimitUs } = this.limits;
+    const { fromUs, limitUs } = this.limits;
     const { requests } = this.tracker;
     const classes = [...this.classes.values()];
-    for (const counts of classes.flatMap(({ sent, harmed, missed }) => [sent, harmed, missed]))
+    for (const counts of classes.flatMap(({ sent, harmed }) => [sent, harmed]))
       while (fromUs + counts.length * SAMPLE_INTERVAL_US < toUs) counts.push(0);
     for (; this.next < requests.length && requests[this.next].sentUs < toUs; this.next++) {
       const request = requests[this.next];
@@ -64,7 +59,6 @@ export class ClassCounter {
       const interval = Math.floor((request.sentUs - fromUs) / SAMPLE_INTERVAL_US);
       counts.sent[interval]++;
       if (isHarmed(request, limitUs)) counts.harmed[interval]++;
-      if (isHarmed(request, sloLimitUs)) counts.missed[interval]++;
     }
     return classes;
   }

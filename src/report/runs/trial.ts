@@ -17,7 +17,7 @@ import { watchFirstCalls } from '../scaling/first-calls';
 import { findLaggingPart, PoolMonitor } from '../scaling/pool-monitor';
 import { holdsOnlyCopy } from '../scaling/write-risk';
 import { describeCause } from './causes';
-import { countRequests, IntervalCounter } from './counting';
+import { countErrors, countRequests, IntervalCounter } from './counting';
 import { DataMonitor } from './data-monitor';
 import { SettlingMonitor } from './settling';
 import { membersOf } from './survey';
@@ -91,7 +91,7 @@ function* measureWindow(
   const tailUs = Math.ceil(Math.max(limitUs, sloLimitUs) / SAMPLE_INTERVAL_US) * SAMPLE_INTERVAL_US;
   const tracker = new RequestTracker(sim, mostEvents);
   const counter = new IntervalCounter(tracker, fromUs, limitUs);
-  const classes = new ClassCounter(factory, tracker, targets, { fromUs, limitUs, sloLimitUs });
+  const classes = new ClassCounter(factory, tracker, targets, trial);
   const data = new DataMonitor(factory, sim);
   const settling = trial.endsWhenSettled && !isLoadTest ? new SettlingMonitor(sim, data, trial.toUs) : null;
   let us = fromUs;
@@ -138,6 +138,7 @@ function* measureWindow(
   };
   return {
     ...countRequests(tracker, measuredToUs, limitUs, steady),
+    lateErrors: countErrors(tracker, (fromUs + measuredToUs) / 2, measuredToUs),
     toUs: steady ? trial.toUs : measuredToUs,
     settledAtUs: steady ? measuredToUs : null,
     timeline,
