@@ -41,13 +41,14 @@ describe.each(Object.entries(STORES_LOG))(
   { timeout: 300_000 },
   (how, raft) => {
     // The restarted node's log ends in the old term again, so it votes for a node that lacks a committed entry.
-    // Line 3 declares the log.
+    // That vote is right for the log that it has, so the cause must not blame it.
     it(
       'fails if it cuts the log only in memory',
       { tags: how.includes('length') ? [] : ['slow'] },
       async () => {
         const failure = await replayedFailure('raft', raft(false), OVERWRITE_SEEDS);
-        expect(failure?.cause?.says).toMatch(/Its restart brought back .* of `log` \(line 3\)/);
+        expect(failure?.cause?.says).toContain('crashed at');
+        expect(failure?.cause?.says).not.toContain('voted for');
       },
     );
 

@@ -9,7 +9,6 @@ import {
   appendedTwice,
   diverged,
   entryWrites,
-  restoredOldEntries,
   truncated,
   votedForOlderLog,
 } from './log-entries';
@@ -37,8 +36,7 @@ export function firstWrongStep(found: FoundViolation, facts: Facts): Reason | un
   if (found.kind !== 'answer' || found.symptom === 'unavailable' || facts.ids.some(isStore)) return undefined;
   const [op, other] = [found.ops?.at(0), found.ops?.at(1)];
   const has = (type: string): boolean => facts.ops.some(({ ask }) => ask.type === type);
-  if (found.about !== undefined)
-    return ofClaims(found, facts) ?? (has('cas') ? (restoredOldEntries(facts) ?? ofLog(facts)) : undefined);
+  if (found.about !== undefined) return ofClaims(found, facts) ?? (has('cas') ? ofLog(facts) : undefined);
   if (has('leader')) return ofElection(found, facts);
   if (!op) return undefined;
   if (op.ask.type === 'echo') return isOk(op) && !found.earlier ? wrongEcho(op, facts) : undefined;
@@ -112,7 +110,6 @@ function ofKey({ ops = [] }: FoundViolation, op: Op, hasLog: boolean, facts: Fac
   const isAtStake = (entry: string): boolean => values.some((value) => history.stores(entry, value));
   return (
     (ops.length > 1 ? answeredAlone(op, facts) : undefined) ??
-    restoredOldEntries(facts) ??
     answeredForReplaced([...ops, ...history.ops], writes, facts) ??
     ofLog(facts, writes) ??
     answeredEarly(history, values, true, facts) ??

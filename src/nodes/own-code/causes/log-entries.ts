@@ -17,13 +17,9 @@ import {
   writeWords,
 } from './node-step';
 import { arrowOf, askedBy, type Reason } from './reason';
-import { restartAfter } from './restart';
-import { changedAt, nameWords } from './variables';
 
 /** A stored value with more letters is no vote, and no length of a log. */
 const SMALL = 200;
-/** Each costs a replay of its node. */
-const MOST_RESTARTS = 3;
 
 /** A change of one entry. The entries are JSON, and empty for none. */
 type EntryWrite = { change: Change; index: number; before: string; after: string };
@@ -66,26 +62,6 @@ function blamed(change: Change, rest: string, facts: Facts, what?: string): Reas
   const [place, { says, arrows }] = [placeOfWrite(change, facts), triggerSentence(change, facts)];
   const did = what ? `${change.node} ${what}${place.words}` : writeWords(change, place);
   return { cause: causeAt(change, `${did}.${says}${rest}`, place.line), arrows };
-}
-
-/**
- * A restart gave a node entries that its log no longer had. The other rules take the disk for the log, so they would
- * misread such a run.
- */
-export function restoredOldEntries(facts: Facts): Reason | undefined {
-  for (const crash of facts.spells.filter(isCrash).slice(-MOST_RESTARTS)) {
-    for (const variable of changedAt(crash.target, restartAfter(crash, facts), facts)) {
-      const [before, after] = [variable.before, variable.json].map((json) => entriesIn('', json));
-      const old = [...after].filter(
-        ([index, entry]) => termOf(entry) > 0 && termOf(entry) !== termOf(before.get(index) ?? '{}'),
-      );
-      if (before.size === 0 || old.length === 0) continue;
-      const entries = old.length === 1 ? 'an entry' : `${old.length} entries`;
-      const says = `${crash.target} crashed. Its restart brought back ${entries} of ${nameWords(variable)} that it had removed in memory, from index ${old[0][0]} on.`;
-      return { cause: { ...causeAt(crash, says, variable.line), isOfCrash: true }, faults: [crash] };
-    }
-  }
-  return undefined;
 }
 
 /** An event that left a log shorter, or a stored number lower, and stored no other entry. */

@@ -15,7 +15,7 @@ const MOST = { letters: 70, crashes: 3, messages: 30, named: 2 };
 
 type Changed = Variable & { before: string };
 
-export function changedAt(node: string, index: number, { replayOf }: Facts): Changed[] {
+function changedAt(node: string, index: number, { replayOf }: Facts): Changed[] {
   if (index < 1) return [];
   const earlier = replayOf(node).variablesAfter(index - 1);
   return replayOf(node)
@@ -26,7 +26,7 @@ export function changedAt(node: string, index: number, { replayOf }: Facts): Cha
     });
 }
 
-export const nameWords = ({ name, line }: Variable): string => `\`${name}\` (line ${line})`;
+const nameWords = ({ name, line }: Variable): string => `\`${name}\` (line ${line})`;
 
 /**
  * A sentence, after a space, on the variables that a step changed; empty unless it is short.
