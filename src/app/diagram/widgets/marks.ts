@@ -78,6 +78,15 @@ export function outline(segments: readonly PathSegment[], paint: Paint): Shape {
   return { is: 'shape', legs: segments, isClosed: true, ...paint };
 }
 
+/** The corners of a horizontal arrowhead, for `line` or `outline`. With a negative length it points left. */
+export function arrowheadPath({ x, y }: Point, length: number): PathSegment[] {
+  return [
+    [x - length, y - 6],
+    [x, y],
+    [x - length, y + 6],
+  ];
+}
+
 /** The distance from a rounded corner to its Bézier control points, as a fraction of the radius. */
 const CORNER_HANDLE = 0.448;
 

@@ -5,7 +5,7 @@
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { WidgetRenderer, WidgetData } from '../renderers';
-import { box, group, line, ORIGIN, text, type Ink, type Mark, type TextStyle } from '../marks';
+import { arrowheadPath, box, group, line, ORIGIN, text, type Ink, type Mark, type TextStyle } from '../marks';
 import { cross, itemMarks, itemWidth } from '../icons';
 import { fitText, labelledValueMarks, labelledValueWidth, labelledValueText, STRESS_INK } from '../text';
 import { DATA_MODEL_HEIGHT, dataModelMarks } from './data-model';
@@ -27,7 +27,7 @@ function stack(amount: number, { width, height }: Size, fill: Ink): Mark[] {
 }
 
 function arrow(from: Point, x: number, stroke: Ink): Mark[] {
-  const [{ y }, back] = [from, 7 * Math.sign(from.x - x)];
+  const { y } = from;
   const paint = { stroke, thick: 2 };
   return [
     line(
@@ -37,14 +37,7 @@ function arrow(from: Point, x: number, stroke: Ink): Mark[] {
       ],
       paint,
     ),
-    line(
-      [
-        [x + back, y - 6],
-        [x, y],
-        [x + back, y + 6],
-      ],
-      paint,
-    ),
+    line(arrowheadPath({ x, y }, 7 * Math.sign(x - from.x)), paint),
   ];
 }
 

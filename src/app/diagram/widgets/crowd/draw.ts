@@ -2,7 +2,7 @@
 
 import type { Box, Point } from '../../canvas/geometry';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
-import { around, box, disc, line, text, type Ink, type Mark } from '../marks';
+import { around, arrowheadPath, box, disc, line, text, type Ink, type Mark } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
 import { fitText, paragraph } from '../text';
 import { dotPositions, countPerDot } from './places';
@@ -65,14 +65,7 @@ function rejectionMarks({ x, y, width, height }: Box): Mark[] {
         ],
         paint,
       ),
-      line(
-        [
-          [x + 15, back - 6],
-          [x + 8, back],
-          [x + 15, back + 6],
-        ],
-        paint,
-      ),
+      line(arrowheadPath({ x: x + 8, y: back }, -7), paint),
     ];
   });
   const textStyle = { size: 15, ink: 'bad', isBold: true, align: 'middle' } as const;
@@ -109,17 +102,7 @@ function admissionMarks(
       arrowPaint,
     ),
   ];
-  if (!isLow)
-    arrow.push(
-      line(
-        [
-          [end - 7, middle - 6],
-          [end, middle],
-          [end - 7, middle + 6],
-        ],
-        arrowPaint,
-      ),
-    );
+  if (!isLow) arrow.push(line(arrowheadPath({ x: end, y: middle }, 7), arrowPaint));
   const admittedMarks = rateMarks(
     inPerSec,
     says,

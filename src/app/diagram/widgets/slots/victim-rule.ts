@@ -1,6 +1,6 @@
 /** Draws, in a band above a row of cache entries, how the cache picks its victim. */
 import type { WidgetData } from '../renderers';
-import { around, box, disc, line, outline, type Mark, type PathSegment } from '../marks';
+import { around, arrowheadPath, box, disc, line, outline, type Mark, type PathSegment } from '../marks';
 import { fitText } from '../text';
 
 type VictimRule = NonNullable<NonNullable<WidgetData<'slots'>['shelf']>['rule']>;
@@ -49,14 +49,7 @@ function forwardArrow(x: number): Mark[] {
       ],
       STROKE,
     ),
-    outline(
-      [
-        [x + 6, y - 6],
-        [x + 15, y],
-        [x + 6, y + 6],
-      ],
-      { fill: 'acc' },
-    ),
+    outline(arrowheadPath({ x: x + 15, y }, 9), { fill: 'acc' }),
   ];
 }
 
