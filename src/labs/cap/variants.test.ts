@@ -70,6 +70,20 @@ describe('the stores of CAP', () => {
     expect(JSON.stringify(widgetOf(session, 'north-cp'))).not.toContain('last known');
   });
 
+  it('do not call the majority stale when the minority reads a write that is in doubt', () => {
+    // Only the north writes, on 1 of 3 replicas. No write is confirmed, so the majority still has the newest value.
+    const inputs = [
+      ...lesson.break.inputs,
+      '0s set south-cp.writeRatio 0',
+      '0s set north-cp.writeRatio 1',
+      '1s set north-cp.writeRatio 0',
+    ];
+    const session = play({ knobs: { 'cp.whenSplit': 'readOnly' }, fault: { inputs } });
+    expect(JSON.stringify(widgetOf(session, 'cp1'))).toContain('in doubt');
+    for (const id of ['cp2', 'cp3', 'south-cp'])
+      expect(JSON.stringify(widgetOf(session, id)), id).not.toMatch(/stale|missing|before the change/);
+  });
+
   it.each([
     ['cp', { 'cp.countsReached': true }],
     ['ap', { 'ap.conflicts': 'lastWriteWins' }],

@@ -128,6 +128,15 @@ export function sidesOf({ world, named, nowUs }: Watched, store: unknown): Side[
   });
 }
 
+/** The newest value that a user was given. A failed write that a read-only side returns makes no other value stale. */
+export function newestValue(sides: readonly Side[]): number {
+  const inDoubt = sides.flatMap((side) => side.inDoubt);
+  const given = sides.flatMap(({ last, values }) =>
+    last?.result?.maybeOld ? values.filter((value) => !inDoubt.includes(value)) : values,
+  );
+  return Math.max(0, ...given);
+}
+
 /** The value of a node's copy, without the writes after the followed one. */
 export function heldBy(node: SeenNode, sides: readonly Side[]): number | undefined {
   const own = newestOn(node)?.value;

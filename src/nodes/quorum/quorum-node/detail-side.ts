@@ -5,7 +5,16 @@ import type { LogEntry, LogList, LogStep } from '../../serving/details/log';
 import { areConnected } from '../../serving/details/reach';
 import { QUORUM_NODE } from '../kinds';
 import { hasReceived } from '../read-seen';
-import { detectsSplits, heldBy, isSplit, sharedWordsFor, sidesOf, writtenBy, type Side } from '../sides-seen';
+import {
+  detectsSplits,
+  heldBy,
+  isSplit,
+  newestValue,
+  sharedWordsFor,
+  sidesOf,
+  writtenBy,
+  type Side,
+} from '../sides-seen';
 import { takenNow } from './splitting';
 import { needsOf, type QuorumParams } from './state';
 
@@ -60,7 +69,7 @@ function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
   const { node } = seen;
   const own = heldBy(node, sides);
   const wrote = sides.find(({ server }) => server === node.id)?.wrote;
-  const newest = Math.max(0, ...sides.flatMap(({ values }) => values));
+  const newest = newestValue(sides);
   const isBehind = newest > (own ?? 0);
   const isServed = isBehind && isSplit(node) && takenBy(node) === 'all' && hasClient(seen, sides);
   const state = isServed ? 'harm' : isBehind ? 'settled' : 'fresh';

@@ -5,7 +5,15 @@ import type { Period, Watched } from '../../serving/details/contract';
 import { hasFaultyLink } from '../../serving/details/notes';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { isUnanswered } from '../read-seen';
-import { detectsSplits, heldBy, sharedWordsFor, sidesOf, writtenBy, type Side } from '../sides-seen';
+import {
+  detectsSplits,
+  heldBy,
+  newestValue,
+  sharedWordsFor,
+  sidesOf,
+  writtenBy,
+  type Side,
+} from '../sides-seen';
 
 export type Clients = Watched<{ to: string; script: number; timeoutMs: number }>;
 
@@ -82,7 +90,7 @@ function asReader(seen: Clients, own: Side, all: readonly Side[]): Pick<Screen, 
       ],
       verdict: { text: `You see a stale ${noun}.`, stress: 'hurts' },
     };
-  return all.some(({ values }) => Math.max(...values) > Math.max(...own.values))
+  return newestValue(all) > Math.max(0, ...own.values)
     ? { items: [{ ...shown, end: 'read before the change' }] }
     : { items: [shown], verdict: { text: `The right ${noun}.`, stress: 'calm' } };
 }
