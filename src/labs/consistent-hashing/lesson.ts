@@ -10,7 +10,7 @@ export const lesson: FixLesson = {
       columns: [2, 2],
       folded: ['nodes'],
       opened: [{ id: 'router', apart: 56 }],
-      view: { id: 'hash-ring', share: 0.36, isLeft: true },
+      view: { id: 'hash-ring', share: 0.35, isLeft: true },
     },
   },
   invitation: {

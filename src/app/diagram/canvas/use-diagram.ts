@@ -1,6 +1,7 @@
 /** Computes the diagram's layout for the canvas size, and applies and stores the user's drags. */
 import { useCallback, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import type { Opening } from '../../../scenario/types';
 import type { Size } from '../../../ui/use-size';
 import { drawnPositionsAfterDrop } from '../layout/drawn';
 import { dropPosition } from '../layout/drop';
@@ -16,6 +17,8 @@ import { useAbsentIds } from './side';
 /** Below this width the layout runs top to bottom, as on a phone. */
 export const NARROW_WIDTH = 560;
 const NARROW_HEIGHT = 320;
+/** From this width on, two columns beside a view stay columns: as rows they would be higher than a slide. */
+const TWO_COLUMNS_WIDTH = 440;
 const EMPTY_DIAGRAM: Diagram = {
   cards: [],
   frames: [],
@@ -26,14 +29,15 @@ const EMPTY_DIAGRAM: Diagram = {
   pans: false,
 };
 
-function layoutSpaceFor(size: Size, lane?: readonly string[]): LayoutSpace {
-  if (lane && size.width < NARROW_WIDTH)
+function layoutSpaceFor(size: Size, opening: Opening | null, lane?: readonly string[]): LayoutSpace {
+  if (size.width >= NARROW_WIDTH) return { ...size, isPhone: false };
+  if (lane)
     return matchMedia(WIDE_SCREEN).matches
       ? { ...size, isPhone: false, lane }
-      : { ...layoutSpaceFor(size), lane };
+      : { ...layoutSpaceFor(size, null), lane };
+  const keepsColumns = opening?.view && opening.columns?.length === 2 && size.width >= TWO_COLUMNS_WIDTH;
   // A narrow canvas takes its height from the layout, so the layout must not depend on that height.
-  if (size.width < NARROW_WIDTH) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
-  return { ...size, isPhone: false };
+  return { width: size.width, height: NARROW_HEIGHT, isPhone: !keepsColumns };
 }
 
 function selectedNodes(selection: Selection | null): string[] {
@@ -67,7 +71,9 @@ export function useDiagram(
   const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;
   // A collapsed group expands while one of its nodes or links is selected, unless its card already draws its members.
   const expandedGroups = useLab(
-    useShallow(({ selection }) => {
+    useShallow(({ selection, selectionClick }) => {
+      // A node that was clicked in a drawing is on screen already, and a new layout would move it from the pointer.
+      if (selection?.kind === 'node' && selectionClick?.spot) return [];
       const ids = selectedNodes(selection);
       return foldedGroups(lab, opening).filter((one) =>
         nodes.some(({ id, group, opened: isOpened }) => group === one && !isOpened && ids.includes(id)),
@@ -78,7 +84,14 @@ export function useDiagram(
     (ids: readonly string[]): Diagram => {
       if (!opened || !size || size.width === 0) return EMPTY_DIAGRAM;
       const layOut = (groups: readonly string[]): Diagram =>
-        layOutDiagram(lab, nodesWithout(ids), opened.links, layoutSpaceFor(size, lane), opening, groups);
+        layOutDiagram(
+          lab,
+          nodesWithout(ids),
+          opened.links,
+          layoutSpaceFor(size, opening, lane),
+          opening,
+          groups,
+        );
       const expanded = layOut(expandedGroups);
       // Where the members do not fit, the group stays one card. The action bar has a menu of them.
       return expanded.pans && expandedGroups.length > 0 ? layOut([]) : expanded;

@@ -76,6 +76,7 @@ function owners(seen: Router): Slots {
     return {
       id,
       title: isNew ? `${id}, new` : id,
+      short: isNew ? id : undefined,
       state: isFullest ? 'warns' : moved > kept ? 'stale' : 'held',
       note:
         moved > 0
