@@ -99,11 +99,15 @@ test('through the steps of the saga, the narration, the code and the machine are
     await expect(code.locator('[aria-busy="false"]')).toBeVisible();
     return (await orderIn(told)) ?? 'no order';
   };
-  // No orchestrator knows an order from the app, so its steps light nothing.
   for (let lit = 0; lit < 5 || !(await goThere.isVisible());) {
     const order = await step();
     if ((await heading.innerText()) === 'No call to show') continue;
     expect(await orderIn(heading)).toBe(order);
+    // An order from the app runs the code of choreography, and no orchestrator knows it.
+    if ((await heading.innerText()).includes('chooses who gets its event')) {
+      await expect(strip).toContainText('No state for this call');
+      continue;
+    }
     await expect(strip.locator('b')).toHaveText(`orchestrator: ${order}`);
     lit++;
   }
