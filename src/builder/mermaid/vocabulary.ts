@@ -212,7 +212,7 @@ export const MANAGED_PRODUCTS = setOf(
   `route-53 cloud-dns traffic-manager azure-dns cloudflare-dns cloud-armor aws-shield global-accelerator
     cloudflare-waf rds-proxy cloud-front cloudflare fastly akamai front-door bunny-cdn key-cdn vercel-edge
     cloud-cdn azure-cdn alb nlb elb application-load-balancer network-load-balancer gclb cloud-load-balancing
-    apigee app-sync s3 gcs r2 efs cloud-storage supabase-storage firebase-storage azure-storage azure-files
+    app-sync s3 gcs r2 efs cloud-storage firebase-storage azure-storage azure-files
     adls backblaze wasabi digital-ocean-spaces do-spaces vercel-blob aliyun-oss tencent-cos sqs sns kinesis
     firehose msk event-bridge event-hub event-grid service-bus cloud-tasks cloudflare-queue dynamo dynamo-db
     dynamo-db-stream bigtable workers-kv`,
