@@ -21,6 +21,15 @@ export const isNotable = ({ harms: hasImpact, also, incident, slo }: Failure): b
   dataClauses(incident).length > 0 ||
   slo?.passes === false;
 
+/** Why a failure that lasts within the error budget passes or not; else empty. */
+function explainLastingVerdict({ incident, slo }: Failure, summary: Report['slo']): string {
+  if (incident.outcome !== 'lasts' || !slo || !summary) return '';
+  if (slo.passes) return 'These requests succeed, and the SLO allows that many to be slow.';
+  return 100 * slo.success >= summary.target.successPercent
+    ? 'The error budget holds, but a row passes only with a recovery.'
+    : '';
+}
+
 /** What the figures of a row leave out, in sentences; may be empty. */
 export function describeRowDetails(failure: Failure, summary: Report['slo']): string {
   const { incident, slo } = failure;
@@ -33,15 +42,9 @@ export function describeRowDetails(failure: Failure, summary: Report['slo']): st
   const dataMiss = slo && incident.outcome !== 'lasts' && keepsGrowing(incident) && 'That misses the SLO.';
   const doubt = slo && summary && describeBaselineDoubt(slo, summary);
   const evidence = evidenceClause(incident);
-  const isWithinBudget =
-    slo?.passes === false && 100 * slo.success >= (summary?.target.successPercent ?? Infinity);
-  const lastingMiss =
-    isWithinBudget &&
-    incident.outcome === 'lasts' &&
-    'The error budget holds, but a row passes only with a recovery.';
   return [
     evidence && asSentence(evidence),
-    lastingMiss,
+    explainLastingVerdict(failure, summary),
     incident.cause,
     ...data,
     dataMiss,

@@ -25,6 +25,7 @@ function blip(part: string, requests: number, slo = PASS): Failure {
   const incident: Failure['incident'] = {
     ...row.incident,
     outcome: requests > 0 ? 'recovers' : 'none',
+    failingClass: null,
     durationSec: [1, 1],
     requests: [requests, requests],
     remains: [0, 0],

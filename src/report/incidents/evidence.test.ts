@@ -91,10 +91,10 @@ describe('the narration', () => {
   it('tells a recovery with the first write that succeeds, and not before', () => {
     const scenario = mailing(30, 0.1 / 30);
     const fault = '5s..60s crash jobs';
-    const run = runSystem(scenario, 130, [fault]);
     const texts = during(scenario, fault, [61, 130]);
     const sec = 61 + texts.findIndex((text) => text.includes('has recovered'));
-    expect(run.count('writesAcknowledged', 60, sec)).toBeGreaterThan(0);
+    const writesUntil = (end: number) => runSystem(scenario, end, [fault]).count('jobs.accepted', 60);
+    expect([writesUntil(sec - 1) > 0, writesUntil(sec) > 0], texts[0]).toEqual([false, true]);
     expect(texts.at(-1)).toContain('has recovered');
   });
 });

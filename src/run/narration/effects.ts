@@ -82,17 +82,10 @@ function isTroubled({ rule }: Statement): boolean {
   return ['outage', 'errors', 'pending', 'degraded'].includes(rule);
 }
 
-/** An invariant and a metric may count the same thing, such as stale reads. */
-function unlessRepeated(impact: Statement | null, damage: Statement | null): Statement | null {
-  return impact && damage && textOf(impact.parts).startsWith(textOf(damage.parts).split(' (')[0])
-    ? null
-    : impact;
-}
-
 function duringFault(context: NarrationContext): Candidate[] {
   const damage = describeDamage(context);
   const requests = describeRequests(context);
-  const impact = unlessRepeated(describeImpact(context), damage);
+  const impact = describeImpact(context);
   const isAffected = damage !== null || impact !== null || isTroubled(requests);
   const hasErrors = ['outage', 'errors', 'unproven', 'errorsStopped'].includes(requests.rule);
   // A kind knows only its own nodes, so its good news must not hide a problem elsewhere.
