@@ -94,7 +94,7 @@ it('says what it tried when nothing helps', async () => {
   const fixSearch = await fixed(buildScenario(steps, { 'clients.ratePerSec': 15 }), { limits });
   expect(fixSearch.mends.filter(({ cures }) => cures.includes('crashes'))).toEqual([]);
   expect(fixesText(fixSearch)).toMatch(
-    /Nothing helps much when db crashes silently or refuses connections\. Tried: a shorter timeout/,
+    /Nothing helps much when db crashes silently, is 5 times slower or refuses connections\. Tried: a shorter timeout/,
   );
 });
 
