@@ -85,7 +85,7 @@ export const Row = memo(
               <span className={styles.heldResources}>{row.still.holds}</span>
             </>
           ) : (
-            describeRow(row)
+            <span className={styles.twoLines}>{describeRow(row)}</span>
           )}
         </div>
       </div>
