@@ -25,7 +25,7 @@ export const isNotable = ({ harms: hasImpact, also, incident, slo }: Failure): b
 function explainLastingVerdict({ incident, slo }: Failure, summary: Report['slo']): string {
   if (incident.outcome !== 'lasts' || !slo || !summary) return '';
   if (slo.passes) return 'These requests succeed, and the SLO allows that many to be slow.';
-  return 100 * slo.success >= summary.target.successPercent
+  return incident.missingEvidence === null && 100 * slo.success >= summary.target.successPercent
     ? 'The error budget holds, but a row passes only with a recovery.'
     : '';
 }
@@ -118,5 +118,5 @@ export function describeSloTarget({
 }: Slo): string {
   const when =
     recoverySec > 0 ? `not counting the first ${recoverySec} s after a failure` : 'also during a failure';
-  return `${successPercent} % of requests succeed within ${latencyMs.toLocaleString('en')} ms, ${when}. No backlog or loss of writes keeps growing.`;
+  return `${successPercent} % of requests succeed within ${latencyMs.toLocaleString('en')} ms, ${when}. Errors end, and no backlog or loss of writes keeps growing.`;
 }

@@ -178,13 +178,13 @@ it.each(testedLabs.map(({ id }) => id))('%s gets a report', { ...BUSY, tags: 'sl
   const isLong = process.env.FAULTLINE_LONG !== undefined;
   const plan = planOf(scenario, isLong ? { invariants } : {});
   const whole = inThreadRunner(plan);
-  // In CI each run is short, and the budget allows one seed.
+  // In CI each run is short, perhaps too short to show a recovery, and the budget allows one seed.
   const asking: RunJob = (job) =>
     whole(!isLong && job.does === 'trial' ? { ...job, toUs: Math.min(job.toUs, job.fromUs + 3e6) } : job);
   const report = resultOf(await makeReport(plan, asking, isLong ? {} : { limitMs: 2000, budgetEvents: 1 }));
   expect(report.coverage).toMatchObject({ untried: [], isComplete: true });
   expect(report.says).toMatch(
-    /^(The weakest component is|The worst single points of failure are|No single failure)/,
+    /^(The weakest component is|The worst single points of failure are|No single failure|There is no all-clear)/,
   );
   expect(report.calm.harmed[0]).toBeLessThan(0.5);
   for (const { harmed: impacted, run } of report.failures) {

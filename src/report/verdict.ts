@@ -71,6 +71,13 @@ export function concludeReport(findings: ReportFindings, parts: readonly Part[])
     ...describeSinglePoints(others, rows),
   ];
   const ranked = rankByEvidence(failures);
+  const [{ title, incident }] = ranked;
+  if (incident.missingEvidence !== null && dataClauses(incident).length === 0)
+    return {
+      says: `There is no all-clear: when ${title}, ${incident.missingEvidence}.`,
+      weakest: null,
+      adds,
+    };
   const { says, weakest } = ranked.every(isSlight)
     ? concludeSlight(findings, ranked[0])
     : headline(findings, ranked[0]);
@@ -107,8 +114,6 @@ function headline(findings: ReportFindings, worst: Failure): Pick<Report, 'says'
       : when.replace(/^the (leader|primary) of \S+/, 'its $1');
     return { says: `The weakest component is ${name}: when ${what}, ${consequence}.`, weakest };
   };
-  if (incident.missingEvidence !== null && !hasImpact && dataClauses(incident).length === 0)
-    return { says: `There is no all-clear: when ${title}, ${incident.missingEvidence}.`, weakest: null };
   const ending = incident.outcome === 'recovers' ? `, for ${formatDuration(incident)}` : '';
   if (spreads)
     return nameWeakest(
