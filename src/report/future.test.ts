@@ -129,6 +129,5 @@ describe.each(cases)('%#: $name', { timeout: 300_000 }, ({ open, picks: [what, r
 });
 
 it('the sample has statements of each sort', () => {
-  console.log(seen);
   for (const count of Object.values(seen)) expect(count).toBeGreaterThanOrEqual(TIMES);
 });

@@ -94,11 +94,11 @@ export function backlogGrowth(timeline: Timeline): number {
   return rate >= least && Math.min(...rates) > rate / 4 ? rate : 0;
 }
 
-/** The growth per second of the backlogs that have not drained in the second half of a run, however slow it is. */
+/** The growth per second of the backlogs that are not being consumed, however slow it is. */
 export function lastingGrowth(timeline: Timeline, baseline?: Timeline): number {
   const perSample = [...timeline.backlogs].map(([name, lengths]) => {
     const usual = baseline?.backlogs.get(name) ?? lengths.slice(0, lengths.length >> 2);
-    return growthOf(lengths, usual);
+    return growthOf(lengths, usual, timeline.intakes.get(name));
   });
   return sumOf(perSample) * intervalsIn(timeline, US_PER_S);
 }

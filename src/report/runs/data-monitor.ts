@@ -33,6 +33,7 @@ export class DataMonitor {
   private readonly brokers: SimNode[];
   /** What each queue and topic held when it was last seen running. */
   private readonly held: number[];
+  private readonly intakesBefore: number[];
   /** For each queue that keeps its messages in memory, the consumers of each one that was in flight then. */
   private readonly delivered: string[][][];
   private readonly skipped: NonNullable<SkippedWrites['writes']> = [];
@@ -54,6 +55,7 @@ export class DataMonitor {
     );
     this.metrics = { lost, messages: namesOf(this.brokers, INTAKE_METRICS) };
     this.before = { lost: this.sum(this.metrics.lost), messages: this.sum(this.metrics.messages) };
+    this.intakesBefore = this.brokers.map((node) => this.intakeOf(node));
     this.held = this.brokers.map((node) => this.heldBy(node));
     this.delivered = this.brokers.map(holdersInFlight);
     notes.set(SKIPPED_WRITES, { writes: this.skipped } satisfies SkippedWrites);
@@ -61,6 +63,20 @@ export class DataMonitor {
 
   private sum(metrics: readonly string[]): number {
     return metrics.reduce((all, metric) => all + readMetric(this.sim, metric), 0);
+  }
+
+  private intakeOf({ id }: SimNode): number {
+    return this.sum(INTAKE_METRICS.map((metric) => `${id}.${metric}`));
+  }
+
+  /** The new messages of each component since monitoring began. */
+  intakes(): Map<string, number> {
+    const intakes = new Map<string, number>();
+    for (const [i, node] of this.brokers.entries()) {
+      const { group } = this.sim.model.nodes[node.index];
+      intakes.set(group, (intakes.get(group) ?? 0) + this.intakeOf(node) - this.intakesBefore[i]);
+    }
+    return intakes;
   }
 
   private heldBy(node: SimNode): number {

@@ -187,6 +187,8 @@ export interface Timeline {
   backlog: number[];
   /** The parts of that backlog by component, since a small one that grows can hide beside a busy one. */
   backlogs: Map<string, number[]>;
+  /** The messages that each of those components has accepted since the fault. */
+  intakes: Map<string, number>;
   /** In a run that has settled, the number of final intervals that stand for the rest of the window; else 0. */
   steadyIntervals: number;
 }

@@ -134,6 +134,7 @@ function* measureWindow(
     messages: data.messages.slice(0, counts.length),
     backlog: data.backlog.slice(0, counts.length),
     backlogs: data.backlogs,
+    intakes: data.intakes(),
     steadyIntervals,
   };
   return {

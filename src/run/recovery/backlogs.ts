@@ -21,15 +21,19 @@ export function hasDrained(lengths: readonly number[], baseline: readonly number
 /**
  * The growth per sample of a backlog that its consumers do not keep up with; else 0.
  * @param lengths at equal intervals, from the fault on
+ * @param intake the messages that it got in that time; 0 if they are not counted
  */
-export function growthOf(lengths: readonly number[], baseline: readonly number[]): number {
+export function growthOf(lengths: readonly number[], baseline: readonly number[], intake = 0): number {
   const size = lengths.length >> 2;
-  if (size === 0 || hasDrained(lengths.slice(-2 * size), baseline)) return 0;
+  if (size === 0 || hasDrained(lengths.slice(-size), baseline)) return 0;
+  const present = lengths[lengths.length - 1];
+  // A few messages show no trend, but they show whether most of them are still there.
+  if (intake > 0 && 2 * (present - lengths[0]) > intake) return (present - lengths[0]) / lengths.length;
+  if (hasDrained(lengths.slice(-2 * size), baseline)) return 0;
   const [first, second, third, last] = [4, 3, 2, 1].map((i) =>
     lowestOf(lengths.slice(-i * size).slice(0, size)),
   );
   // The lowest length of a growing backlog is at the start of its quarter, so the present one counts as well.
-  const present = lengths[lengths.length - 1];
   const isRising = second <= third && third <= last && third < present;
   return isRising && last - second > MIN_RISE_SHARE * (last - first) ? (present - second) / (3 * size) : 0;
 }

@@ -67,6 +67,11 @@ describe('a backlog', () => {
       expect(growthOf(lengths(at), [0])).toBe(0);
   });
 
+  it('grows when its only two messages stay, but not when two of a hundred do', () => {
+    const two = lengths((i) => Math.min(2, i / 30));
+    expect([growthOf(two, [0], 2), growthOf(two, [0], 100)]).toEqual([2 / 400, 0]);
+  });
+
   it('has not drained while a single message is stuck', () => {
     expect([hasDrained([3, 1, 2], [0, 0]), hasDrained([3, 0, 2], [0, 0])]).toEqual([false, true]);
   });
