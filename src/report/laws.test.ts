@@ -134,12 +134,17 @@ function checkNames(scenario: Scenario, report: Report, fixSearch: FixSearch): v
 }
 
 /** The incidents agree with the rows' shares and order, and each lasting one has a fix or a sentence. */
-function checkIncidents({ failures }: Report, fixSearch: FixSearch): void {
+function checkIncidents({ failures }: Report, { mends, unmended, untried }: FixSearch): void {
+  const covered = [
+    ...mends.flatMap(({ cures, alsoCures }) => [cures, ...alsoCures]),
+    ...unmended,
+    ...untried,
+  ];
   for (const { title, incident, run } of failures) {
     expect(incident.requests[1], title).toBeLessThanOrEqual(1.25 * (run.harmed + run.unsent) + 5);
     if (run.share > 0.95 && incident.requests[0] > run.asked / 2)
       expect(incident.outcome, title).toBe('lasts');
-    if (severityOf(incident) === 2) expect(fixesText(fixSearch)).toContain(title);
+    if (severityOf(incident) === 2) expect(covered.join('\n')).toContain(title);
   }
   const severities = failures.map(({ incident }) => severityOf(incident));
   expect(severities).toEqual(severities.toSorted((a, b) => b - a));

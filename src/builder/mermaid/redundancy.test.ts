@@ -96,8 +96,12 @@ const roles = fc.constantFrom(
 );
 const callers = fc.constantFrom('', 'api -->', 'lb -->', 'api --> Kafka -->', 'api --> Queue -->');
 
+/** A firewall is left out, so alone it makes no system. */
+const isSystem = (caller: string, role: string): boolean => caller !== '' || role !== 'firewall';
+
 it('finds none in a random name with a role', () => {
   const law = fc.property(callers, names, roles, (caller, name, role) => {
+    fc.pre(isSystem(caller, role));
     expect(redundancyIn(`${caller} x[${name} ${role}]`)).toBe('');
   });
   fc.assert(law, RUNS);
@@ -116,6 +120,7 @@ it('finds none in names that differ in a number with a unit, wherever it stands'
     numbers,
     fc.tuple(units, forms),
     (caller, words, sizes, [unit, form]) => {
+      fc.pre(isSystem(caller, words[1]));
       const boxes = sizes.map(
         (size) => `n${size}["${form.replace('@', words.join(' ')).replace('#', `${size}${unit}`)}"]`,
       );

@@ -106,4 +106,10 @@ export const LASTING: readonly Lasting[] = [
     example: { knobs: { 'app.ratePerSec': 50 }, faults: ['10s..30s pause payments'] },
     remedy: { 'participants.eventTimeoutMs': 10_000 },
   },
+  {
+    system: 'news-feed.scenario.json',
+    why: 'Without a timeout, each worker waits for its lost call for ever.',
+    example: { knobs: { 'api.downstreamTimeout': false }, faults: ['10s..30s crash new-posts'] },
+    remedy: { 'api.downstreamTimeout': true, 'fan-out.downstreamTimeout': true },
+  },
 ];
