@@ -96,13 +96,15 @@ const roles = fc.constantFrom(
 );
 const callers = fc.constantFrom('', 'api -->', 'lb -->', 'api --> Kafka -->', 'api --> Queue -->');
 
-/** A firewall is left out, so alone it makes no system. */
-const isSystem = (caller: string, role: string): boolean => caller !== '' || role !== 'firewall';
+/** Some random charts are refused, such as a firewall alone. They assume nothing. */
+function expectNoRedundancy(body: string): void {
+  fc.pre(fromMermaid(builtIn, `graph LR; users --> ${body}`).ok);
+  expect(redundancyIn(body)).toBe('');
+}
 
 it('finds none in a random name with a role', () => {
   const law = fc.property(callers, names, roles, (caller, name, role) => {
-    fc.pre(isSystem(caller, role));
-    expect(redundancyIn(`${caller} x[${name} ${role}]`)).toBe('');
+    expectNoRedundancy(`${caller} x[${name} ${role}]`);
   });
   fc.assert(law, RUNS);
 }, 60_000);
@@ -120,11 +122,10 @@ it('finds none in names that differ in a number with a unit, wherever it stands'
     numbers,
     fc.tuple(units, forms),
     (caller, words, sizes, [unit, form]) => {
-      fc.pre(isSystem(caller, words[1]));
       const boxes = sizes.map(
         (size) => `n${size}["${form.replace('@', words.join(' ')).replace('#', `${size}${unit}`)}"]`,
       );
-      expect(redundancyIn(`${caller} ${boxes.join(' & ')}`)).toBe('');
+      expectNoRedundancy(`${caller} ${boxes.join(' & ')}`);
     },
   );
   fc.assert(law, RUNS);
