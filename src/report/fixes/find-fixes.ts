@@ -266,12 +266,14 @@ class Search {
       summarizeIncident(baselines).lostWrites[1] > 0;
     if (hurtsBaseline || !helps(before, outcomeOf(scaled), candidate)) return null;
     const reruns = Math.max(MIN_RERUNS, Math.floor((eventLimit - this.events()) / 2 / runner.eventsPerRun()));
-    const runs = await this.atFullSize(problem, candidate, scaled);
+    // The run at full size is long, and keeps only one thread busy.
+    const [runs, regressions] = await Promise.all([
+      this.atFullSize(problem, candidate, scaled),
+      findRegressions(runner, this.report, { system, changed, part, title }, reruns),
+    ]);
     const after = outcomeOf(runs);
-    if (!helps(before, after, candidate)) return null;
+    if (!helps(before, after, candidate) || regressions.losesWrites) return null;
     const shown = runs.find(({ run }) => run.seed === this.report.seeds[seedIndex]) ?? runs[0];
-    const regressions = await findRegressions(runner, this.report, { system, changed, part, title }, reruns);
-    if (regressions.losesWrites) return null;
     const euros = costOf(changed, scenario.prices) - costOf(scenario, scenario.prices);
     const causes = regressions.worse.length > 0 ? growthWords(kinds, changed) : [];
     const tradeOffs = [
