@@ -85,9 +85,13 @@ describe.each(cases)('%#: $name', { timeout: 300_000 }, ({ open, picks: [what, r
     const servers = buildModel(builtIn, scenario).nodes.filter(
       ({ kind, present }) => present && !kind.isSource,
     );
-    const fault = `${pick(['crash', 'kill', 'isolate', 'pause'], how)} ${pick(servers, where).id}`;
+    const action = pick(['crash', 'kill', 'isolate', 'pause'], how);
+    const groups = servers.filter(({ group }, i) => servers.findIndex((one) => one.group === group) === i);
+    // Only some components fail one class of requests and not the others, so several are tried.
+    const lasting = new Set([0, 1, 2].map((i) => `10s ${action} ${pick(groups, where + i).id}`));
+    const faults = [...lasting, `10s..20s ${action} ${pick(servers, where).id}`];
     expect(
-      ['10s', '10s..20s'].flatMap((time) => checkNarration(scenario, `${time} ${fault}`)),
+      faults.flatMap((fault) => checkNarration(scenario, fault)),
       about,
     ).toEqual([]);
   });
