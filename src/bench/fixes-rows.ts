@@ -26,7 +26,7 @@ export function fixesRows(stage: Stage): SingleRow[] {
   });
   // Memory does not depend on the processor, so it is not scaled.
   const memory: SingleRow = {
-    name: 'ten components at 10,000 req/s: peak memory, 2 threads, Node',
+    name: 'ten components at 10,000 req/s: memory of 2 threads, Node',
     goal: `< ${GOAL.gb} GB`,
     measure: async () => {
       const { peakGb } = await measure();
