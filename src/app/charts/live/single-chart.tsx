@@ -2,7 +2,7 @@
 import { useMemo, useRef } from 'react';
 import { ChartCard } from './chart-card';
 import styles from './charts.module.css';
-import type { ScriptedRun } from './feed';
+import type { ScriptedRun } from './row-reader';
 import { useFontSize } from './use-font-size';
 import { useRow } from './use-row';
 

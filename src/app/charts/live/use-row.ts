@@ -8,7 +8,8 @@ import { useLab } from '../../state/run/store';
 import type { RowConfig } from '../model/request';
 import type { Row } from '../model/row';
 import { subjectOf } from '../model/subject';
-import { subscribeToRow, RowReader, type ScriptedRun } from './feed';
+import { subscribeToRow } from './feed';
+import { RowReader, type ScriptedRun } from './row-reader';
 import { isAfterOutage } from './signal-figures';
 import { useChartView } from './view';
 

@@ -6,7 +6,7 @@ import { create } from 'zustand';
 import type { Narration } from '../../../protocol/messages';
 import { isAfterOutage } from '../../charts/live/signal-figures';
 import { chartScope } from '../../charts/model/request';
-import { RowReader } from '../../charts/live/feed';
+import { RowReader } from '../../charts/live/row-reader';
 import { Plot } from '../../charts/live/lazy-plot';
 import type { Row } from '../../charts/model/row';
 import { loadRenderers } from '../../diagram/widgets/renderers';

@@ -1,0 +1,122 @@
+/** Requests the data of a row of charts from the worker, and builds the row. */
+import type { ChartRowRequest, ChartRowData } from '../../../protocol/messages';
+import { fixOnScreen } from '../../state/resilience/on-screen';
+import { controller } from '../../state/run/controller';
+import { useForecast } from '../../state/run/forecast';
+import { clipNaming } from '../../state/lesson/variant-inputs';
+import { comparisonRunOf, useLab } from '../../state/run/store';
+import { namedClips, titledClips } from '../bands';
+import { comparisonRequestOf, rowRequestOf, type RowConfig } from '../model/request';
+import type { Chart } from '../model/chart';
+import { withSpreads } from '../model/lab-chart';
+import { forecastRange, rangeAt } from '../model/ranges';
+import { rowOf, type Row, type RowInput } from '../model/row';
+import { stepAt } from '../model/subject';
+import type { Range } from '../time-axis';
+import { chosenRange } from './link-zoom';
+import { withReplacedRun } from './replaced-run';
+import { spreadsOf, useChartView } from './view';
+
+/** For a scripted run: a fixed time range that covers all of it, and labels for some inputs, by input id. */
+export interface ScriptedRun {
+  range: Range;
+  names: ReadonlyMap<string, string>;
+}
+
+export function playheadNow(): { branch: string; us: number; events: number } {
+  return controller.frames.latest?.position ?? useLab.getState().position;
+}
+
+/** Fetches the data of the current run and builds the row from it. Caches what does not change between reads. */
+export class RowReader {
+  /** True if the last row lacked data that the worker was still computing. */
+  isUnfinished = false;
+  private readonly config: RowConfig;
+  private readonly script: ScriptedRun | undefined;
+  private cachedComparison: ChartRowData | null = null;
+  private lastComparisonUs = -1;
+  private lastRow: Row | null = null;
+
+  constructor(config: RowConfig, script?: ScriptedRun) {
+    this.config = config;
+    this.script = script;
+  }
+
+  async read(): Promise<Row | null> {
+    const { config, script } = this;
+    const { held: previewed } = useForecast.getState();
+    const [{ us }, { spec }] = [playheadNow(), useLab.getState()];
+    const range = previewed ? forecastRange(us) : this.rangeAt(us);
+    const rowRequest = rowRequestOf(config, range, us, previewed !== null);
+    this.isUnfinished = false;
+    const [data, forecast, other] = await Promise.all([
+      controller.tryRequest('row', rowRequest),
+      previewed && controller.tryRequest('forecast', { acts: previewed.acts, row: rowRequest }),
+      previewed ? undefined : this.fetchComparison(rowRequest, us),
+    ]);
+    if (!data) return null;
+    this.isUnfinished ||= forecast !== null && forecast.atUs < range.toUs;
+    const { clips, marks, summaries } = useLab.getState();
+    const isContinuation =
+      !previewed &&
+      this.lastRow &&
+      this.lastRow.frame.forecast === undefined &&
+      this.lastRow.atUs <= data.atUs;
+    const row = rowOf({
+      ...{ ...config, range, marks, other },
+      data:
+        spec && spec === useLab.getState().spec
+          ? { ...data, signals: withReplacedRun(spec, data.signals) }
+          : data,
+      clips: script ? namedClips(clips, script.names) : titledClips(clips, clipNaming(config.shown)),
+      absent: new Set(Object.values(summaries).flatMap(({ id, life }) => (life === 'absent' ? id : []))),
+      forecast: previewed && forecast ? { words: previewed.words, data: forecast } : undefined,
+      earlier: isContinuation && stepAt(config.subject, us) ? this.lastRow?.first : undefined,
+    });
+    const addSpreads = (chart: Chart): Chart =>
+      withSpreads(chart, previewed ? [] : spreadsOf(chart.id, data.stepUs));
+    return (this.lastRow = { ...row, first: row.first.map(addSpreads), more: row.more.map(addSpreads) });
+  }
+
+  private rangeAt(us: number): Range {
+    const isStepping = useLab.getState().step !== null;
+    return (
+      useChartView.getState().scrubbed ??
+      chosenRange(us) ??
+      this.script?.range ??
+      rangeAt(this.config.subject, us, isStepping)
+    );
+  }
+
+  private async fetchComparison(rowRequest: ChartRowRequest, us: number): Promise<RowInput['other']> {
+    const state = useLab.getState();
+    const comparison = comparisonRunOf(state);
+    if (comparison) {
+      const data = await controller.tryRequest('row', rowRequest, comparison.run);
+      this.isUnfinished = data !== null && data.atUs < us && data.atUs !== this.lastComparisonUs;
+      this.lastComparisonUs = data?.atUs ?? -1;
+      return data ? { name: comparison.title, data, isFirstRun: false } : undefined;
+    }
+    // The worker computes these comparison runs (`ghost`) to their end, so each is fetched only once.
+    const [step, unfixedRun] = [stepAt(this.config.subject, us), fixOnScreen(state)?.ghost];
+    const requestFor = (fromUs: number, toUs: number): ChartRowRequest => ({
+      ...rowRequest,
+      range: { fromUs, toUs },
+    });
+    if (step?.firstRun) {
+      const row = comparisonRequestOf(rowRequest, step);
+      this.cachedComparison ??= await controller.tryRequest('ghost', { ...step.firstRun.ask, row });
+      return this.cachedComparison
+        ? { name: step.firstRun.names.before, data: this.cachedComparison, isFirstRun: true }
+        : undefined;
+    }
+    if (!unfixedRun || us > unfixedRun.toUs) return undefined;
+    this.cachedComparison ??= await controller.tryRequest('ghost', {
+      ...unfixedRun,
+      row: requestFor(0, unfixedRun.toUs),
+    });
+    return this.cachedComparison
+      ? { name: 'without the fix', data: this.cachedComparison, isFirstRun: false }
+      : undefined;
+  }
+}
