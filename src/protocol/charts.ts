@@ -28,9 +28,11 @@ export interface RowRequests {
   signals: { ask: { scope: SignalScope; per: 'run' | 'window' }; answer: Signals[] };
   /** Simulates a lesson step and its comparison run to their end, off screen. */
   lessonStep: { ask: LessonStepRequest; answer: StagedLessonStep };
-  /** The charts of the run with which a lesson step or a fix is compared. */
+  /** The charts of a run that is computed off screen: either run of a lesson step, or the run without a fix. */
   ghost: {
-    ask: (LessonStepRequest | { spec: RunSpec; toUs: number }) & { row: ChartRowRequest };
+    ask: ((LessonStepRequest & { which: 'now' | 'before' }) | { spec: RunSpec; toUs: number }) & {
+      row: ChartRowRequest;
+    };
     answer: ChartRowData;
   };
 }

@@ -1,7 +1,7 @@
 /** Simulates a lesson step off screen, together with the run that it is compared with (the `ghost` in the charts). */
 import type { FromWorker, RequestMessage, ChartRowData, StagedLessonStep } from '../protocol/messages';
 import { SAMPLE_INTERVAL_US } from '../run/lesson/play';
-import { createStepRunner, stageLessonStep, type LessonStepRequest } from '../run/lesson/stage';
+import { createStepRunner, stageLessonStep } from '../run/lesson/stage';
 import { chartRowData } from '../run/metrics/row';
 import { Session } from '../run/session';
 import type { HostedRun } from './hosted-run';
@@ -27,10 +27,5 @@ export function handleLessonRequest(
     }
     return chartRowData(other, message.row);
   }
-  return chartRowData(comparisonRunOf(session, message, onProgress), message.row);
-}
-
-/** The run with which a lesson step is compared, at its end. */
-export function comparisonRunOf(shown: Session, ask: LessonStepRequest, onProgress: () => void): Session {
-  return createStepRunner(shown, ask, onProgress)('before').session;
+  return chartRowData(createStepRunner(session, message, onProgress)(message.which).session, message.row);
 }

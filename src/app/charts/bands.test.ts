@@ -172,7 +172,7 @@ describe('in a chart', () => {
     readings: [],
     series: [],
     top: 1,
-    topLabel: '100',
+    formatTop: String,
     table: { unit: '', columns: [] },
   };
   const range = { fromUs: 0, toUs: 15e6 };
@@ -182,7 +182,7 @@ describe('in a chart', () => {
 
   it.each([
     ['of lines', plain],
-    ['of lanes', { ...plain, topLabel: '', notes: [] }],
+    ['of lanes', { ...plain, formatTop: () => '', notes: [] }],
   ])('%s, no label is covered or crossed, and the last two faults have one', (_, chart) => {
     fc.assert(
       fc.property(fc.array(fc.tuple(time, verb), { maxLength: 9 }), (acts) => {

@@ -1,12 +1,18 @@
 /** The charts of a step: the row of the page, or the one chart that a stop of an outage points at. */
 import { namedClips, titledClips } from '../../app/charts/bands';
-import { comparisonRequestOf, rowRequestOf, type RowConfig } from '../../app/charts/model/request';
+import { withFixedAxis, type FixedAxes } from '../../app/charts/model/axes';
+import {
+  comparisonRequestOf,
+  outcomeRequestOf,
+  rowRequestOf,
+  type RowConfig,
+} from '../../app/charts/model/request';
 import type { Chart } from '../../app/charts/model/chart';
 import type { ChartStyle } from '../../app/charts/model/layout';
 import { cssColour } from '../../app/charts/model/paint';
 import { rangeAt } from '../../app/charts/model/ranges';
 import { describeChart } from '../../app/charts/model/readout';
-import { rowOf, type Row } from '../../app/charts/model/row';
+import { rowOf, stepAxesOf, type Row, type RowInput } from '../../app/charts/model/row';
 import { subjectOf, type Subject } from '../../app/charts/model/subject';
 import { chartSvg } from '../../app/charts/model/svg';
 import type { Box, Point } from '../../app/diagram/canvas/geometry';
@@ -14,9 +20,9 @@ import { box } from '../../app/diagram/widgets/marks';
 import { markerLabelsOf } from '../../app/features/outage/marks';
 import { viewOfSummary } from '../../run/cards/summaries';
 import { clipsOf } from '../../run/history/log';
+import { createStepRunner } from '../../run/lesson/stage';
 import { chartRowData } from '../../run/metrics/row';
 import type { StepGrid } from '../../scenario/signals';
-import { comparisonRunOf } from '../../worker/lesson';
 import { describeRun } from '../../worker/opened';
 import type { StepRun } from './runs';
 
@@ -48,8 +54,8 @@ function subjectOfStep({ lab, of, isComparison }: StepRun): Subject {
 /** The windows in which cards and charts count. */
 export const gridOfStep = (run: StepRun): StepGrid | undefined => subjectOfStep(run).step?.grid;
 
-/** @param playing while the run plays: its end, and the charts whose axes are kept */
-export function rowOfStep(run: StepRun, playing?: { endUs: number; earlier: readonly Chart[] }): Row {
+/** @param endUs the time up to which the run plays */
+function rowInputOf(run: StepRun, endUs: number): RowInput {
   const { lab, session, of } = run;
   const { playheadUs, model, branch, marks, sim } = session;
   const opened = describeRun(model, []);
@@ -57,7 +63,6 @@ export function rowOfStep(run: StepRun, playing?: { endUs: number; earlier: read
   const subject = subjectOfStep(run);
   const charts = isStop ? { id: of.guide.stops[of.index].look?.chart ?? '' } : 'row';
   const setting: RowConfig = { lab, opened, subject, charts, shown: lab.opening?.cards ?? null };
-  const endUs = playing?.endUs ?? playheadUs;
   const range = isStop ? { fromUs: 0, toUs: endUs } : rangeAt(subject, endUs);
   const ask = rowRequestOf(setting, range, playheadUs);
   const clips = clipsOf(branch.inputs, marks);
@@ -66,19 +71,37 @@ export function rowOfStep(run: StepRun, playing?: { endUs: number; earlier: read
   const other = step?.firstRun && {
     name: step.firstRun.names.before,
     data: chartRowData(
-      comparisonRunOf(session, step.firstRun.ask, () => undefined),
+      createStepRunner(session, step.ask, () => undefined)('before').session,
       comparisonRequestOf(ask, step),
     ),
     isFirstRun: true,
   };
-  return rowOf({
+  return {
     ...{ ...setting, range, marks, data: chartRowData(session, ask), other: other ?? undefined },
     clips: isStop
       ? namedClips(clips, markerLabelsOf(of.guide, branch.inputs, false))
       : titledClips(clips, { ...opened, knobs: lab.knobs, shown: setting.shown }),
-    earlier: playing?.earlier,
     absent: new Set(summaries.flatMap(({ id, life }) => (life === 'absent' ? id : []))),
-  });
+  };
+}
+
+/** The axes that fit the whole run. Those of a lesson step are known at any time, and others only at the end. */
+export function axesOfStep(run: StepRun, endUs = run.session.playheadUs): FixedAxes {
+  const input = rowInputOf(run, endUs);
+  const { step } = input.subject;
+  if (!step) return rowOf(input).first;
+  const { session } = createStepRunner(
+    run.session,
+    step.ask,
+    () => undefined,
+  )(run.isComparison ? 'before' : 'now');
+  return stepAxesOf(input, step, chartRowData(session, outcomeRequestOf(input, step)));
+}
+
+/** @param endUs the time up to which the run plays */
+export function rowOfStep(run: StepRun, endUs = run.session.playheadUs, axes = axesOfStep(run)): Row {
+  const row = rowOf(rowInputOf(run, endUs));
+  return { ...row, first: row.first.map((chart) => withFixedAxis(chart, row.frame, axes) ?? chart) };
 }
 
 interface Place {

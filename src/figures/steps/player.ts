@@ -1,12 +1,12 @@
 /** Plays the figure of a step, up to the moment of its still and in the layout of that still. */
-import type { Chart } from '../../app/charts/model/chart';
+import type { FixedAxes } from '../../app/charts/model/axes';
 import type { StillLayout } from '../../app/features/export/still';
 import { linkTo } from '../link';
 import type { Picture, Width } from '../messages';
 import { drawRun } from '../picture';
 import type { Player } from '../player';
 import { usOf } from '../run';
-import { gridOfStep, rowOfStep } from './charts';
+import { axesOfStep, gridOfStep, rowOfStep } from './charts';
 import { stepPicture } from './picture';
 import { runsOfSteps, runTo, type StepRun } from './runs';
 import { comparisonTakeOf, takeOf, type Take } from './takes';
@@ -19,8 +19,8 @@ export class StepPlayer implements Player {
   private readonly still: StepRun;
   /** By the value of the control. */
   private readonly takes: readonly Take[];
-  /** By the value of the control, the charts whose axes are kept. */
-  private readonly charts: readonly (readonly Chart[])[];
+  /** By the value of the control. Another run keeps the axes of the still where it fits, so that the two compare. */
+  private readonly axes = new Map<number, FixedAxes>();
   private readonly sizes = new Map<Width, Picture>();
   private readonly layouts = new Map<string, StillLayout>();
   private run: StepRun;
@@ -31,11 +31,11 @@ export class StepPlayer implements Player {
     this.id = id;
     this.still = still;
     this.run = still;
-    this.charts = [still, fault ?? still].map((one) => rowOfStep(one).first);
     this.takes = comparison ? [comparison, own] : [own];
     if (fault) this.takes = [own, { ...takeOf(fault), fromUs: own.endUs }];
     this.initial = this.takes.indexOf(own);
     this.value = this.initial;
+    this.axes.set(this.initial, axesOfStep(still));
   }
 
   /** @throws Error when the lab has no such step */
@@ -100,7 +100,13 @@ export class StepPlayer implements Player {
     const size =
       this.sizes.get(width) ?? stepPicture(rowOfStep(still), await this.overviewOf(still, width), width);
     this.sizes.set(width, size);
-    const row = rowOfStep(run, { endUs: this.take.endUs, earlier: this.charts[this.value] });
+    const { endUs } = this.take;
+    const axes = this.axes.get(this.value) ?? [
+      ...(this.axes.get(this.initial) ?? []),
+      ...axesOfStep(run, endUs),
+    ];
+    this.axes.set(this.value, axes);
+    const row = rowOfStep(run, endUs, axes);
     return stepPicture(row, await this.overviewOf(run, width), width, size);
   }
 

@@ -130,7 +130,6 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'app/diagram/still/marks-pen',
     'app/diagram/widgets/*',
     'app/features/export/still',
-    'worker/lesson',
     'app/charts/bands',
     'app/charts/model/*',
     'app/features/narration/key-names',

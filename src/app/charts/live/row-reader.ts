@@ -6,11 +6,12 @@ import { useForecast } from '../../state/run/forecast';
 import { clipNaming } from '../../state/lesson/variant-inputs';
 import { comparisonRunOf, useLab } from '../../state/run/store';
 import { namedClips, titledClips } from '../bands';
-import { comparisonRequestOf, rowRequestOf, type RowConfig } from '../model/request';
+import { SteadyAxes, type FixedAxes } from '../model/axes';
+import { comparisonRequestOf, outcomeRequestOf, rowRequestOf, type RowConfig } from '../model/request';
 import type { Chart } from '../model/chart';
 import { withSpreads } from '../model/lab-chart';
 import { forecastRange, rangeAt } from '../model/ranges';
-import { rowOf, type Row, type RowInput } from '../model/row';
+import { rowOf, stepAxesOf, type Row, type RowInput } from '../model/row';
 import { stepAt } from '../model/subject';
 import type { Range } from '../time-axis';
 import { chosenRange } from './link-zoom';
@@ -27,22 +28,34 @@ export function playheadNow(): { branch: string; us: number; events: number } {
   return controller.frames.latest?.position ?? useLab.getState().position;
 }
 
+/** The real time while the run plays; null while it is paused. */
+function playingMs(): number | null {
+  return useLab.getState().life === 'running' ? performance.now() : null;
+}
+
+/** By the run's description, or by script. A fault or a selection replaces the reader, and must not reset the axes. */
+const axesByRun = new WeakMap<object, SteadyAxes>();
+
 /** Fetches the data of the current run and builds the row from it. Caches what does not change between reads. */
 export class RowReader {
   /** True if the last row lacked data that the worker was still computing. */
   isUnfinished = false;
   private readonly config: RowConfig;
   private readonly script: ScriptedRun | undefined;
+  private readonly axes: SteadyAxes;
   private cachedComparison: ChartRowData | null = null;
   private lastComparisonUs = -1;
-  private lastRow: Row | null = null;
+  private stepAxes: FixedAxes | null = null;
 
   constructor(config: RowConfig, script?: ScriptedRun) {
     this.config = config;
     this.script = script;
+    this.axes = axesByRun.get(script ?? config.opened) ?? new SteadyAxes();
+    axesByRun.set(script ?? config.opened, this.axes);
   }
 
-  async read(): Promise<Row | null> {
+  /** @param nowMs the time in a video, whose run is paused at each frame */
+  async read(nowMs = playingMs()): Promise<Row | null> {
     const { config, script } = this;
     const { held: previewed } = useForecast.getState();
     const [{ us }, { spec }] = [playheadNow(), useLab.getState()];
@@ -57,12 +70,7 @@ export class RowReader {
     if (!data) return null;
     this.isUnfinished ||= forecast !== null && forecast.atUs < range.toUs;
     const { clips, marks, summaries } = useLab.getState();
-    const isContinuation =
-      !previewed &&
-      this.lastRow &&
-      this.lastRow.frame.forecast === undefined &&
-      this.lastRow.atUs <= data.atUs;
-    const row = rowOf({
+    const input: RowInput = {
       ...{ ...config, range, marks, other },
       data:
         spec && spec === useLab.getState().spec
@@ -71,11 +79,24 @@ export class RowReader {
       clips: script ? namedClips(clips, script.names) : titledClips(clips, clipNaming(config.shown)),
       absent: new Set(Object.values(summaries).flatMap(({ id, life }) => (life === 'absent' ? id : []))),
       forecast: previewed && forecast ? { words: previewed.words, data: forecast } : undefined,
-      earlier: isContinuation && stepAt(config.subject, us) ? this.lastRow?.first : undefined,
-    });
-    const addSpreads = (chart: Chart): Chart =>
-      withSpreads(chart, previewed ? [] : spreadsOf(chart.id, data.stepUs));
-    return (this.lastRow = { ...row, first: row.first.map(addSpreads), more: row.more.map(addSpreads) });
+    };
+    const row = rowOf(input);
+    if (previewed) return row;
+    const fixed = await this.fixedAxes(input);
+    const finish = (chart: Chart): Chart =>
+      withSpreads(this.axes.apply(chart, row.frame, nowMs, fixed), spreadsOf(chart.id, data.stepUs));
+    return { ...row, first: row.first.map(finish), more: row.more.map(finish) };
+  }
+
+  /** The axes of the lesson step on screen, unless the user has zoomed. */
+  private async fixedAxes(input: RowInput): Promise<FixedAxes> {
+    const step = stepAt(this.config.subject, input.data.atUs);
+    if (!step || chosenRange(input.data.atUs)) return [];
+    if (this.stepAxes) return this.stepAxes;
+    const row = outcomeRequestOf(this.config, step);
+    const data = await controller.tryRequest('ghost', { ...step.ask, which: 'now', row });
+    this.stepAxes = data && stepAxesOf(input, step, data);
+    return this.stepAxes ?? [];
   }
 
   private rangeAt(us: number): Range {
@@ -105,7 +126,7 @@ export class RowReader {
     });
     if (step?.firstRun) {
       const row = comparisonRequestOf(rowRequest, step);
-      this.cachedComparison ??= await controller.tryRequest('ghost', { ...step.firstRun.ask, row });
+      this.cachedComparison ??= await controller.tryRequest('ghost', { ...step.ask, which: 'before', row });
       return this.cachedComparison
         ? { name: step.firstRun.names.before, data: this.cachedComparison, isFirstRun: true }
         : undefined;

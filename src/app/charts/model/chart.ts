@@ -60,8 +60,10 @@ export interface Chart {
   series: readonly Series[];
   /** The maximum of the y axis. The minimum is always zero. */
   top: number;
-  /** The label of the top gridline; empty for a chart of lanes. */
-  topLabel: string;
+  /** The highest value in view. A chart whose axis does not depend on its data has none. */
+  peak?: number;
+  /** Writes the label of the top gridline; empty for a chart of lanes. */
+  formatTop: (top: number) => string;
   /** Text at fixed positions. With `us` it is centred on that time; otherwise it labels a lane at the left. */
   notes?: readonly { text: string; value: number; ink: Ink; us?: number; withinUs?: number }[];
   /** The start of the incomplete window, whose data are drawn faded. */

@@ -7,9 +7,10 @@ import { formatLatency } from '../../../scenario/signal-format';
 import { formatReading } from '../ticks';
 import { formatTime } from '../time-axis';
 import { isFractionChart, displayUnit } from '../units';
+import { fitAxis } from './axes';
 import type { Chart, Frame, Point, Series } from './chart';
 import { SPREAD_SUFFIX } from './paint';
-import { highest, pointsFromPairs, axisMaxOf, valueAt } from './shapes';
+import { highest, pointsFromPairs, valueAt } from './shapes';
 
 type Nodes = readonly { id: string; group: string }[];
 
@@ -139,10 +140,7 @@ export function labChart(input: LabChartInput): Chart {
     mainLine?.node ? `at ${mainLine.node}` : all.length > 1 ? `(${mainLine?.label ?? ''})` : '',
   ];
   const specTop = (spec.top ?? 0) * (isFractionChart(spec) ? 100 : 1);
-  const fits = specTop > 0 && series.every(({ points }) => highest(points) <= specTop);
-  const top = fits
-    ? specTop
-    : axisMaxOf(series, frame.range, series.some(({ points }) => highest(points) > 0) ? 0 : 1) || 1;
+  const { peak, top } = fitAxis(series, frame.range, 0);
   return {
     id: spec.id,
     title: spec.title,
@@ -155,8 +153,9 @@ export function labChart(input: LabChartInput): Chart {
     help: spec.help,
     readings: [{ number: format(value), words: captionParts.filter(Boolean).join(' '), ink: 'ink' }],
     series,
-    top,
-    topLabel: format(top),
+    peak,
+    top: specTop > 0 && peak <= specTop ? specTop : top || 1,
+    formatTop: format,
     table: { unit, columns: all.map(({ label, points }) => ({ title: label, points })) },
   };
 }

@@ -2,8 +2,9 @@
 import type { SignalData, Signals } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
 import { formatLatency, formatRate } from '../../../scenario/signal-format';
+import { fitAxis } from './axes';
 import type { Chart, Point, Reading, Series } from './chart';
-import { anchorsOf, dots, highest, pointsFromPairs, steps, axisMaxOf } from './shapes';
+import { anchorsOf, dots, highest, pointsFromPairs, steps } from './shapes';
 import {
   hasFewRequests,
   comparisonSeries,
@@ -124,10 +125,7 @@ export function latencyChart(input: SignalInput): Chart {
     const ownP99Ms = data.windows.find((window) => window.fromUs === fromUs)?.p99Ms ?? NaN;
     return !other?.isFirstRun || Number.isNaN(ownP99Ms) || differsByHalf(ownP99Ms, p99Ms) ? p99Ms : NaN;
   });
-  const series = [...p99Series(input), ...pendingSeries(input), ...compared, ...p50Series(input)].slice(
-    0,
-    MAX_SERIES,
-  );
+  const series = [...p99Series(input), ...pendingSeries(input), ...compared, ...p50Series(input)];
   const showsPending = !present && isStuckNow(input);
   const reading: Reading = showsPending
     ? { number: format(now.waitingMs), words: 'oldest in flight', ink: 'warn' }
@@ -138,7 +136,6 @@ export function latencyChart(input: SignalInput): Chart {
         before: present && format(present.p99Ms),
       };
   const p99 = Number.isNaN(now.p99Ms) ? undefined : `last p99 ${format(now.p99Ms)}`;
-  const top = axisMaxOf(series, frame.range, Math.max(MIN_TOP_MS, input.leastTop('latency')));
   return {
     id: 'latency',
     title: 'Latency',
@@ -148,9 +145,9 @@ export function latencyChart(input: SignalInput): Chart {
     help: 'p99 is the time within which 99 % of the requests completed, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. The amber dotted line, “pending”, is the age of the oldest request in flight.',
     readings: [reading],
     comparison: comparisonText(input, ({ p99Ms }) => format(p99Ms))?.replace(/^/, 'p99 '),
-    series,
-    top,
-    topLabel: format(top),
+    series: series.slice(0, MAX_SERIES),
+    ...fitAxis(series, frame.range, MIN_TOP_MS),
+    formatTop: format,
     ...signalChart(input, 'ms', {
       p50: (one) => one.p50Ms,
       p99: (one) => one.p99Ms,

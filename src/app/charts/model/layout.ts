@@ -41,7 +41,7 @@ const LINE_GAP = 4;
 /** The width that the labels left of the plot need. */
 export function axisWidthOf(chart: Chart, fontSize: number): number {
   const axisLabels = [
-    chart.topLabel,
+    chart.formatTop(chart.top),
     ...(chart.notes ?? []).flatMap(({ text, us }) => (us === undefined ? text : [])),
   ];
   // A minimum margin keeps the plot from shifting when the axis label changes.
@@ -65,7 +65,7 @@ function addAxisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, fo
   const isNow =
     forecast === undefined && playheadUs <= range.toUs && xOf(playheadUs) > plot.x + plot.width * 0.9;
   labels.put({
-    text: chart.topLabel,
+    text: chart.formatTop(chart.top),
     x: plot.x - 6,
     y: plot.y + fontSize * 0.35,
     anchor: 'end',

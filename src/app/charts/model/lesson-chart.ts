@@ -8,8 +8,9 @@ import type { Ink } from '../../../ui/colours';
 import { afterNumber, formatNumber } from '../../../ui/format';
 import { formatLessonNumber } from '../../state/lesson/narration';
 import { formatTime } from '../time-axis';
+import { fitAxis } from './axes';
 import type { Chart, Frame, Point, Reading, Series } from './chart';
-import { dots, highest, pointsFromPairs, axisMaxOf, valueAt } from './shapes';
+import { dots, highest, pointsFromPairs, valueAt } from './shapes';
 import { stepAt, type ChartedStep, type Subject } from './subject';
 
 export interface LessonInput {
@@ -21,8 +22,6 @@ export interface LessonInput {
   atUs: number;
   /** The comparison run, used outside lesson steps. */
   other?: { name: string; data: LessonChartData };
-  /** The lower bound for the y-axis maximum, so that the axis does not shrink during a lesson step. */
-  leastTop: number;
 }
 
 /** The metric over time in one run, with its latest value and caption. */
@@ -145,7 +144,6 @@ export function lessonChart(input: LessonInput): Chart {
     { id: 'own end', ink: curve, points: endDot(current), stroke: 8 },
   ];
   const readings = [...(other ? [readingOf(other, 'ink2')] : []), readingOf(current, number)];
-  const top = axisMaxOf(series, frame.range, Math.max(MIN_TOP, recovery ? 0 : input.leastTop));
   const title = recovery ?? metric.title ?? metric.says;
   return {
     id: 'lesson',
@@ -155,8 +153,8 @@ export function lessonChart(input: LessonInput): Chart {
     isLesson: true,
     readings: readings.sort((a, b) => (b.value ?? 0) - (a.value ?? 0) || 0),
     series,
-    top,
-    topLabel: formatLessonNumber(top),
+    ...fitAxis(series, frame.range, MIN_TOP),
+    formatTop: formatLessonNumber,
     table: {
       unit: '',
       columns: [current, ...(other ? [other] : [])].map(({ words, points }) => ({

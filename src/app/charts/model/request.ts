@@ -3,6 +3,7 @@ import type { Clip, RunDescription, ChartRowRequest } from '../../../protocol/me
 import { currentChartId, gridAt, PLAIN_GRID, scopeOf, type SignalScope } from '../../../scenario/signals';
 import type { ChartSpec, Lab } from '../../../scenario/types';
 import type { Range } from '../time-axis';
+import { rangeAt } from './ranges';
 import type { ChartedStep, Subject } from './subject';
 
 /** What the charts depend on besides the data of the run. */
@@ -124,6 +125,11 @@ export function rowRequestOf(
     specs: [...labSpecs(config), ...nodeSpecs(config)],
     node: charts === 'all' ? config.node : undefined,
   };
+}
+
+/** The request for the charts of a lesson step at its outcome. */
+export function outcomeRequestOf(config: RowConfig, { staged: { toldUs } }: ChartedStep): ChartRowRequest {
+  return rowRequestOf(config, rangeAt(config.subject, toldUs), toldUs);
 }
 
 /** The request for the run that a lesson step is compared with: only its signals, over the whole step. */

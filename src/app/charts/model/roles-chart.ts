@@ -152,7 +152,7 @@ export function rolesChart(input: RolesInput): Chart {
     ],
     series: [...series.values()],
     top: Math.max(1, lanes.length),
-    topLabel: '',
+    formatTop: () => '',
     notes,
     table: { unit: '', columns: [{ title: `without a ${leader}`, points: edges }] },
   };

@@ -2,12 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
 import { loadLesson } from '../../../labs/lessons';
-import { freePlays, labsForLaws } from '../../../labs/testing/free-play';
+import { freePlays } from '../../../labs/testing/free-play';
 import { loadLab } from '../../../labs/index';
 import { sessionOf } from '../../../labs/testing/runs';
 import { createStepRunner, stageLessonStep } from '../../../run/lesson/stage';
-import { clipsOf } from '../../../run/history/log';
-import { chartRowData } from '../../../run/metrics/row';
 import { signalSourcesOf } from '../../../run/metrics/scope';
 import { runViewOf } from '../../../run/metrics/view';
 import { narrate } from '../../../run/narration/index';
@@ -16,46 +14,21 @@ import { Session } from '../../../run/session';
 import type { SignalScope } from '../../../scenario/signals';
 import type { Lab } from '../../../scenario/types';
 import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal-format';
-import { describeRun } from '../../../worker/opened';
 import { lessonStepSentence } from '../../state/lesson/narration';
 import { pixelOf } from '../time-axis';
-import { hasOutage, rowRequestOf } from './request';
+import { chartScope } from './request';
 import type { Point } from './chart';
 import { Labels } from './labels';
 import { layoutChart } from './layout';
-import { rangeAt } from './ranges';
 import { readoutAt } from './readout';
 import { rowOf, type Row } from './row';
 import { pointsFromPairs, valueAt } from './shapes';
 import { subjectOf, type Subject } from './subject';
-
-const labs = await Promise.all(
-  (await labsForLaws()).map(async (one) => ({ ...one, lesson: await loadLesson(one.id) })),
-);
+import { labs, rowInputAt } from './testing/playback';
 
 function rowAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session) {
-  const { model, playheadUs, branch, marks, sim } = session;
-  const node = model.nodes.find(({ kind }) => !kind.isSource)?.id;
-  const [opened, isAfterOutage] = [describeRun(model, []), hasOutage(branch.inputs)];
-  const setting = {
-    lab,
-    opened,
-    subject,
-    shown: lab.opening?.cards ?? null,
-    isAfterOutage,
-    charts: 'all',
-    node,
-  } as const;
-  const range = rangeAt(subject, playheadUs);
-  const ask = rowRequestOf(setting, range, playheadUs);
-  const data = chartRowData(session, ask);
-  const absent = new Set(sim.world.nodes.filter(({ present }) => !present).map(({ id }) => id));
-  const other = firstRun && { name: 'first run', data: chartRowData(firstRun, ask), isFirstRun: true };
-  return {
-    data,
-    scope: ask.scope,
-    row: rowOf({ ...setting, range, data, marks, absent, other, clips: clipsOf(branch.inputs, marks) }),
-  };
+  const input = rowInputAt(session, lab, subject, firstRun);
+  return { data: input.data, scope: chartScope(input), row: rowOf(input) };
 }
 
 const SIZES = [

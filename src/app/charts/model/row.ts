@@ -5,14 +5,16 @@ import { bandsFor } from '../bands';
 import { isMoment } from '../slider/range';
 import type { Range } from '../time-axis';
 import { addedClients, hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
+import type { FixedAxes } from './axes';
 import type { Chart, Fault, Frame } from './chart';
 import { labChart } from './lab-chart';
 import { hasStalled, latencyChart } from './latency-chart';
 import { FAILED_REQUESTS, IN_FLIGHT, lessonChart } from './lesson-chart';
+import { rangeAt } from './ranges';
 import { rolesChart } from './roles-chart';
 import { highest, pointsFromPairs } from './shapes';
 import { hitRatioChart, inFlightChart, throughputChart, type SignalInput } from './signal-charts';
-import { stepAt } from './subject';
+import { stepAt, type ChartedStep } from './subject';
 
 export interface RowInput extends RowConfig {
   range: Range;
@@ -25,8 +27,6 @@ export interface RowInput extends RowConfig {
   other?: { name: string; data: ChartRowData; isFirstRun: boolean };
   /** The previewed outcome of an action. `words` is its label. */
   forecast?: { words: string; data: ChartRowData };
-  /** The previous charts of the same lesson step. Their y axes are kept from shrinking. */
-  earlier?: readonly Chart[];
 }
 
 export interface Row {
@@ -83,7 +83,7 @@ function signalInput(
   pick: (data: ChartRowData) => SignalData | null,
   prefix = '',
 ): SignalInput | null {
-  const { data, forecast, other, subject, earlier } = input;
+  const { data, forecast, other, subject } = input;
   const [own, compared] = [pick(forecast?.data ?? data), other && !forecast ? pick(other.data) : null];
   return (
     own && {
@@ -98,7 +98,6 @@ function signalInput(
           ? { ...other, windows: compared.windows.filter(({ toUs }) => toUs <= other.data.atUs) }
           : undefined,
       isInStep: !forecast && stepAt(subject, data.atUs) !== null,
-      leastTop: (id) => earlier?.find((chart) => chart.id === prefix + id)?.top ?? 0,
     }
   );
 }
@@ -130,7 +129,7 @@ function inFlightData({ signals, atUs }: ChartRowData, sinceUs: number): LessonC
 }
 
 function lessonOf(input: RowInput, frame: Frame): Chart[] {
-  const { subject, forecast, other, opened, marks, earlier } = input;
+  const { subject, forecast, other, opened, marks } = input;
   const data = forecast?.data ?? input.data;
   const { lesson, atUs, quorums } = data;
   if (!lesson) return [];
@@ -152,7 +151,6 @@ function lessonOf(input: RowInput, frame: Frame): Chart[] {
       frame,
       atUs,
       other: other && compared ? { name: other.name, data: compared } : undefined,
-      leastTop: earlier?.find(({ isLesson }) => isLesson)?.top ?? 0,
     }),
   ];
 }
@@ -227,4 +225,15 @@ export function rowOf(input: RowInput): Row {
     first,
     more: [...inFlight, ...nodeSignals(input, frame), ...ofNode, ...labCharts],
   };
+}
+
+/**
+ * The axes of a lesson step, which hold from its first frame to its outcome.
+ * @param data the precomputed run of the step, for `outcomeRequestOf`
+ */
+export function stepAxesOf(input: RowInput, step: ChartedStep, data: ChartRowData): FixedAxes {
+  // A recovery metric replaces the lesson's total only at the outcome.
+  const subject = { ...input.subject, step: { ...step, recovery: undefined } };
+  const { first, more } = rowOf({ ...input, subject, data, range: rangeAt(subject, step.staged.toldUs) });
+  return [...first, ...more].map(({ id, title, top }) => ({ id, title, top }));
 }

@@ -1,6 +1,6 @@
-/** Converts data to the points of step lines, bars and dots, and chooses the maximum of the y axis. */
+/** Converts data to the points of step lines, bars and dots. */
 import type { Range } from '../time-axis';
-import type { Point, Series } from './chart';
+import type { Point } from './chart';
 
 const GAP = NaN;
 /** The fraction of a window's width, and of a block's height, that is left as a gap. */
@@ -67,17 +67,4 @@ export function highest(points: readonly Point[]): number {
 /** The last value up to a time; NaN when there is none. */
 export function valueAt(points: readonly Point[], us: number): number {
   return points.findLast((point) => point.us <= us)?.value ?? NaN;
-}
-
-const ROUND_MULTIPLES = [1, 1.5, 2, 3, 4, 5, 6, 8, 10];
-/** Leaves room for a label above the highest value. */
-const HEADROOM = 1.1;
-
-/** A round maximum for the y axis that covers the series in a time range, and is at least `minimum`. */
-export function axisMaxOf(series: readonly Series[], { fromUs, toUs }: Range, minimum: number): number {
-  const visiblePoints = series.flatMap(({ points }) => points.filter(({ us }) => us >= fromUs && us <= toUs));
-  const neededMax = highest(visiblePoints) * HEADROOM;
-  if (neededMax <= minimum) return minimum;
-  const power = 10 ** Math.floor(Math.log10(neededMax));
-  return Number(((ROUND_MULTIPLES.find((one) => one * power >= neededMax) ?? 10) * power).toPrecision(2));
 }

@@ -4,8 +4,9 @@ import type { LabSignals } from '../../../scenario/chart-spec';
 import type { Ink } from '../../../ui/colours';
 import { formatRate, formatRatio, throughputUnit, formatFallbacks } from '../../../scenario/signal-format';
 import { formatTime } from '../time-axis';
+import { fitAxis } from './axes';
 import type { Chart, Frame, Reading, Series } from './chart';
-import { anchorsOf, bars, steps, axisMaxOf } from './shapes';
+import { anchorsOf, bars, steps } from './shapes';
 
 export interface SignalInput {
   /** During a forecast, the forecast's data. */
@@ -22,8 +23,6 @@ export interface SignalInput {
   other?: { name: string; windows: readonly Signals[]; isFirstRun: boolean };
   /** During a lesson step, a headline number is grey unless the step has changed it. */
   isInStep: boolean;
-  /** The lower bound for a chart's y-axis maximum, so that the axis does not shrink during a lesson step. */
-  leastTop: (id: string) => number;
 }
 
 /** A forecast's rates are means over its last seconds. */
@@ -190,8 +189,7 @@ export function throughputChart(input: SignalInput): Chart {
   const { data, frame, present, lab, other } = input;
   const outcomes = outcomeBars(input);
   const compared = other?.isFirstRun === false ? comparisonSeries(input, ({ throughput }) => throughput) : [];
-  const isFull = outcomes.length + compared.length >= STACK.length;
-  const series = [...(isFull ? [] : offeredSeries(input)), ...outcomes, ...compared];
+  const all = [...offeredSeries(input), ...outcomes, ...compared];
   const [throughput, errors] = [
     shownValue(input, (one) => one.throughput),
     shownValue(input, (one) => one.errors),
@@ -215,7 +213,6 @@ export function throughputChart(input: SignalInput): Chart {
   ];
   const errorRate = present ? errors / (throughput + errors) : data.now.errorRate;
   if (errors > 0) readings.push({ number: formatRatio(errorRate), words: 'errors', ink: 'bad' });
-  const top = axisMaxOf(series, frame.range, Math.max(LOW_TRAFFIC.perSec, input.leastTop('throughput')));
   return {
     id: 'throughput',
     title: 'Throughput',
@@ -224,9 +221,10 @@ export function throughputChart(input: SignalInput): Chart {
       'Successful requests per second, fallbacks included. A request counts when it completes. The error rate ' +
       'is the fraction of completed requests that are errors.',
     readings,
-    series,
-    top,
-    topLabel: formatRate(top),
+    series: all.length > STACK.length ? [...outcomes, ...compared] : all,
+    // A line that gives way to others was drawn until then, so the axis covers it too.
+    ...fitAxis(all, frame.range, LOW_TRAFFIC.perSec),
+    formatTop: formatRate,
     ...signalChart(input, 'req/s', {
       offered: (one) => one.offered,
       ok: (one) => one.ok,
@@ -266,7 +264,7 @@ export function hitRatioChart(input: SignalInput): Chart {
     comparison: comparisonText(input, ({ hitRatio }) => formatRatio(hitRatio)),
     series: [own, ...(other?.isFirstRun === false ? comparisonSeries(input, read) : [])],
     top: 100,
-    topLabel: '100 %',
+    formatTop: () => '100 %',
     ...signalChart(input, '%', { 'hit ratio': read }),
   };
 }
@@ -275,7 +273,6 @@ export function inFlightChart(input: SignalInput): Chart {
   const { data, frame, atUs, present } = input;
   const points = data.windows.map(({ toUs, inFlight }) => ({ us: Math.min(toUs, atUs), value: inFlight }));
   const series: Series[] = [{ id: 'in flight', ink: 'acc', points, fill: 'tint', stroke: 2 }];
-  const top = axisMaxOf(series, frame.range, Math.max(LOW_TRAFFIC.perSec, input.leastTop('in-flight')));
   const before = present && formatRate(present.inFlight);
   return {
     id: 'in-flight',
@@ -284,8 +281,8 @@ export function inFlightChart(input: SignalInput): Chart {
     help: 'Requests that have started and not completed.',
     readings: [{ number: formatRate(data.now.inFlight), words: 'requests', ink: 'ink', before }],
     series,
-    top,
-    topLabel: formatRate(top),
+    ...fitAxis(series, frame.range, LOW_TRAFFIC.perSec),
+    formatTop: formatRate,
     ...signalChart(input, 'requests', { 'in flight': ({ inFlight }) => inFlight }),
     paleFromUs: undefined,
   };

@@ -26,6 +26,8 @@ export interface Subject {
 export interface ChartedStep {
   /** The step as the worker has prepared it, with its times and samples. */
   staged: StagedLessonStep;
+  /** The request with which the worker finds the step's two runs. */
+  ask: LessonStepRequest;
   /** The time windows of the charts during the step. */
   grid: StepGrid;
   /** A short label for the fault. */
@@ -34,10 +36,8 @@ export interface ChartedStep {
   tone: 'damage' | 'fixed' | 'cost';
   /** The label of the recovery metric, if the outcome compares that instead of the totals. */
   recovery?: string;
-  /** The run that this step is compared with, and the request that computes it. */
+  /** The run that this step is compared with. */
   firstRun: {
-    /** The request to the worker for that run. */
-    ask: LessonStepRequest;
     /** Null if the chart does not plot the metric that the step compares. */
     figure: Counted | null;
     /** The names of both runs. */
@@ -67,13 +67,13 @@ export function subjectOf(
   const showsRoles = isProtocol && figure === null;
   if (!staged) return { figure, showsRoles, step: null };
   const firstRun = {
-    ask: { lesson, index: staged.index, press: staged.press },
     figure: countedOf(lesson, lessonStep.id, lessonStep.before.figure),
     names: runLabelsOf(lesson, lessonStep),
   };
   const isFix = fix !== null && lessonStep.id === 'cure';
   const step: ChartedStep = {
     staged,
+    ask: { lesson, index: staged.index, press: staged.press },
     grid: stepGridOf(lab, lesson, staged.now.atUs, staged.endUs),
     fault: faultLabelOfStep(lesson, staged),
     tone: isFix ? 'fixed' : isCost(lesson, lessonStep.id) ? 'cost' : 'damage',
