@@ -22,6 +22,7 @@ function dependencies(): readonly unknown[] {
     clips,
     marks,
     step === null,
+    state.life === 'running',
     comparisonRunOf(state)?.run,
     usePinnedRun.getState().us,
     branch,

@@ -86,7 +86,7 @@ export async function prepareFilm(filmSpec: FilmSpec, root: HTMLElement): Promis
     const snapshot = await controller.request('still', { us, speed, ...detailsRequest });
     if (!snapshot) throw new Error('The run has ended.');
     await loadRenderers(snapshot.details);
-    const row = (await charts?.read()) ?? null;
+    const row = (await charts?.read(us / 1000 / speed)) ?? null;
     const failure = codeFailure(useLab.getState());
     useFilmFrame.setState({
       shot: filmSpec,
