@@ -103,10 +103,20 @@ function ordersIn(seen: Watched): Order[] {
 }
 
 export interface SeenOrders {
-  /** Those around a trouble, or else the newest. */
+  /** From those around a trouble, or else from recent ones, up to the newest. */
   orders: Order[];
+  /** The last order that gets a column. Newer ones are counted. */
+  until: number | undefined;
   troubled: Order[];
   followed: Order | undefined;
+}
+
+/** One earlier order is included, which shows that the row has begun before. */
+function windowOf(all: readonly Order[], first: number, last: number): Pick<SeenOrders, 'orders' | 'until'> {
+  return {
+    orders: all.slice(Math.max(0, first - 1)),
+    until: all.at(Math.max(last, first + COLUMNS - 2))?.key,
+  };
 }
 
 export function ordersSeen(seen: Watched): SeenOrders {
@@ -118,7 +128,7 @@ export function ordersSeen(seen: Watched): SeenOrders {
     const fromUs = (Math.floor(nowUs / secondUs) - 1) * secondUs;
     const followed = own ?? all.findLast(({ storedUs }) => storedUs < fromUs) ?? all.at(0);
     const first = followed ? Math.max(0, all.indexOf(followed) - 2) : 0;
-    return { orders: all.slice(first, first + COLUMNS), troubled, followed };
+    return { ...windowOf(all, first, first), troubled, followed };
   }
   const [from, to] = [troubled[0], troubled[troubled.length - 1]].map((one) => all.indexOf(one));
   // The invariant names the first order that the service has lost, and so does the narration.
@@ -127,7 +137,7 @@ export function ordersSeen(seen: Watched): SeenOrders {
   );
   const firstLost = isServiceGone ? troubled.toSorted((a, b) => a.storedUs - b.storedUs).at(0) : undefined;
   return {
-    orders: all.slice(Math.max(0, from - 1), Math.max(to + 2, from - 1 + COLUMNS)),
+    ...windowOf(all, Math.max(0, from - 1), to + 1),
     troubled,
     // An outbox also holds up orders from just before the trouble. A run without one shares only the later ones.
     followed: own ?? firstLost ?? troubled.find(({ storedUs }) => storedUs > (troubleUs ?? 0)) ?? troubled[0],

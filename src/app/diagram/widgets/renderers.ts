@@ -8,6 +8,8 @@ import type { Mark } from './marks';
 /** The size and context in which a widget is drawn. Its coordinates start at 0, 0. */
 export interface DrawContext<I extends Widget> extends Size {
   nowUs: number;
+  /** The run plays too fast for labels that last a fraction of a second. A widget leaves them out. */
+  isFast?: boolean;
   /** All widgets of this type in expanded cards, including this one, so that they can share columns and scales. */
   alike: readonly I[];
   /** The card's request metrics, if it represents clients. */

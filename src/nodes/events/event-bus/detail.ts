@@ -11,10 +11,11 @@ function underWay(seen: Watched): LogList {
   const model = own?.model ?? seen.world.nodes.map(({ params }) => params.balancesFrom).find(Boolean);
   const entries = (model ? paymentsSeen(seen, String(model)) : [])
     .filter(({ isApplied, event }) => !isApplied && event.position <= received)
-    .map(({ at, event }): LogEntry => {
+    .map(({ at, event }, i, all): LogEntry => {
       const isFollowed = at === own?.at;
       return {
-        at,
+        // Payments in between may be applied, and must not be counted.
+        at: all[0].at + i,
         text: amountOf(event),
         ...(isFollowed && { end: 'yours' }),
         state: isFollowed ? 'fresh' : 'late',

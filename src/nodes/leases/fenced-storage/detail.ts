@@ -159,6 +159,7 @@ function writes(seen: Storage): LogList {
     entries: [...new Set([...upTo, ...all.slice(-1)])].map((one) =>
       entryOf(one, one === followed || (followed !== undefined && one.fate === 'refused'), seen),
     ),
+    total: all.at(-1)?.at,
     said: troubleOf(seen, all.at(-1)),
     ...(showsTokens(seen) && fenceOf(seen, followed)),
   };

@@ -102,6 +102,7 @@ function logOf(seen: Watched, rows: readonly Row[]): LogRows {
     group: 'orders',
     rows: rows.map((row) => row(all, seen)),
     keep,
+    until: all.until,
     most: COLUMNS,
   };
 }

@@ -35,6 +35,7 @@ function charges(seen: Watched): LogList | null {
     below: second ? rowOf(second, 'harm') : isSpared ? { text: 'no second charge', state: 'due' } : undefined,
     name: 'Other orders',
     entries,
+    total: Math.round(seen.count('charges', seen.nowUs)) - Math.min(2, own.length),
     empty: 'no charge yet',
     said: { value, says: 'double charges', stress: value > 0 ? 'hurts' : 'calm' },
     most: LISTED,

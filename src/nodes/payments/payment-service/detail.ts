@@ -67,7 +67,14 @@ function keys(seen: Service): LogList | null {
   });
   const last = stored.findLastIndex(({ one }) => one === followed);
   const shown = (last < 0 ? entries : entries.slice(0, last + 1)).slice(-LISTED);
-  return { ...list, name: 'Idempotency keys', entries: shown, empty: 'none yet', most: LISTED };
+  return {
+    ...list,
+    name: 'Idempotency keys',
+    entries: shown,
+    total: records?.size,
+    empty: 'none yet',
+    most: LISTED,
+  };
 }
 
 function arrows(seen: Watched): Arrow[] {

@@ -38,7 +38,14 @@ export type LogRow = {
   /** In place of `said`: of `size` replicas, how many can acknowledge a write, and how many have to. */
   acks?: { size: number; reached: number; needed: number };
   /** A bracket below some positions, with its words from the longest to the shortest. */
-  note?: { from: number; to: number; words: readonly string[]; stress?: Stress };
+  note?: {
+    from: number;
+    to: number;
+    words: readonly string[];
+    stress?: Stress;
+    /** It lasts only a moment, so it is left out while the run plays fast. */
+    isPassing?: boolean;
+  };
   /** The sets that its entries belong to, as named loops that overlap around them. A `gap` is dashed. */
   loops?: { left?: LogStep; right?: LogStep };
   /** The row is a defence that is switched off. These words stand in its place, from the longest to the shortest. */
@@ -73,6 +80,8 @@ export type LogList = {
   name?: string;
   /** The oldest first. Those in between may be left out. */
   entries: readonly LogEntry[];
+  /** The length of the list, where it goes on beyond `entries`. What is not drawn is counted. */
+  total?: number;
   /** The end that stays in sight; the newest when left out. */
   shows?: 'oldest' | 'newest';
   /** At most so many entries are shown. */

@@ -23,5 +23,6 @@ export function outcomesOf({ count }: Watched, older = 0): List {
     note: older > 0 ? `${older} s earlier` : 'last second',
     stress: failed > 0 ? 'hurts' : 'calm',
     items: [...itemsOf(failed, 'failed'), ...itemsOf(answered, 'asks')],
+    total: failed + answered,
   };
 }

@@ -21,6 +21,8 @@ export type Slot = {
   was?: string;
   /** Wordings of one remark, the longest first. */
   note?: readonly string[];
+  /** It replaces a state or note that lasts only a moment, while the run plays fast. It must be true too. */
+  whileFast?: Partial<Pick<Slot, 'state' | 'note'>>;
   /** The part of its time to live that is left. */
   life?: number;
   /** A threshold on the bar of `life`, such as that of a refresh. */
@@ -75,6 +77,8 @@ export type List = {
   /** A dashed line parts it from the list above. */
   isCut?: boolean;
   items: readonly Pick<Item, 'text' | 'look'>[];
+  /** The length of the list, where `items` is only a part of it. */
+  total?: number;
 };
 
 /** A message with words on its outside, and a slip inside. */

@@ -92,10 +92,11 @@ export function subscription(seen: Watched): Lent {
     });
   const first = poison ? poisonRows(seen, poison) : lost.size > 0 ? purge : [];
   const entries = [...first, ...others].map((row, at) => ({ ...row, at }));
+  const total = accepted + first.length - (poison ? 1 : 0);
   return {
     setting: 'the queue of events',
     said: NO_NUMBER,
-    widgets: [{ is: 'log', form: 'list', shows: 'oldest', most: NEWEST + 2, entries }],
+    widgets: [{ is: 'log', form: 'list', shows: 'oldest', most: NEWEST + 2, entries, total }],
     arrows: deliveries(seen, poison?.entry.attempts ?? 0),
   };
 }

@@ -35,12 +35,22 @@ function describeEntries(entries: readonly Entry[]): string[] {
     );
 }
 
-function describeList({ name = 'A list', above, off, below, said, entries, empty }: List): string[] {
+function describeList({
+  name = 'A list',
+  above,
+  off,
+  below,
+  said,
+  entries,
+  empty,
+  total = 0,
+}: List): string[] {
   const title = off && entries.length === 0 ? '' : name;
   const words = [
     firstWording(above?.text),
     title,
     entries.length === 0 ? empty : '',
+    total > entries.length ? `${total} in all` : '',
     off?.name,
     firstWording(below?.text),
   ];

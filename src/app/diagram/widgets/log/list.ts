@@ -3,12 +3,14 @@ import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { CARD_EDGES } from '../../layout/shared-rows';
 import { disc, group, text, type Mark, type TextStyle } from '../marks';
+import { formatNumber } from '../../../../ui/format';
 import { widthOf } from '../../../../ui/text-width';
 import { wrapText, fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
 import { cellOf, disabledPlaceholder, RING_OFFSET, type Entry, type List } from './cell';
 import { quorumMarks } from './quorum';
 
 const GAP = 7;
+const ROW_HEIGHT = 28;
 const FOLD_HEIGHT = 17;
 const NAME_HEIGHT = 22;
 const QUORUM_HEIGHT = 34;
@@ -47,8 +49,17 @@ function entryMarks(entry: Entry, width: number, height: number): Mark[] {
   return [...marks, ...fitText(wordings, { x: left, y }, right - left, textStyle)];
 }
 
+/** How many entries are left out before each shown one, and after the last. With the shown ones they make the total. */
+function foldsOf({ entries, shows, total = 0 }: List, shown: readonly Entry[]): number[] {
+  const [first = 0, last = -1] = [entries.at(0)?.at, entries.at(-1)?.at];
+  const unlisted = Math.max(0, total - (last - first + 1));
+  const [from, to] = shows === 'oldest' ? [first, last + unlisted] : [first - unlisted, last];
+  return [...shown.map(({ at }) => at), to + 1].map((at, i) => at - (shown[i - 1]?.at ?? from - 1) - 1);
+}
+
 /** Selects the entries that fit, by priority: followed entries, the end that `shows` names, then neighbours. */
-function selectEntries({ entries, shows, most = Infinity }: List, room: number, pitch: number): Entry[] {
+function selectEntries(list: List, room: number, pitch: number): Entry[] {
+  const { entries, shows, most = Infinity } = list;
   const fromEnd = shows === 'oldest' ? entries : entries.toReversed();
   const followed = fromEnd.filter(({ isFollowed }) => isFollowed);
   const distance = ({ at }: Entry): number => Math.min(...followed.map((one) => Math.abs(one.at - at)));
@@ -60,7 +71,7 @@ function selectEntries({ entries, shows, most = Infinity }: List, room: number, 
     ...byProximity.slice(0, room / pitch + 2),
   ])) {
     const candidate = [...shown, entry].sort((a, b) => a.at - b.at);
-    const folds = candidate.filter((one, i) => one.at - (candidate[i - 1]?.at ?? Infinity) > 1).length;
+    const folds = foldsOf(list, candidate).filter((count) => count > 0).length;
     if (candidate.length <= most && candidate.length * pitch + folds * FOLD_HEIGHT - GAP <= room)
       shown = candidate;
   }
@@ -72,16 +83,32 @@ function entriesMarks(list: List, { x, y: top, width, height }: Box, row: number
     return fitText([list.empty], { x: x + width / 2, y: top + Math.min(row, height) / 2 }, width, {
       align: 'middle',
     });
+  const shown = selectEntries(list, height, row + GAP);
+  const folds = foldsOf(list, shown);
+  if (shown.length === 0) return singleEntryMarks(list, folds[0] ?? 0, { x, y: top, width, height });
+  const spreadsAll = list.isSpread && shown.length === list.entries.length && shown.length > 1;
   let y = top;
-  return selectEntries(list, height, row + GAP).flatMap((entry, i, shown) => {
-    const skipped = entry.at - (shown[i - 1]?.at ?? Infinity) - 1;
+  return folds.flatMap((skipped, i) => {
     const fold = { x: x + width / 2, y: y + FOLD_HEIGHT / 2 - GAP / 2 };
-    const marks = skipped > 0 ? [text(`${skipped} more`, fold, { size: 12, align: 'middle' })] : [];
-    const at = { x, y: y + (skipped > 0 ? FOLD_HEIGHT : 0) };
-    const spreadsAll = list.isSpread && shown.length === list.entries.length && shown.length > 1;
+    const marks =
+      skipped > 0 ? [text(`${formatNumber(skipped)} more`, fold, { size: 12, align: 'middle' })] : [];
+    const [entry, at] = [shown[i], { x, y: y + (skipped > 0 ? FOLD_HEIGHT : 0) }];
     y = at.y + (spreadsAll ? (height - row) / (shown.length - 1) : row + GAP);
-    return [...marks, group(entry.at, at, entryMarks(entry, width, row))];
+    return entry ? [...marks, group(entry.at, at, entryMarks(entry, width, row))] : marks;
   });
+}
+
+/** Without room for a line of its own, the count of the other entries stands beside the most important one. */
+function singleEntryMarks({ entries, shows }: List, total: number, { x, y, width, height }: Box): Mark[] {
+  const fromEnd = shows === 'oldest' ? entries : entries.toReversed();
+  const entry = fromEnd.find(({ isFollowed }) => isFollowed) ?? fromEnd.at(0);
+  if (!entry || height < ROW_HEIGHT) return [];
+  const [more, style] = [`${formatNumber(total - 1)} more`, { size: 12, align: 'end' } as const];
+  const cellWidth = width - (total > 1 ? widthOf(more, style) + GAP : 0);
+  return [
+    group(entry.at, { x, y }, entryMarks(entry, cellWidth, ROW_HEIGHT)),
+    ...(total > 1 ? [text(more, { x: x + width, y: y + ROW_HEIGHT / 2 }, style)] : []),
+  ];
 }
 
 /** Centres wrapped text in a box, using the first wording that fits. */
@@ -117,7 +144,7 @@ function disabledMarks({ name, says }: NonNullable<List['off']>, bounds: Box): M
 }
 
 export function drawList(list: List, size: Size): Mark[] {
-  const [row, step] = size.height < TALL_FROM ? [28, 40] : [38, 46];
+  const [row, step] = size.height < TALL_FROM ? [ROW_HEIGHT, 40] : [38, 46];
   const free = {
     x: RING_OFFSET,
     y: RING_OFFSET,
@@ -172,7 +199,7 @@ export function drawList(list: List, size: Size): Mark[] {
     ...entriesMarks(
       list,
       free,
-      Math.max(first ? 28 : row, Math.min(list.most === 2 ? LARGE_ROW_HEIGHT : 50, stretchedRow)),
+      Math.max(first ? ROW_HEIGHT : row, Math.min(list.most === 2 ? LARGE_ROW_HEIGHT : 50, stretchedRow)),
     ),
   ];
 }

@@ -33,6 +33,8 @@ const NAME: TextStyle = { size: 14, ink: 'ink', isBold: true };
 /** Below this width, cells are smaller. */
 const WIDE = 440;
 const FEW_COLUMNS = 6;
+/** The space for the ellipsis that stands for earlier entries. */
+const GUTTER = 14;
 const TICKS = { every: 4, margin: 8 };
 
 const wordingsOf = ({ text: words, at }: Entry): string[] => (words ?? String(at)).split('|');
@@ -72,17 +74,33 @@ function gridOf(logs: readonly Rows[], width: number): Grid {
   const minCell = Math.max(width < WIDE ? 34 : 50, widest + 8);
   const count = Math.max(1, Math.min(maxColumns, Math.floor((room + GAP) / (minCell + GAP))));
   const firstSpan = width < WIDE ? 1 : Math.max(...logs.map(({ firstWide }) => firstWide ?? 1));
-  const pitch = (room + GAP) / (count + firstSpan - 1);
-  const grid = { left, width: room, cell: pitch - GAP, first: firstSpan * pitch - GAP, size };
-  if (entries.length === 0) return { ...grid, columns: [] };
+  const columns = entries.length === 0 ? [] : columnsIn(logs, entries, count);
+  const gutter = entries.some(({ at }) => at < (columns[0]?.from ?? 0)) ? GUTTER : 0;
+  const pitch = (room - gutter + GAP) / (count + firstSpan - 1);
+  return {
+    left: left + gutter,
+    width: room - gutter,
+    cell: pitch - GAP,
+    first: firstSpan * pitch - GAP,
+    size,
+    columns,
+  };
+}
+
+/** At most `count` columns for the entries of these logs. Entries after the last one shown are counted in a fold. */
+function columnsIn(logs: readonly Rows[], entries: readonly Entry[], count: number): Column[] {
   const positions = entries.map(({ at }) => at);
-  const offset = Math.min(...positions) - 1;
+  const [offset, newest] = [Math.min(...positions) - 1, Math.max(...positions)];
   const ends = logs.flatMap(({ until }) => until ?? []);
-  const last = Math.min(Math.max(...positions), ends.length > 0 ? Math.max(...ends) : Infinity) - offset;
+  const last = Math.min(newest, ends.length > 0 ? Math.max(...ends) : Infinity) - offset;
   const followed = entries.flatMap(({ at, isFollowed }) => (isFollowed ? [at] : []));
   const keep = [...followed, ...logs.flatMap((one) => one.keep ?? [])].map((at) => at - offset);
-  const columns = columnsOf(last, keep, count);
-  return { ...grid, columns: columns.map(({ from, to }) => ({ from: from + offset, to: to + offset })) };
+  const within = (room: number): Column[] =>
+    columnsOf(last, keep, room).map(({ from, to }) => ({ from: from + offset, to: to + offset }));
+  const all = within(count);
+  if (count === 1 || all.at(-1)?.to === newest) return all;
+  const fewer = within(count - 1);
+  return [...fewer, { from: (fewer.at(-1)?.to ?? offset) + 1, to: newest }];
 }
 
 /** The left edge of a column, and the grid with the width of its cell. */
@@ -209,6 +227,9 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
   });
   return [
     ...name,
+    ...(row.entries.some(({ at }) => at < (grid.columns[0]?.from ?? 0))
+      ? [text('…', { x: grid.left - GUTTER - 2, y }, { size: 12 })]
+      : []),
     ...cells,
     ...(row.said ? sideValueMarks(row.said, width - VALUE_WIDTH / 2 + 2, y, height) : []),
   ];
@@ -255,7 +276,9 @@ export function drawRows(log: Rows, context: DrawContext<WidgetData<'log'>>): Ma
       ...rowMarks(row, grid, height, context.width),
       ...(row.acks ? ackMarks(row.acks, side) : []),
       ...bookmarkMarks(log, row, grid, height),
-      ...(noteHeight === NOTE_HEIGHT ? noteMarks(row, grid, height, row.acks ? side.x : context.width) : []),
+      ...(noteHeight === NOTE_HEIGHT && !(context.isFast && row.note?.isPassing)
+        ? noteMarks(row, grid, height, row.acks ? side.x : context.width)
+        : []),
     ]),
   );
 }

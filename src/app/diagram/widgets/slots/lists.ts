@@ -32,9 +32,9 @@ function selectItems({ items }: List, count: number): List['items'] {
 }
 
 function listMarks(list: List, size: number, rows: number, { x, y, width }: Box): Mark[] {
-  const { title, note = '', stress = 'calm', items } = list;
+  const { title, note = '', stress = 'calm', items, total = items.length } = list;
   const textStyle: TextStyle = { size: width > 360 ? 17 : 15, isBold: true, ink: STRESS_INK[stress] };
-  const fits = wrapItems(list, size, width).every(({ row }) => row < rows);
+  const fits = total === items.length && wrapItems(list, size, width).every(({ row }) => row < rows);
   const positions = wrapItems(list, size, fits ? width : width - OVERFLOW_WIDTH).filter(
     ({ row }) => row < rows,
   );
@@ -61,7 +61,7 @@ function listMarks(list: List, size: number, rows: number, { x, y, width }: Box)
     }),
     ...(fits || rows === 0
       ? []
-      : fitText([`+ ${formatNumber(items.length - positions.length)}`], overflowAt, OVERFLOW_WIDTH - 4)),
+      : fitText([`+ ${formatNumber(total - positions.length)}`], overflowAt, OVERFLOW_WIDTH - 4)),
   ];
 }
 
