@@ -69,7 +69,7 @@ it('no write is called safe in a database that was cut off before the cache cras
   const cards = { ...lab, ...lesson?.picture }.opening?.opened ?? [];
   const shown = JSON.stringify(viewOfDetails(session, { cards, names: lab.names ?? {} }).cards);
   expect(shown).toMatch(/never flushed.*acked writes are lost/);
-  expect(shown).not.toMatch(/safe in db|saved in db/);
+  expect(shown).not.toMatch(/safe in db|saved after/);
 });
 
 it('a balance is wrong only after a snapshot without a version', async () => {

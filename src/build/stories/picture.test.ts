@@ -29,7 +29,7 @@ describe.each(['wide', 'phone'] as const)('a %s picture shows what its caption s
   it('has the queue of a database beside the loads that it refused', async () => {
     const [, stampede] = await wordsOf('cache-stampede', room);
     expect(stampede).toMatch(/\d+ rejected: full/);
-    expect(stampede).toContain('in the queue: full');
+    expect(stampede).toMatch(/\b(\d+) in the queue \(max \1\)/);
   }, 60_000);
 });
 

@@ -83,7 +83,8 @@ export function copySlot(
     id: key,
     title: keyWord(seen, key),
     state: isStale ? 'stale' : isBehind ? 'loading' : 'held',
-    ...(isBehind && { note: ['write in flight', 'changes'] }),
+    ...(isBehind &&
+      !isStale && { note: ['write in flight', 'changes'], whileFast: { state: 'held', note: [] } }),
     ...(hasValues(seen, database) && { value: valueWord(seen, key, value) }),
     ...(isStale && { note: [...truthWords(seen, database, key, value), 'stale'] }),
     ...(expiresAtUs < Infinity &&

@@ -117,14 +117,20 @@ export function hasLastChangeFailed(seen: Watched): boolean {
   return last !== undefined && hasFailed(seen, last);
 }
 
+/** The first change in the newest step of time, so that the choice lasts for a step. */
+function heldAmong(changes: readonly OwnChange[], { secondUs }: Watched): OwnChange | undefined {
+  const stepOf = ({ askedUs }: OwnChange): number => Math.floor(askedUs / (HELD.sec * secondUs));
+  return changes.find((one) => stepOf(one) === stepOf(changes[changes.length - 1]));
+}
+
 /** One whose read is stuck, or the first after a fault, which a break and its fix share, or else a typical one. */
 export function followedChange(seen: Watched): OwnChange | undefined {
   const { nowUs, secondUs, asked, troubleUs } = seen;
   const changes = changesOf(seen);
-  const own =
-    changes.find(({ request }) => request === asked) ??
-    changes.find(({ answer, askedUs }) => !answer && askedUs < nowUs - STUCK_SEC * secondUs);
+  const own = changes.find(({ request }) => request === asked);
   if (own) return own;
+  const stuck = changes.filter(({ tookUs }) => tookUs > STUCK_SEC * secondUs);
+  if (stuck.some(({ answer }) => !answer)) return heldAmong(stuck, seen);
   const sinceUs = troubleUs !== null && nowUs < troubleUs + FIRST_SEC * secondUs ? troubleUs : Infinity;
   const first = changes
     .filter(({ changedUs }) => changedUs >= sinceUs)
@@ -137,9 +143,8 @@ export function followedChange(seen: Watched): OwnChange | undefined {
   // An old success would hide that changes fail now.
   if (late.length === 0 && hasLastChangeFailed(seen)) return undefined;
   const areMissed = 2 * late.filter(({ isMissing }) => isMissing).length > late.length;
-  const some = all.filter(({ isMissing }) => isMissing === areMissed);
-  const stepOf = ({ askedUs }: OwnChange): number => Math.floor((2 * askedUs) / stepUs);
-  return some.find((one) => stepOf(one) === stepOf(some[some.length - 1]));
+  const typical = all.filter(({ isMissing }) => isMissing === areMissed);
+  return heldAmong(typical, seen);
 }
 
 /**

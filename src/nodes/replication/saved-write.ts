@@ -70,12 +70,15 @@ function writeAtRisk(seen: Watched, copies: Copies): Saved | undefined {
   return some.findLast(({ askedUs }) => askedUs <= (seen.troubleUs ?? Infinity) - CONFIRMED_US) ?? some.at(0);
 }
 
+/** In real seconds: a recent write is at least so old, so that healthy replicas have it when it is chosen. */
+const REPLICATED_SEC = 0.5;
+
 /** A write that is blocked or at risk, or else a recent one, which stays the same for a while. */
 export function followedWrite(seen: Watched, copies: Copies): Saved | BlockedWrite | undefined {
   const affected = blockedWrite(seen, copies) ?? writeAtRisk(seen, copies);
   if (affected) return affected;
   const stepUs = HELD_SEC * seen.secondUs;
-  const untilUs = Math.floor(seen.nowUs / stepUs) * stepUs;
+  const untilUs = Math.floor(seen.nowUs / stepUs) * stepUs - REPLICATED_SEC * seen.secondUs;
   // A phone shows no write that went through another router. The replicas follow the phone of the first.
   const routers = [seen.node, ...seen.world.nodes.filter(({ up }) => up)];
   const own = routers.find(({ kind }) => kind === 'replica-router')?.id;

@@ -13,6 +13,7 @@ import type { Size } from '../../../ui/use-size';
 import { drawDetail, drawPhone, headY, describeDetail } from '../widgets/card';
 import type { Mark } from '../widgets/marks';
 import { drawWires } from '../widgets/wires';
+import { playsFast } from '../../state/run/plays-fast';
 import { useLab } from '../../state/run/store';
 import { replayRequest } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
@@ -54,13 +55,14 @@ function replayClickedRequest(
 export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...card }: OpenedCardProps) {
   const details = useDetails((state) => state.details) ?? NO_DETAILS;
   const isRunning = useLab(({ life }) => life === 'running');
+  const isFast = useLab(playsFast);
   const summary = cardSummary(
     id,
     members.flatMap((one) => useLab.getState().summaries[one] ?? []),
   );
   if (!summary) return null;
   // When all members are down the summary is that of one of them, but the detail is still the group's.
-  const cardInput = { ...card, summary: members.length > 1 ? { ...summary, id } : summary, details };
+  const cardInput = { ...card, summary: members.length > 1 ? { ...summary, id } : summary, details, isFast };
   const phone = drawPhone(cardInput);
   const marks = phone ?? drawDetail(cardInput);
   return (

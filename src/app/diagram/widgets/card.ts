@@ -17,6 +17,8 @@ export interface CardInput extends Size {
   /** The label of a fault that the user injected into the node and that the summary does not show; empty for none. */
   fault: string;
   details: DetailsView;
+  /** See `DrawContext`. */
+  isFast?: boolean;
 }
 
 const PAD = 14;
@@ -197,6 +199,7 @@ export function drawDetail(input: CardInput): Mark[] {
     const context = {
       ...size,
       nowUs: details.nowUs,
+      isFast: input.isFast,
       alike: allWidgets.filter(({ is }) => is === data.is),
       signals: summary.signals,
     };

@@ -14,7 +14,7 @@ import { examplesOf, isHit, predatesRestart, type Example } from './examples';
 import type { ApplicationContext } from './state';
 
 type Application = Watched<ApplicationContext['params']>;
-type Outcome = Pick<Slot, 'state' | 'note'>;
+type Outcome = Pick<Slot, 'state' | 'note' | 'whileFast'>;
 
 function isDeletedSince(seen: Application, { request }: Example): boolean {
   const sinceUs = request.reply?.message.sentAtUs ?? Infinity;
@@ -30,12 +30,10 @@ function readOutcome(seen: Application, read: Example, isOld: boolean): Outcome 
   if (isHit(read)) return { state: 'held', note: ['hit'] };
   const loader = read.calls.find(({ message }) => message.to === params.database)?.message.from;
   const cause = read.calls[0].reply?.message.status === 'completed' ? 'miss' : 'no cache';
-  if (loader && cause === 'miss' && isDeletedSince(seen, read))
-    return { state: 'held', note: [`${loader} loaded it, deleted since`, 'loaded, deleted since', cause] };
-  return {
-    state: 'held',
-    note: loader ? [`${cause}: ${loader} loaded it`, `${loader} loaded it`, cause] : [cause],
-  };
+  const note = loader ? [`${cause}: ${loader} loaded it`, `${loader} loaded it`, cause] : [cause];
+  if (!loader || cause !== 'miss' || !isDeletedSince(seen, read)) return { state: 'held', note };
+  const since = [`${loader} loaded it, deleted since`, 'loaded, deleted since', cause];
+  return { state: 'held', note: since, whileFast: { note } };
 }
 
 function writeOutcome({ params, named }: Application, { calls, request }: Example): Outcome {
@@ -45,10 +43,11 @@ function writeOutcome({ params, named }: Application, { calls, request }: Exampl
   if (path.length === 1) return { state: 'dim', note: [`only to ${database}`] };
   if (path[0] !== database) return { state: 'dim', note: [`through ${path[0]}`] };
   const isCached = named(params.cache).some((node) => stateOf(node, CACHE)?.cache.slotOf.has(keyOf(request)));
-  if (isCached && !updatesInsteadOfDeleting)
-    return { state: 'dim', note: ['entry deleted, refilled since', 'deleted, refilled since', 'refilled'] };
   const effect = `entry ${updatesInsteadOfDeleting ? 'updated' : 'deleted'}`;
-  return { state: 'dim', note: [`in ${database}, ${effect}`, effect] };
+  const note = [`in ${database}, ${effect}`, effect];
+  if (!isCached || updatesInsteadOfDeleting) return { state: 'dim', note };
+  const since = ['entry deleted, refilled since', 'deleted, refilled since', 'refilled'];
+  return { state: 'dim', note: since, whileFast: { note } };
 }
 
 function slotOf(seen: Application, { request }: Example, outcome: Outcome): Slot {

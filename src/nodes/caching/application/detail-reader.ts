@@ -12,7 +12,7 @@ import { bodyOf, phoneOf, readArrows, readsOf, readWords, storeOf } from '../rea
 import { loadsOf } from './loads';
 
 /** By then the queue of a stampede is full, as it is for most of its readers. */
-const CHOSEN = { first: 0.7, every: 2, ago: 0 };
+const CHOSEN = { first: 0.6, every: 2, ago: 0.1 };
 
 function isStaleHit({ world }: Watched, look: Sent): boolean {
   const period = (world.notes.get(STALE_PERIODS) as StalePeriods | undefined)?.get(

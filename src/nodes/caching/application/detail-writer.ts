@@ -17,10 +17,12 @@ import { writeTypesOf } from './examples';
 import type { ApplicationContext } from './state';
 
 type Params = ApplicationContext['params'];
-type End = 'lost' | 'stranded' | 'slow' | 'open' | 'failed' | 'cached' | 'saved';
-type Write = { sent: Sent; key: number; price: string; end: End };
+type End = 'lost' | 'stranded' | 'stuck' | 'open' | 'failed' | 'cached' | 'saved';
+type Write = { sent: Sent; key: number; price: string; end: End; tookUs: number };
 
 const SHOWN = 4;
+/** In real seconds: a write in progress replaces the last one of its key only after so long. */
+const STUCK_SEC = 1.5;
 
 const cacheOf = (seen: Watched) =>
   seen
@@ -38,7 +40,11 @@ function endOf(seen: Watched, sent: Sent): End {
   if (sent.reply && !cache && !isStored && isStranded(seen.world, database, key)) return 'stranded';
   if (sent.reply) return cache && unflushed(cache.buffer, key) ? 'cached' : 'saved';
   if (!cache && sent.message.to === (seen.params as Params).cache) return 'failed';
-  return seen.nowUs - sent.message.sentAtUs > SLOW_WRITE_SEC * seen.secondUs ? 'slow' : 'open';
+  return seen.nowUs - sent.message.sentAtUs > STUCK_SEC * seen.secondUs ? 'stuck' : 'open';
+}
+
+function isSlow({ secondUs }: Watched, { end, tookUs }: Write): boolean {
+  return end !== 'failed' && tookUs > SLOW_WRITE_SEC * secondUs;
 }
 
 /** The followed write comes first. After a crash these are the last writes before it, whatever has become of them. */
@@ -48,35 +54,35 @@ function writesOf(seen: Watched): Write[] {
   for (const sent of sentOf(seen)) {
     const [{ from, type }, key] = [sent.message, keyOf(sent)];
     const isShown = !sent.fate || (sent.fate === 'lost' && cacheOf(seen) !== undefined);
-    if (from !== seen.node.id || type !== writeType || !isShown || last.get(key)?.end === 'slow') continue;
+    if (from !== seen.node.id || type !== writeType || !isShown || last.get(key)?.end === 'stuck') continue;
+    const end = endOf(seen, sent);
+    if (end === 'open' && last.has(key)) continue;
     last.delete(key);
     last.set(key, {
       sent,
       key,
       price: valueWord(seen, key, bodyOf(sent.message).value ?? 0),
-      end: endOf(seen, sent),
+      end,
+      tookUs: (sent.reply?.arrivedUs ?? seen.nowUs) - sent.message.sentAtUs,
     });
   }
   const all = [...last.values()];
   if (!cacheOf(seen)) return all.slice(-SHOWN);
-  const isImpacted = ({ end }: Write): boolean => end === 'lost' || end === 'slow';
-  return [
-    ...all.filter(isImpacted),
-    ...all.filter((one) => !isImpacted(one)).sort((a, b) => a.key - b.key),
-  ].slice(0, SHOWN);
+  const rank = ({ end }: Write): number => Number(end !== 'lost' && end !== 'stuck');
+  return all.sort((a, b) => rank(a) - rank(b) || a.key - b.key).slice(0, SHOWN);
 }
 
-function itemOf(seen: Watched, { sent, key, price, end }: Write): ScreenItem {
-  const { database } = seen.params as Params;
+function itemOf(seen: Watched, write: Write): ScreenItem {
+  const [{ sent, key, price, end, tookUs }, { database }] = [write, seen.params as Params];
   const isStored = seen.named(database).some((node) => rowOf(node, key).value === bodyOf(sent.message).value);
   const words: Record<End, Partial<ScreenItem>> = {
     lost: { small: '“saved”, but lost', state: 'harm' },
     stranded: { small: `“saved”, but not in ${database}`, state: 'waits' },
-    slow: { small: `saving for ${lasting(seen.nowUs - sent.message.sentAtUs)} …`, state: 'waits' },
+    stuck: { small: `saving for ${lasting(tookUs)} …`, state: 'waits' },
     open: { small: 'saving …' },
     failed: isStored ? { small: `in ${database}, not acked` } : { small: 'not acked: retry', state: 'waits' },
     cached: { small: '“saved”, only in the cache' },
-    saved: isStored ? { small: `saved in ${database}`, state: 'good' } : { small: 'saved, then replaced' },
+    saved: { small: `saved after ${lasting(tookUs)}`, state: isSlow(seen, write) ? 'waits' : 'good' },
   };
   return { id: key, form: 'row', text: keyWord(seen, key), end: price, ...words[end] };
 }
@@ -85,7 +91,7 @@ function verdictOf(seen: Watched, writes: readonly Write[], thing: string): Scre
   const has = (end: End): boolean => writes.some((one) => one.end === end);
   if (has('lost')) return { text: `These new ${thing}s are lost.`, stress: 'hurts' };
   if (has('stranded')) return { text: 'Not all are stored.', stress: 'hurts' };
-  if (has('slow')) return { text: 'Has to wait.', stress: 'warns' };
+  if (writes.some((write) => isSlow(seen, write))) return { text: 'Has to wait.', stress: 'warns' };
   if (!cacheOf(seen)) return { text: `No acked ${thing} is lost.`, stress: 'calm' };
   const { strategy, database } = seen.params as Params;
   return has('failed')
@@ -93,7 +99,8 @@ function verdictOf(seen: Watched, writes: readonly Write[], thing: string): Scre
     : { text: strategy === 'writeBehind' ? 'Acks at once.' : `Acks after ${database}.`, stress: 'calm' };
 }
 
-function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
+function arrowsOf(seen: Watched, write: Write): Arrow[] {
+  const { sent, key, price, end } = write;
   const [{ from, to }, { database }, { reply }] = [sent.message, seen.params as Params, sent];
   const name = `${keyWord(seen, key)} ${price}`;
   const through = tripOf(seen, sent).find(({ message }) => message.from === to && message.to === database);
@@ -108,7 +115,8 @@ function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
       note: 'never sent: it went down first|never sent',
     });
   else if (through) {
-    const waits = end === 'slow' && ({ look: 'repeat', note: 'the writer waits for this|waits' } as const);
+    const waits =
+      isSlow(seen, write) && ({ look: 'repeat', note: 'the writer waits for this|waits' } as const);
     arrows.push({ ...onward, fate: through.fate, note: 'before it acks', ...waits });
   } else if (end === 'cached') arrows.push({ ...onward, look: 'repeat', fate: 'on-its-way', note: 'later' });
   else if (end === 'saved' && sent.message.type === 'writeBehind')

@@ -44,7 +44,7 @@ function serverOf(seen: Watched, read: Sent) {
 function followed(seen: Watched): Sent | undefined {
   const untilUs = steadyUs(seen, CHOSEN);
   const weightOf = (read: Sent): number => {
-    const [write, server] = [lastWrite(seen, keyOf(read))?.message, serverOf(seen, read)];
+    const [write, server] = [lastWrite(seen, keyOf(read), untilUs)?.message, serverOf(seen, read)];
     if (!write || !server || write.from === server.id) return 0;
     const confirmed = lastWrite(
       seen,
@@ -133,15 +133,19 @@ function withRemoteChange(seen: Watched, slot: Slot, { cause, oldValue, entry }:
   if (cause !== key) {
     const other = keyWord(seen, cause);
     if (seen.node.params.onNews !== 'tag') return slot;
-    return {
-      ...slot,
-      note: isAbsent ? [`deleted with ${other}`, 'deleted too'] : ['reloaded too', 'reloaded'],
-    };
+    const note = [`deleted with ${other}`, 'deleted too'];
+    return { ...slot, note: isAbsent ? note : ['reloaded too', 'reloaded'], whileFast: { note } };
   }
-  if (isAbsent) return { ...slot, note: [`deleted ${was}`, 'deleted'] };
+  const note = [`deleted ${was}`, 'deleted'];
+  if (isAbsent) return { ...slot, note };
   return was === slot.value
     ? slot
-    : { ...slot, was, note: ['deleted, then reloaded', 'deleted, reloaded', 'reloaded'] };
+    : {
+        ...slot,
+        was,
+        note: ['deleted, then reloaded', 'deleted, reloaded', 'reloaded'],
+        whileFast: { note },
+      };
 }
 
 /** Marks the copy of the server that the last write has passed, and those that its news has replaced. */

@@ -63,17 +63,10 @@ function head(seen: Level): Pick<CardDetail, 'setting' | 'said'> {
   const setting = `${members.length > 1 ? `${members.length} × ` : ''}${counted(params.capacity, 'slot')}`;
   // A lab may say where each level is.
   if (shows.includes('funnel')) return { setting: names.words?.[node.id] ?? setting, said: NO_NUMBER };
-  const states = [...copiesOf(seen).values()].map(({ state }) => state);
-  const [value, changing] = ['stale', 'loading'].map(
-    (wanted) => states.filter((state) => state === wanted).length,
-  );
-  const says = value === 1 ? 'stale entry' : 'stale entries';
+  const value = [...copiesOf(seen).values()].filter(({ state }) => state === 'stale').length;
   return {
     setting: params.tells === '' ? setting : settingOf(params),
-    said:
-      value === 0 && changing > 0
-        ? { value: changing, says: 'behind a write', stress: 'calm' }
-        : { value, says, stress: value > 0 ? 'hurts' : 'calm' },
+    said: { value, says: 'stale keys', stress: value > 0 ? 'hurts' : 'calm' },
   };
 }
 

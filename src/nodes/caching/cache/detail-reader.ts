@@ -8,7 +8,7 @@ import { lasting } from '../../serving/phrases';
 import { phoneOf, readArrows, readsOf, readWords } from '../reader';
 import { LOOKUPS, type Lookups } from './state';
 
-const CHOSEN = { first: 0.6, every: 0.5, ago: 0.35 };
+const CHOSEN = { first: 0.6, every: 1, ago: 0.35 };
 const CANDIDATES = 6;
 
 /**

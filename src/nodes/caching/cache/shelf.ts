@@ -47,11 +47,17 @@ function metBy(seen: Cache, reads: readonly Read[]): Contents & { wanted?: numbe
   const read = source && followed({ ...seen, node: source });
   const lookup =
     read && reads.find(({ key, atUs }) => key === keyOf(read) && atUs >= (read.arrivedUs ?? Infinity));
-  const met = (world.notes.get(LOOKUPS) as Lookups | undefined)
-    ?.get(node.id)
-    ?.find(({ atUs }) => atUs === lookup?.atUs);
-  const isRecent = met && met.atUs >= Math.max(troubleUs ?? 0, nowUs - UNUSED_SEC * secondUs);
-  return isRecent ? { ...met, wanted: lookup?.key } : contentsOf(seen.state, nowUs);
+  const fromUs = Math.max(troubleUs ?? 0, nowUs - UNUSED_SEC * secondUs);
+  const lookups = (world.notes.get(LOOKUPS) as Lookups | undefined)?.get(node.id) ?? [];
+  const met = lookups.find(({ atUs }) => atUs === lookup?.atUs && atUs >= fromUs);
+  if (met) return { ...met, wanted: lookup?.key };
+  // A read from just before the trouble is followed for a moment, during which the shelf stands still too.
+  const first =
+    read &&
+    fromUs === troubleUs &&
+    read.message.sentAtUs < fromUs &&
+    lookups.find(({ atUs }) => atUs >= fromUs);
+  return first ? first : contentsOf(seen.state, nowUs);
 }
 
 function captionOf(

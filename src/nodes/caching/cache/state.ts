@@ -93,6 +93,8 @@ export type Contents = {
 /** By cache, its contents right after each of its last lookups. */
 export type Lookups = Map<string, Contents[]>;
 export const LOOKUPS = 'cacheLookups';
+/** Enough for the read that the cards follow, also during a spike. */
+const LOOKUPS_KEPT = 200;
 
 export function contentsOf(
   { cache, evicted, expiredAtUs }: Readonly<CacheNodeState>,
@@ -123,7 +125,7 @@ function noteLookup(ctx: CacheContext, state: CacheNodeState, expired: CacheEntr
   const all = ctx.observer.notes<Lookups>(LOOKUPS, () => new Map());
   const own = all.get(ctx.id) ?? [];
   all.set(ctx.id, own);
-  if (own.push(contentsOf(state, ctx.nowUs, expired)) > REMEMBERED) own.shift();
+  if (own.push(contentsOf(state, ctx.nowUs, expired)) > LOOKUPS_KEPT) own.shift();
 }
 
 /** Before a store in a small cache. Expired entries are removed lazily, so its victim may be one of them. */

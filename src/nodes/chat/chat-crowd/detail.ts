@@ -42,7 +42,8 @@ function screen({ node, members, world, nowUs }: Watched): Screen | null {
     canReach && client.isRejected
       ? { text: 'Rejected', small: `by ${client.gateway}` }
       : { text: 'No connection', small: `to ${client.gateway}` };
-  if (next?.isAgain) items.push({ form: 'row', ...failure, state: 'harm' });
+  const hasFailed = next?.isAgain ?? client.isRejected;
+  if (hasFailed) items.push({ form: 'row', ...failure, state: 'harm' });
   items.push(
     next
       ? {
@@ -55,7 +56,7 @@ function screen({ node, members, world, nowUs }: Watched): Screen | null {
       : { form: 'row', text: 'Connecting…', state: 'waits' },
   );
   const verdict: Screen['verdict'] =
-    next?.isAgain || !canReach
+    hasFailed || !canReach
       ? { text: 'You cannot connect.', stress: 'hurts' }
       : {
           text: node.params.jitterSec === 0 ? 'You are offline.' : 'You wait for your turn.',
@@ -72,7 +73,7 @@ function arrows({ members, node, world }: Watched): Arrow[] {
   const there = { from: node.id, to: client.gateway };
   if (!client.isOffline)
     return hasFaultyLink(world, node) ? [] : [{ ...there, text: 'connected', look: 'asks' }];
-  if (!client.next?.isAgain || !client.isRejected) return [];
+  if (client.next?.isAgain === false || !client.isRejected) return [];
   return [
     { ...there, text: 'connect', look: 'repeat' },
     { from: client.gateway, to: node.id, text: 'rejected', look: 'wrong' },

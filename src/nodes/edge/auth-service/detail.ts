@@ -20,13 +20,16 @@ type Auth = Seen<AuthState, { tokenSec: number; queueCapacity: number }>;
 /** The scale does not follow the life of a token, so that a short one looks short. */
 const SCALE_SEC = 7.5;
 
+const USER = { text: 'user', look: 'asks' } as const;
+const BOT = { text: 'bot', look: 'wrong' } as const;
+
 function workers({ state, params, nowUs, world }: Auth): Seats {
   const isForged = forgeryTest(world);
-  return seatsOf(state.station, { word: 'worker', limit: params.queueCapacity, nowUs }, ({ type, body }) =>
-    type === 'introspect' && isForged(body.token)
-      ? { text: 'bot', look: 'wrong' }
-      : { text: 'user', look: 'asks' },
+  const room = { word: 'worker', limit: params.queueCapacity, nowUs };
+  const pool = seatsOf(state.station, room, ({ type, body }) =>
+    type === 'introspect' && isForged(body.token) ? BOT : USER,
   );
+  return { ...pool, senders: [USER, BOT] };
 }
 
 /** The tokens that it has lately given out, each with its time. */

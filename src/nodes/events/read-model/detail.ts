@@ -37,7 +37,8 @@ function appliedRow(seen: Watched, own: OwnChange | undefined): LogRow {
   const note = own?.isMissing
     ? ({ from: own.at, to: own.at, words, stress: 'hurts' } as const)
     : noteOver(isFolded ? entries.slice(-3) : entries, 'due', ['not here yet']);
-  return { name: 'applied', entries, note };
+  const isPassing = !own?.isMissing && entries.at(-3)?.state !== 'due';
+  return { name: 'applied', entries, note: note && { ...note, isPassing } };
 }
 
 function readsRow(seen: Watched, own: OwnChange | undefined, applied: LogRow): LogRow {

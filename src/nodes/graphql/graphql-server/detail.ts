@@ -94,7 +94,7 @@ function mixUp({ plan, error }: Run): List[] {
   ];
 }
 
-function levels({ state: { last }, params }: Server): Slots {
+function levels({ state: { sampled: last }, params }: Server): Slots {
   const slots = (last?.plan.rounds ?? []).map((statements, id): Slot => {
     const [{ rows, of }, count] = [WORDS[statements[0].source], statements.length];
     if (last && id >= roundsBegun(last).length) return { id, title: `${rows}: not queried`, state: 'absent' };
@@ -124,7 +124,7 @@ function levels({ state: { last }, params }: Server): Slots {
 /** The server and its last page, for the cards of other nodes. */
 function lastOf({ world }: Watched): { server?: SeenNode; last?: Run | null } {
   const server = world.nodes.find(({ kind }) => kind === GRAPHQL_SERVER);
-  return { server, last: server && stateOf(server, GRAPHQL_SERVER)?.last };
+  return { server, last: server && stateOf(server, GRAPHQL_SERVER)?.sampled };
 }
 
 function periodOf(run?: Run | null): Period | undefined {
@@ -148,9 +148,14 @@ function line(seen: Watched): Lent {
           stress: 'hurts',
           isCut: true,
           items: itemsOf(left, 'wrong'),
+          total: left.length,
         }
       : { title: `${deadline}: met`, isCut: true, items: [] };
-  const first: List = { title: `${queries(done.length)} completed`, items: itemsOf(done, 'asks') };
+  const first: List = {
+    title: `${queries(done.length)} completed`,
+    items: itemsOf(done, 'asks'),
+    total: done.length,
+  };
   const idle: List = { title: 'No query arrives', items: [] };
   return {
     setting: 'the database',
@@ -232,7 +237,7 @@ function phone(seen: Watched): Lent {
 
 export const detail = defineDetail<ServerState, ServerParams>({
   kind: GRAPHQL_SERVER,
-  head: ({ state: { last } }) => ({
+  head: ({ state: { sampled: last } }) => ({
     setting: 'a GraphQL server',
     said:
       last && roundsBegun(last).length === last.plan.rounds.length

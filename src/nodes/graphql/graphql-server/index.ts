@@ -115,6 +115,7 @@ export const kind = defineNode({
     made: 0,
     pool: createPool(ctx.params.connections),
     last: null,
+    sampled: null,
     own: null,
     kept: NO_CACHE,
     keptAtUs: new Map(),

@@ -1,5 +1,5 @@
 /** The life of a query in simulated time: round after round, through a pool of connections. */
-import { isGood, US_PER_MS, type Ended, type Status } from '../../../kernel/index';
+import { isGood, US_PER_MS, US_PER_S, type Ended, type Status } from '../../../kernel/index';
 import { giveBack, take } from '../../../patterns/bulkhead/index';
 import type { SqlMessages } from '../messages';
 import { planOf, type Statement } from './plan';
@@ -189,6 +189,8 @@ export function end(ctx: ServerContext, state: ServerState, run: Run, status: St
   run.error = error;
   if (run.pendingQueries > 0) state.pool.line = state.pool.line.filter((id) => id !== run.id);
   if (run.isMain) state.last = run;
+  if (run.isMain && (state.sampled?.endedAtUs ?? -1) < ctx.nowUs - (ctx.nowUs % US_PER_S))
+    state.sampled = run;
   if (state.own === run.id) state.own = run;
   const { json } = run.plan;
   if (run.message === null) ctx.log(`${ctx.id} ends your query: ${error || json.slice(0, 200)}`);

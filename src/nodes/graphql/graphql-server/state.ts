@@ -31,6 +31,8 @@ export type ServerState = {
   pool: Pool;
   /** The newest run of the main query that has ended. */
   last: Run | null;
+  /** The first of those that ended in the newest second. Cards follow it, as `last` changes too often under load. */
+  sampled: Run | null;
   /** The newest typed query: the id of its run, and that run once it has ended. */
   own: number | Run | null;
   /** The cache of loaders that outlive their request, and the time at which each slot was filled. */

@@ -29,7 +29,7 @@ function lease(seen: Watched): Lease {
         `${holder} holds the ${noun}`,
         holder,
       ],
-      ahead: [`${holder} holds it, ${left} left`, `${holder}: ${left} left`, `${left} left`, left],
+      ahead: [`${holder}: ${left} left`, `${holder}: ${left}`, left],
       ...(hasRunOut(one) && { end: 'expired' }),
     };
   });

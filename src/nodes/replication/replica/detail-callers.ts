@@ -115,5 +115,10 @@ export function callers(seen: Watched): Lent {
   if (calls?.isCut)
     arrows.push({ from: node.id, to: id, text: 'calls', look: 'wrong', fate: 'lost', isCut: true });
   const note = calls ? noteOf(seen, calls, copies) : undefined;
-  return { setting: 'a worker for each request', said: NO_NUMBER, widgets: [{ ...seats, note }], arrows };
+  return {
+    setting: 'a worker for each request',
+    said: NO_NUMBER,
+    widgets: [{ ...seats, note, callee: calls?.to }],
+    arrows,
+  };
 }

@@ -72,11 +72,10 @@ function labelledValueOf({ world }: Watched, own: Copy, { primary, former }: Cop
   if (own === former) return { value: 0, says: 'lost' };
   if (own === primary) return { value: '', says: own.isUp ? 'accepts writes' : '' };
   // After a failover a second count would be taken for that of the lost writes.
-  if (former && behind > 0)
-    return { value: '', says: areConnected(world, own.id, primary.id) ? 'catching up' : '' };
-  return behind > 0
-    ? { value: behind, says: 'lagging' }
-    : { value: '', says: own.isUp && primary.isUp ? 'up to date' : '' };
+  if (former) return { value: '', says: areConnected(world, own.id, primary.id) ? 'replicates' : '' };
+  return behind > 0 || (own.isUp && primary.isUp)
+    ? { value: Math.max(0, behind), says: 'behind' }
+    : { value: '', says: '' };
 }
 
 function log(seen: Watched<Params>): LogRows | null {

@@ -1,7 +1,7 @@
 /** Requests and answers as items. */
 import { isGood, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
-import { senderOf } from '../senders';
+import { senderNames, senderOf } from '../senders';
 import type { Watched } from './contract';
 import type { Item } from './widgets';
 
@@ -16,6 +16,11 @@ export function lookOf({ role, attempt, status }: Message): Item['look'] {
   if (role !== 'reply') return 'note';
   if (status === 'rejected') return 'refused';
   return isGood(status ?? 'completed') ? 'answers' : 'failed';
+}
+
+/** The senders that `requestItem` names. */
+export function senderItems({ world }: Watched): Omit<Item, 'id'>[] {
+  return senderNames(world.nodes).map((text, who) => ({ text, who, look: 'asks' }));
 }
 
 /** A request in a server: with the name of its sender, or else with its try where tries are repeated. */

@@ -31,6 +31,10 @@ export type Seats = {
   taken: number;
   /** The first of them; null for a free one. */
   seats: readonly (Seat | null)[];
+  /** The node whose waiting workers the title counts. */
+  callee?: string;
+  /** The senders that its requests may be named after. */
+  senders?: readonly Omit<Item, 'id'>[];
   /** A bulkhead: at most so many seats wait for this node. `none` is the place of one. */
   wall?: Wall | 'none';
   /** What the load means for the callers. */

@@ -70,9 +70,13 @@ export function periodOf({ nowUs }: Watched, { message, reply }: Sent): Period {
   return { fromUs: message.sentAtUs, ...(untilUs <= nowUs && { untilUs }) };
 }
 
+/** In real seconds: most requests that were sent so long ago have ended. */
+const ENDED_SEC = 0.3;
+
 /**
  * A time by which a case is chosen. It counts from the trouble, so a break and its fix have the same.
  * In real seconds: it lies `first` after the trouble, moves on in steps of `every`, and is at least `ago` old.
+ * Until the first step it stays just before the trouble.
  */
 export function steadyUs(
   { nowUs, secondUs, troubleUs }: Watched,
@@ -80,5 +84,5 @@ export function steadyUs(
 ): number {
   const [fromUs, latestUs] = [(troubleUs ?? 0) + first * secondUs, nowUs - ago * secondUs];
   const stepUs = fromUs + Math.floor((latestUs - fromUs) / (every * secondUs)) * every * secondUs;
-  return Math.max(stepUs, Math.min(latestUs, troubleUs ?? 0));
+  return Math.max(stepUs, (troubleUs ?? 0) - Math.max(ago, ENDED_SEC) * secondUs);
 }

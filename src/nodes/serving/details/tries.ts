@@ -148,9 +148,9 @@ export function sampledRequests(
   seen: Watched,
   isWanted: (sent: Message) => boolean,
   isTurn: (first: Message, step: number) => boolean = () => true,
+  stepUs = seen.secondUs / 2,
 ): Try[][] {
-  const { node, nowUs, secondUs, recent } = seen;
-  const stepUs = secondUs / 2;
+  const { node, nowUs, recent } = seen;
   let next = Math.max(
     Math.floor(nowUs / stepUs) - SAMPLED + 1,
     Math.ceil((recent().at(0)?.atUs ?? 0) / stepUs),

@@ -54,7 +54,7 @@ function choose(seen: Watched): Trip | undefined {
   const first = isKnown
     ? ended.find((trip) => trip.root.bar.fromUs >= troubleUs && hasError(trip))
     : undefined;
-  const stepOf = (trip?: Trip): number => Math.floor((2 * (trip?.root.bar.fromUs ?? NaN)) / secondUs);
+  const stepOf = (trip?: Trip): number => Math.floor((trip?.root.bar.fromUs ?? NaN) / secondUs);
   const sample = trips.filter((trip, i) => trip.root.bar.end && stepOf(trip) > stepOf(trips[i - 1]));
   const isNew = (trip: Trip): boolean => endOf(trip) > nowUs - STAYS_SEC.other * secondUs;
   const lastErrorUs = Math.max(0, ...ended.filter(hasError).map(endOf));

@@ -4,7 +4,7 @@ import { clientFields } from '../client-fields';
 import { defineDetail, type Seen, type Watched } from '../details/contract';
 import type { CardDetail, Item, LabelledValue } from '../details/widgets';
 import { isWell, NO_NUMBER } from '../details/notes';
-import { lookOf, requestItem } from '../details/items';
+import { lookOf, requestItem, senderItems } from '../details/items';
 import { seatsOf, type Seat, type Seats } from '../details/seats';
 import { BULKHEAD, SERVICE } from '../kinds';
 import { lasting, listed } from '../phrases';
@@ -80,14 +80,22 @@ function wallOf({ node, state: { dependencies, routes }, params, named }: Servic
   return routes.length > 1 ? 'none' : undefined;
 }
 
+/** The dependency that matters most. It is chosen by settings and faults, as the waiting workers change too fast. */
+function calleeOf({ state: { dependencies }, named }: Service, wall: Seats['wall']): string | undefined {
+  if (dependencies.length === 1) return dependencies[0];
+  const unwell = dependencies.find((id) => !named(id).every(isWell));
+  return typeof wall === 'object' ? wall.around : unwell;
+}
+
 function seats(seen: Service): Seats {
   const { state, params, nowUs } = seen;
   const room = { word: params.connections > 0 ? 'thread' : 'worker', limit: params.queueCapacity, nowUs };
-  const all = seatsOf(state.station, room, (message, worker) => ({
+  const pool = seatsOf(state.station, room, (message, worker) => ({
     ...requestItem(message, seen, worker === null),
     waitsFor: worker === null ? undefined : awaitedBy(state, worker).at(0),
   }));
   const wall = wallOf(seen);
+  const all = { ...pool, senders: senderItems(seen), callee: calleeOf(seen, wall) };
   if (typeof wall !== 'object') return wall ? { ...all, wall } : all;
   const isRouted = (_: unknown, worker: number): boolean => {
     const job = state.station.workers[worker];

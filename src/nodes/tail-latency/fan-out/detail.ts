@@ -76,6 +76,8 @@ function requests(seen: FanOut): Parts {
     seen,
     ({ from }) => from === node.id,
     ({ to }, step) => !holders.includes(to) || to === holders[step % holders.length],
+    // Each row has a sentence, which takes a second to read.
+    secondUs,
   );
   const users = triesOf(
     seen,

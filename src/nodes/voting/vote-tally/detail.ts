@@ -20,10 +20,13 @@ function waiting({ node, params, world, rate }: Watched<Tally['params']>): Crowd
   const partitions = [...(diskOf(node, VOTE_TALLY)?.keys() ?? [])];
   const count = partitions.reduce((sum, partition) => sum + (store?.waiting.at(partition) ?? 0), 0);
   const isKnown = store !== undefined && store.waiting.length > 0;
-  const says =
-    count === 1
-      ? ['vote queued']
-      : ['votes queued in its partition of the log', 'votes queued in the log', 'votes queued', 'queued'];
+  const votes = count === 1 ? 'vote' : 'votes';
+  const says = [
+    `${votes} queued in its partition of the log`,
+    `${votes} queued in the log`,
+    `${votes} queued`,
+    'queued',
+  ];
   return {
     is: 'crowd',
     noun: 'votes',

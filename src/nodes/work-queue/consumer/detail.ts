@@ -39,8 +39,8 @@ function troubled(seen: Watched<Params>): List | null {
       stress: 'hurts',
       items: itemsOf(twice, 'wrong'),
     };
-  const isDone = again.every((one) => answerOf(one)?.status === 'completed');
-  return { title: isDone ? 'Redelivered, and processed' : 'Redelivered', items: itemsOf(resent, 'repeat') };
+  const done = new Set(again.flatMap((one) => (answerOf(one)?.status === 'completed' ? bodyOf(one).id : [])));
+  return { title: 'Redelivered', note: `${done.size} processed`, items: itemsOf(resent, 'repeat') };
 }
 
 /** The jobs that went to a consumer that is down now: lost, or still owed by the queue. */

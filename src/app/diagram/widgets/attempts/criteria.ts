@@ -41,18 +41,8 @@ export function criterionWords(criterion: Criterion): string[] {
     case 'load': {
       const { load, limit } = criterion;
       if (limit === undefined) return [`${load} in flight`];
-      // The bound falls with the mean load, and requests that were assigned before stay.
-      if (load > limit)
-        return [
-          `${load} in flight, bound now ${limit}`,
-          `${load}, bound now ${limit}`,
-          `${load} > ${limit}: full`,
-          `${load} > ${limit}`,
-          'full',
-        ];
-      return load === limit
-        ? [`${load} in flight: full`, `${load}: full`, 'full']
-        : [`${load} of ${limit} in flight`, `load ${load}/${limit}`, `${load}/${limit}`];
+      // The bound falls with the mean load, so the load can exceed it.
+      return [`${load} in flight, bound ${limit}`, `load ${load}/${limit}`, `${load}/${limit}`];
     }
     case 'latency': {
       const { latencyMs, requests } = criterion;

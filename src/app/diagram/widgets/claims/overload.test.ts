@@ -45,14 +45,15 @@ it('the bracket of lost messages spans all that it counts, beside a subscriber t
   expect(texts('broker', 940, 170).map(({ text }) => text)).toContain(String(note?.to));
 });
 
-it('a queue at its capacity says so, and so does each consumer at or over its prefetch', async () => {
+it('a queue at its capacity says so, and each consumer names its prefetch and warns near it', async () => {
   const { words, texts } = await sceneAt('work-queue', 20, ['11s spike producers 20x 10s']);
   expect(words('queue')).toContain('full"');
   const lengths = ['c1', 'c2', 'c3', 'c4', 'c5', 'c6'].map(
     (id) => texts(id, 476, 68).filter(({ text }) => /^\d+$/.test(text))[0],
   );
   expect(lengths.some(({ text }) => Number(text) > 20)).toBe(true);
-  for (const { text, ink } of lengths) expect(ink === 'warn', text).toBe(Number(text) >= 20);
+  for (const { text, ink } of lengths) expect(ink === 'warn', text).toBe(Number(text) >= 15);
+  expect(texts('c1', 700, 96).map(({ text }) => text)).toContain('queued (max 20)');
 });
 
 it('a region is called overloaded only while it rejects requests', async () => {

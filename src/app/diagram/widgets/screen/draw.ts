@@ -18,6 +18,7 @@ const PAD = 13;
 const PHONE = { width: 240, least: 220, caption: 24, line: 15 };
 /** The card's close button takes this much of the phone's top edge. */
 const CORNER = 34;
+const LONGEST_SIGNALS = '00 ok/s, 100 % errors';
 const PAST_STYLE: TextStyle = { ink: 'ink', isBold: true };
 const VERDICT_INKS = { calm: 'ok', warns: 'warn', hurts: 'bad' } as const;
 
@@ -124,7 +125,9 @@ function areOutdated({ throughput, errors }: ClientSignals, { isServed }: Screen
 
 /** Draws the request metrics of all the card's clients, of whom the phone shows one. */
 function signalsLine(signals: ClientSignals, owner: string, x: number, y: number, room: number): Mark[] {
-  const wordings = signalLabels(signals).flatMap((words) => [`${owner}: ${words}`, words]);
+  // The owner is named only if it fits beside any numbers, so that it does not come and go.
+  const prefix = widthOf(`${owner}: ${LONGEST_SIGNALS}`, { size: 12 }) <= room ? `${owner}: ` : '';
+  const wordings = signalLabels(signals).map((words) => prefix + words);
   return fitText(wordings, { x, y }, room, {
     size: 12,
     align: 'middle',

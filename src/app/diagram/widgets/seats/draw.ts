@@ -1,46 +1,59 @@
 /** Draws the `seats` widget: a worker pool at the right, each worker with its request, and the queue at the left. */
+import type { LabelledValue } from '../../../../protocol/messages';
 import { formatNumber, formatSince } from '../../../../ui/format';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
-import type { Mark } from '../marks';
+import type { Point } from '../../canvas/geometry';
+import type { Mark, Text, TextStyle } from '../marks';
+import { isNearlyFull } from '../fullness';
 import { noteMarks } from '../note';
-import { NO_BREAK } from '../../../../ui/text-width';
+import { NO_BREAK, widthOf } from '../../../../ui/text-width';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
 import { BOUNCE, bounceMarks } from './bounce';
 import { gridOf, EXHAUSTED_UTILISATION } from './grid';
-import { heapMarks, isQueueFull, queueMarks, queueLabelMarks } from './queue';
+import { heapMarks, queueMarks, queueLabelMarks, queueWordings } from './queue';
+import { LEGEND_HEIGHT, legendMarks, withShortLabels } from './senders';
 
 type WorkerPool = WidgetData<'seats'>;
 
 /** Below this height the widget is drawn as a single row. */
 const MIN_FULL_HEIGHT = 100;
+const MIN_HEIGHT_FOR_LEGEND = 180;
 /** The height reserved for a note below the workers. */
 const NOTE_HEIGHT = 28;
 /** The width of the label above an empty queue. */
 const EMPTY_LABEL_WIDTH = 110;
+/** The width that a single row keeps free for its title. */
+const ROW_TITLE_WIDTH = 150;
 const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
 
-function titlesOf({ word, count, taken, seats, note }: WorkerPool): string[] {
+/** Each wording is true of any load, so that only its numbers change. */
+function titlesOf({ word, count, taken, seats, callee }: WorkerPool): string[] {
   if (count === 1) return [`1 ${word}`];
-  const busy = `${formatNumber(taken)} of ${formatNumber(count)}`;
-  const busyTitles = [`${busy} ${word}s busy`, `${busy} busy`, `${formatNumber(taken)} busy`];
-  const callees = seats.flatMap((worker) => worker?.waitsFor ?? []);
-  const waitingCount = (id: string): number => callees.filter((one) => one === id).length;
-  const mainCallee = callees.find((id) => waitingCount(id) > Math.max(taken / 2, Math.min(4, count / 8)));
-  if (mainCallee === undefined || taken > seats.length || (note && waitingCount(mainCallee) < taken))
-    return busyTitles;
-  const waitingText = `${formatNumber(waitingCount(mainCallee))} of ${formatNumber(count)}`;
-  const verb = waitingCount(mainCallee) === 1 ? 'waits' : 'wait';
+  const [busy, all] = [formatNumber(taken), formatNumber(count)];
+  const busyTitles = [`${busy} of ${all} ${word}s busy`, `${busy} of ${all} busy`, `${busy} busy`];
+  if (callee === undefined || count > seats.length) return busyTitles;
+  const waiting = formatNumber(seats.filter((worker) => worker?.waitsFor === callee).length);
   return [
-    `${waitingText} ${word}s ${verb} for ${mainCallee}`,
-    `${waitingText} ${verb} for ${mainCallee}`,
+    `${busy} of ${all} ${word}s busy, ${waiting} waiting for ${callee}`,
+    `${busy} of ${all} busy, ${waiting} waiting for ${callee}`,
+    `${waiting} of ${all} waiting for ${callee}`,
     ...busyTitles,
   ];
 }
 
+/** The title that would fit with the largest numbers, so that the choice does not depend on the load. */
+function titleMarks(data: WorkerPool, at: Point, maxWidth: number, textStyle: TextStyle): Text[] {
+  const widest = '0'.repeat(formatNumber(data.count).length);
+  const fitting = titlesOf(data).filter(
+    (title) => widthOf(title.replaceAll(/\b\d[\d,]*/g, widest), textStyle) <= maxWidth,
+  );
+  return fitText(fitting, at, maxWidth, textStyle);
+}
+
 const hasQueue = ({ queue, note }: WorkerPool): boolean => queue.limit !== 0 || (queue.length > 0 && !note);
 
-function drawRow(data: WorkerPool, { width, height, nowUs }: DrawContext<WorkerPool>): Mark[] {
-  const { queue } = data;
+function drawRow(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
+  const [{ queue }, { width, height }] = [data, context];
   const top = height >= 54 ? 22 : 0;
   const grid = gridOf(
     data,
@@ -50,22 +63,26 @@ function drawRow(data: WorkerPool, { width, height, nowUs }: DrawContext<WorkerP
         : width,
       height: Math.min(50, height - top),
     },
-    nowUs,
+    context,
   );
   const [x, y] = [hasQueue(data) ? width - grid.width : 0, top + (height - top - grid.height) / 2];
   const isBacklogged =
     queue.length > data.count && queue.oldest.some(({ look }) => look === 'wrong' || look === 'gone');
-  const isFull = isQueueFull(queue);
-  const stress = isBacklogged ? 'hurts' : isFull ? 'warns' : 'calm';
-  const said = {
+  const stress = isBacklogged ? 'hurts' : isNearlyFull(queue.length, queue.limit) ? 'warns' : 'calm';
+  const wordings = (top > 0 ? queueWordings(queue) : ['queued']).map((says): LabelledValue => ({
     value: queue.length,
-    says: top > 0 ? `${queue.says ?? 'in the queue'}${isFull ? ': full' : ''}` : 'queued',
+    says,
     stress,
-  } as const;
+  }));
+  const said = wordings.find((one) => labelledValueWidth({ ...one, value: '000' }, 17) <= width / 2) ?? {
+    value: queue.length,
+    says: 'queued',
+    stress,
+  };
   const labelWidth = hasQueue(data) ? labelledValueWidth({ ...said, value: '000' }, 17) : 0;
   const title =
     top > 0
-      ? fitText(titlesOf(data), { x: hasQueue(data) ? width : 0, y: 10 }, width - labelWidth - 8, {
+      ? titleMarks(data, { x: hasQueue(data) ? width : 0, y: 10 }, width - labelWidth - 8, {
           align: hasQueue(data) ? 'end' : 'start',
         })
       : [];
@@ -84,6 +101,11 @@ function drawRow(data: WorkerPool, { width, height, nowUs }: DrawContext<WorkerP
     ...labelledValueMarks(said, { x: 0, y: top > 0 ? 9 : height / 2 }, 17),
     ...(x - left < 44 ? [] : queued),
     ...title,
+    ...legendMarks(
+      data,
+      { x: labelWidth + 16, y: 10 },
+      top > 0 ? width - labelWidth - 16 - ROW_TITLE_WIDTH : 0,
+    ),
     ...grid.drawAt(x, y),
   ];
 }
@@ -95,7 +117,7 @@ function drawPool(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
   const lines = height >= 200 && !data.note ? 2 : 1;
   const top = lines * 24 + 6;
   const share = !hasQueue(data) ? 1 : seats.length > 8 ? 0.56 : 0.3;
-  const grid = gridOf(data, { width: width * share - 2, height: height - top }, nowUs);
+  const grid = gridOf(data, { width: width * share - 2, height: height - top }, context);
   const poolWidth = hasQueue(data)
     ? Math.max(grid.width + 2, seats.length > 8 ? width * share : Math.min(width * 0.3, 96))
     : width;
@@ -113,7 +135,7 @@ function drawPool(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
     data.count > 1 &&
     data.taken >= EXHAUSTED_UTILISATION * data.count &&
     seats.some((worker) => worker?.waitsFor);
-  const title = fitText(titlesOf(data), titleAt, poolWidth, { ...TITLE, ink: isExhausted ? 'bad' : 'ink' });
+  const title = titleMarks(data, titleAt, poolWidth, { ...TITLE, ink: isExhausted ? 'bad' : 'ink' });
   if (!hasQueue(data)) return [...title, ...note, ...drawn];
   const room = { x: 0, y: top, width: width - poolWidth - 8, height: height - top };
   const [{ wall }, wallX, below] = [data, middleX - grid.width / 2, y + grid.bulkheadHeight];
@@ -145,13 +167,17 @@ function drawPool(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
   ];
 }
 
-function draw(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
-  const { width, height } = context;
-  if (!data.note || height < (hasQueue(data) ? MIN_FULL_HEIGHT : 54) + NOTE_HEIGHT)
-    return drawPool(data, context);
+function draw(pool: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
+  const { width, height, nowUs, isFast } = context;
+  const data = isFast ? withShortLabels(pool, nowUs) : pool;
+  const hasNote = data.note && height >= (hasQueue(data) ? MIN_FULL_HEIGHT : 54) + NOTE_HEIGHT;
+  const bottom = height - (hasNote ? NOTE_HEIGHT : 0);
+  const legend =
+    bottom >= MIN_HEIGHT_FOR_LEGEND ? legendMarks(data, { x: 0, y: bottom - LEGEND_HEIGHT / 2 }, width) : [];
   return [
-    ...drawPool(data, { ...context, height: height - NOTE_HEIGHT }),
-    ...noteMarks(data.note, { x: width / 2, y: height - 10 }, width, 1, {
+    ...drawPool(data, { ...context, height: bottom - (legend.length > 0 ? LEGEND_HEIGHT : 0) }),
+    ...legend,
+    ...noteMarks(hasNote ? data.note : undefined, { x: width / 2, y: height - 10 }, width, 1, {
       align: 'middle',
       size: width >= 400 ? 17 : 15,
     }),

@@ -2,13 +2,15 @@
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatSince } from '../../../../ui/format';
-import type { WidgetData } from '../renderers';
+import type { DrawContext, WidgetData } from '../renderers';
 import { around, box, group, ORIGIN, type Mark, type TextStyle } from '../marks';
 import { inkOf, itemMarks } from '../icons';
 import { fitText } from '../text';
+import { isPassing } from './senders';
 
 type WorkerPool = WidgetData<'seats'>;
 type WorkerSlot = WorkerPool['seats'][number];
+type Clock = Pick<DrawContext<WorkerPool>, 'nowUs' | 'isFast'>;
 
 /** The maximum size of a single worker and of one of many, and the sizes from which its time and label fit. */
 const WORKER_SIZE = { alone: 104, most: 72, gap: 6, withTime: 34, withWords: 54 };
@@ -25,7 +27,12 @@ export interface Grid extends Size {
   drawAt: (x: number, y: number) => Mark[];
 }
 
-function workerMarks(worker: WorkerSlot, size: number, nowUs: number, isExhausted: boolean): Mark[] {
+function workerMarks(
+  worker: WorkerSlot,
+  size: number,
+  { nowUs, isFast }: Clock,
+  isExhausted: boolean,
+): Mark[] {
   const [place, radius] = [around(ORIGIN, size), size / 6];
   if (!worker) return [box(place, radius, { stroke: 'link', thick: 1 })];
   const isStuck =
@@ -36,7 +43,9 @@ function workerMarks(worker: WorkerSlot, size: number, nowUs: number, isExhauste
     worker.who === undefined || (worker.waitsFor === undefined && size < WORKER_SIZE.withWords)
       ? worker.waitsFor
       : worker.text;
-  if (label === undefined && worker.text === '' && worker.look === 'asks' && size >= WORKER_SIZE.withWords)
+  const hasWords =
+    size >= WORKER_SIZE.withWords && !(isFast && worker.who === undefined && isPassing(worker, nowUs));
+  if (label === undefined && worker.text === '' && worker.look === 'asks' && hasWords)
     return [frame, ...fitText(['busy'], ORIGIN, size - 4, { ink, isBold: true, align: 'middle' })];
   if (label === undefined || size < WORKER_SIZE.withTime) {
     const item = isStuck ? { ...worker, look: 'repeat' as const } : worker;
@@ -44,13 +53,12 @@ function workerMarks(worker: WorkerSlot, size: number, nowUs: number, isExhauste
     return [frame, ...itemMarks(item, itemHeight, size + 2)];
   }
   const textStyle = { ink: 'ink', isBold: true, align: 'middle' } as const;
-  const name =
-    size >= WORKER_SIZE.withWords
-      ? fitText([label], { x: 0, y: -9 }, size - 4, {
-          ...textStyle,
-          ink,
-        })
-      : [];
+  const name = hasWords
+    ? fitText([label], { x: 0, y: -9 }, size - 4, {
+        ...textStyle,
+        ink,
+      })
+    : [];
   const since = { x: 0, y: name.length > 0 ? 10 : 0 };
   return [
     frame,
@@ -109,7 +117,7 @@ function bulkheadMarks({ wall, word, seats }: WorkerPool, bounds: Box, below: nu
 }
 
 /** Chooses the number of columns that makes the workers largest, with a preference for full rows. */
-export function gridOf(data: WorkerPool, room: Size, nowUs: number): Grid {
+export function gridOf(data: WorkerPool, room: Size, clock: Clock): Grid {
   const hasBulkhead = data.wall !== undefined && room.height >= 130;
   const blocks = hasBulkhead ? blocksOf(data) : [data.seats];
   const [pad, labelHeight] = hasBulkhead ? [BULKHEAD.pad, BULKHEAD.words] : [0, 0];
@@ -144,7 +152,7 @@ export function gridOf(data: WorkerPool, room: Size, nowUs: number): Grid {
         return group(
           `seat ${b} ${i}`,
           middle,
-          workerMarks(worker, size, nowUs, data.taken >= EXHAUSTED_UTILISATION * data.count),
+          workerMarks(worker, size, clock, data.taken >= EXHAUSTED_UTILISATION * data.count),
         );
       }),
     ),

@@ -5,6 +5,7 @@
 import type { LabelledValue } from '../../../../protocol/messages';
 import type { Box, Point } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
+import { isNearlyFull } from '../fullness';
 import type { WidgetData } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, text, type PathSegment, type Mark } from '../marks';
 import { inkOf, itemMarks, itemWidth } from '../icons';
@@ -15,19 +16,20 @@ type Queue = WidgetData<'seats'>['queue'];
 
 const MAX_POSITIONS = 54;
 
-/** A queue can be longer than its limit, as when nothing enforces that or it was lowered. */
-export const isQueueFull = ({ length, limit }: Queue): boolean =>
-  limit !== null && limit > 0 && length >= limit;
+/** The words after the queue's length, longest first. They are the same at any length. */
+export function queueWordings({ limit, says = 'in the queue' }: Queue): string[] {
+  const max = limit === null || limit === 0 ? '' : ` (max ${formatNumber(limit)})`;
+  return [`${says}${max}`, `queued${max}`, 'queued'];
+}
 
 /** Draws the counts above the queue, in at most `lines` lines. */
 export function queueLabelMarks(queue: Queue, { x, y, width }: Box, lines: number): Mark[] {
-  const { length, gone } = queue;
-  const stress = isQueueFull(queue) ? 'warns' : 'calm';
-  const all: LabelledValue = {
-    value: length,
-    says: stress === 'warns' ? 'in the queue: full' : 'in the queue',
-    stress,
-  };
+  const { length, limit, gone } = queue;
+  const stress = isNearlyFull(length, limit) ? 'warns' : 'calm';
+  const longest = Math.max(length, limit ?? 0, 10);
+  const all = queueWordings(queue)
+    .filter((says) => says === 'queued' || labelledValueWidth({ value: longest, says }, 20) <= width)
+    .map((says): LabelledValue => ({ value: length, says, stress }));
   const abandoned = ['whose callers have timed out', 'in queue timed out', 'timed out'].map(
     (says): LabelledValue => ({
       value: gone,
@@ -35,7 +37,7 @@ export function queueLabelMarks(queue: Queue, { x, y, width }: Box, lines: numbe
       stress: 'hurts',
     }),
   );
-  const wordings = [[all, { ...all, says: 'queued' }], ...(gone > 0 ? [abandoned] : [])].slice(-lines);
+  const wordings = [all, ...(gone > 0 ? [abandoned] : [])].slice(-lines);
   return wordings.flatMap((some, i) => {
     const said = some.find((one) => labelledValueWidth(one, 20) <= width);
     return said ? labelledValueMarks(said, { x, y: y + 12 + (i + lines - wordings.length) * 24 }, 20) : [];

@@ -42,6 +42,10 @@ function draw(data: Slots, context: DrawContext<Slots>): Mark[] {
   ];
 }
 
+function withoutPassingStates(data: Slots): Slots {
+  return { ...data, slots: data.slots.map((slot) => ({ ...slot, ...slot.whileFast })) };
+}
+
 function describe({ slots, more, caption, shelf, funnel, lists = [], envelopes = [] }: Slots): string[] {
   const sentences = [
     caption?.words[0],
@@ -58,7 +62,7 @@ function describe({ slots, more, caption, shelf, funnel, lists = [], envelopes =
 
 export const drawer: WidgetRenderer<Slots> = {
   widthNeeds: () => ({ least: 190, grows: 1 }),
-  draw,
+  draw: (data, context) => draw(context.isFast ? withoutPassingStates(data) : data, context),
   headSide: ({ columns }) => (columns === undefined ? undefined : 'left'),
   describe,
 };

@@ -2,6 +2,7 @@
 import type { LabelledValue } from '../../../../protocol/messages';
 import { formatNumber } from '../../../../ui/format';
 import type { Box } from '../../canvas/geometry';
+import { isNearlyFull } from '../fullness';
 import type { WidgetData, DrawContext } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, type Mark } from '../marks';
 import { noteMarks } from '../note';
@@ -25,15 +26,13 @@ const MAX_WIDTH = 330;
 /** The line above a pile that counts the items that are not drawn. */
 const MORE_HEIGHT = 22;
 
-const isFull = ({ level, limit }: Vessel): boolean => limit !== null && level >= limit;
-
 function countOf(data: Vessel): LabelledValue {
   const { name, level, limit, isDamage, mark } = data;
   if (limit !== null)
     return {
       value: level,
-      says: `of ${formatNumber(limit)}${isFull(data) ? ': full' : ''}`,
-      stress: isFull(data) ? 'warns' : 'calm',
+      says: `of ${formatNumber(limit)}`,
+      stress: isNearlyFull(level, limit) ? 'warns' : 'calm',
     };
   const isExcessive = isDamage ? level > 0 : mark !== undefined && level > mark.level;
   return { value: level, says: name, stress: isExcessive ? 'hurts' : 'calm' };
@@ -217,7 +216,7 @@ export function drawPile(data: Vessel, context: DrawContext<Vessel>): Mark[] {
   );
   const marks: Mark[] = [
     ...frame,
-    vesselOutline(body, { stroke: isFull(data) ? 'warn' : 'ink3', thick: 2.5 }),
+    vesselOutline(body, { stroke: isNearlyFull(level, limit) ? 'warn' : 'ink3', thick: 2.5 }),
     { is: 'dots', places: free.flatMap(({ x, y }) => [x, y]), radius: 1.5, fill: 'link' },
     ...widgetItems,
     ...(fits ? [] : moreMarks(level - shown.length, body, pileTop)),

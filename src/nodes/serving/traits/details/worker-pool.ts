@@ -1,7 +1,7 @@
 /** The detail view of a kind with a pool of workers: who is served, and who waits. */
 import type { ParamsOf } from '../../../../kernel/index';
 import { defineDetail, type Seen } from '../../details/contract';
-import { requestItem } from '../../details/items';
+import { requestItem, senderItems } from '../../details/items';
 import { seatsOf, type Seats } from '../../details/seats';
 import { counted } from '../../phrases';
 import type { Station } from '../../station';
@@ -11,9 +11,12 @@ type Pool = Seen<{ station: Station }, ParamsOf<typeof stationParams>>;
 
 function seats(seen: Pool): Seats {
   const { state, params, nowUs } = seen;
-  return seatsOf(state.station, { word: 'worker', limit: params.queueCapacity, nowUs }, (message, worker) =>
-    requestItem(message, seen, worker === null),
+  const pool = seatsOf(
+    state.station,
+    { word: 'worker', limit: params.queueCapacity, nowUs },
+    (message, worker) => requestItem(message, seen, worker === null),
   );
+  return { ...pool, senders: senderItems(seen) };
 }
 
 export const detail = defineDetail({
