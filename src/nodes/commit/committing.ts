@@ -1,23 +1,7 @@
 /** The common parts of coordinators and participants of transactions: notes, a write-ahead log, and crash points. */
 import { appendToLog, choice, createLog, int, real, US_PER_MS, US_PER_S } from '../../kernel/index';
-import type {
-  AppendLog,
-  Context,
-  MachineView,
-  StateChange,
-  StateChart,
-  NoteMeaning,
-  Received,
-  Shared,
-  ReceivedNote,
-} from '../../kernel/index';
-import { changeOf } from '../../patterns/machine/index';
-import type {
-  CommitEffect,
-  CommitMessage,
-  CommitRecord,
-  InputResult,
-} from '../../patterns/two-phase-commit/index';
+import type { AppendLog, Context, NoteMeaning, Received, Shared, ReceivedNote } from '../../kernel/index';
+import type { CommitEffect, CommitMessage, CommitRecord } from '../../patterns/two-phase-commit/index';
 import type { CommitMessages, CommitTerms } from './messages';
 
 export type LogEntry = Shared & {
@@ -200,90 +184,4 @@ export function flush({ durable, lazy }: Committer): void {
 export function onWritten(state: Committer, entry: LogEntry): void {
   flush(state);
   appendToLog(state.durable.log, entry);
-}
-
-/** The machine of one transaction. */
-type Progress = {
-  transaction: number;
-  mode: string;
-  sinceUs: number;
-  last: StateChange | null;
-};
-
-/** The transaction whose machine is shown unless a view asks for another, and the latest of all that took a step. */
-export type Followed = Progress & { recent: Map<number, Progress> };
-
-const RECENT_TRANSACTIONS = 20;
-
-export function followNothing(): Followed {
-  return { transaction: 0, mode: '', sinceUs: 0, last: null, recent: new Map() };
-}
-
-/** Shows another transaction from its beginning, after the previous one has ended. */
-export function follow(followed: Followed, transaction: number, mode: string, nowUs: number): void {
-  Object.assign(followed, { transaction, mode, sinceUs: nowUs, last: null });
-}
-
-/** The step of the machine as a record; null when there was none. */
-export function changeBy<Mode extends string, Event extends { type: string }>(
-  { from, event, step }: InputResult<Mode, Event>,
-  atUs: number,
-): StateChange | null {
-  return event === null || step === null ? null : { ...changeOf(from, event, step), atUs };
-}
-
-/** Shows a step of a transaction's machine. An important step of the followed one also goes into the trace. */
-export function showResult<Mode extends string, Event extends { type: string }>(
-  ctx: Pick<Context, 'nowUs' | 'changeState'>,
-  followed: Followed,
-  { id, beganAtUs }: { id: number; beganAtUs: number },
-  result: InputResult<Mode, Event>,
-  isNews: boolean,
-): void {
-  const change = changeBy(result, ctx.nowUs);
-  if (change === null) return;
-  const { recent } = followed;
-  const hasMoved = change.from !== change.to;
-  const sinceUs = hasMoved ? ctx.nowUs : (recent.get(id)?.sinceUs ?? beganAtUs);
-  const last = { ...change, refused: change.refused.map((one) => ({ ...one })) };
-  recent.set(id, { transaction: id, mode: change.to, sinceUs, last });
-  if (recent.size > RECENT_TRANSACTIONS) recent.delete(recent.keys().next().value ?? id);
-  if (followed.transaction !== id) return;
-  if (hasMoved) {
-    followed.mode = change.to;
-    followed.sinceUs = ctx.nowUs;
-  }
-  followed.last = isNews && hasMoved ? ctx.changeState(change, 'transaction') : change;
-}
-
-/** The first of `operations` that has taken a step lately, or that is `open`. */
-export function askedFor(
-  { recent }: Followed,
-  open: readonly Progress[],
-  operations: readonly string[],
-  nameOf: (transaction: number) => string,
-): Progress | undefined {
-  const known = [...recent.values(), ...open];
-  return operations.flatMap((name) => known.find((one) => nameOf(one.transaction) === name) ?? []).at(0);
-}
-
-export function machineOf(
-  { transaction, mode, sinceUs, last }: Progress,
-  title: string,
-  chart: StateChart,
-  options: string[],
-  nameOf: (transaction: number) => string,
-): MachineView[] {
-  return [
-    {
-      id: 'transaction',
-      title,
-      chart,
-      mode: mode === '' ? chart.initial : mode,
-      sinceUs,
-      last,
-      options,
-      ...(transaction > 0 && { operation: { name: nameOf(transaction) } }),
-    },
-  ];
 }

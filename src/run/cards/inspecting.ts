@@ -42,6 +42,7 @@ export function inspectNode(
     id: node.id,
     kind: kind.kind,
     title: kind.title,
+    atUs: playheadUs,
     summary: viewOfSummary(sim, node, playheadUs),
     params: Object.keys(kind.params).map((name) => ({
       name,

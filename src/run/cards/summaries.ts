@@ -218,6 +218,8 @@ export interface NodeDetails {
   id: string;
   kind: string;
   title: string;
+  /** The playhead when the node was inspected. */
+  atUs: number;
   summary: SummaryView;
   params: { name: string; value: number | string | boolean; original: number | string | boolean }[];
   /** The state of the node as its kind describes it, and that of its policies. */

@@ -20,16 +20,14 @@ import {
   carryOut,
   emptyCommitDisk,
   flush,
-  follow,
-  followNothing,
   isCommitNote,
   lastEntries,
   noteMeaning,
   onWritten,
   rearm,
-  showResult,
   type LogEntry,
 } from '../committing';
+import { followNothing, showResult } from '../transaction-machine';
 import { noteArrived, noteSent } from '../hops';
 import { COMMIT_COORDINATOR } from '../kinds';
 import { coordinatorSteps } from '../letters';
@@ -94,7 +92,7 @@ function openTransaction(
 ): OpenTransaction {
   const one = { id, terms, rules, coordination, client, beganAtUs: ctx.nowUs, patience: NO_EVENT };
   state.open.set(id, one);
-  if (!state.open.has(state.followed.transaction)) follow(state.followed, id, coordination.mode, ctx.nowUs);
+  if (!state.open.has(state.followed.transaction)) state.followed.transaction = id;
   return one;
 }
 

@@ -1,7 +1,8 @@
 /** The state of a coordinator: its log, and in memory the transactions that have not ended. */
 import type { Context, EventHandle, Shared } from '../../../kernel/index';
 import type { CommitRules, Coordination } from '../../../patterns/two-phase-commit/index';
-import type { CommitDisk, Committer, Followed } from '../committing';
+import type { CommitDisk, Committer } from '../committing';
+import type { Followed } from '../transaction-machine';
 import type { ClientRequest, CommitMessages, CommitTerms } from '../messages';
 import type { coordinatorParams } from './params';
 

@@ -15,7 +15,8 @@ import {
   type CoordinatorStateName,
 } from '../../../patterns/two-phase-commit/index';
 import { optionsOn } from '../../../patterns/machine/index';
-import { askedFor, lastEntries, machineOf, type CommitDisk } from '../committing';
+import { lastEntries, type CommitDisk } from '../committing';
+import { transactionMachine } from '../transaction-machine';
 import { tripName } from '../trips';
 import { hopsIn } from '../hops';
 import type { CoordinatorPicture, Transactions } from '../view';
@@ -129,19 +130,18 @@ export function machines(
   { protocol, presumesAbort }: Readonly<ParamValues>,
   operations: readonly string[] = [],
 ): MachineView[] {
-  const others = [...open.values()].map(({ id, coordination: { mode }, beganAtUs }) => ({
-    transaction: id,
+  const running = [...open.values()].map(({ id, coordination: { mode }, beganAtUs }) => ({
+    id,
     mode,
     sinceUs: beganAtUs,
     last: null,
   }));
-  const shown = askedFor(followed, others, operations, tripName) ?? followed;
   const options = optionsOn({
     threePhase: protocol === 'threePhase',
     presumedAbort: presumesAbort === true,
     loggedAbort: presumesAbort === false,
   });
-  return machineOf(shown, 'One transaction', compiledCoordinator.chart, options, tripName);
+  return [transactionMachine(followed, running, operations, { chart: compiledCoordinator.chart, options })];
 }
 
 export function subjectOf({ open }: CoordinatorState, args: readonly unknown[]): MachineSubject | undefined {

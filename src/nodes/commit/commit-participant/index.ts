@@ -22,18 +22,16 @@ import {
 } from '../../../patterns/two-phase-commit/index';
 import {
   carryOut,
-  changeBy,
   emptyCommitDisk,
   flush,
-  follow,
   isCommitNote,
   lastEntries,
   noteMeaning,
   onWritten,
   rearm,
-  showResult,
   type LogEntry,
 } from '../committing';
+import { changeBy, showResult } from '../transaction-machine';
 import { noteArrived, noteSent } from '../hops';
 import { COMMIT_PARTICIPANT } from '../kinds';
 import { participantSteps } from '../letters';
@@ -119,7 +117,7 @@ function takeIn(
     client: null,
   };
   state.parts.set(id, part);
-  if (!state.parts.has(state.followed.transaction)) follow(state.followed, id, participation.mode, ctx.nowUs);
+  if (!state.parts.has(state.followed.transaction)) state.followed.transaction = id;
   return part;
 }
 

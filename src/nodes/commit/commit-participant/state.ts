@@ -4,7 +4,8 @@
  */
 import type { Context, EventHandle, StateChange, Shared } from '../../../kernel/index';
 import type { Locks, Participation } from '../../../patterns/two-phase-commit/index';
-import { followNothing, type CommitDisk, type Committer, type Followed } from '../committing';
+import type { CommitDisk, Committer } from '../committing';
+import { followNothing, type Followed } from '../transaction-machine';
 import type { ClientRequest, CommitMessages, CommitTerms } from '../messages';
 import type { participantParams } from './params';
 

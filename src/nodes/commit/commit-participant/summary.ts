@@ -12,10 +12,11 @@ import type {
 import { compiledParticipant, isInDoubt } from '../../../patterns/two-phase-commit/index';
 import { optionsOn } from '../../../patterns/machine/index';
 import { counted } from '../../serving/phrases';
-import { lastEntries, askedFor, machineOf, type CommitDisk } from '../committing';
+import { lastEntries, type CommitDisk } from '../committing';
+import { transactionMachine } from '../transaction-machine';
 import { tripName } from '../trips';
 import type { ParticipantPicture, Transactions } from '../view';
-import type { Part, ParticipantContext, ParticipantState } from './state';
+import type { ParticipantContext, ParticipantState } from './state';
 
 export const participantMetrics = {
   committed: counter('transactions', 'transactions committed at this participant', 'more'),
@@ -171,30 +172,22 @@ function drawTransactions(state: ParticipantState | { durable: CommitDisk }): Pa
   };
 }
 
-/**
- * The machine of one transaction. When that one has ended and another is blocked, it is the machine of the blocked
- * one.
- */
+/** The machine of one transaction. One that is in doubt goes before the others. */
 export function machines(
   { followed, parts }: ParticipantState,
   { decidesAlone, cooperative }: Readonly<ParamValues>,
   operations: readonly string[] = [],
 ): MachineView[] {
-  const isOver = !parts.has(followed.transaction);
-  const stuck = isOver
-    ? [...parts.values()].find(({ participation }) => isInDoubt(participation))
-    : undefined;
-  const progressOf = ({ id, participation: { mode }, beganAtUs, doubtSinceUs, last }: Part) => ({
-    transaction: id,
-    mode,
+  const inDoubt = [...parts.values()].find(({ participation }) => isInDoubt(participation));
+  const wanted = inDoubt ? [...operations, tripName(inDoubt.id)] : operations;
+  const running = [...parts.values()].map(({ id, participation, beganAtUs, doubtSinceUs, last }) => ({
+    id,
+    mode: participation.mode,
     sinceUs: Math.max(beganAtUs, doubtSinceUs),
     last,
-  });
-  const shown =
-    askedFor(followed, [...parts.values()].map(progressOf), operations, tripName) ??
-    (stuck ? progressOf(stuck) : followed);
+  }));
   const options = optionsOn({ decidesAlone: decidesAlone === true, cooperative: cooperative === true });
-  return machineOf(shown, 'One transaction', compiledParticipant.chart, options, tripName);
+  return [transactionMachine(followed, running, wanted, { chart: compiledParticipant.chart, options })];
 }
 
 export function subjectOf({ parts }: ParticipantState, args: readonly unknown[]): MachineSubject | undefined {

@@ -2,6 +2,7 @@
 import type { Timer } from '../../../kernel/index';
 import { handle, type Effect, type News, type PbftEvent, type Reply } from '../../../patterns/pbft/index';
 import { recordGrowth } from '../../serving/replica-lag';
+import { logTransition } from '../../serving/transition-log';
 import type { ReplicaContext, ReplicaState } from './state';
 import { tellSteps } from './steps';
 
@@ -61,15 +62,9 @@ function carryOut(ctx: ReplicaContext, state: ReplicaState, effect: Effect, fire
       break;
     }
     // Each request makes several such steps at each replica, so they stay out of the trace.
-    case 'phase': {
-      const { seq, change } = effect;
-      const earlier = state.olderPhaseStep?.seq === seq ? state.olderPhaseStep : state.phaseStep;
-      const sinceUs = change.from === change.to && earlier.seq === seq ? earlier.sinceUs : ctx.nowUs;
-      const step = { seq, sinceUs, last: { ...change, atUs: ctx.nowUs } };
-      if (seq < state.phaseStep.seq) state.olderPhaseStep = step;
-      else state.phaseStep = step;
+    case 'phase':
+      logTransition(state.phases, effect.seq, { ...effect.change, atUs: ctx.nowUs });
       break;
-    }
     default: {
       state.news.push(effect);
       const counter = COUNTERS[effect.type];

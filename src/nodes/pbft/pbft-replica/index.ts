@@ -34,8 +34,7 @@ function createState(ctx: ReplicaContext, durable: Durable): ReplicaState {
     timers: { view: idle(), status: idle(), slow: idle() },
     growth: [],
     roleStep: { sinceUs: ctx.nowUs, last: null },
-    phaseStep: { seq: durable.store.seq + 1, sinceUs: ctx.nowUs, last: null },
-    olderPhaseStep: null,
+    phases: new Map(),
     news: [],
   });
 }

@@ -17,6 +17,7 @@ import {
   roleMachine,
 } from '../../../patterns/pbft/index';
 import type { Behaviour, Phase, Role } from '../../../patterns/pbft/index';
+import { viewOfOperation } from '../../serving/transition-log';
 import type { Answers, Membership } from '../../serving/view';
 import { PBFT_REPLICA } from '../kinds';
 import { caseOf, requestText } from '../words';
@@ -90,15 +91,21 @@ function numberName(seq: number): string {
   return `number ${seq}`;
 }
 
-/** The phase of the first of `operations` that has a slot, else of the newest number. */
-function phaseOf({ durable, phaseStep, olderPhaseStep }: ReplicaState, operations: readonly string[]) {
-  for (const name of operations)
-    for (const [seq, { phase }] of durable.slots) {
-      if (numberName(seq) !== name) continue;
-      const step = [phaseStep, olderPhaseStep].find((one) => one?.seq === seq);
-      return { seq, sinceUs: 0, last: null, ...step, mode: phase, operation: { name } };
-    }
-  return { ...phaseStep, mode: phaseStep.last?.to ?? ('empty' satisfies Phase) };
+/** The phase of the first known number in `operations`, else of the one that changed last. */
+function phaseOf(
+  { durable: { slots }, phases }: ReplicaState,
+  operations: readonly string[],
+): Pick<MachineView, 'mode' | 'sinceUs' | 'last' | 'operation'> {
+  // A checkpoint removes the slots of committed numbers.
+  const committed = [...phases].filter(([, changes]) => changes.at(-1)?.to === 'committed');
+  const known = [...slots.keys(), ...committed.map(([seq]) => seq)];
+  const seq =
+    operations.flatMap((name) => known.find((one) => numberName(one) === name) ?? []).at(0) ??
+    [...phases.keys()].findLast((one) => known.includes(one));
+  if (seq === undefined) return { mode: 'empty' satisfies Phase, sinceUs: 0, last: null };
+  const mode = slots.get(seq)?.phase ?? 'committed';
+  const operation = { name: numberName(seq), isOver: mode === 'committed', beganUs: 0 };
+  return { mode, ...viewOfOperation(phases.get(seq), operation) };
 }
 
 export function machines(
@@ -106,10 +113,9 @@ export function machines(
   _params: unknown,
   operations: readonly string[] = [],
 ): MachineView[] {
-  const { seq, ...phase } = phaseOf(state, operations);
   return [
     { id: 'role', title: 'Role', chart: roleMachine.chart, mode: state.role, ...state.roleStep },
-    { id: 'phase', title: `Number ${seq}`, chart: phaseMachine.chart, ...phase },
+    { id: 'phase', title: 'One sequence number', chart: phaseMachine.chart, ...phaseOf(state, operations) },
   ];
 }
 

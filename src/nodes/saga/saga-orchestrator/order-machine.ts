@@ -1,60 +1,52 @@
 /** The state machine of one order, for the views that draw it. */
 import type { MachineSubject, MachineView, StateChange } from '../../../kernel/index';
-import { hasEnded, sagaChart, type Saga } from '../../../patterns/saga/index';
+import { hasEnded, sagaChart, type Saga, type SagaStateName } from '../../../patterns/saga/index';
+import { logTransition, recentFailure, viewOfOperation } from '../../serving/transition-log';
 import { orderName } from '../wording';
 import { isAbandoned, type OrchestratorContext, type OrchestratorState } from './state';
 
-/** A view may still show an order for a moment after its end. */
-const ENDED_ORDERS_KEPT = 30;
+/** As many ended orders as the cards may show. */
+const ENDED_ORDERS_KEPT = 200;
+const FAILURE_STATES: readonly SagaStateName[] = ['compensating', 'compensated', 'needsPerson'];
 
-/** Remembers a transition of an order. One that keeps the state is remembered only until the next. */
+/** An open order keeps its transitions, however long it waits. */
 export function noteTransition(
   { transitions, ended }: OrchestratorState,
   saga: Saga,
   change: StateChange,
 ): void {
-  const known = transitions.get(saga.id) ?? [];
-  if (known.at(-1)?.from === known.at(-1)?.to) known.pop();
-  known.push(change);
-  transitions.set(saga.id, known);
+  logTransition(transitions, saga.id, change, Infinity);
   if (hasEnded(saga) && ended.length > ENDED_ORDERS_KEPT)
     transitions.delete(ended.items[ended.length - 1 - ENDED_ORDERS_KEPT].id);
 }
 
-/** The machine of the first known order in `operations`, else of the one that the timeline marks, or of the newest. */
+/** The machine of the first known order in `operations`, else of one that has just failed, or of the oldest in progress. */
 export function machines(
   state: OrchestratorState,
   params: OrchestratorContext['params'],
   operations: readonly string[] = [],
 ): MachineView[] {
-  const { sagas, ended, followed } = state;
+  const { sagas, ended, transitions } = state;
   const open = [...sagas.values()];
   const find = (isWanted: (saga: Saga) => boolean): Saga | undefined =>
     open.find(isWanted) ?? ended.items.findLast((one, i) => i < ended.length && isWanted(one));
-  const marked = followed === 0 ? undefined : find(({ id }) => id === followed);
+  const isOver = (one: Saga): boolean =>
+    hasEnded(one) || one.mode === 'needsPerson' || isAbandoned(params, one);
+  const failed = recentFailure(transitions, FAILURE_STATES);
   const saga =
     operations.flatMap((name) => find(({ id }) => orderName(id) === name) ?? []).at(0) ??
-    (marked && !isAbandoned(params, marked) ? marked : (open.at(-1) ?? find(() => true)));
+    (failed === undefined ? open.find((one) => !isOver(one)) : find(({ id }) => id === failed)) ??
+    open.at(-1) ??
+    find(() => true);
   const others = { ...state.endedIn };
   for (const { mode } of open) others[mode] = (others[mode] ?? 0) + 1;
   if (saga) others[saga.mode]--;
   const machine = { id: 'saga', title: 'One saga', chart: sagaChart, others };
   if (!saga) return [{ ...machine, mode: sagaChart.initial, sinceUs: 0, last: null }];
-  const known = state.transitions.get(saga.id) ?? [];
-  const history = known.filter(({ from, to }) => from !== to);
   // A restart forgets the transitions.
-  const sinceUs =
-    history.at(-1)?.atUs ?? (saga.mode === 'forward' ? saga.beganAtUs : Math.max(...saga.stepAtUs));
-  const isOver = hasEnded(saga) || saga.mode === 'needsPerson' || isAbandoned(params, saga);
-  return [
-    {
-      ...machine,
-      mode: saga.mode,
-      sinceUs,
-      last: known.at(-1) ?? null,
-      operation: { name: orderName(saga.id), isOver, history },
-    },
-  ];
+  const beganUs = saga.mode === 'forward' ? saga.beganAtUs : Math.max(...saga.stepAtUs);
+  const operation = { name: orderName(saga.id), isOver: isOver(saga), beganUs };
+  return [{ ...machine, mode: saga.mode, ...viewOfOperation(transitions.get(saga.id), operation) }];
 }
 
 /** Each shown function of a saga takes it first. */
