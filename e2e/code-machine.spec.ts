@@ -146,12 +146,47 @@ test('a recovered breaker shows its whole cycle, in the same layout beside Setti
   await openAt(page, 'circuit-breaker', 12, [1e6, 'kill', 'dependency'], [4e6, 'restart', 'dependency']);
   const view = await workbench(page).openView('State machine');
   await expect(view.locator('svg [data-taken]')).toHaveText('the trials succeed');
+  await expect(view.locator('[data-trail]')).toHaveText(
+    /^closed → open for 5\.\d s → half-open for \d+ ms → closed$/,
+  );
+  for (const [index, arrow] of ['closed open', 'open halfOpen', 'halfOpen closed'].entries())
+    await expect(view.locator(`[data-trail-number="${arrow}"]`)).toHaveText(String(index + 1));
   const drawing = await view.getByRole('img').innerHTML();
   await workbench(page).openTool('Settings');
   for (const transition of ['closed → open', 'open → half-open', 'half-open → closed'])
     await expect(view.getByText(transition, { exact: true })).toBeInViewport({ ratio: 1 });
   await expect(view.getByText(/^guard is false/).first()).toBeHidden();
   expect(await view.getByRole('img').innerHTML()).toBe(drawing);
+});
+
+test('after a crash of the selected leader, the machine shows the election of the next @slow', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 790 });
+  await openAt(page, 'raft', 2);
+  const shell = workbench(page);
+  const trail = shell.machine.locator('[data-trail]');
+  await expect(trail).toHaveText(/candidate for \d+ ms → leader$/);
+  const leader = /s\d/.exec(await shell.machine.innerText())?.[0] ?? 'no leader';
+  await page.locator(`main [data-selects="${leader}"]`).first().click();
+  await shell.fault('Crash').click();
+  if ((await shell.play.getAttribute('aria-label'))?.startsWith('Play')) await shell.play.click();
+  await expect(shell.machine).not.toContainText(leader, { timeout: 60_000 });
+  await expect(trail).toHaveText(/candidate for \d+ ms → leader$/, { timeout: 60_000 });
+});
+
+test('the machine below the diagram shows the order of the cards @slow', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 790 });
+  await page.goto('/#/saga');
+  const { machine, play } = workbench(page);
+  await expect(machine.locator('[data-trail]')).toHaveText(/^forward → committed for \d+ ms → done$/);
+  await play.click();
+  await expect(async () => {
+    const order = /order \d+/.exec(await machine.innerText())?.[0] ?? 'no order';
+    await expect(page.locator('main [data-id="web"]')).toContainText(new RegExp(order, 'i'), {
+      timeout: 1_000,
+    });
+  }).toPass();
 });
 
 test('a machine is drawn although its node was down before the view opened @slow', async ({ page }) => {
@@ -173,7 +208,7 @@ test('the view of the saga leads to a compensation without the main button @slow
   await expect(hint).toBeInViewport({ ratio: 1 });
   const settings = await shell.openTool('Settings');
   await settings.getByRole('slider', { name: 'Shipping rejection rate' }).press('End');
-  await expect(view.locator('[data-state="compensated"]')).toContainText(/\d+ other/);
+  await expect(view.locator('[data-state="compensated"]')).toContainText(/[1-9]\d* other/);
   await expect(hint).toBeHidden();
 });
 

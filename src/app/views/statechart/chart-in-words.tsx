@@ -58,7 +58,7 @@ function OutgoingEdges({
   if (!visible) return <div className="visually-hidden">{list}</div>;
   return (
     <details className={styles.details}>
-      <summary>{title}</summary>
+      <summary>Possible events</summary>
       {list}
     </details>
   );

@@ -1,4 +1,4 @@
-/** Renders a laid-out state machine as SVG, and highlights its current state and last transition. */
+/** Renders a laid-out state machine as SVG, and highlights its current state and its trail. */
 import type { MachineView, StateChart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { formatCount } from '../../../ui/format';
@@ -10,13 +10,8 @@ import { LABEL_PX, PAD_PX, ROW_PX, textBesideMark, type LabelRow } from './label
 import { stateLabel, describeEdge, type EdgeHighlights } from './last-change';
 import { TITLE_PX, type ChartLayout, type DrawnArrow } from './layout';
 import { edgeKey } from './arrows';
-
-/** A transition that flashes once. A new time restarts the animation. */
-export interface Flash {
-  atUs: number;
-  from: string;
-  to: string;
-}
+import { formatStay, statesOf, type TrailState } from './trail';
+import { TrailNumber } from './trail-number';
 
 interface ChartProps {
   chart: StateChart;
@@ -24,15 +19,15 @@ interface ChartProps {
   /** The current state and its duration in words; null when the machine is not running. */
   now: { mode: string; since: string } | null;
   highlights: EdgeHighlights;
-  flash: Flash | null;
   label: string;
   /** How many other operations are in each state. */
   others?: MachineView['others'];
 }
 
 /** Draws states as cards and transitions as arrows. `ChartInWords` is its text alternative. */
-export function Chart({ chart, layout, now, highlights, flash, label, others }: ChartProps) {
+export function Chart({ chart, layout, now, highlights, label, others }: ChartProps) {
   const { view, cards, parts: arrows, start } = layout;
+  const visited = now ? statesOf(highlights.trail, now.mode) : [];
   return (
     <svg
       className={classes(styles.chart, !now && styles.stopped)}
@@ -50,14 +45,17 @@ export function Chart({ chart, layout, now, highlights, flash, label, others }: 
       {arrows.map((arrow) => (
         <Label key={keyOf(arrow)} arrow={arrow} chart={chart} highlights={highlights} />
       ))}
-      {flash && <TransitionFlash key={flash.atUs} flash={flash} parts={arrows} />}
       {cards.map(({ id, box }) => {
         const mode = chart.modes.find((one) => one.id === id);
         const State = box.h === PILL_HEIGHT_PX ? StatePill : StateCard;
         const since = now?.mode === id ? now.since : null;
-        return (
-          mode && <State key={id} box={box} mode={mode} since={since} count={others && (others[id] ?? 0)} />
-        );
+        const visit = visited.findLast(({ state }) => state === id);
+        const count = others && (others[id] ?? 0);
+        return mode && <State key={id} {...{ box, mode, since, visit, count }} />;
+      })}
+      {arrows.map((arrow) => {
+        const number = numberOf(arrow, highlights);
+        return number > 0 && <TrailNumber key={keyOf(arrow)} {...{ layout, arrow, number }} />;
       })}
     </svg>
   );
@@ -85,22 +83,25 @@ interface StateProps {
   mode: StateChart['modes'][number];
   /** Null unless this is the current state. */
   since: string | null;
+  /** Set for a state of the trail. */
+  visit: TrailState | undefined;
   /** The number of other operations in this state, for a machine that has many. */
   count: number | undefined;
 }
 
-function StateCard({ box, mode, since, count = 0 }: StateProps) {
+function classOf({ since, visit }: Pick<StateProps, 'since' | 'visit'>): string {
+  return classes(styles.card, since === null ? visit && styles.visited : styles.current);
+}
+
+function StateCard({ box, mode, since, visit, count }: StateProps) {
   const x = box.x + box.w / 2;
   const middle = box.y + box.h / 2;
-  const others = count === 0 ? null : `${formatCount(count)} ${count === 1 ? 'other' : 'others'}`;
+  const lastedUs = visit?.lastedUs ?? null;
+  const stay = since ?? (lastedUs === null ? null : `for ${formatStay(lastedUs)}`);
   // A card has room for one line below its title.
-  const detail = since !== null && others !== null ? `and ${others}` : (since ?? others);
+  const detail = count === undefined ? stay : `${formatCount(count)} ${count === 1 ? 'other' : 'others'}`;
   return (
-    <g
-      className={classes(styles.card, since !== null && styles.current)}
-      data-state={mode.id}
-      data-current={since !== null || undefined}
-    >
+    <g className={classOf({ since, visit })} data-state={mode.id} data-current={since !== null || undefined}>
       <title>{`${mode.title}: ${mode.help}`}</title>
       <rect x={box.x} y={box.y} width={box.w} height={box.h} rx="9" />
       <text
@@ -120,15 +121,11 @@ function StateCard({ box, mode, since, count = 0 }: StateProps) {
   );
 }
 
-function StatePill({ box, mode, since, count }: StateProps) {
+function StatePill({ box, mode, since, visit, count }: StateProps) {
   const y = box.y + box.h / 2 + 4.5;
   const titleWidth = count === undefined ? box.w : box.w - COUNT_PX;
   return (
-    <g
-      className={classes(styles.card, since !== null && styles.current)}
-      data-state={mode.id}
-      data-current={since !== null || undefined}
-    >
+    <g className={classOf({ since, visit })} data-state={mode.id} data-current={since !== null || undefined}>
       <title>{`${mode.title}: ${mode.help}`}</title>
       <rect x={box.x} y={box.y} width={box.w} height={box.h} rx={box.h / 2} />
       <text
@@ -153,10 +150,19 @@ function StatePill({ box, mode, since, count }: StateProps) {
   );
 }
 
-/** Whether an arrow was taken, or its guard rejected the last event; null for neither. */
-function toneOf({ edges }: DrawnArrow, { taken, refused }: EdgeHighlights): 'taken' | 'refused' | null {
-  const keys = edges.map(edgeKey);
+/** The place of an arrow in the trail, from 1; 0 for none. */
+function numberOf({ edges }: DrawnArrow, { trail }: EdgeHighlights): number {
+  return (
+    trail.findLastIndex(({ from, to }) => edges.some((edge) => edge.from === from && edge.to === to)) + 1
+  );
+}
+
+/** Whether an arrow was just taken, is in the trail, or its guard rejected the last event; null for none of these. */
+function toneOf(arrow: DrawnArrow, highlights: EdgeHighlights): 'taken' | 'earlier' | 'refused' | null {
+  const { taken, refused } = highlights;
+  const keys = arrow.edges.map(edgeKey);
   if (taken && keys.includes(edgeKey(taken))) return 'taken';
+  if (numberOf(arrow, highlights) > 0) return 'earlier';
   return keys.some((key) => refused.has(key)) ? 'refused' : null;
 }
 
@@ -264,7 +270,12 @@ function Line({ arrow, rows, y, highlights }: LineProps) {
       <text x={x + first.indentPx} y={y + 11.5} fontSize={LABEL_PX}>
         {rows.map((row, index) => {
           const isTaken = highlights.taken !== null && row.keys.includes(edgeKey(highlights.taken));
-          const tone = isTaken ? styles.taken : isRejected(row) ? styles.refused : undefined;
+          const isEarlier = highlights.trail.some((change) => row.keys.includes(edgeKey(change)));
+          const tone = isTaken
+            ? styles.taken
+            : isEarlier
+              ? styles.earlier
+              : isRejected(row) && styles.refused;
           return (
             <tspan
               key={index}
@@ -290,18 +301,3 @@ function Line({ arrow, rows, y, highlights }: LineProps) {
 
 /** The SVG path of the icon for a guard that rejected the event: a circle with a bar. */
 const REJECTED_ICON_PATH = 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0M-2.8-2.8 2.8 2.8';
-
-/** Highlights the last transition for a moment. */
-function TransitionFlash({
-  flash: { from, to },
-  parts: arrows,
-}: {
-  flash: Flash;
-  parts: readonly DrawnArrow[];
-}) {
-  const arrow =
-    arrows.find((one) => one.kind !== 'anywhere' && one.from === from && one.to === to) ??
-    arrows.find((one) => one.kind === 'anywhere' && one.to === to);
-  const route = arrow?.sourceRoutes.find((sourceRoute) => sourceRoute.from === from)?.route ?? arrow?.route;
-  return route ? <path d={route.d} className={styles.flash} /> : null;
-}

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Mark } from '../../../protocol/messages';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
-import { chooseMachine, lastTransitionedMachine, machineNameOf, type MachineOfNode } from './choose';
+import { activeMachine, chooseMachine, machineNameOf, type MachineOfNode } from './choose';
 
 const found = (node: string, id: string, title: string, chart = breakerChart): MachineOfNode => ({
   node,
@@ -38,11 +38,7 @@ describe('the machine shown', () => {
       return { atUs: 0, event, kind: 'mode', node, text: '', moved: { machine, change } };
     };
     const marks = [mark(3, 'lb', 's1'), mark(5, 'lb', 's2'), { ...mark(6, 'lb', ''), moved: undefined }];
-    expect([2, 4, 9].map((events) => lastTransitionedMachine(all, marks, events))).toEqual([
-      undefined,
-      all[1],
-      all[2],
-    ]);
+    expect([0, 1, 3].map((count) => activeMachine(all, marks, count))).toEqual([undefined, all[1], all[2]]);
   });
 
   it('has a name that tells it from the others of its node', () => {

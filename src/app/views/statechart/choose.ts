@@ -39,28 +39,45 @@ export function firstMachineOf(all: readonly MachineOfNode[], id: string | null)
   return all.find(({ node }) => node === id) ?? all.find((entry) => concernsNode(entry, id));
 }
 
-/** The selected machine, or else the first one for the selected node, or else the first one of all. */
+/** The chosen machine, else one for the selected node, else the active one, else the first. */
 export function chooseMachine(
   all: readonly MachineOfNode[],
-  selection: MachineRef | null,
+  choice: MachineRef | null,
   selectedNode: string | null,
+  active?: MachineOfNode,
 ): MachineOfNode | undefined {
   return (
-    all.find(({ node, machine }) => node === selection?.node && machine.id === selection.machine) ??
-    firstMachineOf(all, selectedNode) ??
+    all.find(({ node, machine }) => node === choice?.node && machine.id === choice.machine) ??
+    (active && concernsNode(active, selectedNode) ? active : firstMachineOf(all, selectedNode)) ??
+    active ??
     all[0]
   );
 }
 
-/** The machine that made the last transition within the first `events` events. */
-export function lastTransitionedMachine(
+/** Only so many of the latest marks are searched. */
+const MAX_MARKS_SEARCHED = 200;
+
+/**
+ * The machine that made the last transition among the first `count` marks. One that has only gone back, like the loser
+ * of an election, gives way to one that has moved on in the meantime.
+ */
+export function activeMachine(
   all: readonly MachineOfNode[],
   marks: readonly Mark[],
-  events: number,
+  count: number,
 ): MachineOfNode | undefined {
-  const last = marks.findLast(({ event, moved }) => moved !== undefined && event <= events);
-  if (!last) return undefined;
-  return all.find(
-    ({ node, machine }) => historyOf([last], { node, machine: machine.id, chart: machine.chart }).length > 0,
-  );
+  const last = marks.findLastIndex(({ moved }, i) => i < count && moved !== undefined);
+  const recent = marks.slice(Math.max(0, last - MAX_MARKS_SEARCHED), last + 1);
+  const machines = all
+    .flatMap((one) => {
+      const { id, chart } = one.machine;
+      const [latest, before] = historyOf(recent, { node: one.node, machine: id, chart }).reverse();
+      if (!latest) return [];
+      const leftUs = before?.change.from === latest.change.to ? before.change.atUs : null;
+      return { one, event: latest.event ?? 0, atUs: latest.change.atUs, leftUs };
+    })
+    .sort((a, b) => b.event - a.event);
+  const [first] = machines;
+  const sinceUs = first?.leftUs ?? Infinity;
+  return (machines.find(({ leftUs, atUs }) => leftUs === null && atUs >= sinceUs) ?? first)?.one;
 }

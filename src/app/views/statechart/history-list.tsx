@@ -12,7 +12,7 @@ import styles from './statechart.module.css';
 const MAX_ROWS = 60;
 
 /**
- * Newest first. A click on a row seeks to it. `currentIndex` is the index of the last transition before the playhead, which
+ * Newest first, but those of one operation in their order. A click on a row seeks to it. `currentIndex` is the index of the last transition before the playhead, which
  * is highlighted.
  */
 export const TransitionHistory = memo(function TransitionHistory({
@@ -41,40 +41,42 @@ export const TransitionHistory = memo(function TransitionHistory({
   return (
     <section className={styles.history} aria-label="Transitions">
       <h3>Transitions{operation !== undefined && ` of ${operation}`}</h3>
-      {changes.length === 0 && !lacksBeginning && (
+      {changes.length === 0 && operation === undefined && (
         <p className={styles.note}>
           {hasTransitioned ? 'Only routine transitions, which are not stored.' : 'None so far.'}
         </p>
       )}
       {laterCount > 0 && <p className={styles.note}>{laterCount} later</p>}
       <ol>
-        {rows.map(({ change: { event, change }, place: index }) => (
-          <li key={index} className={styles.historyItem}>
-            <button
-              type="button"
-              className={classes(
-                styles.row,
-                index === currentIndex && styles.currentRow,
-                index > currentIndex && styles.later,
+        {(operation === undefined ? rows : rows.toReversed()).map(
+          ({ change: { event, change }, place: index }) => (
+            <li key={index} className={styles.historyItem}>
+              <button
+                type="button"
+                className={classes(
+                  styles.row,
+                  index === currentIndex && styles.currentRow,
+                  index > currentIndex && styles.later,
+                )}
+                aria-current={index === currentIndex || undefined}
+                title="Go to this moment"
+                onClick={() => void controller.seek(change.atUs, event ?? undefined)}
+              >
+                <span className={styles.time}>{formatMoment(change.atUs)}</span>
+                <span>
+                  {stateLabel(chart, change.from)} → {stateLabel(chart, change.to)}
+                </span>
+              </button>
+              {event !== null && (
+                <WhyButton
+                  className={styles.whyButton}
+                  ask={{ about: 'event', event, node }}
+                  about={`${stateLabel(chart, change.from)} to ${stateLabel(chart, change.to)}`}
+                />
               )}
-              aria-current={index === currentIndex || undefined}
-              title="Go to this moment"
-              onClick={() => void controller.seek(change.atUs, event ?? undefined)}
-            >
-              <span className={styles.time}>{formatMoment(change.atUs)}</span>
-              <span>
-                {stateLabel(chart, change.from)} → {stateLabel(chart, change.to)}
-              </span>
-            </button>
-            {event !== null && (
-              <WhyButton
-                className={styles.whyButton}
-                ask={{ about: 'event', event, node }}
-                about={`${stateLabel(chart, change.from)} to ${stateLabel(chart, change.to)}`}
-              />
-            )}
-          </li>
-        ))}
+            </li>
+          ),
+        )}
       </ol>
       {earlierCount > 0 && <p className={styles.note}>{earlierCount} earlier</p>}
       {lacksBeginning && <p className={styles.note}>Earlier transitions are no longer stored.</p>}

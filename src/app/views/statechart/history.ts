@@ -58,31 +58,6 @@ export function transitionIndexAt(changes: readonly RecordedTransition[], events
   return changes.findLastIndex(({ event }) => event === null || event <= events);
 }
 
-/** The unbroken chain of transitions that led to the machine's current state, oldest first, at most `limit`. */
-export function recentTransitions(
-  { chart, mode, sinceUs, last }: MachineView,
-  recorded: readonly RecordedTransition[],
-  limit: number,
-): StateChange[] {
-  if (!last) return [];
-  // Routine transitions are not recorded, and the marks can be newer than the inspected machine.
-  const chain = last.from === last.to ? [] : [last];
-  for (const { change } of recorded.toReversed()) {
-    const next = chain.at(0);
-    if (
-      change.from === change.to ||
-      change.atUs > last.atUs ||
-      (change.atUs === next?.atUs && change.to === next.to)
-    )
-      continue;
-    // After a restart the machine is in a state that no transition has led to.
-    if (!next && mode === chart.initial && change.atUs < sinceUs) break;
-    if (chain.length === limit || change.to !== (next?.from ?? mode)) break;
-    chain.unshift(change);
-  }
-  return chain;
-}
-
 /** A limited number of rows around an index of the history, newest first. */
 export function rowsAround(
   changes: readonly RecordedTransition[],

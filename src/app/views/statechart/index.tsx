@@ -5,7 +5,6 @@ import {
   chooseMachine,
   concernsNode,
   firstMachineOf,
-  lastTransitionedMachine,
   machineNameOf,
   type MachineOfNode,
   type MachineRef,
@@ -13,32 +12,32 @@ import {
 import { MachineBody } from './machine-body';
 import { useMachines } from './machines';
 import { Empty, Loading } from '../frame';
+import { useActiveMachine, useSelectedNode } from './use-active-machine';
 import styles from './statechart.module.css';
 
 export function View() {
   const opened = useLab((state) => state.opened);
-  const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : null));
   const machines = useMachines();
+  const all = machines ?? NONE;
+  const selected = useSelectedNode(all);
   const [choice, setChoice] = useState<MachineRef | null>(null);
-  const [lastSelected, setLastSelected] = useState<string | null>(selected);
-  // Until the user has made a choice, the view shows the first machine that changes its state.
-  const isUnchosen = choice === null && selected === null;
-  const marks = useLab((state) => (isUnchosen ? state.marks : NONE));
-  const events = useLab((state) => (isUnchosen ? state.position.events : 0));
-  const transitioned = isUnchosen ? lastTransitionedMachine(machines ?? [], marks, events) : undefined;
-  if (transitioned) setChoice(refOf(transitioned));
-  const shown = chooseMachine(machines ?? [], choice, selected);
-  if (lastSelected !== selected && machines) {
+  const shown = chooseMachine(all, choice, selected, useActiveMachine(all));
+  const [lastSelected, setLastSelected] = useState(selected);
+  if (lastSelected !== selected) {
     setLastSelected(selected);
-    // When the user selects a node, the view shows its first machine, unless it already shows one of its machines.
-    const first = firstMachineOf(machines, selected);
-    if (first && !(shown && concernsNode(shown, selected))) setChoice(refOf(first));
-    else if (shown) setChoice(refOf(shown));
+    if (shown && firstMachineOf(all, selected) && !concernsNode(shown, selected)) setChoice(null);
   }
   if (!opened || !machines) return <Loading />;
   if (!shown) return <NoStateMachines />;
   return (
-    <section className={styles.view} aria-label="State machine">
+    <section
+      className={styles.view}
+      aria-label="State machine"
+      // The view follows the active machine only until the user works in it.
+      onFocus={() => {
+        setChoice(refOf(shown));
+      }}
+    >
       <MachineBody selected={shown} all={machines} name={machineNameOf(shown, machines)}>
         <MachineSelect machines={machines} shown={shown} onChoose={setChoice} />
       </MachineBody>

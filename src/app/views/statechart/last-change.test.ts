@@ -35,7 +35,7 @@ const refused = change({
 
 describe('the last change of a machine', () => {
   it('lights the edge taken and marks those refused on the way', () => {
-    const { taken, refused: keys } = highlightsOf(breakerChart, opened, opened);
+    const { taken, refused: keys } = highlightsOf(breakerChart, [], opened, opened);
     expect(taken).toMatchObject({ from: 'closed', event: 'callEnds', guard: 'tooManyFailures', to: 'open' });
     expect([...keys]).toEqual(['closed callEnds tooFewCalls closed']);
     expect(describeChange(breakerChart, opened)).toBe('closed → open at 8.412 s: too many failures');
@@ -43,10 +43,10 @@ describe('the last change of a machine', () => {
   });
 
   it('keeps the last change of state lit while guards refuse', () => {
-    const { taken, refused: keys } = highlightsOf(breakerChart, opened, refused);
+    const { taken, refused: keys } = highlightsOf(breakerChart, [], opened, refused);
     expect(taken?.to).toBe('open');
     expect(keys.size).toBe(3);
-    expect(highlightsOf(breakerChart, null, refused).taken).toBeNull();
+    expect(highlightsOf(breakerChart, [], null, refused).taken).toBeNull();
     expect(describeChange(breakerChart, refused)).toBe('still closed at 8.412 s');
     expect(describeRejections(breakerChart, refused)).toHaveLength(3);
   });
@@ -69,7 +69,11 @@ describe('the last change of a machine', () => {
   });
 
   it('has nothing to light before anything has happened', () => {
-    expect(highlightsOf(breakerChart, null, null)).toEqual({ taken: null, refused: new Set() });
+    expect(highlightsOf(breakerChart, [], null, null)).toEqual({
+      taken: null,
+      trail: [],
+      refused: new Set(),
+    });
   });
 
   it('names modes and edges as in a sentence', () => {

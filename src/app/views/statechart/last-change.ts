@@ -9,27 +9,23 @@ import { triggerText } from './labels';
 export interface EdgeHighlights {
   /** The edge of the last change of state; null when there was none. */
   taken: ChartEdge | null;
+  /** The transitions that led to the current state, oldest first. */
+  trail: readonly StateChange[];
   /** The keys of the edges whose guards rejected the event. */
   refused: ReadonlySet<string>;
 }
 
-const NO_HIGHLIGHTS: EdgeHighlights = { taken: null, refused: new Set() };
-
 /**
- * Highlights the edge of the last transition, and the edges whose guards rejected the last event, which may be later.
+ * Highlights a trail, the edge of one transition, and the edges whose guards rejected the last event, which may be later.
  */
 export function highlightsOf(
   chart: StateChart,
-  transition: StateChange | null,
-  last: StateChange | null,
+  trail: readonly StateChange[],
+  transition: StateChange | null = trail.at(-1) ?? null,
+  last: StateChange | null = null,
 ): EdgeHighlights {
-  const taken = transition && takenEdge(chart, transition);
-  if (!last) return { ...NO_HIGHLIGHTS, taken };
-  const { event, from } = last;
-  return {
-    taken,
-    refused: new Set(last.refused.map(({ guard, to }) => edgeKey({ from, event, guard, to }))),
-  };
+  const refused = last?.refused.map(({ guard, to }) => edgeKey({ ...last, guard, to }));
+  return { taken: transition && takenEdge(chart, transition), trail, refused: new Set(refused) };
 }
 
 /**

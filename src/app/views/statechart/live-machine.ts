@@ -1,40 +1,53 @@
 /** Hooks for a machine as it runs: its current state, and the part of its chart that the run uses. */
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { MachineView, NodeDetails, StateChange, StateChart } from '../../../protocol/messages';
+import { useDetails } from '../../diagram/detail/feed';
+import { useFollowedOperation } from '../../state/followed-operation';
 import { useLab } from '../../state/run/store';
 import { useInspection } from '../../state/run/use-inspection';
 import type { MachineOfNode } from './choose';
 import { filterChart, usedOptions } from './filter-chart';
+import { follow, followedOperation, LINGER_MS, NOT_FOLLOWING, operationOfCard } from './following';
 import { historyOf, operationHistory, type RecordedTransition } from './history';
-
-/** For so long an operation stays on screen after its end, in real time. */
-const LINGER_US = 1_000_000;
+import { trailOf } from './trail';
 
 /**
  * The details of a node. Until they arrive, it gives those of the node before, so that nothing flickers.
  *
- * A machine that stands for many operations shows `wanted`, else the one that stepping follows. Without either it stays
- * with one operation until that is over.
+ * A machine that stands for many operations shows `wanted`, else the one that stepping, the page or the node's card
+ * follows. Without any, it stays with one operation until its end has been seen.
  */
 export function useNodeMachines(
   node: string | null,
   wanted?: string,
 ): { node: string | null; details: NodeDetails | null } {
   const stepped = useLab((state) => state.step?.of);
-  const [kept, setKept] = useState<NodeDetails | null>(null);
-  const machine = kept?.machines.find(({ operation }) => operation?.history);
-  const followed = useLab(({ position, speed }) =>
-    machine?.operation?.isOver && position.us - machine.sinceUs > LINGER_US * speed
-      ? undefined
-      : machine?.operation?.name,
+  const ofPage = useFollowedOperation(({ name }) => name);
+  const ofCard = useDetails(({ details }) => operationOfCard(details?.cards[node ?? '']));
+  const requested = useMemo(
+    () => [wanted, stepped, ofPage, ofCard].filter((name) => typeof name === 'string'),
+    [wanted, stepped, ofPage, ofCard],
   );
+  const [following, setFollowing] = useState(NOT_FOLLOWING);
+  const { name, isOver } = followedOperation(following) ?? {};
   const operations = useMemo(
-    () => [wanted, stepped, followed].filter((name) => name !== undefined),
-    [stepped, wanted, followed],
+    () => (name === undefined ? requested : [...requested, name]),
+    [requested, name],
   );
   const details = useInspection(node, operations);
-  if (details && details !== kept) setKept(details);
-  const shown = details ?? (node === null ? null : kept);
+  const isRunning = useLab(({ life }) => life === 'running');
+  if (details && details !== following.received)
+    setFollowing(follow(following, details, requested, isRunning));
+  useEffect(() => {
+    if (!isOver || !isRunning) return;
+    const timer = setTimeout(() => {
+      setFollowing((before) => ({ ...before, isReleased: true }));
+    }, LINGER_MS);
+    return () => {
+      clearTimeout(timer);
+    };
+  }, [name, isOver, isRunning]);
+  const shown = node === null ? null : following.shown;
   return { node: shown?.id ?? node, details: shown };
 }
 
@@ -47,6 +60,17 @@ export function useTransitions(
   const marked = useMemo(() => historyOf(marks, { node, machine: id, chart }), [marks, node, id, chart]);
   const history = live?.operation?.history;
   return useMemo(() => (history ? operationHistory(history, marked) : marked), [history, marked]);
+}
+
+/** The transitions that led to the current state. @param drawn the result of `useDrawnChart` */
+export function useTrail(
+  node: string,
+  live: MachineView | null,
+  recorded: readonly RecordedTransition[],
+  drawn: StateChart,
+): StateChange[] {
+  const upSinceUs = useLab(({ summaries }) => summaries[node]?.sinceUs ?? 0);
+  return live ? trailOf(live, recorded, drawn, upSinceUs) : [];
 }
 
 /**
@@ -67,7 +91,8 @@ function useUsedOptions(chart: StateChart, live: MachineView | null, taken: Stat
   );
   const [seen, setSeen] = useState({ opened, options: [] as string[] });
   const known = seen.opened === opened ? seen.options : [];
-  const now = usedOptions(chart, [live?.last ?? [], taken ?? []].flat(), live?.mode ?? null);
+  const changes = [live?.operation?.history ?? [], live?.last ?? [], taken ?? []].flat();
+  const now = usedOptions(chart, changes, live?.mode ?? null);
   const newOptions = now.filter((option) => !known.includes(option));
   if (newOptions.length > 0) setSeen({ opened, options: [...known, ...newOptions] });
   return [...recordedOptions, ...known, ...newOptions];

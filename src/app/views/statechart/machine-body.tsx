@@ -1,20 +1,20 @@
 /** The body of the state machine view: the diagram of one machine, its last event, and its history of transitions. */
-import { useMemo, useState, type ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { useMedia } from '../../../ui/use-media';
-import { formatSince, formatSpan } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
-import type { Flash } from './chart';
 import { ChartInWords } from './chart-in-words';
 import type { MachineOfNode } from './choose';
 import { TransitionHistory } from './history-list';
-import { lacksBeginning, recentTransitions, transitionIndexAt, type RecordedTransition } from './history';
+import { lacksBeginning, transitionIndexAt } from './history';
 import { LastChange } from './last-change-text';
-import { describeChange, describeCurrentState, highlightsOf, stateLabel } from './last-change';
+import { describeCurrentState, highlightsOf } from './last-change';
 import { fitView, VIEW_WIDTH_PX } from './fit';
-import { useDrawnChart, useNodeMachines, useTransitions } from './live-machine';
+import { useDrawnChart, useNodeMachines, useTrail, useTransitions } from './live-machine';
 import { useMachineHint, useMachineNotice } from './notice';
 import { ScaledChart } from './scaled-chart';
 import styles from './statechart.module.css';
+import { formatStay } from './trail';
+import { TrailText } from './trail-text';
 import { useMeasure } from './use-measure';
 
 const PHONE_SCREEN = '(max-width: 459px)';
@@ -39,7 +39,6 @@ export function MachineBody({
   const liveMachine = details?.machines.find(({ id }) => id === machine.id) ?? null;
   const operation = liveMachine?.operation;
   const fullChart = machine.chart;
-  const events = useLab((state) => state.position.events);
   const history = operation?.history;
   const changes = useTransitions(selected, liveMachine);
   const chart = useDrawnChart(selected, all, liveMachine);
@@ -47,11 +46,12 @@ export function MachineBody({
   const hasCounts = machine.others !== undefined;
   const measure = useMeasure();
   const layout = useMemo(() => fitView(chart, width, hasCounts, measure), [chart, width, hasCounts, measure]);
-  const currentIndex = transitionIndexAt(changes, events);
-  const flash = useFlash(changes[currentIndex], `${node} ${machine.id}`);
-  const since = useTimeInState(liveMachine?.sinceUs ?? 0);
+  const currentIndex = useLab(({ position }) => transitionIndexAt(changes, position.events));
+  const trail = useTrail(node, liveMachine, changes, chart);
+  const since = `for ${formatStay((details?.atUs ?? 0) - (liveMachine?.sinceUs ?? 0))}`;
   const last = liveMachine?.last ?? null;
-  const taken = (liveMachine && recentTransitions(liveMachine, changes, 1).at(0)) ?? null;
+  // While the run plays, the last event is another one at each snapshot.
+  const isRunning = useLab(({ life }) => life === 'running');
   const hint = useMachineHint(liveMachine);
   const notice = useMachineNotice(node, details !== null && !liveMachine);
   return (
@@ -70,8 +70,7 @@ export function MachineBody({
           chart={chart}
           layout={layout}
           now={liveMachine && { mode: liveMachine.mode, since }}
-          highlights={highlightsOf(chart, taken, last)}
-          flash={flash}
+          highlights={highlightsOf(chart, trail, trail.at(-1), isRunning ? null : last)}
           others={liveMachine?.others}
           label={`State machine of ${name}. ${describeCurrentState(chart, liveMachine)}`}
         />
@@ -81,20 +80,14 @@ export function MachineBody({
               <b>{notice.status}.</b> {notice.effect}
             </p>
           )}
+          {liveMachine && <TrailText chart={fullChart} trail={trail} current={liveMachine.mode} />}
           {!notice && hint !== null && <p>{hint}</p>}
-          {liveMachine && (
-            <p className={styles.taken}>
-              {taken
-                ? describeChange(fullChart, taken)
-                : `Current state: ${stateLabel(fullChart, liveMachine.mode)}`}
-            </p>
-          )}
           <TransitionHistory
             node={node}
             chart={fullChart}
             changes={changes}
             currentIndex={currentIndex}
-            hasTransitioned={last !== null && !history}
+            hasTransitioned={last !== null}
             lacksBeginning={liveMachine !== null && lacksBeginning(liveMachine)}
             operation={history && operation.name}
           />
@@ -104,24 +97,4 @@ export function MachineBody({
       </div>
     </>
   );
-}
-
-/** How long the machine has been in its current state, as text. It updates whenever the playhead moves. */
-function useTimeInState(sinceUs: number): string {
-  const us = useLab((state) => state.position.us);
-  const forUs = us - sinceUs;
-  if (forUs < 1_000) return 'just now';
-  return `for ${forUs < 1_000_000 ? formatSpan(Math.round(forUs / 1_000) * 1_000) : formatSince(forUs)}`;
-}
-
-/** The transition to flash: the latest one, if it happened while the run was playing and the view was open. */
-function useFlash(newest: RecordedTransition | undefined, machine: string): Flash | null {
-  const running = useLab((state) => state.life === 'running');
-  const atUs = newest?.change.atUs ?? 0;
-  const [seen, setSeen] = useState({ machine, running, atUs, flash: false });
-  if (seen.machine !== machine || seen.running !== running || seen.atUs !== atUs) {
-    const wasPlaying = seen.machine === machine && seen.running && running;
-    setSeen({ machine, running, atUs, flash: wasPlaying && atUs > seen.atUs });
-  }
-  return seen.flash && newest ? { atUs, from: newest.change.from, to: newest.change.to } : null;
 }

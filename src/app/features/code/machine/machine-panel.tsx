@@ -3,10 +3,10 @@ import { Maximize2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { IconButton } from '../../../../ui/button';
 import { machineNameOf } from '../../../views/statechart/choose';
-import { recentTransitions } from '../../../views/statechart/history';
-import { describeCurrentState, highlightsOf, stateLabel } from '../../../views/statechart/last-change';
-import { useDrawnChart, useTransitions } from '../../../views/statechart/live-machine';
+import { describeCurrentState, highlightsOf } from '../../../views/statechart/last-change';
+import { useDrawnChart, useTrail, useTransitions } from '../../../views/statechart/live-machine';
 import { ScaledChart } from '../../../views/statechart/scaled-chart';
+import { TrailText } from '../../../views/statechart/trail-text';
 import styles from './machine-panel.module.css';
 import { useDrawing } from './use-drawing';
 import { useStripMachine, type StripMachine } from './use-strip-machine';
@@ -14,8 +14,6 @@ import { useStripMachine, type StripMachine } from './use-strip-machine';
 /** The machine is laid out for this width and then scaled, so that it keeps its layout beside Settings. */
 const LAYOUT_WIDTH_PX = 720;
 const MAX_SCALE = 1.2;
-/** Enough for a whole cycle of a circuit breaker, whose half-open state is too brief to read. */
-const RECENT_TRANSITIONS = 3;
 
 export function MachinePanel({ onExpand }: { onExpand: () => void }): ReactNode {
   const machine = useStripMachine(null);
@@ -36,10 +34,9 @@ export function MachinePanel({ onExpand }: { onExpand: () => void }): ReactNode 
 }
 
 function LiveMachine({ shown, name, live, absence, notice, all }: StripMachine): ReactNode {
-  const recorded = useTransitions(shown, live);
-  const recent = live ? recentTransitions(live, recorded, RECENT_TRANSITIONS) : [];
   const chart = useDrawnChart(shown, all, live);
-  const highlights = highlightsOf(chart, recent.at(-1) ?? null, null);
+  const trail = useTrail(shown.node, live, useTransitions(shown, live), chart);
+  const highlights = highlightsOf(chart, trail);
   const hasCounts = shown.machine.others !== undefined;
   const drawing = useDrawing(
     chart,
@@ -50,24 +47,20 @@ function LiveMachine({ shown, name, live, absence, notice, all }: StripMachine):
     false,
   );
   const subject = live || absence !== null ? name : machineNameOf(shown, all);
-  const path = recent
-    .flatMap(({ from, to }, index) => (index === 0 ? [from, to] : [to]))
-    .map((state) => stateLabel(shown.machine.chart, state));
   return (
     <>
       <p>
         {subject}
         {drawing?.isTooLarge && ' (excerpt)'}
       </p>
-      <p className={styles.status}>
-        {notice ? (
-          <>
-            <b>{notice.status}.</b> {notice.effect}
-          </>
-        ) : (
-          (absence ?? path.join(' → '))
+      <div className={styles.status}>
+        {live && <TrailText chart={shown.machine.chart} trail={trail} current={live.mode} isOneLine />}
+        {(notice ?? absence) && (
+          <p className={styles.notice} title={notice?.effect}>
+            {notice && <b>{notice.status}.</b>} {live ? null : (notice?.effect ?? absence)}
+          </p>
         )}
-      </p>
+      </div>
       <div className={styles.figure}>
         {drawing && (
           <ScaledChart
@@ -77,7 +70,6 @@ function LiveMachine({ shown, name, live, absence, notice, all }: StripMachine):
             now={live && { mode: live.mode, since: 'now' }}
             others={hasCounts ? (live?.others ?? {}) : undefined}
             highlights={highlights}
-            flash={null}
             label={`State machine of ${subject}. ${describeCurrentState(chart, live)}`}
           />
         )}

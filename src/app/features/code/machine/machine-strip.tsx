@@ -1,10 +1,11 @@
-/** The state machine above the code, with its current state and the transition that the explained event took. */
+/** The state machine above the code, with its current state, its trail, and the transition that the explained event took. */
 import { useRef, useState } from 'react';
 import { useSize } from '../../../../ui/use-size';
 import { Chart } from '../../../views/statechart/chart';
 import { STRIP_HEIGHT_PX } from '../../../views/statechart/fit';
 import { describeCurrentState, describeEdge, highlightsOf } from '../../../views/statechart/last-change';
-import { useDrawnChart } from '../../../views/statechart/live-machine';
+import { useDrawnChart, useTrail, useTransitions } from '../../../views/statechart/live-machine';
+import { TrailText } from '../../../views/statechart/trail-text';
 import styles from './machine-strip.module.css';
 import { justTaken } from './subject';
 import { useDrawing } from './use-drawing';
@@ -24,7 +25,8 @@ export function MachineStrip({ shown, name, live, absence, notice, all, event }:
   const [isExpanded, setExpanded] = useState(false);
   const change = live && justTaken(event, node, live);
   const chart = useDrawnChart(shown, all, live, change);
-  const highlights = highlightsOf(chart, change, null);
+  const trail = useTrail(node, live, useTransitions(shown, live), chart);
+  const highlights = highlightsOf(chart, trail, change);
   const { taken } = highlights;
   const hasCounts = machine.others !== undefined;
   const drawing = useDrawing(chart, width, hasCounts, live?.mode ?? chart.initial, taken, isExpanded);
@@ -71,11 +73,13 @@ export function MachineStrip({ shown, name, live, absence, notice, all, event }:
             now={live && { mode: live.mode, since: 'now' }}
             others={hasCounts ? (live?.others ?? {}) : undefined}
             highlights={highlights}
-            flash={null}
             label={`State machine of ${name}. ${describeCurrentState(chart, live)}`}
           />
         </div>
       )}
+      <div className={styles.trail}>
+        {live && <TrailText chart={machine.chart} trail={trail} current={live.mode} isOneLine />}
+      </div>
     </section>
   );
 }

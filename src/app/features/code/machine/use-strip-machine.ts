@@ -1,11 +1,13 @@
 /** The machine above the code, as it is at the playhead. */
+import { useMemo } from 'react';
 import type { MachineView } from '../../../../protocol/messages';
 import { unusedNodes } from '../../../state/lesson/unused';
 import { useLab } from '../../../state/run/store';
-import { lastTransitionedMachine, machineNameOf, type MachineOfNode } from '../../../views/statechart/choose';
+import { machineNameOf, type MachineOfNode } from '../../../views/statechart/choose';
 import { useNodeMachines } from '../../../views/statechart/live-machine';
 import { useMachines } from '../../../views/statechart/machines';
 import { useMachineNotice, type MachineNotice } from '../../../views/statechart/notice';
+import { useActiveMachine, useSelectedNode } from '../../../views/statechart/use-active-machine';
 import { belongsTo, machineFor, type Explained } from './subject';
 
 export interface StripMachine {
@@ -22,9 +24,13 @@ export interface StripMachine {
 /** @param event null while the run plays @returns null in a run without machines */
 export function useStripMachine(event: Explained | null): StripMachine | null {
   const unused = useLab(unusedNodes);
-  const all = (useMachines() ?? []).filter(({ node }) => !unused.includes(node));
-  const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : null));
-  const main = useLab((state) => lastTransitionedMachine(all, state.marks, state.position.events));
+  const machines = useMachines();
+  const all = useMemo(
+    () => (machines ?? []).filter(({ node }) => !unused.includes(node)),
+    [machines, unused],
+  );
+  const selected = useSelectedNode(all);
+  const main = useActiveMachine(all);
   const stepped = useLab((state) => state.step?.of);
   const listed = machineFor(all, event, selected, main);
   const subject = event?.subject;
