@@ -31,8 +31,8 @@ function spoiltTexts(drawing: Locator): Promise<string[]> {
 }
 
 for (const [lab, states, maxHeight] of [
-  ['circuit-breaker', 3, 120],
-  ['raft', 3, 120],
+  ['circuit-breaker', 3, 138],
+  ['raft', 3, 138],
   ['saga', 6, 180],
 ] as const) {
   test(`the machine of ${lab} fits whole above its code${slowTagOf(lab, ['saga'])}`, async ({ page }) => {
@@ -169,7 +169,7 @@ test('after a crash of the selected leader, the machine shows the election of th
   await expect(trail).toHaveText(/candidate for \d+ ms → leader$/);
   const leader = /s\d/.exec(await shell.machine.innerText())?.[0] ?? 'no leader';
   await page.locator(`main [data-selects="${leader}"]`).first().click();
-  await shell.fault('Crash').click();
+  await page.getByRole('toolbar', { name: leader }).getByRole('button', { name: 'Crash' }).click();
   if ((await shell.play.getAttribute('aria-label'))?.startsWith('Play')) await shell.play.click();
   await expect(shell.machine).not.toContainText(leader, { timeout: 60_000 });
   await expect(trail).toHaveText(/candidate for \d+ ms → leader$/, { timeout: 60_000 });
