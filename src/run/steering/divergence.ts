@@ -1,18 +1,16 @@
-/** Finds where two runs diverge, by replaying both in lockstep and comparing a hash of each event. */
+/** Finds where two runs diverge, by replaying both in lockstep and comparing each event. */
 import type { Input } from '../../kernel/input';
-import { createTraceHash } from '../../kernel/hash';
+import { createTraceHash, hashWord } from '../../kernel/hash';
+import { STATUS_INDEX } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { createRecorder, entryAt, entryCount, type Recorder } from '../../kernel/trace';
 import { copyWorld } from '../../kernel/world';
 import type { Checkpoint } from '../history/checkpoints';
-import { describeEntry } from '../describe-trace';
+import { differenceOf, factsOf, type EventDifference, type Fact } from './event-difference';
 
-/** Descriptions of the event in each run; null for a run that has no event at that time. */
-export interface DifferingEvents {
+export interface DifferingEvents extends EventDifference {
   atUs: number;
-  here: string | null;
-  there: string | null;
 }
 
 export interface Divergence {
@@ -51,6 +49,10 @@ class EventReplayer {
     this.sim = new Simulation(model, { recorder: this.recorder, without: ['windows'] });
     this.sim.restore(copyWorld(from.world));
     this.sim.setInputs(inputs);
+    // The trace hash leaves out the status of a reply.
+    this.sim.onSend = ({ status }) => {
+      if (status !== null) hashWord(this.sim.world.hash, STATUS_INDEX[status]);
+    };
   }
 
   /** Handles the next event up to a time. @returns whether there was one */
@@ -70,14 +72,13 @@ class EventReplayer {
     return true;
   }
 
-  /** A description of the last event. */
-  get description(): string | null {
-    if (this.atUs === Infinity) return null;
-    for (let i = 0; i < entryCount(this.recorder); i++) {
-      const description = describeEntry(this.model, entryAt(this.recorder, i));
-      if (description) return description.text;
-    }
-    return null;
+  /** What happened in the last event. */
+  facts(): Fact[] {
+    const { model, recorder } = this;
+    return factsOf(
+      model,
+      Array.from({ length: entryCount(recorder) }, (_, i) => entryAt(recorder, i)),
+    );
   }
 }
 
@@ -100,10 +101,11 @@ export function compareRuns(here: ComparedRun, there: ComparedRun, untilUs: numb
   const compareNext = (): Divergence | null => {
     const [hasEventA, hasEventB] = [a.next(untilUs), b.next(untilUs)];
     if (eventsLeft-- <= 0 || !(hasEventA || hasEventB)) return { first, effect: null };
-    first ??= differs(a, b) ? differingEvents(a, b) : null;
+    if (a.isInput || b.isInput) first ??= differingEvents(a, b);
     skipInputs(a, untilUs);
     skipInputs(b, untilUs);
-    return differs(a, b) ? { first: first ?? differingEvents(a, b), effect: differingEvents(a, b) } : null;
+    const effect = differingEvents(a, b);
+    return effect && { first: first ?? effect, effect };
   };
   return {
     goOn: (budgetMs, clockMs) => {
@@ -125,15 +127,12 @@ function skipInputs(replayer: EventReplayer, untilUs: number): void {
   while (replayer.isInput && replayer.atUs !== Infinity) replayer.next(untilUs);
 }
 
-function differs(a: EventReplayer, b: EventReplayer): boolean {
-  return a.atUs !== b.atUs || (a.atUs !== Infinity && a.hash !== b.hash);
-}
-
-function differingEvents(a: EventReplayer, b: EventReplayer): DifferingEvents {
+/** Null when the last events of the runs are the same. */
+function differingEvents(a: EventReplayer, b: EventReplayer): DifferingEvents | null {
   const atUs = Math.min(a.atUs, b.atUs);
-  return {
-    atUs,
-    here: a.atUs === atUs ? a.description : null,
-    there: b.atUs === atUs ? b.description : null,
-  };
+  // The hash of an input leaves out its value.
+  if (atUs === Infinity || (a.atUs === b.atUs && a.hash === b.hash && !a.isInput)) return null;
+  const [here, there] = [a, b].map((run) => (run.atUs === atUs ? run.facts() : []));
+  const difference = differenceOf(here, there);
+  return difference && { atUs, ...difference };
 }

@@ -30,11 +30,8 @@ export function describeDivergence(
   otherName: string,
 ): string[] {
   if (!first) return [capitalize(`${ownName} and ${otherName} are the same as far as both have been run.`)];
-  const isSameEvent = first.here === first.there;
   const lines = [
-    isSameEvent
-      ? `They differ from ${formatMoment(first.atUs)} on: ${first.here ?? 'an event'}, with a different result in each.`
-      : `They differ from ${formatMoment(first.atUs)} on: ${describeBothRuns(first, ownName, otherName)}.`,
+    `They differ from ${formatMoment(first.atUs)} on: ${describeBothRuns(first, ownName, otherName)}.`,
   ];
   if (!effect) lines.push('This has had no effect so far.');
   else if (effect.atUs !== first.atUs || effect.here !== first.here || effect.there !== first.there) {
@@ -45,11 +42,15 @@ export function describeDivergence(
   return lines;
 }
 
-function describeBothRuns({ here, there }: DifferingEvents, ownName: string, otherName: string): string {
-  return [
-    ...(here === null ? [] : [`in ${ownName} ${here}`]),
-    ...(there === null ? [] : [`in ${otherName} ${there}`]),
-  ].join('; ');
+function describeBothRuns(
+  { both, here, there }: DifferingEvents,
+  ownName: string,
+  otherName: string,
+): string {
+  const absent = both === undefined ? 'nothing happens at that time' : 'that does not follow';
+  const sides = [`in ${ownName} ${here ?? absent}`, `in ${otherName} ${there ?? absent}`];
+  const text = (here === null ? sides.reverse() : sides).join('; ');
+  return both === undefined ? text : `in both, ${both}. Then ${text}`;
 }
 
 function capitalize(sentence: string): string {
