@@ -10,6 +10,11 @@ import type { Simulation } from './simulation';
 export interface ProtocolStep {
   /** One or two short sentences in the present tense. Ids in braces become links: `{s1} votes for {s5} in term 1.` */
   says: string;
+  /**
+   * For a step that decides the outcome: the same in about six words, without a full stop. A lesson step slows down
+   * around the first of each wording. The first id in braces is the node to point at.
+   */
+  brief?: string;
   /** An unimportant step. The step buttons skip it; only stepping by single events shows it. */
   isMinor?: boolean;
   /** The operation that it belongs to, where many run at once: `trip 42`. The step buttons follow one to its end. */

@@ -6,6 +6,7 @@ import type { ActionRequest, RunSpec } from '../run/session';
 import type { ChartContext, SignalScope } from '../scenario/signals';
 
 export type { LessonStepRequest, StagedLessonStep, LessonRunSeries } from '../run/lesson/stage';
+export type { KeyEvent } from '../run/lesson/key-events';
 export type { ClientSignals } from '../run/cards/summaries';
 export type { LessonChartData } from '../run/metrics/lesson';
 export type { ChartRowRequest, ChartRowData, SignalData } from '../run/metrics/row';

@@ -1,4 +1,4 @@
-/** The format of a frame: the snapshot of a run that the worker sends for the page to draw. */
+/** The format of a frame: the state of a run that the worker sends for the page to draw. */
 import type { InvariantStatus } from '../kernel/invariant';
 import type { SummaryView } from '../run/cards/summaries';
 import type { DetailsView } from '../run/cards/details';
@@ -35,6 +35,9 @@ export interface Flash {
   node: string;
 }
 
+/** While a run plays, its numbers change about this often, in real milliseconds. Nobody reads faster. */
+export const SNAPSHOT_EVERY_MS = 250;
+
 /** The visible state at one moment. `messages` and `links` are transferred. */
 export interface Frame {
   type: 'frame';
@@ -59,6 +62,11 @@ export interface Frame {
    */
   dials: Float64Array;
   flashes: Flash[];
+  /**
+   * Printed numbers are taken from this frame. Any other only moves the messages and the clock, and has no summaries,
+   * marks, log, refusals or narration.
+   */
+  isSnapshot: boolean;
   /** The node summaries that have changed. */
   summaries: SummaryView[];
   /** The time of the next event; Infinity when there is none. */

@@ -239,8 +239,12 @@ export interface TickMessage {
   speed: number;
   /** The speed adapts: slow while many events happen, fast while few happen. */
   adaptive?: boolean;
-  /** The tick does not take the run beyond this time. */
+  /** Multiplies the speed, as the pace of a lesson step does. Messages are still drawn as at `speed`. */
+  factor?: number;
+  /** The tick does not take the run beyond this time. A frame that reaches it is a snapshot. */
   untilUs?: number;
+  /** The frame is a snapshot if the last one is this old. Default: `SNAPSHOT_EVERY_MS`. */
+  snapshotEveryMs?: number;
 }
 
 /** Moves a run to the position of another one, forward or back. */
@@ -250,6 +254,8 @@ export interface FollowMessage {
   us: number;
   /** Speed of the other run, in simulated seconds per real second; 0 while it is paused. */
   speed: number;
+  /** The other run has sent a snapshot at this time. */
+  isSnapshot?: boolean;
 }
 
 export type FromWorker =

@@ -43,7 +43,7 @@ export interface RunSlide extends Pick<Stop, 'look' | 'notes' | 'shows'> {
   caption: string;
   /** If this is a later moment of the run of the slide before, the run plays here from there. */
   playsOn?: boolean;
-  /** Simulated seconds per real second on the way to this slide; the scenario's pace when left out. */
+  /** Simulated seconds per real second on the way to this slide; when left out, the pace of its lesson step or scenario. */
   pace?: number;
   /** The opened cards of the topology, where `look` names views. Those of a picture are part of it. */
   opened?: readonly OpenedCard[];

@@ -313,15 +313,15 @@ describe('what is sent', () => {
     expect(rig.lastFrame.summaries).toEqual([]);
   });
 
-  it('is faces a dozen times a second, not sixty', async () => {
+  it('is summaries four times a second, not sixty', async () => {
     const rig = await rigWithRun();
     for (let i = 0; i < 120; i++) {
       rig.nowMs += 16;
       rig.tick(16, 1);
     }
     const withSummaries = rig.frames.filter(({ summaries }) => summaries.length > 0);
-    expect(withSummaries.length).toBeGreaterThan(15);
-    expect(withSummaries.length).toBeLessThanOrEqual(120 / 5);
+    expect(withSummaries).toHaveLength(8);
+    expect(rig.frames.filter(({ isSnapshot }) => isSnapshot)).toEqual(withSummaries);
   });
 
   it('is the summaries of this very moment when the run is paused', async () => {
@@ -361,6 +361,7 @@ describe('what is sent', () => {
     const rig = await rigWithRun();
     await rig.ask('act', { action: 'crash', target: 'back', args: [], lastsUs: SECOND_US });
     for (let i = 0; i < 60; i++) rig.tick(100, 1);
+    rig.tick(0, 1);
     const marks = rig.frames.flatMap((frame) => frame.marks);
     expect(marks.length).toBeGreaterThan(2);
     expect(new Set(marks.map(({ event, text }) => `${event} ${text}`)).size).toBe(marks.length);

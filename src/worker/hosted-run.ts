@@ -1,35 +1,30 @@
 /**
  * An open run in the worker. It wraps a `Session`, advances it as the page's ticks report real time, and builds the
- * frames that the page draws. A frame carries only what has changed, so this class tracks what it has sent.
+ * frames that the page draws.
  */
 import { invariantStatuses } from '../kernel/invariant';
 import { RunStopped } from '../kernel/stopped';
 import { formatDuration } from '../kernel/time';
+import { SNAPSHOT_EVERY_MS } from '../protocol/frame';
 import { BUDGET_BYTES } from '../run/history/checkpoints';
-import { viewOfSummary, type SummaryView } from '../run/cards/summaries';
-import { clipsOf, type Branch } from '../run/history/log';
+import type { Branch } from '../run/history/log';
 import { Session, type RunSpec } from '../run/session';
 import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../protocol/messages';
 import { builtIn } from '../scenario/parts';
 import { ALL_CLIENTS, type ChartContext } from '../scenario/signals';
 import { AdaptivePace } from './adaptive';
 import { collectFlashes, packDials, packLinks, packMessages } from './frame';
-import { MODULES } from './parts';
 import { SLICE_MS } from './slices';
-import type { Narrator } from './narrator';
+import { SnapshotWriter } from './snapshots';
 
 /** A run that cannot keep up still sends a frame, this many real milliseconds after its tick. */
 const LATE_MS = 50;
 /** The real speed is averaged over about this many real milliseconds. */
 const MEASURED_MS = 500;
+/** On a page that draws slowly, a tick may compute for this share of the time that it covers. */
+const LATE_SHARE = 0.75;
 /** The most real time that one tick can cover. So a page that was asleep does not jump forward. */
-const LONGEST_TICK_MS = 100;
-/** The least interval, in real milliseconds, between updates of the node summaries. */
-const SUMMARIES_EVERY_MS = 80;
-/** Numbers in the narration and on the clients' cards change this often: nobody reads faster. */
-const COUNTS_EVERY_MS = 250;
-/** If the narration code has not loaded, it is requested again after this many real milliseconds. */
-const NARRATION_RETRY_MS = 5_000;
+const LONGEST_TICK_MS = 1_000;
 const US_PER_MS = 1_000;
 /** A run of user code ends at this time, because its memory snapshots and its clients' history keep growing. */
 const USER_CODE_LIMIT_US = 60_000_000;
@@ -49,7 +44,8 @@ export class HostedRun {
   charts: ChartContext = ALL_CLIENTS;
   private readonly endUs: number;
   private targetUs: number;
-  private tickedAtMs = 0;
+  private untilUs = Infinity;
+  private lateAtMs = 0;
   private speed = 1;
   /** The run is paused. Its messages can be shown one by one, whatever its speed was. */
   private paused = false;
@@ -58,20 +54,15 @@ export class HostedRun {
   /** The run must reach the playhead of another run, whatever time that takes. */
   private following = false;
   private generation = 0;
-  private summariesAtMs = -Infinity;
-  private countsAtMs = -Infinity;
-  private readonly clientSignals: SummaryView['signals'][] = [];
-  private sentSummaries = new Map<string, string>();
-  private sentMarks = { branch: '', count: 0 };
-  private sentInputs: Branch['inputs'] | null = null;
+  /** Another tick is expected. Until then the page needs no frame. */
+  private isPlaying = false;
+  private snapshotEveryMs = SNAPSHOT_EVERY_MS;
+  private readonly snapshots: SnapshotWriter;
   /** The number of trace entries that have been scanned for flashes. */
   private scanned = 0;
   /** The last event that could not be handled, and the inputs under which it occurs. */
   private lastStop: { inputs: Branch['inputs']; stop: RunStopped } | null = null;
   private readonly adaptive = new AdaptivePace();
-  /** Null until the user's first action, after which the narration code is loaded. */
-  private narrator: Narrator | null = null;
-  private narrationRequestedAtMs = -Infinity;
   private readonly pushFrame: () => void;
   private readonly clockMs: () => number;
 
@@ -91,6 +82,9 @@ export class HostedRun {
     this.pushFrame = pushFrame;
     const budgetBytes = (): number => BUDGET_BYTES / Math.max(1, open.size);
     this.session = new Session(builtIn, spec, { clockMs, budgetBytes });
+    this.snapshots = new SnapshotWriter(this.session, () => {
+      this.refresh();
+    });
     this.targetUs = 0;
     this.endUs = spec.scenario.programs ? userCodeEndUs(spec) : Infinity;
   }
@@ -118,32 +112,36 @@ export class HostedRun {
   }
 
   /** Real time has passed. If the run is too slow, the missed time is dropped and not made up later. */
-  tick({ elapsedMs, speed, adaptive = false, untilUs = Infinity }: TickMessage): void {
+  tick(message: TickMessage): void {
+    const { elapsedMs, speed, adaptive = false, factor = 1, untilUs = Infinity } = message;
     const { playheadUs } = this.session;
     this.following = false;
-    this.tickedAtMs = this.clockMs();
+    const coveredMs = Math.min(elapsedMs, LONGEST_TICK_MS);
+    this.lateAtMs = this.clockMs() + Math.max(LATE_MS, LATE_SHARE * coveredMs);
+    this.untilUs = untilUs;
+    this.snapshotEveryMs = message.snapshotEveryMs ?? SNAPSHOT_EVERY_MS;
     if (elapsedMs <= 0 || speed !== this.speed) this.speedSample = null;
-    if (elapsedMs > 0) this.measureSpeed(Math.min(elapsedMs, MEASURED_MS));
-    // The user looks at a paused run: all its data must be of this moment.
-    else this.resetThrottles();
+    if (elapsedMs > 0) this.measureSpeed(elapsedMs);
     this.paused = elapsedMs <= 0;
+    this.isPlaying = !this.paused;
     this.speed = speed;
-    const elapsedUs = Math.min(elapsedMs, LONGEST_TICK_MS) * US_PER_MS;
-    const factor = adaptive && elapsedMs > 0 ? this.adaptiveFactor(elapsedMs) : 1;
+    const elapsedUs = coveredMs * US_PER_MS;
+    const rate = speed * (adaptive && elapsedMs > 0 ? this.adaptiveFactor(elapsedMs) : factor);
     this.targetUs = Math.max(
       playheadUs,
-      Math.min(this.clampTime(untilUs), Math.round(playheadUs + elapsedUs * speed * factor)),
+      Math.min(this.clampTime(untilUs), Math.round(playheadUs + elapsedUs * rate)),
     );
   }
 
   /** Another run has moved, and this one must reach the same position. */
-  follow({ us, speed }: FollowMessage): void {
+  follow({ us, speed, isSnapshot = false }: FollowMessage): void {
     this.following = true;
-    this.tickedAtMs = this.clockMs();
+    this.lateAtMs = this.clockMs() + LATE_MS;
+    this.snapshotEveryMs = isSnapshot ? 0 : Infinity;
     this.speedSample = null;
     this.paused = speed === 0;
+    this.isPlaying = !this.paused;
     this.speed = speed;
-    if (this.paused) this.resetThrottles();
     if (us < this.session.playheadUs) {
       this.session.seek(us);
       this.noteJump();
@@ -161,8 +159,13 @@ export class HostedRun {
 
   setChartContext(context: ChartContext): void {
     this.charts = context;
-    this.resetThrottles();
-    this.pushFrame();
+    this.refresh();
+  }
+
+  /** Sends a snapshot: now if the run is paused, and otherwise in answer to the next tick. */
+  private refresh(): void {
+    this.snapshots.expire();
+    if (!this.isPlaying) this.pushFrame();
   }
 
   /** The factor by which adaptive pacing multiplies the chosen speed. */
@@ -178,7 +181,7 @@ export class HostedRun {
   private measureSpeed(elapsedMs: number): void {
     const { playheadUs } = this.session;
     const { atUs, us, ms } = this.speedSample ?? { atUs: playheadUs, us: 0, ms: 0 };
-    const kept = 1 - elapsedMs / MEASURED_MS;
+    const kept = Math.max(0, 1 - elapsedMs / MEASURED_MS);
     this.speedSample = {
       atUs: playheadUs,
       us: us * kept + playheadUs - atUs,
@@ -191,14 +194,10 @@ export class HostedRun {
     const { session, targetUs } = this;
     // A run between two events of the same time stays there.
     if (session.playheadUs >= targetUs || this.stopped !== null) return true;
-    if (this.catchStop(() => session.advance(targetUs, SLICE_MS), true)) {
-      // No frame follows this one, so it must not reuse throttled numbers from an earlier frame.
-      if (this.paused) this.resetThrottles();
-      return true;
-    }
+    if (this.catchStop(() => session.advance(targetUs, SLICE_MS), true)) return true;
     const nowMs = this.clockMs();
-    if (nowMs - this.tickedAtMs < LATE_MS) return false;
-    if (this.following) this.tickedAtMs = nowMs;
+    if (nowMs < this.lateAtMs) return false;
+    if (this.following) this.lateAtMs = nowMs + LATE_MS;
     return true;
   }
 
@@ -256,20 +255,15 @@ export class HostedRun {
     this.targetUs = this.session.playheadUs;
     this.speedSample = null;
     this.generation++;
-    this.resetThrottles();
+    this.isPlaying = false;
+    this.snapshots.expire();
     this.scanned = this.session.recorder?.written ?? 0;
     this.adaptive.reset(this.session.sim.activity);
   }
 
-  /** Makes the next frame include the data that is normally throttled. */
-  private resetThrottles(): void {
-    this.summariesAtMs = -Infinity;
-    this.countsAtMs = -Infinity;
-  }
-
   /** The existing marks may be out of date, so all marks are sent again. */
   resendMarks(): void {
-    this.sentMarks = { branch: '', count: 0 };
+    this.snapshots.resendMarks();
   }
 
   /** Builds the current frame, and records what it contains as sent. */
@@ -280,85 +274,24 @@ export class HostedRun {
     const { detail, messages } = packMessages(sim, playheadUs, this.paused ? 0 : this.speed);
     const flashes = detail === 'single' ? collectFlashes(session, this.scanned) : [];
     this.scanned = recorder?.written ?? 0;
-    const { inputs, headUs } = session.branch;
-    // At the head of a branch the log is a new object in every frame, but only the time of the head differs.
-    const logChanged = this.sentInputs !== inputs;
-    this.sentInputs = inputs;
-    const hasSummaries = logChanged || nowMs - this.summariesAtMs >= SUMMARIES_EVERY_MS;
-    const counts = logChanged || (hasSummaries && nowMs - this.countsAtMs >= COUNTS_EVERY_MS);
-    if (counts) this.countsAtMs = nowMs;
-    const narration = counts || !this.narrator ? this.narration(nowMs) : undefined;
-    const markUpdate = this.newMarks();
-    // A node may have restarted another node, which ends the faults on it.
-    const clipsChanged = logChanged || markUpdate.marks.some(({ kind }) => kind === 'life');
+    // No other frame may follow this one, so its numbers cannot wait.
+    const isLast = !this.isPlaying || playheadUs >= this.untilUs || this.stopped !== null;
     return {
       type: 'frame',
       run: this.id,
       generation: this.generation,
       position: this.position,
-      headUs,
+      headUs: session.branch.headUs,
       realSpeed: this.realSpeed,
       detail,
       messages,
       links: packLinks(sim),
       dials: packDials(sim),
       flashes,
-      summaries: hasSummaries ? this.changedSummaries(nowMs, counts) : [],
       nextUs: sim.nextUs(),
       invariants: invariantStatuses(sim),
-      ...markUpdate,
-      clips: clipsChanged ? clipsOf(inputs, session.marks) : null,
-      log: logChanged ? session.log : null,
-      refusals: session.refusals.take().map(({ sentence }) => sentence),
       stopped: this.stopped,
-      ...(narration !== undefined && { narration }),
+      ...this.snapshots.next(nowMs, isLast ? 0 : this.snapshotEveryMs, this.charts),
     };
-  }
-
-  /** The narration of the latest action; undefined when unchanged. The run does not wait for its code to load. */
-  private narration(nowMs: number): Frame['narration'] {
-    const { session } = this;
-    if (this.narrator) return this.narrator.update(session, this.charts);
-    const hasAction = session.branch.inputs.some(({ atUs }) => atUs <= session.playheadUs + 1);
-    if (!hasAction || nowMs - this.narrationRequestedAtMs < NARRATION_RETRY_MS) return undefined;
-    const load = MODULES.narrator.load();
-    if (load === null) {
-      this.narrator = new MODULES.narrator.code.Narrator();
-      return this.narrator.update(session, this.charts);
-    }
-    this.narrationRequestedAtMs = nowMs;
-    void load.then(
-      () => {
-        this.narrationRequestedAtMs = -Infinity;
-        this.pushFrame();
-      },
-      () => undefined,
-    );
-    return undefined;
-  }
-
-  private changedSummaries(nowMs: number, counts: boolean): SummaryView[] {
-    this.summariesAtMs = nowMs;
-    const { sim, playheadUs } = this.session;
-    const changed: SummaryView[] = [];
-    for (const node of sim.world.nodes) {
-      const summary = viewOfSummary(sim, node, playheadUs, this.charts.step);
-      if (counts) this.clientSignals[node.index] = summary.signals;
-      else if (summary.signals) summary.signals = this.clientSignals[node.index];
-      const text = JSON.stringify(summary);
-      if (this.sentSummaries.get(node.id) === text) continue;
-      this.sentSummaries.set(node.id, text);
-      changed.push(summary);
-    }
-    return changed;
-  }
-
-  private newMarks(): Pick<Frame, 'marks' | 'marksFrom'> {
-    const { marks } = this.session;
-    const branch = this.session.log.current;
-    const from =
-      this.sentMarks.branch === branch && this.sentMarks.count <= marks.length ? this.sentMarks.count : 0;
-    this.sentMarks = { branch, count: marks.length };
-    return { marks: marks.slice(from), marksFrom: from };
   }
 }

@@ -33,10 +33,16 @@ describe('simulated time', () => {
     expect(rig.lastFrame.position.us).toBe(3 * 16_000 + 1_600_000 + 16);
   });
 
+  it('keeps its speed on a page that draws three frames a second', async () => {
+    const rig = await rigWithRun();
+    play(rig, 9, 1, 333);
+    expect(rig.lastFrame.position.us).toBe(9 * 333_000);
+  });
+
   it('does not leap after the page was asleep', async () => {
     const rig = await rigWithRun();
     rig.tick(60_000, 1);
-    expect(rig.lastFrame.position.us).toBe(100_000);
+    expect(rig.lastFrame.position.us).toBe(SECOND_US);
   });
 
   it('stands still while paused, and is shown again when asked', async () => {
@@ -132,10 +138,10 @@ describe('a run that cannot keep up', () => {
     const rig = await rigWithRun();
     rig.msPerClockRead = 3;
     const sinceMs = rig.nowMs;
-    rig.tick(100, 1000);
+    rig.tick(50, 1000);
     expect(rig.nowMs - sinceMs).toBeLessThan(80);
     expect(rig.lastFrame.position.us).toBeGreaterThan(0);
-    expect(rig.lastFrame.position.us).toBeLessThan(100 * SECOND_US);
+    expect(rig.lastFrame.position.us).toBeLessThan(50 * SECOND_US);
   });
 
   it('lets go what it could not do instead of running after it', async () => {
@@ -180,7 +186,7 @@ describe('the real ratio', () => {
 
   it('counts all the real time of a page that draws slowly, beyond what a tick makes up for', async () => {
     const rig = await rigWithRun();
-    play(rig, 20, 1, 400);
+    play(rig, 5, 1, 4_000);
     expect(rig.lastFrame.realSpeed).toBeCloseTo(0.25, 6);
   });
 

@@ -1,5 +1,5 @@
 /** Lays out the open views side by side or stacked. The lab page, the stage, embeds, films and the gallery use it. */
-import { Fragment, useCallback, useState, type ComponentProps, type ReactNode } from 'react';
+import { Fragment, useCallback, useRef, useState, type ComponentProps, type ReactNode } from 'react';
 import type { Opening } from '../../scenario/types';
 import { classes } from '../../ui/classes';
 import { Separator } from '../../ui/panels';
@@ -11,6 +11,7 @@ import { useLab } from '../state/run/store';
 import { TOPOLOGY } from '../state/view-choice';
 import { Captioned } from './captioned';
 import styles from './picture.module.css';
+import { useKeyEventPointer } from './use-key-event-pointer';
 import { VIEWS } from './views';
 
 /** The minimum width, in pixels, at which two views are placed side by side. */
@@ -53,6 +54,8 @@ export function ViewLayout({
 }: ViewLayoutProps) {
   // Until the run has opened, a view would wrongly report that the system lacks the nodes it shows.
   const hasRunOpened = useLab(({ opened }) => opened !== null);
+  const layout = useRef<HTMLDivElement>(null);
+  useKeyEventPointer(layout);
   const reflows = width !== undefined;
   const { height, asRows, onPlaced } = useRequiredSpace(
     reflows ? JSON.stringify([width, open, opening, cards]) : null,
@@ -60,6 +63,7 @@ export function ViewLayout({
   const isStacked = reflows && width < (open.length > 1 ? SIDE_BY_SIDE_MIN_PX : COLUMNS_MIN_PX + PADDING_PX);
   return (
     <div
+      ref={layout}
       className={classes(
         styles.viewLayout,
         reflows && styles.reflows,

@@ -15,7 +15,7 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'users move',
       during:
-        'Each request now goes to another replica. So far {#total read has|reads have} missed the user’s own bid.',
+        'Each request now goes to another replica. So far {#total read|reads} missed the user’s own bid.',
       outcome:
         'Users bid at one replica, and reloaded from a lagging one. {#total reads} missed the user’s own bid.',
     },
@@ -44,7 +44,7 @@ export const lesson: FixLesson = {
         opening: { ...overview, opened: overview.opened.map((card) => ({ ...card, shows: ['wait'] })) },
       },
       during:
-        'A request waits until its replica has caught up. So far {#total request has|requests have} had to wait.',
+        'A request waits until its replica has caught up. So far {#total request|requests} had to wait.',
       outcome: 'Trade-off: users wait until their replica has caught up. {#total requests} had to wait.',
     },
   },

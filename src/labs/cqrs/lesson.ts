@@ -19,7 +19,7 @@ export const lesson: FixLesson = {
     words: {
       trouble: 'events are late',
       during:
-        'Events now need 1 s from {bus} to {balances}. So far {#total read has|reads have} missed the user’s own write.',
+        'Events now need 1 s from {bus} to {balances}. So far {#total read|reads} missed the user’s own write.',
       outcome:
         'Read-your-writes is violated: the events came late. {#total reads} missed the user’s own write.',
       atSec: 3.5,
@@ -47,7 +47,7 @@ export const lesson: FixLesson = {
     words: {
       before: 'before the fix',
       trouble: 'events stop',
-      during: 'No event reaches {balances} any more. So far {#total read has|reads have} had to wait.',
+      during: 'No event reaches {balances} any more. So far {#total read|reads} had to wait.',
       outcome:
         'Trade-off: when the events stop, users who just paid see no balance. Blocked at {balances}: {#total read|reads}.',
       atSec: 3,

@@ -21,8 +21,7 @@ export const lesson: FixLesson = {
       notes:
         'A pause is common: think of a long garbage collection. Point at the dashed arrow: one probe timed out. Each member that turns orange has heard “m7 is dead”, and tells others. But m7 is healthy.',
       trouble: 'm7 pauses for 5 s',
-      during:
-        'm7 pauses for 5 s, and misses its probes. So far {#total member has|members have} declared it dead.',
+      during: 'm7 pauses for 5 s, and misses its probes. So far {#total member|members} declared it dead.',
       outcome:
         'm7 has only paused, but one missed probe was enough. The rumour spread, and {#total members} declared it dead.',
     },
@@ -38,8 +37,7 @@ export const lesson: FixLesson = {
       atSec: TOLD_SEC,
       notes:
         'The same pause at the same moment. Now a missed probe only makes m7 suspected, and m7 gets some seconds to refute that. Play on: it wakes up and says “I am alive”. That spreads by gossip too, and these members turn green. This protocol is called SWIM.',
-      during:
-        'Same pause, but m7 is first only suspected. So far {#total member has|members have} declared it dead.',
+      during: 'Same pause, but m7 is first only suspected. So far {#total member|members} declared it dead.',
       outcome:
         'm7 is only suspected, and wakes up in time to refute it. False positives: {#total.before without suspicion}, {#total with suspicion}.',
     },

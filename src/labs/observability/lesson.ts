@@ -14,7 +14,7 @@ export const lesson: FixLesson = {
       breaks: 'errors-are-kept',
       trouble: 'pay fails',
       during:
-        '{pay} fails, but {front} samples when a request starts (head sampling). {#total error has|errors have} no trace so far.',
+        '{pay} fails, but {front} samples when a request starts (head sampling). Errors without a trace so far: {#total}.',
       outcome:
         'With head sampling, {front} chooses what to trace before it knows what will fail. So {#total ' +
         'errors} have no trace.',

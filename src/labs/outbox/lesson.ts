@@ -17,7 +17,7 @@ export const lesson: FixLesson = {
       breaks: 'no-event-lost',
       trouble: 'broker crashes',
       during:
-        '{broker} is down for 2 s, but {orders} goes on storing. So far {#total order has|orders have} no event.',
+        '{broker} is down for 2 s, but {orders} goes on storing. Orders without an event so far: {#total}.',
       outcome:
         'While {broker} was down, orders were stored but never published. {#total orders} will never be shipped.',
       atSec: 5,

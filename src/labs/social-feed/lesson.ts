@@ -12,7 +12,7 @@ export const lesson: FixLesson = {
       atSec: 6,
       trouble: 'nova posts a photo',
       during:
-        '{w4} must fan nova’s photo out to 100,000 feeds, one by one. So far {#total read has|reads have} got a stale feed.',
+        '{w4} must fan nova’s photo out to 100,000 feeds, one by one. So far {#total read|reads} got a stale feed.',
       outcome:
         '{w4} fans nova’s photo out to 100,000 feeds, and other posts are stuck behind it. {#total reads} got a stale feed.',
     },

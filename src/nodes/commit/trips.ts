@@ -55,5 +55,11 @@ export function crashStep(
     : next?.do === 'send'
       ? `just before it sends ${TITLES[next.says]} for ${of}`
       : `just before it writes ${record} of ${of} to disk`;
-  return { says: `{${me}} crashes ${when}.`, of, notices: true, needsPast: true };
+  return {
+    says: `{${me}} crashes ${when}.`,
+    brief: `{${me}} crashes in the middle of ${of}`,
+    of,
+    notices: true,
+    needsPast: true,
+  };
 }

@@ -44,6 +44,8 @@ export interface PlayOptions {
   from?: Session;
   /** Called regularly during the run, with the time since the step began, or null before that. */
   watch?: (session: Session, us: number | null) => void;
+  /** Called after each event of the step. With it, the session also keeps its trace and marks. */
+  afterEvent?: (session: Session) => void;
 }
 
 const GAUGE_TIMEOUT_US = 3 * US_PER_S;
@@ -55,11 +57,11 @@ export function playLessonRun(
   lab: Pick<Lab, 'scenario' | 'invariants'>,
   { knobs, turned: changedKnobs = {}, when, figure, ...play }: Play,
   press: LessonStepStart,
-  { like: referenceRun, from, watch }: PlayOptions = {},
+  { like: referenceRun, from, watch, afterEvent }: PlayOptions = {},
 ): LessonRunResult {
   const { scenario, invariants } = lab;
   const spec = { scenario, knobs, seed: press.seed, invariants, log: createLog() };
-  const session = new Session(catalogue, spec, { clockMs: () => 0, recorded: false });
+  const session = new Session(catalogue, spec, { clockMs: () => 0, recorded: afterEvent !== undefined });
   const pressUs = referenceRun?.atUs ?? Math.round(press.atSec * US_PER_S);
   if (from) fastForwardFrom(session, from, pressUs);
   while (!session.advance(Math.min(pressUs, session.playheadUs + US_PER_S)) || session.playheadUs < pressUs)
@@ -76,7 +78,8 @@ export function playLessonRun(
   );
   let [read, value] = [(): number => NaN, NaN];
   for (let us = 0; us <= toUs; us += SAMPLE_INTERVAL_US) {
-    session.advance(atUs + us);
+    if (afterEvent) advanceByEvents(session, atUs + us, afterEvent);
+    else session.advance(atUs + us);
     if (us === fromUs) read = startMeasuringFigure(session, figure);
     if (figure.stat === 'max' || us === toUs) value = read();
     watch?.(session, us);
@@ -92,6 +95,14 @@ export function playLessonRun(
     refusals,
     session,
   };
+}
+
+function advanceByEvents(session: Session, untilUs: number, afterEvent: (session: Session) => void): void {
+  const neverStop = (): boolean => {
+    afterEvent(session);
+    return false;
+  };
+  while (session.stepUntil(neverStop, untilUs) !== 'silent');
 }
 
 /** Fast-forwards to another session's last checkpoint before both `us` and that session's first input. */

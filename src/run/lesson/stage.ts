@@ -16,15 +16,18 @@ import type { KnobValues } from '../../scenario/build';
 import type { Session } from '../session';
 import { describeInput } from '../narration/action-words';
 import { textOf } from '../narration/parts';
-import { startMeasuringFigure } from './figure';
 import { supportsClaim } from './judge';
+import { findKeyEvents, type KeyEvent } from './key-events';
 import { SAMPLE_INTERVAL_US, playLessonRun, type LessonRunResult, type LessonStepStart } from './play';
+import { StepRecording, type FigureChange } from './recording';
 
 export interface LessonStepRequest {
   lesson: Lesson;
   index: number;
   /** When the user pressed the step's button, and with which seed. */
   press: LessonStepStart;
+  /** The nodes and groups that have a card in this step. Key events elsewhere are left out. */
+  shown?: readonly string[] | null;
 }
 
 /** One run of a lesson step. */
@@ -37,9 +40,11 @@ export interface LessonRunSeries {
    * Time series from `atUs` on, `everyUs` apart, by name: `figure`, `total` for the chart, and the lab's extra ones.
    */
   numbers: Readonly<Record<string, readonly number[]>>;
+  /** Every change of those that are counts or levels, so that they equal the cards' at any time. */
+  changes: Readonly<Record<string, readonly FigureChange[]>>;
 }
 
-export interface StagedLessonStep extends Omit<LessonStepRequest, 'lesson'> {
+export interface StagedLessonStep extends Pick<LessonStepRequest, 'index' | 'press'> {
   /** The run that is shown. */
   now: LessonRunSeries;
   /** The comparison run. */
@@ -48,6 +53,8 @@ export interface StagedLessonStep extends Omit<LessonStepRequest, 'lesson'> {
   /** The times at which the outcome is narrated, and at which the measurement window ends. */
   toldUs: number;
   endUs: number;
+  /** The events around which the step slows down. */
+  keyEvents: readonly KeyEvent[];
   /** Whether the runs support the claim at both times, with no input rejected. */
   held: boolean;
   /** A short description of the fault; empty where the button's label describes it better. */
@@ -56,7 +63,8 @@ export interface StagedLessonStep extends Omit<LessonStepRequest, 'lesson'> {
   roles: Readonly<Record<string, string>>;
 }
 
-type SampledRun = LessonRunResult & Pick<LessonRunSeries, 'numbers'>;
+type SampledRun = LessonRunResult &
+  Pick<LessonRunSeries, 'numbers' | 'changes'> & { recording: StepRecording };
 
 /** An LRU cache of runs: the faulty run of one lesson step is the comparison run of the next. */
 const runCache = new Map<string, SampledRun>();
@@ -103,29 +111,26 @@ function playAndSample(
   referenceRun: LessonRunResult | undefined,
   heartbeat: () => void,
 ): SampledRun {
-  const readers = Object.entries(figures).map(([name, figure]) => ({
-    name,
-    figure,
-    read: (): number => NaN,
-    values: [] as number[],
-  }));
+  const recording = new StepRecording(figures);
   const watch = (session: Session, us: number | null): void => {
     heartbeat();
-    if (us === null) return;
-    for (const reader of readers) {
-      const { fromSec = 0, toSec = Infinity } = reader.figure;
-      if (us === Math.round(fromSec * US_PER_S)) reader.read = startMeasuringFigure(session, reader.figure);
-      reader.values.push(us > Math.round(toSec * US_PER_S) ? (reader.values.at(-1) ?? NaN) : reader.read());
-    }
+    if (us !== null) recording.sample(session, us);
   };
   const { spec } = shownSession;
   const hasSameStart = spec.seed === press.seed && JSON.stringify(spec.knobs) === JSON.stringify(play.knobs);
   const played = playLessonRun(shownSession.catalogue, spec, play, press, {
     like: referenceRun,
     watch,
+    afterEvent: recording.afterEvent,
     from: hasSameStart ? shownSession : undefined,
   });
-  return { ...played, numbers: Object.fromEntries(readers.map(({ name, values }) => [name, values])) };
+  const recorded = [...recording.figures];
+  return {
+    ...played,
+    recording,
+    numbers: Object.fromEntries(recorded.map(([name, { samples }]) => [name, samples])),
+    changes: Object.fromEntries(recorded.map(([name, { changes }]) => [name, changes])),
+  };
 }
 
 export function stageLessonStep(
@@ -143,14 +148,16 @@ export function stageLessonStep(
   );
   const atOutcome = (run: SampledRun): SampledRun => ({ ...run, value: run.numbers.figure[outcomeIndex] });
   const { model, branch } = now.session;
+  const toldUs = now.atUs + outcomeIndex * SAMPLE_INTERVAL_US;
   return {
     index,
     press,
     now: seriesOf(now),
     before: seriesOf(before),
     everyUs: SAMPLE_INTERVAL_US,
-    toldUs: now.atUs + outcomeIndex * SAMPLE_INTERVAL_US,
+    toldUs,
     endUs: now.atUs + lastIndex * SAMPLE_INTERVAL_US,
+    keyEvents: keyEventsOf(request, now, toldUs),
     held:
       supportsClaim(lesson, lessonStep, now, before) &&
       supportsClaim(lesson, lessonStep, atOutcome(now), atOutcome(before)) &&
@@ -163,8 +170,29 @@ export function stageLessonStep(
   };
 }
 
-function seriesOf({ session, atUs, numbers }: SampledRun): LessonRunSeries {
-  return { knobs: session.spec.knobs, inputs: session.branch.inputs, atUs, numbers };
+function keyEventsOf(
+  { lesson, index, shown }: LessonStepRequest,
+  run: SampledRun,
+  untilUs: number,
+): KeyEvent[] {
+  const { id, words, now } = lessonStepsOf(lesson)[index];
+  const { figures } = run.recording;
+  const invariant = run.session.model.invariants.find((one) => one.id === words?.breaks);
+  const charted = countedOf(lesson, id, now.figure);
+  const firstCount = figures.get('total')?.firstCount;
+  return findKeyEvents(run, {
+    untilUs,
+    shown,
+    violation: invariant && {
+      title: invariant.title,
+      says: lesson.broken?.[invariant.id] ?? `“${invariant.title}” is violated`,
+    },
+    firstCount: firstCount && { ...firstCount, says: (charted ?? now.figure).says },
+  });
+}
+
+function seriesOf({ session, atUs, numbers, changes }: SampledRun): LessonRunSeries {
+  return { knobs: session.spec.knobs, inputs: session.branch.inputs, atUs, numbers, changes };
 }
 
 function resolvedRoles(withRoles: readonly string[], withNodeIds: readonly string[]): Record<string, string> {

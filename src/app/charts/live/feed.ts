@@ -1,24 +1,26 @@
-/** Keeps a row of charts up to date by requesting its data from the worker whenever a dependency changes. */
+/** Keeps a row of charts up to date: with each snapshot of a playing run, and otherwise whenever a dependency changes. */
 import { controller } from '../../state/run/controller';
 import { useForecast } from '../../state/run/forecast';
 import { usePinnedRun } from '../../state/run/pinned-run';
+import type { SnapshotReader } from '../../state/run/snapshots';
 import { comparisonRunOf, useLab } from '../../state/run/store';
 import type { Row } from '../model/row';
 import { useLinkZoom } from './link-zoom';
 import { playheadNow, type RowReader } from './row-reader';
 import { useChartView, useSpreads } from './view';
 
-/** The minimum wall-clock interval between requests. Nobody reads a changing number faster. */
-const MIN_INTERVAL_MS = { playing: 250, paused: 30 };
+/** The minimum wall-clock interval between requests while the run is paused, as during a drag of the playhead. */
+const MIN_INTERVAL_MS = 30;
 
 function dependencies(): readonly unknown[] {
   const state = useLab.getState();
   const { branch, us, events } = playheadNow();
   const { zoom, scrubbed } = useChartView.getState();
   const stores = [useForecast, useLinkZoom, useSpreads].map((store) => store.getState());
-  const { opened, clips, marks, step } = state;
+  const { opened, life, clips, marks, step } = state;
   return [
     opened,
+    life === 'running',
     clips,
     marks,
     step === null,
@@ -40,33 +42,31 @@ export function subscribeToRow(reader: RowReader, show: (row: Row) => void): () 
   let requestedAtMs = -Infinity;
   /** Set from the scheduling of a request until its response. */
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let [isReading, isUnsubscribed] = [false, false];
-  const request = async (): Promise<void> => {
+  let isUnsubscribed = false;
+  let reads = 0;
+  const read: SnapshotReader = async () => {
     [lastDependencies, requestedAtMs] = [dependencies(), performance.now()];
-    const { opened } = useLab.getState();
-    isReading = true;
+    const [{ opened }, number] = [useLab.getState(), ++reads];
     const row = await reader.read();
-    isReading = false;
-    if (row && !isUnsubscribed && opened === useLab.getState().opened) show(row);
+    return () => {
+      if (row && number === reads && !isUnsubscribed && opened === useLab.getState().opened) show(row);
+    };
+  };
+  const request = async (): Promise<void> => {
+    if (useLab.getState().life !== 'running') (await read())();
     timer = undefined;
     schedule();
   };
   const schedule = (): void => {
     const { life } = useLab.getState();
-    // A request that was scheduled at the slower playback interval would delay a forecast.
-    if (!isReading && useForecast.getState().held) {
-      clearTimeout(timer);
-      timer = undefined;
-    }
     // While a run is being opened, the page and the worker may be on different labs.
-    if (life === 'loading' || life === 'failed' || document.hidden || timer !== undefined || isUnsubscribed)
+    if ((life !== 'paused' && life !== 'seeking') || document.hidden || timer !== undefined || isUnsubscribed)
       return;
     if (!reader.isUnfinished && dependencies().every((one, i) => one === lastDependencies[i])) return;
-    const dueMs =
-      requestedAtMs +
-      (life === 'running' ? MIN_INTERVAL_MS.playing : MIN_INTERVAL_MS.paused) -
-      performance.now();
-    timer = setTimeout(() => void request(), Math.max(0, dueMs));
+    timer = setTimeout(
+      () => void request(),
+      Math.max(0, requestedAtMs + MIN_INTERVAL_MS - performance.now()),
+    );
   };
   const stores = [
     useLab,
@@ -77,7 +77,10 @@ export function subscribeToRow(reader: RowReader, show: (row: Row) => void): () 
     useSpreads,
     usePinnedRun,
   ];
-  const unsubscribers = stores.map((store) => store.subscribe(schedule));
+  const unsubscribers = [
+    ...stores.map((store) => store.subscribe(schedule)),
+    controller.snapshots.subscribe(read),
+  ];
   document.addEventListener('visibilitychange', schedule);
   schedule();
   return () => {

@@ -6,7 +6,7 @@ import type { LessonChartData, StagedLessonStep, LessonRunSeries } from '../../.
 import type { Counted } from '../../../scenario/lesson';
 import type { Ink } from '../../../ui/colours';
 import { afterNumber, formatNumber } from '../../../ui/format';
-import { formatLessonNumber } from '../../state/lesson/narration';
+import { formatLessonNumber, numberAt } from '../../state/lesson/narration';
 import { formatTime } from '../time-axis';
 import { fitAxis } from './axes';
 import type { Chart, Frame, Point, Reading, Series } from './chart';
@@ -37,17 +37,22 @@ const MIN_TOP = 4;
 
 /** During a lesson step the chart plots the same samples from which the narration is written. */
 function trackPoints(
-  { now, everyUs }: StagedLessonStep,
+  staged: StagedLessonStep,
   track: LessonRunSeries,
   untilUs: number,
   isRecovery: boolean,
 ): Point[] {
+  const { now, everyUs } = staged;
   const { total = [], figure = [] } = track.numbers;
   // A recovery metric counts only the end of the step, so its curve is a sliding window of that same length.
   const windowSamples = isRecovery ? figure.length - 1 - figure.findIndex((value) => value >= 0) : Infinity;
-  return total
+  const points = total
     .map((value, i) => ({ us: now.atUs + i * everyUs, value: value - (total[i - windowSamples] ?? 0) }))
     .filter(({ us }) => us <= untilUs);
+  const isBetweenSamples = !isRecovery && untilUs > (points.at(-1)?.us ?? Infinity);
+  return isBetweenSamples
+    ? [...points, { us: untilUs, value: numberAt(staged, track, 'total', untilUs) }]
+    : points;
 }
 
 function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, metric: Counted): [Curve, Curve?] {

@@ -21,7 +21,7 @@ import { Drawing } from './drawing';
 import { requestAt } from './hit';
 import { ArrowTargets, NodeTargets } from './targets';
 import { PaintedMarks } from './painted';
-import { useDetailsPolling, useDetails } from './feed';
+import { useDetailsFeed, useDetails } from './feed';
 import styles from './detail.module.css';
 
 export interface OpenedCardProps extends Size {
@@ -112,9 +112,9 @@ export interface WiresProps {
   diagram: Diagram;
 }
 
-/** Polls for the details of the expanded cards, and draws the items and arrows on their links. */
+/** Requests the details of the expanded cards, and draws the items and arrows on their links. */
 export function Wires({ cards, scene, diagram }: WiresProps) {
-  useDetailsPolling(cards);
+  useDetailsFeed(cards);
   const { wires, arrows } = useDetails(({ details }) => details) ?? NO_DETAILS;
   const links = useLab(({ opened }) => opened?.links);
   const nodes = useLab(({ opened }) => opened?.nodes);

@@ -1,9 +1,11 @@
 /** Paints the marks of an expanded card on a 2D canvas during playback. */
 import { useStore } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
+import { SNAPSHOT_EVERY_MS } from '../../../protocol/frame';
 import { readTokens } from '../../../ui/colours';
 import { pixelRatioOf } from '../../../ui/fit-canvas';
 import type { Size } from '../../../ui/use-size';
+import { frameLoad } from '../../state/run/frame-load';
 import { prefersReducedMotion } from '../canvas/reduced-motion';
 import type { Mark } from '../widgets/marks';
 import { drawMarks, type Tokens } from '../widgets/paint';
@@ -11,7 +13,7 @@ import { interpolateMarks } from './interpolate';
 import styles from './detail.module.css';
 
 /** Slightly longer than the interval between drawings, so that marks never stop between two. */
-const TRANSITION_MS = 160;
+const TRANSITION_MS = SNAPSHOT_EVERY_MS + 30;
 
 let tokenCache = { theme: '', values: new Map<string, string>() };
 
@@ -37,7 +39,10 @@ export function PaintedMarks({ marks, width, height }: Size & { marks: readonly 
     if (element.width !== size.width || element.height !== size.height) Object.assign(element, size);
     pen.setTransform(size.width / width, 0, 0, size.height / height, 0, 0);
     pen.lineJoin = 'round';
-    const [before, sinceMs] = [prefersReducedMotion() ? marks : paintedMarks.current, performance.now()];
+    const [before, sinceMs] = [
+      prefersReducedMotion() || frameLoad.isSlow ? marks : paintedMarks.current,
+      performance.now(),
+    ];
     let animationFrameId = 0;
     const paint = (): void => {
       paintedMarks.current = interpolateMarks(before, marks, (performance.now() - sinceMs) / TRANSITION_MS);

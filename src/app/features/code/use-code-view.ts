@@ -15,7 +15,6 @@ export type CodeView =
   | { kind: 'counts'; counts: CodeCounts | null; aside: string | null }
   | { kind: 'event'; event: CodeEvent | null; aside: string | null; isEarlier?: boolean };
 
-const POLL_MS = 250;
 const NO_COUNTS: CodeView = { kind: 'counts', counts: null, aside: null };
 const NO_EVENT: CodeView = { kind: 'event', event: null, aside: null };
 const FAILED: CodeView = { kind: 'event', event: null, aside: 'The event could not be replayed.' };
@@ -42,21 +41,14 @@ async function askForEvent(keys: readonly string[]): Promise<CodeView> {
 /** @returns a function that stops it */
 function pollCounts(keys: readonly string[], show: (view: CodeView) => void): () => void {
   const round = ++rounds;
-  let isStopped = false;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const poll = async (): Promise<void> => {
-    const counts = await controller.tryRequest('codeCounts', { keys, round });
-    if (isStopped) return;
-    if (counts)
-      show({ kind: 'counts', counts, aside: describeIdleCounts(counts, useLab.getState().position.us) });
-    timer = setTimeout(() => void poll(), POLL_MS);
-  };
   show(NO_COUNTS);
-  void poll();
-  return () => {
-    isStopped = true;
-    clearTimeout(timer);
-  };
+  return controller.snapshots.subscribe(async () => {
+    const counts = await controller.tryRequest('codeCounts', { keys, round });
+    return () => {
+      if (counts)
+        show({ kind: 'counts', counts, aside: describeIdleCounts(counts, useLab.getState().position.us) });
+    };
+  });
 }
 
 /**

@@ -137,7 +137,7 @@ function timeCommands({ life, speed }: LabState): Command[] {
     () =>
       void takeStep(unit, back);
   const changeSpeed = (up: boolean) => () => {
-    controller.setSpeed(nextSpeed(speed, up));
+    controller.setSpeed(nextSpeed(speed, up), true);
   };
   const fastest = nextSpeed(speed, true) === speed ? 'This is the highest speed.' : null;
   const slowest = nextSpeed(speed, false) === speed ? 'This is the lowest speed.' : null;
@@ -173,7 +173,7 @@ function speedCommands(): Command[] {
   const make = commandFactory('Speed');
   return SPEEDS.map((stop) =>
     make(`speed ${stop}`, `Speed ${formatSpeed(stop)}`, () => {
-      controller.setSpeed(stop);
+      controller.setSpeed(stop, true);
     }),
   );
 }

@@ -8,13 +8,15 @@ import { useRowConfig } from '../../charts/live/use-row';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import type { DiagramContent } from '../../views/view-layout';
 import { useOpenedCards, useShownView } from '../../diagram/detail/open-cards';
+import { currentPace, lessonStepNarration, withDefaultSpeed } from '../../state/lesson/paced';
+import { readingMs } from '../../state/reading-time';
 import { useLab } from '../../state/run/store';
 import { COMPARISON_VIEWS, TOPOLOGY } from '../../state/view-choice';
 import { useShownViews } from '../../views/use-shown-views';
 import { gifEncoder, videoEncoder, videoType } from './encoders';
 import { saveFilm } from './film';
 import styles from './film.module.css';
-import { FILM_SIZE, frameTimesOf } from './frame-times';
+import { FILM_SIZE, frameTimesOf, type FilmRange } from './frame-times';
 
 const FIELDS = [
   ['from', 'From (s)'],
@@ -25,19 +27,37 @@ const FIELDS = [
 /** The default length of the film. */
 const DEFAULT_LENGTH_SEC = 10;
 
+/** In place of a speed: that of the lab, and within a lesson step the pace of that step. */
+const AUTO = 'auto';
+
 /** Rounds up to 0.1 s: a run is often paused at a failure, and the film must not end just before it. */
 const secondsRoundedUp = (us: number): number => Math.ceil((10 * us) / US_PER_S) / 10;
 const parseAmount = (text: string, unit: string): number =>
   typedAmount(text.replace(',', '.'), { unit, max: Infinity });
 
 function defaultForm(): Record<(typeof FIELDS)[number][0], string> {
-  const { position, speed } = useLab.getState();
+  const state = useLab.getState();
+  const { position, speed } = state;
+  const pace = currentPace(state);
+  const [first, last] = [pace?.at(0), pace?.at(-1)];
+  if (first && last && position.us > first.fromUs && position.us <= last.toUs)
+    return { from: String(first.fromUs / US_PER_S), to: String(position.us / US_PER_S), speed: AUTO };
   const fromUs = Math.max(0, position.us - DEFAULT_LENGTH_SEC * speed * US_PER_S);
   return {
     from: String(secondsRoundedUp(fromUs)),
     to: String(secondsRoundedUp(position.us)),
     speed: String(speed),
   };
+}
+
+function autoSpeed(): Pick<FilmRange, 'speed' | 'pace' | 'outcomeMs'> {
+  const state = withDefaultSpeed(useLab.getState());
+  const pace = currentPace(state) ?? undefined;
+  const outcome = lessonStepNarration({
+    ...state,
+    position: { ...state.position, us: pace?.at(-1)?.toUs ?? 0 },
+  });
+  return { speed: state.speed, pace, outcomeMs: readingMs(outcome?.parts ?? []) };
 }
 
 /** The open views and expanded cards. A film shows one run, so views that compare runs are left out. */
@@ -64,9 +84,10 @@ export function FilmDialog() {
   const { shown: content, leavesOut } = useFilmContent();
   const subject = useRowConfig('row')?.subject;
   const endSec = useLab(({ headUs }) => secondsRoundedUp(headUs));
-  const speed = parseAmount(form.speed, '×');
+  const isAuto = form.speed.trim().toLowerCase() === AUTO;
+  const timing = isAuto ? autoSpeed() : { speed: parseAmount(form.speed, '×') };
   const times = frameTimesOf(
-    { fromSec: parseAmount(form.from, 's'), toSec: parseAmount(form.to, 's'), speed },
+    { fromSec: parseAmount(form.from, 's'), toSec: parseAmount(form.to, 's'), ...timing },
     endSec,
   );
   const disabledReason = !times.ok ? times.problem : done === null ? null : 'The video is being rendered.';
@@ -79,7 +100,7 @@ export function FilmDialog() {
     };
     setProgress(0);
     const isSaved = await saveFilm(
-      { times: times.value, speed, shown: content, subject },
+      { times: times.value, speed: timing.speed, isAuto, shown: content, subject },
       canvas.current,
       createEncoder,
       shouldContinue,
@@ -92,6 +113,7 @@ export function FilmDialog() {
       <p>
         The video shows the open diagram and the narration, for a range of simulated time.
         {leavesOut && ' It leaves out views that compare runs.'}
+        {isAuto && ' With the speed “auto”, a lesson step has its slow motion.'}
       </p>
       <div className={styles.row}>
         {FIELDS.map(([name, title]) => (

@@ -4,7 +4,7 @@
  */
 import { fileStem } from '../../../scenario/file-names';
 import { invitationOf } from '../../state/lesson/invitation';
-import { lessonStepNarration } from '../../state/lesson/store';
+import { lessonStepNarration, withDefaultSpeed } from '../../state/lesson/paced';
 import type { Subject } from '../../charts/model/subject';
 import type { DiagramContent } from '../../views/view-layout';
 import { fileName } from '../export/names';
@@ -24,14 +24,16 @@ export interface Film {
   /** The simulated time of each frame, in microseconds. */
   times: readonly number[];
   speed: number;
+  /** A lesson step has its own pace, and the sentences that go with it. */
+  isAuto: boolean;
   /** The views and expanded cards to film. */
   shown: DiagramContent;
   /** What the lesson chart shows. */
   subject: Subject;
 }
 
-function filmSpecOf({ lab, spec }: ResumePoint, { times, speed, shown, subject }: Film): FilmSpec {
-  const state = useLab.getState();
+function filmSpecOf({ lab, spec }: ResumePoint, { times, speed, isAuto, shown, subject }: Film): FilmSpec {
+  const state = isAuto ? withDefaultSpeed(useLab.getState()) : { ...useLab.getState(), hasChosenSpeed: true };
   return {
     lab,
     spec,
@@ -85,7 +87,7 @@ export async function saveFilm(
     const draw = await openRenderFrame(frame, resumePoint.labId, filmSpecOf(resumePoint, film));
     for (const [i, us] of times.entries()) {
       if (!shouldContinue(i / times.length)) return false;
-      await draw(us, pen);
+      if (us !== times[i - 1]) await draw(us, pen);
       await addFrame();
     }
   } finally {

@@ -18,3 +18,19 @@ it.each([
   const times = frameTimesOf({ fromSec, toSec, speed }, 10);
   expect(times.ok || times.problem).toContain(says);
 });
+
+it('follows the pace of a lesson step, and holds its outcome', () => {
+  const pace = [
+    { fromUs: 1e6, toUs: 1.002e6, ms: 100, tells: 'step' },
+    { fromUs: 1.002e6, toUs: 2.002e6, ms: 100, tells: 'count' },
+  ] as const;
+  const range = { fromSec: 0.9, toSec: 2.002, speed: 1, pace, outcomeMs: 100 };
+  expect(frameTimesOf(range, 10)).toEqual({
+    ok: true,
+    value: [0.9e6, 0.95e6, 1e6, 1.001e6, 1.002e6, 1.502e6, 2.002e6, 2.002e6, 2.002e6],
+  });
+  expect(frameTimesOf({ ...range, fromSec: 1.001, toSec: 1.502 }, 10)).toEqual({
+    ok: true,
+    value: [1.001e6, 1.002e6, 1.502e6],
+  });
+});

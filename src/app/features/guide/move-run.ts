@@ -10,8 +10,8 @@ import { useLab } from '../../state/run/store';
 export interface SlideRuns {
   /** Cuts to a slide, and makes it that of the guide. */
   show: (index: number) => Promise<void>;
-  /** The inputs and the speed with which the run on screen plays on to a slide. */
-  wayTo: (index: number) => Promise<{ inputs: Branch['inputs']; pace: number }>;
+  /** The inputs and the speed with which the run on screen plays on to a slide, and whether the slide stores that speed. */
+  wayTo: (index: number) => Promise<{ inputs: Branch['inputs']; pace: number; hasOwnPace: boolean }>;
 }
 
 let addedInputs: Branch['inputs'] = [];

@@ -277,7 +277,7 @@ async function playToNextSlide(guide: Guide, index: number): Promise<void> {
   if (useGuide.getState().guide !== guide) return;
   useGuide.setState({ phase: 'playing' });
   select(null);
-  controller.setSpeed(way?.pace ?? guide.stops[index]?.pace ?? lab.scenario.pace);
+  controller.setSpeed(way?.pace ?? guide.stops[index]?.pace ?? lab.scenario.pace, way?.hasOwnPace);
   schedulePause(guide, index);
   controller.play();
 }

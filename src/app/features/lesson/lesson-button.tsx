@@ -1,6 +1,6 @@
 /** The primary button of a lesson. */
 import { ArrowRight, Rewind, Scale, Zap } from 'lucide-react';
-import { useState } from 'react';
+import { useState, type CSSProperties } from 'react';
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../../labs/index';
 import { nextLab } from '../../../labs/routes';
@@ -8,14 +8,18 @@ import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
 import { Button } from '../../../ui/button';
 import { usePreviewTarget } from '../../diagram/canvas/previewed-target';
 import narrationStyles from '../narration/narration-bar.module.css';
-import { useLab } from '../../state/run/store';
+import { controller } from '../../state/run/controller';
+import { useLab, type LabState } from '../../state/run/store';
+import { durationOf, elapsedMsAt } from '../../state/lesson/pace';
+import { currentPace } from '../../state/lesson/paced';
+import styles from './lesson-button.module.css';
 import { fixTitle } from '../../state/lesson/narration';
 import { playLessonStep } from './player';
-import { useLessonProgress } from '../../state/lesson/store';
+import { currentLessonStep, useLesson, useLessonProgress } from '../../state/lesson/store';
 
 /**
- * Plays the next lesson step, or opens the next lab. It is the same element in both cases, so it keeps the focus.
- * Hovering over it outlines the target of the step.
+ * Plays the next lesson step, shows its progress up to the outcome, or opens the next lab. It is the same element in all
+ * cases, so it keeps the focus. Hovering over it outlines the target of the step.
  */
 export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   const [isHovered, setHovered] = useState(false);
@@ -29,11 +33,28 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
       isHovered && isHealthy && lessonStep ? targetOf(lessonStep, Object.values(summaries)) : null,
     ),
   );
+  const progress = useLab(progressOf);
+  const activity = useLab(activityOf);
   if (!lesson) return null;
   // The second click of a double click would skip a lesson step.
   const ignoreDoubleClick = (action: () => void) => (event: { detail: number }) => {
     if (event.detail < 2) action();
   };
+  if (progress !== null) {
+    return (
+      <Button
+        className={styles.playing}
+        style={{ '--progress': progress } as CSSProperties}
+        data-main-button
+        aria-busy={activity !== null}
+        onClick={ignoreDoubleClick(() => {
+          if (activity === null) controller.play();
+        })}
+      >
+        {activity ?? 'Continue'}
+      </Button>
+    );
+  }
   if (!lessonStep) {
     return (
       <Button
@@ -67,6 +88,23 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
       <Icon size={18} aria-hidden="true" /> {title}
     </Button>
   );
+}
+
+/** The share of the current step that has been played; null once it has reached its outcome, and without a step. */
+function progressOf(state: LabState): number | null {
+  const [staged, pace, { us }] = [currentLessonStep(state), currentPace(state), state.position];
+  // While the next step is being prepared, the playhead rewinds through this one.
+  if (!staged || us >= staged.toldUs || useLesson.getState().isBusy) return null;
+  const { atUs } = staged.now;
+  return pace ? elapsedMsAt(pace, us) / durationOf(pace) : Math.max(0, us - atUs) / (staged.toldUs - atUs);
+}
+
+/** How the step is playing; null while it is paused. */
+function activityOf(state: LabState): string | null {
+  if (state.life !== 'running') return null;
+  return currentPace(state)?.some(({ tells }) => tells !== 'step')
+    ? 'Playing, with slow motion…'
+    : 'Playing…';
 }
 
 /** The target of the first input of a lesson step. `$leader` resolves to the node that has the lab's role now. */

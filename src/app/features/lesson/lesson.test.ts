@@ -9,6 +9,7 @@ import { playLessonRun } from '../../../run/lesson/play';
 import { lessonStepsOf, formerLesson } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
 import { textOf } from '../narration/hold';
+import { durationOf, paceOf } from '../../state/lesson/pace';
 import { animate, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
 
 installFakeBrowser();
@@ -18,6 +19,7 @@ async function openLesson() {
   vi.stubGlobal('matchMedia', () => ({ matches: true }));
   const page = await openPage();
   const store = await import('../../state/lesson/store');
+  const { lessonStepNarration } = await import('../../state/lesson/paced');
   const { playLessonStep, restoreLessonStep: takeUpLessonStep } = await import('./player');
   const { undo, redo } = await import('../../state/run/log-changes');
   const { loadParts } = await import('../../../scenario/parts');
@@ -40,7 +42,7 @@ async function openLesson() {
     if (!staged) throw new Error(`Beat ${index} is not on screen. ${page.notices().join(' ')}`);
     return staged;
   };
-  const line = (): string => textOf(store.lessonStepNarration(page.state()) ?? { parts: [] });
+  const line = (): string => textOf(lessonStepNarration(page.state()) ?? { parts: [] });
   const seek = (us: number) => page.done(page.controller.seek(us));
   const index = () => store.currentLessonStep(page.state())?.index;
   return { ...page, store, enter, press, line, seek, index, playLessonStep, takeUpLessonStep, undo, redo };
@@ -109,7 +111,7 @@ describe('a visitor', () => {
     await enter('retries');
     const { toldUs } = await press(0);
     await seek(toldUs - 200_000);
-    expect(line()).toMatch(/^api stalls for 2 s/);
+    expect(line()).toMatch(/^Requests failed: \d+\.$/);
     controller.play();
     await animate(30);
     expect([state().life, state().position.us]).toEqual(['paused', toldUs]);
@@ -118,6 +120,26 @@ describe('a visitor', () => {
     expect([index(), line(), state().life]).toEqual([undefined, '', 'running']);
     expect((await press(0)).toldUs).toBe(toldUs);
   });
+
+  it.each([false, true])(
+    'watches at the pace of the step, unless they have chosen a speed: %s',
+    async (hasChosen) => {
+      const { enter, press, seek, line, state, controller } = await openLesson();
+      const { lab, lesson } = await enter('raft');
+      await seek(11_000_000);
+      controller.setSpeed(lab.scenario.pace, hasChosen);
+      const staged = await press(0);
+      const [lines, startMs] = [new Set([line()]), performance.now()];
+      for (let i = 0; i < 1_000 && state().life === 'running'; i++) {
+        await animate(1, 20);
+        lines.add(line());
+      }
+      expect(staged.keyEvents.length).toBeGreaterThan(2);
+      expect([...lines].slice(1, -1)).toEqual(hasChosen ? [] : staged.keyEvents.map(textOf));
+      const plannedMs = hasChosen ? 15_000 : durationOf(paceOf(lesson, staged, lab.scenario.pace));
+      expect((performance.now() - startMs) / plannedMs).toBeCloseTo(1, 1);
+    },
+  );
 
   it('undoes and redoes beats, and a second press meanwhile does nothing', async () => {
     const { enter, press, done, index, undo, redo, playLessonStep, store, state } = await openLesson();

@@ -7,6 +7,7 @@ import { changeBranch, createLog, currentBranch } from '../../../run/history/log
 import { lessonStepsOf, formerLesson, ownPress } from '../../../scenario/lesson';
 import type { Lab } from '../../../scenario/types';
 import { prefersReducedMotion } from '../../diagram/canvas/reduced-motion';
+import { stepRequestOf } from '../../state/lesson/layout';
 import { controller } from '../../state/run/controller';
 import { recordUndoStep } from '../../state/run/history';
 import type { RunStart } from '../../state/run/run-position';
@@ -47,7 +48,10 @@ export async function playLessonStep(index: number): Promise<void> {
     const isStillCurrent = (now = useLab.getState()): boolean =>
       now.opened === opened && now.log !== null && currentBranch(now.log).inputs.length === inputs?.length;
     const press = chooseStart(resumePoint);
-    const staged = await controller.request('lessonStep', { lesson, index, press });
+    const staged = await controller.request(
+      'lessonStep',
+      stepRequestOf(resumePoint.lab, { lesson, index, press }),
+    );
     if (!staged || !isStillCurrent()) return;
     select(null);
     const undoLabel = `“${lessonStepsOf(lesson)[index]?.button ?? ''}”`;
@@ -62,7 +66,7 @@ export async function playLessonStep(index: number): Promise<void> {
       if (isStillCurrent())
         await controller.openUndoable(
           undoLabel,
-          runStartFor(resumePoint.lab, staged, startUsOf(staged)),
+          runStartFor(resumePoint.lab, staged, staged.now.atUs),
           resumePoint,
         );
     }
@@ -79,9 +83,11 @@ export async function openLessonStep(index: number, isPlaying: boolean): Promise
   const { lab, lesson } = useLesson.getState();
   controller.pause();
   const staged =
-    lab && lesson && (await controller.request('lessonStep', { lesson, index, press: ownPress(lab) }));
+    lab &&
+    lesson &&
+    (await controller.request('lessonStep', stepRequestOf(lab, { lesson, index, press: ownPress(lab) })));
   if (!staged) return false;
-  const start = runStartFor(lab, staged, isPlaying ? startUsOf(staged) : staged.toldUs);
+  const start = runStartFor(lab, staged, isPlaying ? staged.now.atUs : staged.toldUs);
   return controller.openUndoable(`“${lessonStepsOf(lesson)[index]?.button ?? ''}”`, {
     ...start,
     playing: isPlaying,
@@ -112,6 +118,8 @@ async function injectStepInputs(
   if (!response) return;
   useLab.setState({ log: response.log });
   recordUndoStep({ words: undoLabel, log: response.before });
+  // A fault that waits for a condition still lands at the press.
+  if (staged.now.atUs > startUsOf(staged)) await controller.request('runUntil', { us: staged.now.atUs });
   noteLessonStep(spec, staged);
   controller.play();
 }
@@ -142,8 +150,8 @@ async function animateRewind(fromUs: number, toUs: number, isStillCurrent: () =>
  */
 export async function restoreLessonStep(stepNumber: number, pressUs?: number): Promise<void> {
   const state = useLab.getState();
-  const [lesson, { spec }] = [lessonFor(state), state];
-  if (!lesson || !spec) return;
+  const [lesson, { spec, lab }] = [lessonFor(state), state];
+  if (!lesson || !spec || !lab) return;
   useLesson.setState({ isOffered: true });
   const first = currentBranch(spec.log).inputs.at(0);
   const atUs = pressUs ?? (first && Math.max(0, first.atUs - 1));
@@ -152,11 +160,12 @@ export async function restoreLessonStep(stepNumber: number, pressUs?: number): P
   if (press.atSec > LATEST_START_SEC) return;
   const [index, formerVersion] = [stepNumber - 1, formerLesson(lesson)];
   const formerStep =
-    formerVersion && (await controller.tryRequest('lessonStep', { lesson: formerVersion, index, press }));
+    formerVersion &&
+    (await controller.tryRequest('lessonStep', stepRequestOf(lab, { lesson: formerVersion, index, press })));
   const staged =
     formerStep && isRunOf(formerStep, useLab.getState())
       ? formerStep
-      : await controller.tryRequest('lessonStep', { lesson, index, press });
+      : await controller.tryRequest('lessonStep', stepRequestOf(lab, { lesson, index, press }));
   // Also recorded if the run has diverged from the step, so that the button can lead back to it.
   if (useLab.getState().spec === spec && staged) noteLessonStep(spec, staged);
 }

@@ -1,7 +1,8 @@
 /** The store of the displayed narration. It follows the run's narration, but holds each text long enough to be read. */
 import { create } from 'zustand';
 import { useCause } from '../../state/cause';
-import { currentLessonStep, lessonStepNarration, useLesson } from '../../state/lesson/store';
+import { lessonStepNarration } from '../../state/lesson/paced';
+import { currentLessonStep, useLesson } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
 import { runNarration } from '../variants/narration';
 import { holdNarration, type HeldNarration } from './hold';

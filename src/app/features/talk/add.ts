@@ -5,7 +5,7 @@ import type { RunSlide } from '../../../scenario/talk';
 import { useCause } from '../../state/cause';
 import { useDialogs } from '../../state/dialogs';
 import { invitationOf } from '../../state/lesson/invitation';
-import { lessonStepNarration } from '../../state/lesson/store';
+import { lessonStepNarration } from '../../state/lesson/paced';
 import { notify, useLab } from '../../state/run/store';
 import { runNarration } from '../variants/narration';
 import { fitCaption } from './caption';

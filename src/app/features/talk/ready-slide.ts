@@ -5,6 +5,7 @@ import { isAsSaved, slideStart, type SlideLab } from '../../../run/history/saved
 import { US_PER_S } from '../../../kernel/time';
 import type { RunSlide } from '../../../scenario/talk';
 import { LATEST_START_SEC } from '../lesson/player';
+import { stepRequestOf } from '../../state/lesson/layout';
 import { RunAhead } from '../../state/run/run-ahead';
 import type { RunStart } from '../../state/run/run-position';
 
@@ -52,6 +53,8 @@ export class ReadySlide {
     if (!this.ahead || !lesson || lab !== home.lab || step === 0 || pressUs === undefined) return null;
     const press = { seed: this.start.spec.seed, atSec: pressUs / US_PER_S };
     if (press.atSec > LATEST_START_SEC) return null;
-    return this.ahead.request('lessonStep', { lesson, index: step - 1, press }).catch(() => null);
+    return this.ahead
+      .request('lessonStep', stepRequestOf(lab, { lesson, index: step - 1, press }))
+      .catch(() => null);
   }
 }

@@ -7,6 +7,7 @@ import { openedCards } from '../../diagram/detail/open-cards';
 import { useCause } from '../../state/cause';
 import { guideFocusOf, guidePictureOf, hasSteppingPicture, isStepped, useGuide } from '../../state/guide';
 import { lessonLayout } from '../../state/lesson/layout';
+import { currentPace } from '../../state/lesson/paced';
 import { currentLessonStep, lessonFor, lessonStepNumber } from '../../state/lesson/store';
 import { steppingLayout } from '../../state/lesson/unused';
 import { variantDiagram } from '../../state/lesson/variant';
@@ -51,7 +52,7 @@ export async function slideHere(retry = (): void => undefined): Promise<Checked<
   const moment = await captureMoment(retry);
   if (!moment?.ok) return moment;
   if (moment.value.program) return { ok: false, problem: 'An exercise cannot be a slide.' };
-  const slide = slideOfMoment(moment.value);
+  const { pace, ...slide } = slideOfMoment(moment.value);
   if (slide.atSec > TALK_LIMITS.seconds)
     return { ok: false, problem: 'A slide must lie within the first hour of its run.' };
   // A comparison needs a second run, which a slide does not have.
@@ -68,6 +69,8 @@ export async function slideHere(retry = (): void => undefined): Promise<Checked<
     ok: true,
     value: {
       ...slide,
+      // Without a stored pace, the way to the slide has that of its lesson step.
+      ...(!currentPace(useLab.getState()) && { pace }),
       caption: stop?.caption.slice(0, TALK_LIMITS.caption) ?? '',
       ...(stop?.notes !== undefined && { notes: stop.notes }),
       look,

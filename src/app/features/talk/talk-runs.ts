@@ -92,8 +92,14 @@ export class TalkRuns implements SlideRuns {
     const run = slide.lesson?.step ? await this.prepare(index)?.result : undefined;
     const { spec, lab, position } = useLab.getState();
     if (spec && run?.ok) this.noteLesson(spec, slide, run.value.staged);
-    const leastPace = Number(((slideUs(slide) - position.us) / US_PER_S / LONGEST_WAY_SEC).toPrecision(2));
-    return { inputs: slideInputs(slide), pace: Math.max(slide.pace ?? lab?.scenario.pace ?? 1, leastPace) };
+    const hasOwnPace = slide.pace !== undefined;
+    const step = hasOwnPace || !run?.ok ? null : run.value.staged;
+    // The part of the way that lies in a lesson step has the pace of that step.
+    const pacedUs = step ? Math.min(step.toldUs, slideUs(slide)) - Math.max(step.now.atUs, position.us) : 0;
+    const waySec = (slideUs(slide) - position.us - Math.max(0, pacedUs)) / US_PER_S;
+    const leastPace = Number((waySec / LONGEST_WAY_SEC).toPrecision(2));
+    const pace = Math.max(slide.pace ?? lab?.scenario.pace ?? 1, leastPace);
+    return { inputs: slideInputs(slide), pace, hasOwnPace };
   }
 
   /** A page draws its first diagram and charts twice as slowly as later ones. So it does that unseen, before a title. */
@@ -157,6 +163,7 @@ export class TalkRuns implements SlideRuns {
           labId: slide.lab,
           lab: lab.lab,
           speed,
+          hasChosenSpeed: slide.pace !== undefined,
           failure: null,
           selection: null,
           selectionClick: null,

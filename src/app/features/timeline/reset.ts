@@ -67,7 +67,7 @@ export async function openDefaultRun(start?: RunStart): Promise<boolean> {
       enterLesson(lab, lesson, true);
       setOpenViews(home.id, usePrefs.getState().views[home.id] ?? []);
       useShare.setState({ arrival: null, whole: null });
-      return { lab, speed: lab.scenario.pace, selection: null, selectionClick: null };
+      return { lab, speed: lab.scenario.pace, hasChosenSpeed: false, selection: null, selectionClick: null };
     },
   });
 }

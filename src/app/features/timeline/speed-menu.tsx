@@ -4,9 +4,12 @@ import { useRef, type ReactElement } from 'react';
 import { Button } from '../../../ui/button';
 import { formatSpeed } from '../../../ui/format';
 import type { MenuGroup } from '../../../ui/menu';
+import { speedOf } from '../../state/lesson/pace';
+import { currentPace, currentSpan } from '../../state/lesson/paced';
+import { currentLessonStep } from '../../state/lesson/store';
 import { MenuButton } from '../../state/loading/menus';
 import { controller } from '../../state/run/controller';
-import { setAdaptiveSpeed, useLab } from '../../state/run/store';
+import { setAdaptiveSpeed, useLab, type LabState } from '../../state/run/store';
 import { describePace, isLagging, SPEEDS } from './speed';
 import { toolItems } from './tool-items';
 import { ToolPopovers } from './tool-popovers';
@@ -17,9 +20,9 @@ import styles from './transport.module.css';
 export function SpeedMenu({ offersSteps }: { offersSteps: () => boolean }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const speed = formatSpeed(useLab((state) => state.speed));
-  const adaptive = useLab((state) => state.adaptive);
-  const lags = useLab(isLagging);
-  const pace = useLab(describePace);
+  const adaptive = useLab((state) => state.adaptive || currentSpan(state) !== undefined);
+  const lags = useLab((state) => isLagging(withStepSpeed(state)));
+  const pace = useLab((state) => describePace(withStepSpeed(state)));
   const focusButton = (): void => box.current?.querySelector('button')?.focus();
   return (
     <div ref={box} className={styles.speed}>
@@ -50,8 +53,26 @@ export function SpeedMenu({ offersSteps }: { offersSteps: () => boolean }): Reac
   );
 }
 
+function withStepSpeed(state: LabState): Parameters<typeof describePace>[0] {
+  const [{ life, speed, realSpeed, adaptive }, span] = [state, currentSpan(state)];
+  return { life, speed, realSpeed, adaptive, stepSpeed: span && Number(speedOf(span).toPrecision(2)) };
+}
+
 function speedGroups(pace: string): MenuGroup[] {
-  const { speed, adaptive } = useLab.getState();
+  const state = useLab.getState();
+  const { speed, adaptive, lab } = state;
+  const isPaced = currentPace(state) !== null;
+  const stepItem = lab &&
+    currentLessonStep(state) && {
+      id: 'step-pace',
+      title: 'Pace of the step',
+      note: 'slow motion around its key events',
+      chosen: { of: 'any', is: isPaced } as const,
+      run: (): void => {
+        setAdaptiveSpeed(false);
+        controller.setSpeed(lab.scenario.pace, isPaced);
+      },
+    };
   const adaptiveItem = {
     id: 'adaptive',
     title: 'Adaptive speed',
@@ -64,13 +85,13 @@ function speedGroups(pace: string): MenuGroup[] {
   const speedItems = SPEEDS.map((option) => ({
     id: String(option),
     title: formatSpeed(option),
-    chosen: { of: 'one', is: option === speed } as const,
+    chosen: { of: 'one', is: option === speed && !currentSpan(state) } as const,
     run: (): void => {
-      controller.setSpeed(option);
+      controller.setSpeed(option, true);
     },
   }));
   return [
     { title: pace, items: speedItems, isGrid: true },
-    { title: '', items: [adaptiveItem] },
+    { title: '', items: stepItem ? [stepItem, adaptiveItem] : [adaptiveItem] },
   ];
 }

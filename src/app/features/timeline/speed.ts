@@ -19,16 +19,18 @@ export function describeSpeed(speed: number): string {
   return factor === '1×' ? 'real time' : `${factor} ${speed < 1 ? 'slower' : 'faster'}`;
 }
 
-type Pace = Pick<LabState, 'life' | 'speed' | 'realSpeed' | 'adaptive'>;
+/** `stepSpeed` is set while a lesson step sets the speed. */
+type Pace = Pick<LabState, 'life' | 'speed' | 'realSpeed' | 'adaptive'> & { stepSpeed?: number };
 
 /** Tells whether the run plays clearly slower than the user has asked for. */
-export function isLagging({ life, speed, realSpeed, adaptive }: Pace): boolean {
-  return life === 'running' && !adaptive && realSpeed > 0 && realSpeed < speed * 0.8;
+export function isLagging({ life, speed, realSpeed, adaptive, stepSpeed }: Pace): boolean {
+  return life === 'running' && !adaptive && !stepSpeed && realSpeed > 0 && realSpeed < speed * 0.8;
 }
 
 /** The speed that the run achieves, in words. */
 export function describePace(pace: Pace): string {
-  const { speed, realSpeed, adaptive } = pace;
+  const { speed, realSpeed, adaptive, stepSpeed } = pace;
+  if (stepSpeed) return `This step sets the speed: now ${describeSpeed(stepSpeed)}`;
   if (isLagging(pace)) return `Your device lags: ${formatSpeed(realSpeed)} instead of ${formatSpeed(speed)}`;
   return `Speed: ${describeSpeed(adaptive && realSpeed > 0 ? realSpeed : speed)}`;
 }

@@ -18,6 +18,9 @@ import { StepButtons } from './step-buttons';
 import { Timeline } from './timeline';
 import styles from './transport.module.css';
 
+/** At this speed and below, tenths of a second would make the clock look stopped. */
+const SLOW_MOTION = 0.06;
+
 export function Transport(): ReactElement {
   const steps = useRef<HTMLDivElement>(null);
   useEffect(watchOverlay, []);
@@ -82,8 +85,8 @@ function Clock() {
     () =>
       controller.frames.subscribe(({ position: { us }, realSpeed }) => {
         if (!text.current) return;
-        // During playback, digits beyond tenths of a second change too fast to read.
-        const timeText = realSpeed > 0 ? formatSince(us) : formatMoment(us);
+        // During playback, digits beyond tenths of a second change too fast to read, except in slow motion.
+        const timeText = realSpeed > SLOW_MOTION ? formatSince(us) : formatMoment(us);
         if (text.current.textContent === timeText) return;
         text.current.textContent = timeText;
         text.current.style.setProperty('--characters', String(timeText.length));

@@ -107,7 +107,7 @@ function useOptions(options: readonly string[]): void {
   useEffect(() => {
     if (!hasArrived) return;
     if (isPaused) controller.pause();
-    if (speed > 0) controller.setSpeed(speed);
+    if (speed > 0) controller.setSpeed(speed, true);
     return connectToHost();
   }, [hasArrived, isPaused, speed]);
 }

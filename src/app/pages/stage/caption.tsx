@@ -7,6 +7,7 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { stepTitles } from '../../state/lesson/narration';
 import { useInvitation } from '../../state/lesson/invitation';
+import { currentSpan } from '../../state/lesson/paced';
 import { awaitsPrediction, useGuide, type GuideState } from '../../state/guide';
 import { codeFailure } from '../../features/narration/code-failure';
 import { useHeldNarration } from '../../features/narration/held-narration';
@@ -37,12 +38,13 @@ export function Caption() {
   const invitation = useInvitation()?.is ?? title;
   const failure = useLab(codeFailure);
   const step = useLab((state) => state.step);
+  const isPaced = useLab((state) => currentSpan(state) !== undefined);
   const stop = phase === 'astray' ? undefined : guide?.stops[index];
   // A slide of a talk may have no caption.
   const slide = phase === 'playing' || stop?.caption.trim() ? stop : undefined;
   const chooseText = (): CaptionText => {
     if (slide && phase === 'playing')
-      return captionWhilePlaying(slide, narration && !wouldSpoil ? textOf(narration) : '');
+      return captionWhilePlaying(slide, narration && !wouldSpoil ? textOf(narration) : '', isPaced);
     // A slide keeps its caption until the speaker single-steps away from it.
     if (step && (!slide || step.at.us !== stopUs(slide))) return plainCaption(textOf(step));
     if (!slide && failure && (!narration || narration.rule === 'invariant')) return plainCaption(failure);
@@ -77,9 +79,10 @@ function questionLine({ question }: Stop): ReactNode {
 }
 
 /** The text while the run plays towards the next slide, when the caption of the previous one may no longer be true. */
-function captionWhilePlaying(slide: Stop, sentence: string): CaptionText {
-  // In their own talk, speakers show only their own words. These fade, as the run leaves them behind.
-  if (slide.slide && slide.caption.trim() !== '')
+function captionWhilePlaying(slide: Stop, sentence: string, isPaced: boolean): CaptionText {
+  // In their own talk, speakers show only their own words, except for the sentences that slow motion waits for. The
+  // hidden caption keeps its space.
+  if (slide.slide && slide.caption.trim() !== '' && !isPaced)
     return { ...plainCaption(slide.caption), main: <span className={styles.left}>{slide.caption}</span> };
   const below = questionLine(slide);
   if (slide.task) return plainCaption(slide.task.says, below ?? sentence);

@@ -139,7 +139,7 @@ async function openSlide(at: number, shouldPlay = false): Promise<void> {
     useLesson.setState({ isOffered: true });
     useLab.setState({ lab: home.lab, selection: null, step: null });
     useShare.setState({ arrival: null, offer: null });
-    controller.setSpeed(home.lab.scenario.pace);
+    if (!useLab.getState().hasChosenSpeed) controller.setSpeed(home.lab.scenario.pace);
     setOpenViews(home.id, []);
     noteOutcome();
   }

@@ -1,6 +1,7 @@
 /** Chooses the diagram layout for a lesson. */
+import type { LessonStepRequest } from '../../../protocol/messages';
 import { lessonStepsOf, type Lesson } from '../../../scenario/lesson';
-import type { Opening } from '../../../scenario/types';
+import type { Lab, Opening } from '../../../scenario/types';
 import { useLab } from '../run/store';
 import { compoundFixOf } from './fix';
 import { useLessonProgress } from './store';
@@ -22,4 +23,9 @@ export function useLessonLayout(): Opening | undefined {
 /** @param step the number of a lesson step, from 1, or 0 before the first */
 export function lessonLayout(lesson: Lesson, step: number): Opening | undefined {
   return lessonStepsOf(lesson)[step - 1]?.words?.picture?.opening ?? lesson.picture?.opening;
+}
+
+/** The request to the worker for a lesson step, which tells only what its diagram shows. */
+export function stepRequestOf(lab: Lab, request: Omit<LessonStepRequest, 'shown'>): LessonStepRequest {
+  return { ...request, shown: (lessonLayout(request.lesson, request.index + 1) ?? lab.opening)?.cards };
 }

@@ -52,6 +52,8 @@ export function numberAt(
   name: string,
   us: number,
 ): number {
+  const changes = series.changes[name] ?? [];
+  if (changes.length > 0) return changes.findLast(({ atUs }) => atUs <= us)?.value ?? NaN;
   const values = series.numbers[name] ?? [];
   return values[Math.min(values.length - 1, Math.floor((us - now.atUs) / everyUs))] ?? NaN;
 }
@@ -78,6 +80,23 @@ export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us:
     tone: 'calm',
     aboutInput: `${lessonStep.id} ${phase}`,
   };
+}
+
+/** The figure of the step's chart so far, beside that of the comparison run; null for a protocol. */
+export function countSentence(lesson: Lesson, staged: StagedLessonStep, us: number): Narration | null {
+  const lessonStep = lessonStepsOf(lesson)[staged.index];
+  const template = lessonStep && 'impact' in lesson ? totalsTemplate(lesson, lessonStep) : '';
+  if (!lessonStep || template === '') return null;
+  const parts = fillTemplate(template, lesson, lessonStep, staged, us);
+  return { parts, rule: 'lessonStep', tone: 'calm', aboutInput: `${lessonStep.id} count` };
+}
+
+/** Empty if the step's chart counts nothing. */
+function totalsTemplate(lesson: Lesson, lessonStep: LessonStep): string {
+  const [before, now] = [lessonStep.before, lessonStep.now].map(({ figure }) =>
+    countedOf(lesson, lessonStep.id, figure),
+  );
+  return before && now ? comparisonTemplate(lesson, lessonStep, 'total', before, now) : '';
 }
 
 /** The sentence after the numbers, for when they support the step's claim and for when they do not. */
@@ -107,14 +126,7 @@ function templateOf(
   const isProtocol = !('impact' in lesson);
   if (phase === 'during') {
     if (words?.during !== undefined) return words.during;
-    const [beforeFigure, nowFigure] = [lessonStep.before, lessonStep.now].map(({ figure }) =>
-      countedOf(lesson, id, figure),
-    );
-    return isProtocol
-      ? null
-      : beforeFigure && nowFigure
-        ? `${firstSentence} ${comparisonTemplate(lesson, lessonStep, 'total', beforeFigure, nowFigure)}`
-        : firstSentence;
+    return isProtocol ? null : `${firstSentence} ${totalsTemplate(lesson, lessonStep)}`.trim();
   }
   if (phase === 'told' && held && words?.outcome !== undefined) return words.outcome;
   if (phase === 'after' && (id === 'break' || isProtocol)) return null;

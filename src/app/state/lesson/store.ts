@@ -3,13 +3,12 @@
  * step on screen is derived from the run, so undo and redo need no special handling.
  */
 import { create } from 'zustand';
-import type { ParamValue, RunSpec, StagedLessonStep, Narration } from '../../../protocol/messages';
+import type { ParamValue, RunSpec, StagedLessonStep } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Lab } from '../../../scenario/types';
 import { runIdentity } from '../run/same-run';
 import { knobValue, useLab, type LabState } from '../run/store';
-import { lessonStepSentence } from './narration';
 
 interface LessonState {
   /** The lab as it ships, and its lesson. */
@@ -127,12 +126,6 @@ export function isHealthy(state: LabState): boolean {
   return (
     openings.some((knobs) => knobs && sameKnobs(spec.knobs, knobs)) && currentBranch(log).inputs.length === 0
   );
-}
-
-/** The narration of the lesson step on screen; null where the run's general narration applies. */
-export function lessonStepNarration(state: LabState): Narration | null {
-  const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
-  return lesson && staged && lessonStepSentence(lesson, staged, state.position.us);
 }
 
 /** The user's progress in the lesson. `isOnLesson` ends with an action of their own, such as a fault. */

@@ -156,7 +156,7 @@ describe('ticks', () => {
     const { client, worker, onFrame } = clientWithWorker();
     vi.advanceTimersByTime(5);
     expect(client.ticking).toBe(false);
-    client.tick(1, 16, 2);
+    client.tick({ run: 1, elapsedMs: 16, speed: 2 });
     expect(worker.got).toEqual([{ type: 'tick', run: 1, elapsedMs: 16, speed: 2 }]);
     expect(client.ticking).toBe(true);
     worker.says(frame);
@@ -233,7 +233,7 @@ describe('the watch', () => {
   it('finds one that owes a frame', () => {
     const { client, onBroken } = clientWithWorker();
     vi.advanceTimersByTime(100);
-    client.tick(1, 16, 1);
+    client.tick({ run: 1, elapsedMs: 16, speed: 1 });
     vi.advanceTimersByTime(10_000);
     expect(onBroken).toHaveBeenCalledExactlyOnceWith(HANGS);
   });
@@ -242,7 +242,7 @@ describe('the watch', () => {
     const { client, onBroken } = clientWithWorker();
     for (let i = 0; i < 25; i++) {
       vi.advanceTimersByTime(400);
-      client.tick(1, 400, 1);
+      client.tick({ run: 1, elapsedMs: 400, speed: 1 });
     }
     expect(onBroken).toHaveBeenCalledExactlyOnceWith(HANGS);
   });
@@ -253,7 +253,7 @@ describe('the watch', () => {
     vi.advanceTimersByTime(7_000);
     worker.answers(1, null);
     await asked;
-    client.tick(1, 16, 1);
+    client.tick({ run: 1, elapsedMs: 16, speed: 1 });
     worker.says(frame);
     vi.advanceTimersByTime(60_000);
     expect(onBroken).not.toHaveBeenCalled();
@@ -275,7 +275,7 @@ describe('the watch', () => {
     const { client, onBroken } = clientWithWorker();
     vi.advanceTimersByTime(100);
     client.request('summary', 1, {}).catch(() => undefined);
-    client.tick(1, 16, 1);
+    client.tick({ run: 1, elapsedMs: 16, speed: 1 });
     // While a page is suspended, its timers do not fire. The clock continues, and one timer fires late.
     const now = performance.now();
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => now + 60_000);

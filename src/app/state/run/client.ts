@@ -4,12 +4,14 @@
  */
 import type {
   ResponseOf,
+  FollowMessage,
   Frame,
   FromWorker,
   RequestMessage,
   Requests,
   RequestType,
   RunId,
+  TickMessage,
   ToWorker,
 } from '../../../protocol/messages';
 import { loadForPrograms } from '../programs/load';
@@ -146,16 +148,16 @@ export class WorkerClient {
     });
   }
 
-  tick(run: RunId, elapsedMs: number, speed: number, adaptive?: boolean, untilUs?: number): void {
+  tick(tick: Omit<TickMessage, 'type'>): void {
     // The time of the first unanswered tick is kept. So a repeated tick does not make a hanging worker look alive.
     if (!this.ticking) this.tickSinceMs = performance.now();
-    this.tickedRun = run;
-    this.post({ type: 'tick', run, elapsedMs, speed, adaptive, untilUs });
+    this.tickedRun = tick.run;
+    this.post({ type: 'tick', ...tick });
   }
 
   /** Moves a run that is not on screen to the time of the current run. */
-  follow(run: RunId, us: number, speed: number): void {
-    if (this.problem === null) this.post({ type: 'follow', run, us, speed });
+  follow(follow: Omit<FollowMessage, 'type'>): void {
+    if (this.problem === null) this.post({ type: 'follow', ...follow });
   }
 
   private post(message: ToWorker): void {

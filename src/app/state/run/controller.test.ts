@@ -118,7 +118,7 @@ describe('time', () => {
     worker().hangs = true;
     const ticks = () => worker().got.filter(({ type }) => type === 'tick').length;
     const before = ticks();
-    await animate(20);
+    await animate(60);
     expect(ticks()).toBe(before + 1);
     await animate(10);
     expect(ticks()).toBe(before + 2);
@@ -142,8 +142,7 @@ describe('time', () => {
       seen.add(state().position.us);
     }
     expect(frames).toBe(61);
-    expect(seen.size).toBeLessThan(9);
-    expect(seen.size).toBeGreaterThan(4);
+    expect(seen.size).toBe(4);
   });
 });
 

@@ -22,22 +22,21 @@ import {
   selectionForNewRun,
   resumePointOf,
   defaultStartOf,
-  storeFrame,
+  storeHistory,
+  storeNumbers,
   storePosition,
 } from './run-position';
 import { reportMissingCode, reportRejection } from './rejection';
 import { clearRun, EMPTY_RUN, currentKnobs, notify, useLab, type ResumePoint } from './store';
 import { RestartLimit } from './restart-limit';
+import { Snapshots } from './snapshots';
+import { clampSpeed, TickPlan } from './tick-plan';
 import { Ticker } from './ticker';
 import { reportLoading, loadWithRetry } from './load-with-retry';
 
-const SPEED_MIN = 0.001;
-const SPEED_MAX = 1000;
-/** While the run continues, the store gets the playhead this often. The frame bus has every frame. */
-const STORE_EVERY_MS = 160;
-
 export class RunController {
   readonly frames = new FrameBus();
+  readonly snapshots = new Snapshots(storeNumbers);
   readonly pinnedRun = new PinnedRun();
   /** Set during a *Why?* replay: it returns to the position before the replay, and must precede any action. */
   leaveReplay: (() => Promise<void>) | null = null;
@@ -50,11 +49,9 @@ export class RunController {
     useLab.setState(life === 'paused' ? { life } : { life, step: null });
   });
   private readonly ticker: Ticker = new Ticker(this);
-  private storedAtMs = 0;
   private restartLimit = new RestartLimit();
   private seekTo: { us: number; events?: number } | null = null;
-  /** A callback for when the playhead reaches a time. */
-  private alarm: { atUs: number; action: () => void } | null = null;
+  private readonly tickPlan = new TickPlan();
   /** The run that is being opened in place of the one on screen. */
   private opening: RunId | null = null;
   private openingSpec: RunSpec | null = null;
@@ -86,7 +83,7 @@ export class RunController {
    */
   async openLab(labId: string, lab: Lab, start: RunStart | null = null, knobs = {}): Promise<boolean> {
     this.leave();
-    useLab.setState({ labId, lab, speed: lab.scenario.pace });
+    useLab.setState({ labId, lab, speed: lab.scenario.pace, hasChosenSpeed: false });
     if (start) {
       const { runs, leaveCount } = this;
       const opened = await this.open({ playing: false, ...start });
@@ -112,6 +109,7 @@ export class RunController {
     this.run = 0;
     this.restartLimit = new RestartLimit();
     this.frames.clear();
+    this.snapshots.clear();
     clearRun();
   }
 
@@ -146,8 +144,9 @@ export class RunController {
       this.opening = null;
       this.run = run;
       this.generation = 0;
-      this.alarm = null;
+      this.tickPlan.alarm = null;
       this.frames.clear();
+      this.snapshots.clear();
       // Until the first frame, the requested position counts, because a new worker may need it.
       const position = at ?? EMPTY_RUN.position;
       const ofPage = { ...selectionForNewRun(opened.nodes), ...onOpen?.() };
@@ -233,8 +232,9 @@ export class RunController {
   pause(): void {
     const wasPlaying = this.playing;
     this.playback.send({ type: 'pause' });
+    this.snapshots.flush();
     storePosition(this.frames.latest);
-    // During playback some data are throttled, so fetch a frame in which all are current.
+    // The last frame may have been no snapshot.
     if (wasPlaying) this.tick(0);
   }
 
@@ -244,14 +244,15 @@ export class RunController {
     else this.play();
   }
 
-  setSpeed(speed: number): void {
-    useLab.setState({ speed: Math.min(SPEED_MAX, Math.max(SPEED_MIN, speed)) });
+  /** @param hasChosenSpeed even the lab's own speed then replaces the pace of a lesson step */
+  setSpeed(speed: number, hasChosenSpeed = false): void {
+    useLab.setState({ speed: clampSpeed(speed), hasChosenSpeed });
   }
 
   /** Advances the run by real time. With 0 the run only sends its current state. */
   tick(elapsedMs: number): void {
-    const { speed, adaptive } = useLab.getState();
-    if (this.run > 0) this.client?.tick(this.run, elapsedMs, speed, adaptive, this.alarm?.atUs);
+    const plan = this.tickPlan.next(this.frames.latest, this.snapshots.isWanted);
+    if (this.run > 0) this.client?.tick({ run: this.run, elapsedMs, ...plan });
   }
 
   private onFrame(frame: Frame): void {
@@ -260,22 +261,20 @@ export class RunController {
     const jumped = frame.generation > this.generation;
     this.generation = frame.generation;
     this.frames.emit(frame);
-    const nowMs = performance.now();
-    const due = jumped || !this.playing || nowMs - this.storedAtMs > STORE_EVERY_MS;
-    storeFrame(frame, due);
-    if (frame.stopped !== null && this.playing) this.playback.send({ type: 'pause' });
-    this.pinnedRun.follow(this.client, frame.position.us, due, this.playing ? useLab.getState().speed : 0);
-    if (due) this.storedAtMs = nowMs;
-    if (this.alarm && frame.position.us >= this.alarm.atUs) {
-      const { action } = this.alarm;
-      this.alarm = null;
-      action();
+    const goesOn = this.playing && frame.stopped === null;
+    this.pinnedRun.follow(this.client, frame, goesOn ? useLab.getState().speed : 0);
+    if (frame.isSnapshot) {
+      storeHistory(frame);
+      if (goesOn && !jumped) void this.snapshots.take(frame);
+      else this.snapshots.storeAlone(frame);
     }
+    if (this.playing && !goesOn) this.playback.send({ type: 'pause' });
+    this.tickPlan.noteFrame(frame);
   }
 
   /** Calls back when the playhead reaches a time; no tick jumps over it. A later call or another run cancels it. */
   callAt(atUs: number, action: () => void): void {
-    this.alarm = { atUs, action };
+    this.tickPlan.alarm = { atUs, action };
   }
 
   /** Goes to a time, or to the moment after a number of events. During a jump, only the latest request is kept. */
@@ -342,9 +341,10 @@ export class RunController {
     });
   }
 
-  /** Updates everything that shows a paused run. */
+  /** Updates everything that shows the run, without waiting for the next animation frame. */
   refresh(): void {
-    if (!this.playing) this.tick(0);
+    if (this.playing) this.ticker.tickNow();
+    else this.tick(0);
   }
 
   async switchBranch(branch: string): Promise<void> {

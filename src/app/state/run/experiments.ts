@@ -62,7 +62,7 @@ async function attachExperiment(
 /** Restores everything around a run that is on screen again, such as its experiment. */
 export async function restoreContext({ lab, speed, trial, aside }: ResumePoint): Promise<void> {
   useLab.setState({ lab, trial: null, aside: null });
-  controller.setSpeed(speed);
+  controller.setSpeed(speed, useLab.getState().hasChosenSpeed);
   if (trial) await attachExperiment(lab, trial, aside);
 }
 

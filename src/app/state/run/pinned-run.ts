@@ -29,17 +29,19 @@ export class PinnedRun {
 
   /**
    * Moves the pinned run to the playhead of the run on screen.
-   * @param isStoreUpdate whether all parts of the page get this frame; otherwise only those that need every frame
    * @param speed simulated seconds for each real second; 0 while the run is paused
    */
-  follow(client: WorkerClient | null, us: number, isStoreUpdate: boolean, speed: number): void {
-    if (this.run !== null && (isStoreUpdate || this.frames.hasListeners)) client?.follow(this.run, us, speed);
+  follow(client: WorkerClient | null, { position: { us }, isSnapshot }: Frame, speed: number): void {
+    const { run } = this;
+    if (run !== null && (isSnapshot || this.frames.hasListeners))
+      client?.follow({ run, us, speed, isSnapshot });
   }
 
   /** @returns whether the frame belongs to the pinned run */
   acceptFrame(frame: Frame): boolean {
     if (frame.run !== this.run) return false;
     this.frames.emit(frame);
+    if (!frame.isSnapshot) return true;
     const { summaries, us } = usePinnedRun.getState();
     const change: Partial<PinnedRunState> = {};
     if (frame.position.us !== us) change.us = frame.position.us;

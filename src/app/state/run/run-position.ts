@@ -44,34 +44,30 @@ export function defaultStartOf(
   return { spec: { scenario, knobs, seed: scenario.seed, invariants, log }, at };
 }
 
-/** The store updates that a frame brings, apart from the position. A frame holds only what has changed. */
-function storeChangesOf(frame: Frame, state: LabState): Partial<LabState> {
+/** Copies the history that a snapshot brings into the store. A frame holds only what has changed. */
+export function storeHistory(frame: Frame): void {
+  const state = useLab.getState();
   const change: Partial<LabState> = {};
-  if (frame.summaries.length > 0) {
-    change.summaries = {
-      ...state.summaries,
-      ...Object.fromEntries(frame.summaries.map((summary) => [summary.id, summary])),
-    };
-  }
   if (frame.marks.length > 0 || frame.marksFrom < state.marks.length) {
     change.marks = [...state.marks.slice(0, frame.marksFrom), ...frame.marks];
   }
   if (frame.clips) change.clips = frame.clips;
   if (frame.log) change.log = frame.log;
-  if (frame.narration !== undefined) change.narration = frame.narration;
-  if (frame.stopped !== state.stopped) change.stopped = frame.stopped;
-  if (frame.invariants.some((one, i) => one.brokenAtUs !== state.invariants[i]?.brokenAtUs)) {
-    change.invariants = frame.invariants;
-  }
-  return change;
+  if (Object.keys(change).length > 0) useLab.setState(change);
 }
 
-/** Copies a frame into the store. The caller throttles how often the position is stored. */
-export function storeFrame(frame: Frame, shouldStorePosition: boolean): void {
-  const change = storeChangesOf(frame, useLab.getState());
-  if (shouldStorePosition)
-    Object.assign(change, positionOf(frame), { invariants: frame.invariants, nextUs: frame.nextUs });
-  if (Object.keys(change).length > 0) useLab.setState(change);
+/** Copies the position of a snapshot, and all that is printed for it, into the store. */
+export function storeNumbers(frame: Frame): void {
+  const { invariants, nextUs, stopped, summaries, narration } = frame;
+  const change: Partial<LabState> = { ...positionOf(frame), invariants, nextUs, stopped };
+  if (summaries.length > 0) {
+    change.summaries = {
+      ...useLab.getState().summaries,
+      ...Object.fromEntries(summaries.map((summary) => [summary.id, summary])),
+    };
+  }
+  if (narration !== undefined) change.narration = narration;
+  useLab.setState(change);
   for (const sentence of frame.refusals) notify(sentence, 'warn');
 }
 

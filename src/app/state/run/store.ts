@@ -107,6 +107,8 @@ export interface LabState {
   /** The run's nodes, links and parameter specs, as the worker reported them when it opened the run. */
   opened: RunDescription | null;
   speed: number;
+  /** The speed was chosen, and so also holds in a lesson step, which otherwise sets its own pace. */
+  hasChosenSpeed: boolean;
   /** The speed adapts: the run is slow while much happens, and fast while little happens. */
   adaptive: boolean;
   position: Position;
@@ -179,6 +181,7 @@ export const useLab = create<LabState>(() => ({
   loading: false,
   spec: null,
   speed: 1,
+  hasChosenSpeed: false,
   adaptive: false,
   notices: [],
   trial: null,

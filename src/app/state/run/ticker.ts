@@ -1,7 +1,8 @@
 /** The playback loop: while the run plays, it reports the elapsed real time to the worker on each animation frame. */
+import { frameLoad } from './frame-load';
 
 /** The next tick waits for the frame of the previous one, but no longer than this. */
-const TICK_LOST_MS = 400;
+const TICK_LOST_MS = 1_000;
 
 export interface Tickable {
   readonly playing: boolean;
@@ -13,6 +14,7 @@ export interface Tickable {
 export class Ticker {
   private readonly run: Tickable;
   private lastMs = 0;
+  private frameMs = 0;
   private animation = 0;
 
   constructor(run: Tickable) {
@@ -20,7 +22,7 @@ export class Ticker {
   }
 
   private readonly countFromNow = (): void => {
-    this.lastMs = performance.now();
+    this.lastMs = this.frameMs = performance.now();
   };
 
   /** Starts the ticks. They end by themselves when the run no longer plays. */
@@ -35,9 +37,16 @@ export class Ticker {
     if (!this.run.playing) return;
     this.animation = requestAnimationFrame(this.onAnimationFrame);
     const nowMs = performance.now();
+    frameLoad.noteFrame(nowMs - this.frameMs);
+    this.frameMs = nowMs;
+    this.tickNow();
+  };
+
+  tickNow(): void {
+    const nowMs = performance.now();
     const elapsedMs = nowMs - this.lastMs;
-    if (this.run.ticking && elapsedMs < TICK_LOST_MS) return;
+    if (elapsedMs <= 0 || (this.run.ticking && elapsedMs < TICK_LOST_MS)) return;
     this.lastMs = nowMs;
     this.run.tick(elapsedMs);
-  };
+  }
 }

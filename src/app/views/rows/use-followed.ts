@@ -1,9 +1,10 @@
 /**
  * Hooks for views with a row for each operation, such as a saga or a transaction. They track the *followed* operation:
- * the one that the user is stepping through.
+ * the one that the user is stepping through, or that a lesson step tells.
  */
 import { useEffect, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { guidedOperation } from '../../state/lesson/paced';
 import { useLab } from '../../state/run/store';
 
 export interface Followed {
@@ -16,10 +17,11 @@ export interface Followed {
 /** @param noun the word before the number in a step's name for the operation, such as `trip` in `trip 7` */
 export function useFollowed(noun: string): Followed {
   return useLab(
-    useShallow(({ step }) => {
-      const name = step?.follows ?? step?.of;
-      if (!step || !name?.startsWith(`${noun} `)) return { id: null, nextNode: null };
-      const nextNode = step.next?.of === name ? step.next.node : null;
+    useShallow((state) => {
+      const { step } = state;
+      const name = step ? (step.follows ?? step.of) : guidedOperation(state);
+      if (!name?.startsWith(`${noun} `)) return { id: null, nextNode: null };
+      const nextNode = step?.next?.of === name ? step.next.node : null;
       return { id: Number(name.slice(noun.length)), nextNode };
     }),
   );

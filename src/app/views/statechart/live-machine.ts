@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { MachineView, NodeDetails, StateChange, StateChart } from '../../../protocol/messages';
 import { useDetails } from '../../diagram/detail/feed';
-import { useFollowedOperation } from '../../state/followed-operation';
+import { guidedOperation } from '../../state/lesson/paced';
 import { useLab } from '../../state/run/store';
 import { useInspection } from '../../state/run/use-inspection';
 import type { MachineOfNode } from './choose';
@@ -14,7 +14,7 @@ import { trailOf } from './trail';
 /**
  * The details of a node. Until they arrive, it gives those of the node before, so that nothing flickers.
  *
- * A machine that stands for many operations shows `wanted`, else the one that stepping, the page or the node's card
+ * A machine that stands for many operations shows `wanted`, else the one that stepping, a lesson step or the node's card
  * follows. Without any, it stays with one operation until its end has been seen.
  */
 export function useNodeMachines(
@@ -22,11 +22,11 @@ export function useNodeMachines(
   wanted?: string,
 ): { node: string | null; details: NodeDetails | null } {
   const stepped = useLab((state) => state.step?.of);
-  const ofPage = useFollowedOperation(({ name }) => name);
+  const guided = useLab(guidedOperation);
   const ofCard = useDetails(({ details }) => operationOfCard(details?.cards[node ?? '']));
   const requested = useMemo(
-    () => [wanted, stepped, ofPage, ofCard].filter((name) => typeof name === 'string'),
-    [wanted, stepped, ofPage, ofCard],
+    () => [wanted, stepped, guided, ofCard].filter((name) => typeof name === 'string'),
+    [wanted, stepped, guided, ofCard],
   );
   const [following, setFollowing] = useState(NOT_FOLLOWING);
   const { name, isOver } = followedOperation(following) ?? {};

@@ -139,6 +139,7 @@ function moved(turn: Reaction, me: string, nodes: readonly SeenNode[]): Protocol
     case 'leading':
       return {
         says: `${me} has no decision on ${trip} after ${lasting(ctx.nowUs - part.doubtSinceUs)}. It takes over, and asks ${told || 'nobody'} for their state.`,
+        brief: `${me} times out, and takes over`,
         notices: true,
         needsPast: true,
       };
@@ -152,7 +153,10 @@ function moved(turn: Reaction, me: string, nodes: readonly SeenNode[]): Protocol
       return aborting(turn, me);
     case 'committed':
     case 'aborted':
-      return { says: ended(turn, me) };
+      return {
+        says: ended(turn, me),
+        brief: `${me} ${part.participation.mode === 'committed' ? 'commits' : 'aborts'} ${trip}${turn.held ? ', and releases its lock' : ''}`,
+      };
   }
 }
 
@@ -164,6 +168,7 @@ function voted({ ctx, state, part, input }: Reaction, me: string, nodes: readonl
   const votes = `${me} votes yes for ${tripName(part.id)}, ${disk}.`;
   return {
     says: `${votes} It promises to commit if told to, and ${lock}. ${down ? `But ${down}.` : 'It is in doubt now.'}`,
+    brief: `${me} votes yes, and is in doubt`,
     notices: down !== '',
     needsPast: true,
   };
@@ -186,6 +191,7 @@ function asked(
   if (part.asked === 1)
     return {
       says: `${me} ${lacks}. It voted yes, so it may not abort: others may have committed. It asks ${told}.`,
+      brief: `${me} asks the others for the decision`,
       notices: true,
       needsPast: true,
     };
@@ -193,6 +199,7 @@ function asked(
   const down = downAmong([ctx.params.coordinator], nodes);
   return {
     says: `${me} is blocked: it ${lacks}${lock}. It can only ask again.${down && ` ${down}: restart it to go on.`}`,
+    brief: `Nobody knows it, so ${me} is blocked`,
     isMinor: part.asked > 2 && !isReminder(waitedUs, ctx.params.askMs * US_PER_MS),
   };
 }

@@ -38,10 +38,14 @@ export const sayAboutBallot: StepFormatter<Happened> = (happened, id) => {
   const asked = newsOf(happened, 'asked').at(0);
   if (asked) return began(happened, asked, me);
   const gotPromise = factOf(happened, 'gotPromise');
-  if (gotPromise) return { says: promisesCounted(happened, gotPromise, me) };
+  if (gotPromise) {
+    const { has, needs } = gotPromise;
+    const brief = has < needs ? undefined : `With ${has} promises, ${me} becomes the leader`;
+    return { says: promisesCounted(happened, gotPromise, me), brief };
+  }
   const [gaveUp, promised] = [factOf(happened, 'gaveUp'), factOf(happened, 'promised')];
   const stops = gaveUp?.was === 'leader' ? 'steps down' : 'abandons its own ballot';
-  if (promised) return promises(promised, gaveUp ? `${me} ${stops}. It` : me);
+  if (promised) return promises(promised, me, gaveUp ? `${me} ${stops}. It` : me);
   if (gaveUp)
     return { says: `${me} hears of the higher ${named(gaveUp.ballot)}, and ${stops}.`, notices: true };
   const refused = factOf(happened, 'refused');
@@ -61,10 +65,14 @@ function began(happened: Happened, { ballot, slot, wanted }: NewsOf<'asked'>, me
     needs === 1
       ? `Its own promise for ${round} is enough.`
       : `Phase 1: it asks the others to promise ${round}. It has ${ofNeeded(1, needs, 'promise')}: its own.`;
-  return { says: `${me} ${why}. ${does}`, notices: true };
+  return {
+    says: `${me} ${why}. ${does}`,
+    brief: `${me} ${isTimeout ? 'times out, and ' : ''}asks for promises`,
+    notices: true,
+  };
 }
 
-function promises({ promise, isRepeated }: Of<'promised'>, who: string): ProtocolStep {
+function promises({ promise, isRepeated }: Of<'promised'>, me: string, who: string): ProtocolStep {
   const { ballot, firstSlot, chosen, votes } = promise;
   if (isRepeated) return { says: `${who} repeats its promise for ${named(ballot)}.`, isMinor: true };
   const reports = [
@@ -74,6 +82,7 @@ function promises({ promise, isRepeated }: Of<'promised'>, who: string): Protoco
   const report = reports.length > 0 ? `It reports ${reports.join(', and ')}.` : 'It has no vote to report.';
   return {
     says: `${who} promises {${ballot.by}} to vote in no ballot below ${ballot.round}. ${report}`,
+    brief: `${me} gives {${ballot.by}} its promise`,
   };
 }
 

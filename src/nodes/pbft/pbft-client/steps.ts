@@ -16,6 +16,7 @@ export const sayAsked: StepFormatter<{ request: Request; primary: string }> = ({
 
 export const sayRetry: StepFormatter<Request> = (request, me) => ({
   says: `{${me}} timed out waiting for enough matching replies. It sends ${quoted(request)} to all replicas.`,
+  brief: `{${me}} times out, and asks all replicas`,
   of: caseOf(request),
   notices: true,
 });
@@ -50,5 +51,5 @@ export const sayReply: StepFormatter<Replied> = ({ request, replies, from, sum, 
     needs === 1
       ? `${me} accepts the first reply.`
       : `${me} accepts it: ${linked(equal)} agree, and it assumes at most ${counted(needs - 1, 'faulty replica')}.`;
-  return { says: `${tells} ${why}`, of, ends: true };
+  return { says: `${tells} ${why}`, brief: `${me} accepts the result`, of, ends: true };
 };

@@ -42,6 +42,7 @@ const sayNumbered: StepFormatter<{ happened: Happened; fact: Of<'split' | 'numbe
   );
   return {
     says: `{${me}} equivocates. It tells ${first} that ${numberOf(proposal)} is ${what}, and ${second} that it is ${quoted(fact.rival.request)}. It sends commits for both.`,
+    brief: `{${me}} gives two requests one number`,
     of,
     opens: true,
     notices: true,

@@ -9,8 +9,8 @@ export const sayAboutView: StepFormatter<Happened> = (happened, id) => {
   if (happened.event.type === 'lie')
     return { says: `${me} will give its next sequence number to two requests.` };
   const [entered, left] = [factsOf(happened, 'entered').at(-1), factsOf(happened, 'left').at(-1)];
-  if (entered) return { says: enters(happened, entered, me) };
-  if (left) return { says: leaves(happened, left, me), notices: true };
+  if (entered) return { says: enters(happened, entered, me), brief: `${me} enters a new view` };
+  if (left) return { says: leaves(happened, left, me), brief: `${me} asks for a view change`, notices: true };
   const [stable, change] = [factsOf(happened, 'stable').at(0), factsOf(happened, 'gotChange').at(0)];
   if (stable) {
     const checkpoint = `the checkpoint at number ${stable.seq}`;

@@ -35,10 +35,17 @@ export function stood(
       !isPreVote &&
       nodes.every((node) => node.id === me || (diskOf(node, RAFT_SERVER)?.currentTerm ?? 0) < term);
     const first = isFirst ? ' first: each timeout is random' : '';
-    return { says: `{${me}} hears from no leader and times out${first}. It ${does}.${after}`, notices: true };
+    return {
+      says: `{${me}} hears from no leader and times out${first}. It ${does}.${after}`,
+      brief: `{${me}} times out, and ${isPreVote ? 'asks for pre-votes' : 'becomes a candidate'}`,
+      notices: true,
+    };
   }
   const before = !failed.isPreVote && isSplit(nodes, me, failed.term, true) ? `${SPLIT} ` : '';
-  return { says: `${before}{${me}} times out with ${votesWords(failed, failed.isPreVote)}. It ${does}.` };
+  return {
+    says: `${before}{${me}} times out with ${votesWords(failed, failed.isPreVote)}. It ${does}.`,
+    brief: `{${me}} lacks a majority, and tries again`,
+  };
 }
 
 export function voted(verdict: VoteVerdict, me: string, nodes: readonly SeenNode[]): ProtocolStep {
@@ -48,7 +55,10 @@ export function voted(verdict: VoteVerdict, me: string, nodes: readonly SeenNode
   if (isPreVote) return { says: `${who} would vote for ${whom} ${inTerm}: it hears from no leader either.` };
   if (votedFor === candidate) return { says: `${who} repeats its vote for ${whom} ${inTerm}.` };
   const split = isSplit(nodes, me, term) ? ` ${SPLIT}` : '';
-  return { says: `${who} votes for ${whom} ${inTerm}${grantWords(verdict)}.${split}` };
+  return {
+    says: `${who} votes for ${whom} ${inTerm}${grantWords(verdict)}.${split}`,
+    brief: `${who} votes for ${whom}`,
+  };
 }
 
 function refusalWords(
@@ -88,7 +98,10 @@ export function won({ term, voters, noOp }: Of<'won'>, me: string): ProtocolStep
     others.length === 0
       ? 'its own vote'
       : `its own vote and ${others.length === 1 ? 'that' : 'those'} of ${linked(others)}`;
-  return { says: `It is leader of term ${term}, with ${by}.${noOp ? ' It appends a no-op.' : ''}` };
+  return {
+    says: `It is leader of term ${term}, with ${by}.${noOp ? ' It appends a no-op.' : ''}`,
+    brief: `With ${voters.length} votes, {${me}} becomes the leader`,
+  };
 }
 
 /**

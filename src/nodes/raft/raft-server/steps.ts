@@ -16,7 +16,8 @@ export const sayFacts: StepFormatter<readonly Fact[]> = (facts, me, nodes) => {
   const says = steps
     .map(({ says }, i) => (i === 0 ? says.replace(/^It /, `{${me}} `) : says.replace(`{${me}} `, 'It ')))
     .join(' ');
-  return { says, isMinor: major.length === 0, notices: steps.some(({ notices }) => notices) };
+  const { brief } = steps.findLast((step) => step.brief !== undefined) ?? {};
+  return { says, brief, isMinor: major.length === 0, notices: steps.some(({ notices }) => notices) };
 };
 
 /** Tells whether the sentence of another fact of the event has this one in it. */

@@ -114,14 +114,25 @@ function entered(turn: Entered, me: string, isAssumed: boolean): ProtocolStep {
       opens: params.memoryOnly,
     };
   if (isAbandoned(params, saga))
-    return { says: `${me} abandons ${order}, and compensates none of its steps.`, ends: true };
+    return {
+      says: `${me} abandons ${order}, and compensates none of its steps.`,
+      brief: `${me} gives up, and undoes nothing`,
+      ends: true,
+    };
   if (entry.event === 'personRetries')
     return { says: `${me} resumes ${order} after a manual retry. ${asking(turn)}`, notices: true };
   if (saga.mode === 'needsPerson') {
     const left = counted(leftOf(saga, ORDER_SAGA).length, 'step');
-    return { says: `${me} escalates ${order} for manual intervention, with ${left} to settle.`, ends: true };
+    return {
+      says: `${me} escalates ${order} for manual intervention, with ${left} to settle.`,
+      brief: `${me} escalates ${order} to a person`,
+      ends: true,
+    };
   }
-  if (hasEnded(saga)) return { says: ending(turn, me, isAssumed), ends: true };
+  if (hasEnded(saga)) {
+    const brief = entry.event === 'undone' && !isAssumed ? `${me} ends ${order} as compensated` : undefined;
+    return { says: ending(turn, me, isAssumed), brief, ends: true };
+  }
   if (saga.mode === from) {
     const did = isAssumed
       ? 'compensated without an acknowledgement'

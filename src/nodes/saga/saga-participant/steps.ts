@@ -55,6 +55,7 @@ export const sayArrived: StepFormatter<{ message: ParticipantRequest; fits: bool
 
 export const sayFails: StepFormatter<SagaReport> = (told, me) => ({
   says: `{${me}} fails to ${taskOf(told, told.saga)}. It changes nothing, and reports an error.`,
+  brief: `{${me}} fails to ${taskOf(told)}`,
   of: orderName(told.saga),
   notices: true,
 });
@@ -78,7 +79,13 @@ export const sayBooked: StepFormatter<Booked> = (booked, me, nodes) => {
   const did = `{${me}} ${outcomeOf(booked)}.`;
   const stuck = stuckWithout(nodes.find(({ id }) => id === orchestrator));
   if (stuck) return { ...stuck, says: `${did} ${stuck.says}`, of };
-  const step = { of, notices: !effect };
+  const isRefused = booked.answer === 'refused';
+  const brief = isRefused
+    ? `{${me}} rejects ${of}`
+    : told.undo && effect
+      ? `Compensation: {${me}} ${taskOf(told).replace(' ', 's ')}`
+      : undefined;
+  const step = { of, brief, notices: !effect };
   if (news?.undo && !params.compensates)
     return { ...step, says: `${did} It tells nobody, so the earlier steps stay.`, ends: true };
   if (news) return { ...step, says: `${did} It tells {${placeOf(params, news.step)}} to ${taskOf(news)}.` };

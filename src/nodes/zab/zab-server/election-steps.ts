@@ -14,7 +14,7 @@ export function electionStep(
   const looks = factOf(happened, 'looks');
   if (looks) {
     const says = `${me} ${troubleText(looks, happened.isTimeout)}. It looks for a leader and votes for itself: its log ${endText(vote.zxid)}.`;
-    return { says, notices: true };
+    return { says, brief: `${me} looks for a new leader`, notices: true };
   }
   const has = 1 + [...votes.values()].filter((leader) => leader === vote.leader).length;
   const settles = factOf(happened, 'settles') !== undefined;
@@ -22,6 +22,7 @@ export function electionStep(
   if (changed)
     return {
       says: `${me} changes its vote to {${vote.leader}}: ${whyBetter(changed, id)}.${settles ? ' That makes a majority.' : ''}`,
+      brief: `${me} changes its vote to {${vote.leader}}`,
       isMinor: !settles && isOutdone(happened, nodes),
     };
   if (factOf(happened, 'joinedRound'))

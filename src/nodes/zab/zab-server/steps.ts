@@ -68,17 +68,25 @@ function leaderStep(happened: Happened, me: string): ProtocolStep | null {
     // A change that was open under the old leader has no further step.
     return {
       says: `${me} knows that a majority has its log. It is leader of ${epoch} now, and accepts writes.${all}`,
+      brief: `${me} leads, and accepts writes`,
       ends: true,
     };
   }
   if (factOf(happened, 'discovered'))
-    return { says: `${me} knows that a majority has accepted ${epoch}. It sends them its log.` };
+    return {
+      says: `${me} knows that a majority has accepted ${epoch}. It sends them its log.`,
+      brief: `${me} sends its log to the followers`,
+    };
   const elected = factOf(happened, 'decided') ? `${me} has heard of no better vote, and is elected. ` : '';
   if (factOf(happened, 'choseEpoch'))
     return {
       says: `${elected}${elected ? 'It' : me} has a majority connected, and proposes ${epoch}: one above all that they have accepted.`,
     };
-  if (elected) return { says: `${elected}It accepts no write until a majority has its log.` };
+  if (elected)
+    return {
+      says: `${elected}It accepts no write until a majority has its log.`,
+      brief: `A majority has elected ${me}`,
+    };
   const lost = happened.facts.filter((fact) => fact.type === 'lostFollower');
   if (lost.length > 0) {
     const why = lost.length > 1 ? 'they were silent for too long' : LOSSES[lost[0].why];

@@ -48,7 +48,7 @@ interface Asked extends Admission {
 
 export const sayAdmission: StepFormatter<Asked> = (asked, me) => {
   const { breaker, letThrough, change, to } = asked;
-  if (!letThrough) return refusal(asked, `The breaker of {${me}}`);
+  if (!letThrough) return refusal(asked, me);
   if (change === null) return null;
   const { halfOpenPermits, permitsReturn, openTimeUs } = breaker.settings;
   const [used, permits] = [String(breaker.permitsUsed), String(halfOpenPermits)];
@@ -68,7 +68,8 @@ export const sayAdmission: StepFormatter<Asked> = (asked, me) => {
 };
 
 /** Only the first refusal after an opening, or after the last trial call has left, is a step. */
-function refusal({ breaker, to, last }: Asked, its: string): ProtocolStep {
+function refusal({ breaker, to, last }: Asked, me: NodeId): ProtocolStep {
+  const its = `The breaker of {${me}}`;
   if (breaker.mode === 'halfOpen')
     return {
       says: `${its} rejects other calls while it waits for the results of its trial.`,
@@ -76,6 +77,7 @@ function refusal({ breaker, to, last }: Asked, its: string): ProtocolStep {
     };
   return {
     says: `${its} is open, so it rejects a call at once. Nobody waits, and {${to}} gets no request.`,
+    brief: `Now {${me}} rejects calls at once`,
     isMinor: breaker.mode !== 'open' || last?.from === 'open',
   };
 }
@@ -102,7 +104,7 @@ export const sayResult: StepFormatter<Result> = (result, me, nodes) => {
       isMinor: true,
     };
   if (before.mode === 'disabled') return null;
-  const step = isTrial ? trial(result, nodes) : counting(result, isGood(status) && !isSlow);
+  const step = isTrial ? trial(result, nodes) : counting(result, me, isGood(status) && !isSlow);
   return { ...step, says: `${call} ${step.says}` };
 };
 
@@ -130,7 +132,7 @@ function trial({ breaker, before, change, to }: Result, nodes: readonly SeenNode
 }
 
 /** A result in a closed breaker. */
-function counting({ breaker, before, change, status }: Result, isFine: boolean): ProtocolStep {
+function counting({ breaker, before, change, status }: Result, me: NodeId, isFine: boolean): ProtocolStep {
   const { settings } = breaker;
   const view = viewBreaker(breaker);
   const isOpen = view.mode === 'open';
@@ -141,6 +143,7 @@ function counting({ breaker, before, change, status }: Result, isFine: boolean):
   if (isOpen)
     return {
       says: `${has}. The threshold is ${limit}, so the breaker opens for ${lasting(settings.openTimeUs)}.`,
+      brief: `At ${limit}, {${me}} opens its breaker`,
       notices: true,
     };
   const [was, is] = [before, view].map((one) => badCalls(one, settings, bySlow));
@@ -148,7 +151,13 @@ function counting({ breaker, before, change, status }: Result, isFine: boolean):
   const isMinor = (was === is && isFine) || (from === to && was > 0 && is > 0);
   const isFew = view.calls < view.callsNeeded && (bySlow || settings.tripRule !== 'consecutive');
   const once = isFew ? `, once it has ${counted(view.callsNeeded, 'call')}` : '';
-  return { says: `${has}. The breaker opens at ${limit}${once}.`, isMinor, notices: !isMinor && !isFine };
+  const brief = isFine ? undefined : `{${me}} counts the first ${bySlow ? 'slow' : 'failed'} call`;
+  return {
+    says: `${has}. The breaker opens at ${limit}${once}.`,
+    brief,
+    isMinor,
+    notices: !isMinor && !isFine,
+  };
 }
 
 /** The calls that count towards the limit. */

@@ -1,0 +1,74 @@
+/**
+ * While the run plays, all printed numbers come from one snapshot. When the worker marks a frame as a snapshot, cards,
+ * charts and views request their data before the next tick, so all of it has that frame's time. It is shown in one render.
+ */
+import type { Frame } from '../../../protocol/messages';
+import { frameLoad } from './frame-load';
+
+/** Requests data of the run on screen. The function that it resolves to shows that data. */
+export type SnapshotReader = () => Promise<() => void>;
+
+export class Snapshots {
+  private readonly readers = new Set<SnapshotReader>();
+  private readonly store: (frame: Frame) => void;
+  /** The frame whose readers have not all answered yet. */
+  private pending: Frame | null = null;
+  private isReading = false;
+  private hasNewReader = false;
+
+  /** @param store shows the numbers that the frame itself carries */
+  constructor(store: (frame: Frame) => void) {
+    this.store = store;
+  }
+
+  /** Whether a reader waits for its first snapshot. */
+  get isWanted(): boolean {
+    return this.hasNewReader && !this.isReading;
+  }
+
+  /** @returns a function that unsubscribes */
+  subscribe(reader: SnapshotReader): () => void {
+    this.readers.add(reader);
+    this.hasNewReader = true;
+    return () => this.readers.delete(reader);
+  }
+
+  /** Shows a frame together with the data of all readers. */
+  async take(frame: Frame): Promise<void> {
+    // A reader that waits for its code to load must not freeze the cards.
+    if (this.isReading) {
+      this.storeAlone(frame);
+      return;
+    }
+    frameLoad.noteSnapshot();
+    this.pending = frame;
+    this.isReading = true;
+    // React first renders the frame's new inputs, which may replace readers.
+    await Promise.resolve();
+    this.hasNewReader = false;
+    const readers = [...this.readers];
+    const results = await Promise.all(readers.map((read) => read())).finally(() => {
+      this.isReading = false;
+    });
+    this.flush();
+    for (const [i, reader] of readers.entries()) if (this.readers.has(reader)) results[i]?.();
+  }
+
+  /** Shows a frame at once. A frame holds only what has changed, so an earlier one goes first. */
+  storeAlone(frame: Frame): void {
+    this.flush();
+    this.store(frame);
+  }
+
+  /** Stops waiting for the readers of the last frame. */
+  flush(): void {
+    const frame = this.pending;
+    this.pending = null;
+    if (frame) this.store(frame);
+  }
+
+  /** Forgets the pending frame, whose run has left the screen. */
+  clear(): void {
+    this.pending = null;
+  }
+}

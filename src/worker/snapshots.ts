@@ -1,0 +1,137 @@
+/**
+ * Adds summaries, marks and narration to some of a run's frames, its snapshots. A snapshot carries only what has changed,
+ * so this class tracks what it has sent.
+ */
+import type { Frame } from '../protocol/messages';
+import { viewOfSummary, type SummaryView } from '../run/cards/summaries';
+import { clipsOf, type Branch } from '../run/history/log';
+import type { Mark } from '../run/history/marks';
+import type { Session } from '../run/session';
+import type { ChartContext } from '../scenario/signals';
+import type { Narrator } from './narrator';
+import { MODULES } from './parts';
+
+/** A change of role shortens the wait for the next snapshot to this share, unless the last one came early too. */
+const EARLY_SHARE = 0.25;
+/** If the narration code has not loaded, it is requested again after this many real milliseconds. */
+const NARRATION_RETRY_MS = 5_000;
+
+type SnapshotFields = Pick<
+  Frame,
+  'isSnapshot' | 'summaries' | 'marks' | 'marksFrom' | 'clips' | 'log' | 'refusals' | 'narration'
+>;
+
+/** Whether a node looks different after this mark. The machines of single operations change too often to count. */
+function changesNode({ kind, moved }: Mark): boolean {
+  return moved ? moved.machine === '' || moved.machine.includes('/') : kind !== 'note';
+}
+
+export class SnapshotWriter {
+  private readonly session: Session;
+  private readonly onNarrationLoaded: () => void;
+  private last = { atMs: -Infinity, events: 0, wasEarly: false };
+  private readonly sentSummaries = new Map<string, string>();
+  private sentMarks = { branch: '', count: 0 };
+  private sentInputs: Branch['inputs'] | null = null;
+  /** Null until the user's first action, after which the narration code is loaded. */
+  private narrator: Narrator | null = null;
+  private narrationRequestedAtMs = -Infinity;
+
+  constructor(session: Session, onNarrationLoaded: () => void) {
+    this.session = session;
+    this.onNarrationLoaded = onNarrationLoaded;
+  }
+
+  /** Makes the next frame a snapshot. */
+  expire(): void {
+    this.last.atMs = -Infinity;
+  }
+
+  /** The existing marks may be out of date, so all marks are sent again. */
+  resendMarks(): void {
+    this.sentMarks = { branch: '', count: 0 };
+    this.expire();
+  }
+
+  /** The fields of the next frame. They are empty unless a snapshot is due. */
+  next(nowMs: number, everyMs: number, charts: ChartContext): SnapshotFields {
+    const { session, last } = this;
+    const ageMs = nowMs - last.atMs;
+    const isDue = ageMs >= everyMs || this.sentInputs !== session.branch.inputs;
+    const isEarly = !isDue && !last.wasEarly && ageMs >= EARLY_SHARE * everyMs && this.hasNodeChanged();
+    if (!isDue && !isEarly) {
+      const marksFrom = this.sentMarks.count;
+      return { isSnapshot: false, summaries: [], marks: [], marksFrom, clips: null, log: null, refusals: [] };
+    }
+    this.last = { atMs: nowMs, events: session.sim.world.events, wasEarly: isEarly };
+    const narration = this.narration(nowMs, charts);
+    return {
+      isSnapshot: true,
+      summaries: this.changedSummaries(charts),
+      ...this.newHistory(),
+      refusals: session.refusals.take().map(({ sentence }) => sentence),
+      ...(narration !== undefined && { narration }),
+    };
+  }
+
+  /** After a rewind the session also has the marks of the future, so they are compared by their events. */
+  private hasNodeChanged(): boolean {
+    const { marks, sim } = this.session;
+    const latest = marks.findLast((mark) => mark.event <= sim.world.events && changesNode(mark));
+    return latest !== undefined && latest.event > this.last.events;
+  }
+
+  private newHistory(): Pick<Frame, 'marks' | 'marksFrom' | 'clips' | 'log'> {
+    const { log, branch, marks: all } = this.session;
+    const { sentMarks: sent } = this;
+    const marksFrom = sent.branch === log.current && sent.count <= all.length ? sent.count : 0;
+    const marks = all.slice(marksFrom);
+    // At the head of a branch the log is a new object in every frame, but only the time of the head differs.
+    const logChanged = this.sentInputs !== branch.inputs;
+    this.sentMarks = { branch: log.current, count: all.length };
+    this.sentInputs = branch.inputs;
+    // A node may have restarted another node, which ends the faults on it.
+    const clipsChanged = logChanged || marks.some(({ kind }) => kind === 'life');
+    return {
+      marks,
+      marksFrom,
+      clips: clipsChanged ? clipsOf(branch.inputs, all) : null,
+      log: logChanged ? log : null,
+    };
+  }
+
+  private changedSummaries({ step }: ChartContext): SummaryView[] {
+    const { sim, playheadUs } = this.session;
+    const changed: SummaryView[] = [];
+    for (const node of sim.world.nodes) {
+      const summary = viewOfSummary(sim, node, playheadUs, step);
+      const text = JSON.stringify(summary);
+      if (this.sentSummaries.get(node.id) === text) continue;
+      this.sentSummaries.set(node.id, text);
+      changed.push(summary);
+    }
+    return changed;
+  }
+
+  /** The narration of the latest action; undefined when unchanged. The run does not wait for its code to load. */
+  private narration(nowMs: number, charts: ChartContext): Frame['narration'] {
+    const { session } = this;
+    if (this.narrator) return this.narrator.update(session, charts);
+    const hasAction = session.branch.inputs.some(({ atUs }) => atUs <= session.playheadUs + 1);
+    if (!hasAction || nowMs - this.narrationRequestedAtMs < NARRATION_RETRY_MS) return undefined;
+    const load = MODULES.narrator.load();
+    if (load === null) {
+      this.narrator = new MODULES.narrator.code.Narrator();
+      return this.narrator.update(session, charts);
+    }
+    this.narrationRequestedAtMs = nowMs;
+    void load.then(
+      () => {
+        this.narrationRequestedAtMs = -Infinity;
+        this.onNarrationLoaded();
+      },
+      () => undefined,
+    );
+    return undefined;
+  }
+}
