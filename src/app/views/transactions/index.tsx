@@ -3,13 +3,14 @@
  * the other transactions.
  */
 import { Lock } from 'lucide-react';
-import { useMemo, useRef, type CSSProperties } from 'react';
+import { useMemo, useRef, useState, type CSSProperties } from 'react';
 import type { Transactions as Shown } from '../../../nodes/commit/view';
 import { formatMoment } from '../../../ui/format';
 import { useSize } from '../../../ui/use-size';
 import { Drawing } from '../../diagram/detail/drawing';
 import { describeArrow } from '../../diagram/widgets/arrows';
 import { controller } from '../../state/run/controller';
+import { playsFast } from '../../state/run/plays-fast';
 import { useLab } from '../../state/run/store';
 import { useViewProviders, useViewData } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
@@ -18,6 +19,7 @@ import { useFollowed, type Followed } from '../rows/use-followed';
 import { ElapsedTime } from '../rows/elapsed-time';
 import { boardOf, outcomeOf, lockQueueAt, type Board, type Claimant, type TransactionRow } from './board';
 import { arrowOf, drawLifelines } from './lifelines';
+import { nextListing, type Listing } from './listing';
 import styles from './transactions.module.css';
 import { roundsOf, chooseTransaction } from './trip';
 
@@ -45,17 +47,34 @@ export function View() {
   return board === null ? <Loading /> : <TransactionBoard board={board} followed={followed} />;
 }
 
+/** The trips to show while the run plays fast; otherwise null. */
+function useListing(board: Board, isPointedAt: boolean): Listing | null {
+  const isFast = useLab(playsFast);
+  const [kept, setKept] = useState<{ board: Board; listing: Listing } | null>(null);
+  if (!isFast) {
+    if (kept) setKept(null);
+    return null;
+  }
+  if (kept?.board === board) return kept.listing;
+  const { position, speed } = useLab.getState();
+  const listing = nextListing(kept?.listing ?? null, board, position.us / 1e6 / speed, isPointedAt);
+  setKept({ board, listing });
+  return listing;
+}
+
 function TransactionBoard({ board, followed }: { board: Board; followed: Followed }) {
   const diagramBox = useRef<HTMLDivElement>(null);
   const size = useSize(diagramBox);
   const isSlowMotion = useLab(({ speed }) => speed <= MAX_WATCHABLE_SPEED);
+  const [isPointedAt, setPointedAt] = useState(false);
+  const listing = useListing(board, isPointedAt);
   const trip =
-    board.transactions.find(({ id }) => id === followed.id) ?? chooseTransaction(board, isSlowMotion);
+    board.transactions.find(({ id }) => id === (followed.id ?? listing?.drawn)) ??
+    chooseTransaction(board, isSlowMotion);
   const { nodes, participants, hasPreCommit } = board;
   const width = size?.width ?? 0;
   const gutterWidth = width > 860 ? 170 : width > 500 ? 100 : 52;
-  const queues = participants.map((_, i) => lockQueueAt(board, i));
-  const isBlocked = queues.some((queue) => queue.at(0)?.standing === 'blocked');
+  const isBlocked = participants.some((_, i) => lockQueueAt(board, i).at(0)?.standing === 'blocked');
   const style: CSSProperties = {
     gridTemplateColumns: `${gutterWidth}px repeat(${nodes.length}, minmax(0, 1fr))`,
   };
@@ -100,28 +119,26 @@ function TransactionBoard({ board, followed }: { board: Board; followed: Followe
         <b className={styles.locks} data-bad={isBlocked || undefined}>
           Locks
         </b>
-        {nodes.map(({ id, up }, i) => {
-          const isLocked = board.transactions.some(({ cells }) => cells[i]?.standing === 'blocked');
-          const claimants = queues[participants.findIndex((one) => one.id === id)];
-          return (
-            <div key={id}>
-              {claimants && <span className="visually-hidden">Locks of {id}: </span>}
-              {claimants &&
-                (up ? (
-                  <LockHolder claimants={claimants} followed={followed.id} />
-                ) : (
-                  <span className={styles.pill}>{isLocked ? 'down, still locked' : 'down'}</span>
-                ))}
-            </div>
-          );
-        })}
+        {nodes.map(({ id }) => (
+          <div key={id}>
+            <Locks board={board} node={id} followed={followed.id} isFast={listing !== null} />
+          </div>
+        ))}
       </div>
       <div className={styles.others}>
-        <ol aria-label="Trips">
-          {board.transactions
+        <ol
+          aria-label="Trips"
+          onPointerEnter={() => {
+            setPointedAt(true);
+          }}
+          onPointerLeave={() => {
+            setPointedAt(false);
+          }}
+        >
+          {(listing?.rows ?? board.transactions)
             .slice(0, Math.max(1, Math.floor(((size?.height ?? 0) + LIST.foot) / LIST.row)))
             .map((one) => (
-              <TransactionListItem key={one.id} trip={one} isShown={one === trip} />
+              <TransactionListItem key={one.id} trip={one} isShown={one.id === trip?.id} />
             ))}
         </ol>
         <p data-bad={isBlocked || undefined}>
@@ -129,6 +146,35 @@ function TransactionBoard({ board, followed }: { board: Board; followed: Followe
         </p>
       </div>
     </section>
+  );
+}
+
+interface LocksProps {
+  board: Board;
+  node: string;
+  followed: number | null;
+  isFast: boolean;
+}
+
+/** The locks of a participant. Healthy ones change hands too quickly to name their holder while the run plays fast. */
+function Locks({ board, node, followed, isFast }: LocksProps) {
+  const index = board.participants.findIndex(({ id }) => id === node);
+  if (index < 0) return null;
+  const claimants = lockQueueAt(board, index);
+  const column = board.nodes.findIndex(({ id }) => id === node);
+  const isLocked = board.transactions.some(({ cells }) => cells[column]?.standing === 'blocked');
+  const held = board.locks.filter(({ cells }) => cells[index]?.length).length;
+  return (
+    <>
+      <span className="visually-hidden">Locks of {node}: </span>
+      {!board.participants[index]?.up ? (
+        <span className={styles.pill}>{isLocked ? 'down, still locked' : 'down'}</span>
+      ) : isFast && claimants.at(0)?.standing !== 'blocked' ? (
+        <span className={styles.pill}>{held} locked</span>
+      ) : (
+        <LockHolder claimants={claimants} followed={followed} />
+      )}
+    </>
   );
 }
 
