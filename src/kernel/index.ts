@@ -65,7 +65,7 @@ export type {
   Work,
 } from './message';
 export { counter, gauge, histogram } from './metric-specs';
-export { DEFAULT_BYTES, forEachInFlight, isCut } from './network';
+export { DEFAULT_BYTES, forEachInFlight, isCut, pendingMessages } from './network';
 export type { DataFlow, Observer, Operation } from './observer';
 export { cacheByParams, choice, conditionsOf, int, namesIn, onOff, real, ref } from './params';
 export type {

@@ -235,6 +235,15 @@ export function forEachInFlight(
   });
 }
 
+/** The messages that their receivers have not handled yet: those in flight, and those that wait for a paused node. */
+export function pendingMessages({ queue }: Pick<Simulation['world'], 'queue'>): Message[] {
+  const messages: Message[] = [];
+  forEachPending(queue, (slot) => {
+    if (isDelivery(queue, slot)) messages.push(queue.payloads[slot] as Message);
+  });
+  return messages;
+}
+
 /** The message in flight on a link that has this number, or null. */
 export function findInFlight(sim: Simulation, link: SimLink, number: number): InFlight | null {
   const { queue } = sim.world;

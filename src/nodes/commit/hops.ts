@@ -1,5 +1,5 @@
 /** The messages of the last transactions, as an observer notes them for the picture. */
-import { US_PER_S, type Context, type SeenWorld, type ReceivedNote } from '../../kernel/index';
+import { pendingMessages, type Context, type SeenWorld, type ReceivedNote } from '../../kernel/index';
 import type { CommitMessages, CommitNote } from './messages';
 import type { CoordinatorPicture, Hop } from './view';
 
@@ -8,8 +8,6 @@ type Noting = Pick<Context, 'id' | 'nowUs' | 'observer'>;
 
 /** So many transactions are kept: those that have sent last. */
 const KEPT = 120;
-/** A message that has not arrived after this time is shown as lost. */
-const LOST_US = 3 * US_PER_S;
 
 const nameOf = (group: string): string => `messages of ${group}`;
 
@@ -30,14 +28,22 @@ export function noteArrived(ctx: Noting, group: string, { from, body }: Received
   if (own) own.hasArrived = true;
 }
 
-export function hopsIn({ notes, nodes, nowUs }: SeenWorld, group: string): CoordinatorPicture['hops'] {
+export function hopsIn(world: SeenWorld, group: string): CoordinatorPicture['hops'] {
+  const { notes, nodes } = world;
+  const pending = new Set(
+    pendingMessages(world).flatMap(({ from, to, role, type, body }) =>
+      role === 'note' ? `${from} ${to} ${type} ${(body as Partial<CommitNote> | null)?.transaction}` : [],
+    ),
+  );
   const down = nodes.flatMap(({ id, up }) => (up ? [] : [id]));
   const all = notes.get(nameOf(group)) as Hops | undefined;
   return [...(all ?? [])].map(([transaction, hops]) => [
     transaction,
     hops.map(({ hasArrived, ...hop }): Hop => {
       if (hasArrived) return hop;
-      return { ...hop, fate: down.includes(hop.to) || nowUs - hop.atUs > LOST_US ? 'lost' : 'on-its-way' };
+      const isComing =
+        pending.has(`${hop.from} ${hop.to} ${hop.says} ${transaction}`) && !down.includes(hop.to);
+      return { ...hop, fate: isComing ? 'on-its-way' : 'lost' };
     }),
   ]);
 }

@@ -13,21 +13,46 @@ export function noteReign(observer: Context['observer'], id: string, reign: Reig
   observer.notes(REIGNS, () => new Map<string, Reign>()).set(id, reign);
 }
 
+const RECEIVED_VOTES = 'receivedVotes';
+
+/** A leader does not count further votes. The observer notes them, to tell them from lost ones. */
+export function noteVoteReceived(
+  observer: Context['observer'],
+  by: string,
+  from: string,
+  epoch: number,
+): void {
+  const epochs = observer.notes(RECEIVED_VOTES, () => new Map<string, number>());
+  epochs.set(`${from} ${by}`, Math.max(epoch, epochs.get(`${from} ${by}`) ?? 0));
+}
+
+export function wasVoteReceived({ notes }: SeenWorld, by: string, from: string, epoch: number): boolean {
+  return (notes.get(RECEIVED_VOTES) as Map<string, number> | undefined)?.get(`${from} ${by}`) === epoch;
+}
+
 export function reignOf({ notes }: SeenWorld, id: string): Reign | undefined {
   return (notes.get(REIGNS) as Map<string, Reign> | undefined)?.get(id);
 }
+
+export type SeatState = VoteSeats['seats'][number]['state'];
 
 /** The votes that a candidate has counted, and behind them the others. */
 export function seatsOf(
   has: readonly string[],
   others: readonly string[],
-  hasWon: boolean,
+  stateOf: (voter: string) => SeatState,
 ): VoteSeats['seats'] {
-  const state = hasWon ? 'late' : 'awaited';
   return [
     ...has.map((id) => ({ id, state: 'counted' as const })),
-    ...others.filter((id) => !has.includes(id)).map((id) => ({ id, state }) as const),
+    ...others.filter((id) => !has.includes(id)).map((id) => ({ id, state: stateOf(id) })),
   ];
+}
+
+/** `The vote of s3 was lost`. Null when none was. */
+export function lostVotesText({ seats }: VoteSeats): string | null {
+  const lost = seats.filter(({ state }) => state === 'lost');
+  if (lost.length === 0) return null;
+  return lost.length === 1 ? `The vote of ${lost[0].id} was lost` : `${lost.length} votes were lost`;
 }
 
 export function votesText(count: number): string {

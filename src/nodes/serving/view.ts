@@ -101,8 +101,11 @@ export type VoteAnswer = { isYes: boolean; to: readonly string[]; why: string };
 
 /** The data of the widget *votes*. */
 export type VoteSeats = {
-  /** `asked`: the voter has not voted yet. `awaited`: its vote is on its way. `late`: it was not needed any more. */
-  seats: readonly { id: string; state: 'counted' | 'asked' | 'awaited' | 'late' }[];
+  /**
+   * `asked`: the voter has not voted yet. `awaited`: its vote is on its way. `lost`: it has voted, but the message did not
+   * arrive. `late`: it was not needed any more.
+   */
+  seats: readonly { id: string; state: 'counted' | 'asked' | 'awaited' | 'lost' | 'late' }[];
   voters: number;
   /** Null when no single number decides. */
   needs: number | null;

@@ -8,6 +8,7 @@ import { createServer, emptyDisk, votersOf, type Durable } from '../../../patter
 import { COMMAND_FIELDS, commitLatencyMs, redirects, serverMessages } from '../../serving/commands';
 import { conflicts } from '../../serving/conflicts';
 import { createDisk } from '../../serving/disk';
+import { noteVoteReceived } from '../../serving/elections';
 import { RAFT_SERVER } from '../kinds';
 import type { RaftMessages } from '../messages';
 import { actions } from './actions';
@@ -56,7 +57,9 @@ function onStart(ctx: RaftContext, state: RaftNodeState): void {
 
 function onMessage(ctx: RaftContext, state: RaftNodeState, message: Received<RaftMessages>): void {
   if (isFromServer(message)) {
-    happen(ctx, state, { type: 'message', from: message.from, message: message.body });
+    const { from, body } = message;
+    if (body.type === 'voteReply' && body.granted) noteVoteReceived(ctx.observer, ctx.id, from, body.asked);
+    happen(ctx, state, { type: 'message', from, message: body });
   } else if (message.type === 'read' || message.type === 'write' || message.type === 'cas')
     askServer(ctx, state, message);
   else if (message.role !== 'note') ctx.reply(message, 'failed');

@@ -1,5 +1,12 @@
 /** The newest election of a cluster, as an observer sees it: each server's vote with its reason, and the counts. */
-import { diskOf, forEachInFlight, stateOf, type Picture, type SeenWorld } from '../../../kernel/index';
+import {
+  diskOf,
+  forEachInFlight,
+  pendingMessages,
+  stateOf,
+  type Picture,
+  type SeenWorld,
+} from '../../../kernel/index';
 import {
   configAt,
   lastIndex,
@@ -8,17 +15,21 @@ import {
   votersOf,
   type Durable,
   type LogEnd,
+  type RaftMessage,
   type RequestVote,
   type VoteVerdict,
 } from '../../../patterns/raft/index';
 import {
   inThePast,
   lackingText,
+  lostVotesText,
   majorityText,
   reignOf,
   seatsOf,
   votesText,
+  wasVoteReceived,
   type Reign,
+  type SeatState,
 } from '../../serving/elections';
 import type { Election, ElectionPicture, VoterView, VoteAnswer, VoteCount } from '../../serving/view';
 import { RAFT_SERVER } from '../kinds';
@@ -61,7 +72,7 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
   const candidates = ids.filter((id) => named.includes(id));
   const winners = voters.filter(({ reign }) => !round.isPreVote && reign?.epoch === round.term);
   const standing = winners.length > 0 ? winners : voters.filter((voter) => stands(voter, round));
-  const counts = standing.map((one) => countOf(one, voters, round));
+  const counts = standing.map((one) => countOf(one, voters, round, world));
   const term = `term ${round.term}`;
   return {
     title: candidates.length === 0 ? 'Vote' : round.isPreVote ? `Pre-vote, ${term}` : `Vote in ${term}`,
@@ -173,7 +184,22 @@ function mayVoteFor(voter: Voter, candidate: string, { isPreVote }: Round): bool
   return answerTo(voter, candidate) ?? (state !== null && isFree);
 }
 
-function countOf(candidate: Voter, voters: readonly Voter[], round: Round): VoteCount {
+/** Whether a server's vote is in flight, or still waits for its disk. */
+function isVoteComing({ id, state }: Voter, candidate: string, round: Round, world: SeenWorld): boolean {
+  const isVote = (message: RaftMessage): boolean =>
+    message.type === (round.isPreVote ? 'preVoteReply' : 'voteReply') &&
+    message.granted &&
+    message.asked === round.term;
+  const held = state ? [...state.disk.behindThis, ...state.disk.behindNext] : [];
+  return (
+    held.some((effect) => effect.type === 'send' && effect.to === candidate && isVote(effect.message)) ||
+    pendingMessages(world).some(
+      ({ from, to, body }) => from === id && to === candidate && isVote(body as RaftMessage),
+    )
+  );
+}
+
+function countOf(candidate: Voter, voters: readonly Voter[], round: Round, world: SeenWorld): VoteCount {
   const { id, state, disk, reign } = candidate;
   const won = !round.isPreVote && reign?.epoch === round.term ? reign : null;
   const config = state?.config ?? configAt(disk, lastIndex(disk)).config;
@@ -192,13 +218,16 @@ function countOf(candidate: Voter, voters: readonly Voter[], round: Round): Vote
     : needs === null
       ? [`has ${votes}`, 'and needs more']
       : lackingText(has.length, needs, round.isPreVote ? 'pre-vote' : 'vote');
-  const undecided = others.filter((voter) => !answerTo(voter, id)).map((one) => one.id);
+  const stateOfSeat = (other: string): SeatState => {
+    const voter = others.find((one) => one.id === other);
+    if (!voter || !answerTo(voter, id)) return 'asked';
+    if (isVoteComing(voter, id, round, world)) return won ? 'late' : 'awaited';
+    return won && wasVoteReceived(world, id, other, round.term) ? 'late' : 'lost';
+  };
   const seats = seatsOf(
     has,
     others.map((one) => one.id),
-    won !== null,
-  ).map((seat) =>
-    seat.state === 'awaited' && undecided.includes(seat.id) ? { ...seat, state: 'asked' as const } : seat,
+    stateOfSeat,
   );
   // The members may have changed since the election.
   const isOutdated = won !== null && needs !== has.length;
@@ -218,6 +247,8 @@ function noteOf(counts: readonly VoteCount[], isOver: boolean, isSplit: boolean)
   if (!first)
     return { says: 'Nobody requests votes. A leader needs the votes of a majority.', isAlarm: false };
   if (isSplit && !isOver) return { says: 'The vote is split', isAlarm: true };
+  const lost = counts.length === 1 ? lostVotesText(first) : null;
+  if (lost !== null && !isOver) return { says: lost, isAlarm: true };
   const coming = first.seats.filter(({ state }) => state === 'awaited').length;
   if (coming > 0 && counts.length === 1)
     return {

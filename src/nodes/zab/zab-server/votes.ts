@@ -1,6 +1,16 @@
 /** The newest round of Zab's election, as an observer sees it: each server's vote with its reason, and the counts. */
-import { diskOf, stateOf, type Picture, type SeenWorld } from '../../../kernel/index';
-import { inThePast, lackingText, majorityText, reignOf, seatsOf, votesText } from '../../serving/elections';
+import { diskOf, pendingMessages, stateOf, type Picture, type SeenWorld } from '../../../kernel/index';
+import type { ZabMessage } from '../../../patterns/zab/index';
+import {
+  inThePast,
+  lackingText,
+  lostVotesText,
+  majorityText,
+  reignOf,
+  seatsOf,
+  votesText,
+  type SeatState,
+} from '../../serving/elections';
 import type { Election, ElectionPicture, VoterView, VoteCount } from '../../serving/view';
 import { ZAB_SERVER } from '../kinds';
 import type { ZabNodeState } from './state';
@@ -18,15 +28,16 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
   const round = Math.max(0, ...running.map((server) => server.round));
   const voting = running.filter((server) => server.round === round && server.role !== 'outside');
   const standing = voting.filter(({ id, vote }) => vote.leader === id);
-  const counts = standing.map((candidate) => countOf(candidate, voting));
+  const counts = standing.map((candidate) => countOf(candidate, voting, world));
   // The votes for a leader that has crashed stay, until its followers begin a new round.
   const follower = counts.length === 0 ? voting.find(({ role }) => role === 'follower') : undefined;
   const reign = follower && reignOf(world, follower.vote.leader);
   if (follower && reign) {
     const says = [`won with ${votesText(reign.voters.length)}`, `and led epoch ${reign.epoch}`] as const;
-    counts.push({ ...seatsFor(follower, follower.vote.leader, reign.voters, voting, true), says });
+    counts.push({ ...seatsFor(follower, follower.vote.leader, reign.voters, voting, () => 'late'), says });
   }
   const first = counts.at(0);
+  const lost = first && counts.length === 1 ? lostVotesText(first) : null;
   return {
     title: round === 0 ? 'Vote' : `Vote in round ${round}`,
     epoch: Math.max(0, ...voting.map(({ memory }) => memory.currentEpoch)),
@@ -40,7 +51,10 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
       return { id, answers: [], instead: { says: '', why: hasLed ? `led epoch ${epoch}` : '' } };
     }),
     counts,
-    note: { says: first ? majorityText(first) : 'No running server is a candidate.', isAlarm: false },
+    note: {
+      says: lost ?? (first ? majorityText(first) : 'No running server is a candidate.'),
+      isAlarm: lost !== null,
+    },
   };
 }
 
@@ -74,17 +88,29 @@ function seatsFor(
   candidate: string,
   has: readonly string[],
   voting: readonly Server[],
-  hasWon: boolean,
+  stateOfSeat: (voter: string) => SeatState,
 ) {
   const others = voting.filter(({ vote }) => vote.leader === candidate).map(({ id }) => id);
   const voters = members.length;
-  return { candidate, seats: seatsOf(has, others, hasWon), voters, needs: (voters >> 1) + 1 };
+  return { candidate, seats: seatsOf(has, others, stateOfSeat), voters, needs: (voters >> 1) + 1 };
 }
 
-function countOf(candidate: Server, voting: readonly Server[]): VoteCount {
+function isVoteComing(world: SeenWorld, voter: string, { id, round }: Server): boolean {
+  return pendingMessages(world).some(({ from, to, type, body }) => {
+    if (from !== voter || to !== id || type !== 'notification') return false;
+    const notification = body as Extract<ZabMessage, { kind: 'notification' }>;
+    return notification.round === round && notification.vote.leader === id;
+  });
+}
+
+function countOf(candidate: Server, voting: readonly Server[], world: SeenWorld): VoteCount {
   const { id, role, memory } = candidate;
   const has = votersOf(candidate);
-  const seats = seatsFor(candidate, id, has, voting, role !== 'looking');
+  const seats = seatsFor(candidate, id, has, voting, (voter) => {
+    // A server may join an elected leader without sending it a vote.
+    if (role !== 'looking') return 'late';
+    return isVoteComing(world, voter, candidate) ? 'awaited' : 'lost';
+  });
   const votes = votesText(has.length);
   if (role === 'looking') {
     if (has.length < seats.needs) return { ...seats, says: lackingText(has.length, seats.needs) };

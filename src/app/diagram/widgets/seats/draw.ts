@@ -37,6 +37,7 @@ function titlesOf({ word, count, taken, seats, callee }: WorkerPool): string[] {
     `${busy} of ${all} ${word}s busy, ${waiting} waiting for ${callee}`,
     `${busy} of ${all} busy, ${waiting} waiting for ${callee}`,
     `${waiting} of ${all} waiting for ${callee}`,
+    `${waiting} of ${all} wait for ${callee}`,
     ...busyTitles,
   ];
 }

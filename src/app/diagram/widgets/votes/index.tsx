@@ -17,18 +17,22 @@ export function VoteRow({ seats, voters, needs, colour, size }: VoteRowProps) {
     '--size': `${size}px`,
   };
   const counted = seats.filter(({ state }) => state === 'counted').map(({ id }) => id);
+  const lost = seats.filter(({ state }) => state === 'lost').map(({ id }) => id);
   return (
     <div
       className={styles.row}
       style={style}
       role="img"
-      aria-label={`Votes: ${counted.join(', ') || 'none'}`}
+      aria-label={`Votes: ${counted.join(', ') || 'none'}${lost.length > 0 ? `. Lost: ${lost.join(', ')}` : ''}`}
     >
       {Array.from({ length: voters }, (_, i) => {
         const seat = seats.at(i);
         return (
           <Fragment key={i}>
-            <span data-seat={seat?.state ?? 'free'}>
+            <span
+              data-seat={seat?.state ?? 'free'}
+              title={seat?.state === 'lost' ? 'This vote was lost' : undefined}
+            >
               {seat?.id}
               {seat?.state === 'asked' && '?'}
             </span>
