@@ -82,7 +82,7 @@ function arrows(seen: Candidate): Arrow[] {
         text,
         look: 'asks',
         fate: 'lost',
-        note: 'timed out',
+        note: 'no response',
         across: 0.56,
       },
     ];

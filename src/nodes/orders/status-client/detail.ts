@@ -91,7 +91,7 @@ function arrowsOf({ world }: Clients, sent: Sent): Arrow[] {
     look,
     text: isCall ? 'call' : 'order',
     ...(world.nodes.some(({ id, params }) => id === from && params.queue === to) && { across: 0.5 }),
-    ...(fate === 'lost' && { note: 'timed out' }),
+    ...(fate === 'lost' && { note: 'no response' }),
   };
   const answer = isCall ? answerOf(sent) : undefined;
   if (!answer) return [arrow];

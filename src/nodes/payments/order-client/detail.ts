@@ -57,7 +57,7 @@ function arrows(seen: Clients): Arrow[] {
   const one = followedOf(seen);
   if (!one) return [];
   const { payment, client, service, legs } = one;
-  const all = legs.map(({ key, fate, attempt, sentUs }): Arrow => {
+  const all = legs.map(({ key, fate, attempt, sentUs }, i): Arrow => {
     if (key === null) {
       const note = fate === 'lost' ? 'response lost|lost' : undefined;
       return { from: service, to: client, text: 'paid', look: 'answers', fate, note };
@@ -66,8 +66,10 @@ function arrows(seen: Clients): Arrow[] {
     const text = hasKeys(seen, service)
       ? `${pay}, key ${shortKey(key)}|key ${shortKey(key)}|pay`
       : `${pay}|pay`;
-    const note =
-      fate === 'lost' ? 'request lost|lost' : isAgain ? 'timed out, so it retries|retries' : undefined;
+    // The messages show a loss, but not whether a timeout, a restart or a second click has sent this one.
+    const why =
+      isAgain && legs[i - 1].fate === 'lost' ? 'no response, so it retries|retries' : 'sent again|again';
+    const note = fate === 'lost' ? 'request lost|lost' : isAgain ? why : undefined;
     const sent = { from: client, to: service, text, fate, note, order: attempt };
     // The time tells whether a killed service has refused it.
     return { ...sent, look: isAgain ? 'repeat' : 'asks', ...(fate === 'lost' && { sentUs }) };

@@ -82,7 +82,7 @@ function writeStep({ write }: Case, { withholdsCause }: Billing): Pick<Slot, 'st
 }
 
 function readStep({ cents, name }: Case): Pick<Slot, 'state' | 'note'> {
-  if (cents === undefined) return { state: 'warns', note: ['timed out', 'timed out'] };
+  if (cents === undefined) return { state: 'warns', note: ['no response', 'no response'] };
   return { state: cents < USE_CENTS ? 'warns' : 'held', note: [`${name} had ${euros(cents)}`] };
 }
 
@@ -132,7 +132,7 @@ export function rechargeArrows(seen: Billing): Arrow[] {
       text: 'balance?',
       look: 'repeat',
       fate: 'on-its-way',
-      note: 'timed out',
+      note: 'no response',
       ...AT.read,
     });
   if (cents !== undefined)

@@ -65,7 +65,7 @@ function arrows(seen: Watched<Users['params']>): Arrow[] {
         text: other ? 'stale address|call' : 'call',
         look: 'wrong',
         fate: 'lost',
-        note: 'timed out',
+        note: 'no response',
       },
     ];
   if (!other) return [];
