@@ -18,7 +18,7 @@ test('web-attacks: runs fill the matrix, and its switches and buttons act on the
   await expect(row.getByRole('button')).toHaveText('Attack again');
   await row.getByRole('button').click();
   await expect(row.getByRole('button')).toHaveText('20 stopped');
-  await expect(workbench(page).narration).toContainText('Bound parameters stopped all 20');
+  await expect(workbench(page).narration).toContainText('Bound parameters stopped every attempt');
   expect(asked.filter((url) => /sql|sanitiser/.test(url))).toEqual([]);
 });
 

@@ -130,7 +130,7 @@ function figuresOf(texts: SignalTexts, scope: Scope): Record<string, Record<stri
         cards.map((text) => figure(text, '# &')),
         'sum',
       ),
-      narration: figure(narration, 'throughput (?:from .+? )?is # &'),
+      narration: figure(narration, 'throughput (?:from .+? )?is (?:still )?# &'),
       tooltip: combined(fallback ? [ok, fallback] : [ok], 'sum'),
     },
     'error rate': {
@@ -141,7 +141,9 @@ function figuresOf(texts: SignalTexts, scope: Scope): Record<string, Record<stri
     },
     p99: {
       chart: figure(charts.latency, '\\| # @ p99', '^now, last p99 # @'),
-      narration: scope.chartsJobs ? undefined : figure(narration, 'p99 latency (?:of .+? )?is # @'),
+      narration: scope.chartsJobs
+        ? undefined
+        : figure(narration, 'p99 latency (?:of .+? )?is (?:still )?# @'),
       tooltip: figure(readout, 'p99 # @'),
     },
     'hit ratio': {

@@ -45,6 +45,8 @@ export interface Invariant<M = unknown> {
   says: (memo: M) => string;
   /** A violation as a clause for the narration, where `says` has raw keys and values that diagrams name differently. */
   headline?: string;
+  /** The clause for the narration while the run plays, where `says` has a count that goes on growing. */
+  brief?: string;
   /**
    * Earlier events that contributed to the violation, such as the first of two loads. The *Why?* panel shows their
    * causes too.

@@ -1,7 +1,8 @@
 /**
  * What node kinds and policies contribute to the narration, the text that tells the user what a fault has caused. Types
  * only. In the templates, `{me}` is the node itself and `{it}` the other node concerned; each `says` is a text for the
- * user.
+ * user. While the run plays only its first sentence is shown, without what `abridged` marks in it, such as running
+ * numbers.
  */
 import type { SeenNode } from './kinds';
 
@@ -24,8 +25,8 @@ export interface Impact {
 }
 
 /**
- * The states in which a state machine is reacting to a fault, each with a sentence without a full stop:
- * `{me} stopped asking {it}`.
+ * The states in which a state machine is reacting to a fault, each with a sentence in the past tense, without a full
+ * stop: `{me} stopped asking {it}`.
  */
 export type FaultReactions = Readonly<Record<string, string>>;
 

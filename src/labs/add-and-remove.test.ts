@@ -35,7 +35,7 @@ it.each([
   const session = runFor(balancing, 3, { inputs: [`1s ${input}`] });
   const visibility = new Visibility(session, ALL_CLIENTS.scope.shown);
   const action = newestActions(session, visibility).action ?? expect.fail('There is no action.');
-  const context = new NarrationContext(session, action, ALL_CLIENTS, visibility, false);
+  const context = new NarrationContext(session, action, ALL_CLIENTS, visibility, null);
   expect(explainImpact(context) !== null).toBe(isCause);
 });
 

@@ -187,7 +187,7 @@ it.each([
     'load-balancing',
     'spike clients 10x',
     'crash clients',
-    /no client sends requests now\. \d+ calls are queued/,
+    /no client sends requests now\. \d+ calls are still queued/,
   ],
   ['replication', 'isolate db2', 'kill db3', /new writes exist only on db1/],
   ['observability', 'crash front', 'crash collector', /No trace is kept any more\.(?!.*alert)/],

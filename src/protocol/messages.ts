@@ -383,7 +383,7 @@ export type { ShivizLog } from '../run/trace/shiviz';
 export type { MessageLabel, StepSize, NarratedStep } from '../run/stepping/narrated-step';
 export type { VariantResult, VariantRun } from '../run/sweep/variant-run';
 export type { SweepPlan } from '../run/sweep/sweep-plan';
-export type { Narration, NarrationLink, NarrationPart } from '../run/narration/narration';
+export type { BriefSentence, Narration, NarrationLink, NarrationPart } from '../run/narration/narration';
 export type { RunSummary } from '../run/metrics/view';
 export type { AwaitedEvent, StopCondition } from '../run/steering/until';
 export type { TimeBar, Caption, Leg, Replay, ReplayQuery } from '../run/why/types';

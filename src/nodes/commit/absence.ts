@@ -1,6 +1,6 @@
 /** What the narration says about transactions while a node is gone. */
 import { stateOf, type DowntimeContext } from '../../kernel/index';
-import { counted, linked } from '../serving/phrases';
+import { abridged, counted, linked } from '../serving/phrases';
 import { countsOf } from './commit-participant/summary';
 import { COMMIT_COORDINATOR, COMMIT_PARTICIPANT } from './kinds';
 
@@ -26,11 +26,13 @@ export function withoutParticipant({ nodes, count }: DowntimeContext): string | 
   if (!coordinator || coordinator.params.majority === true) return null;
   const aborted = count(coordinator, 'aborted');
   const says = 'no new transaction can commit without its vote';
-  return aborted > 0 ? `${says}: {${coordinator.id}} has aborted ${counted(aborted, 'transaction')}` : says;
+  return aborted > 0
+    ? says + abridged(`: ${coordinator.id} has aborted ${counted(aborted, 'transaction')}`)
+    : says;
 }
 
-export function coordinatorBack({ gone }: DowntimeContext): string | null {
+export function coordinatorBack({ gone, count }: DowntimeContext): string | null {
   // With three phases the participants have decided among themselves.
-  if (gone.params.protocol === 'threePhase') return null;
+  if (gone.params.protocol === 'threePhase' || count(gone, 'aborted') === 0) return null;
   return 'transactions without a decision were aborted, which released their locks';
 }

@@ -1,6 +1,6 @@
 /** What the narration says about events while a node is gone. */
 import { diskOf, type DowntimeContext } from '../../kernel/index';
-import { counted } from '../serving/phrases';
+import { counted, abridged, runningCount } from '../serving/phrases';
 import { storedIn } from './behind';
 import { READ_MODEL } from './kinds';
 
@@ -13,7 +13,7 @@ export function withoutService({ gone }: DowntimeContext): string | null {
 export function serviceIsBack({ gone, count }: DowntimeContext): string | null {
   const loads = count(gone, 'loads');
   return loads > 0 && gone.params.keepsInMemory === true
-    ? `it has rebuilt ${counted(loads, 'account')} from the stored events, each when it was first needed`
+    ? `it has rebuilt ${runningCount(loads, 'account')} from the stored events, each when it was first needed`
     : null;
 }
 
@@ -23,6 +23,6 @@ export function withoutBus({ gone, nodes, count }: DowntimeContext): string | nu
   if (behind <= 0) return null;
   const missed = nodes.reduce((sum, node) => sum + count(node, 'ownMissing'), 0);
   const isWritable = nodes.every((node) => node.up || node === gone);
-  const says = `${isWritable ? 'changes are still stored, but ' : ''}the read models are ${counted(behind, 'event')} behind (payments and other changes)`;
-  return missed > 0 ? `${says}, so users miss their own writes` : says;
+  const says = `${isWritable ? 'changes are still stored, but ' : ''}the read models ${abridged(`are ${counted(behind, 'event')} behind (payments and other changes)`, 'fall behind')}`;
+  return missed > 0 ? `${says}${abridged(', so users miss their own writes')}` : says;
 }

@@ -1,6 +1,6 @@
 /** What the narration says about orders while a node is gone. */
 import { diskOf, stateOf, type DowntimeContext } from '../../kernel/index';
-import { counted } from '../serving/phrases';
+import { abridged, runningCount } from '../serving/phrases';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from './kinds';
 import { createState } from './saga-orchestrator/state';
 
@@ -14,14 +14,16 @@ export function withoutOrchestrator({ gone, nodes }: DowntimeContext): string | 
   const holdings = payments && diskOf(payments, SAGA_PARTICIPANT)?.books.holdings;
   // The money may be captured already, although the orchestrator has not heard of it.
   const paid = open.filter((id) => ['held', 'taken'].includes(holdings?.get(id)?.state ?? '')).length;
-  const waiting = `${counted(open.length, 'open order waits', 'open orders wait')} for it`;
+  const waiting = `${runningCount(open.length, 'open order waits', 'open orders wait')} for it`;
   if (paid === 0) return waiting;
-  return `${waiting}, ${paid === open.length ? '' : `${paid} `}with the customer’s money held or taken`;
+  return `${waiting}, ${paid === open.length ? '' : `${abridged(String(paid), 'some')} `}with the customer’s money held or taken`;
 }
 
 export function orchestratorIsBack({ gone, count }: DowntimeContext): string | null {
   const resumed = count(gone, 'sagasResumed');
-  return resumed > 0 ? `it found ${counted(resumed, 'open order')} in its log, and resumed from there` : null;
+  return resumed > 0
+    ? `it found ${runningCount(resumed, 'open order')} in its log, and resumed from there`
+    : null;
 }
 
 export function withoutService({ gone, nodes }: DowntimeContext): string {

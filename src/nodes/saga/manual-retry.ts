@@ -1,6 +1,6 @@
 /** What has become of the orders that the user has resumed, and of those that are stuck at other nodes. */
 import { diskOf, stateOf, type ActionOutcome, type ActionProgress, type SeenNode } from '../../kernel/index';
-import { counted, linked } from '../serving/phrases';
+import { counted, linked, abridged, runningCount } from '../serving/phrases';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from './kinds';
 
 function countStuck(node: SeenNode): number {
@@ -13,10 +13,13 @@ export function outcomeOfRetry(
   stageOf: (id: number) => 'open' | 'stuck' | 'ended',
 ): ActionOutcome {
   const stages = subjects.map((id) => stageOf(Number(id)));
-  const resumed = `${counted(stages.length, 'order was', 'orders were')} resumed`;
+  const resumed = `${runningCount(stages.length, 'order was', 'orders were')} resumed`;
   const open = stages.filter((stage) => stage === 'open').length;
   if (open > 0)
-    return { status: 'pending', says: `${resumed}, and ${counted(open, 'is', 'are')} still in progress` };
+    return {
+      status: 'pending',
+      says: `${resumed}, and ${abridged(counted(open, 'is', 'are'), 'some are')} still in progress`,
+    };
   if (stages.every((stage) => stage === 'stuck'))
     return { status: 'failed', says: `${resumed}, and got stuck again` };
   const holders = nodes.filter((node) => countStuck(node) > 0);
@@ -24,6 +27,6 @@ export function outcomeOfRetry(
   const stuck = holders.reduce((sum, node) => sum + countStuck(node), 0);
   return {
     status: 'partial',
-    says: `${resumed}; ${counted(stuck, 'is', 'are')} still stuck at ${linked(holders.map(({ id }) => id))}`,
+    says: `${resumed}; ${abridged(counted(stuck, 'is', 'are'), 'some are')} still stuck at ${linked(holders.map(({ id }) => id))}`,
   };
 }

@@ -1,12 +1,12 @@
 /** Values for the `outcome` of node actions that several kinds share. */
 import { isGood, type ActionOutcome, type ActionProgress, type Status } from '../../kernel/index';
-import { counted, linked } from './phrases';
+import { counted, linked, abridged, runningCount, uncounted } from './phrases';
 
 const MAX_NAMED = 3;
 
 function nameNodes(ids: readonly string[]): string {
   const distinct = [...new Set(ids)].sort();
-  return distinct.length > MAX_NAMED ? counted(distinct.length, 'node') : linked(distinct);
+  return distinct.length > MAX_NAMED ? runningCount(distinct.length, 'node') : linked(distinct);
 }
 
 function describeError(status: Status | null): string {
@@ -46,7 +46,8 @@ export function outcomeOfRequest({ requests, calls }: ActionProgress): ActionOut
 
 /** For an action that tests which of several requests are allowed, so that a rejection is a result too. */
 export function outcomeOfTests({ requests }: ActionProgress): ActionOutcome | null {
-  const share = (count: number): string => `${count} of ${counted(requests.length, 'request')}`;
+  const share = (count: number): string =>
+    abridged(`${count} of ${counted(requests.length, 'request')}`, uncounted(count, 'request'));
   const ended = requests.filter((status) => status !== null);
   if (ended.length < requests.length)
     return { status: 'pending', says: `it waits for ${share(requests.length - ended.length)}` };

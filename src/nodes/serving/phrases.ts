@@ -42,3 +42,21 @@ export function lasting(us: number): string {
 export function euros(cents: number): string {
   return `${cents < 0 ? '−' : ''}€${Math.round(Math.abs(cents) / 100)}`;
 }
+
+/**
+ * Marks words that the narration has only while the run is paused, such as a number that runs on. While the run plays,
+ * `brief` takes their place.
+ */
+export function abridged(exact: string, brief = ''): string {
+  return `{${exact}|${brief}}`;
+}
+
+/** A count without its number: `an order`, `orders`. */
+export function uncounted(count: number, one: string, many = `${one}s`): string {
+  return count === 1 ? `${/^([aeio]|u[^s]|SQL)/.test(one) ? 'an' : 'a'} ${one}` : many;
+}
+
+/** A running count for the narration: `3 orders` while the run is paused, and `orders` while it plays. */
+export function runningCount(count: number, one: string, many = `${one}s`): string {
+  return abridged(`${grouped(count)} ${count === 1 ? one : many}`, uncounted(count, one, many));
+}

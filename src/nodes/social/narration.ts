@@ -8,7 +8,7 @@ import {
 } from '../../kernel/index';
 import { heldUp, writerOf, type Spread } from '../../patterns/feed/backlog';
 import { CELEBRITY } from '../../patterns/feed/follows';
-import { counted, grouped } from '../serving/phrases';
+import { counted, grouped, abridged, runningCount } from '../serving/phrases';
 import { FEED_WRITER, POST_STORE } from './kinds';
 import type { Post } from './post-store/state';
 
@@ -27,7 +27,7 @@ function writersIn(nodes: readonly SeenNode[]): SeenNode[] {
 export function withoutWriter({ nodes }: DowntimeContext): string {
   const { length } = writersIn(nodes);
   return length > 1
-    ? `it is one of ${length} writers: posts of its authors reach no feed, so their followers get stale feeds`
+    ? `it is one of ${length} writers: posts of its authors reach no feed${abridged(', so their followers get stale feeds')}`
     : 'new posts reach no feed, so readers get stale feeds';
 }
 
@@ -67,7 +67,7 @@ function afterPush({ nodes, count }: NodeActionContext, { id, pushed }: Post): S
 }
 
 function afterPull({ nodes, count }: NodeActionContext): Sentence {
-  const seen = `${counted(count('celebritySeen'), 'reader')} got it so far`;
+  const seen = `${runningCount(count('celebritySeen'), 'reader')} got it so far`;
   const says = `${count('celebrityPosted') > 0 ? 'her new photo' : 'it'} needs no worker, and ${seen}`;
   return isWell(nodes) ? { says: `${says}. No post is late`, tone: 'good' } : { says, tone: 'calm' };
 }
@@ -80,7 +80,7 @@ function afterDeletion({ nodes, count }: NodeActionContext): Sentence {
   const [shown, hidden] = [count('deletedShown'), count('deletedHidden')];
   if (shown > 0)
     return {
-      says: `${counted(shown, 'reader')} still saw it, because its id is in their feeds`,
+      says: `${runningCount(shown, 'reader')} still saw it, because its id is in their feeds`,
       tone: 'bad',
     };
   if (outboxOf(nodes).some(({ author }) => author === CELEBRITY))
@@ -89,13 +89,14 @@ function afterDeletion({ nodes, count }: NodeActionContext): Sentence {
       tone: 'warn',
     };
   const left =
-    hidden > 0 ? `: its id is still in feeds, and was filtered out of ${counted(hidden, 'read')}` : '';
+    hidden > 0 ? `: its id is still in feeds, and was filtered out of ${runningCount(hidden, 'read')}` : '';
   return { says: `nobody sees it any more${left}`, tone: 'good' };
 }
 
 function afterAnswer({ count }: NodeActionContext): Sentence {
   const [shown, held] = [count('answersEarly'), count('answersHeld')];
-  if (shown > 0) return { says: `${counted(shown, 'reader')} saw the reply without the photo`, tone: 'bad' };
+  if (shown > 0)
+    return { says: `${runningCount(shown, 'reader')} saw the reply without the photo`, tone: 'bad' };
   if (held === 0) return { says: 'no reader has got the reply before the photo', tone: 'calm' };
-  return { says: `in ${counted(held, 'read')} the reply came first, and was held back`, tone: 'good' };
+  return { says: `in ${runningCount(held, 'read')} the reply came first, and was held back`, tone: 'good' };
 }

@@ -5,8 +5,8 @@ import { US_PER_S } from '../../kernel/time';
 import { describeInput, nameAction } from './action-words';
 import type { NarrationContext } from './context';
 import { countSinceAction } from './kind-sentences';
-import type { NarrationPart, Statement } from './narration';
-import { say, withLinks } from './parts';
+import type { Opening, Statement } from './narration';
+import { claim, event, say, withLinks } from './parts';
 
 /** Most actions take a few round trips. Only a longer wait is news. */
 const PENDING_AFTER_US = US_PER_S / 2;
@@ -40,22 +40,32 @@ function findOutcome(context: NarrationContext): ActionOutcome | null {
 }
 
 /** The first sentence of the narration: the action with its outcome; null when there is nothing to add to the action. */
-export function describeOutcome(context: NarrationContext): Statement | null {
+export function describeOutcome(context: NarrationContext): (Statement & Opening) | null {
   const outcome = findOutcome(context);
   if (!outcome) return null;
   const { model } = context.session;
   const { input } = context.action;
   const { status, says } = outcome;
-  const detail = context.ifDrawn(say`: ${withLinks(says)}`) ?? [];
-  const unfinished = (verb: string): NarrationPart[] => say`${nameAction(model, input)} ${verb}${detail}`;
-  if (status === 'failed') return { rule: 'rejected', tone: 'warn', parts: unfinished('failed') };
+  const words = context.ifDrawn(withLinks(says));
+  const detail = words ? say`: ${words}` : [];
+  const done = describeInput(model, input);
+  const action = event(done);
+  const unfinished = (verb: string): Opening => ({
+    parts: say`${nameAction(model, input)} ${verb}${detail}`,
+    action,
+    remark: { ...claim(say`that ${verb}${detail}`), followsAction: true },
+  });
+  if (status === 'failed') return { rule: 'rejected', tone: 'warn', ...unfinished('failed') };
   if (status === 'pending')
     return context.sinceUs < PENDING_AFTER_US
-      ? { rule: 'tooEarly', tone: 'calm', parts: describeInput(model, input) }
-      : { rule: 'pending', tone: 'warn', parts: unfinished('is pending') };
+      ? { rule: 'tooEarly', tone: 'calm', parts: done, action }
+      : { rule: 'pending', tone: 'warn', ...unfinished('is pending') };
+  const remark = words ? { ...claim(words), followsAction: true } : undefined;
   return {
     rule: 'reaction',
     tone: status === 'done' ? 'calm' : 'warn',
-    parts: say`${describeInput(model, input)}${detail}`,
+    parts: say`${done}${detail}`,
+    action,
+    remark,
   };
 }

@@ -1,7 +1,7 @@
 /** What the statements of the narration read: the run at its playhead, and the baseline before the faults. */
 import type { AnyNodeKind } from '../../kernel/contract';
 import { takesDown, type Input } from '../../kernel/input';
-import { countBetween } from '../../kernel/readings';
+import { countBetween, gaugeMean } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode, World } from '../../kernel/world';
 import { grouped } from '../../nodes/serving/phrases';
@@ -14,10 +14,13 @@ import type { Session } from '../session';
 import { actionNoun } from './action-words';
 import { affectedNodes } from './group-faults';
 import type { NarrationPart } from './narration';
-import type { UserAction } from './user-action';
+import type { Growth } from './onset';
+import type { RejectedAction, UserAction } from './user-action';
 import type { Visibility } from './visibility';
 
 const BASELINE_US = 8 * US_PER_S;
+/** The windows of the metrics that end this long before an action hold nothing of its effect. */
+const MARGIN_US = US_PER_S / 4;
 
 /** Whether a fault keeps its node from responding to anybody. */
 export function makesUnavailable(input: Input): boolean {
@@ -39,6 +42,8 @@ export class NarrationContext {
   readonly nowUs: number;
   /** The start of the first of the overlapping faults. Counts begin here. */
   readonly startUs: number;
+  /** The time of what the first sentence tells: the action, its end, or a rejected input. */
+  readonly actionUs: number;
   readonly baseline: Span;
   /** The time since the action, or since it was healed. */
   readonly sinceUs: number;
@@ -58,7 +63,7 @@ export class NarrationContext {
     action: UserAction,
     charts: ChartContext,
     visibility: Visibility,
-    followsRejection: boolean,
+    rejection: RejectedAction | null,
   ) {
     const { sim, playheadUs } = session;
     this.session = session;
@@ -68,12 +73,13 @@ export class NarrationContext {
     this.world = sim.world;
     this.nowUs = playheadUs;
     this.startUs = action.firstFaultUs;
+    this.actionUs = rejection?.input.atUs ?? action.healedUs ?? action.input.atUs;
     this.baseline = baselineBefore(this.startUs);
     this.sinceUs = playheadUs - (action.healedUs ?? action.input.atUs);
     this.nodes = sim.world.nodes.filter(({ id, present }) => present && visibility.isRelated(id));
     this.target = sim.world.nodes.find(({ id }) => id === action.input.target);
-    this.followsRejection = followsRejection;
-    this.isSingleFault = action.alsoOpen.length === 0 && !followsRejection;
+    this.followsRejection = rejection !== null;
+    this.isSingleFault = action.alsoOpen.length === 0 && !rejection;
     this.marks = session.marks.filter(({ event }) => event <= sim.world.events);
   }
 
@@ -115,14 +121,32 @@ export class NarrationContext {
     return Math.round(totalsSince(this.session, counters, sinceUs).at(-1)?.total ?? 0);
   }
 
+  /** Splits the total of some counters at the action. */
+  growth(counters: readonly number[]): Growth {
+    const since = this.total(counters, this.actionUs);
+    return { before: this.total(counters) - since, since };
+  }
+
+  /** The sum of some gauges just before the action. */
+  gaugesBeforeAction(gauges: readonly number[]): number {
+    const toUs = Math.max(0, this.actionUs - MARGIN_US);
+    const read = (index: number): number =>
+      gaugeMean(this.world.metrics, index, Math.max(0, toUs - MARGIN_US), toUs, this.nowUs) || 0;
+    return gauges.reduce((sum, index) => sum + read(index), 0);
+  }
+
   /**
    * The words after such a total, with their leading space. They say since when it counts, unless that is the action.
    * The chart counts from the first input of the run, so they also give its number where that is higher.
    */
   periodWords(counters: readonly number[]): string {
     const isFirst = this.startUs === this.action.input.atUs;
+    const isOlder = this.growth(counters).before > 0;
     const onChart = this.total(counters, firstInputUs(this.session));
-    if (onChart === this.total(counters)) return isFirst ? '' : ' since the first fault';
+    if (onChart === this.total(counters)) {
+      if (!isFirst) return ' since the first fault';
+      return isOlder ? ` since the ${actionNoun(this.action)} began` : '';
+    }
     const since = isFirst ? `this ${actionNoun(this.action)}` : 'the first of these faults';
     return ` since ${since} (${grouped(onChart)} in all)`;
   }

@@ -108,7 +108,9 @@ describe('an outage that outlasts its fault', () => {
     );
     const text = lineOf(system, 'pause api', 60, '..20s');
     const failed = Number(
-      /retry storm .* No request succeeds: (\d+) requests (?:failed|timed out) so far/.exec(text)?.[1],
+      /retry storm .* No request succeeds: (\d+) requests (?:failed|timed out) since the fault began/.exec(
+        text,
+      )?.[1],
     );
     // 15 a second for 50 s, less those of the last three timeouts.
     expect(failed).toBeGreaterThan(0.9 * 15 * 47);

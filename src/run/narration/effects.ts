@@ -15,9 +15,9 @@ import {
   explainImpact,
 } from './kind-sentences';
 import type { NarrationPart, Statement } from './narration';
-import { node, say, textOf } from './parts';
+import { describeLeadership } from './leadership';
+import { claim, node, say, textOf } from './parts';
 import {
-  describeLeadership,
   describeOutOfMemory,
   describeProtocolEvents,
   describeTransition,
@@ -26,6 +26,7 @@ import {
 import { describeErrorCount, describeRequests } from './requests';
 import { describeRetryStorm } from './retries';
 import { isSpike } from './spike';
+import { describeUnreached } from './unreached';
 
 /** More statements than this are not read. */
 const MAX_STATEMENTS = 3;
@@ -103,70 +104,91 @@ function duringFault(context: NarrationContext): Candidate[] {
     ];
   const protocol =
     describeLeadership(context) ??
-    reaction(describeProtocolEvents(context)) ??
-    (isTroubled(requests) ? reaction(describeRetryStorm(context)) : null) ??
+    describeProtocolEvents(context) ??
+    (isTroubled(requests) ? describeRetryStorm(context) : null) ??
     reaction(describeMissedWork(context) ?? describeRisk(context));
   // Causes are in the present tense, and most of them explain errors.
   const isPast = requests.rule === 'errorsStopped' && damage === null;
   const cause = isAffected && !isPast && !protocol ? reaction(explainImpact(context)) : null;
-  const response = protocol ?? (cause ? null : reaction(describeTransition(context)));
+  const response = protocol ?? (cause ? null : describeTransition(context));
   // Beside present errors and their reason, a backlog is a detail.
   const isExplained = isTroubled(requests) && (damage ?? response) !== null;
-  if (isPast && !response) return [withReason(requests, describeWhyErrorsStopped(context)), impact];
+  if (isPast && !response) return [withSuccesses(context, requests), impact];
   if (hasErrors || isTroubled(requests))
     return [damage, response, requests, cause ?? (!isExplained && impact)];
   // The backlog is work for clients that are gone, which makes sense only beside that news.
   if (requests.rule === 'idle') return [damage, response, requests, describeImpact(context, 'ongoing')];
   if (damage ?? impact) return [damage, response, impact, cause];
   if (response?.rule === 'leaderless' && requests.rule === 'noImpact')
-    return [response, { ...requests, parts: say`${requests.parts}: requests do not need the leader` }];
+    return [response, withReason(requests, 'requests do not need the leader')];
   // "Not noticed yet" adds nothing to a reaction.
   if (response) return [response, requests.rule !== 'tooEarly' && requests];
-  return [requests.rule === 'noImpact' ? withReason(requests, describeWhyHarmless(context)) : requests];
+  if (requests.rule !== 'noImpact') return [requests];
+  const why = describeWhyHarmless(context);
+  // A spike is short, and its reason would leave with it.
+  if (why && isSpike(context.action.input)) return [{ ...withReason(requests, why), brief: requests.brief }];
+  return why ? [withReason(requests, why)] : [describeUnreached(context), requests];
 }
 
-function withReason(statement: Statement, why: string | NarrationPart[] | null): Statement {
-  return why ? { ...statement, parts: say`${statement.parts}: ${why}` } : statement;
+/** Adds a reason to a statement, and to its last brief sentence. */
+function withReason(statement: Statement, why: string | null): Statement {
+  if (!why) return statement;
+  const brief = statement.brief?.map((one, i, all) =>
+    i === all.length - 1 ? claim(say`${one.parts}: ${why}`) : one,
+  );
+  return { ...statement, parts: say`${statement.parts}: ${why}`, brief };
+}
+
+/** Adds that requests succeed without the node that is gone. */
+function withSuccesses(context: NarrationContext, errors: Statement): Statement {
+  const without = describeWhyErrorsStopped(context);
+  if (!without) return errors;
+  const news = errors.brief?.filter(({ isEvent }) => isEvent) ?? [];
+  const brief = [...news, claim(say`new requests succeed ${without}`)];
+  return { ...errors, parts: say`${errors.parts}: new ones succeed ${without}`, brief };
 }
 
 /** All faults have ended. The system has recovered only if the signals are back, and nothing was lost. */
 function afterHealing(context: NarrationContext): Candidate[] {
   const damage = describeDamage(context);
-  if (context.sinceUs < CHART_LAG_US) return [damage ?? describeErrorCount(context)];
+  const leadership = describeLeadership(context);
+  if (context.sinceUs < CHART_LAG_US) return [damage, leadership, !damage && describeErrorCount(context)];
   const requests = describeRequests(context);
   if (isTroubled(requests)) {
-    const cause =
-      describeLeadership(context) ?? reaction(describeRetryStorm(context) ?? describeTransition(context));
+    const cause = leadership ?? describeRetryStorm(context) ?? describeTransition(context);
     return [damage, cause, { ...requests, rule: 'notRecovered' }];
   }
-  const events = reaction(describeProtocolEvents(context));
-  const rest = describeUnfinishedRecovery(context);
-  if (rest)
-    return [damage, events, { rule: 'notRecovered', tone: 'warn', parts: say`it is not over yet: ${rest}` }];
+  const isLeaderSettled = leadership?.tone !== 'warn';
+  const events = (isLeaderSettled ? leadership : null) ?? describeProtocolEvents(context);
+  const rest =
+    reaction(describeCatchUp(context)) ??
+    (isLeaderSettled ? describeUnfinishedRecovery(context) : leadership);
+  if (rest) {
+    const [parts, brief] = [say`it is not over yet: ${rest.parts}`, rest.brief ?? [claim(rest.parts)]];
+    return [damage, rest !== leadership && events, { rule: 'notRecovered', tone: 'warn', parts, brief }];
+  }
   if (requests.rule !== 'noImpact' && requests.rule !== 'errorsStopped') return [damage, events, requests];
   const errors = requests.rule === 'errorsStopped' && { ...requests, tone: 'calm' as const };
   if (hasAnyDamage(context))
     return [damage, events, errors || { rule: 'noImpact', tone: 'calm', parts: say`requests succeed` }];
-  const parts = say`the system has recovered`;
-  const how =
-    describeDowntime(context) ?? events?.parts ?? (!errors && describeImpact(context, 'past')?.parts);
-  return [
-    { rule: 'recovered', tone: 'good', parts },
-    how ? { rule: 'reaction', tone: 'calm', parts: how } : errors,
-  ];
+  const recovered: Statement = { rule: 'recovered', tone: 'good', parts: say`the system has recovered` };
+  // A change of leader is the main effect, so it comes before the all-clear.
+  if (leadership) return [leadership, recovered];
+  const how = reaction(describeDowntime(context)) ?? events ?? (!errors && describeImpact(context, 'past'));
+  return [recovered, how ? { ...how, rule: 'reaction', tone: 'calm' } : errors && { ...errors, brief: [] }];
 }
 
 /** What is not back to normal, although requests succeed. */
-function describeUnfinishedRecovery(context: NarrationContext): NarrationPart[] | null {
-  const leadership = describeLeadership(context);
+function describeUnfinishedRecovery(context: NarrationContext): Statement | null {
   // No fault is open, so this node went down by itself, for example out of memory.
   const down = context.nodes.find(({ up }) => !up);
-  const rest =
-    describeCatchUp(context) ??
-    (leadership?.tone === 'warn' ? leadership.parts : null) ??
-    describeImpact(context, 'ongoing')?.parts ??
-    describeBacklog(context) ??
-    describeLaggingReplica(context) ??
-    describeUnrecoveredMachine(context);
-  return rest ?? (down ? (context.ifDrawn(say`${node(down.id)} is down`) ?? say`a node is down`) : null);
+  return (
+    describeImpact(context, 'ongoing') ??
+    reaction(
+      describeBacklog(context) ??
+        describeLaggingReplica(context) ??
+        describeUnrecoveredMachine(context) ??
+        (down ? (context.ifDrawn(say`${node(down.id)} is down`) ?? say`a node is down`) : null),
+    )
+  );
 }

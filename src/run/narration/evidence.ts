@@ -2,6 +2,7 @@
 import { meanOver } from '../../kernel/readings';
 import { endedCohorts } from '../../kernel/request-cohorts';
 import { valueAt } from '../../kernel/sparse';
+import { runningCount } from '../../nodes/serving/phrases';
 import { storedWindows } from '../metrics/signals';
 import { backlogsOf, hasDrained } from '../recovery/backlogs';
 import { laggingReplicas } from '../recovery/replicas';
@@ -16,8 +17,8 @@ import {
 } from '../recovery/requests';
 import type { NarrationContext } from './context';
 import type { NarrationPart } from './narration';
-import { node, say } from './parts';
-import { countWords } from './quantities';
+import { still } from './onset';
+import { node, say, parseAbridged } from './parts';
 
 /** The narration tells each error, so beside a baseline without errors it tolerates next to none. */
 const TOLERATED_SHARE = 1e-9;
@@ -82,7 +83,8 @@ export function describeBacklog(context: NarrationContext): NarrationPart[] | nu
       const usual = before.map((window) => Math.ceil(meanOver([window], index) || 0));
       const lengths = lately.map(({ ends }) => valueAt(ends, index) || 0);
       if (hasDrained(lengths, usual)) continue;
-      const count = countWords(Math.round(world.metrics.gauges[index]), backlog.one, backlog.many);
+      const length = Math.round(world.metrics.gauges[index]);
+      const count = parseAbridged(runningCount(length, still(backlog.one), still(backlog.many)));
       return context.ifDrawn(say`${count} at ${node(one.id)}`) ?? say`a backlog remains`;
     }
   }
@@ -93,6 +95,6 @@ export function describeBacklog(context: NarrationContext): NarrationPart[] | nu
 export function describeLaggingReplica(context: NarrationContext): NarrationPart[] | null {
   const replica = laggingReplicas(context.session.sim).find(({ id }) => context.visibility.isRelated(id));
   if (!replica) return null;
-  const { id, lacks } = replica;
-  return context.ifDrawn(say`${node(id)} still lacks ${lacks}`) ?? say`a replica still lacks ${lacks}`;
+  const lags = { text: `still lacks ${replica.lacks}`, brief: 'has not caught up yet' };
+  return context.ifDrawn(say`${node(replica.id)} ${lags}`) ?? say`a replica ${lags}`;
 }

@@ -3,10 +3,12 @@ import type { Impact } from '../../kernel/narration';
 import { gaugeMean } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
+import { runningCount } from '../../nodes/serving/phrases';
 import { countIn, storedWindows } from '../metrics/signals';
 import type { NarrationContext } from './context';
-import type { NarrationPart, Statement } from './narration';
-import { node, say } from './parts';
+import type { BriefSentence, NarrationPart, Statement } from './narration';
+import { growthWords, still } from './onset';
+import { claim, event, node, say, parseAbridged } from './parts';
 import { countWords } from './quantities';
 
 /** A smaller backlog is normal anywhere. The exception is a gauge that is otherwise always 0. */
@@ -22,6 +24,7 @@ interface Measurement {
   /** The value that the baseline predicts. */
   usual: number;
   parts: NarrationPart[];
+  brief: BriefSentence[];
 }
 
 /**
@@ -46,7 +49,7 @@ export function describeImpact(context: NarrationContext, duration?: Duration): 
     )
     .sort((a, b) => excess(b) - excess(a))
     .at(0);
-  return worst ? { rule: 'impact', tone: 'warn', parts: worst.parts } : null;
+  return worst ? { rule: 'impact', tone: 'warn', parts: worst.parts, brief: worst.brief } : null;
 }
 
 /** A node's own metric of this name, or else the run's. */
@@ -90,23 +93,25 @@ function isUnusual(value: number, usual: number): boolean {
 }
 
 function measureGauges(
-  { world, startUs, nowUs, baseline }: NarrationContext,
+  context: NarrationContext,
   gauges: readonly number[],
   impact: Impact,
   where: NarrationPart[],
 ): Measurement | null {
+  const { world, startUs, actionUs, nowUs, baseline } = context;
   const sum = (read: (index: number) => number): number =>
     gauges.reduce((all, index) => all + (read(index) || 0), 0);
   const mean = (fromUs: number, toUs: number): number =>
     sum((index) => gaugeMean(world.metrics, index, fromUs, toUs, nowUs));
   const value = Math.round(sum((index) => world.metrics.gauges[index]));
-  const parts = say`${countWords(value, impact.one, impact.many)}${where}`;
   const usual = mean(baseline.fromUs, baseline.toUs);
   // A short peak does not count.
   const steady = Math.min(value, mean(Math.max(startUs, nowUs - ONGOING_US), nowUs) + 0.01);
-  return isUnusual(steady, usual) && (usual === 0 || value >= MIN_BACKLOG)
-    ? { duration: 'ongoing', value, usual, parts }
-    : null;
+  if (!isUnusual(steady, usual) || (usual > 0 && value < MIN_BACKLOG)) return null;
+  const isOlder = actionUs > startUs && isUnusual(context.gaugesBeforeAction(gauges), usual);
+  const [one, many] = [impact.one, impact.many].map((words) => (isOlder ? still(words) : words));
+  const parts = say`${parseAbridged(runningCount(value, one, many))}${where}`;
+  return { duration: 'ongoing', value, usual, parts, brief: [claim(parts)] };
 }
 
 function measureCounters(context: NarrationContext, counters: number[], impact: Impact): Measurement | null {
@@ -120,5 +125,8 @@ function measureCounters(context: NarrationContext, counters: number[], impact: 
   const recent = countIn(storedWindows(session, Math.max(startUs, nowUs - ONGOING_US)), counters);
   const duration = isUnusual(recent, usualPerUs * ONGOING_US) ? 'ongoing' : 'past';
   const parts = say`${countWords(value, impact.one, impact.many)}${context.periodWords(counters)}`;
-  return { duration, value, usual, parts };
+  const { before: afterFault, since } = context.growth(counters);
+  const words = growthWords({ before: afterFault + usual, since }, impact.one, impact.many);
+  const brief = isUnusual(since, usualPerUs * (nowUs - context.actionUs)) ? [event(say`${words}`)] : [];
+  return { duration, value, usual, parts, brief };
 }

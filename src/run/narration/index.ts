@@ -10,8 +10,8 @@ import { describeInput, describeLatestAction, describeOpenFaults, describeReject
 import { withDiagramNames } from './as-drawn';
 import { NarrationContext } from './context';
 import { describeEffects, withoutDetail } from './effects';
-import type { Narration, NarrationPart, Statement } from './narration';
-import { capitalizeSentence, say, textOf } from './parts';
+import type { BriefSentence, Narration, NarrationPart, Opening, Statement } from './narration';
+import { capitalizeSentence, claim, event, exactForm, joinSentences, say, textOf } from './parts';
 import { formatSeconds } from './quantities';
 import { findSelfHealing } from './reactions';
 import { describeSpike } from './spike';
@@ -34,33 +34,43 @@ export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): N
   const { action, rejection } = newestActions(session, visibility);
   const subject = rejection ?? action;
   if (!subject) return null;
-  const context = action && new NarrationContext(session, action, charts, visibility, rejection !== null);
+  const context = action && new NarrationContext(session, action, charts, visibility, rejection);
   const outcome = context && !rejection ? describeOutcome(context) : null;
-  const opening = rejection
-    ? describeRejection(session.model, rejection)
-    : (outcome?.parts ?? (context ? describeAction(context) : []));
-  const effects = context ? withoutRepeats(context, opening, describeEffects(context)) : [];
-  const statements = effects.filter((one) => !readsAsSuccess(one, rejection, outcome));
+  const opening = context && !rejection ? (outcome ?? describeAction(context)) : null;
+  const first = opening?.parts ?? (rejection ? describeRejection(session.model, rejection) : []);
+  const effects = (context ? describeEffects(context) : []).filter(
+    (one) => !readsAsSuccess(one, rejection, outcome),
+  );
+  const statements = context ? withoutRepeats(context, first, effects) : [];
   const open = action
     ? otherOpenFaults(action, rejection !== null).filter((fault) => !isReasonOf(rejection, fault))
     : [];
+  const reminders = open.length > 0 ? [describeOpenFaults(open)] : [];
   const faults = [subject.input, ...(action?.alsoOpen ?? [])];
+  const sentenceOf = (parts: readonly NarrationPart[]): NarrationPart[] =>
+    say`${capitalizeSentence(withDiagramNames(session, faults, visibility.withoutHiddenClients(parts)))}.`;
   const textWith = (told: readonly Statement[]): NarrationPart[] =>
-    [
-      opening,
-      ...told.filter(({ followsAction }) => followsAction).map(({ parts }) => parts),
-      ...(open.length > 0 ? [describeOpenFaults(open)] : []),
-      ...told.filter(({ followsAction }) => !followsAction).map(({ parts }) => parts),
-    ]
-      .map((parts) =>
-        capitalizeSentence(withDiagramNames(session, faults, visibility.withoutHiddenClients(parts))),
-      )
-      .reduce((text, parts, i) => say`${text}${i > 0 ? ' ' : ''}${parts}.`, []);
+    joinSentences(
+      [
+        first,
+        ...told.filter(({ followsAction }) => followsAction).map(({ parts }) => parts),
+        ...reminders,
+        ...told.filter(({ followsAction }) => !followsAction).map(({ parts }) => parts),
+      ].map((parts) => sentenceOf(exactForm(parts))),
+    );
+  const finish = (one: BriefSentence): BriefSentence => ({ ...one, parts: sentenceOf(one.parts) });
   const whole = textWith(statements);
   const all = outcome?.tone === 'warn' ? [outcome, ...statements] : statements;
   const rules = all.map(({ rule }) => rule);
   return {
     parts: textOf(whole).length > MAX_LENGTH ? textWith(withoutDetail(statements)) : whole,
+    brief: {
+      lastInput:
+        session.branch.inputs.findLast(({ atUs, muted }) => !muted && atUs <= session.playheadUs + 1)?.id ??
+        '',
+      action: finish(opening?.action ?? event(first)),
+      effects: briefEffects(opening?.remark, effects, reminders).map(finish),
+    },
     rule:
       LEADING_RULES.find((rule) => rules.includes(rule)) ??
       (rejection ? 'rejected' : rules.at(0)) ??
@@ -69,6 +79,23 @@ export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): N
     tone: TONES_WORST_FIRST.find((tone) => all.some((one) => one.tone === tone)) ?? 'calm',
     aboutInput: subject.input.id,
   };
+}
+
+/** The brief sentences after the action, a violation first. */
+function briefEffects(
+  remark: BriefSentence | undefined,
+  effects: readonly Statement[],
+  reminders: readonly NarrationPart[][],
+): BriefSentence[] {
+  const told = effects.flatMap(
+    ({ brief, parts, followsAction }) => brief ?? { ...claim(parts), followsAction },
+  );
+  return [
+    ...told.filter(({ violation }) => violation !== undefined),
+    ...(remark ? [remark] : []),
+    ...told.filter(({ violation }) => violation === undefined),
+    ...reminders.map(claim),
+  ];
 }
 
 /** Whether a statement would read as the success of an action that has not worked, or not yet. */
@@ -92,12 +119,16 @@ function isReasonOf(rejection: RejectedAction | null, { action, target }: Input)
 }
 
 /** The first sentence: the action, or its end. */
-function describeAction(context: NarrationContext): NarrationPart[] {
+function describeAction(context: NarrationContext): Opening {
   const { action, session } = context;
   const healing = findSelfHealing(context);
-  return healing
+  const spike = healing ? null : describeSpike(context);
+  if (spike) return spike;
+  const parts = healing
     ? say`${describeInput(session.model, action.input)}, and ${healing.parts} after ${formatSeconds(healing.atUs - action.input.atUs)}`
-    : (describeSpike(context) ?? describeLatestAction(session.model, action));
+    : describeLatestAction(session.model, action);
+  // Many other faults are told in the present tense, which is false as soon as they end.
+  return { parts, action: takesDown(action.input.action) ? event(parts) : claim(parts) };
 }
 
 /** The active faults that the first sentence does not tell. */
@@ -108,5 +139,6 @@ function otherOpenFaults({ input, healedUs, alsoOpen }: UserAction, isRejection:
   const others = alsoOpen.filter(
     ({ action, target }) => target !== input.target || (action !== input.action && !takesDown(input.action)),
   );
-  return isRejection ? [input, ...others] : others;
+  if (isRejection) return [input, ...others];
+  return others.filter(({ action }) => action !== 'partition' || input.action !== 'partition');
 }

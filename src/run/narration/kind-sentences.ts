@@ -128,17 +128,19 @@ export function describeWhyHarmless(context: NarrationContext): string | null {
     return 'the system keeps up with the load';
   const victim = victimOf(context);
   if (!victim) return null;
-  const { spare, neededOnly } = context.kindOf(victim).narration ?? {};
+  const { spare, neededOnly, leads } = context.kindOf(victim).narration ?? {};
+  // A leader is no spare.
+  if (leads && victim.mode === leads.mode) return null;
   // Beside another fault, "it" would be ambiguous.
   if (neededOnly !== undefined) return context.isSingleFault ? `it is needed only ${neededOnly}` : null;
   return hasRunningPeer(context, victim) ? (spare ?? null) : null;
 }
 
-/** Why errors have stopped although the target is still unavailable. The caller has measured successes since. */
+/** `without s3`, when errors have stopped although the target is unavailable. The caller has measured successes. */
 export function describeWhyErrorsStopped(context: NarrationContext): NarrationPart[] | null {
   const { target, action } = context;
   if (!target || action.healedUs !== null || !makesUnavailable(action.input)) return null;
-  return context.kindOf(target).isSource === true ? null : say`new ones succeed without ${node(target.id)}`;
+  return context.kindOf(target).isSource === true ? null : say`without ${node(target.id)}`;
 }
 
 /** How a node contributes to the impact, in the words of the first that has any. The caller has measured an impact. */

@@ -3,10 +3,11 @@ import type { Impact } from '../../kernel/narration';
 import { gaugeMean } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
-import { grouped } from '../../nodes/serving/phrases';
+import { grouped, uncounted } from '../../nodes/serving/phrases';
 import type { NarrationContext } from './context';
-import type { NarrationPart } from './narration';
-import { node, say } from './parts';
+import type { BriefSentence, NarrationPart } from './narration';
+import { earlier, growthWords, still } from './onset';
+import { claim, event, node, say } from './parts';
 import { countWords } from './quantities';
 
 const MAX_SHARES = 3;
@@ -17,6 +18,12 @@ interface Source {
   owner: SimNode | null;
   index: number;
   isGauge: boolean;
+}
+
+export interface Losses {
+  parts: NarrationPart[];
+  /** Those that have grown since the action come first. */
+  brief: (BriefSentence & { isNew: boolean })[];
 }
 
 function groupOf({ session }: NarrationContext, { index }: SimNode): string {
@@ -73,7 +80,7 @@ export function hasPermanentLoss(context: NarrationContext): boolean {
 }
 
 /** Every loss since the first fault, the largest first; null when there is none. */
-export function describeLosses(context: NarrationContext): NarrationPart[] | null {
+export function describeLosses(context: NarrationContext): Losses | null {
   const { world, baseline, nowUs } = context;
   const readBefore = (index: number): number =>
     gaugeMean(world.metrics, index, Math.max(0, baseline.toUs - US_PER_S), baseline.toUs, nowUs);
@@ -91,14 +98,37 @@ export function describeLosses(context: NarrationContext): NarrationPart[] | nul
     })
     .filter(({ growth }) => growth >= 1)
     .sort((a, b) => b.growth - a.growth);
-  const clauses = grown
-    .filter((loss) => loss === grown.find(({ key }) => key === loss.key))
-    .map(({ sources, impact, count }) => {
-      const counters = countersIn(sources);
-      const period = counters.length > 0 ? context.periodWords(counters) : '';
-      return say`${countWords(count, impact.one, impact.many)}${describeShares(context, sources)}${period}`;
-    });
-  return clauses.length > 0 ? clauses.reduce((all, one) => say`${all}; ${one}`) : null;
+  const losses = grown.filter((loss) => loss === grown.find(({ key }) => key === loss.key));
+  if (losses.length === 0) return null;
+  const clauses = losses.map(({ sources, impact, count }) => {
+    const counters = countersIn(sources);
+    const period = counters.length > 0 ? context.periodWords(counters) : '';
+    return say`${countWords(count, impact.one, impact.many)}${describeShares(context, sources)}${period}`;
+  });
+  return {
+    parts: clauses.reduce((all, one) => say`${all}; ${one}`),
+    brief: losses
+      .map(({ sources, count }) => briefLoss(context, sources, count))
+      .sort((a, b) => Number(b.isNew) - Number(a.isNew)),
+  };
+}
+
+function briefLoss(
+  context: NarrationContext,
+  sources: readonly Source[],
+  count: number,
+): Losses['brief'][number] {
+  const { one, many } = sources[0].impact;
+  const gauges = sources.filter(({ isGauge }) => isGauge).map(({ index }) => index);
+  const before = context.growth(countersIn(sources)).before + Math.round(context.gaugesBeforeAction(gauges));
+  const isNew = count > before;
+  const words = isNew
+    ? growthWords({ before, since: count - before }, one, many)
+    : uncounted(count, one, many);
+  // A gauge can fall again, so its words may be in the present tense.
+  if (gauges.length > 0 && still(words) !== words)
+    return { ...claim(say`${isNew ? words : still(words)}`), isNew };
+  return { ...event(isNew ? say`${words}` : earlier(say`${words}`)), isNew };
 }
 
 /** Where a loss happened, if a card shows it, or if several cards could: a chart or a card may count only one. */

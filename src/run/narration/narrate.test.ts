@@ -197,7 +197,7 @@ describe('the line', () => {
 
   it('says what it has cost when all is healed', () => {
     expect(lineOf(balancing, 25, '10s..20s crash s2')).toMatch(
-      /^s2 restarted\. The system has recovered\. 15 requests timed out so far, none in the last \d+ s\.$/,
+      /^s2 restarted\. The system has recovered\. 15 requests timed out since the fault began, none in the last \d+ s\.$/,
     );
     expect(lineOf(balancing, 20.1, '10s crash s2', '12s cut lb->s1', '20s heal')).toBe(
       'All faults are healed. 39 requests failed since the first fault.',

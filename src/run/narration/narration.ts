@@ -15,12 +15,11 @@ export interface NarrationPart {
    * Styles a number of a lesson step: from the run that it is compared with, or from this one, perhaps as an impact.
    */
   mark?: 'before' | 'now' | 'harm' | 'cost';
+  /** The text while the run plays, if `text` has a running number. */
+  brief?: string;
 }
 
-/**
- * What a narration is mainly about. Two narrations of one rule say the same thing with different numbers.
- * `invariant` and `outage` are too important to wait until the previous narration has been read.
- */
+/** What a narration is mainly about. */
 export type NarrationRule =
   | 'lessonStep'
   /** The action had no effect. */
@@ -52,20 +51,48 @@ export type NarrationRule =
 
 export type NarrationTone = 'calm' | 'warn' | 'bad' | 'good';
 
+/** A sentence for the time while the run plays. It has no running number. */
+export interface BriefSentence {
+  parts: NarrationPart[];
+  /** It tells what has happened, so it stays true. Any other is true only as long as the narration has it. */
+  isEvent?: boolean;
+  /** It calls the action's target "it", so no other sentence may come between. */
+  followsAction?: boolean;
+  /** For a violation since the action: the number of its event. */
+  violation?: number;
+}
+
 /** One sentence of a narration, without its full stop. */
 export interface Statement {
   rule: NarrationRule;
   tone: NarrationTone;
   parts: NarrationPart[];
+  /** What it says while the run plays. By default that is the first sentence of `parts`, not as an event. */
+  brief?: BriefSentence[];
   /** It calls the action's target "it", so no other sentence may come between. */
   followsAction?: true;
   /** It stays when the narration is too long. */
   isEssential?: true;
 }
 
+/** The first sentence of a narration. While the run plays, the action is told apart from a remark on it. */
+export interface Opening {
+  parts: NarrationPart[];
+  action: BriefSentence;
+  remark?: BriefSentence;
+}
+
 export interface Narration {
-  /** A few short sentences, in parts that are concatenated without spaces. */
+  /** A few short sentences with the totals, in parts that are concatenated without spaces. */
   parts: readonly NarrationPart[];
+  /** What there is to tell while free play runs. The page shows as much of it as can be read. */
+  brief?: {
+    /** The id of the user's newest input. Unlike `aboutInput`, it also changes when the user heals a fault. */
+    lastInput: string;
+    action: BriefSentence;
+    /** The most important first. */
+    effects: readonly BriefSentence[];
+  };
   rule: NarrationRule;
   tone: NarrationTone;
   /** The id of the input that it is about: for *Undo*, and for the band in the chart. */

@@ -1,96 +1,54 @@
-/** Finds what the system did by itself: changes of leader, counted protocol events, and transitions of state machines. */
+/** Finds what the system did by itself: counted protocol events, and transitions of state machines. */
 import { OUT_OF_MEMORY } from '../../kernel/lifecycle';
-import type { SimNode } from '../../kernel/world';
-import { quorumChangesOf } from '../../nodes/serving/quorums';
+import { runningCount } from '../../nodes/serving/phrases';
 import { machinesOf } from '../cards/summaries';
-import { clipsOf } from '../history/log';
-import { quorumLossAt } from '../history/quorum';
 import type { NarrationContext } from './context';
 import { affectedNodes } from './group-faults';
 import type { NarrationPart, Statement } from './narration';
-import { fillTemplate, node, nodes, say } from './parts';
-import { countWords, formatSeconds } from './quantities';
+import { earlier } from './onset';
+import { event, fillTemplate, nodes, say, parseAbridged } from './parts';
 
 const MAX_NAMED = 3;
 
-/** A new leader, a stale one beside it, or the lack of one; null when the faults have not changed who leads. */
-export function describeLeadership(context: NarrationContext): Statement | null {
-  const { model } = context.session;
-  const groupOf = ({ index }: SimNode): string => model.nodes[index].group;
-  // Nodes without a group, such as the regions of one system, compete with all of their kind.
-  const clusterOf = (one: SimNode): string => `${one.kind} ${groupOf(one) === one.id ? '' : groupOf(one)}`;
-  const candidates = context.nodes.filter((one) => context.kindOf(one).narration?.leads);
-  for (const cluster of new Set(candidates.map(clusterOf))) {
-    const found = describeCluster(
-      context,
-      candidates.filter((one) => clusterOf(one) === cluster),
-    );
-    const events = found && describeProtocolEvents(context);
-    if (found && context.ifDrawn(found.parts))
-      return events ? { ...found, parts: say`${found.parts}; ${events}` } : found;
-  }
-  return null;
-}
-
-function lacksQuorum({ session, world, marks }: NarrationContext, id: string): boolean {
-  const history = { quorums: quorumChangesOf(world), clips: clipsOf(session.branch.inputs, marks), marks };
-  return quorumLossAt(history, id, world.nowUs) !== null;
-}
-
-function describeCluster(context: NarrationContext, members: readonly SimNode[]): Statement | null {
-  const { marks, startUs, action } = context;
-  const { mode = '', says = '' } = context.kindOf(members[0]).narration?.leads ?? {};
-  const elections = marks.filter(
-    (mark) => mark.moved?.change.to === mode && members.some(({ id }) => id === mark.node),
-  );
-  const before = elections.findLast(({ atUs }) => atUs < startUs);
-  const leaders = members.filter((one) => one.up && one.mode === mode).map(({ id }) => id);
-  if (leaders.length === 0)
-    return elections.length > 0
-      ? { rule: 'leaderless', tone: 'warn', parts: say`no node ${says} now` }
-      : null;
-  const role = mode === 'primary' ? 'primary' : 'leader';
-  if (leaders.every((id) => lacksQuorum(context, id))) {
-    const who = leaders.length === 1 ? say`the ${role} ${nodes(leaders)}` : nodes(leaders);
-    return { rule: 'reaction', tone: 'warn', parts: say`${who} cannot reach a quorum` };
-  }
-  const newest = elections.findLast((mark) => leaders.includes(mark.node));
-  if (!newest || newest.atUs < startUs || (before?.node === newest.node && leaders.length === 1)) return null;
-  const stale = leaders.filter((id) => id !== newest.node);
-  const isDirect = startUs === action.input.atUs && action.healedUs === null;
-  const parts = say`${node(newest.node)} ${says} ${isDirect ? `after ${formatSeconds(newest.atUs - startUs)}` : 'now'}`;
-  if (stale.length === 0) return { rule: 'reaction', tone: 'good', parts };
-  const verb = stale.length === 1 ? 'has' : 'have';
+/** A reaction in the past tense. One from before the action says so, and is left out while the run plays. */
+function pastReaction(parts: NarrationPart[], isNew = true): Statement {
   return {
     rule: 'reaction',
     tone: 'warn',
-    parts: say`${parts}, and the stale ${role} ${nodes(stale)} ${verb} not stepped down`,
+    parts: isNew ? parts : earlier(parts),
+    brief: isNew ? [event(parts)] : [],
   };
 }
 
-/** The first of the events that the kinds count, such as overwritten log entries; null when none has happened. */
-export function describeProtocolEvents(context: NarrationContext): NarrationPart[] | null {
+/** The first of the events that the kinds count, such as overwritten log entries; null for none since the action. */
+export function describeProtocolEvents(context: NarrationContext): Statement | null {
   const { places } = context.session.model.catalog;
   for (const { metric, one, many } of new Set(
     context.nodes.flatMap((it) => context.kindOf(it).narration?.events ?? []),
   )) {
-    const count = context.total(
-      context.nodes.flatMap(({ id }) => places.get(`${id}.${metric}`)?.index ?? []),
-    );
-    if (count > 0) return say`${countWords(count, one, many)}`;
+    const counters = context.nodes.flatMap(({ id }) => places.get(`${id}.${metric}`)?.index ?? []);
+    const count = context.total(counters, context.actionUs);
+    if (count > 0) return pastReaction(say`${parseAbridged(runningCount(count, one, many))}`);
   }
   return null;
 }
 
 /** The drawn nodes that have run out of memory since the first fault, even if they have restarted since. */
-export function describeOutOfMemory({ marks, startUs, visibility }: NarrationContext): Statement | null {
+export function describeOutOfMemory({
+  marks,
+  startUs,
+  actionUs,
+  visibility,
+}: NarrationContext): Statement | null {
   const deaths = marks.filter(
-    ({ life, text, atUs }) => life === 'ends' && text.endsWith(OUT_OF_MEMORY) && atUs >= startUs,
+    ({ life, text, atUs, node }) =>
+      life === 'ends' && text.endsWith(OUT_OF_MEMORY) && atUs >= startUs && visibility.isDrawn(node),
   );
-  const ids = [...new Set(deaths.map((mark) => mark.node))].filter((id) => visibility.isDrawn(id)).sort();
+  const news = deaths.filter(({ atUs }) => atUs >= actionUs);
+  const ids = [...new Set((news.length > 0 ? news : deaths).map((mark) => mark.node))].sort();
   if (ids.length === 0) return null;
-  const who = ids.length > MAX_NAMED ? countWords(ids.length, 'node') : nodes(ids);
-  return { rule: 'reaction', tone: 'bad', parts: say`${who} ran out of memory` };
+  const who = ids.length > MAX_NAMED ? parseAbridged(runningCount(ids.length, 'node')) : nodes(ids);
+  return { ...pastReaction(say`${who} ran out of memory`, news.length > 0), tone: 'bad' };
 }
 
 /** A transition for which a kind or a policy declares a sentence, with the node ids for `{me}` and `{it}`. */
@@ -116,7 +74,7 @@ function transitionsSince({ marks, session: { model } }: NarrationContext, since
 }
 
 /** A transition that is still in effect, such as an open breaker. One about the newest fault's target comes first. */
-export function describeTransition(context: NarrationContext): NarrationPart[] | null {
+export function describeTransition(context: NarrationContext): Statement | null {
   const { input, alsoOpen } = context.action;
   // An isolated node considers all others dead, and a node that is down has forgotten its machines.
   const isolated = context.isolatedIds();
@@ -141,11 +99,17 @@ export function describeTransition(context: NarrationContext): NarrationPart[] |
     about.find(({ me }) => soleNodeName(context, me) !== null);
   if (!chosen) return null;
   // One sentence names all nodes to which the same was done: `ops marked s1, s2 and s3 not ready`.
-  const same = current.filter(({ says, me }) => says === chosen.says && me === chosen.me);
+  const isNew = ({ atUs }: Transition): boolean => atUs >= context.actionUs;
+  const same = current.filter(
+    (one) => one.says === chosen.says && one.me === chosen.me && isNew(one) === isNew(chosen),
+  );
   const says = isDrawn(chosen)
     ? chosen.says
     : chosen.says.replaceAll('{me}', `${soleNodeName(context, chosen.me)}`);
-  return fillTemplate(says, { me: chosen.me, it: same.map(({ it }) => it).sort() });
+  return pastReaction(
+    fillTemplate(says, { me: chosen.me, it: same.map(({ it }) => it).sort() }),
+    isNew(chosen),
+  );
 }
 
 /** What to call a node that is not drawn, such as `the load balancer`; null if that would be ambiguous. */

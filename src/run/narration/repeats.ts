@@ -1,7 +1,7 @@
 /** Keeps a narration from saying a fact twice, as when an invariant and a metric both count stale reads. */
 import type { NarrationContext } from './context';
 import type { NarrationPart, Statement } from './narration';
-import { say, textOf } from './parts';
+import { say, textOf, truncate } from './parts';
 
 /** Splits a text before the punctuation that begins a clause. */
 const CLAUSE_START = /(?=[:;.] )/;
@@ -14,15 +14,6 @@ function factOf(clause: string): string {
     .replace(/^[\d,]+ /, '# ')
     .replace(/ still\b| now$| after [\d.]+ s$/g, '')
     .toLowerCase();
-}
-
-function truncate(parts: readonly NarrationPart[], length: number): NarrationPart[] {
-  return parts
-    .map((part, i) => ({
-      ...part,
-      text: part.text.slice(0, Math.max(0, length - textOf(parts.slice(0, i)).length)),
-    }))
-    .filter(({ text }) => text !== '');
 }
 
 /** Why a fact goes on after the faults have ended, as a clause with its colon; empty when no kind knows. */

@@ -6,8 +6,8 @@ import { US_PER_S } from '../../kernel/time';
 import { grouped } from '../../nodes/serving/phrases';
 import { wiresOf } from '../../scenario/wiring';
 import type { NarrationContext } from './context';
-import { node, say } from './parts';
-import type { NarrationPart } from './narration';
+import { claim, event, node, say } from './parts';
+import type { NarrationPart, Statement } from './narration';
 
 const RECENT_US = 5 * US_PER_S;
 /** A rise by this factor, both in requests and in calls per request, is not noise. */
@@ -20,20 +20,21 @@ function mayRetry({ params, kind }: ModelNode): boolean {
   return params.retry === true || kind.narration?.retries === true;
 }
 
+/** The component, and its verb. */
 function describeReceiver(
   { session }: NarrationContext,
   name: string,
   members: readonly ModelNode[],
-): NarrationPart[] {
-  if (members.length === 1) return say`${node(members[0].id)} gets`;
+): { who: NarrationPart[]; gets: string } {
+  if (members.length === 1) return { who: [node(members[0].id)], gets: 'gets' };
   const card = cardOf(session.spec.scenario, name);
   return card && card.name !== name
-    ? say`the ${unitOf(card.part)[1]} of ${card.name} get`
-    : say`${name} gets`;
+    ? { who: say`the ${unitOf(card.part)[1]} of ${card.name}`, gets: 'get' }
+    : { who: say`${name}`, gets: 'gets' };
 }
 
 /** Describes the component that retries load most, with its rate of attempts now and before; null when there is none. */
-export function describeRetryStorm(context: NarrationContext): NarrationPart[] | null {
+export function describeRetryStorm(context: NarrationContext): Statement | null {
   const fromUs = Math.max(context.action.healedUs ?? context.startUs, context.nowUs - RECENT_US);
   if (context.nowUs - fromUs < US_PER_S) return null;
   const ratesOf = (nodes: readonly ModelNode[]): { now: number; usual: number } => {
@@ -55,15 +56,16 @@ export function describeRetryStorm(context: NarrationContext): NarrationPart[] |
       const attempts = own.now - Math.max(0, others.now - others.usual);
       const isRetried =
         attempts > Math.max(MIN_PER_SEC, AMPLIFICATION * own.usual, AMPLIFICATION * callsEach * callers.now);
-      return isRetried && own.usual >= 1 ? [{ who: describeReceiver(context, name, to), ...own }] : [];
+      return isRetried && own.usual >= 1 ? [{ ...describeReceiver(context, name, to), ...own }] : [];
     },
   );
   const most = loads.sort((a, b) => b.now / b.usual - a.now / a.usual).at(0);
-  if (!most) return null;
+  if (!most || !context.ifDrawn(most.who)) return null;
   const [now, usual] = [most.now, most.usual].map((rate) => grouped(Math.round(rate)));
   const isCatchingUp = context.nowUs - (context.action.healedUs ?? context.startUs) < CATCH_UP_US;
   const cause = isCatchingUp ? 'retries add load' : 'a retry storm keeps the load high';
-  return context.ifDrawn(
-    say`${cause}: ${most.who} ${now} attempts/s instead of ${usual}, on average over the last seconds`,
-  );
+  const parts = say`${cause}: ${most.who} ${most.gets} ${now} attempts/s instead of ${usual}, on average over the last seconds`;
+  const added = fromUs >= context.actionUs ? [event(say`retries raised the load on ${most.who}`)] : [];
+  const brief = isCatchingUp ? added : [claim(say`a retry storm keeps the load on ${most.who} high`)];
+  return { rule: 'reaction', tone: 'warn', parts, brief };
 }

@@ -6,8 +6,8 @@ import type { Span } from '../metrics/signals';
 import { describeHealing } from './action-words';
 import { baselineBefore, type NarrationContext } from './context';
 import { affectedNodes, inputsIn } from './group-faults';
-import type { NarrationPart } from './narration';
-import { node, say } from './parts';
+import type { Opening } from './narration';
+import { claim, event, node, say } from './parts';
 
 /** A shortfall among fewer expected requests than this may be noise. */
 const MIN_EXPECTED = 20;
@@ -19,16 +19,24 @@ export function isSpike({ action, args }: Input): boolean {
 }
 
 /** The sentence for a spike that has begun or ended; null for any other action. */
-export function describeSpike(context: NarrationContext): NarrationPart[] | null {
+export function describeSpike(context: NarrationContext): Opening | null {
   const { input, healedUs, alsoHealed } = context.action;
   if (!isSpike(input) || alsoHealed.length > 0) return null;
   const overlap = describeOverlap(context);
-  if (healedUs !== null) return say`${describeHealing(input)}${overlap}`;
+  if (healedUs !== null)
+    return { parts: say`${describeHealing(input)}${overlap}`, action: event(say`The spike has ended`) };
   const sources = context.nodes.filter(({ id }) => affectedNodes(input).includes(id));
   const running = sources.filter(({ up, pauses }) => up && pauses === 0).map(({ id }) => id);
-  if (sources.length > 0 && running.length === 0) return say`The spike has no effect`;
-  const limit = ', but each client waits for its response, which limits the rate';
-  return say`A spike in traffic from ${node(input.target)} began${fallsShort(context, running) ? limit : overlap}`;
+  if (sources.length > 0 && running.length === 0)
+    return { parts: say`The spike has no effect`, action: claim(say`The spike has no effect`) };
+  const began = say`A spike in traffic from ${node(input.target)} began`;
+  if (!fallsShort(context, running)) return { parts: say`${began}${overlap}`, action: event(began) };
+  const limit = 'each client waits for its response, which limits the rate';
+  return {
+    parts: say`${began}, but ${limit}`,
+    action: event(began),
+    remark: event(say`waiting for responses limited the clients’ rate`),
+  };
 }
 
 /** Explains the burst while two spikes hit the same clients; empty when no other spike has overlapped this one. */

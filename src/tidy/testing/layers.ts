@@ -276,6 +276,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'run/history/quorum',
     // The Code panel lays the values of a call over the text of its function.
     'run/code/listing',
+    // The page joins the narration's sentences, and counts their words.
+    'run/narration/parts',
     // Links and files open with the scenario of their version, as on the command line.
     'run/history/saved-moment',
     'run/history/saved-slide',

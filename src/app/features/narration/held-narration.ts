@@ -1,5 +1,6 @@
 /** The store of the displayed narration. It follows the run's narration, but holds each text long enough to be read. */
 import { create } from 'zustand';
+import type { Narration } from '../../../protocol/messages';
 import { useCause } from '../../state/cause';
 import { lessonStepNarration } from '../../state/lesson/paced';
 import { currentLessonStep, useLesson } from '../../state/lesson/store';
@@ -14,7 +15,18 @@ const WITHHELD = [
   { text: 'The narration waits until you have named the cause. Click a node to see its numbers.' },
 ];
 
-export const useHeldNarration = create<{ held: HeldNarration | null }>(() => ({ held: null }));
+interface NarrationState {
+  held: HeldNarration | null;
+  /** The narration with its totals, whose links tell what *Why?* explains. */
+  current: Narration | null;
+}
+
+export const useHeldNarration = create<NarrationState>(() => ({ held: null, current: null }));
+
+function isSame(a: Narration | null, b: Narration | null): boolean {
+  const [first, second] = [a, b].map((one) => JSON.stringify(one && { ...one, brief: undefined }));
+  return first === second;
+}
 
 /**
  * Keeps the displayed narration in sync with the run.
@@ -25,11 +37,13 @@ export function followNarration(): () => void {
     const state = useLab.getState();
     const { life } = state;
     const told = lessonStepNarration(state) ?? runNarration(state);
-    const narration =
-      told && useCause.getState().openIn === state.labId ? { ...told, parts: WITHHELD } : told;
+    const isWithheld = told && useCause.getState().openIn === state.labId;
+    const current = isWithheld ? { ...told, parts: WITHHELD, brief: undefined } : told;
     const { held } = useHeldNarration.getState();
-    const next = holdNarration(held, narration, performance.now(), life !== 'running');
-    if (next !== held) useHeldNarration.setState({ held: next });
+    const next = holdNarration(held, current, performance.now(), life === 'running');
+    // An equal narration keeps its identity, so that nothing renders again.
+    const narration = held && isSame(held.narration, next.narration) ? held.narration : next.narration;
+    useHeldNarration.setState({ held: { ...next, narration }, current });
   };
   update();
   const timer = setInterval(update, RECHECK_MS);

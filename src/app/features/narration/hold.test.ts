@@ -1,112 +1,93 @@
 import { expect, it } from 'vitest';
-import type { Narration } from '../../../protocol/messages';
-import { announcementOf, holdNarration, type HeldNarration } from './hold';
+import type { BriefSentence, Narration } from '../../../protocol/messages';
+import { holdNarration, textOf, type HeldNarration } from './hold';
 
-function line(rule: Narration['rule'], text: string, aboutInput = 'i1'): Narration {
-  return { parts: [{ text }], rule, tone: 'bad', aboutInput };
+const claim = (text: string): BriefSentence => ({ parts: [{ text }] });
+const event = (text: string): BriefSentence => ({ ...claim(text), isEvent: true });
+const [crash, errors] = [event('db crashed.'), event('Requests began to time out.')];
+
+function narration(effects: BriefSentence[], action = crash, lastInput = 'i1'): Narration {
+  const brief = { lastInput, action, effects };
+  return { parts: [{ text: 'The totals.' }], brief, rule: 'errors', tone: 'bad', aboutInput: 'i1' };
 }
 
-/** The narration on screen at each time, when the run produces these texts one after the other. */
-function shown(
-  ...said: readonly (readonly [ms: number, told: Narration | null, atOnce?: boolean])[]
-): string[] {
+/** Plays six seconds in snapshots of 250 ms. @returns each text that is shown, with the time at which it appears */
+function play(from: Record<number, Narration>): Record<number, string> {
+  const texts: Record<number, string> = {};
   let held: HeldNarration | null = null;
-  return said.map(([ms, narration, atOnce = false]) => {
-    held = holdNarration(held, narration, ms, atOnce);
-    return held.narration?.parts.map(({ text }) => text).join('') ?? '';
-  });
+  for (let ms = 0, current = from[0]; ms <= 6_000; ms += 250) {
+    if (ms in from) current = from[ms];
+    held = holdNarration(held, current, ms, true);
+    const text = textOf(held.narration ?? expect.fail());
+    if (text !== Object.values(texts).at(-1)) texts[ms] = text;
+  }
+  return texts;
 }
 
-const early = line('tooEarly', 'Nobody has noticed.');
-const lost = (count: number): Narration => line('errors', `${count} are lost.`);
-
-it('lets words stand for two and a half seconds', () => {
-  const until = line('errorsStopped', 'They were lost until now.');
-  expect(shown([0, lost(3)], [1_000, until], [2_400, until], [2_500, until])).toEqual([
-    '3 are lost.',
-    '3 are lost.',
-    '3 are lost.',
-    'They were lost until now.',
-  ]);
-});
-
-it('takes back at once that no client has noticed', () => {
-  expect(shown([0, early], [250, lost(1)])).toEqual(['Nobody has noticed.', '1 are lost.']);
-});
-
-it('tells the first failed request at once, as the cards do', () => {
-  expect(shown([0, line('pending', '3 wait.')], [250, lost(1)])).toEqual(['3 wait.', '1 are lost.']);
-});
-
-it('changes numbers in place, at once', () => {
-  expect(shown([0, lost(1)], [100, lost(2)])).toEqual(['1 are lost.', '2 are lost.']);
-});
-
-it('says at once that an invariant is broken, that nobody is answered, and what was done next', () => {
-  const invariant = line('invariant', 'A promise is broken.');
-  const outage = line('outage', 'Nobody gets an answer.');
-  const next = line('tooEarly', 'Something else.', 'i2');
-  expect(shown([0, early], [100, invariant], [200, outage], [300, next])).toEqual([
-    'Nobody has noticed.',
-    'A promise is broken.',
-    'Nobody gets an answer.',
-    'Something else.',
-  ]);
-});
-
-it('believes only after three seconds that nothing is lost any more', () => {
-  const none = line('noImpact', 'Clients notice nothing.');
-  expect(shown([0, lost(1)], [2_900, none], [3_000, none])).toEqual([
-    '1 are lost.',
-    '1 are lost.',
-    'Clients notice nothing.',
-  ]);
-});
-
-it('shows the line of the moment when the run stands or has jumped', () => {
-  expect(shown([0, early], [100, lost(2), true], [200, lost(3), true], [300, null], [400, early])).toEqual([
-    'Nobody has noticed.',
-    '2 are lost.',
-    '3 are lost.',
-    '',
-    'Nobody has noticed.',
-  ]);
-});
-
-it('reads a line aloud when it has stood for a second, and not again for its numbers', () => {
-  const first = holdNarration(null, lost(1), 0, false);
-  expect(announcementOf(first, 999)).toBeNull();
-  const said = announcementOf(first, 1_000);
-  expect(said?.text).toBe('1 are lost.');
-  expect(announcementOf(holdNarration(first, lost(7), 1_500, false), 1_500)?.words).toBe(said?.words);
-});
-
-it('counts failed requests on, while old words still stand', () => {
-  const failed = (rule: Narration['rule'], count: string, text: string): Narration => ({
-    ...line(rule, ''),
-    parts: [{ text: count, link: { asked: [0, Infinity] } }, { text }],
+it('adds one sentence at a time, when the text before it has been read', () => {
+  expect(play({ 0: narration([errors, event('Writes were lost.')]) })).toEqual({
+    0: 'db crashed.',
+    750: 'db crashed. Requests began to time out.',
+    2_250: 'db crashed. Requests began to time out. Writes were lost.',
   });
-  expect(shown([0, failed('outage', '7', ' failed.')], [300, failed('errors', '15', ' are lost.')])).toEqual([
-    '7 failed.',
-    '15 failed.',
-  ]);
 });
 
-it('never puts the number of all clients beside the name of one, nor a plural before a singular verb', () => {
-  const failed = (rule: Narration['rule'], count: string, text: string, from?: string[]): Narration => ({
-    ...line(rule, ''),
-    parts: [{ text: count, link: { asked: [0, Infinity], from } }, { text }],
+it('keeps an event that is over until it has been read and another replaces it', () => {
+  expect(play({ 0: narration([errors]), 1_000: narration([event('lb ejected db.')]) })).toEqual({
+    0: 'db crashed.',
+    750: 'db crashed. Requests began to time out.',
+    2_250: 'db crashed. lb ejected db.',
   });
-  const staff = failed('outage', '10', ' from staff failed.', ['staff']);
-  expect(shown([0, staff], [300, failed('errors', '18', ' failed.')])[1]).toBe('18 failed.');
-  const one = failed('errorsStopped', '1 request', ' was lost.');
-  expect(shown([0, one], [300, failed('errors', '2 requests', ' were lost.')])[1]).toBe(
-    '2 requests were lost.',
-  );
 });
 
-it('takes back at once that all is well', () => {
-  expect(shown([0, line('recovered', 'Well.')], [250, line('notRecovered', 'Not over.')])[1]).toBe(
-    'Not over.',
+it('shows a claim when it has been true for a second, and takes it back at once', () => {
+  const healthy = narration([claim('No request has failed.')]);
+  expect(play({ 0: healthy, 750: narration([]) })).toEqual({ 0: 'db crashed.' });
+  expect(play({ 0: healthy, 1_250: narration([]) })).toEqual({
+    0: 'db crashed.',
+    1_000: 'db crashed. No request has failed.',
+    1_250: 'db crashed.',
+  });
+});
+
+it('shows an action of the user at once, and the end of a timed fault when the text has been read', () => {
+  const restart = event('db restarted.');
+  expect(play({ 0: narration([errors]), 1_000: narration([], restart, 'i2') })[1_000]).toBe('db restarted.');
+  expect(play({ 0: narration([errors]), 1_000: narration([], restart) })[2_250]).toBe('db restarted.');
+});
+
+it('shows a violation at once, but not each new wording of it', () => {
+  const stale = (text: string): Narration => narration([{ ...event(text), violation: 7 }]);
+  expect(
+    play({ 0: narration([]), 250: stale('A read was stale.'), 500: stale('Reads were stale.') }),
+  ).toEqual({
+    0: 'db crashed.',
+    250: 'db crashed. A read was stale.',
+    2_000: 'db crashed. Reads were stale.',
+  });
+});
+
+it('puts a sentence about "it" next to the action, and lets a long one take the place of the action', () => {
+  const about = { ...claim('Its clients wait.'), followsAction: true };
+  expect(play({ 0: narration([about, errors]) })[2_250]).toBe(
+    'db crashed. Its clients wait. Requests began to time out.',
   );
+  const long = `${'word '.repeat(20)}end.`;
+  expect(play({ 0: narration([event(long), errors]) })).toEqual({ 0: 'db crashed.', 750: long });
+});
+
+it('shows the totals of a paused run, and the sentence of a lesson step, at once', () => {
+  const held = holdNarration(null, narration([errors]), 0, true);
+  const step: Narration = {
+    parts: [{ text: 'A step.' }],
+    rule: 'lessonStep',
+    tone: 'calm',
+    aboutInput: 'i1',
+  };
+  expect(holdNarration(held, narration([errors]), 1, false).narration?.parts).toEqual([
+    { text: 'The totals.' },
+  ]);
+  const guided = holdNarration(held, step, 1, true);
+  expect(guided.narration).toBe(step);
+  expect(holdNarration(guided, narration([errors]), 2, true).narration?.parts).toEqual(crash.parts);
 });

@@ -1,103 +1,103 @@
-/** Keeps the narration on screen long enough to be read: the run changes it up to four times a second. */
-import type { Narration } from '../../../protocol/messages';
+/**
+ * Chooses what the narration shows while free play runs: the action, and then one effect after the other, each when the
+ * text before it has been read. Only a new action or a violation does not wait.
+ */
+import type { BriefSentence, Narration } from '../../../protocol/messages';
+import { joinSentences, MAX_WORDS, wordCount } from '../../../run/narration/parts';
 
-/** A narration is displayed for at least this long before an ordinary one replaces it. */
-const MIN_DISPLAY_MS = 2_500;
-/** "No impact" replaces a report of errors only after this long, because errors can be intermittent. */
-const NO_IMPACT_DELAY_MS = 3_000;
-/** A narration is announced to screen readers once it has been displayed for this long. */
-const ANNOUNCE_AFTER_MS = 1_000;
+/** People read four words a second, and need a moment to notice a new sentence. */
+const MS_PER_WORD = 250;
+const NOTICE_MS = 250;
+/** A claim about the present is shown once it has been true for this long, since most that pass do so quickly. */
+const SETTLE_MS = 1_000;
 
-/** Narrations of these rules are shown immediately. */
-const URGENT_RULES: readonly Narration['rule'][] = ['invariant', 'outage', 'healing', 'lessonStep'];
-/** Rules that report failed or pending requests. */
-const IMPACT_RULES: readonly Narration['rule'][] = ['errors', 'pending', 'outage'];
-/** Rules that report no impact, or a full recovery. */
-const HEALTHY_RULES: readonly Narration['rule'][] = ['tooEarly', 'noImpact', 'recovered'];
-/** Rules whose text can include a count of failed requests. */
-const FAILURE_RULES: readonly Narration['rule'][] = [
-  'errors',
-  'outage',
-  'unproven',
-  'errorsStopped',
-  'invariant',
-];
+interface Shown {
+  lastInput: string;
+  action: BriefSentence;
+  effects: readonly BriefSentence[];
+  /** When these sentences will have been read. */
+  readAtMs: number;
+  /** Since when each text of the current narration has been true. */
+  trueSinceMs: ReadonlyMap<string, number>;
+}
 
-/** The narration on the screen. */
 export interface HeldNarration {
-  /** Null before the first action. */
+  /** The narration with the text to show. Null before the first action. */
   narration: Narration | null;
-  /** When this narration was first shown. */
-  sinceMs: number;
-}
-
-/**
- * The narration to show now.
- * @param held the one that is shown; null at first
- * @param narration the run's current narration
- * @param immediately the run is paused or has jumped, so the new narration replaces the old one without delay
- */
-export function holdNarration(
-  held: HeldNarration | null,
-  narration: Narration | null,
-  nowMs: number,
-  immediately: boolean,
-): HeldNarration {
-  const replacement: HeldNarration = { narration, sinceMs: nowMs };
-  if (!held?.narration || !narration) return held && held.narration === narration ? held : replacement;
-  if (textOf(held.narration) === textOf(narration) && held.narration.aboutInput === narration.aboutInput)
-    return held;
-  // Numbers change in place, together with those on the cards.
-  if (narrationKey(held.narration) === narrationKey(narration)) return { narration, sinceMs: held.sinceMs };
-  const isUrgent =
-    narration.aboutInput !== held.narration.aboutInput ||
-    URGENT_RULES.includes(narration.rule) ||
-    held.narration.rule === 'lessonStep';
-  return immediately || isUrgent || nowMs - held.sinceMs >= minDisplayMs(held.narration, narration)
-    ? replacement
-    : (withUpdatedCount(held, held.narration, narration) ?? replacement);
-}
-
-/** The old narration with the new count of failed requests; null when its text does not fit that count. */
-function withUpdatedCount(held: HeldNarration, old: Narration, next: Narration): HeldNarration | null {
-  const [from, to] = [old, next].map(({ parts, rule }) =>
-    FAILURE_RULES.includes(rule) ? parts.find(({ link }) => link && 'asked' in link) : undefined,
-  );
-  if (!from || !to || from.text === to.text) return held;
-  // The new count is for other clients or another time range, or the old text uses a singular verb.
-  if (JSON.stringify(from.link) !== JSON.stringify(to.link) || /^1\b(?!,)/.test(from.text)) return null;
-  return { ...held, narration: { ...old, parts: old.parts.map((part) => (part === from ? to : part)) } };
-}
-
-/** How long `old` must be displayed before `next` may replace it. */
-function minDisplayMs(old: Narration, next: Narration): number {
-  // A narration that reports no impact is wrong as soon as there is some.
-  if (old.rule === 'recovered' && next.rule === 'notRecovered') return 0;
-  if (HEALTHY_RULES.includes(old.rule) && IMPACT_RULES.includes(next.rule)) return 0;
-  // Its count of errors would fall behind the chart's.
-  if (old.rule === 'healing' && next.rule === 'notRecovered') return 0;
-  // Recovery can be fast, and the old text would claim that healing has not worked.
-  if (old.rule === 'notRecovered') return ANNOUNCE_AFTER_MS;
-  // The cards show failed requests immediately, and the narration must agree with them.
-  if (!FAILURE_RULES.includes(old.rule) && next.rule === 'errors') return 0;
-  return IMPACT_RULES.includes(old.rule) && next.rule === 'noImpact' ? NO_IMPACT_DELAY_MS : MIN_DISPLAY_MS;
-}
-
-/**
- * What a screen reader should announce; null until the narration has been displayed long enough. `words` is a key that
- * stays the same while only numbers change.
- */
-export function announcementOf(held: HeldNarration, nowMs: number): { words: string; text: string } | null {
-  if (!held.narration || nowMs - held.sinceMs < ANNOUNCE_AFTER_MS) return null;
-  return { words: narrationKey(held.narration), text: textOf(held.narration) };
+  shown?: Shown;
 }
 
 export function textOf({ parts }: Pick<Narration, 'parts'>): string {
   return parts.map(({ text }) => text).join('');
 }
 
-/** Identifies a narration by its rule, its action and the nodes that it names, ignoring the numbers in it. */
-function narrationKey({ parts, rule, aboutInput }: Narration): string {
-  const names = parts.flatMap(({ link }) => (link && 'node' in link ? [link.node] : []));
-  return [rule, aboutInput, ...names].join(' ');
+export function readingMs({ parts }: Pick<Narration, 'parts'>): number {
+  return NOTICE_MS + MS_PER_WORD * wordCount(parts);
+}
+
+/**
+ * The narration to show now. One without brief sentences, such as that of a lesson step, is shown as it is.
+ * @param held the previous result; null at first
+ * @param current the run's narration
+ * @param nowMs the reader's time: real time, or the time in a video
+ */
+export function holdNarration(
+  held: HeldNarration | null,
+  current: Narration | null,
+  nowMs: number,
+  isPlaying: boolean,
+): HeldNarration {
+  if (!isPlaying || !current?.brief) return { narration: current };
+  const { action, effects, lastInput } = current.brief;
+  const old = held?.shown;
+  const isUnread = old?.action.isEvent === true && nowMs < old.readAtMs;
+  const kept: Shown =
+    old?.lastInput === lastInput && (isUnread || includes([action], old.action))
+      ? { ...old, effects: old.effects.filter((one) => one.isEvent === true || includes(effects, one)) }
+      : { lastInput, action, effects: [], readAtMs: nowMs + readingMs(action), trueSinceMs: new Map() };
+  const trueSinceMs = new Map(effects.map(textOf).map((text) => [text, kept.trueSinceMs.get(text) ?? nowMs]));
+  const ready = effects.filter(
+    (one) => one.isEvent === true || nowMs - (trueSinceMs.get(textOf(one)) ?? 0) >= SETTLE_MS,
+  );
+  const shown = withNextEffect({ ...kept, trueSinceMs }, ready, nowMs);
+  const all = [shown.action, ...shown.effects];
+  const sentences = wordsIn(all) > MAX_WORDS && all.length > 1 ? shown.effects : all;
+  return { narration: { ...current, parts: joinSentences(sentences.map(({ parts }) => parts)) }, shown };
+}
+
+/** Adds a new violation at once, and any other effect when the text has been read. Less important ones make room. */
+function withNextEffect(shown: Shown, ready: readonly BriefSentence[], nowMs: number): Shown {
+  const { action, effects, readAtMs } = shown;
+  const isRead = nowMs >= readAtMs;
+  const wanted = thatFit(action, ready);
+  const next = wanted.find((one) =>
+    isRead
+      ? !includes(effects, one)
+      : one.violation !== undefined && !effects.some(({ violation }) => violation === one.violation),
+  );
+  if (!next) return shown;
+  const staying = effects.filter((one) =>
+    includes(isRead ? wanted : thatFit(action, [next, ...effects]), one),
+  );
+  return {
+    ...shown,
+    effects: next.followsAction ? [next, ...staying] : [...staying, next],
+    readAtMs: Math.max(nowMs, readAtMs) + readingMs(next),
+  };
+}
+
+/** The effects that fit beside the action, in order. The first may take its place instead, unless it refers to it. */
+function thatFit(action: BriefSentence, effects: readonly BriefSentence[]): BriefSentence[] {
+  return effects.reduce<BriefSentence[]>((taken, one) => {
+    const beside = taken.length > 0 || one.followsAction ? [action, ...taken] : [];
+    return wordsIn([...beside, one]) > MAX_WORDS || includes(taken, one) ? taken : [...taken, one];
+  }, []);
+}
+
+function wordsIn(sentences: readonly BriefSentence[]): number {
+  return sentences.reduce((sum, { parts }) => sum + wordCount(parts), 0);
+}
+
+function includes(sentences: readonly BriefSentence[], wanted: BriefSentence): boolean {
+  return sentences.some((one) => textOf(one) === textOf(wanted));
 }

@@ -1,13 +1,15 @@
 /** The introductory narration for a user-built system. */
 import { useEffect, useState } from 'react';
 import type { NarrationPart } from '../../../protocol/messages';
+import { briefForm, capitalizeSentence, say } from '../../../run/narration/parts';
 import { codeFailure } from './code-failure';
+import { readingMs } from './hold';
 import styles from './narration-bar.module.css';
 import { NarrationText } from './narration-text';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 
-/** While the run plays, the text is refreshed this often. */
+/** While the run plays, the text is refreshed this often, or when it has been read. */
 const POLL_MS = 3_000;
 /** Avoids a request for each position while the playhead is dragged. */
 const DEBOUNCE_MS = 150;
@@ -24,8 +26,10 @@ export function OwnSystemIntro() {
     const poll = (): void =>
       void controller.tryRequest('failing', {}).then((parts) => {
         if (!isActive) return;
-        setFailureText(parts);
-        if (pausedAtUs === null) timer = setTimeout(poll, POLL_MS);
+        const isPlaying = pausedAtUs === null;
+        const shown = parts && isPlaying ? say`${capitalizeSentence(briefForm(parts))}.` : parts;
+        setFailureText(shown);
+        if (isPlaying) timer = setTimeout(poll, Math.max(POLL_MS, readingMs({ parts: shown ?? [] })));
       });
     let timer = setTimeout(poll, pausedAtUs === null ? 0 : DEBOUNCE_MS);
     return () => {

@@ -109,7 +109,8 @@ function Intro() {
 
 function ActionNarration({ narration }: { narration: Narration }) {
   // A lesson step has its own narration, so the action is taken from the narration of the run.
-  const runNarration = useLab((state) => (narration.rule === 'lessonStep' ? state.narration : narration));
+  const current = useHeldNarration((state) => state.current);
+  const runNarration = useLab((state) => (narration.rule === 'lessonStep' ? state.narration : current));
   const { staged } = useLessonProgress();
   // In a lesson step, *Why?* asks about the step's impact. A step without a fault has nothing to ask about.
   const onWhy = staged

@@ -14,6 +14,8 @@ export function runNarration(state: LabState): Narration | null {
   if (narration.tone !== 'bad' && past.every((input) => variantSwitchedTo(state, input))) return null;
   const end = narration.parts.findIndex(({ text }) => /\.( |$)/.test(text));
   const [last, ...rest] = narration.parts.slice(end);
-  const text = last?.text.replace(/^.*?\.(?= |$)/, `Switched to “${variant.title}”.`) ?? '';
-  return { ...narration, parts: [{ text }, ...rest] };
+  const switched = `Switched to “${variant.title}”.`;
+  const text = last?.text.replace(/^.*?\.(?= |$)/, switched) ?? '';
+  const brief = narration.brief && { ...narration.brief, action: { parts: [{ text: switched }] } };
+  return { ...narration, parts: [{ text }, ...rest], brief };
 }

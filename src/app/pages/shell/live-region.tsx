@@ -1,22 +1,31 @@
 /** An ARIA live region through which screen readers announce the narration. */
 import { useEffect, useState } from 'react';
 import { useHeldNarration } from '../../features/narration/held-narration';
-import { announcementOf } from '../../features/narration/hold';
+import { textOf } from '../../features/narration/hold';
 import { useWhy } from '../../state/why/store';
 
 const POLL_MS = 500;
 
-/** Announces a sentence once its wording is stable, and not again if only its numbers change. */
+/** The numbers of a lesson step run on, and are no reason to announce it again. */
+function wordingOf(text: string): string {
+  return text.replace(/\b\d[\d.,]*/g, '#');
+}
+
+/** Announces the narration once its wording is stable. Of a text that has grown, it announces only the new part. */
 export function LiveRegion() {
   const [text, setText] = useState('');
   useEffect(() => {
-    let text = '';
+    let [polled, announced] = ['', ''];
     const timer = setInterval(() => {
-      const { held } = useHeldNarration.getState();
-      const announcement = held && announcementOf(held, performance.now());
-      if (!announcement || useWhy.getState().replay || announcement.words === text) return;
-      text = announcement.words;
-      setText(announcement.text);
+      const narration = useHeldNarration.getState().held?.narration;
+      const shown = narration ? textOf(narration) : '';
+      const isStable = wordingOf(shown) === wordingOf(polled);
+      polled = shown;
+      if (!isStable || shown === '' || useWhy.getState().replay || wordingOf(shown) === wordingOf(announced))
+        return;
+      if (!announced.startsWith(shown))
+        setText(shown.startsWith(announced) ? shown.slice(announced.length).trim() : shown);
+      announced = shown;
     }, POLL_MS);
     return () => {
       clearInterval(timer);

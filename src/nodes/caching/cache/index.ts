@@ -7,7 +7,7 @@ import { clear, createCache, store, resize } from '../../../patterns/cache/index
 import { createRefresh } from '../../../patterns/cache-refresh/index';
 import { createWriteBuffer, dirtyCount } from '../../../patterns/caching-strategies/index';
 import { clientFields } from '../../serving/client-fields';
-import { counted } from '../../serving/phrases';
+import { counted, runningCount } from '../../serving/phrases';
 import {
   assign,
   createStation,
@@ -232,7 +232,7 @@ export const kind = defineNode({
     ],
     atRisk: ({ state, params, it, isGone }) => {
       const dirty = state && isGone && it === params.database ? state.buffer.newest.size : 0;
-      const values = counted(dirty, 'acknowledged value exists', 'acknowledged values exist');
+      const values = runningCount(dirty, 'acknowledged value exists', 'acknowledged values exist');
       return dirty > 0 ? `${values} only in the memory of {me}` : null;
     },
     explains: ({ state, params, it, isGone }) =>

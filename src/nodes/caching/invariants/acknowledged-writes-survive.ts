@@ -35,6 +35,7 @@ export const invariant = defineRawInvariant<Memo>({
   },
   check: ({ lost }) => lost.size === 0,
   blames,
+  brief: 'an acknowledged write was lost',
   says: ({ acknowledged, owed, lost }) => {
     if (lost.size > 0) return lostText([...lost.keys()]);
     const waiting = owed.size === 0 ? '' : ` The last ones of ${keysText(owed.size)} wait to be flushed.`;

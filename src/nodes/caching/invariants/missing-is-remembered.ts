@@ -48,6 +48,7 @@ export const invariant = defineRawInvariant<Memo>({
   },
   check: ({ needless }) => needless === 0,
   blames,
+  brief: 'the database was queried again for a missing key',
   says: ({ answers, needless }) =>
     needless === 0
       ? `The database said ${counted(answers, 'time')} that a key does not exist, and was not queried again too soon.`

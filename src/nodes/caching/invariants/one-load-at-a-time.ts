@@ -50,6 +50,7 @@ export const invariant = defineRawInvariant<Memo>({
   },
   check: ({ most }) => most <= 1,
   blames: ({ earlier }) => earlier,
+  brief: 'a key was loaded several times at once',
   says: ({ loads, most, key }) =>
     most <= 1
       ? `${counted(loads, 'load')}, never two of a key at the same time.`

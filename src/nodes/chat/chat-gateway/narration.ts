@@ -7,7 +7,7 @@ import {
   type SeenNode,
   type KindNarration,
 } from '../../../kernel/index';
-import { grouped } from '../../serving/phrases';
+import { grouped, abridged } from '../../serving/phrases';
 import { offlineOf } from '../chat-crowd/state';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
 import { openCount } from './connections';
@@ -35,7 +35,7 @@ function whileOffline({ actor, nodes, count }: NodeActionContext): { says: strin
     return { says: `its clients are moving to {${next.id}}, which has rejected none of them`, tone: 'warn' };
   const limit = `a gateway opens only ${grouped(Number(next.params.handshakesPerSec))} connections a second`;
   return {
-    says: `${limit}, so {${next.id}} rejected ${grouped(refused)} of ${grouped(tried)} first attempts. The crowds keep retrying`,
+    says: `${limit}, so {${next.id}} rejected ${abridged(`${grouped(refused)} of ${grouped(tried)} first attempts`, 'some')}. The crowds keep retrying`,
     tone: 'bad',
   };
 }
@@ -71,7 +71,7 @@ export const narration: KindNarration = {
         : null;
     }
     return areOffline(nodes)
-      ? 'its clients detect the failure one by one, each at its own heartbeat, and go to the next gateway'
+      ? `its clients detect the failure one by one${abridged(', each at its own heartbeat, and go to the next gateway')}`
       : 'all idle clients are online again';
   },
   whenBack: ({ gone }) =>

@@ -2,7 +2,7 @@
 import { counter, gauge } from '../../../kernel/index';
 import type { NodeSummary, MetricSpec, KindNarration, Tone, FaultContext } from '../../../kernel/index';
 import { CAUSES, reasonOf, type Cause } from '../../../patterns/edge/index';
-import { counted, listed } from '../../serving/phrases';
+import { counted, listed, abridged, runningCount } from '../../serving/phrases';
 import type { MatrixCell, MatrixPicture } from '../../serving/view';
 import { LOGIN } from '../site';
 import { namesOf, type Ending, type GatewayParams, type GatewayState } from './state';
@@ -123,7 +123,7 @@ function explains({
   const causes = ALL_CAUSES.filter((one) => count(one) > 0);
   if (causes.length > FEW_CAUSES && cause !== 'authFailed') {
     const statuses = new Set(causes.map((one) => statusOf(one, params)));
-    return `{me} returns ${listed([...statuses])}, for ${counted(causes.length, 'different reason')}`;
+    return `{me} returns ${abridged(`${listed([...statuses])}, for ${counted(causes.length, 'different reason')}`, 'errors for several reasons')}`;
   }
   const answers = `{me} returns ${statusOf(cause, params)}`;
   if (cause === 'authFailed' && params.blamesToken)
@@ -140,7 +140,7 @@ export const narration: KindNarration<GatewayState, GatewayParams> = {
   // Under load some records are always on their way, so only a fault of the audit log makes them news.
   atRisk: ({ state, params, it }) =>
     state && it !== '' && it === params.audit && state.durable.records.length > 0
-      ? `{me} buffers ${counted(state.durable.records.length, 'audit record')} for {it}`
+      ? `{me} buffers ${runningCount(state.durable.records.length, 'audit record')} for {it}`
       : null,
   impact: [
     {

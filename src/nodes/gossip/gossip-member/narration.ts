@@ -1,6 +1,6 @@
 /** The words of a member for the narration. */
 import type { DowntimeContext, NodeActionContext, KindNarration, FaultContext } from '../../../kernel/index';
-import { counted } from '../../serving/phrases';
+import { counted, abridged } from '../../serving/phrases';
 import { membersWith } from '../group';
 import type { MemberParams, MemberState } from './state';
 
@@ -21,17 +21,20 @@ function whileGone(absence: DowntimeContext): string | null {
   const of = (count: number, verb: string): string =>
     count === all
       ? `all ${all} others ${verb}`
-      : `${count} of ${all} others ${verb}${count === 1 ? 's' : ''}`;
-  if (dead === all) return `${of(dead, 'believe')} that it is dead, so it gets no more requests from them`;
-  if (dead > 0) return `${of(dead, 'believe')} that it is dead; the rest still send requests to it`;
-  if (suspected === 0) return 'nobody suspects it yet, so the others still send requests to it';
+      : abridged(`${count} of ${all} others ${verb}${count === 1 ? 's' : ''}`, `some members ${verb}`);
+  if (dead === all)
+    return `${of(dead, 'believe')} that it is dead${abridged(', so it gets no more requests from them')}`;
+  if (dead > 0)
+    return `${of(dead, 'believe')} that it is dead${abridged('; the rest still send requests to it')}`;
+  if (suspected === 0)
+    return `nobody suspects it yet${abridged(', so the others still send requests to it')}`;
   return `it missed a probe, and ${of(suspected, 'suspect')} it. It gets requests until they declare it dead`;
 }
 
 function untilBack(absence: DowntimeContext): string | null {
   const { all, dead } = opinionsOf(absence);
   if (all < 2 || dead === 0) return null;
-  return `{${absence.gone.id}} still counts as dead for ${dead} of ${all} others`;
+  return `{${absence.gone.id}} still counts as dead for ${abridged(`${dead} of ${all} others`, 'some members')}`;
 }
 
 function whenBack(absence: DowntimeContext): string | null {
@@ -43,7 +46,7 @@ function explains({ me, it, state, count }: FaultContext<MemberState, MemberPara
   if (!state) return null;
   const accusations = count('accusations');
   if (me === it && accusations > 0 && state.inbox.busy > 0)
-    return `{me} reads the acks of its probes too late, so it has suspected others ${counted(accusations, 'time')}`;
+    return `{me} reads the acks of its probes too late, so it has suspected others${abridged(` ${counted(accusations, 'time')}`)}`;
   return it === '' && count('unanswered') > 0
     ? 'members forward requests to others that they cannot reach, until they declare those dead'
     : null;
@@ -55,7 +58,10 @@ function afterAction({
 }: NodeActionContext): ReturnType<NonNullable<KindNarration['afterAction']>> {
   if (action === 'startRumour')
     return {
-      says: `${counted(count('heardRumour'), 'other member has', 'other members have')} heard it so far`,
+      says: abridged(
+        `${counted(count('heardRumour'), 'other member has', 'other members have')} heard it so far`,
+        count('heardRumour') > 0 ? 'the rumour spread' : 'nobody has heard it yet',
+      ),
       tone: 'calm',
     };
   if (count('discarded') > 0)

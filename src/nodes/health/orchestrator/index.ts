@@ -261,7 +261,7 @@ export const kind = defineNode({
     answers: {
       unready: '{me} marked {it} not ready',
       doomed: '{me} restarted {it}',
-      ready: '{me} lets {it} serve',
+      ready: '{me} marked {it} ready',
     },
     until: { mode: 'ready', says: '{me} does not count {it} as ready yet' },
     neededOnly: 'when a server fails',

@@ -1,6 +1,6 @@
 /** The words of a control plane for the narration. */
 import { US_PER_S, type DowntimeContext, type KindNarration, type FaultContext } from '../../../kernel/index';
-import { counted, linked } from '../../serving/phrases';
+import { counted, linked, abridged, runningCount } from '../../serving/phrases';
 import { membersOf, sidecarOf } from '../sidecars';
 import type { ControlParams, ControlState } from './state';
 
@@ -16,9 +16,9 @@ function whileGone({ gone, nodes }: DowntimeContext): string | null {
   const ended = lives.filter(({ leftUs }) => leftUs === 0).map(({ id }) => id);
   if (ended.length === 0) {
     const firstSec = Math.ceil(Math.min(...lives.map(({ leftUs }) => leftUs)) / US_PER_S);
-    return `calls go on with the last routes, but nobody renews the certificates: the first expires in ${firstSec} s`;
+    return `calls go on with the last routes, but nobody renews the certificates${abridged(`: the first expires in ${firstSec} s`)}`;
   }
-  const whose = ended.length > MOST_NAMED ? counted(ended.length, 'sidecar') : linked(ended);
+  const whose = ended.length > MOST_NAMED ? runningCount(ended.length, 'sidecar') : linked(ended);
   return ended.length === 1
     ? `the certificate of ${whose} has expired, so its calls fail`
     : `the certificates of ${whose} have expired, so their calls fail`;
@@ -43,7 +43,7 @@ function explains({
   if (state.othersFail) return 'the canary is not the cause: the other instances of its service fail too';
   if (trials.canary.mode !== 'onTrial') return null;
   if (trials.canary.bad > 0)
-    return `{me} rolls the canary back after ${counted(params.badChecks, 'failed check')} in a row, and has seen ${trials.canary.bad}`;
+    return `{me} rolls the canary back after ${counted(params.badChecks, 'failed check')} in a row${abridged(`, and has seen ${trials.canary.bad}`)}`;
   if (trials.canary.verdict === 'unknown') return 'the canary gets too few requests for {me} to judge it';
   return params.judges === 'total' && count('goodChecks') > 0
     ? '{me} passes the canary: the error rate of its whole service is below the threshold'

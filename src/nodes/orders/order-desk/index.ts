@@ -5,7 +5,7 @@
 import { counter, defineNode, gauge, histogram, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Asked, CallEnd, NodeSummary, Received, Status, Work } from '../../../kernel/index';
 import { createOutboxStore } from '../../../patterns/outbox/index';
-import { counted } from '../../serving/phrases';
+import { counted, abridged } from '../../serving/phrases';
 import { forward } from '../../serving/routing';
 import { timeout } from '../../serving/traits/timeout';
 import { ORDER_DESK } from '../kinds';
@@ -189,7 +189,9 @@ export const kind = defineNode({
       if (isGone && it === params.queue && params.outbox)
         return '{me} accepts orders, and keeps them until {it} is back';
       const { open } = state.durable;
-      return open < PILE ? null : `{me} still accepts orders, but ${counted(open, 'order')} are not done yet`;
+      return open < PILE
+        ? null
+        : `{me} still accepts orders, but ${abridged(counted(open, 'order'), 'many')} are not done yet`;
     },
   },
   unaffectedBy: { skew: 'compares no clocks' },

@@ -14,7 +14,7 @@ import {
 } from '../../../kernel/index';
 import type { DowntimeContext, Ended, NodeSummary, Timer } from '../../../kernel/index';
 import { createReading } from '../../../patterns/outbox/index';
-import { counted } from '../../serving/phrases';
+import { runningCount } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
 import { OUTBOX_DATABASE, RELAY } from '../kinds';
 import type { OutboxMessages } from '../messages';
@@ -107,7 +107,7 @@ function whileGone({ gone, nodes }: DowntimeContext): string | null {
     (one) => one !== gone && one.up && one.kind === RELAY && one.params.database === gone.params.database,
   );
   if (pending === 0 || hasSpare) return null;
-  return `${counted(pending, 'event is', 'events are')} pending, safe in the outbox until {${gone.id}} is back`;
+  return `${runningCount(pending, 'event is', 'events are')} pending, safe in the outbox until {${gone.id}} is back`;
 }
 
 export const kind = defineNode({

@@ -19,6 +19,7 @@ export const invariant = defineRawInvariant<Memo>({
     memo.outOfOrder = resultsOf(world)?.outOfOrder ?? memo.outOfOrder;
     return memo.outOfOrder === 0;
   },
+  brief: 'a record was processed after a newer one of its key',
   says: ({ outOfOrder }) =>
     outOfOrder === 0
       ? 'No record was processed after a newer one of its key.'

@@ -7,7 +7,7 @@ import {
   type KindNarration,
 } from '../../../kernel/index';
 import { quorumOf } from '../../../patterns/paxos/index';
-import { counted } from '../../serving/phrases';
+import { counted, abridged, runningCount } from '../../serving/phrases';
 import { lagBy, overdueEntries } from '../../serving/replica-lag';
 import { PAXOS_SERVER } from '../kinds';
 import { valueText } from '../words';
@@ -22,7 +22,7 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   if (leader) {
     const { id, durable, takenOver } = leader.state;
     if (count(leader.node, 'ballotsWon') === 0) return null;
-    const leads = `{${id}} is leader with ballot ${durable.own.round}`;
+    const leads = `{${id}} ${abridged(`is leader with ballot ${durable.own.round}`, 'became the leader')}`;
     if (!takenOver) return `${leads}. It found no undecided vote that it had to adopt`;
     return `${leads}. It saw a vote for “${valueText(takenOver.value)}” but not the result, so it had to propose that value again`;
   }
@@ -30,12 +30,12 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   if (candidate) return asks(`{${candidate.id}}`, candidate);
   return others.length === 0
     ? null
-    : 'there is no leader: the others wait for a timeout, then one starts a higher ballot';
+    : `there is no leader${abridged(': the others wait for a timeout, then one starts a higher ballot')}`;
 }
 
 function asks(who: string, state: Readonly<PaxosNodeState>): string {
   const has = counted(state.promisers.length, 'promise');
-  return `${who} is a candidate, but has ${has} and needs ${quorumOf(state, 'promiseQuorum')}`;
+  return `${who} is a candidate, but ${abridged(`has ${has} and needs ${quorumOf(state, 'promiseQuorum')}`, 'has too few promises')}`;
 }
 
 function afterAction({
@@ -50,7 +50,7 @@ function afterAction({
   const ballots = count('ballotsStarted');
   if (ballots < 3) return { says: 'it sends prepare, and then accept', tone: 'calm' };
   return {
-    says: `${counted(ballots, 'ballot has', 'ballots have')} started since, and no proposer’s value has been chosen`,
+    says: `${runningCount(ballots, 'ballot has', 'ballots have')} started since, and no proposer’s value has been chosen`,
     tone: 'warn',
   };
 }

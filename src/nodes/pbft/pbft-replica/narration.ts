@@ -23,7 +23,7 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   if (signers < needed)
     return `a request needs ${counted(needed, 'signature')}, and only ${signers} can come`;
   const next = peers.find((node) => node.up && node.mode === 'primary' && count(node, 'viewsBegun') > 0);
-  if (next) return `clients timed out, so the backups made {${next.id}} the primary`;
+  if (next) return `the backups made {${next.id}} the primary`;
   const changing = others.filter(({ role }) => role === 'changing').map(({ id }) => id);
   if (changing.length > 1) return `${linked(changing)} have timed out, and request a view change`;
   const { members, view } = first.durable;

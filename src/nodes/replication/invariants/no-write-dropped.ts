@@ -13,6 +13,7 @@ export const invariant = defineRawInvariant<{ dropped: number }>({
     memo.dropped = Math.max(memo.dropped, droppedWrites(nodes));
     return memo.dropped === 0;
   },
+  brief: 'a write was dropped in a conflict between the regions',
   says: ({ dropped }) =>
     dropped === 0
       ? 'No write was dropped.'

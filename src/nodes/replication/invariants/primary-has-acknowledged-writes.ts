@@ -50,6 +50,7 @@ export const invariant = defineRawInvariant<Memo>({
   },
   check: ({ lost }) => lost === 0,
   blames,
+  brief: 'a replica was promoted without an acknowledged write',
   says: ({ acknowledged, lost, primary }) => {
     if (lost === 0) return `${counted(acknowledged, 'write was', 'writes were')} acknowledged, none is lost.`;
     const [are, them] = lost === 1 ? ['write is', 'it'] : ['writes are', 'them'];

@@ -62,6 +62,7 @@ export const invariant = defineRawInvariant<Memo>({
   },
   check: ({ order }) => order.inversions === 0,
   blames,
+  brief: 'a later write got an earlier timestamp',
   says: ({ order: { inversions } }) =>
     inversions === 0
       ? 'No write has got an earlier timestamp than a write before it.'

@@ -2,7 +2,7 @@
 import { counter, gauge, NO_EVENT, stateOf, US_PER_MS } from '../../../kernel/index';
 import type { DowntimeContext, NodeSummary, KindNarration } from '../../../kernel/index';
 import type { Role } from '../../../patterns/replication/index';
-import { counted } from '../../serving/phrases';
+import { counted, abridged } from '../../serving/phrases';
 import { waitingCount } from '../../serving/station';
 import { lagBehindSites } from '../../serving/replica-lag';
 import { NAME_SERVICE, REGION } from '../kinds';
@@ -85,9 +85,9 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
       return `{${names.id}} has detected it, but fails over only when a standby is ready`;
     const [failed, needed] = [failedChecks(record, gone.id), Number(names.params.failedChecks)];
     const sent = `${percentAt(record, gone.id)} % of the users`;
-    if (failed === 0) return `${sent} still go there: no health check has failed yet`;
+    if (failed === 0) return `${sent} still go there${abridged(': no health check has failed yet')}`;
     const checks = `${failed} of ${counted(needed, 'check')} ${failed === 1 ? 'has' : 'have'} failed`;
-    return `{${names.id}} still sends ${sent} there: only ${checks}`;
+    return `${sent} still go there${abridged(`: only ${checks}`)}`;
   }
   const hasSwitched = count(names, 'switches') > 0;
   const news = hasSwitched ? `{${leader}} has taken over` : `{${names.id}} has marked it unhealthy`;
@@ -96,7 +96,7 @@ function whileGone({ gone, nodes, count }: DowntimeContext): string | null {
   const state = next && stateOf(next, REGION);
   if (!state) return null;
   if (state.growing !== NO_EVENT)
-    return `${news}, but only ${state.servers} of its ${counted(Number(next.params.servers), 'server')} run`;
+    return `${news}, but only ${abridged(String(state.servers), 'some')} of its ${counted(Number(next.params.servers), 'server')} run`;
   if (gone.params.writesAt === 'home')
     return `{${leader}} has all users, but cannot write the keys of {${gone.id}}`;
   return hasSwitched && !isOverloaded(state) ? `${news}, and serves all users now` : null;
@@ -115,7 +115,7 @@ export const narration: KindNarration<RegionState, RegionContext['params']> = {
     { metric: 'deletedRows', one: 'row is deleted', many: 'rows are deleted' },
   ],
   leads: { mode: 'primary', says: 'accepts the writes' },
-  answers: { fenced: '{me} accepts no more writes' },
+  answers: { fenced: '{me} stopped accepting writes' },
   explains: ({ state, count }) => {
     if (state?.role === 'fenced') return '{me} rejects writes: it has no lease from the witness';
     return count('overloaded') > 0 ? '{me} rejected requests while all its servers were busy' : null;

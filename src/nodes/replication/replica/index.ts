@@ -88,7 +88,7 @@ export const kind = defineNode({
       return followers.length > 0 && isAlone ? 'no replica is left, so new writes exist only on {me}' : null;
     },
     leads: { mode: 'primary', says: 'is the primary' },
-    answers: { fenced: '{me} accepts no more writes' },
+    answers: { fenced: '{me} stopped accepting writes' },
   },
   inspect,
   machines,

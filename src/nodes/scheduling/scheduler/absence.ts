@@ -1,6 +1,6 @@
 /** What the narration says while a scheduler, or a node that it needs, is gone. */
 import { stateOf, type DowntimeContext, type FaultContext } from '../../../kernel/index';
-import { counted, listed } from '../../serving/phrases';
+import { listed, runningCount } from '../../serving/phrases';
 import { JOB_STORE, RESULT_STORAGE, SCHEDULER } from '../kinds';
 import type { SchedulerContext, SchedulerState } from './state';
 
@@ -13,8 +13,8 @@ function costOf(absence: DowntimeContext): string {
   const missed = countAt(absence, JOB_STORE, 'missed');
   const stale = countAt(absence, RESULT_STORAGE, 'staleReads');
   return listed([
-    ...(missed > 0 ? [`${counted(missed, 'run was', 'runs were')} missed`] : []),
-    ...(stale > 0 ? [`${counted(stale, 'read')} got stale results`] : []),
+    ...(missed > 0 ? [`${runningCount(missed, 'run was', 'runs were')} missed`] : []),
+    ...(stale > 0 ? [`${runningCount(stale, 'read')} got stale results`] : []),
   ]);
 }
 

@@ -83,6 +83,7 @@ export const invariant = defineRawInvariant<Memo>({
     return memo.missingCoins.size === 0;
   },
   blames,
+  brief: 'the sum of the accounts went wrong',
   says: ({ missingCoins: missing }) => {
     if (missing.size === 0) return 'The sum of the accounts is right in every database.';
     const wrong = [...missing].filter(([, coins]) => coins !== 0).sort();

@@ -6,6 +6,7 @@ import { counter, defineNode, gauge, isAnswered, US_PER_S, type Ended } from '..
 import { addSample, bucketQuantile, burnOf, isBurning } from '../../../patterns/telemetry/index';
 import { inspectLookup, lookingUp, LOOKUP } from '../../serving/traits/looking-up';
 import type { RegistryMessages, TelemetryMessages } from '../../serving/messages';
+import { abridged } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
 import { METRICS_STORE } from '../kinds';
@@ -161,7 +162,7 @@ export const kind = defineNode({
     explains: ({ state, params }) => {
       if (state === null) return null;
       const alert = alertWords(state, params);
-      if (alert !== null) return `{me} fires an alert: ${alert}`;
+      if (alert !== null) return `{me} fires an alert${abridged(`: ${alert}`)}`;
       return isBlind(state) ? '{me} sees nothing, so no error can fire an alert' : null;
     },
     missed: 'nobody reads the metrics, so no alert can fire',

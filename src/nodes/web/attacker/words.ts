@@ -1,6 +1,6 @@
 /** The attacks in words: their buttons, and what the narration says of them. */
 import type { NodeActionContext, KindNarration } from '../../../kernel/index';
-import { counted, listed } from '../../serving/phrases';
+import { counted, listed, abridged } from '../../serving/phrases';
 import { ATTACKS, LAYERS, type Attack } from '../attacks';
 
 /** Each help ends with the threat of STRIDE. `does` is what a try does that gets through. */
@@ -45,13 +45,20 @@ export function afterAttack({
     Object.entries(LAYERS).flatMap(([id, name]) => (count(`${attack}.${id}`) > 0 ? [name] : [])),
   );
   const tries = counted(through + stopped, 'attempt');
-  if (through === 0) return { says: `${by} stopped ${stopped > 1 ? 'all ' : ''}${tries}`, tone: 'good' };
+  if (through === 0)
+    return {
+      says: `${by} stopped ${abridged(`${stopped > 1 ? 'all ' : ''}${tries}`, 'every attempt')}`,
+      tone: 'good',
+    };
   const isWrong = attack === 'guessing' && count('guessing.right') === 0;
   const found = attack === 'guessing' ? `, and ${isWrong ? 'none' : 'one'} was right` : '';
   const { does } = WORDS[attack];
-  const defence = stopped > 0 ? `${by} stopped ${stopped} of ${tries}` : 'no defence stopped it';
+  const defence =
+    stopped > 0
+      ? `${by} stopped ${abridged(`${stopped} of ${tries}`, 'only some attempts')}`
+      : 'no defence stopped it';
   // The invariant counts the attempts that got through, but for guessed passwords.
   if (hasViolation && attack !== 'guessing') return { says: defence, tone: 'bad' };
-  const says = `${defence}${stopped > 0 ? `; ${through}` : `: ${tries}`} ${does}${found}`;
+  const says = defence + abridged(`${stopped > 0 ? `; ${through}` : `: ${tries}`} ${does}${found}`);
   return { says, tone: isWrong ? 'warn' : 'bad' };
 }

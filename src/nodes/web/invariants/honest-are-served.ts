@@ -18,6 +18,7 @@ export const invariant = defineRawInvariant<{ refused: number; reason: string }>
     memo.reason ||= all.find(({ reason }) => reason !== '')?.reason ?? '';
     return memo.refused === 0;
   },
+  brief: 'a defence rejected a legitimate request',
   says: ({ refused, reason }) =>
     refused === 0
       ? 'No legitimate request has been rejected.'

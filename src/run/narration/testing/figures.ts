@@ -237,7 +237,7 @@ function impactClaims({ session }: NarrationSample): Claim[] {
 export function wrongFigures(sample: NarrationSample): string[] {
   const wrong: string[] = [];
   // An HTTP status code is a name, not a quantity.
-  let rest = sample.text.replace(/(returns|passes on the) [45]\d\d/, '');
+  let rest = sample.text.replace(/(returns|passes on the) [45]\d\d/, '').replaceAll(' still ', ' ');
   for (const [pattern, holds] of [...CLAIMS, ...impactClaims(sample)])
     for (const [piece, ...words] of rest.matchAll(new RegExp(pattern, 'gi'))) {
       if (!holds(sample, ...words)) wrong.push(`wrong: ${piece}`);

@@ -2,6 +2,7 @@
 import type { ModelNode } from '../../../kernel/model';
 import { gaugeMean } from '../../../kernel/readings';
 import { US_PER_S } from '../../../kernel/time';
+import { abridged } from '../../../nodes/serving/phrases';
 import { counted } from '../../../scenario/wording';
 import { wiresOf } from '../../../scenario/wiring';
 import type { TraceSource } from '../../history/past';
@@ -52,7 +53,7 @@ export function describeGrowingBacklog(traced: TraceSource, nowUs: number): stri
   if (!worst) return null;
   const growth = counted(Number(worst.perSec.toPrecision(2)), 'message');
   const cause = explainBacklog(seen, worst.broker, worst.consumers);
-  return `the backlog of {${worst.broker.group}} grows by ${growth} a second: ${cause}.`;
+  return `the backlog of {${worst.broker.group}} grows${abridged(` by ${growth} a second`)}: ${cause}.`;
 }
 
 /** 0 unless the growth is steady, and too large to be random. */

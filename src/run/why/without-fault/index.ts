@@ -5,6 +5,7 @@
 import { withCardNames } from '../../../scenario/cards/card-names';
 import { isGood, type Status } from '../../../kernel/message';
 import { US_PER_S } from '../../../kernel/time';
+import { abridged } from '../../../nodes/serving/phrases';
 import type { Scenario } from '../../../scenario/types';
 import type { TraceSource } from '../../history/past';
 import { countOf } from '../../metrics/metrics-of';
@@ -54,7 +55,7 @@ export function describeOngoingFailures(
     .flatMap((sentence, i) => {
       // Only a node can be a link, so other names lose their braces.
       const linkedSentence = (drawing ? withCardNames(drawing, sentence) : sentence).replace(
-        /\{(.*?)\}/g,
+        /\{([^|{}]*)\}/g,
         (all, name: string) => (traced.model.nodeIndex.has(name) ? all : name),
       );
       return [...(i > 0 ? [{ text: ' ' }] : []), ...capitalizeSentence(withLinks(linkedSentence))];
@@ -138,5 +139,5 @@ function describeFailing({ requests, untilUs }: Scan, failed: readonly ScannedRe
           ? 'a few'
           : `${Math.round(share * 100)} % of the`;
   const verb = VERBS[soleValue(failed.map(({ end }) => end?.status)) ?? 'failed'] ?? 'fail';
-  return `${amount} ${type ?? 'request'}s${source === undefined ? '' : ` of {${source}}`} ${verb}`;
+  return `${abridged(`${amount} `)}${type ?? 'request'}s${source === undefined ? '' : ` of {${source}}`} ${verb}`;
 }

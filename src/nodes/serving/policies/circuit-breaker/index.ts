@@ -134,7 +134,7 @@ export const policy = definePolicy({
   }),
   answers: {
     open: '{me} stopped calling {it}: its breaker opened',
-    closed: '{me} calls {it} again: its breaker has closed',
+    closed: '{me} resumed calling {it}: its breaker closed',
   },
   until: { mode: 'closed', says: '{me} has not closed its breaker yet' },
   events: TIMER_EVENTS,

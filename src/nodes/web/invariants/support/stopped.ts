@@ -33,6 +33,7 @@ export function attackStopped(attack: Attack, { title, explain, broken }: Words)
       memo.harm = Math.max(memo.harm, damage);
       return memo.harm === 0;
     },
+    brief: 'the attack succeeded',
     says: ({ harm: damage }) => (damage === 0 ? 'No attempt of this attack has succeeded.' : broken(damage)),
     ...(attack === 'script' && {
       blames: ({ postedAtUs }: Memo) => (postedAtUs === null ? [] : [{ atUs: postedAtUs }]),

@@ -1,0 +1,142 @@
+/** Laws of the narration while free play runs: seeded visits to every lab, through the hold that the page uses. */
+import { beforeAll, expect, it } from 'vitest';
+import {
+  falseClaims,
+  hiddenEffects,
+  olderEffects,
+  type Observation,
+} from '../../../labs/testing/narrated-events';
+import { testedLabs } from '../../../labs/testing/open-lab';
+import { everyNth } from '../../../labs/testing/sample';
+import { snapshotsOf, visitsOf, type Visit } from '../../../labs/testing/visits';
+import type { Narration } from '../../../protocol/messages';
+import { narrate } from '../../../run/narration/index';
+import { loadAllParts } from '../../../scenario/parts';
+import { holdNarration, textOf, type HeldNarration } from './hold';
+
+const MOST_WORDS = 22;
+const WORDS_PER_SEC = 4;
+
+interface Frame {
+  ms: number;
+  sentences: string[];
+  current: Narration;
+  hasAction: boolean;
+  problems: string[];
+}
+
+const sentencesOf = (text: string): string[] => text.split(/(?<=\.) /);
+const wordsIn = (text: string): number => text.split(' ').length;
+
+/** What the page shows at each snapshot, and what is wrong with that or with the paused text of that moment. */
+function watch(visit: Visit): Frame[] {
+  const frames: Frame[] = [];
+  const byAction = new Map<string, Observation>();
+  let held: HeldNarration | null = null;
+  for (const { session, ms, stepUs } of snapshotsOf(visit)) {
+    const { playheadUs: nowUs, branch, sim } = session;
+    const current = narrate(session, { scope: visit.scope, step: null });
+    held = holdNarration(held, current, ms, true);
+    if (!current?.brief || !held.narration || !held.shown) continue;
+    const action = textOf(current.brief.action);
+    const hasAction =
+      branch.inputs.some(({ atUs }) => atUs === nowUs) &&
+      current.brief.lastInput !== frames.at(-1)?.current.brief?.lastInput;
+    const isNew =
+      hasAction && (current.aboutInput !== frames.at(-1)?.current.aboutInput || !byAction.has(action));
+    if (isNew || !byAction.has(action))
+      byAction.set(action, {
+        session,
+        scope: visit.scope,
+        actionUs: hasAction ? nowUs : nowUs - stepUs,
+      });
+    const [seen, seenPaused] = [textOf(held.shown.action), action].map(
+      (text) => byAction.get(text) ?? expect.fail(),
+    );
+    const [text, totals] = [textOf(held.narration), textOf(current)];
+    const sentences = sentencesOf(text);
+    const isViolated = sim.world.invariants.some(({ brokenAtUs }) => brokenAtUs >= seenPaused.actionUs);
+    const wasViolated = sim.world.invariants.some(
+      ({ brokenAtUs }) => brokenAtUs >= 0 && brokenAtUs <= nowUs - stepUs,
+    );
+    const isFirstViolation = isViolated && !wasViolated && current.rule === 'invariant';
+    const problems = [
+      ...sentences.flatMap((one) => [...falseClaims(seen, one), ...olderEffects(seen, one)]),
+      ...(text === '' || wordsIn(text) > MOST_WORDS || /[{|}]/.test(text.replace(' | ', ''))
+        ? ['its length or markup']
+        : []),
+      ...(hasAction && !text.startsWith(action) && !isFirstViolation ? ['the action is missing'] : []),
+      ...(isFirstViolation && !text.includes('(see why)') ? ['the violation is missing'] : []),
+    ].map((problem) => `“${text}” But: ${problem}`);
+    const paused = [
+      ...sentencesOf(totals)
+        .slice(1)
+        .flatMap((one) => olderEffects(seenPaused, one)),
+      ...hiddenEffects(seenPaused, totals),
+    ];
+    frames.push({
+      ms,
+      sentences,
+      current,
+      hasAction,
+      problems: [...problems, ...paused.map((problem) => `paused, “${totals}” But: ${problem}`)],
+    });
+  }
+  return frames;
+}
+
+/** Sentences that come again with another number before the next action. */
+function runningNumbers(frames: readonly Frame[]): string[] {
+  const seen = new Map<string, string>();
+  return frames.flatMap(({ current: { brief } }) =>
+    (brief?.effects ?? []).map(textOf).flatMap((text) => {
+      const wording = `${brief?.lastInput} ${text.replace(/\b\d[\d.,]*/g, '#')}`;
+      const before = seen.get(wording) ?? text;
+      seen.set(wording, text);
+      return before === text ? [] : `“${before}” became “${text}”`;
+    }),
+  );
+}
+
+/**
+ * The sentences that left the screen, unless the user's next action replaced them. Those that appear together are read
+ * one after the other.
+ */
+function replacedSentences(frames: readonly Frame[]): { text: string; isCutShort: boolean }[] {
+  return frames.flatMap(({ ms, sentences }, i) => {
+    const added = sentences.filter((text) => !frames[i - 1]?.sentences.includes(text));
+    return added.flatMap((text, at) => {
+      const end = frames.slice(i).find((frame) => !frame.sentences.includes(text));
+      const needsMs = (1_000 * wordsIn(added.slice(0, at + 1).join(' '))) / WORDS_PER_SEC;
+      return end && !end.hasAction ? { text, isCutShort: end.ms - ms < needsMs } : [];
+    });
+  });
+}
+
+beforeAll(loadAllParts, 120_000);
+
+const replaced: ReturnType<typeof replacedSentences> = [];
+
+it.each(everyNth(testedLabs, 8, 5).map(({ id }) => id))(
+  'the narration of %s is short and true, has no running number, and tells only what followed the action',
+  { timeout: 300_000 },
+  async (id) => {
+    const problems = (await visitsOf(id, Number(process.env.FAULTLINE_SEED ?? 1))).flatMap((visit) => {
+      const frames = watch(visit);
+      replaced.push(...replacedSentences(frames));
+      const found = [...frames.flatMap((frame) => frame.problems), ...runningNumbers(frames)];
+      return [...new Set(found)].slice(0, 2).map((problem) => `${visit.inputs.join(', ')}: ${problem}`);
+    });
+    expect(problems).toEqual([]);
+  },
+);
+
+// One lab has too few sentences for a share.
+it.runIf(process.env.FAULTLINE_LABS === undefined)(
+  'at most one sentence in ten leaves before it can be read',
+  () => {
+    const cutShort = replaced.filter(({ isCutShort }) => isCutShort).map(({ text }) => text);
+    expect(replaced.length).toBeGreaterThan(50);
+    expect(cutShort.length / replaced.length, cutShort.join('\n')).toBeLessThanOrEqual(0.1);
+  },
+);
