@@ -221,5 +221,5 @@ it('a new view proposes a prepared request again under its old number', () => {
 it('the line tells the steps of a view change', () => {
   const lineAt = (sec: number) => lineOf(runFor(lab, sec, { inputs: ['10s crash r1'] }));
   expect(lineAt(10.5)).toContain('It was the primary, so requests get no sequence number');
-  expect(lineAt(12)).toContain('the backups made r2 the primary');
+  expect(lineAt(12)).toContain('The backups made r2 the primary');
 });
