@@ -5,6 +5,7 @@ import type { Period, Watched } from '../serving/details/contract';
 import { choreographedOrders, participantOf, priceOf, type OrderProgress } from './choreographed-orders';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from './kinds';
 import { createState, orderIn } from './saga-orchestrator/state';
+import { orderName } from './wording';
 
 export interface SeenOrder {
   saga: OrderProgress;
@@ -42,7 +43,7 @@ export function orchestratedOrder(seen: Watched): SeenOrder | undefined {
 
 function chooseOrder<T extends OrderProgress>(
   all: readonly T[],
-  { nowUs, secondUs, asked }: Watched,
+  { nowUs, secondUs, asked, operation }: Watched,
 ): T | undefined {
   const late = all.filter(({ beganAtUs }) => beganAtUs > nowUs - HELD_SEC.troubled * secondUs);
   const stepUs = HELD_SEC.calm * secondUs;
@@ -52,7 +53,7 @@ function chooseOrder<T extends OrderProgress>(
   // A newer order can overtake it, and be rejected first.
   const awaited = late.find(({ mode, beganAtUs }) => mode === 'forward' && beganAtUs > nowUs - stepUs);
   return (
-    all.find(({ id }) => id === asked) ??
+    all.find(({ id }) => id === asked || orderName(id) === operation) ??
     // An order whose last step is stuck may be complete for its buyer, so it shows the trouble least.
     late.find(({ steps }) => steps.slice(0, -1).includes('stuck')) ??
     late.find(({ id, steps }) => steps.includes('refused') && id <= (awaited?.id ?? id)) ??

@@ -33,6 +33,8 @@ export interface DetailsRequest {
   names: Names;
   /** The id of the simulated request that is being replayed. */
   asked?: number;
+  /** The operation that a lesson step tells, such as `order 42`. */
+  operation?: string;
   /** The cards show the evidence for the cause of an outage, and do not explain it. */
   withholdsCause?: boolean;
 }
@@ -68,7 +70,10 @@ function lastInputUs({ branch, playheadUs }: Session): number | null {
 function detailContext(
   session: Session,
   node: SimNode,
-  shared: Pick<Watched, 'names' | 'recent' | 'shows' | 'members' | 'asked' | 'withholdsCause' | 'finding'>,
+  shared: Pick<
+    Watched,
+    'names' | 'recent' | 'shows' | 'members' | 'asked' | 'operation' | 'withholdsCause' | 'finding'
+  >,
 ): Watched {
   const { model, sim, playheadUs: nowUs, spec } = session;
   const { metrics } = sim.world;

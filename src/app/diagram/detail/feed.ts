@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import type { DetailsRequest, DetailsView } from '../../../protocol/messages';
 import { areRenderersLoaded, loadRenderers } from '../widgets/renderers';
 import { useIsCauseOpen } from '../../state/cause';
+import { guidedOperation } from '../../state/lesson/paced';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { useLab } from '../../state/run/store';
 import { useWorkerFeed } from '../../state/run/use-worker-query';
@@ -28,10 +29,11 @@ export function useDetailsFeed(cards: DetailsRequest['cards']): void {
   const names = useLab(({ lab }) => lab?.names);
   const labId = useLab((state) => state.labId);
   const replayedRequest = useWhy(({ request }) => request ?? undefined);
+  const operation = useLab(guidedOperation);
   const withholdsCause = useIsCauseOpen();
   useWorkerFeed(
     'details',
-    { cards, names: names ?? {}, asked: replayedRequest, withholdsCause },
+    { cards, names: names ?? {}, asked: replayedRequest, operation, withholdsCause },
     showDetails,
   );
   useEffect(

@@ -1,5 +1,6 @@
 /** The types shared by the page and the hidden iframe that renders its film. */
-import type { RunSpec, Narration } from '../../../protocol/messages';
+import type { RunSpec, Narration, StagedLessonStep } from '../../../protocol/messages';
+import type { Lesson } from '../../../scenario/lesson';
 import type { Lab } from '../../../scenario/types';
 import type { Subject } from '../../charts/model/subject';
 import type { DiagramContent } from '../../views/view-layout';
@@ -12,8 +13,10 @@ export interface FilmSpec {
   spec: RunSpec;
   /** The views and expanded cards to film. */
   shown: DiagramContent;
-  /** What the lesson chart shows. It is passed in because the iframe has no lesson state. */
+  /** What the lesson chart shows. */
   subject: Subject;
+  /** The lesson step that sets the pace. The diagram then follows its key events. */
+  paced: { lesson: Lesson; staged: StagedLessonStep } | null;
   selection: Selection | null;
   theme: Theme;
   fromUs: number;

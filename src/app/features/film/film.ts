@@ -5,6 +5,7 @@
 import { fileStem } from '../../../scenario/file-names';
 import { invitationOf } from '../../state/lesson/invitation';
 import { lessonStepNarration, withDefaultSpeed } from '../../state/lesson/paced';
+import { currentLessonStep, lessonFor } from '../../state/lesson/store';
 import type { Subject } from '../../charts/model/subject';
 import type { DiagramContent } from '../../views/view-layout';
 import { fileName } from '../export/names';
@@ -34,11 +35,13 @@ export interface Film {
 
 function filmSpecOf({ lab, spec }: ResumePoint, { times, speed, isAuto, shown, subject }: Film): FilmSpec {
   const state = isAuto ? withDefaultSpeed(useLab.getState()) : { ...useLab.getState(), hasChosenSpeed: true };
+  const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
   return {
     lab,
     spec,
     shown,
     subject,
+    paced: isAuto && lesson && staged ? { lesson, staged } : null,
     speed,
     selection: state.selection?.kind === 'node' ? state.selection : null,
     theme: currentTheme(),

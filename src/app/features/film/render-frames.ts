@@ -12,6 +12,7 @@ import type { Row } from '../../charts/model/row';
 import { loadRenderers } from '../../diagram/widgets/renderers';
 import { codeFailure } from '../narration/code-failure';
 import { openedNodes } from '../../diagram/layout/lay-out-diagram';
+import { enterLesson, noteLessonStep } from '../../state/lesson/store';
 import { overrideTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
@@ -67,7 +68,7 @@ async function waitUntilSettled(root: HTMLElement, idleFramesNeeded: number): Pr
  * @throws Error when the run cannot be opened
  */
 export async function prepareFilm(filmSpec: FilmSpec, root: HTMLElement): Promise<DrawFrame> {
-  const { lab, spec, shown, subject, selection, speed, fromUs } = filmSpec;
+  const { lab, spec, shown, subject, paced, selection, speed, fromUs } = filmSpec;
   overrideTheme(filmSpec.theme);
   const at = { branch: spec.log.current, us: fromUs, events: Number.MAX_SAFE_INTEGER };
   if (!(await controller.open({ spec, at, playing: false }))) throw new Error('The run was not opened.');
@@ -76,7 +77,11 @@ export async function prepareFilm(filmSpec: FilmSpec, root: HTMLElement): Promis
   const scope = config ? chartScope(config) : {};
   await controller.request('chartContext', { context: { scope, step: subject.step?.grid ?? null } });
   await Promise.all([Plot.preload(), ...shown.open.map(async (id) => VIEWS[id]?.preload())]);
-  useLab.setState({ lab, selection });
+  useLab.setState({ lab, selection, speed });
+  if (paced) {
+    enterLesson(lab, paced.lesson, true);
+    noteLessonStep(spec, paced.staged);
+  }
   setOpenViews(labId, shown.opening ? [] : shown.open);
   const cards = openedNodes(opened?.nodes ?? [], shown.opening?.opened ?? []);
   const detailsRequest = cards.length > 0 ? { opened: { cards, names: lab.names ?? {} } } : {};

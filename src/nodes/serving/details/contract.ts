@@ -44,6 +44,8 @@ export interface Watched<P = unknown> {
   shows: readonly string[];
   /** The id of the request that *Why?* is replaying. A card that follows one request should follow this one. */
   asked?: number;
+  /** The operation that a lesson step tells, such as `order 42`. Cards should follow it too. */
+  operation?: string;
   /**
    * The user is to find the cause of an outage. The run drops strips, notes of arrows and remarks on trouble. A kind
    * whose other labels explain the trouble gives only the count or the state.
