@@ -6,8 +6,11 @@ const MIN_PILE = 10;
 /** Requests count as stuck once the oldest one in flight has waited this long. */
 export const STUCK_MS = 2_500;
 
+/** Built once: `toLocaleString` is slow enough to show in a profile of playback. */
+const WHOLE_NUMBER = new Intl.NumberFormat('en-US');
+
 export function formatRate(perSec: number): string {
-  return perSec < 10 ? String(Number(perSec.toPrecision(2))) : Math.round(perSec).toLocaleString('en-US');
+  return perSec < 10 ? String(Number(perSec.toPrecision(2))) : WHOLE_NUMBER.format(Math.round(perSec));
 }
 
 /**

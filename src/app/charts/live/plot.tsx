@@ -1,7 +1,8 @@
 /** The series of a chart, drawn by Recharts. */
-import { useId } from 'react';
+import { memo, useId } from 'react';
 import { Area, ComposedChart, Curve, Line, XAxis, YAxis, type LineDrawShapeProps } from 'recharts';
-import type { Chart, Point } from '../model/chart';
+import { shallow } from 'zustand/shallow';
+import type { Chart, Point, Series } from '../model/chart';
 import type { Box } from '../model/labels';
 import { areaPaint, cssColour, HATCH, linePaint, SPREAD_SUFFIX } from '../model/paint';
 import type { Range } from '../time-axis';
@@ -22,7 +23,26 @@ const readValue = ({ value }: Point): number | null => (Number.isNaN(value) ? nu
 const readRange = ({ base = 0, value }: Point): [number, number] | null =>
   Number.isNaN(value) ? null : [base, value];
 
-export function Plot({ series, top, range, box, width, height }: PlotProps) {
+function isSameSeries(a: Series, b: Series | undefined): boolean {
+  return (
+    shallow({ ...a, points: null, label: null }, { ...b, points: null, label: null }) &&
+    a.points.length === b?.points.length &&
+    a.points.every((point, i) => shallow(point, b.points[i]))
+  );
+}
+
+function isSamePlot({ series, range, box, ...rest }: PlotProps, next: PlotProps): boolean {
+  return (
+    shallow({ ...next, ...rest }, next) &&
+    shallow(range, next.range) &&
+    shallow(box, next.box) &&
+    series.length === next.series.length &&
+    series.every((one, i) => isSameSeries(one, next.series[i]))
+  );
+}
+
+/** New data makes Recharts compute and render several times, so it gets only the series that have changed. */
+export const Plot = memo(function Plot({ series, top, range, box, width, height }: PlotProps) {
   const hatch = useId();
   const [overhangUs, overhang] = [
     ((range.toUs - range.fromUs) * OVERHANG_PX) / box.width,
@@ -45,39 +65,46 @@ export function Plot({ series, top, range, box, width, height }: PlotProps) {
         hide
         type="number"
         dataKey="us"
+        niceTicks="none"
         domain={[range.fromUs, range.toUs + overhangUs]}
         allowDataOverflow
       />
-      <YAxis hide type="number" domain={[-overhang, top + overhang]} allowDataOverflow />
-      {series.map(
-        (one) =>
-          one.fill && (
-            <Area
-              className={one.id.endsWith(SPREAD_SUFFIX) ? 'spread' : undefined}
-              key={`${one.id} area`}
-              data={one.points}
-              dataKey={readRange}
-              {...areaPaint(one, cssColour, hatch)}
-              {...STATIC_PROPS}
-            />
-          ),
-      )}
-      {series.map(
-        (one) =>
-          one.stroke !== undefined && (
-            <Line
-              key={one.id}
-              data={one.points}
-              dataKey={readValue}
-              shape={Stroke}
-              {...linePaint(one, cssColour)}
-              {...STATIC_PROPS}
-            />
-          ),
-      )}
+      <YAxis hide type="number" niceTicks="none" domain={[-overhang, top + overhang]} allowDataOverflow />
+      {series.map((one) => one.fill && <SeriesArea key={`${one.id} area`} series={one} hatch={hatch} />)}
+      {series.map((one) => one.stroke !== undefined && <SeriesLine key={one.id} series={one} />)}
     </ComposedChart>
   );
-}
+}, isSamePlot);
+
+const SeriesArea = memo(
+  function SeriesArea({ series, hatch }: { series: Series; hatch: string }) {
+    return (
+      <Area
+        className={series.id.endsWith(SPREAD_SUFFIX) ? 'spread' : undefined}
+        data={series.points}
+        dataKey={readRange}
+        {...areaPaint(series, cssColour, hatch)}
+        {...STATIC_PROPS}
+      />
+    );
+  },
+  (a, b) => isSameSeries(a.series, b.series),
+);
+
+const SeriesLine = memo(
+  function SeriesLine({ series }: { series: Series }) {
+    return (
+      <Line
+        data={series.points}
+        dataKey={readValue}
+        shape={Stroke}
+        {...linePaint(series, cssColour)}
+        {...STATIC_PROPS}
+      />
+    );
+  },
+  (a, b) => isSameSeries(a.series, b.series),
+);
 
 /** Without a ref, the library does not measure the length of a line at every render. */
 function Stroke(props: LineDrawShapeProps) {

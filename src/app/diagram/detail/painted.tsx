@@ -1,19 +1,14 @@
 /** Paints the marks of an expanded card on a 2D canvas during playback. */
 import { useStore } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
-import { SNAPSHOT_EVERY_MS } from '../../../protocol/frame';
 import { readTokens } from '../../../ui/colours';
 import { pixelRatioOf } from '../../../ui/fit-canvas';
 import type { Size } from '../../../ui/use-size';
-import { frameLoad } from '../../state/run/frame-load';
-import { prefersReducedMotion } from '../canvas/reduced-motion';
 import type { Mark } from '../widgets/marks';
 import { drawMarks, type Tokens } from '../widgets/paint';
+import { glideMs } from './glide';
 import { interpolateMarks } from './interpolate';
 import styles from './detail.module.css';
-
-/** Slightly longer than the interval between drawings, so that marks never stop between two. */
-const TRANSITION_MS = SNAPSHOT_EVERY_MS + 30;
 
 let tokenCache = { theme: '', values: new Map<string, string>() };
 
@@ -39,13 +34,15 @@ export function PaintedMarks({ marks, width, height }: Size & { marks: readonly 
     if (element.width !== size.width || element.height !== size.height) Object.assign(element, size);
     pen.setTransform(size.width / width, 0, 0, size.height / height, 0, 0);
     pen.lineJoin = 'round';
-    const [before, sinceMs] = [
-      prefersReducedMotion() || frameLoad.isSlow ? marks : paintedMarks.current,
-      performance.now(),
-    ];
+    const [before, sinceMs] = [paintedMarks.current, performance.now()];
+    const durationMs = glideMs();
     let animationFrameId = 0;
     const paint = (): void => {
-      paintedMarks.current = interpolateMarks(before, marks, (performance.now() - sinceMs) / TRANSITION_MS);
+      paintedMarks.current = interpolateMarks(
+        before,
+        marks,
+        durationMs > 0 ? (performance.now() - sinceMs) / durationMs : 1,
+      );
       pen.clearRect(0, 0, width, height);
       drawMarks(pen, paintedMarks.current, tokens);
       if (paintedMarks.current !== marks) animationFrameId = requestAnimationFrame(paint);

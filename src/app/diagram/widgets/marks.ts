@@ -143,7 +143,9 @@ export function flattenMarks(marks: readonly Mark[], at: Point = ORIGIN, turn = 
           ...transform(segment[2], segment[3]),
           ...transform(segment[4], segment[5]),
         ];
+  const isUnmoved = at.x === 0 && at.y === 0 && turn === 0;
   return marks.flatMap((mark): FlatMark | FlatMark[] => {
+    if (isUnmoved && mark.is !== 'group') return mark;
     if (mark.is === 'shape') return { ...mark, legs: mark.legs.map(transformSegment) };
     if (mark.is === 'dots') {
       const { places } = mark;

@@ -21,9 +21,9 @@ function drawShape(pen: Pen, shape: Shape, tokens: Tokens): void {
   }
   if (!stroke) return;
   [pen.strokeStyle, pen.lineWidth, pen.lineCap] = [tokens(stroke), thick, 'round'];
-  pen.setLineDash([...dash]);
+  if (dash.length > 0) pen.setLineDash([...dash]);
   pen.stroke();
-  pen.setLineDash([]);
+  if (dash.length > 0) pen.setLineDash([]);
   pen.lineCap = 'butt';
 }
 
@@ -39,15 +39,18 @@ function drawDots(pen: Pen, { places, radius, fill }: Dots, tokens: Tokens): voi
 }
 
 export function drawMarks(pen: Pen, marks: readonly Mark[], tokens: Tokens, at = ORIGIN): void {
+  let lastFont = '';
   for (const mark of flattenMarks(marks, at)) {
     if (mark.is === 'shape') drawShape(pen, mark, tokens);
     else if (mark.is === 'dots') drawDots(pen, mark, tokens);
     else {
       const { text, x, y, size = USUAL_SIZE, ink = 'ink2', isBold, align = 'start' } = mark;
-      pen.font = `${isBold ? '650' : '450'} ${size}px ${tokens('sans')}`;
+      const font = `${isBold ? '650' : '450'} ${size}px ${tokens('sans')}`;
+      if (font !== lastFont) pen.font = lastFont = font;
       [pen.textAlign, pen.textBaseline] = [align === 'middle' ? 'center' : align, 'middle'];
       pen.fillStyle = tokens(ink);
-      pen.fillText(text, x, y, pen.measureText(text).width);
+      // A file needs the width, for a viewer that lacks the font. A canvas need not measure.
+      pen.fillText(text, x, y, 'canvas' in pen ? undefined : pen.measureText(text).width);
     }
   }
 }

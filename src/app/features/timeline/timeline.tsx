@@ -93,17 +93,21 @@ function currentFaultLabel(state: LabState): string | undefined {
   return (lesson && currentStep && faultLabelOfStep(lesson, currentStep)) || undefined;
 }
 
-/** The playhead. It is updated with every frame without a React render. */
+/** The playhead. It is updated with every frame without a React render, and moves without a layout. */
 function Playhead({ rangeUs }: { rangeUs: number }) {
   const line = useRef<HTMLDivElement>(null);
   useEffect(
     () =>
       controller.frames.subscribe(({ position }) => {
-        if (line.current) line.current.style.left = cssPercent(Math.min(position.us, rangeUs), rangeUs);
+        if (line.current) line.current.style.translate = cssPercent(Math.min(position.us, rangeUs), rangeUs);
       }),
     [rangeUs],
   );
-  return <div ref={line} className={styles.playhead} />;
+  return (
+    <div className={styles.playheadTrack}>
+      <div ref={line} className={styles.playhead} />
+    </div>
+  );
 }
 
 /** Marks the time at which the compared run diverges from this one. */

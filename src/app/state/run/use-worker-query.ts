@@ -55,10 +55,15 @@ export function useWorkerFeed<T extends RequestType>(
   useEffect(() => {
     if (paramsJson === 'null') return;
     let isCancelled = false;
+    let shownJson = '';
     const read: SnapshotReader = async () => {
       const answer = await controller.tryRequest(type, JSON.parse(paramsJson) as Requests[T]['ask']);
       return () => {
-        if (!isCancelled && answer !== null && opened === useLab.getState().opened) show(answer);
+        if (isCancelled || answer === null || opened !== useLab.getState().opened) return;
+        // Most frequent reads find no change, and comparing is cheaper than rendering.
+        const json = everyMs < SNAPSHOT_EVERY_MS ? JSON.stringify(answer) : '';
+        if (json === '' || json !== shownJson) show(answer);
+        shownJson = json;
       };
     };
     const unsubscribe = running ? followPlayback(read, everyMs) : null;
