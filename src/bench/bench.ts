@@ -11,6 +11,8 @@ const USAGE = `Measures how fast Faultline is, and compares it with its goals.
   npm run bench <words>         the rows whose name contains every word
   npm run bench labs            how fast the labs run, each of them
 
+FAULTLINE_BASELINE=<folder of a built page> adds rows that compare the time for a frame with that build.
+
 A ratio is the median of several rounds; in each, ours and the peer run one after the other, each in a fresh process.
 Any other speed has its goal for a processor on which simjs has a named speed. The figure is scaled to that processor,
 and the scaled figure is judged.`;

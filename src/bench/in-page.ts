@@ -165,3 +165,23 @@ export function timeCode(): { ms: Promise<number> } {
   });
   return { ms };
 }
+
+/** The animation frames and the milliseconds from the next click until a frame draws this node as down. */
+export function timeEffect(id: string): { effect: Promise<{ frames: number; ms: number }> } {
+  const isDown = (): boolean =>
+    document.querySelector(`[data-id="${id}"] > [class*="_down_"], [data-id="${id}"][data-mode="down"]`) !==
+    null;
+  const pressed = new Promise<Event>((resolve) => {
+    addEventListener('pointerup', resolve, { once: true, capture: true });
+  });
+  const effect = pressed.then(async ({ timeStamp }) => {
+    let frames = 0;
+    do {
+      if (performance.now() - timeStamp > 60_000) throw new Error(`${id} does not go down.`);
+      await new Promise(requestAnimationFrame);
+      frames++;
+    } while (!isDown());
+    return { frames, ms: performance.now() - timeStamp };
+  });
+  return { effect };
+}

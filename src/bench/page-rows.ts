@@ -22,9 +22,17 @@ const SCRIPT_MS = 5;
 /** Time in which a page loads everything and becomes idle. */
 const SETTLE_MS = 5_000;
 
-/** Opens a lab, and waits until it has run for a short time. */
-export async function openLab(stage: Stage, lab: string, settleMs = SETTLE_MS): Promise<Page> {
-  const { address } = await stage.builtApp();
+/**
+ * Opens a lab, and waits until it has run for a short time.
+ * @param otherAddress that of another build
+ */
+export async function openLab(
+  stage: Stage,
+  lab: string,
+  settleMs = SETTLE_MS,
+  otherAddress?: string,
+): Promise<Page> {
+  const address = otherAddress ?? (await stage.builtApp()).address;
   const page = await stage.newPage();
   await page.addInitScript(watch, MESSAGE_STRIDE);
   await page.goto(`${address}#/${lab}`);
@@ -75,7 +83,7 @@ export function smoothness(stage: Stage): SingleRow {
  * Measures a page whose run plays at real time, and closes it.
  * @param untilUs the measurement ends earlier if the run would pass this time
  */
-async function framesAtRealTime(page: Page, ms: number, untilUs = Infinity): Promise<Frames> {
+export async function framesAtRealTime(page: Page, ms: number, untilUs = Infinity): Promise<Frames> {
   const devTools = await page.context().newCDPSession(page);
   await devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
   const before = await spentMs(devTools, 'TaskDuration');
@@ -213,6 +221,9 @@ async function firstLessonStep(stage: Stage, lab: string): Promise<Frames> {
   const atSec = (lesson && lessonStepsOf(lesson).at(0)?.words?.atSec) ?? Infinity;
   const page = await openLab(stage, lab);
   await page.locator('[data-inside]').first().waitFor();
+  // With a chosen speed, the step has no slow motion.
+  await page.getByRole('button', { name: /^Speed/ }).click();
+  await page.getByRole('menuitemradio', { name: '1×', exact: true }).click();
   // The lesson step begins where the run stands.
   await page.getByRole('button', { name: 'Pause', exact: true }).first().click();
   await page.waitForTimeout(LAST_FRAME_MS);

@@ -17,6 +17,8 @@ export interface Setting {
   bundleWithTwins: () => string;
   /** Finds or installs a browser. @returns the path of its program; null for the browser of Playwright */
   findBrowser: () => string | null;
+  /** The folder of a built page to compare with, such as the `dist` of an earlier commit. */
+  baseline?: string;
 }
 
 /** Long enough for a machine that is busy with other work. */
@@ -40,6 +42,7 @@ export class Stage {
   private browser: Promise<Browser> | null = null;
   private cases: Promise<string> | null = null;
   private app: Promise<{ address: string; folder: string }> | null = null;
+  private baseline: Promise<string> | null = null;
 
   constructor(setting: Setting) {
     this.setting = setting;
@@ -106,6 +109,12 @@ export class Stage {
   builtApp(): Promise<{ address: string; folder: string }> {
     this.app ??= this.serveApp();
     return this.app;
+  }
+
+  /** The address of the page to compare with, if there is one. */
+  async baselineApp(): Promise<string | undefined> {
+    const { baseline } = this.setting;
+    return baseline === undefined ? undefined : (this.baseline ??= this.serve(baseline));
   }
 
   private async serveApp(): Promise<{ address: string; folder: string }> {

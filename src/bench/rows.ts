@@ -19,6 +19,7 @@ import { inNode } from './places';
 import type { PairRow, SingleRow } from './row';
 import { FAST, figureRow, SLOW, type Goal } from './scale';
 import { sizes } from './sizes';
+import { slowDeviceRows } from './slow-device-rows';
 import { talkCuts } from './talk-row';
 import { variantTables } from './variants-row';
 
@@ -74,6 +75,7 @@ export function singleRows(stage: Stage): SingleRow[] {
     variantTables(stage),
     talkCuts(stage),
     ...openedCards(stage),
+    ...slowDeviceRows(stage),
     longTasks(stage),
     workWhilePaused(stage),
     ...firstVisits(stage),

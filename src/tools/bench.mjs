@@ -1,4 +1,6 @@
 /** `npm run bench`: measures the kernel, the worker and the page against their goals. */
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { prepare } from './prepare.mjs';
 
@@ -14,9 +16,21 @@ function findBrowser() {
 
 const bundle = nodeBundle('bench/main');
 const bundleWithTwins = () => nodeBundle('bench/main', 'twins');
+const { FAULTLINE_BASELINE } = process.env;
+const baseline = FAULTLINE_BASELINE ? resolve(FAULTLINE_BASELINE) : undefined;
+if (baseline && !existsSync(join(baseline, 'index.html'))) {
+  console.error(`FAULTLINE_BASELINE has no index.html in ${baseline}: name the folder of a built page.`);
+  process.exit(2);
+}
 const { bench } = await import(pathToFileURL(bundle).href);
 try {
-  process.exitCode = await bench(process.argv.slice(2), { root, bundle, bundleWithTwins, findBrowser });
+  process.exitCode = await bench(process.argv.slice(2), {
+    root,
+    bundle,
+    bundleWithTwins,
+    findBrowser,
+    baseline,
+  });
 } catch (error) {
   console.error(`The benchmark stopped: ${error instanceof Error ? error.message : String(error)}`);
   process.exitCode = 1;
