@@ -45,8 +45,10 @@ function chooseOrder<T extends OrderProgress>(
   all: readonly T[],
   { nowUs, secondUs, asked, operation }: Watched,
 ): T | undefined {
-  const late = all.filter(({ beganAtUs }) => beganAtUs > nowUs - HELD_SEC.troubled * secondUs);
   const stepUs = HELD_SEC.calm * secondUs;
+  // It moves in steps. Otherwise a lasting fault would show another order at each snapshot.
+  const oldestUs = Math.ceil(nowUs / stepUs) * stepUs - HELD_SEC.troubled * secondUs;
+  const late = all.filter(({ beganAtUs }) => beganAtUs > oldestUs);
   // An order in progress may still fail and be shown, so the cards do not move past it.
   const reachedUs = late.find(({ mode }) => mode === 'forward')?.beganAtUs ?? nowUs;
   const fromUs = Math.floor(reachedUs / stepUs) * stepUs;

@@ -10,8 +10,9 @@ import { inspectNode } from '../../../run/cards/inspecting';
 import { machinesOf } from '../../../run/cards/summaries';
 import type { Session } from '../../../run/session';
 import type { Lab } from '../../../scenario/types';
+import { detailsAt } from '../../diagram/widgets/testing/look';
 import { activeMachine, type MachineOfNode } from './choose';
-import { follow, followedOperation, LINGER_MS, NOT_FOLLOWING } from './following';
+import { follow, followedOperation, LINGER_MS, NOT_FOLLOWING, operationOfCard } from './following';
 import { historyOf, operationHistory } from './history';
 import { formatStay, statesOf, trailOf } from './trail';
 
@@ -169,6 +170,26 @@ describe('a machine of many operations', { timeout: 300_000 }, () => {
           );
         }
       }
+  });
+
+  it('has the whole trail of the order on the cards, which stays while rejections last', async () => {
+    const { lab } = await openLab('saga');
+    const session = sessionOf(lab, { knobs: { 'shipping.refusalRatio': 1 } });
+    const names: (string | undefined)[] = [];
+    for (let us = END_US; us < 2 * END_US; us += SNAPSHOT_US) {
+      session.advance(us);
+      const { cards } = await detailsAt(session, { cards: [{ id: 'orchestrator' }], names: lab.names ?? {} });
+      const name = operationOfCard(cards.orchestrator) ?? '';
+      const [machine] = machinesOf(
+        session.sim,
+        session.sim.world.nodes[session.sim.indexOf('orchestrator')],
+        [name],
+      );
+      expect(machine.operation?.name).toBe(name);
+      expect(wordsOf(session, { node: 'orchestrator', machine })).toMatch(/^forward > compensating/);
+      names.push(name);
+    }
+    expect(new Set(names).size).toBeLessThanOrEqual(END_US / 1_000_000);
   });
 
   it('prefers an order that fails', async () => {
