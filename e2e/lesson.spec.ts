@@ -57,6 +57,24 @@ test(
   },
 );
 
+test('a step plays in slow motion, points at its events, and no click skips it', async ({ page }) => {
+  await openLab(page, 'raft');
+  await goTo(page, 11);
+  const main = line(page).locator('[data-main-button]');
+  await main.dblclick();
+  await expect(main).toHaveText('Playing, with slow motion…');
+  await main.click();
+  await expect(line(page)).toContainText(/s\d times out, and becomes a candidate/);
+  await press(page, 'k');
+  const told = await line(page).locator('p').getByRole('button').first().innerText();
+  await expect(node(page, told)).toHaveAttribute('data-key-event');
+  await expect(step(page)).toHaveText('1New leader');
+  await setSpeed(page, '5×');
+  await button(page, 'Continue').click();
+  await expect(main).toHaveText('Crash three of five');
+  await expect(page.locator('[data-key-event]')).toHaveCount(0);
+});
+
 test('a protocol holds, stops and loses a rule; another act leaves the lesson steps, and they are taken up again @slow', async ({
   page,
 }) => {

@@ -3,7 +3,7 @@ import type { JSHandle, Page } from '@playwright/test';
 import { flawsBeside } from '../bar-flaws';
 import { pictureFlaws } from '../lab-layout';
 import { spoiltWords } from '../spoilt-words';
-import { disagreements, scopeOf } from './figures';
+import { disagreements, scopeOf, type Scope } from './figures';
 import { linesOnScreen, paintedWords, signalTexts, type Line } from './screen';
 
 /** What the program calls things, and what it prints for a missing value. */
@@ -78,4 +78,10 @@ export async function watchScreen(page: Page, id: string): Promise<Check> {
     ];
     return [...new Set(flaws)];
   };
+}
+
+/** The flaws of one moment of a playing run. Each is found in a single look, so that it compares nothing across frames. */
+export async function flawsInMotion(page: Page, scope: Scope): Promise<string[]> {
+  const [texts, lines] = [await page.evaluate(signalTexts), await page.evaluate(linesOnScreen)];
+  return [...disagreements(texts, scope), ...spoiltLines(lines), ...rawIdentifiers(prose(lines))];
 }

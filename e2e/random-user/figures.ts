@@ -122,6 +122,7 @@ function figuresOf(texts: SignalTexts, scope: Scope): Record<string, Record<stri
     currentReadout(texts),
   ];
   const errorRate = (text?: string) => figure(text, '# % errors', 'no errors');
+  const queuedAt = / queued at ([\w-]+)/.exec(charts.lesson ?? '')?.[1];
   const [ok, fallback] = [figure(readout, ' ok # &'), figure(readout, 'fallback # &')];
   return {
     throughput: {
@@ -149,6 +150,10 @@ function figuresOf(texts: SignalTexts, scope: Scope): Record<string, Record<stri
     'hit ratio': {
       chart: figure(charts['hit-ratio'], '\\| # %'),
       tooltip: figure(readout, 'hit ratio # %'),
+    },
+    queue: {
+      chart: figure(charts.lesson, '^now[^|]*\\| # requests? queued at'),
+      card: figure(texts.cards.find(({ id }) => id === queuedAt)?.text, '# queued'),
     },
     'in flight': {
       chart: figure(charts['in-flight'], '\\| # requests'),

@@ -216,7 +216,7 @@ const MOVES: readonly Move[] = [
   undo,
 ];
 
-/** Makes each move once per round, in a random order. */
+/** Makes each move once per round, in a random order. Then it watches a spike. */
 export async function play(user: User, rounds: number): Promise<void> {
   await user.arrive();
   let left: Move[] = [];
@@ -227,4 +227,8 @@ export async function play(user: User, rounds: number): Promise<void> {
     await move(user);
     await closeSheet(user);
   }
+  // Playback ends at a time that no seed decides, so it comes last.
+  await user.page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+  await user.press('s');
+  await user.watchPlayback();
 }

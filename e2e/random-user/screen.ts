@@ -167,7 +167,10 @@ export function signalTexts(): SignalTexts {
     ),
     cards: all(':is(.react-flow__node, [data-node])[data-id]').map((card) => ({
       id: card.dataset.id ?? '',
-      text: textOf(card),
+      // While the run plays, an expanded card is painted on a canvas.
+      text: [textOf(card), ...(card.querySelector('canvas')?.painted ?? []).map(({ text }) => text)]
+        .join(' ')
+        .trim(),
     })),
     narration: textOf(document.querySelector('[aria-label="What happens"] p')),
     readout: textOf(document.querySelector('[role="tooltip"]:has(dl)')),

@@ -1,9 +1,10 @@
-/** A user who chooses at random, and looks at the screen after each action. The run stays paused throughout. */
+/** A user who chooses at random, and looks at the screen after each action. The run is paused until the last. */
 import type { JSHandle, Page } from '@playwright/test';
 import { createStreams, nextBelow, streamOffset } from '../../src/kernel/random';
 import { notePaintedWords } from '../stage-flaws';
 import { expect, openAt, workbench } from '../support';
-import { watchScreen, type Check } from './checks';
+import { flawsInMotion, watchScreen, type Check } from './checks';
+import { scopeOf } from './figures';
 import { settle, targetsOf, type Target } from './screen';
 
 /** What browsers leave of laptops, a monitor, a projector and a phone. */
@@ -17,6 +18,7 @@ const WINDOWS = [
 ];
 /** The action bar follows its node on a timer, so a flaw counts only if it lasts this long. */
 const PATIENCE_MS = 4_000;
+const LOOKS = { count: 12, apartMs: 130 };
 
 export class User {
   readonly page: Page;
@@ -96,6 +98,22 @@ export class User {
     await this.page.evaluate(() => {
       for (const one of document.querySelectorAll<HTMLElement>('header [aria-label="Dismiss"]')) one.click();
     });
+  }
+
+  /** Plays the run, and allows no flaw at any of several looks, however short. */
+  async watchPlayback(): Promise<void> {
+    const { page } = this;
+    const scope = await scopeOf(this.lab);
+    this.actions.push('play, and watch');
+    await page.keyboard.press('k');
+    for (let look = 0; look < LOOKS.count; look++) {
+      await page.waitForTimeout(LOOKS.apartMs);
+      await expect(
+        page.getByRole('button', { name: 'Pause', exact: true, includeHidden: true }).first(),
+      ).toBeAttached();
+      expect(await flawsInMotion(page, scope)).toEqual([]);
+    }
+    await this.press('k');
   }
 
   private async judge(flaws: () => Promise<string[]>): Promise<void> {
