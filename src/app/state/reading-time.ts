@@ -1,13 +1,11 @@
 /** How long a text must stay on screen. */
-import type { NarrationPart } from '../../protocol/messages';
+import type { Narration } from '../../protocol/messages';
+import { wordCount } from '../../run/narration/parts';
 
-/** Four words a second. */
+/** People read four words a second, and need a moment to notice a new sentence. */
 const MS_PER_WORD = 250;
+const NOTICE_MS = 250;
 
-export function readingMs(parts: readonly NarrationPart[]): number {
-  const words = parts
-    .map(({ text }) => text)
-    .join('')
-    .match(/\S+/g);
-  return MS_PER_WORD * (words?.length ?? 0);
+export function readingMs({ parts }: Pick<Narration, 'parts'>): number {
+  return NOTICE_MS + MS_PER_WORD * wordCount(parts);
 }

@@ -57,7 +57,7 @@ export function crashStep(
       : `just before it writes ${record} of ${of} to disk`;
   return {
     says: `{${me}} crashes ${when}.`,
-    brief: `{${me}} crashes in the middle of ${of}`,
+    brief: `{${me}} crashes`,
     of,
     notices: true,
     needsPast: true,

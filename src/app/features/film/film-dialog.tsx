@@ -57,7 +57,7 @@ function autoSpeed(): Pick<FilmRange, 'speed' | 'pace' | 'outcomeMs'> {
     ...state,
     position: { ...state.position, us: pace?.at(-1)?.toUs ?? 0 },
   });
-  return { speed: state.speed, pace, outcomeMs: readingMs(outcome?.parts ?? []) };
+  return { speed: state.speed, pace, outcomeMs: outcome ? readingMs(outcome) : 0 };
 }
 
 /** The open views and expanded cards. A film shows one run, so views that compare runs are left out. */

@@ -22,14 +22,14 @@ export interface FilmSpec {
   fromUs: number;
   speed: number;
   /**
-   * The caption below the diagram.
+   * The caption below the diagram. It must be called with increasing times, since a text stays until it has been read.
    * @param narration the run's narration at that time
    */
-  captionAt: (us: number, narration: Narration | null) => Narration['parts'];
+  captionAt: (us: number, narration: Narration | null, filmMs: number) => Narration['parts'];
 }
 
-/** Draws the frame for a simulated time. It must be called with increasing times. */
-export type DrawFrame = (us: number, pen: CanvasRenderingContext2D) => Promise<void>;
+/** Draws the frame for a simulated time, at a time of the film. It must be called with increasing times. */
+export type DrawFrame = (us: number, filmMs: number, pen: CanvasRenderingContext2D) => Promise<void>;
 
 /** The iframe element carries the film's spec (`shot`), and a callback for when its page is ready. */
 export type RenderIframe = HTMLIFrameElement & {

@@ -13,10 +13,11 @@ import { saveBlob } from '../../../ui/save-file';
 import { currentTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { useLab, type ResumePoint } from '../../state/run/store';
+import { holdNarration, type HeldNarration } from '../narration/hold';
 import { runNarration } from '../variants/narration';
 import type { Encoder } from './encoders';
 import type { RenderIframe, FilmSpec, DrawFrame } from './film-spec';
-import { FILM_SIZE } from './frame-times';
+import { FILM_SIZE, FRAME_MS } from './frame-times';
 
 /** How long to wait for the iframe's page to start. */
 const LOAD_TIMEOUT_MS = 60_000;
@@ -36,6 +37,7 @@ export interface Film {
 function filmSpecOf({ lab, spec }: ResumePoint, { times, speed, isAuto, shown, subject }: Film): FilmSpec {
   const state = isAuto ? withDefaultSpeed(useLab.getState()) : { ...useLab.getState(), hasChosenSpeed: true };
   const [lesson, staged] = [lessonFor(state), currentLessonStep(state)];
+  let held: HeldNarration | null = null;
   return {
     lab,
     spec,
@@ -46,10 +48,12 @@ function filmSpecOf({ lab, spec }: ResumePoint, { times, speed, isAuto, shown, s
     selection: state.selection?.kind === 'node' ? state.selection : null,
     theme: currentTheme(),
     fromUs: times[0] ?? 0,
-    captionAt: (us, narration) => {
+    captionAt: (us, narration, filmMs) => {
       const atFrame = { ...state, narration, position: { ...state.position, us } };
-      const told = narration && (lessonStepNarration(atFrame) ?? runNarration(atFrame));
-      return told?.parts ?? [{ text: invitationOf(atFrame)?.is ?? lab.scenario.title }];
+      const told =
+        (staged && us >= staged.now.atUs ? lessonStepNarration(atFrame) : null) ?? runNarration(atFrame);
+      held = holdNarration(held, told, filmMs, true);
+      return held.narration?.parts ?? [{ text: invitationOf(atFrame)?.is ?? lab.scenario.title }];
     },
   };
 }
@@ -90,7 +94,7 @@ export async function saveFilm(
     const draw = await openRenderFrame(frame, resumePoint.labId, filmSpecOf(resumePoint, film));
     for (const [i, us] of times.entries()) {
       if (!shouldContinue(i / times.length)) return false;
-      if (us !== times[i - 1]) await draw(us, pen);
+      if (us !== times[i - 1]) await draw(us, i * FRAME_MS, pen);
       await addFrame();
     }
   } finally {

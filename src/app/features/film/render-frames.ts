@@ -86,17 +86,17 @@ export async function prepareFilm(filmSpec: FilmSpec, root: HTMLElement): Promis
   const cards = openedNodes(opened?.nodes ?? [], shown.opening?.opened ?? []);
   const detailsRequest = cards.length > 0 ? { opened: { cards, names: lab.names ?? {} } } : {};
   const charts = config && new RowReader({ ...config, charts: 'row' });
-  return async (us, pen) => {
+  return async (us, filmMs, pen) => {
     const isFirst = useFilmFrame.getState().shot === null;
     const snapshot = await controller.request('still', { us, speed, ...detailsRequest });
     if (!snapshot) throw new Error('The run has ended.');
     await loadRenderers(snapshot.details);
-    const row = (await charts?.read(us / 1000 / speed)) ?? null;
+    const row = (await charts?.read(filmMs)) ?? null;
     const failure = codeFailure(useLab.getState());
     useFilmFrame.setState({
       shot: filmSpec,
       row,
-      line: failure ? [{ text: failure }] : filmSpec.captionAt(us, snapshot.narration),
+      line: failure ? [{ text: failure }] : filmSpec.captionAt(us, snapshot.narration, filmMs),
     });
     if (isFirst) await waitUntilSettled(root, 12);
     if (shown.open.includes('space-time')) await sleep(SLOW_VIEW_MS);

@@ -4,10 +4,8 @@
  */
 import type { BriefSentence, Narration } from '../../../protocol/messages';
 import { joinSentences, MAX_WORDS, wordCount } from '../../../run/narration/parts';
+import { readingMs } from '../../state/reading-time';
 
-/** People read four words a second, and need a moment to notice a new sentence. */
-const MS_PER_WORD = 250;
-const NOTICE_MS = 250;
 /** A claim about the present is shown once it has been true for this long, since most that pass do so quickly. */
 const SETTLE_MS = 1_000;
 
@@ -29,10 +27,6 @@ export interface HeldNarration {
 
 export function textOf({ parts }: Pick<Narration, 'parts'>): string {
   return parts.map(({ text }) => text).join('');
-}
-
-export function readingMs({ parts }: Pick<Narration, 'parts'>): number {
-  return NOTICE_MS + MS_PER_WORD * wordCount(parts);
 }
 
 /**

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import type { NarrationPart } from '../../../protocol/messages';
 import { briefForm, capitalizeSentence, say } from '../../../run/narration/parts';
 import { codeFailure } from './code-failure';
-import { readingMs } from './hold';
+import { readingMs } from '../../state/reading-time';
 import styles from './narration-bar.module.css';
 import { NarrationText } from './narration-text';
 import { controller } from '../../state/run/controller';

@@ -27,8 +27,6 @@ const HURRY = 4;
 const LONGEST_WAIT_MS = 1_500;
 /** A step hurries only as much as it must to end within the longer time. */
 const STEP_MS = { least: 5_000, target: 9_000 };
-/** A sentence appears with the next snapshot, and so a little late. */
-const MARGIN_MS = 150;
 /** The count gets a sentence of its own only if at least this share of the step is left. */
 const MIN_COUNT_SHARE = 0.1;
 const US_PER_MS = 1_000;
@@ -44,8 +42,7 @@ export function paceOf(lesson: Lesson, staged: StagedLessonStep, speed: number):
   const naturalMs = (toUs: number): number => (toUs - reachedUs()) / speed / US_PER_MS;
   const hurriedMs = (toUs: number): number => Math.min(LONGEST_WAIT_MS, naturalMs(toUs) / HURRY);
   const slowUs = (ms: number): number => Math.round(ms * SLOW_MOTION * speed * US_PER_MS);
-  const readMs = (sentence: Parameters<typeof readingMs>[0] | undefined): number =>
-    sentence ? readingMs(sentence) + MARGIN_MS : 0;
+  const readMs = (sentence: Narration | null): number => (sentence ? readingMs(sentence) : 0);
   /** Plays to a key event, in at least this time. */
   const approach = (atUs: number, leastMs: number, tells: PaceSpan['tells']): void => {
     const leadInUs = atUs - slowUs(LEAD_IN_MS);
@@ -59,19 +56,19 @@ export function paceOf(lesson: Lesson, staged: StagedLessonStep, speed: number):
     add(toldUs, Math.max(leastMs, hurriedMs(toldUs), leftMs), tells);
   };
 
-  const openingMs = readMs(lessonStepSentence(lesson, staged, now.atUs)?.parts);
+  const openingMs = readMs(lessonStepSentence(lesson, staged, now.atUs));
   const [first] = keyEvents;
   if (first) approach(first.atUs, openingMs, 'step');
   else finish(Math.max(openingMs, STEP_MS.least), 'step');
   for (const [i, event] of keyEvents.entries()) {
     const nextUs = keyEvents[i + 1]?.atUs;
-    const stateMs = Math.max(KEY_STATE_MS, readMs(event.parts));
+    const stateMs = Math.max(KEY_STATE_MS, readingMs(event));
     add(Math.min(nextUs ?? toldUs, event.atUs + slowUs(stateMs)), stateMs, event);
     if (nextUs !== undefined) approach(nextUs, 0, event);
     else {
       const hasRest = toldUs - reachedUs() >= MIN_COUNT_SHARE * (toldUs - now.atUs);
       const count = hasRest ? countSentence(lesson, staged, toldUs) : null;
-      finish(readMs(count?.parts), count ? 'count' : event);
+      finish(readMs(count), count ? 'count' : event);
     }
   }
   return spans;
