@@ -141,7 +141,7 @@ function figuresOf(texts: SignalTexts, scope: Scope): Record<string, Record<stri
       tooltip: figure(readout, 'error rate # %'),
     },
     p99: {
-      chart: figure(charts.latency, '\\| # @ p99', '^now, last p99 # @'),
+      chart: figure(charts.latency, '\\| # @ p99'),
       narration: scope.chartsJobs
         ? undefined
         : figure(narration, 'p99 latency (?:of .+? )?is (?:still )?# @'),

@@ -71,7 +71,8 @@ export class Simulation {
   /** Collects the protocol steps that nodes describe. Null unless the user is stepping through the run. */
   stepLog: ProtocolStep[] | null = null;
 
-  private edges: readonly InputEdge[] = [];
+  /** The starts and ends of the inputs, in order of time. */
+  edges: readonly InputEdge[] = [];
   private edgeUs = Infinity;
   /** Shortcuts to the world's trace hash and metrics. Null when `without` turns them off. */
   hash: TraceHash | null = null;

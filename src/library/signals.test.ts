@@ -3,7 +3,7 @@ import { sim } from '../cli/testing/sim';
 import { US_PER_S } from '../kernel/time';
 import { lab as rateLimiting } from '../labs/rate-limiting/lab';
 import { sessionOf } from '../labs/testing/runs';
-import { signalsNow } from '../run/metrics/signals';
+import { lastWindow, signalsIn } from '../run/metrics/signals';
 import { PLAIN_GRID, scopeOf } from '../scenario/signals';
 import { run } from './main';
 
@@ -13,7 +13,7 @@ it('gives each whole second as the charts had it, also where the run has merged 
   const session = sessionOf(rateLimiting, { inputs });
   const shown = Array.from({ length: 140 }, (_, i) => {
     session.advance((i + 1) * US_PER_S);
-    return signalsNow(session, scopeOf(rateLimiting), PLAIN_GRID);
+    return signalsIn(session, scopeOf(rateLimiting), [lastWindow(session, PLAIN_GRID)])[0];
   });
   const column = (name: 'offered' | 'throughput' | 'errorRate' | 'p50Ms' | 'p99Ms' | 'hitRatio') =>
     shown.map((one) => (Number.isNaN(one[name]) ? null : one[name]));

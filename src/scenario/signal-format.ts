@@ -34,8 +34,10 @@ export function formatLatency(ms: number): string {
 /** An error rate or a hit ratio. It is written as 0 % or 100 % only when it is that. */
 export function formatRatio(share: number): string {
   if (Number.isNaN(share)) return '–';
-  if (share <= 0 || share >= 1 || (share >= 0.01 && share <= 0.99)) return `${(100 * share).toFixed(0)} %`;
-  return `${(100 * Math.min(0.999, Math.max(0.001, share))).toFixed(1)} %`;
+  // A ratio of rates has rounding errors, which must not decide a tie such as 3 of 8.
+  const percent = Number((100 * share).toFixed(9));
+  if (share <= 0 || share >= 1 || (percent >= 1 && percent <= 99)) return `${percent.toFixed(0)} %`;
+  return `${Math.min(99.9, Math.max(0.1, percent)).toFixed(1)} %`;
 }
 
 export function formatFallbacks({ throughput, fallback }: Record<'throughput' | 'fallback', number>): string {

@@ -284,7 +284,7 @@ describe('asking', () => {
     const grid = { windowUs: 200_000, originUs: 0 };
     const { signals } = await rig.ask('row', { range, grid, scope: {}, lesson: null, specs: [] });
     // The sixth window is under way.
-    expect([signals.windows.length, signals.now]).toEqual([6, signals.windows[4]]);
+    expect([signals.windows.length, signals.now.toUs]).toEqual([6, signals.windows[4].toUs]);
     expect(Math.max(...signals.windows.map(({ throughput }) => throughput))).toBeGreaterThan(0);
   });
 });

@@ -28,8 +28,8 @@ export interface LessonChartData {
   points: number[];
   /** The value at the playhead. */
   value: number;
-  /** Set when the figure names one member of a group (`named`), and the highest member's gauge is drawn (`fullest`). */
-  member?: { named: string; fullest: string };
+  /** The member of a group that the figure names, if the highest gauge of that group is drawn in its place. */
+  member?: string;
 }
 
 const MAX_HISTOGRAM_POINTS = 40;
@@ -118,8 +118,7 @@ function gaugeSeries(
   const members = model.nodes
     .filter((node) => node.group === group && model.catalog.places.has(`${node.id}.${gauge}`))
     .map(({ id }) => id);
-  // The named member comes first, so that it wins a tie.
-  const ids = members.length > 1 ? [named, ...members.filter((id) => id !== named)] : [];
+  const ids = members.length > 1 ? members : [];
   const gaugeIndexSets = (ids.length > 0 ? ids.map((id) => [`${id}.${gauge}`]) : [names]).map((some) =>
     some.map((name) => lookUpMetric(model, name).index),
   );
@@ -135,8 +134,6 @@ function gaugeSeries(
   return {
     points: flatWhileIdle(run, points).flatMap(({ us, level }) => (us <= range.toUs ? [us, level] : [])),
     value,
-    ...(ids.length > 0 && {
-      member: { named, fullest: ids[Math.max(0, levels[levels.length - 1].indexOf(value))] },
-    }),
+    ...(ids.length > 0 && { member: named }),
   };
 }

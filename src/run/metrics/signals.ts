@@ -49,7 +49,7 @@ export interface Signals extends Span {
 }
 
 export interface MeasuredRun extends Pick<Session, 'model' | 'playheadUs'> {
-  sim: { readonly world: Readonly<World> };
+  sim: { readonly world: Readonly<World>; readonly edges: readonly { atUs: number }[] };
 }
 
 /** The windows of the metrics that end after a time, and the open one. */
@@ -160,14 +160,71 @@ function serverLatencies(
   return index === null ? createHistogram() : histogramBetween(sim.world.metrics, index, fromUs, toUs);
 }
 
+/** The last complete window before the playhead, or the first window while that is incomplete. */
+export function lastWindow({ playheadUs }: MeasuredRun, grid: Grid): Span {
+  const fromUs = Math.max(0, windowStart(grid, playheadUs) - grid.windowUs);
+  return { fromUs, toUs: fromUs + grid.windowUs };
+}
+
+/** A headline figure covers about this many requests, in at most this many windows. */
+const HEADLINE = { requests: 40, maxWindows: 5 };
+/** Chance gives a chi-square above this, which is 3 sigma, in at most 1 % of the comparisons. */
+const CLEAR_CHANGE = 9;
+
+type RequestCounts = Record<'begun' | 'successes' | 'errors', number>;
+
+function countRequests({ model }: MeasuredRun, windows: readonly FastWindow[]): RequestCounts {
+  const counterOf = (status: Status): number => model.runRequests + requestOffset(status);
+  return {
+    begun: countIn(windows, [model.runRequests]),
+    successes: countIn(windows, [counterOf('completed')]),
+    errors: countIn(windows, ERROR_REASONS.map(counterOf)),
+  };
+}
+
+/** Pearson's chi-square for equal rates in one window with `count` events, and in `windows` others with `total`. */
+function chiSquare(count: number, total: number, windows: number): number {
+  const difference = count * windows - total;
+  return count + total > 0 ? (difference * difference) / (windows * (count + total)) : 0;
+}
+
 /**
- * The signals of the last complete window before the playhead, or of the first window while that is incomplete.
- * `inFlight` and `waitingMs` are gauges, so they are read at the playhead, like the queues on the node cards.
+ * The period of the headline figures. One window with few requests is mostly noise, so earlier ones are added. They are
+ * never added across an input, or across a clear change of successes or errors, so that an outage is not averaged
+ * away. The requests of all clients decide, which gives cards and charts the same period.
+ */
+function headlineSpan(run: MeasuredRun, grid: Grid): Span {
+  const { windowUs } = grid;
+  const { toUs } = lastWindow(run, grid);
+  const inputUs = run.sim.edges.findLast(({ atUs }) => atUs < toUs)?.atUs ?? 0;
+  const maxWindows = Math.min(HEADLINE.maxWindows, Math.floor((toUs - inputUs) / windowUs));
+  const stored = storedWindows(run, toUs - maxWindows * windowUs);
+  const sum: RequestCounts = { begun: 0, successes: 0, errors: 0 };
+  let count = 0;
+  for (; count < maxWindows; count++) {
+    const endUs = toUs - count * windowUs;
+    const { begun, successes, errors } = countRequests(
+      run,
+      stored.filter(({ fromUs }) => fromUs >= endUs - windowUs && fromUs < endUs),
+    );
+    const change = chiSquare(successes, sum.successes, count) + chiSquare(errors, sum.errors, count);
+    if (count > 0 && change >= CLEAR_CHANGE) break;
+    sum.begun += begun;
+    sum.successes += successes;
+    sum.errors += errors;
+  }
+  const perWindow = Math.max(sum.begun, sum.successes + sum.errors) / count;
+  const windows = Math.max(1, count && Math.min(count, Math.round(HEADLINE.requests / perWindow)));
+  return { fromUs: toUs - windows * windowUs, toUs };
+}
+
+/**
+ * The headline figures of charts, cards and narration, which end with the last complete window. `inFlight` and
+ * `waitingMs` are gauges, so they are read at the playhead, like the queues on the node cards.
  */
 export function signalsNow(run: MeasuredRun, scope: SignalScope, grid: Grid): Signals {
-  const fromUs = Math.max(0, windowStart(grid, run.playheadUs) - grid.windowUs);
-  const span = { fromUs, toUs: fromUs + grid.windowUs };
-  const [sources, stored] = [signalSourcesOf(run.model, scope), storedWindows(run, fromUs)];
+  const span = headlineSpan(run, grid);
+  const [sources, stored] = [signalSourcesOf(run.model, scope), storedWindows(run, span.fromUs)];
   const windows = stored.filter((window) => window.fromUs >= span.fromUs && window.fromUs < span.toUs);
   return {
     ...measureWindow(run, sources, span, windows),

@@ -35,7 +35,7 @@ export function clientsOf(context: NarrationContext, scope: SignalScope): Client
   const now = signalsNow(session, scope, grid);
   const windowBefore = (toUs: number): Signals =>
     signalsIn(session, scope, [{ fromUs: toUs - grid.windowUs, toUs }])[0];
-  const previous = windowBefore(now.fromUs);
+  const previous = windowBefore(now.toUs - grid.windowUs);
   const [baseline] = signalsIn(session, scope, [context.baseline]);
   const beforeAction =
     context.actionUs > context.startUs ? windowBefore(windowStart(grid, context.actionUs)) : baseline;

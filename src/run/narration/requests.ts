@@ -14,7 +14,7 @@ import { growthWords } from './onset';
 import { capitalizeSentence, claim, event, link, say } from './parts';
 import { countWords } from './quantities';
 
-/** Errors have stopped after this long without any. The charts' last complete window then has none either. */
+/** Errors have stopped after this long without any, once the charts' window has none either. */
 const QUIET_US = 2 * US_PER_S;
 
 const WORDS_BY_REASON: Readonly<Record<ErrorReason, readonly [one: string, many: string, first?: string]>> = {
@@ -90,7 +90,7 @@ function describeClients(clients: Clients): Statement {
   };
   if (!isRunning) return idle;
   const quietUs = context.nowUs - lastEndUs(clients, ERROR_REASONS);
-  const isFailing = errors !== null && quietUs < QUIET_US;
+  const isFailing = errors !== null && (quietUs < QUIET_US || now.errors > 0);
   const pending = describePending(clients);
   // Beside errors, that requests wait is no news.
   const trouble = news.length > 0 || !pending ? news : [briefPending(clients)];

@@ -8,7 +8,7 @@ import { PLAIN_GRID, type SignalScope } from '../../scenario/signals';
 import type { ChartSpec } from '../../scenario/types';
 import { chartData } from '../metrics/charts';
 import { lookUpMetric } from '../metrics/metrics-of';
-import { signalsNow } from '../metrics/signals';
+import { lastWindow, signalsIn } from '../metrics/signals';
 import type { Session } from '../session';
 import { describeEntry } from '../describe-trace';
 
@@ -191,7 +191,7 @@ type ReadingCondition = StopCondition & { kind: 'metric' | 'signal' };
 function readingOf(session: Session, until: ReadingCondition): number {
   const { model, sim, playheadUs } = session;
   if (until.kind === 'signal') {
-    const now = signalsNow(session, until.scope, PLAIN_GRID);
+    const [now] = signalsIn(session, until.scope, [lastWindow(session, PLAIN_GRID)]);
     return now.toUs <= playheadUs ? now[until.figure.signal] : NaN;
   }
   const fromUs = Math.max(0, playheadUs - CHECK_INTERVAL_US);

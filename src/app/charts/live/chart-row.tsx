@@ -91,16 +91,13 @@ function FirstChart({ row, lab }: { row: Row; lab: Lab }) {
   const [chart, ...others] = row.first;
   const otherReadings = chart?.isLesson
     ? others.flatMap(({ id, readings }) =>
-        readings.map(({ number, words, ink }, i) => {
-          const name =
-            { 'hit-ratio': 'hits', throughput: i === 0 ? 'req/s' : 'errors' }[id] ??
-            (ink === 'warn' ? words : 'p99');
-          return (
+        readings
+          .filter(({ ink }, i) => i === 0 || ink !== 'ink2')
+          .map(({ id: name, number, words, ink }) => (
             <span key={name} data-ink={ink}>
-              <b>{number}</b> {name}
+              <b>{number}</b> {id === 'hit-ratio' ? 'hits' : words}
             </span>
-          );
-        }),
+          )),
       )
     : [];
   return (

@@ -6,12 +6,13 @@ import { useForecast } from '../../state/run/forecast';
 import { clipNaming } from '../../state/lesson/variant-inputs';
 import { comparisonRunOf, useLab } from '../../state/run/store';
 import { namedClips, titledClips } from '../bands';
-import { SteadyAxes, type FixedAxes } from '../model/axes';
+import type { FixedAxes } from '../model/axes';
 import { comparisonRequestOf, outcomeRequestOf, rowRequestOf, type RowConfig } from '../model/request';
 import type { Chart } from '../model/chart';
 import { withSpreads } from '../model/lab-chart';
 import { forecastRange, rangeAt } from '../model/ranges';
 import { rowOf, stepAxesOf, type Row, type RowInput } from '../model/row';
+import { SteadyCharts } from '../model/steady';
 import { stepAt } from '../model/subject';
 import type { Range } from '../time-axis';
 import { chosenRange } from './link-zoom';
@@ -33,8 +34,8 @@ function playingMs(): number | null {
   return useLab.getState().life === 'running' ? performance.now() : null;
 }
 
-/** By the run's description, or by script. A fault or a selection replaces the reader, and must not reset the axes. */
-const axesByRun = new WeakMap<object, SteadyAxes>();
+/** By the run's description, or by script. A fault or a selection replaces the reader, and must not reset the charts. */
+const chartsByRun = new WeakMap<object, SteadyCharts>();
 
 /** Fetches the data of the current run and builds the row from it. Caches what does not change between reads. */
 export class RowReader {
@@ -42,7 +43,7 @@ export class RowReader {
   isUnfinished = false;
   private readonly config: RowConfig;
   private readonly script: ScriptedRun | undefined;
-  private readonly axes: SteadyAxes;
+  private readonly charts: SteadyCharts;
   private cachedComparison: ChartRowData | null = null;
   private lastComparisonUs = -1;
   private stepAxes: FixedAxes | null = null;
@@ -50,8 +51,8 @@ export class RowReader {
   constructor(config: RowConfig, script?: ScriptedRun) {
     this.config = config;
     this.script = script;
-    this.axes = axesByRun.get(script ?? config.opened) ?? new SteadyAxes();
-    axesByRun.set(script ?? config.opened, this.axes);
+    this.charts = chartsByRun.get(script ?? config.opened) ?? new SteadyCharts();
+    chartsByRun.set(script ?? config.opened, this.charts);
   }
 
   /** @param nowMs the time in a video, whose run is paused at each frame */
@@ -80,12 +81,10 @@ export class RowReader {
       absent: new Set(Object.values(summaries).flatMap(({ id, life }) => (life === 'absent' ? id : []))),
       forecast: previewed && forecast ? { words: previewed.words, data: forecast } : undefined,
     };
-    const row = rowOf(input);
-    if (previewed) return row;
-    const fixed = await this.fixedAxes(input);
-    const finish = (chart: Chart): Chart =>
-      withSpreads(this.axes.apply(chart, row.frame, nowMs, fixed), spreadsOf(chart.id, data.stepUs));
-    return { ...row, first: row.first.map(finish), more: row.more.map(finish) };
+    if (previewed) return rowOf(input);
+    const row = this.charts.nextRow(input, nowMs, await this.fixedAxes(input));
+    const addSpreads = (chart: Chart): Chart => withSpreads(chart, spreadsOf(chart.id, data.stepUs));
+    return { ...row, first: row.first.map(addSpreads), more: row.more.map(addSpreads) };
   }
 
   /** The axes of the lesson step on screen, unless the user has zoomed. */

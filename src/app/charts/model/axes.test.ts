@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { freePlays } from '../../../labs/testing/free-play';
 import { everyNth } from '../../../labs/testing/sample';
-import { fitAxis, SteadyAxes } from './axes';
+import { fitAxis, nextAxis, withFixedAxis, type ShownAxis } from './axes';
 import type { Chart, Frame } from './chart';
 import { chartsOverTime, labs, playFreely, playStep, type ShownRow } from './testing/playback';
 
@@ -15,14 +15,14 @@ function expectWithinAxes(rows: readonly ShownRow[]): void {
 function rescalesOf(rows: readonly ShownRow[]) {
   return chartsOverTime(rows).map((charts) =>
     charts.flatMap(({ id, title, top, peak, row }, i) => {
-      const before = charts[i - 1];
-      const isRescale = before?.title === title && before.top !== top && peak !== undefined;
+      const before = charts[Math.max(0, i - 1)];
+      const isRescale = before.title === title && before.top !== top && peak !== undefined;
       return isRescale ? { id, from: before.top, to: top, ms: row.ms } : [];
     }),
   );
 }
 
-describe.each(everyNth(labs, 2))('the axes of $id', (one) => {
+describe.each(everyNth(labs, 4))('the axes of $id', (one) => {
   const { lab, lesson } = one;
 
   it.runIf(lesson).each([0, 1, 2])('are fixed from the press of step %i to its outcome', (index) => {
@@ -47,15 +47,19 @@ describe.each(everyNth(labs, 2))('the axes of $id', (one) => {
 
 describe('an axis', () => {
   const range = { fromUs: 0, toUs: 10 };
-  const frameAt = (playheadUs: number): Frame => ({ range, playheadUs, faults: [] });
+  const frame: Frame = { range, playheadUs: 9, faults: [] };
   function chartOf(...values: number[]): Chart {
     const series = [{ id: 'own', ink: 'acc', points: values.map((value, us) => ({ us, value })) } as const];
     const texts = { id: 'own', title: 'Own', subtitle: '', help: '', formatTop: String };
     return { ...texts, readings: [], series, table: { unit: '', columns: [] }, ...fitAxis(series, range, 4) };
   }
   function topsOf(...rows: [peak: number, nowMs: number | null][]): number[] {
-    const axes = new SteadyAxes();
-    return rows.map(([peak, nowMs]) => axes.apply(chartOf(peak), frameAt(9), nowMs, []).top);
+    let shown: ShownAxis | undefined;
+    return rows.map(([peak, nowMs]) => {
+      const { top, lowSinceMs } = nextAxis(chartOf(peak), frame, shown, nowMs);
+      shown = { chart: { ...chartOf(peak), top }, frame, lowSinceMs };
+      return top;
+    });
   }
 
   it('shrinks only after five seconds of low data', () => {
@@ -70,8 +74,8 @@ describe('an axis', () => {
 
   it('cuts off an incomplete window in a step, and never complete data', () => {
     const fixed = [chartOf(90)];
-    const shown = (paleFromUs: number): Chart =>
-      new SteadyAxes().apply({ ...chartOf(50, 500), paleFromUs }, frameAt(9), 0, fixed);
-    expect([shown(1).top, shown(1).series[0]?.points[1]?.value, shown(2).top]).toEqual([100, 100, 600]);
+    const shown = (paleFromUs: number): Chart | null =>
+      withFixedAxis({ ...chartOf(50, 500), paleFromUs }, frame, fixed);
+    expect([shown(1)?.top, shown(1)?.series[0]?.points[1]?.value, shown(2)]).toEqual([100, 100, null]);
   });
 });

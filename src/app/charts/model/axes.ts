@@ -1,6 +1,6 @@
 /**
  * Chooses the top of each y axis. A chart is built with the axis that fits its data. While a run plays, refitting would
- * make a rising curve drop back again and again, so `SteadyAxes` keeps the axes of earlier rows.
+ * make a rising curve drop back again and again, so an axis is kept from row to row.
  */
 import { PLAIN_GRID } from '../../../scenario/signals';
 import type { Range } from '../time-axis';
@@ -38,11 +38,8 @@ export function fitAxis(
   return { peak, top: peak * HEADROOM <= minimum ? minimum : roundUp(peak * HEADROOM) };
 }
 
-/** A chart with another title plots something else, and has an axis of its own. */
-type Axis = Pick<Chart, 'id' | 'title' | 'top'>;
-
-/** The axes that are known in advance, such as those of a lesson step. */
-export type FixedAxes = readonly Axis[];
+/** The axes that are known in advance, such as those of a lesson step. With another title, a chart has another axis. */
+export type FixedAxes = readonly Pick<Chart, 'id' | 'title' | 'top'>[];
 
 /**
  * The chart with a fixed axis. The incomplete window can exceed the values that it ends with, so it is cut off at the
@@ -62,7 +59,8 @@ export function withFixedAxis(chart: Chart, frame: Frame, fixed: FixedAxes): Cha
   return { ...chart, top, series };
 }
 
-interface ShownAxis extends Axis {
+export interface ShownAxis {
+  chart: Chart;
   frame: Frame;
   /** The real time since which the data have used little of the axis. */
   lowSinceMs?: number;
@@ -73,14 +71,15 @@ function isSeekOrZoom(before: Frame, now: Frame): boolean {
   return now.playheadUs < before.playheadUs || lengthOf(now) < lengthOf(before);
 }
 
-function nextAxis(
+/** @param nowMs the real time while the run plays; null while it is paused */
+export function nextAxis(
   { title, peak, top: fitted }: Chart,
   frame: Frame,
   shown: ShownAxis | undefined,
   nowMs: number | null,
-): Pick<ShownAxis, 'top' | 'lowSinceMs'> {
-  if (peak === undefined || shown?.title !== title) return { top: fitted };
-  const { top } = shown;
+): { top: number; lowSinceMs?: number } {
+  if (peak === undefined || shown?.chart.title !== title) return { top: fitted };
+  const { top } = shown.chart;
   if (nowMs === null || isSeekOrZoom(shown.frame, frame))
     return { top: peak <= top && peak >= MIN_PAUSED_SHARE * top ? top : fitted };
   if (peak > top) return { top: Math.max(fitted, roundUp(MIN_GROWTH * top)) };
@@ -88,18 +87,4 @@ function nextAxis(
   const lowSinceMs = shown.lowSinceMs ?? nowMs;
   if (nowMs - lowSinceMs < SHRINK.afterMs) return { top, lowSinceMs };
   return { top: SHRINK.headroom * peak > fitted ? roundUp(SHRINK.headroom * peak) : fitted };
-}
-
-/** Remembers the axes of a run's charts from one row to the next. */
-export class SteadyAxes {
-  private readonly shown = new Map<string, ShownAxis>();
-
-  /** @param nowMs the real time while the run plays; null while it is paused */
-  apply(chart: Chart, frame: Frame, nowMs: number | null, fixed: FixedAxes): Chart {
-    const { id, title } = chart;
-    const fixedChart = withFixedAxis(chart, frame, fixed);
-    const axis = fixedChart ? { top: fixedChart.top } : nextAxis(chart, frame, this.shown.get(id), nowMs);
-    this.shown.set(id, { id, title, frame, ...axis });
-    return fixedChart ?? { ...chart, top: axis.top };
-  }
 }

@@ -28,6 +28,7 @@ export interface Series {
 
 /** A headline number of a chart, with its caption (`words`). */
 export interface Reading {
+  id: string;
   number: string;
   words: string;
   ink: Ink;
@@ -55,6 +56,10 @@ export interface Chart {
   /** The lesson chart has a border, and its numbers are beside the plot. */
   isLesson?: true;
   readings: readonly Reading[];
+  /** Numbers that are not worth showing now. One that has just appeared stays for a moment, with its current value. */
+  hiddenReadings?: readonly Reading[];
+  /** What is plotted, for a chart that has a choice. */
+  plots?: string;
   /** After a change of settings: the figure since then, beside that of the previous settings. */
   comparison?: string;
   series: readonly Series[];
@@ -70,6 +75,12 @@ export interface Chart {
   paleFromUs?: number;
   /** The exact values, for the tooltip and the CSV file. Each value covers the interval that ends at its point. */
   table: { unit: string; columns: readonly { title: string; points: readonly Point[] }[] };
+}
+
+/** What a chart showed in the previous row, unless the user has acted or gone back since. */
+export interface EarlierChart extends Pick<Chart, 'plots'> {
+  /** It has only just changed, and must not change again yet. */
+  isHeld: boolean;
 }
 
 /** What the charts of a row share. */

@@ -8,7 +8,7 @@ import { formatReading } from '../ticks';
 import { formatTime } from '../time-axis';
 import { isFractionChart, displayUnit } from '../units';
 import { fitAxis } from './axes';
-import type { Chart, Frame, Point, Series } from './chart';
+import type { Chart, EarlierChart, Frame, Point, Series } from './chart';
 import { SPREAD_SUFFIX } from './paint';
 import { highest, pointsFromPairs, valueAt } from './shapes';
 
@@ -34,6 +34,7 @@ export interface LabChartInput {
   other?: { name: string; data: ChartData };
   /** The maximum number of lines to draw. */
   maxLines: number;
+  earlier?: EarlierChart;
 }
 
 interface Line {
@@ -71,20 +72,35 @@ function linePoints(points: readonly Point[], { series }: Line): Point[] {
 
 type PlottedLine = Line & { points: Point[] };
 
+/** A line replaces a drawn one only if they differ by this share of the highest. */
+const CLEAR_LEAD = 0.25;
+
+const labelsOf = (lines: readonly Line[]): string => lines.map(({ label }) => label).join('\n');
+
 /**
  * Limits the number of lines. For a group it keeps the highest members and the lowest, since a lagging member matters
- * as much as a leading one. Otherwise it keeps the highest lines.
+ * as much as a leading one. Otherwise it keeps the first line, which has the headline, and the highest others.
  */
-function selectLines(lines: readonly PlottedLine[], maxLines: number): readonly PlottedLine[] {
+function selectLines(
+  lines: readonly PlottedLine[],
+  { maxLines, earlier }: LabChartInput,
+): readonly PlottedLine[] {
   if (lines.length <= maxLines) return lines;
   const isGroup = lines.every(({ node }) => node !== null);
   const magnitude = ({ points }: PlottedLine): number =>
     isGroup ? points.reduce((sum, { value }) => sum + (value || 0), 0) : highest(points);
-  const sorted = lines.toSorted((a, b) => magnitude(b) - magnitude(a));
-  const selected = isGroup
-    ? [...sorted.slice(0, maxLines - 1), ...sorted.slice(-1)]
-    : sorted.slice(0, maxLines);
-  return lines.filter((line) => selected.includes(line));
+  const rank = (some: readonly PlottedLine[]): PlottedLine[] =>
+    some.toSorted((a, b) => magnitude(b) - magnitude(a));
+  const sorted = isGroup ? rank(lines) : [...lines.slice(0, 1), ...rank(lines.slice(1))];
+  const best = isGroup ? [...sorted.slice(0, maxLines - 1), ...sorted.slice(-1)] : sorted.slice(0, maxLines);
+  const drawn = lines.filter(({ label }) => earlier?.plots?.split('\n').includes(label));
+  const [bestSizes = [], drawnSizes = []] = [best, drawn].map((some) => rank(some).map(magnitude));
+  const isAsGood = bestSizes.every(
+    (size, i) => Math.abs(size - (drawnSizes[i] ?? NaN)) <= CLEAR_LEAD * (bestSizes[0] ?? 0),
+  );
+  return drawn.length === maxLines && (earlier?.isHeld || isAsGood)
+    ? drawn
+    : lines.filter((line) => best.includes(line));
 }
 
 function windowLabel({ stat, overSec = 5 }: ChartSeries, { stepUs, data }: LabChartInput): string {
@@ -93,13 +109,19 @@ function windowLabel({ stat, overSec = 5 }: ChartSeries, { stepUs, data }: LabCh
   return `last ${formatTime(isTrailing ? overSec * 1e6 : stepUs)}`;
 }
 
+/** Says which line the headline number belongs to. The highest member of a group changes too often to be named. */
+function lineCaption({ node, label }: Line, all: readonly Line[]): string {
+  if (all.length === 1) return node === null ? '' : `at ${node}`;
+  return all.every((line) => line.node !== null) ? '(highest)' : `(${label})`;
+}
+
 export function labChart(input: LabChartInput): Chart {
   const { spec, data, frame, wholeUs, other } = input;
   const unit = displayUnit(spec);
   const all = linesOf(spec, input.nodes)
     .map((line) => ({ ...line, points: pointsOf(spec, data, line, wholeUs) }))
     .filter(({ node, points }) => node === null || !input.absent.has(node) || highest(points) > 0);
-  const plotted = selectLines(all, input.maxLines);
+  const plotted = selectLines(all, input);
   const labelled = (text: string, points: readonly Point[]): Series['label'] => ({
     text,
     anchors: points.filter(({ us, value }) => us >= frame.range.fromUs && !Number.isNaN(value)).reverse(),
@@ -129,15 +151,15 @@ export function labChart(input: LabChartInput): Chart {
     ];
   });
   const latestValue = ({ points }: PlottedLine): number => valueAt(points, Infinity);
-  const [mainLine] = plotted.every(({ node }) => node !== null)
+  const [mainLine] = all.every(({ node }) => node !== null)
     ? all.toSorted((a, b) => (latestValue(b) || 0) - (latestValue(a) || 0))
-    : plotted;
+    : all;
   const value = mainLine ? latestValue(mainLine) : NaN;
   const format = (one: number): string =>
     unit === 'ms' ? formatLatency(one) : formatReading(Number.isNaN(one) ? null : one, unit);
   const captionParts = [
     unit === 'ms' || unit === '%' ? '' : unit,
-    mainLine?.node ? `at ${mainLine.node}` : all.length > 1 ? `(${mainLine?.label ?? ''})` : '',
+    mainLine ? lineCaption(mainLine, all) : '',
   ];
   const specTop = (spec.top ?? 0) * (isFractionChart(spec) ? 100 : 1);
   const { peak, top } = fitAxis(series, frame.range, 0);
@@ -151,7 +173,10 @@ export function labChart(input: LabChartInput): Chart {
       .filter(Boolean)
       .join(', '),
     help: spec.help,
-    readings: [{ number: format(value), words: captionParts.filter(Boolean).join(' '), ink: 'ink' }],
+    readings: [
+      { id: 'main', number: format(value), words: captionParts.filter(Boolean).join(' '), ink: 'ink' },
+    ],
+    plots: labelsOf(plotted),
     series,
     peak,
     top: specTop > 0 && peak <= specTop ? specTop : top || 1,

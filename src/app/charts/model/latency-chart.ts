@@ -6,13 +6,13 @@ import { fitAxis } from './axes';
 import type { Chart, Point, Reading, Series } from './chart';
 import { anchorsOf, dots, highest, pointsFromPairs, steps } from './shapes';
 import {
-  hasFewRequests,
   comparisonSeries,
   comparisonText,
   readingInk,
-  resolutionText,
+  resolutionOf,
   signalChart,
   windowSubtitle,
+  type Resolution,
   type SignalInput,
 } from './signal-charts';
 
@@ -76,7 +76,7 @@ function pendingSeries(input: SignalInput): Series[] {
   ];
 }
 
-function p99Series(input: SignalInput): Series[] {
+function p99Series(input: SignalInput, plots: Resolution): Series[] {
   const { data, atUs, lab } = input;
   const read = ({ p99Ms }: Signals): number => p99Ms;
   // The peak is that of the windows also where dots are drawn, so that it stays the same when the traffic rises.
@@ -87,7 +87,7 @@ function p99Series(input: SignalInput): Series[] {
       ? { text: `peak ${latencyFormat(lab)(peak)}`, anchors: anchors.filter(({ value }) => value === top) }
       : { text, anchors };
   };
-  if (!hasFewRequests(data) || !data.latencies) {
+  if (plots === 'windows' || !data.latencies) {
     const [points, label] = [steps(data.windows, read, atUs), labelOf('p99', anchorsOf(data.windows, read))];
     return [{ id: 'p99', ink: 'acc', points, fill: 'tint', stroke: 2, label }];
   }
@@ -104,17 +104,15 @@ function p99Series(input: SignalInput): Series[] {
 function p50Series({ data, atUs }: SignalInput): Series[] {
   const read = ({ p50Ms }: Signals): number => p50Ms;
   const label = { text: 'p50', anchors: anchorsOf(data.windows, read).reverse(), isOptional: true };
-  return hasFewRequests(data)
-    ? []
-    : [{ id: 'p50', ink: 'ink2', points: steps(data.windows, read, atUs), stroke: 1, label }];
+  return [{ id: 'p50', ink: 'ink2', points: steps(data.windows, read, atUs), stroke: 1, label }];
 }
 
-function p99Caption({ data: { now }, lab }: SignalInput): string {
-  if (Number.isNaN(now.p99Ms)) return now.errors > 0 ? 'no p99: only errors' : 'no p99: none completed';
+function p99Note({ data: { now }, lab }: SignalInput): string {
+  if (Number.isNaN(now.p99Ms)) return now.errors > 0 ? 'only errors' : 'none completed';
   const { timedOut } = now.errorsBy;
-  // Requests that fail fast are in no percentile. Where they are the majority, the caption says what is left.
-  if (!lab.waits && now.throughput === 0 && now.errors > 2 * timedOut) return 'p99 of timeouts only';
-  return !lab.waits && timedOut > 0.01 * (timedOut + now.throughput) ? 'p99, with timeouts' : 'p99';
+  // Requests that fail fast are in no percentile. Where they are the majority, the note says what is left.
+  if (!lab.waits && now.throughput === 0 && now.errors > 2 * timedOut) return 'timeouts only';
+  return !lab.waits && timedOut > 0.01 * (timedOut + now.throughput) ? 'with timeouts' : '';
 }
 
 export function latencyChart(input: SignalInput): Chart {
@@ -125,25 +123,26 @@ export function latencyChart(input: SignalInput): Chart {
     const ownP99Ms = data.windows.find((window) => window.fromUs === fromUs)?.p99Ms ?? NaN;
     return !other?.isFirstRun || Number.isNaN(ownP99Ms) || differsByHalf(ownP99Ms, p99Ms) ? p99Ms : NaN;
   });
-  const series = [...p99Series(input), ...pendingSeries(input), ...compared, ...p50Series(input)];
+  const plots = resolutionOf(input, 'latency');
+  const p50 = plots === 'windows' ? p50Series(input) : [];
+  const series = [...p99Series(input, plots), ...pendingSeries(input), ...compared, ...p50];
+  const p99: Reading = {
+    id: 'p99',
+    number: format(now.p99Ms),
+    words: 'p99',
+    ink: readingInk(input, differsByHalf(now.p99Ms, data.baseline.p99Ms)),
+    before: present && format(present.p99Ms),
+  };
+  const pending: Reading = { id: 'pending', number: format(now.waitingMs), words: 'pending', ink: 'warn' };
   const showsPending = !present && isStuckNow(input);
-  const reading: Reading = showsPending
-    ? { number: format(now.waitingMs), words: 'oldest in flight', ink: 'warn' }
-    : {
-        number: format(now.p99Ms),
-        words: p99Caption(input),
-        ink: readingInk(input, differsByHalf(now.p99Ms, data.baseline.p99Ms)),
-        before: present && format(present.p99Ms),
-      };
-  const p99 = Number.isNaN(now.p99Ms) ? undefined : `last p99 ${format(now.p99Ms)}`;
   return {
     id: 'latency',
     title: 'Latency',
-    subtitle: showsPending
-      ? ['now', p99, resolutionText(data)].filter(Boolean).join(', ')
-      : windowSubtitle(input, lab.waits?.title, false),
-    help: 'p99 is the time within which 99 % of the requests completed, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. The amber dotted line, “pending”, is the age of the oldest request in flight.',
-    readings: [reading],
+    subtitle: windowSubtitle(input, lab.waits?.title, false, p99Note(input)),
+    help: 'p99 is the time within which 99 % of the requests completed, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. “Pending”, in amber, is the age of the oldest request in flight.',
+    readings: showsPending ? [p99, pending] : [p99],
+    hiddenReadings: [pending],
+    plots,
     comparison: comparisonText(input, ({ p99Ms }) => format(p99Ms))?.replace(/^/, 'p99 '),
     series: series.slice(0, MAX_SERIES),
     ...fitAxis(series, frame.range, MIN_TOP_MS),

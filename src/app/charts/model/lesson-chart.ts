@@ -76,7 +76,7 @@ function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, metric: Co
 }
 
 function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, metric: Counted): [Curve, Curve?] {
-  const says = data.member ? metric.says.replace(data.member.named, data.member.fullest) : metric.says;
+  const says = data.member ? metric.says.replace(data.member, 'the busiest server') : metric.says;
   const words = frame.forecast === undefined ? says : `${says} at ${formatTime(atUs)}`;
   const current = { points: pointsFromPairs(data.points), value: data.value, words };
   if (!other) return [current];
@@ -90,9 +90,9 @@ function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, metric: Cou
       ];
 }
 
-function subtitleOf({ stat }: Counted, { member, sinceUs }: LessonChartData, { forecast }: Frame): string {
+function subtitleOf({ stat }: Counted, { sinceUs }: LessonChartData, { forecast }: Frame): string {
   const when = forecast === undefined ? 'now' : 'forecast';
-  if (stat === 'last') return member ? `${when}, at the busiest server` : when;
+  if (stat === 'last') return when;
   return `${stat === 'count' ? 'total ' : ''}since ${formatTime(sinceUs)}`;
 }
 
@@ -111,9 +111,16 @@ function inksOf(
   return { curve, number: value > 0 ? curve : 'ink' };
 }
 
-function readingOf({ value, words }: Curve, ink: Ink): Reading {
+/** Whether the step's run ends above the one that it is compared with. The outcome decides, so that nothing swaps. */
+function endsHigher({ now, before, toldUs, everyUs }: StagedLessonStep): boolean {
+  const atOutcome = ({ numbers }: LessonRunSeries): number =>
+    numbers.total?.[(toldUs - now.atUs) / everyUs] ?? NaN;
+  return atOutcome(now) > atOutcome(before);
+}
+
+function readingOf(id: string, { value, words }: Curve, ink: Ink): Reading {
   const number = value < 1e6 || Number.isNaN(value) ? formatLessonNumber(value) : formatNumber(value);
-  return { number, words: afterNumber(number, words), ink, value };
+  return { id, number, words: afterNumber(number, words), ink, value };
 }
 
 export function lessonChart(input: LessonInput): Chart {
@@ -123,6 +130,7 @@ export function lessonChart(input: LessonInput): Chart {
   const [current, other] = step ? curvesInStep(input, step, metric) : curvesInFreePlay(input, metric);
   const recovery = step && atUs >= step.staged.toldUs ? step.recovery : undefined;
   const { curve, number } = inksOf(subject, current, data.sinceUs > 0 && data.sinceUs <= atUs + 1, atUs);
+  const isOnTop = !step || endsHigher(step.staged);
   const endDot = (ofRun: Curve): Point[] => dots(ofRun.points.slice(-1));
   const series: Series[] = [
     ...(other
@@ -144,11 +152,11 @@ export function lessonChart(input: LessonInput): Chart {
       ink: curve,
       points: current.points,
       stroke: 2,
-      fill: curve === 'acc' || (other && other.value < current.value) ? 'tint' : 'solid',
+      fill: curve === 'acc' || (other && isOnTop) ? 'tint' : 'solid',
     },
     { id: 'own end', ink: curve, points: endDot(current), stroke: 8 },
   ];
-  const readings = [...(other ? [readingOf(other, 'ink2')] : []), readingOf(current, number)];
+  const readings = [readingOf('own', current, number), ...(other ? [readingOf('other', other, 'ink2')] : [])];
   const title = recovery ?? metric.title ?? metric.says;
   return {
     id: 'lesson',
@@ -156,7 +164,7 @@ export function lessonChart(input: LessonInput): Chart {
     subtitle: recovery ? 'now' : [input.whose, subtitleOf(metric, data, frame)].filter(Boolean).join(', '),
     help: 'The key metric of this lab. A total counts from the first fault or change.',
     isLesson: true,
-    readings: readings.sort((a, b) => (b.value ?? 0) - (a.value ?? 0) || 0),
+    readings: isOnTop ? readings : readings.reverse(),
     series,
     ...fitAxis(series, frame.range, MIN_TOP),
     formatTop: formatLessonNumber,

@@ -144,6 +144,7 @@ export function rolesChart(input: RolesInput): Chart {
     isLesson: true,
     readings: [
       {
+        id: 'leaderless',
         number,
         words: `without a ${leader}, ${sinceUs > 0 ? `counted from ${formatTime(sinceUs)}` : 'in total'}`,
         ink: leaderlessUs > 0 && sinceUs > 0 ? 'bad' : 'ink',

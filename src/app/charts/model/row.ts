@@ -1,18 +1,18 @@
 /** Builds the row of charts for one point in time. Pure: the page, exported videos and story pages all use it. */
 import type { Clip, Mark, ChartRowData, LessonChartData, SignalData } from '../../../protocol/messages';
-import { currentChartId, victimOf } from '../../../scenario/signals';
+import { currentChartId } from '../../../scenario/signals';
 import { bandsFor } from '../bands';
 import { isMoment } from '../slider/range';
 import type { Range } from '../time-axis';
-import { addedClients, hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
+import { hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
 import type { FixedAxes } from './axes';
-import type { Chart, Fault, Frame } from './chart';
+import type { Chart, EarlierChart, Fault, Frame } from './chart';
 import { labChart } from './lab-chart';
-import { hasStalled, latencyChart } from './latency-chart';
+import { latencyChart } from './latency-chart';
 import { FAILED_REQUESTS, IN_FLIGHT, lessonChart } from './lesson-chart';
+import { LESSON_PLOTS, lessonPlotOf } from './lesson-plot';
 import { rangeAt } from './ranges';
 import { rolesChart } from './roles-chart';
-import { highest, pointsFromPairs } from './shapes';
 import { hitRatioChart, inFlightChart, throughputChart, type SignalInput } from './signal-charts';
 import { stepAt, type ChartedStep } from './subject';
 
@@ -27,6 +27,8 @@ export interface RowInput extends RowConfig {
   other?: { name: string; data: ChartRowData; isFirstRun: boolean };
   /** The previewed outcome of an action. `words` is its label. */
   forecast?: { words: string; data: ChartRowData };
+  /** By id, the charts of the previous row, so that they do not change what they plot back and forth. */
+  earlier?: (id: string) => EarlierChart | undefined;
 }
 
 export interface Row {
@@ -44,8 +46,6 @@ export interface Row {
 /** A chart that is shown alone has space for more lines. */
 const MAX_LINES = { inRow: 3, alone: 6 };
 const MAX_NAMED_CLIENTS = 2;
-/** The busiest server of a group has a queue of up to this length now and then, also without a fault. */
-const USUAL_BACKLOG = 8;
 
 function faultsOf({ clips, subject, data }: RowInput): Fault[] {
   const { step, figure } = subject;
@@ -98,29 +98,9 @@ function signalInput(
           ? { ...other, windows: compared.windows.filter(({ toUs }) => toUs <= other.data.atUs) }
           : undefined,
       isInStep: !forecast && stepAt(subject, data.atUs) !== null,
+      earlier: (id) => input.earlier?.(prefix + id),
     }
   );
-}
-
-/**
- * What the first chart plots. A fault that the lab does not anticipate may leave its figure at zero, or outside of what
- * the figure covers. Then the chart counts the requests that fail, or else those that pile up.
- */
-function plottedOf(input: RowInput, data: ChartRowData): 'lesson' | 'failed' | 'inFlight' {
-  const { figure, step } = input.subject;
-  const { lesson, failed, signals } = data;
-  if (!lesson || step) return 'lesson';
-  if (victimOf(figure?.metric) !== '' && addedClients(input).length > 0) return 'failed';
-  if (lesson.sinceUs === 0) return 'lesson';
-  const isCalm =
-    Math.max(highest(pointsFromPairs(lesson.points)), lesson.value || 0) <=
-    (lesson.member !== undefined || figure?.metric.endsWith('.queueLength') ? USUAL_BACKLOG : 0);
-  const failures = failed?.value ?? 0;
-  // A stale feed is counted at its lookup, also if the read then fails and nobody sees it.
-  if (figure?.metric === 'oldLooks' && 2 * failures > lesson.value) return 'failed';
-  // This histogram has only successes, so its maximum would be below a p99 with timeouts.
-  if (failures > 0) return isCalm || figure?.metric === 'responseTimeMs' ? 'failed' : 'lesson';
-  return isCalm && hasStalled(signals, lesson.sinceUs) ? 'inFlight' : 'lesson';
 }
 
 function inFlightData({ signals, atUs }: ChartRowData, sinceUs: number): LessonChartData {
@@ -138,20 +118,24 @@ function lessonOf(input: RowInput, frame: Frame): Chart[] {
     return [
       rolesChart({ nodes: opened.nodes, marks, clips: input.clips, quorums, frame, sinceUs: lesson.sinceUs }),
     ];
-  const plotted = plottedOf(input, data);
+  const plots = lessonPlotOf(input, data, input.earlier?.('lesson'));
+  const plotted = LESSON_PLOTS[plots];
   const read = (one: ChartRowData): LessonChartData | null =>
     plotted === 'inFlight' ? inFlightData(one, lesson.sinceUs) : one[plotted];
   const figure = { lesson: subject.figure, failed: FAILED_REQUESTS, inFlight: IN_FLIGHT }[plotted];
   const compared = other?.isFirstRun === false && !forecast ? read(other.data) : null;
   return [
-    lessonChart({
-      subject: { ...subject, figure },
-      data: read(data) ?? lesson,
-      whose: plotted === 'lesson' && figure ? '' : whoseRequests(input),
-      frame,
-      atUs,
-      other: other && compared ? { name: other.name, data: compared } : undefined,
-    }),
+    {
+      plots,
+      ...lessonChart({
+        subject: { ...subject, figure },
+        data: read(data) ?? lesson,
+        whose: plotted === 'lesson' && figure ? '' : whoseRequests(input),
+        frame,
+        atUs,
+        other: other && compared ? { name: other.name, data: compared } : undefined,
+      }),
+    },
   ];
 }
 
@@ -169,6 +153,7 @@ function declaredCharts(input: RowInput, frame: Frame): { own: Chart[]; ofNode: 
     return labChart({
       ...{ spec, data, absent, frame, stepUs, nodes: opened.nodes, wholeUs: atUs - (atUs % stepUs) },
       other: other && compared && { name: other.name, data: compared },
+      earlier: input.earlier?.(spec.id),
       maxLines: typeof input.charts === 'object' ? MAX_LINES.alone : MAX_LINES.inRow,
     });
   });

@@ -2,10 +2,10 @@
 import type { SignalData, Signals } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
 import type { Ink } from '../../../ui/colours';
-import { formatRate, formatRatio, throughputUnit, formatFallbacks } from '../../../scenario/signal-format';
+import { formatRate, formatRatio, throughputUnit } from '../../../scenario/signal-format';
 import { formatTime } from '../time-axis';
 import { fitAxis } from './axes';
-import type { Chart, Frame, Reading, Series } from './chart';
+import type { Chart, EarlierChart, Frame, Reading, Series } from './chart';
 import { anchorsOf, bars, steps } from './shapes';
 
 export interface SignalInput {
@@ -23,25 +23,30 @@ export interface SignalInput {
   other?: { name: string; windows: readonly Signals[]; isFirstRun: boolean };
   /** During a lesson step, a headline number is grey unless the step has changed it. */
   isInStep: boolean;
+  earlier: (id: string) => EarlierChart | undefined;
 }
 
 /** A forecast's rates are means over its last seconds. */
 const FORECAST_MEAN_US = 10_000_000;
-const LOW_TRAFFIC = { perSec: 10, inOneWindow: 20 };
+/** Once windows are drawn, single requests return only below `returnShare` of these limits. */
+const LOW_TRAFFIC = { perSec: 10, inOneWindow: 20, returnShare: 0.7 };
 
 export function secondsOf({ fromUs, toUs }: Signals): number {
   return (toUs - fromUs) / 1e6;
 }
 
-/** Whether traffic is low enough to draw each request individually. */
-export function hasFewRequests({ baseline, windows }: SignalData): boolean {
-  return (
-    baseline.offered < LOW_TRAFFIC.perSec &&
-    windows.every(
-      (one) =>
-        secondsOf(one) <= 1 && (one.throughput + one.errors) * secondsOf(one) <= LOW_TRAFFIC.inOneWindow,
-    )
-  );
+export type Resolution = 'requests' | 'windows';
+
+/** Tells whether traffic is low enough to draw each request individually. */
+export function resolutionOf({ data: { baseline, windows }, earlier }: SignalInput, id: string): Resolution {
+  const shown = earlier(id);
+  const wasDense = shown?.plots === 'windows';
+  if (wasDense && shown.isHeld) return 'windows';
+  const share = wasDense ? LOW_TRAFFIC.returnShare : 1;
+  const hasFew = (one: Signals): boolean =>
+    secondsOf(one) <= 1 && (one.throughput + one.errors) * secondsOf(one) <= share * LOW_TRAFFIC.inOneWindow;
+  const isSparse = baseline.offered < share * LOW_TRAFFIC.perSec && windows.every(hasFew);
+  return isSparse ? 'requests' : 'windows';
 }
 
 /** Whether `count` exceeds `other` by more than a fifth of itself, and by more than Poisson noise (2 sigma). */
@@ -50,16 +55,16 @@ function clearlyExceeds(count: number, other: number): boolean {
 }
 
 /** Says so if a wide range merges windows. */
-export function resolutionText({ now, windows }: SignalData): string | undefined {
-  const plottedSec = secondsOf(windows[0] ?? now);
-  return plottedSec > secondsOf(now) ? `drawn per ${plottedSec} s` : undefined;
+function resolutionText({ windows: [first] }: SignalData): string | undefined {
+  return first && secondsOf(first) > 1 ? `drawn per ${secondsOf(first)} s` : undefined;
 }
 
-/** The subtitle: what is counted, and the time window of the headline number. */
+/** The subtitle: what is counted, the time window of the headline number, and a note on that window. */
 export function windowSubtitle(
   { data, present, atUs }: SignalInput,
   countedLabel: string | undefined,
   isMean: boolean,
+  note?: string,
 ): string {
   const { now } = data;
   const { fromUs, toUs } = present ?? now;
@@ -68,7 +73,7 @@ export function windowSubtitle(
   const forecastText = isMean
     ? `mean of ${(futureWindows[0]?.fromUs ?? 0) / 1e6}–${formatTime(now.toUs)}`
     : `at ${formatTime(now.toUs)}`;
-  return [countedLabel, present ? `${windowText} → ${forecastText}` : windowText, resolutionText(data)]
+  return [countedLabel, present ? `${windowText} → ${forecastText}` : windowText, note, resolutionText(data)]
     .filter(Boolean)
     .join(', ');
 }
@@ -129,8 +134,8 @@ const STACK = [
   { id: 'errors', ink: 'bad', base: ({ throughput }: Signals) => throughput },
 ] as const;
 
-function outcomeBars({ data }: SignalInput): Series[] {
-  const block = hasFewRequests(data) ? 1 / secondsOf(data.windows[0] ?? data.now) : undefined;
+function outcomeBars({ data }: SignalInput, plots: Resolution): Series[] {
+  const block = plots === 'requests' ? 1 / secondsOf(data.windows[0] ?? data.now) : undefined;
   return STACK.flatMap(({ id, ink, base }): Series | [] => {
     const nonEmpty = data.windows.filter((window) => window[id] > 0);
     if (nonEmpty.length === 0) return [];
@@ -179,48 +184,56 @@ export function comparisonSeries({ other, atUs }: SignalInput, read: (window: Si
   return [{ id: 'other', ink: 'ink2', points: steps(windows, read), stroke: 1.5, dash: '4 4', label }];
 }
 
-/** What became of the requests in a window without errors. */
-function outcomeWords({ throughput, fallback }: Signals): string {
-  if (fallback > 0) return formatFallbacks({ throughput, fallback });
-  return throughput > 0 ? 'no errors' : 'none completed';
-}
-
-export function throughputChart(input: SignalInput): Chart {
-  const { data, frame, present, lab, other } = input;
-  const outcomes = outcomeBars(input);
-  const compared = other?.isFirstRun === false ? comparisonSeries(input, ({ throughput }) => throughput) : [];
-  const all = [...offeredSeries(input), ...outcomes, ...compared];
-  const [throughput, errors] = [
-    shownValue(input, (one) => one.throughput),
-    shownValue(input, (one) => one.errors),
-  ];
+/** The throughput, and beside it the error rate, or else the share of fallbacks. */
+function throughputReadings(input: SignalInput): Pick<Chart, 'readings' | 'hiddenReadings'> {
+  const { data, present } = input;
+  const [throughput = 0, fallback = 0, errors = 0] = (['throughput', 'fallback', 'errors'] as const).map(
+    (name) => shownValue(input, (one) => one[name]),
+  );
   const [count, baselineCount] = [
     throughput * secondsOf(data.now),
     data.baseline.throughput * secondsOf(data.now),
   ];
-  const fallback = shownValue(input, (one) => one.fallback);
-  const unit = throughputUnit({ throughput, fallback, errors, inFlight: data.now.inFlight });
-  const readings: Reading[] = [
-    {
-      number: formatRate(throughput),
-      words: present || errors > 0 ? unit : `${unit}, ${outcomeWords(data.now)}`,
-      ink: readingInk(
-        input,
-        errors > 0 || clearlyExceeds(count, baselineCount) || clearlyExceeds(baselineCount, count),
-      ),
-      before: present && formatRate(present.throughput),
-    },
-  ];
-  const errorRate = present ? errors / (throughput + errors) : data.now.errorRate;
-  if (errors > 0) readings.push({ number: formatRatio(errorRate), words: 'errors', ink: 'bad' });
+  const hasChanged =
+    errors > 0 || clearlyExceeds(count, baselineCount) || clearlyExceeds(baselineCount, count);
+  const rate: Reading = {
+    id: 'throughput',
+    number: formatRate(throughput),
+    words: throughputUnit({ throughput, fallback, errors, inFlight: data.now.inFlight }),
+    ink: readingInk(input, hasChanged),
+    before: present && formatRate(present.throughput),
+  };
+  const shareOf = (id: string, share: number, ink: Ink): Reading => ({
+    id,
+    number: formatRatio(share),
+    words: id,
+    ink,
+  });
+  const errorRate = shareOf('errors', errors / (throughput + errors), errors > 0 ? 'bad' : 'ink2');
+  const fallbacks = shareOf('fallbacks', fallback / throughput, 'warn');
+  // A forecast needs the room for the current throughput.
+  if (present && errors === 0) return { readings: [rate] };
+  return errors === 0 && fallback > 0
+    ? { readings: [rate, fallbacks], hiddenReadings: [errorRate] }
+    : { readings: [rate, errorRate], hiddenReadings: [fallbacks] };
+}
+
+export function throughputChart(input: SignalInput): Chart {
+  const { data, frame, lab, other } = input;
+  const plots = resolutionOf(input, 'throughput');
+  const outcomes = outcomeBars(input, plots);
+  const compared = other?.isFirstRun === false ? comparisonSeries(input, ({ throughput }) => throughput) : [];
+  const all = [...offeredSeries(input), ...outcomes, ...compared];
+  const note = data.now.throughput + data.now.errors > 0 ? '' : 'none completed';
   return {
     id: 'throughput',
     title: 'Throughput',
-    subtitle: windowSubtitle(input, lab.successes ?? input.whose, true),
+    subtitle: windowSubtitle(input, lab.successes ?? input.whose, true, note),
     help:
       'Successful requests per second, fallbacks included. A request counts when it completes. The error rate ' +
       'is the fraction of completed requests that are errors.',
-    readings,
+    ...throughputReadings(input),
+    plots,
     series: all.length > STACK.length ? [...outcomes, ...compared] : all,
     // A line that gives way to others was drawn until then, so the axis covers it too.
     ...fitAxis(all, frame.range, LOW_TRAFFIC.perSec),
@@ -251,12 +264,13 @@ export function hitRatioChart(input: SignalInput): Chart {
   return {
     id: 'hit-ratio',
     title: 'Hit ratio',
-    subtitle: windowSubtitle(input, lab.hits?.of, true),
+    subtitle: windowSubtitle(input, lab.hits?.of, true, Number.isNaN(ratio) ? 'no lookups' : ''),
     help: 'The fraction of cache lookups that are hits.',
     readings: [
       {
+        id: 'hit ratio',
         number: formatRatio(ratio),
-        words: Number.isNaN(ratio) ? 'no lookups' : '',
+        words: '',
         ink: readingInk(input, Math.abs(ratio - data.baseline.hitRatio) > HIT_RATIO_THRESHOLD),
         before: present && formatRatio(present.hitRatio),
       },
@@ -279,7 +293,9 @@ export function inFlightChart(input: SignalInput): Chart {
     title: 'In flight',
     subtitle: `at ${formatTime(atUs)}`,
     help: 'Requests that have started and not completed.',
-    readings: [{ number: formatRate(data.now.inFlight), words: 'requests', ink: 'ink', before }],
+    readings: [
+      { id: 'in flight', number: formatRate(data.now.inFlight), words: 'requests', ink: 'ink', before },
+    ],
     series,
     ...fitAxis(series, frame.range, LOW_TRAFFIC.perSec),
     formatTop: formatRate,

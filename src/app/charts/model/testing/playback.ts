@@ -11,11 +11,12 @@ import type { Lesson } from '../../../../scenario/lesson';
 import type { Lab } from '../../../../scenario/types';
 import { describeRun } from '../../../../worker/opened';
 import { titledClips } from '../../bands';
-import { SteadyAxes, type FixedAxes } from '../axes';
+import type { FixedAxes } from '../axes';
 import type { Chart } from '../chart';
 import { rangeAt } from '../ranges';
 import { comparisonRequestOf, hasOutage, outcomeRequestOf, rowRequestOf, type RowConfig } from '../request';
-import { rowOf, stepAxesOf, type Row, type RowInput } from '../row';
+import { stepAxesOf, type Row, type RowInput } from '../row';
+import { SteadyCharts } from '../steady';
 import { subjectOf, type Subject } from '../subject';
 
 export const ROW_INTERVAL_MS = 250;
@@ -27,12 +28,14 @@ export const labs = await Promise.all(
 /** The input for all charts of a run at its playhead, with the first server selected. */
 export function rowInputAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session): RowInput {
   const { model, playheadUs, branch, marks, sim } = session;
+  // In free play the user adds each input at its time.
+  const inputs = branch.inputs.filter(({ atUs }) => subject.step !== null || atUs <= playheadUs + 1);
   const config: RowConfig = {
     lab,
     opened: describeRun(model, []),
     subject,
     shown: lab.opening?.cards ?? null,
-    isAfterOutage: hasOutage(branch.inputs.filter(({ atUs }) => atUs <= playheadUs + 1)),
+    isAfterOutage: hasOutage(inputs),
     charts: 'all',
     node: model.nodes.find(({ kind }) => !kind.isSource)?.id,
   };
@@ -44,7 +47,7 @@ export function rowInputAt(session: Session, lab: Lab, subject: Subject, firstRu
   return {
     ...{ ...config, range, marks, data: chartRowData(session, request) },
     absent: new Set(sim.world.nodes.filter(({ present }) => !present).map(({ id }) => id)),
-    clips: titledClips(clipsOf(branch.inputs, marks), naming),
+    clips: titledClips(clipsOf(inputs, marks), naming),
     other: compared ? { name: 'first run', data: compared, isFirstRun: true } : undefined,
   };
 }
@@ -52,6 +55,7 @@ export function rowInputAt(session: Session, lab: Lab, subject: Subject, firstRu
 /** A row on screen, and the real time at which it appeared. */
 export interface ShownRow extends Row {
   ms: number;
+  inputCount: number;
 }
 
 interface Playback {
@@ -64,13 +68,12 @@ interface Playback {
 }
 
 function play({ session, inputAt, untilUs, speed, fixed = [] }: Playback): ShownRow[] {
-  const [axes, fromUs] = [new SteadyAxes(), session.playheadUs];
+  const [charts, fromUs] = [new SteadyCharts(), session.playheadUs];
   const rows: ShownRow[] = [];
   for (let ms = 0; rows.at(-1)?.atUs !== untilUs; ms += ROW_INTERVAL_MS) {
     session.advance(Math.min(untilUs, fromUs + Math.round(ms * speed * US_PER_MS)));
-    const row = rowOf(inputAt());
-    const steady = (chart: Chart): Chart => axes.apply(chart, row.frame, ms, fixed);
-    rows.push({ ...row, first: row.first.map(steady), more: row.more.map(steady), ms });
+    const input = inputAt();
+    rows.push({ ...charts.nextRow(input, ms, fixed), ms, inputCount: input.clips.length });
   }
   return rows;
 }

@@ -1,0 +1,74 @@
+/** Keeps a row of charts calm while a run plays: its axes, the look of its headlines, and what each chart plots. */
+import { nextAxis, withFixedAxis, type FixedAxes, type ShownAxis } from './axes';
+import type { Chart, EarlierChart, Frame } from './chart';
+import { rowOf, type Row, type RowInput } from './row';
+
+/** After a change of its words or colours, or of what it plots, a chart stays as it is for this long in real time. */
+const HOLD_MS = 1_000;
+
+interface ShownChart extends ShownAxis {
+  /** The number of inputs, which tells whether the user has acted since. */
+  inputCount: number;
+  changedMs: number;
+}
+
+/** The caption of the lesson's number agrees with it in number, so it is not held. */
+function lookOf({ plots, isLesson, readings }: Chart): string {
+  return [plots, ...readings.flatMap(({ id, ink, words }) => [id, ink, isLesson ? '' : words])].join();
+}
+
+/** The current numbers in the places, colours and words of an earlier chart. */
+function withLookOf(earlier: Chart, chart: Chart): Chart {
+  const all = [...chart.readings, ...(chart.hiddenReadings ?? [])];
+  const readings = earlier.readings.flatMap(({ id, ink, words }) => {
+    const reading = all.find((one) => one.id === id);
+    return reading ? { ...reading, ink, words: chart.isLesson ? reading.words : words } : [];
+  });
+  return { ...chart, readings };
+}
+
+/** Remembers the charts of one run from row to row. */
+export class SteadyCharts {
+  private readonly shown = new Map<string, ShownChart>();
+
+  /** @param nowMs the real time while the run plays; null while it is paused */
+  nextRow(input: RowInput, nowMs: number | null, fixed: FixedAxes): Row {
+    const earlier = (id: string): EarlierChart | undefined => {
+      const shown = this.shown.get(id);
+      if (shown?.inputCount !== input.clips.length || shown.frame.playheadUs > input.data.atUs)
+        return undefined;
+      return { plots: shown.chart.plots, isHeld: nowMs !== null && nowMs - shown.changedMs < HOLD_MS };
+    };
+    const row = rowOf({ ...input, earlier });
+    const steady = (built: Chart): Chart => {
+      const shown = this.shown.get(built.id);
+      const isHeld = earlier(built.id)?.isHeld === true && shown?.chart.title === built.title;
+      const held = isHeld ? withLookOf(shown.chart, built) : built;
+      const { chart, lowSinceMs } = withAxis(held, row.frame, shown, nowMs, fixed);
+      const isSame = shown !== undefined && lookOf(shown.chart) === lookOf(chart);
+      const changedMs = nowMs === null || !shown ? -Infinity : isSame ? shown.changedMs : nowMs;
+      this.shown.set(chart.id, {
+        chart,
+        frame: row.frame,
+        lowSinceMs,
+        inputCount: input.clips.length,
+        changedMs,
+      });
+      return chart;
+    };
+    return { ...row, first: row.first.map(steady), more: row.more.map(steady) };
+  }
+}
+
+function withAxis(
+  chart: Chart,
+  frame: Frame,
+  shown: ShownAxis | undefined,
+  nowMs: number | null,
+  fixed: FixedAxes,
+): Omit<ShownAxis, 'frame'> {
+  const fixedChart = withFixedAxis(chart, frame, fixed);
+  if (fixedChart) return { chart: fixedChart };
+  const { top, lowSinceMs } = nextAxis(chart, frame, shown, nowMs);
+  return { chart: { ...chart, top }, lowSinceMs };
+}
