@@ -195,9 +195,7 @@ function partitionLabel(naming: Naming, sides: readonly string[][]): string {
   const rest =
     larger.length > MAX_LISTED &&
     naming.nodes.every(({ id, present }) => !present || sides.some((side) => side.includes(id)));
-  // Two names and the rest would not fit above a chart.
-  const first = rest && smaller.length > 1 ? `${smaller.length} nodes` : nodeList(naming, smaller);
-  return `Partition ${first} from ${rest ? 'the rest' : nodeList(naming, larger)}`;
+  return `Partition ${nodeList(naming, smaller)}${rest ? '' : ` from ${nodeList(naming, larger)}`}`;
 }
 
 /** `@` is the target and `#` the amount. Any other action is its name and its target. */

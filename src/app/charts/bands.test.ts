@@ -53,7 +53,7 @@ describe('labels', () => {
     ['load-balancing', 'latency lb<->s1 200ms', 'Delay lb ↔ s1 by 200 ms'],
     ['load-balancing', 'loss lb->s1 20%', 'Lose 20 % on lb → s1'],
     ['load-balancing', 'partition lb,s1 | s2', 'Partition s2 from lb and s1'],
-    ['load-balancing', 'partition clients,lb,s1,s2,s3 | s4', 'Partition s4 from the rest'],
+    ['load-balancing', 'partition clients,lb,s1,s2,s3 | s4', 'Partition s4'],
     ['load-balancing', 'drop lb->s1#17', 'Drop a message lb → s1'],
     ['load-balancing', 'do s3 drain', 'Drain (s3)'],
     ['load-balancing', 'heal', 'Heal everything'],

@@ -1,6 +1,6 @@
 /** Selects the inputs that the charts mark, and labels them. A clip is an input together with its duration. */
 import type { Clip } from '../../protocol/messages';
-import { inputLabel, type Naming } from '../../scenario/input-label';
+import { faultTag, inputLabel, type Naming } from '../../scenario/input-label';
 import { isMoment } from './slider/range';
 
 /** Each action in a paused run comes a microsecond after the one before. */
@@ -69,6 +69,12 @@ export function titledClips(clips: readonly Clip[], naming: Naming): Clip[] {
   return groupClips(clips, naming).flatMap(({ clips: [first], label }) =>
     first ? { ...first, words: label } : [],
   );
+}
+
+/** The label of a fault without its targets, where that is shorter. Settings and a kind's own actions have none. */
+export function briefLabelOf({ input, words }: Clip): string | undefined {
+  const tag = input.action === 'set' || input.action === 'do' ? words : faultTag(input);
+  return tag.length < words.length ? tag.charAt(0).toUpperCase() + tag.slice(1) : undefined;
 }
 
 /** Keeps only the clips whose input id is in `names`, and labels each with that name. */

@@ -43,6 +43,8 @@ export interface Fault {
   fromUs: number;
   toUs: number;
   words: string;
+  /** A shorter label, for a crowded chart. */
+  brief?: string;
 }
 
 export interface Chart {

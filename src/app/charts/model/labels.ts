@@ -40,7 +40,7 @@ function reachingTo(box: Box, y: number): Box {
 
 export class Labels {
   readonly placed: Label[] = [];
-  private readonly fontSize: number;
+  readonly fontSize: number;
 
   constructor(fontSize: number) {
     this.fontSize = fontSize;
@@ -67,17 +67,15 @@ export class Labels {
     if (label.text !== '') this.placed.push(label);
   }
 
-  /** @param replaced a label that gives way, and is removed if the new one fits */
-  putIfFree(label: Label, replaced?: Label): boolean {
-    if (!this.isFree(label, replaced)) return false;
-    if (replaced) this.placed.splice(this.placed.indexOf(replaced), 1);
+  putIfFree(label: Label): boolean {
+    if (!this.isFree(label)) return false;
     this.put(label);
     return true;
   }
 
-  private isFree(label: Label, ignored?: Label): boolean {
+  private isFree(label: Label): boolean {
     const box = this.boxOf(label);
-    return !this.placed.some((other) => other !== ignored && overlap(box, this.boxOf(other)));
+    return !this.placed.some((other) => overlap(box, this.boxOf(other)));
   }
 
   /** Places the label of each series above or below one of its anchors, at the position with the lowest cost. */

@@ -3,6 +3,7 @@ import type { Ink } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import { formatTime, pixelOf } from '../time-axis';
 import type { Chart, Frame } from './chart';
+import { placeFaultLabels } from './fault-labels';
 import { Labels, overlap, type Box, type Label } from './labels';
 
 export interface ChartStyle {
@@ -34,9 +35,11 @@ export interface Layout {
 
 /** The opacity of the background-coloured overlay that fades incomplete and forecast data. */
 const FADE_OPACITY = 0.6;
-const FAULT_ROWS = 3;
-/** Between the line of a fault and its label. */
-const LINE_GAP = 4;
+
+/** How far above the plot the labels of faults stand: clear of a dot at its top. */
+function faultBaselineOf(fontSize: number): number {
+  return 4 + Math.ceil(fontSize / 5);
+}
 
 /** The width that the labels left of the plot need. */
 export function axisWidthOf(chart: Chart, fontSize: number): number {
@@ -54,7 +57,9 @@ export function axisWidthOf(chart: Chart, fontSize: number): number {
 
 function plotOf(chart: Chart, { width, height, fontSize, namesFaults, axisPx }: ChartStyle): Box {
   const x = axisPx ?? axisWidthOf(chart, fontSize);
-  const y = namesFaults ? fontSize + 5 : Math.ceil(fontSize / 2) + 1;
+  const y = namesFaults
+    ? Math.ceil(0.85 * fontSize) + faultBaselineOf(fontSize)
+    : Math.ceil(fontSize / 2) + 1;
   return { x, y, width: Math.max(1, width - x - 5), height: Math.max(1, height - y - fontSize - 6) };
 }
 
@@ -106,58 +111,19 @@ function addNotes(chart: Chart, { range }: Frame, plot: Box, labels: Labels, fon
   }
 }
 
-/** The places for the label of a fault whose line is at `x`, the best first: in each row, after and before the line. */
-function faultLabelPlaces(
-  text: string,
-  x: number,
-  plot: Box,
-  labels: Labels,
-  style: ChartStyle,
-  rows: number,
-) {
-  const width = labels.widthOf(text);
-  const lefts = [Math.min(x + LINE_GAP, style.width - width), x - LINE_GAP - width];
-  return Array.from({ length: rows }, (_, row) => plot.y - 5 + row * (style.fontSize + 6))
-    .filter((y) => y < plot.y + plot.height)
-    .flatMap((y) =>
-      lefts
-        .filter((left) => left >= plot.x)
-        .map((left): Label => ({
-          text,
-          x: left,
-          y,
-          anchor: 'start',
-          ink: 'you',
-          isBold: true,
-          hasHalo: true,
-        })),
-    );
-}
-
-/**
- * Labels the faults, newest first. A label without a place joins the next newer one, and is dropped if the two are too
- * long.
- */
 function addFaultLabels(
   { range, faults, forecast, playheadUs }: Frame,
   plot: Box,
   labels: Labels,
-  style: ChartStyle,
-  rows: number,
+  width: number,
 ): void {
-  const labelledFaults =
-    forecast === undefined
-      ? faults.toReversed()
-      : [{ fromUs: playheadUs, toUs: range.toUs, words: forecast }];
-  let newer: Label | undefined;
-  for (const { fromUs, toUs, words } of labelledFaults) {
-    if (words === '' || toUs < range.fromUs || fromUs > range.toUs) continue;
-    const x = plot.x + Math.max(0, pixelOf(range, plot.width, fromUs));
-    const put = (text: string, replaced?: Label): Label | undefined =>
-      faultLabelPlaces(text, x, plot, labels, style, rows).find((label) => labels.putIfFree(label, replaced));
-    const text = labels.shortened(words, style.width - plot.x - LINE_GAP);
-    newer = put(text) ?? (newer && put(`${text}, ${newer.text}`, newer));
-  }
+  const all = forecast === undefined ? faults : [{ fromUs: playheadUs, toUs: range.toUs, words: forecast }];
+  const marked = all
+    .filter(({ fromUs, toUs, words }) => words !== '' && toUs >= range.fromUs && fromUs <= range.toUs)
+    .map((fault) => ({ ...fault, x: plot.x + Math.max(0, pixelOf(range, plot.width, fault.fromUs)) }));
+  const y = plot.y - faultBaselineOf(labels.fontSize);
+  for (const label of placeFaultLabels(marked, [plot.x, width], labels))
+    labels.put({ ...label, y, anchor: 'start', ink: 'you', isBold: true });
 }
 
 /** The pieces of a vertical line that remain when it is interrupted at each of the boxes. */
@@ -230,7 +196,7 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
   const labels = new Labels(style.fontSize);
   addAxisLabels(chart, frame, plot, labels, style.fontSize);
   addNotes(chart, frame, plot, labels, style.fontSize);
-  if (style.namesFaults) addFaultLabels(frame, plot, labels, style, chart.notes ? 1 : FAULT_ROWS);
+  if (style.namesFaults) addFaultLabels(frame, plot, labels, style.width);
   labels.labelSeries(chart, range, plot, lines);
   const boxes = labels.placed.map((label) => labels.boxOf(label));
   const over = [...fade, ...lines.flatMap((line) => interrupted(line, boxes))];

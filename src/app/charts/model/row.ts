@@ -1,7 +1,7 @@
 /** Builds the row of charts for one point in time. Pure: the page, exported videos and story pages all use it. */
 import type { Clip, Mark, ChartRowData, LessonChartData, SignalData } from '../../../protocol/messages';
 import { currentChartId } from '../../../scenario/signals';
-import { bandsFor } from '../bands';
+import { bandsFor, briefLabelOf } from '../bands';
 import { isMoment } from '../slider/range';
 import type { Range } from '../time-axis';
 import { hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
@@ -65,6 +65,7 @@ function faultsOf({ clips, subject, data }: RowInput): Fault[] {
       toUs: isMoment(clip) ? atUs : Math.min(data.atUs, clip.endsAtUs ?? Infinity),
       // A lesson step has one label for all its inputs, and a setting is labelled only at its last change.
       words: step?.fault ? (i === 0 ? step.fault : '') : isReplaced ? '' : clip.words,
+      brief: step?.fault ? undefined : briefLabelOf(clip),
     };
   });
 }
