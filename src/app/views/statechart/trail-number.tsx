@@ -17,7 +17,7 @@ export const TrailNumber = memo(function TrailNumber({
   return (
     <g className={styles.number} data-trail-number={`${arrow.from} ${arrow.to}`}>
       <circle cx={x} cy={y} r={NUMBER_RADIUS_PX} />
-      <text x={x} y={y + 4}>
+      <text x={x} y={y + 4.3}>
         {number}
       </text>
     </g>

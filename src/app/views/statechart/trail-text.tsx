@@ -28,7 +28,7 @@ export function TrailText({ chart, trail, current, isOneLine = false }: TrailTex
     >
       {states.map(({ label, stay }, index) => (
         <span key={index}>
-          {index > 0 && ' → '}
+          {index > 0 && <span> → </span>}
           <span className={styles.state}>{label}</span>
           {stay !== '' && <span className={styles.stay}>{stay}</span>}
         </span>
