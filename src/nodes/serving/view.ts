@@ -304,7 +304,13 @@ export type BoardRow = {
   /** Columns that are framed as a quorum, from 0. */
   framed?: readonly number[];
   /** The count or the verdict at the right edge. A dense board shows it only when it is `warn` or `bad`. */
-  edge?: { text: string; detail?: string; tone: BoardTone };
+  edge?: {
+    text: string;
+    detail?: string;
+    tone: BoardTone;
+    /** Words that hold through all phases of a row. They replace the others while the run plays fast. */
+    whileFast?: { text: string; detail: string };
+  };
   /** An arrow leads from this cell to the row's value. */
   boundBy?: { row: number; column: number };
 };

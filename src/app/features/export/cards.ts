@@ -20,12 +20,14 @@ interface CardContent {
   details: DetailsView;
   /** The label of the fault that the user has injected on a card; empty if there is none. */
   faultOn: (id: string) => string;
+  /** See `DrawContext`. */
+  isFast?: boolean;
 }
 
 export function drawDetails(
   pen: Pen,
   { picture: diagram, scene, links }: PlacedDiagram,
-  { summaries, details, faultOn }: CardContent,
+  { summaries, details, faultOn, isFast }: CardContent,
   tokens: Tokens,
 ): void {
   for (const card of diagram.cards.filter(({ level }) => level === 'opened')) {
@@ -34,7 +36,12 @@ export function drawDetails(
       summaries.filter(({ id }) => card.nodes.includes(id)),
     );
     if (summary)
-      drawMarks(pen, drawDetail({ ...card, summary, fault: faultOn(card.id), details }), tokens, card);
+      drawMarks(
+        pen,
+        drawDetail({ ...card, summary, fault: faultOn(card.id), details, isFast }),
+        tokens,
+        card,
+      );
   }
   drawMarks(pen, drawWires(details, links, scene, diagram), tokens);
 }

@@ -12,6 +12,7 @@ import { formatMoment, formatNumber } from '../../../ui/format';
 import { useDetails } from '../../diagram/detail/feed';
 import { controller } from '../../state/run/controller';
 import { faultLabelOf } from '../../state/run/active-faults';
+import { playsFast } from '../../state/run/plays-fast';
 import { notify, useLab } from '../../state/run/store';
 import { drawSpaceTime } from '../../views/space-time/draw';
 import { visibleRange } from '../../views/space-time/geometry';
@@ -97,6 +98,7 @@ export async function exportTopology(format: 'svg' | 'png'): Promise<void> {
       summaries: Object.values(state.summaries),
       details,
       faultOn: (id: string) => faultLabelOf(state, id),
+      isFast: playsFast(state),
     };
     drawDetails(pen, { ...topology.placed, links: state.opened?.links ?? [] }, content, readTokens());
   }

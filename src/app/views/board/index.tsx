@@ -7,6 +7,7 @@ import type { Board, BoardLook } from '../../../nodes/serving/view';
 import { useSize } from '../../../ui/use-size';
 import { selectSpot } from '../../diagram/canvas/anchor';
 import { activeClips } from '../../state/run/active-faults';
+import { playsFast } from '../../state/run/plays-fast';
 import { NONE, select, useLab } from '../../state/run/store';
 import { useViewData } from '../cluster/use-view-data';
 import { useInvariantView } from '../cluster/use-invariant-view';
@@ -24,6 +25,7 @@ import {
   buildBoardTable,
   preferredHeight,
   withInstanceRows,
+  withSteadyEdges,
   type BoardLayout,
   type BoardTable,
 } from './layout';
@@ -39,13 +41,18 @@ export function View() {
   const snapshots = useViewData<Board>('board', null, invariantView ? [] : null, POLL_INTERVAL_MS);
   // The protocol instance being stepped through. After its last step, only the previous step still names it.
   const followedInstance = useLab(({ step }) => step?.follows ?? step?.before?.follows ?? null);
+  const isFast = useLab(playsFast);
   if (!invariantView && !snapshots) return <Loading />;
   const table = buildBoardTable(
     invariantView ? [{ id: '', up: true, picture: invariantView }] : (snapshots ?? []),
   );
   return table ? (
     <BoardView
-      fullTable={withInstanceRows(table, invariantView?.older ?? [], followedInstance)}
+      fullTable={withInstanceRows(
+        isFast ? withSteadyEdges(table) : table,
+        invariantView?.older ?? [],
+        followedInstance,
+      )}
       followedInstance={followedInstance}
     />
   ) : (

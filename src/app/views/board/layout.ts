@@ -46,6 +46,13 @@ export function withInstanceRows(
   return { ...table, rows: [...instanceRows, ...rest] };
 }
 
+export function withSteadyEdges(table: BoardTable): BoardTable {
+  const rows = table.rows.map((row) =>
+    row.edge ? { ...row, edge: { ...row.edge, ...row.edge.whileFast } } : row,
+  );
+  return { ...table, rows };
+}
+
 /** Keeps as many rows as fit in `height` at two lines each, starting at the first row of the protocol instance `of`. */
 export function fitRowsToHeight(table: BoardTable, height: number, instance: string | null): BoardTable {
   const count = Math.max(2, Math.floor((height - HEAD_PX) / TWO_LINES_PX));

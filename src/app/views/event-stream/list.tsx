@@ -46,12 +46,14 @@ export function EventList({
       box && hasSelection ? scrollTopToReveal(selectedVersion, box.scrollTop, box.clientHeight) : null;
     if (box && to !== null) box.scrollTop = to;
   }, [stream, hasSelection, selectedVersion]);
-  const onScroll = (): void => {
+  // The list stops following its end while the mouse is on it, so that no row moves away before a click.
+  const isHeld = useRef(false);
+  const reportWindow = (): void => {
     const box = scroller.current;
     if (!box) return;
     const { from, count } = windowAt(box.scrollTop, box.clientHeight);
     const atEnd = box.scrollTop + box.clientHeight >= box.scrollHeight - END_PX;
-    onWindow(atEnd ? null : from, count);
+    onWindow(atEnd && !isHeld.current ? null : from, count);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const to = versionByKey(event.key, selectedVersion, lastVersion, Math.floor(height / ROW_H) - 1);
@@ -68,7 +70,18 @@ export function EventList({
       tabIndex={0}
       aria-label={`Events of ${stream}. Arrow keys choose a version.`}
       aria-activedescendant={isRendered ? rowId(selectedVersion) : undefined}
-      onScroll={onScroll}
+      onScroll={reportWindow}
+      onWheel={() => {
+        isHeld.current = false;
+      }}
+      onPointerEnter={({ pointerType }) => {
+        isHeld.current = followsEnd && pointerType === 'mouse';
+        if (isHeld.current) reportWindow();
+      }}
+      onPointerLeave={() => {
+        if (isHeld.current && !hasSelection) onWindow(null, windowAt(0, height).count);
+        isHeld.current = false;
+      }}
       onKeyDown={onKeyDown}
     >
       <div className={styles.rows} role="presentation" style={{ height: lastVersion * ROW_H }}>

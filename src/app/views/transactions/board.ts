@@ -91,9 +91,6 @@ const CELL_BY_STATE: Readonly<Partial<Record<OpenTransaction['mode'], Cell>>> = 
 
 const GUEST = 'guest';
 
-/** The maximum number of transactions on the board. */
-const MAX_TRANSACTIONS = 40;
-
 /**
  * Builds the board; null when no node has data about transactions.
  * @param firstId the id of a transaction to list first
@@ -175,7 +172,9 @@ function transactionsOf(
   });
   const rank = ({ id, blockedSinceUs, isResolvedByPeers }: TransactionRow): number =>
     id === firstId ? 0 : blockedSinceUs === undefined && !isResolvedByPeers ? 2 : 1;
-  return all.sort((a, b) => rank(a) - rank(b) || b.id - a.id).slice(0, MAX_TRANSACTIONS);
+  return all
+    .filter(({ cells }) => cells.some((cell) => cell !== NONE))
+    .sort((a, b) => rank(a) - rank(b) || b.id - a.id);
 }
 
 /** The state of each transaction at a node. */

@@ -62,14 +62,16 @@ function useListing(board: Board, isPointedAt: boolean): Listing | null {
   return listing;
 }
 
-function TransactionBoard({ board, followed }: { board: Board; followed: Followed }) {
+function TransactionBoard({ board: present, followed }: { board: Board; followed: Followed }) {
   const diagramBox = useRef<HTMLDivElement>(null);
   const size = useSize(diagramBox);
   const isSlowMotion = useLab(({ speed }) => speed <= MAX_WATCHABLE_SPEED);
   const [isPointedAt, setPointedAt] = useState(false);
-  const listing = useListing(board, isPointedAt);
+  const listing = useListing(present, isPointedAt);
+  const board = listing ? { ...present, hops: listing.hops } : present;
   const trip =
-    board.transactions.find(({ id }) => id === (followed.id ?? listing?.drawn)) ??
+    board.transactions.find(({ id }) => id === followed.id) ??
+    listing?.drawn ??
     chooseTransaction(board, isSlowMotion);
   const { nodes, participants, hasPreCommit } = board;
   const width = size?.width ?? 0;

@@ -27,10 +27,17 @@ const ordersOf = (shown: { listing: Listing }[]): Set<string> =>
 it('renews the list and the drawn trip every two seconds, and lists the present outcomes', async () => {
   const shown = await play([]);
   expect(ordersOf(shown).size).toBe(6);
-  expect(new Set(shown.map(({ listing }) => listing.drawn)).size).toBe(6);
+  expect(new Set(shown.map(({ listing }) => listing.drawn?.id)).size).toBe(6);
   for (const { board, listing } of shown)
     for (const row of listing.rows)
       expect(outcomeOf(row)).toBe(outcomeOf(board.transactions.find(({ id }) => id === row.id) ?? row));
+});
+
+it('lists the drawn trip during a spike too, and draws another at most once a second', async () => {
+  const listings = (await play(['11s spike trips 10x 5s'])).map(({ listing }) => listing);
+  for (const { rows, drawn } of listings) expect(rows.map(({ id }) => id)).toContain(drawn?.id);
+  const changes = listings.flatMap(({ drawn }, i) => (drawn?.id === listings[i - 1]?.drawn?.id ? [] : i));
+  for (const [i, at] of changes.slice(1).entries()) expect(at - changes[i]).toBeGreaterThanOrEqual(4);
 });
 
 it('moves no row while the pointer is on the list', async () => {
@@ -43,5 +50,5 @@ it('draws and lists a blocked trip at once', async () => {
   );
   expect(blocked).not.toEqual([]);
   for (const { listing } of blocked)
-    expect(listing.rows.find(({ id }) => id === listing.drawn)?.blockedSinceUs).toBeDefined();
+    expect(listing.rows.find(({ id }) => id === listing.drawn?.id)?.blockedSinceUs).toBeDefined();
 });

@@ -1,6 +1,6 @@
 /**
  * Chooses the trips that the view lists and draws while the run plays fast. Several trips end each second, so the choice
- * is renewed only now and then. What is shown of each trip always comes from the present board. Pure.
+ * is renewed only now and then. A trip that has not ended is always shown as it is now. Pure.
  */
 import { outcomeOf, type Board, type TransactionRow } from './board';
 import { chooseTransaction } from './trip';
@@ -9,8 +9,9 @@ export interface Listing {
   /** When it was chosen, in seconds at the present playback speed. */
   atSec: number;
   rows: readonly TransactionRow[];
-  /** The id of the trip that is drawn. */
-  drawn: number | undefined;
+  drawn: TransactionRow | undefined;
+  /** The board's messages, and those of the drawn trip if the board has forgotten them. */
+  hops: Board['hops'];
   /** Changes with a fault, and with a trip that it affects. */
   faults: string;
 }
@@ -19,6 +20,9 @@ const HELD_SEC = 2;
 
 const isAffected = (trip: TransactionRow): boolean =>
   trip.blockedSinceUs !== undefined || outcomeOf(trip) === 'partly booked';
+
+const hasEnded = ({ cells }: TransactionRow): boolean =>
+  cells.every(({ standing }) => standing === 'committed' || standing === 'aborted');
 
 /** @param isPointedAt the pointer is on the list, so its rows must stay where they are */
 export function nextListing(
@@ -32,12 +36,14 @@ export function nextListing(
     ...nodes.map(({ up }) => up),
     ...transactions.filter(isAffected).map(({ id }) => id),
   ].join();
-  const present = (id: number | undefined) => transactions.find((trip) => trip.id === id);
+  // The nodes soon forget a trip that has ended, but its row stays true.
+  const present = (trip: TransactionRow): TransactionRow =>
+    (hasEnded(trip) ? undefined : transactions.find(({ id }) => id === trip.id)) ?? trip;
   const isDue = previous?.faults !== faults || Math.abs(nowSec - previous.atSec) >= HELD_SEC;
-  const ended = transactions.filter((trip) => isAffected(trip) || outcomeOf(trip) !== 'under way');
-  // A trip that has left the board has ended, so its row stays true.
-  const rows =
-    previous && (isPointedAt || !isDue) ? previous.rows.map((trip) => present(trip.id) ?? trip) : ended;
-  const drawn = (isDue ? undefined : present(previous.drawn)) ?? chooseTransaction(board);
-  return { atSec: isDue ? nowSec : previous.atSec, rows, drawn: drawn?.id, faults };
+  const rows = previous && (isPointedAt || !isDue) ? previous.rows.map(present) : transactions;
+  const held = isDue ? undefined : previous.drawn;
+  const drawn = held ? present(held) : chooseTransaction(board);
+  const keptHops = [...(previous?.hops ?? [])].filter(([id]) => id === held?.id);
+  const hops = new Map([...keptHops, ...board.hops]);
+  return { atSec: isDue ? nowSec : previous.atSec, rows, drawn, hops, faults };
 }

@@ -263,12 +263,14 @@ function edgeOf(
     return { text: `${count} promised`, detail, tone: count < promiseQuorum ? 'warn' : 'muted' };
   }
   const count = poll.voters.length;
-  if (count < tally.quorum) return { text: `${count} voted`, detail: `needs ${tally.quorum}`, tone: 'calm' };
+  const voted = { text: `${count} voted`, detail: `needs ${tally.quorum}` };
+  if (count < tally.quorum) return { ...voted, tone: 'calm' };
   if (chosenIn(tally, slot)?.value.name !== poll.proposal.value.name)
     return { text: 'chosen too', detail: 'a second value', tone: 'bad' };
   return {
     text: 'chosen',
     detail: `${count} of ${members.length} voted`,
     tone: slot === brokenSlot ? 'bad' : 'good',
+    ...(slot !== brokenSlot && lines.some((one) => one.slot !== slot) && { whileFast: voted }),
   };
 }

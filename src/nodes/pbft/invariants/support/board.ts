@@ -135,8 +135,15 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
     ],
     rounds: rounds.map((letters) => ({ marks: letters.join(''), needs: quorum })),
     framed: phases.size >= quorum ? [...phases.keys()].map((id) => members.indexOf(id)) : [],
-    edge: edgeOf(all, own, rivals),
+    edge: withCounts(edgeOf(all, own, rivals), own),
   };
+}
+
+/** A healthy request passes all phases within a second, so while the run plays fast its edge only counts. */
+function withCounts(edge: BoardRow['edge'], { phases }: Certificate): BoardRow['edge'] {
+  if (edge?.tone !== 'calm' && edge?.tone !== 'good') return edge;
+  const committed = [...phases.values()].filter((phase) => phase === 'committed').length;
+  return { ...edge, whileFast: { text: `${committed} committed`, detail: `${phases.size} signed` } };
 }
 
 /** A request passes two rounds, each of which needs a quorum. The edge counts the round that it is in. */
