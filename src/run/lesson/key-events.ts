@@ -49,7 +49,7 @@ const SAME_MOMENT_US = 2_000;
 const AT_ONCE_SHARE = 0.04;
 
 function candidate(rank: number, atUs: number, parts: NarrationPart[], at: string | null = null): Candidate {
-  const [subject] = parts.flatMap(({ link }) => (link && 'node' in link ? link.node : []));
+  const subject = parts.flatMap(({ link }) => (link && 'node' in link ? link.node : [])).at(0);
   return { rank, atUs, parts: say`${capitalizeSentence(parts)}.`, node: at ?? subject ?? null };
 }
 

@@ -32,7 +32,7 @@ it('shows an action before the next animation frame', async () => {
   vi.advanceTimersByTime(1);
   await done(controller.act({ action: 'crash', target: 'back', args: [] }));
   await settle();
-  expect(state().summaries.back?.life).toBe('down');
+  expect(state().summaries.back.life).toBe('down');
   expect(shown.at(-1)?.ownUs).toBe(state().position.us);
 });
 
