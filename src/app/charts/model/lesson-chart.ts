@@ -10,7 +10,7 @@ import { formatLessonNumber, numberAt } from '../../state/lesson/narration';
 import { formatTime } from '../time-axis';
 import { fitAxis } from './axes';
 import type { Chart, Frame, Point, Reading, Series } from './chart';
-import { dots, highest, pointsFromPairs, valueAt } from './shapes';
+import { dots, highest, pointsFromPairs, valueAt, withoutLevelPoints } from './shapes';
 import { stepAt, type ChartedStep, type Subject } from './subject';
 
 export interface LessonInput {
@@ -120,7 +120,8 @@ function endsHigher({ now, before, toldUs, everyUs }: StagedLessonStep): boolean
 
 function readingOf(id: string, { value, words }: Curve, ink: Ink): Reading {
   const number = value < 1e6 || Number.isNaN(value) ? formatLessonNumber(value) : formatNumber(value);
-  return { id, number, words: afterNumber(number, words), ink, value };
+  // The name of a run, such as "without keys", is not what the number counts.
+  return { id, number, words: /^with(out)? /.test(words) ? words : afterNumber(number, words), ink, value };
 }
 
 export function lessonChart(input: LessonInput): Chart {
@@ -138,7 +139,7 @@ export function lessonChart(input: LessonInput): Chart {
           {
             id: 'other',
             ink: 'ink2',
-            points: other.points,
+            points: withoutLevelPoints(other.points),
             fill: 'hatch',
             stroke: 1.5,
             dash: '4 4',
@@ -150,7 +151,7 @@ export function lessonChart(input: LessonInput): Chart {
     {
       id: 'own',
       ink: curve,
-      points: current.points,
+      points: withoutLevelPoints(current.points),
       stroke: 2,
       fill: curve === 'acc' || (other && isOnTop) ? 'tint' : 'solid',
     },

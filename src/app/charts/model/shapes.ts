@@ -44,6 +44,11 @@ export function dots(points: readonly Point[]): Point[] {
   return points.flatMap((point) => [point, point, { us: point.us, value: GAP }]);
 }
 
+/** The same line without the points inside its level stretches. */
+export function withoutLevelPoints(points: readonly Point[]): Point[] {
+  return points.filter(({ value }, i) => value !== points[i - 1]?.value || value !== points[i + 1]?.value);
+}
+
 /** Converts a flat array of time, value, time, value, … to points. */
 export function pointsFromPairs(flat: ArrayLike<number>, usPerUnit = 1, factor = 1): Point[] {
   return Array.from({ length: flat.length / 2 }, (_, i) => ({

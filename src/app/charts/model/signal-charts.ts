@@ -72,7 +72,7 @@ export function windowSubtitle(
   const futureWindows = forecastWindows(data, present, atUs);
   const forecastText = isMean
     ? `mean of ${(futureWindows[0]?.fromUs ?? 0) / 1e6}–${formatTime(now.toUs)}`
-    : `at ${formatTime(now.toUs)}`;
+    : `${now.fromUs / 1e6}–${formatTime(now.toUs)}`;
   return [countedLabel, present ? `${windowText} → ${forecastText}` : windowText, note, resolutionText(data)]
     .filter(Boolean)
     .join(', ');
