@@ -52,11 +52,19 @@ export function hasValues({ names }: Watched, database?: SeenNode): boolean {
 }
 
 /** What the database has instead of a value. */
-function truthWords(seen: Watched, database: SeenNode, key: number, value: number): string[] {
+function staleNote(
+  seen: Watched,
+  database: SeenNode,
+  key: number,
+  value: number,
+): Pick<Slot, 'note' | 'whileFast'> {
   const truth = valueWord(seen, key, rowOf(database, key).value);
   if (truth === valueWord(seen, key, value))
-    return ['an older write of the same value', 'old version', 'older'];
-  return [`${database.id} has ${truth}`, `${database.id}: ${truth}`];
+    return {
+      note: ['an older write of the same value', 'old version', 'older', 'stale'],
+      whileFast: { note: [] },
+    };
+  return { note: [`${database.id} has ${truth}`, `${database.id}: ${truth}`, 'stale'] };
 }
 
 /** The first version after this one that was confirmed to its writer. A read that begins after that is stale. */
@@ -86,7 +94,7 @@ export function copySlot(
     ...(isBehind &&
       !isStale && { note: ['write in flight', 'changes'], whileFast: { state: 'held', note: [] } }),
     ...(hasValues(seen, database) && { value: valueWord(seen, key, value) }),
-    ...(isStale && { note: [...truthWords(seen, database, key, value), 'stale'] }),
+    ...(isStale && staleNote(seen, database, key, value)),
     ...(expiresAtUs < Infinity &&
       ttlUs < LONG_LIFE_US && { life: Math.min(1, (expiresAtUs - seen.nowUs) / ttlUs) }),
   };

@@ -26,7 +26,7 @@ export interface WidgetRenderer<I extends Widget> {
   /** Fixes the side of the header in a wide card of any height, so that the widget aligns across cards. */
   headSide?: (data: I) => 'left' | 'top' | undefined;
   /** Draws the whole card as a phone. Used when the card is in portrait format and has no other widget. */
-  asPhone?: (data: I, size: Size, summary: SummaryView) => Mark[];
+  asPhone?: (data: I, card: Size & { isFast?: boolean }, summary: SummaryView) => Mark[];
 }
 
 /** The data of the widget with this name. */

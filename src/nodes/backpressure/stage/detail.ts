@@ -196,11 +196,12 @@ function arrows(seen: Watched<StageContext['params']>): Arrow[] {
   if (isRejecting(seen)) return [item, { ...back, text: 'rejected', look: 'repeat' }];
   const isHeld = (stateOf(sender, STAGE)?.outgoing.length ?? 0) > 0;
   const grantsCredits = params.policy === 'credits' && sender.kind === STAGE;
-  if (isHeld && grantsCredits && stateOf(node, STAGE)?.buffer.reserved === 0)
-    return [item, { ...back, text: 'no credits: wait|0 credits', look: 'repeat' }];
+  const left = stateOf(node, STAGE)?.buffer.reserved ?? 0;
+  const credits = { ...back, text: `credits left: ${left}|${counted(left, 'credit')}` };
+  if (isHeld && grantsCredits && left === 0) return [item, { ...credits, look: 'repeat' }];
   if (hasWaitingSenders(node)) return [item, { ...back, text: 'full: wait|wait', look: 'repeat' }];
   if (entry.atUs < nowUs - IDLE_SEC * secondUs) return [];
-  if (grantsCredits) return [item, { ...back, text: 'request(n)|credits', look: 'note' }];
+  if (grantsCredits) return [item, { ...credits, look: 'note' }];
   return sender.kind === STAGE ? [item] : [item, { ...back, text: 'accepted', look: 'answers' }];
 }
 

@@ -115,9 +115,8 @@ function arrowsOf(seen: Watched, write: Write): Arrow[] {
       note: 'never sent: it went down first|never sent',
     });
   else if (through) {
-    const waits =
-      isSlow(seen, write) && ({ look: 'repeat', note: 'the writer waits for this|waits' } as const);
-    arrows.push({ ...onward, fate: through.fate, note: 'before it acks', ...waits });
+    const look = isSlow(seen, write) ? 'repeat' : 'asks';
+    arrows.push({ ...onward, look, fate: through.fate, note: 'before it acks' });
   } else if (end === 'cached') arrows.push({ ...onward, look: 'repeat', fate: 'on-its-way', note: 'later' });
   else if (end === 'saved' && sent.message.type === 'writeBehind')
     arrows.push({ ...onward, text: 'flush', note: 'after the ack' });

@@ -71,7 +71,13 @@ function contentOf(seen: Router, { copies, write, number }: Example): Pick<Scree
   return {
     items: [
       { form: 'value', small: 'You wrote', text: valueWords(seen.names, number) },
-      { form: 'hole', text: write.hasTimedOut ? 'Timed out' : 'Saving…', small, state: 'waits' },
+      {
+        form: 'hole',
+        text: write.hasTimedOut ? 'Timed out' : 'Saving…',
+        whileFast: 'No confirmation',
+        small,
+        state: 'waits',
+      },
     ],
     verdict: { text: 'It is not confirmed.', stress: 'hurts' },
   };

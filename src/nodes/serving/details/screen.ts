@@ -8,6 +8,8 @@ export type ScreenItem = {
   /** `value` has large words. `hole` is what the person should have and has not. */
   form: 'row' | 'value' | 'bubble' | 'photo' | 'hole';
   text: string;
+  /** It replaces a text that lasts only a moment, while the run plays fast. It must be true too. */
+  whileFast?: string;
   /** Above the text of a value or a bubble, and below that of a row or a hole. */
   small?: string;
   /** Below the text of a value, and at the right of the others. */

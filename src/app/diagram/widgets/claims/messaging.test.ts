@@ -109,7 +109,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
       level: broken.count('writer.itemsLost'),
     });
     expect(cured.pile('writer').level).toBeLessThanOrEqual(12);
-    expect(cured.between('writer', 'parser')).toEqual(['no credits: wait']);
+    expect(cured.between('writer', 'parser')).toEqual(['credits left: 0']);
     expect(price.between('reader', 'clients')).toEqual(['rejected']);
   },
   chat: (broken, cured, price) => {

@@ -160,10 +160,15 @@ function asPhone(screen: Screen, { width, height }: Size, { id: name, signals }:
   ];
 }
 
+function withSteadyTexts(screen: Screen, { isFast }: { isFast?: boolean }): Screen {
+  if (!isFast) return screen;
+  return { ...screen, items: screen.items.map((item) => ({ ...item, text: item.whileFast ?? item.text })) };
+}
+
 export const drawer: WidgetRenderer<Screen> = {
   widthNeeds: () => ({ least: 190, grows: 0 }),
-  draw,
-  asPhone,
+  draw: (screen, context) => draw(withSteadyTexts(screen, context), context),
+  asPhone: (screen, card, summary) => asPhone(withSteadyTexts(screen, card), card, summary),
   describe: ({ title, who, status, items, verdict, past }) => [
     [`A phone: ${who}`, past?.[0], title, status, verdict?.text].filter(Boolean).join('; '),
     ...items.map(({ text: words, small, end }) => [words, small, end].filter(Boolean).join(', ')),

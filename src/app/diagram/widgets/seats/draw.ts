@@ -11,7 +11,7 @@ import { fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../t
 import { BOUNCE, bounceMarks } from './bounce';
 import { gridOf, EXHAUSTED_UTILISATION } from './grid';
 import { heapMarks, queueMarks, queueLabelMarks, queueWordings } from './queue';
-import { LEGEND_HEIGHT, legendMarks, withShortLabels } from './senders';
+import { LEGEND_HEIGHT, legendMarks, legendWidth, withShortLabels } from './senders';
 
 type WorkerPool = WidgetData<'seats'>;
 
@@ -20,8 +20,6 @@ const MIN_FULL_HEIGHT = 100;
 const MIN_HEIGHT_FOR_LEGEND = 180;
 /** The height reserved for a note below the workers. */
 const NOTE_HEIGHT = 28;
-/** The width of the label above an empty queue. */
-const EMPTY_LABEL_WIDTH = 110;
 /** The width that a single row keeps free for its title. */
 const ROW_TITLE_WIDTH = 150;
 const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
@@ -81,12 +79,12 @@ function drawRow(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
     stress,
   };
   const labelWidth = hasQueue(data) ? labelledValueWidth({ ...said, value: '000' }, 17) : 0;
+  const legendX = labelWidth + 16;
+  const legend = top > 0 ? legendMarks(data, { x: legendX, y: 10 }, width - legendX - ROW_TITLE_WIDTH) : [];
+  const titleWidth = width - 8 - (legend.length > 0 ? legendX + legendWidth(data) : labelWidth);
+  const align = hasQueue(data) ? 'end' : 'start';
   const title =
-    top > 0
-      ? titleMarks(data, { x: hasQueue(data) ? width : 0, y: 10 }, width - labelWidth - 8, {
-          align: hasQueue(data) ? 'end' : 'start',
-        })
-      : [];
+    top > 0 ? titleMarks(data, { x: hasQueue(data) ? width : 0, y: 10 }, titleWidth, { align }) : [];
   const left = top > 0 ? 0 : labelWidth;
   if (!hasQueue(data) || x < labelWidth) return [...title, ...grid.drawAt(x, y)];
   const room = { x: left + 4, y, width: x - left - 14, height: grid.height };
@@ -102,11 +100,7 @@ function drawRow(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
     ...labelledValueMarks(said, { x: 0, y: top > 0 ? 9 : height / 2 }, 17),
     ...(x - left < 44 ? [] : queued),
     ...title,
-    ...legendMarks(
-      data,
-      { x: labelWidth + 16, y: 10 },
-      top > 0 ? width - labelWidth - 16 - ROW_TITLE_WIDTH : 0,
-    ),
+    ...legend,
     ...grid.drawAt(x, y),
   ];
 }
@@ -147,13 +141,13 @@ function drawPool(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
       : [];
   const lane = bounce.length > 0 ? { ...room, y: below, height: height - below } : room;
   const queued = queueMarks(queue, lane, wallX - 24);
-  // The count of an empty queue is placed directly above its band.
+  // The count of an empty queue is placed directly above its band, unless it would jump there and back.
   const band = queued[0]?.is === 'shape' ? queued[0].legs : [];
   const aboveBand = Math.max(0, Math.min(...band.map((leg) => leg[1])) - lines * 24 - 22);
   const coversBounce =
     bounce.length > 0 && aboveBand + (lines - 1) * 24 < y + (grid.bulkheadHeight + BOUNCE.height) / 2;
   const corner = {
-    x: Math.max(0, Math.min(room.width - EMPTY_LABEL_WIDTH, ...band.map(([x]) => x - 14))),
+    x: Math.max(0, Math.min(room.width, ...band.map(([x]) => x - 14))),
     y: coversBounce ? 0 : aboveBand,
   };
   return [
@@ -161,7 +155,11 @@ function drawPool(data: WorkerPool, context: DrawContext<WorkerPool>): Mark[] {
     ...queued,
     ...(data.notesGone
       ? queueLabelMarks({ ...queue, gone: 0, limit: null }, { ...room, ...corner }, lines)
-      : queueLabelMarks(queue, { ...room, ...(queue.length === 0 ? corner : { y: 0 }) }, lines)),
+      : queueLabelMarks(
+          queue,
+          { ...room, ...(queue.length === 0 && !context.isFast ? corner : { y: 0 }) },
+          lines,
+        )),
     ...title,
     ...note,
     ...drawn,

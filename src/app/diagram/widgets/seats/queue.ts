@@ -22,7 +22,7 @@ export function queueWordings({ limit, says = 'in the queue' }: Queue): string[]
   return [`${says}${max}`, `queued${max}`, 'queued'];
 }
 
-/** Draws the counts above the queue, in at most `lines` lines. */
+/** Draws the counts above the queue, in at most `lines` lines. They begin left of `x` if they would end beyond `width`. */
 export function queueLabelMarks(queue: Queue, { x, y, width }: Box, lines: number): Mark[] {
   const { length, limit, gone } = queue;
   const stress = isNearlyFull(length, limit) ? 'warns' : 'calm';
@@ -40,7 +40,10 @@ export function queueLabelMarks(queue: Queue, { x, y, width }: Box, lines: numbe
   const wordings = [all, ...(gone > 0 ? [abandoned] : [])].slice(-lines);
   return wordings.flatMap((some, i) => {
     const said = some.find((one) => labelledValueWidth(one, 20) <= width);
-    return said ? labelledValueMarks(said, { x, y: y + 12 + (i + lines - wordings.length) * 24 }, 20) : [];
+    const left = Math.min(x, width - (said ? labelledValueWidth({ ...said, value: longest }, 20) : 0));
+    return said
+      ? labelledValueMarks(said, { x: Math.max(0, left), y: y + 12 + (i + lines - wordings.length) * 24 }, 20)
+      : [];
   });
 }
 

@@ -34,20 +34,23 @@ export function withShortLabels(pool: WorkerPool, nowUs: number): WorkerPool {
   };
 }
 
+const entryWidth = (name: string): number => SYMBOL.size + SYMBOL.gap + widthOf(name) + SYMBOL.after;
+
+export function legendWidth({ senders = [] }: WorkerPool): number {
+  return senders.reduce((sum, sender) => sum + entryWidth(sender.text), -SYMBOL.after);
+}
+
 /** Draws the legend in one line from `at` to the right, or nothing if it does not fit. */
-export function legendMarks({ senders = [] }: WorkerPool, at: Point, maxWidth: number): Mark[] {
+export function legendMarks(pool: WorkerPool, at: Point, maxWidth: number): Mark[] {
+  if (legendWidth(pool) > maxWidth) return [];
   let { x } = at;
-  const marks = senders.flatMap((sender) => {
+  return (pool.senders ?? []).flatMap((sender) => {
     const left = x;
-    x += SYMBOL.size + SYMBOL.gap + widthOf(sender.text) + SYMBOL.after;
+    x += entryWidth(sender.text);
+    const symbol = itemMarks(withInitial(sender), SYMBOL.size);
     return [
-      group(
-        `sender ${sender.text}`,
-        { ...at, x: left + SYMBOL.size / 2 },
-        itemMarks(withInitial(sender), SYMBOL.size),
-      ),
+      group(`sender ${sender.text}`, { ...at, x: left + SYMBOL.size / 2 }, symbol),
       text(sender.text, { ...at, x: left + SYMBOL.size + SYMBOL.gap }),
     ];
   });
-  return x - SYMBOL.after - at.x <= maxWidth ? marks : [];
 }
