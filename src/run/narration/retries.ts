@@ -65,7 +65,12 @@ export function describeRetryStorm(context: NarrationContext): Statement | null 
   const isCatchingUp = context.nowUs - (context.action.healedUs ?? context.startUs) < CATCH_UP_US;
   const cause = isCatchingUp ? 'retries add load' : 'a retry storm keeps the load high';
   const parts = say`${cause}: ${most.who} ${most.gets} ${now} attempts/s instead of ${usual}, on average over the last seconds`;
-  const added = fromUs >= context.actionUs ? [event(say`retries raised the load on ${most.who}`)] : [];
-  const brief = isCatchingUp ? added : [claim(say`a retry storm keeps the load on ${most.who} high`)];
+  const isNew = fromUs >= context.actionUs;
+  // During the fault it is told as an event, which may stay when the fault ends.
+  const storm =
+    context.actionUs === context.startUs
+      ? event(say`the retries grew into a storm`)
+      : claim(say`a retry storm keeps the load on ${most.who} high`);
+  const brief = !isCatchingUp ? [storm] : isNew ? [event(say`retries raised the load on ${most.who}`)] : [];
   return { rule: 'reaction', tone: 'warn', parts, brief };
 }

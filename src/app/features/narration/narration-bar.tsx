@@ -119,7 +119,7 @@ function ActionNarration({ narration }: { narration: Narration }) {
   const isLong = narration.parts.reduce((sum, { text }) => sum + text.length, 0) > LONG_TEXT;
   return (
     <>
-      <p className={classes(styles.text, isLong && styles.long)}>
+      <p className={classes(styles.text, isLong && styles.long, narration.brief && styles.growing)}>
         <NarrationText parts={narration.parts} isBad={narration.tone === 'bad'} />
       </p>
       <Buttons main={<MainButton />}>

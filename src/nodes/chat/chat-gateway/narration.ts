@@ -12,6 +12,8 @@ import { offlineOf } from '../chat-crowd/state';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
 import { openCount } from './connections';
 
+const DETECTING = 'its clients must detect the failure by their heartbeats';
+
 function areOffline(nodes: readonly SeenNode[]): boolean {
   return nodes.flatMap((node) => stateOf(node, CHAT_CROWD) ?? []).some((crowd) => offlineOf(crowd) > 0);
 }
@@ -67,11 +69,14 @@ export const narration: KindNarration = {
     if (!nodes.some((node) => node.kind === CHAT_CROWD && count(node, 'cutOff') > 0)) {
       const shares = nodes.flatMap((node) => stateOf(node, CHAT_CROWD)?.shares ?? []);
       return shares.some(({ gateway, taken }) => gateway === gone.id && taken > 0)
-        ? 'its clients were not told, so they must detect the failure'
+        ? abridged('its clients were not told, so they must detect the failure', DETECTING)
         : null;
     }
     return areOffline(nodes)
-      ? `its clients detect the failure one by one${abridged(', each at its own heartbeat, and go to the next gateway')}`
+      ? abridged(
+          'its clients detect the failure one by one, each at its own heartbeat, and go to the next gateway',
+          DETECTING,
+        )
       : 'all idle clients are online again';
   },
   whenBack: ({ gone }) =>
