@@ -152,3 +152,27 @@ it.each(everyNth(testedLabs, 4, 2).map(({ id }) => id))(
     }
   },
 );
+
+describe('the main effect', { timeout: 60_000 }, () => {
+  it('of a follower that returns with a higher term comes before the all-clear', async () => {
+    // s5 leads. Without pre-vote, the isolated s4 raises its term at each election timeout.
+    const session = await open('raft', ['1.2s..4.8s isolate s4']);
+    expect(narrationAt(session, 9.6)).toMatch(
+      /^s4 is reachable again\. The higher term of s4 deposed s5, and s\d is the leader.*\. The system has recovered\.$/,
+    );
+  });
+
+  it('of a partition that no client notices is the work that it stops', async () => {
+    const session = await open('leader-lease', ['12.8s partition web,storage | store,n1,n2,n3']);
+    expect(narrationAt(session, 17.8)).toBe(
+      'The network was partitioned. n1 is the leader, but cannot reach storage. No request fails.',
+    );
+  });
+
+  it('of an action is not an election from before it', async () => {
+    // The others replace the isolated leader s5, which loses its last entries when it returns.
+    const session = await open('raft', ['1.2s..4s isolate s5', '5s do s3 elect']);
+    expect(narrationAt(session, 4.9)).toContain('overwritten');
+    expect(narrationAt(session, 5.001)).toBe('You ran “Start an election” on s3.');
+  });
+});
