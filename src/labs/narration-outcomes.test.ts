@@ -170,9 +170,11 @@ describe('the main effect', { timeout: 60_000 }, () => {
   });
 
   it('of an action is not an election from before it', async () => {
-    // The others replace the isolated leader s5, which loses its last entries when it returns.
-    const session = await open('raft', ['1.2s..4s isolate s5', '5s do s3 elect']);
-    expect(narrationAt(session, 4.9)).toContain('overwritten');
-    expect(narrationAt(session, 5.001)).toBe('You ran “Start an election” on s3.');
+    // The others replace the isolated leader s5, which steps down when it returns.
+    const session = await open('raft', ['1.2s..4s isolate s5', '5.5s do s3 forceTimeout']);
+    expect(narrationAt(session, 5.4)).toContain('deposed s5');
+    expect(narrationAt(session, 5.501)).toMatch(
+      /^You ran “Start an election” on s3\.(?!.*(leader|deposed|overwritten|candidac))/,
+    );
   });
 });
