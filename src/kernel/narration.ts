@@ -119,9 +119,9 @@ export interface KindNarration<S = unknown, P = unknown> {
   answers?: FaultReactions;
   /** Recovery from a healed fault is not complete until the node's state machines are back in this state. */
   until?: HealthyState;
-  /** A template for how the node contributes to the impact, or null. Called only when there is impact. */
+  /** A template for how the node contributes to the impact, or null. Told only when there is impact. */
   explains?(fault: FaultContext<S, P>): string | null;
-  /** A template for what the fault has put at risk in this node, or null. Called also when there is no impact. */
+  /** A template for what the fault has put at risk in this node, or null. Told also when there is no impact. */
   atRisk?(fault: FaultContext<S, P>): string | null;
   /**
    * While requests queue because no worker is free: the nodes and groups that each worker waits for. Otherwise empty.

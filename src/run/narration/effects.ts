@@ -35,19 +35,26 @@ const CHART_LAG_US = US_PER_S;
 
 type Candidate = Statement | null | false;
 
-export function describeEffects(context: NarrationContext): Statement[] {
+/** @returns the statements to tell, and true ones that more important statements may have displaced */
+export function describeEffects(context: NarrationContext): { told: Statement[]; others: Statement[] } {
   const { input, healedUs, alsoOpen } = context.action;
+  const [requests, impact] = [describeRequests(context), describeImpact(context)];
   // A spike ends by itself, perhaps before the user has read what it did.
   const isOver =
     healedUs !== null && alsoOpen.length === 0 && !(isSpike(input) && context.sinceUs < CHART_LAG_US);
-  const candidates = isOver ? afterHealing(context) : [describeOutOfMemory(context), ...duringFault(context)];
+  const cause = isOver ? null : reaction(explainImpact(context));
+  const candidates = isOver
+    ? afterHealing(context, requests)
+    : [describeOutOfMemory(context), ...duringFault(context, requests, impact, cause)];
   const statements = candidates.filter((one) => one !== null && one !== false).slice(0, MAX_STATEMENTS);
-  return isSpike(input) ? withSpikeOutcome(context, statements) : statements;
+  return {
+    told: isSpike(input) ? withSpikeOutcome(statements, requests) : statements,
+    others: [requests, impact, cause].filter((one) => one !== null),
+  };
 }
 
 /** Adds what became of the requests of a spike, unless the statements tell it. No other effect may displace that. */
-function withSpikeOutcome(context: NarrationContext, statements: Statement[]): Statement[] {
-  const requests = describeRequests(context);
+function withSpikeOutcome(statements: Statement[], requests: Statement): Statement[] {
   const told = statements.find(({ parts }) => textOf(parts).startsWith(textOf(requests.parts)));
   if (told) return statements.map((one) => (one === told ? { ...one, isEssential: true } : one));
   const isServed = requests.rule === 'noImpact' || requests.rule === 'tooEarly';
@@ -83,10 +90,13 @@ function isTroubled({ rule }: Statement): boolean {
   return ['outage', 'errors', 'pending', 'degraded'].includes(rule);
 }
 
-function duringFault(context: NarrationContext): Candidate[] {
+function duringFault(
+  context: NarrationContext,
+  requests: Statement,
+  impact: Statement | null,
+  explanation: Statement | null,
+): Candidate[] {
   const damage = describeDamage(context);
-  const requests = describeRequests(context);
-  const impact = describeImpact(context);
   const isAffected = damage !== null || impact !== null || isTroubled(requests);
   const hasErrors = ['outage', 'errors', 'unproven', 'errorsStopped'].includes(requests.rule);
   // A kind knows only its own nodes, so its good news must not hide a problem elsewhere.
@@ -109,7 +119,7 @@ function duringFault(context: NarrationContext): Candidate[] {
     reaction(describeMissedWork(context) ?? describeRisk(context));
   // Causes are in the present tense, and most of them explain errors.
   const isPast = requests.rule === 'errorsStopped' && damage === null;
-  const cause = isAffected && !isPast && !protocol ? reaction(explainImpact(context)) : null;
+  const cause = isAffected && !isPast && !protocol ? explanation : null;
   const response = protocol ?? (cause ? null : describeTransition(context));
   // Beside present errors and their reason, a backlog is a detail.
   const isExplained = isTroubled(requests) && (damage ?? response) !== null;
@@ -149,11 +159,10 @@ function withSuccesses(context: NarrationContext, errors: Statement): Statement 
 }
 
 /** All faults have ended. The system has recovered only if the signals are back, and nothing was lost. */
-function afterHealing(context: NarrationContext): Candidate[] {
+function afterHealing(context: NarrationContext, requests: Statement): Candidate[] {
   const damage = describeDamage(context);
   const leadership = describeLeadership(context);
   if (context.sinceUs < CHART_LAG_US) return [damage, leadership, !damage && describeErrorCount(context)];
-  const requests = describeRequests(context);
   if (isTroubled(requests)) {
     const cause = leadership ?? describeRetryStorm(context) ?? describeTransition(context);
     return [damage, cause, { ...requests, rule: 'notRecovered' }];

@@ -38,9 +38,8 @@ export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): N
   const outcome = context && !rejection ? describeOutcome(context) : null;
   const opening = context && !rejection ? (outcome ?? describeAction(context)) : null;
   const first = opening?.parts ?? (rejection ? describeRejection(session.model, rejection) : []);
-  const effects = (context ? describeEffects(context) : []).filter(
-    (one) => !readsAsSuccess(one, rejection, outcome),
-  );
+  const { told, others } = context ? describeEffects(context) : { told: [], others: [] };
+  const effects = told.filter((one) => !readsAsSuccess(one, rejection, outcome));
   const statements = context ? withoutRepeats(context, first, effects) : [];
   const open = action
     ? otherOpenFaults(action, rejection !== null).filter((fault) => !isReasonOf(rejection, fault))
@@ -49,13 +48,13 @@ export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): N
   const faults = [subject.input, ...(action?.alsoOpen ?? [])];
   const sentenceOf = (parts: readonly NarrationPart[]): NarrationPart[] =>
     say`${capitalizeSentence(withDiagramNames(session, faults, visibility.withoutHiddenClients(parts)))}.`;
-  const textWith = (told: readonly Statement[]): NarrationPart[] =>
+  const textWith = (chosen: readonly Statement[]): NarrationPart[] =>
     joinSentences(
       [
         first,
-        ...told.filter(({ followsAction }) => followsAction).map(({ parts }) => parts),
+        ...chosen.filter(({ followsAction }) => followsAction).map(({ parts }) => parts),
         ...reminders,
-        ...told.filter(({ followsAction }) => !followsAction).map(({ parts }) => parts),
+        ...chosen.filter(({ followsAction }) => !followsAction).map(({ parts }) => parts),
       ].map((parts) => sentenceOf(exactForm(parts))),
     );
   const finish = (one: BriefSentence): BriefSentence => ({ ...one, parts: sentenceOf(one.parts) });
@@ -70,6 +69,7 @@ export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): N
         '',
       action: finish(opening?.action ?? event(first)),
       effects: briefEffects(opening?.remark, effects, reminders).map(finish),
+      alsoTrue: briefEffects(undefined, others, []).map(finish),
     },
     rule:
       LEADING_RULES.find((rule) => rules.includes(rule)) ??
@@ -95,7 +95,7 @@ function briefEffects(
     ...(remark ? [remark] : []),
     ...told.filter(({ violation }) => violation === undefined),
     ...reminders.map(claim),
-  ];
+  ].filter(({ parts }) => parts.length > 0);
 }
 
 /** Whether a statement would read as the success of an action that has not worked, or not yet. */

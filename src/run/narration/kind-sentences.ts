@@ -143,7 +143,7 @@ export function describeWhyErrorsStopped(context: NarrationContext): NarrationPa
   return context.kindOf(target).isSource === true ? null : say`without ${node(target.id)}`;
 }
 
-/** How a node contributes to the impact, in the words of the first that has any. The caller has measured an impact. */
+/** How a node contributes to the impact, in the words of the first that has any. It is told only beside an impact. */
 export function explainImpact(context: NarrationContext): NarrationPart[] | null {
   // A node that has joined is not the cause of an impact.
   return ['join', 'add'].includes(context.action.input.action) ? null : askNodes(context, 'explains');

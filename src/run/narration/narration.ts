@@ -92,6 +92,8 @@ export interface Narration {
     action: BriefSentence;
     /** The most important first. */
     effects: readonly BriefSentence[];
+    /** Sentences that are not worth showing now. One that is on screen already may stay until it has been read. */
+    alsoTrue: readonly BriefSentence[];
   };
   rule: NarrationRule;
   tone: NarrationTone;

@@ -2,7 +2,7 @@
 import type { SimNode } from '../../kernel/world';
 import type { NarrationContext } from './context';
 import type { Statement } from './narration';
-import { node, say } from './parts';
+import { claim, event, node, say } from './parts';
 
 /** A running component, a leader if there is one, whose requests to another are lost on a cut link; else null. */
 export function describeUnreached(context: NarrationContext): Statement | null {
@@ -23,5 +23,7 @@ export function describeUnreached(context: NarrationContext): Statement | null {
   const cut = cuts.find(({ role }) => role !== '') ?? cuts.at(0);
   if (!cut) return null;
   const parts = say`${node(cut.caller.id)} ${cut.role}cannot reach ${node(cut.callee.id)}`;
-  return { rule: 'impact', tone: 'warn', parts };
+  const loss = say`${cut.role === '' ? '' : 'the leader '}${node(cut.caller.id)} lost contact with ${node(cut.callee.id)}`;
+  const isNew = context.isSingleFault && context.action.healedUs === null;
+  return { rule: 'impact', tone: 'warn', parts, brief: [isNew ? event(loss) : claim(parts)] };
 }

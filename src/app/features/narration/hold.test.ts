@@ -6,8 +6,13 @@ const claim = (text: string): BriefSentence => ({ parts: [{ text }] });
 const event = (text: string): BriefSentence => ({ ...claim(text), isEvent: true });
 const [crash, errors] = [event('db crashed.'), event('Requests began to time out.')];
 
-function narration(effects: BriefSentence[], action = crash, lastInput = 'i1'): Narration {
-  const brief = { lastInput, action, effects };
+function narration(
+  effects: BriefSentence[],
+  action = crash,
+  lastInput = 'i1',
+  alsoTrue: BriefSentence[] = [],
+): Narration {
+  const brief = { lastInput, action, effects, alsoTrue };
   return { parts: [{ text: 'The totals.' }], brief, rule: 'errors', tone: 'bad', aboutInput: 'i1' };
 }
 
@@ -47,6 +52,15 @@ it('shows a claim when it has been true for a second, and takes it back at once'
     0: 'db crashed.',
     1_000: 'db crashed. No request has failed.',
     1_250: 'db crashed.',
+  });
+});
+
+it('lets a claim be read that is still true, but no longer worth telling', () => {
+  const queued = claim('Calls are queued.');
+  expect(play({ 0: narration([queued]), 1_250: narration([], crash, 'i1', [queued]) })).toEqual({
+    0: 'db crashed.',
+    1_000: 'db crashed. Calls are queued.',
+    2_000: 'db crashed.',
   });
 });
 

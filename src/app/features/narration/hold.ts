@@ -42,12 +42,15 @@ export function holdNarration(
   isPlaying: boolean,
 ): HeldNarration {
   if (!isPlaying || !current?.brief) return { narration: current };
-  const { action, effects, lastInput } = current.brief;
+  const { action, effects, alsoTrue, lastInput } = current.brief;
   const old = held?.shown;
-  const isUnread = old?.action.isEvent === true && nowMs < old.readAtMs;
+  const isUnread = old !== undefined && nowMs < old.readAtMs;
+  const stays = (one: BriefSentence): boolean =>
+    one.isEvent === true || includes(effects, one) || (isUnread && includes(alsoTrue, one));
   const kept: Shown =
-    old?.lastInput === lastInput && (isUnread || includes([action], old.action))
-      ? { ...old, effects: old.effects.filter((one) => one.isEvent === true || includes(effects, one)) }
+    old?.lastInput === lastInput &&
+    (includes([action], old.action) || (isUnread && old.action.isEvent === true))
+      ? { ...old, effects: old.effects.filter(stays) }
       : { lastInput, action, effects: [], readAtMs: nowMs + readingMs(action), trueSinceMs: new Map() };
   const trueSinceMs = new Map(effects.map(textOf).map((text) => [text, kept.trueSinceMs.get(text) ?? nowMs]));
   const ready = effects.filter(

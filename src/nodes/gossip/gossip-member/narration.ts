@@ -21,14 +21,17 @@ function whileGone(absence: DowntimeContext): string | null {
   const of = (count: number, verb: string): string =>
     count === all
       ? `all ${all} others ${verb}`
-      : abridged(`${count} of ${all} others ${verb}${count === 1 ? 's' : ''}`, `some members ${verb}`);
-  if (dead === all)
-    return `${of(dead, 'believe')} that it is dead${abridged(', so it gets no more requests from them')}`;
-  if (dead > 0)
-    return `${of(dead, 'believe')} that it is dead${abridged('; the rest still send requests to it')}`;
-  if (suspected === 0)
-    return `nobody suspects it yet${abridged(', so the others still send requests to it')}`;
-  return `it missed a probe, and ${of(suspected, 'suspect')} it. It gets requests until they declare it dead`;
+      : `${count} of ${all} others ${verb}${count === 1 ? 's' : ''}`;
+  if (dead > 0) {
+    const effect =
+      dead === all ? ', so it gets no more requests from them' : '; the rest still send requests to it';
+    return abridged(
+      `${of(dead, 'believe')} that it is dead${effect}`,
+      'other members believe that it is dead',
+    );
+  }
+  if (suspected === 0) return abridged('nobody suspects it yet, so the others still send requests to it');
+  return `it missed a probe, and ${abridged(of(suspected, 'suspect'), 'others suspect')} it. It gets requests until they declare it dead`;
 }
 
 function untilBack(absence: DowntimeContext): string | null {
