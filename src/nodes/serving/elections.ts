@@ -36,7 +36,7 @@ export function reignOf({ notes }: SeenWorld, id: string): Reign | undefined {
 
 export type SeatState = VoteSeats['seats'][number]['state'];
 
-/** The votes that a candidate has counted, and behind them the others. */
+/** The votes that a candidate has counted, and behind them the others. Lost ones come last, as they fill no majority. */
 export function seatsOf(
   has: readonly string[],
   others: readonly string[],
@@ -45,12 +45,12 @@ export function seatsOf(
   return [
     ...has.map((id) => ({ id, state: 'counted' as const })),
     ...others.filter((id) => !has.includes(id)).map((id) => ({ id, state: stateOf(id) })),
-  ];
+  ].sort((a, b) => Number(a.state === 'lost') - Number(b.state === 'lost'));
 }
 
 /** `The vote of s3 was lost`. Null when none was. */
-export function lostVotesText({ seats }: VoteSeats): string | null {
-  const lost = seats.filter(({ state }) => state === 'lost');
+export function lostVotesText(counts: readonly VoteSeats[]): string | null {
+  const lost = counts.flatMap(({ seats }) => seats).filter(({ state }) => state === 'lost');
   if (lost.length === 0) return null;
   return lost.length === 1 ? `The vote of ${lost[0].id} was lost` : `${lost.length} votes were lost`;
 }

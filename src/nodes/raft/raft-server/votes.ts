@@ -247,7 +247,7 @@ function noteOf(counts: readonly VoteCount[], isOver: boolean, isSplit: boolean)
   if (!first)
     return { says: 'Nobody requests votes. A leader needs the votes of a majority.', isAlarm: false };
   if (isSplit && !isOver) return { says: 'The vote is split', isAlarm: true };
-  const lost = counts.length === 1 ? lostVotesText(first) : null;
+  const lost = lostVotesText(counts);
   if (lost !== null && !isOver) return { says: lost, isAlarm: true };
   const coming = first.seats.filter(({ state }) => state === 'awaited').length;
   if (coming > 0 && counts.length === 1)

@@ -37,7 +37,7 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
     counts.push({ ...seatsFor(follower, follower.vote.leader, reign.voters, voting, () => 'late'), says });
   }
   const first = counts.at(0);
-  const lost = first && counts.length === 1 ? lostVotesText(first) : null;
+  const lost = lostVotesText(counts);
   return {
     title: round === 0 ? 'Vote' : `Vote in round ${round}`,
     epoch: Math.max(0, ...voting.map(({ memory }) => memory.currentEpoch)),
