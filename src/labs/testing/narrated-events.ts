@@ -114,7 +114,7 @@ export function falseClaims(seen: Observation, sentence: string): string[] {
   const named = /from (.+?) (?:has|succeed)/.exec(sentence)?.[1];
   const victims = named === undefined || /^\d/.test(named) ? scope.victims : named.split(/, | and /);
   const clients = { ...scope, waits: undefined, victims };
-  const recently = { fromUs: session.playheadUs - 4 * US_PER_S, toUs: session.playheadUs + 1 };
+  const sinceAction = { fromUs: seen.actionUs, toUs: session.playheadUs + 1 };
   const nodeIn = (pattern: RegExp) => nodes.find(({ id }) => id === pattern.exec(sentence)?.[1]);
   const leads = (node?: (typeof nodes)[number]): boolean | undefined =>
     node && node.up && node.mode === session.sim.kindOf(node).narration?.leads?.mode;
@@ -125,7 +125,7 @@ export function falseClaims(seen: Observation, sentence: string): string[] {
   const isZero = ({ name }: { name: string }): boolean =>
     !metrics.gauges[session.model.catalog.places.get(name)?.index ?? -1];
   const hasFailed = (): boolean =>
-    signalsIn(session, clients, [{ ...recently, fromUs: seen.actionUs + US_PER_S }])[0].errors > 0;
+    signalsIn(session, clients, [{ ...sinceAction, fromUs: seen.actionUs + US_PER_S }])[0].errors > 0;
   const problems: [boolean, string][] = [
     [/^No request (from .+ )?has failed/.test(sentence) && hasFailed(), 'requests have failed'],
     [
@@ -135,12 +135,12 @@ export function falseClaims(seen: Observation, sentence: string): string[] {
     ],
     [
       /equests (from .+ )?succeed\b|has recovered/.test(sentence) &&
-        signalsIn(session, clients, [recently])[0].throughput === 0,
-      'no request succeeds',
+        signalsIn(session, clients, [sinceAction])[0].throughput === 0,
+      'no request has succeeded since the action',
     ],
     [nodeIn(/(\S+) is (?:still )?down/)?.up === true, 'it runs'],
     [leads(nodeIn(/stale \w+ (\S+) has not stepped down/)) === false, 'it has stepped down'],
-    [leads(nodeIn(/(\S+) is the (?:leader|primary), but/)) === false, 'it does not lead'],
+    [leads(nodeIn(/(\S+) is the (?:leader|primary), but cannot reach/)) === false, 'it does not lead'],
     [
       /^There is still no (leader|primary)/.test(sentence) && nodes.some((node) => leads(node)),
       'a node leads',

@@ -125,11 +125,8 @@ function describeNewLeader(cluster: Cluster): Statement | null {
     return deposal && { rule: 'reaction', tone: 'good', parts: deposal, brief: [event(deposal)] };
   }
   const isAgain = elections.findLast(({ atUs }) => atUs < newest.atUs)?.node === newest.node;
-  const when = isAgain
-    ? ' again'
-    : startUs === actionUs
-      ? ` after ${formatSeconds(newest.atUs - startUs)}`
-      : '';
+  const isFirst = startUs === actionUs && elections.find(({ atUs }) => atUs >= startUs) === newest;
+  const when = isAgain ? ' again' : isFirst ? ` after ${formatSeconds(newest.atUs - startUs)}` : '';
   const parts = say`${deposal ? say`${deposal}, and ` : ''}${node(newest.node)} ${says}${when || ' now'}`;
   const brief = [...(deposal ? [deposal] : []), say`${node(newest.node)} became the ${role}${when}`].map(
     event,

@@ -1,7 +1,6 @@
 /** Describes what clients observe, with the signals of the charts: the same clients, windows, counts and rounding. */
 import { lastCountUs } from '../../kernel/readings';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
-import { uncounted } from '../../nodes/serving/phrases';
 import { formatLatency, formatRatio, STUCK_MS } from '../../scenario/signal-format';
 import { signalSourcesOf } from '../metrics/scope';
 import { countIn, endCounters, ERROR_REASONS, storedWindows, type ErrorReason } from '../metrics/signals';
@@ -245,5 +244,5 @@ function briefPending({ context, now, from, expectedMs }: Clients): BriefSentenc
   const dueUs = context.nowUs - (now.waitingMs - expectedMs) * US_PER_MS;
   return dueUs < context.actionUs
     ? claim(say`requests${from} still hang`)
-    : event(say`${uncounted(now.inFlight, 'request')}${from} began to hang`);
+    : event(say`requests${from} began to hang`);
 }

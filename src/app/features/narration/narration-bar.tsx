@@ -2,9 +2,10 @@
  * The narration below the diagram, with its buttons. In one or two sentences it introduces the system and suggests a
  * first fault; after that it describes the effect of the user's latest action.
  */
-import { useEffect } from 'react';
+import { memo, useEffect, type ReactNode } from 'react';
 import type { Narration } from '../../../protocol/messages';
 import { labEntries } from '../../../labs/index';
+import { currentBranch } from '../../../run/history/log';
 import { OWN_LAB } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
@@ -15,6 +16,7 @@ import { offeredFault } from '../variants/fault';
 import { VariantFaultButton } from '../variants/fault-button';
 import { useInvitation } from '../../state/lesson/invitation';
 import { useLessonProgress } from '../../state/lesson/store';
+import { currentVariant } from '../../state/lesson/variant';
 import { isReportRunOnScreen } from '../../state/resilience/on-screen';
 import { useReportRun } from '../../state/resilience/report-run';
 import { ShowMe } from '../guide/show-me';
@@ -66,6 +68,14 @@ export function NarrationBar() {
   );
 }
 
+/** Keeps its text while the narration of the first action is on its way, so that no other introduction flashes up. */
+const IntroText = memo(
+  function IntroText({ className, children }: { className: string; children: ReactNode; isKept: boolean }) {
+    return <p className={className}>{children}</p>;
+  },
+  (_, { isKept }) => isKept,
+);
+
 function Intro() {
   const lab = useLab((state) => state.lab);
   const summary = useLab((state) => labEntries.find(({ id }) => id === state.labId)?.summary ?? '');
@@ -77,6 +87,8 @@ function Intro() {
   const { isOffered, isOnLesson } = useLessonProgress();
   const reportRun = useReportRun((state) => state.opened);
   const isReportRun = useLab((state) => reportRun !== null && isReportRunOnScreen(state));
+  const isKept = useLab(({ log }) => log !== null && currentBranch(log).inputs.length > 0);
+  const variant = useLab((state) => currentVariant(state)?.id);
   // No fault button here: another fault would change the run that the user has opened from the report.
   if (isReportRun) return <p className={styles.text}>This is just before it goes wrong.</p>;
   if (isLoading) return <p className={classes(styles.text, styles.try)}>Loading…</p>;
@@ -84,7 +96,7 @@ function Intro() {
   const isLong = (invitation ? invitation.is + suggestion : summary).length > LONG_TEXT;
   return (
     <>
-      <p className={classes(styles.text, isLong && styles.long)}>
+      <IntroText key={variant} className={classes(styles.text, isLong && styles.long)} isKept={isKept}>
         {invitation ? (
           <>
             <GlossaryTerms text={invitation.is} />{' '}
@@ -99,7 +111,7 @@ function Intro() {
         ) : (
           summary
         )}
-      </p>
+      </IntroText>
       <Buttons main={isOffered ? <MainButton /> : <BreakButton isFirst />}>
         {hasProtocol ? <StepByStepButton /> : <ShowMe />}
       </Buttons>
