@@ -53,7 +53,7 @@ describe('an axis', () => {
     const texts = { id: 'own', title: 'Own', subtitle: '', help: '', formatTop: String };
     return { ...texts, readings: [], series, table: { unit: '', columns: [] }, ...fitAxis(series, range, 4) };
   }
-  function topsOf(...rows: [peak: number, nowMs: number | null][]): number[] {
+  function topsOf(...rows: [peak: number, nowMs: number][]): number[] {
     let shown: ShownAxis | undefined;
     return rows.map(([peak, nowMs]) => {
       const { top, lowSinceMs } = nextAxis(chartOf(peak), frame, shown, nowMs);
@@ -66,10 +66,6 @@ describe('an axis', () => {
     expect(topsOf([900, 0], [10, 1_000], [300, 2_000], [10, 3_000], [10, 7_900], [10, 8_000])).toEqual([
       1_000, 1_000, 1_000, 1_000, 1_000, 15,
     ]);
-  });
-
-  it('fits a paused moment that uses less than half of it', () => {
-    expect(topsOf([90, 0], [110, 250], [110, null], [80, null])).toEqual([100, 300, 150, 150]);
   });
 
   it('cuts off an incomplete window in a step, and never complete data', () => {

@@ -12,8 +12,8 @@ const HEADROOM = 1.1;
 const MIN_GROWTH = 3;
 /** While playing, an axis shrinks after the data have used less than `share` of it for this long. */
 const SHRINK = { share: 0.2, afterMs: 5_000, headroom: 1.5 };
-/** A paused chart keeps its axis if the data use this share of it. */
-const MIN_PAUSED_SHARE = 0.5;
+/** After a jump or a zoom, a chart keeps its axis if the data use this share of it. */
+const MIN_KEPT_SHARE = 0.5;
 
 function roundUp(value: number): number {
   const power = 10 ** Math.floor(Math.log10(value));
@@ -71,17 +71,17 @@ function isSeekOrZoom(before: Frame, now: Frame): boolean {
   return now.playheadUs < before.playheadUs || lengthOf(now) < lengthOf(before);
 }
 
-/** @param nowMs the real time while the run plays; null while it is paused */
+/** @param nowMs the real time */
 export function nextAxis(
   { title, peak, top: fitted }: Chart,
   frame: Frame,
   shown: ShownAxis | undefined,
-  nowMs: number | null,
+  nowMs: number,
 ): { top: number; lowSinceMs?: number } {
   if (peak === undefined || shown?.chart.title !== title) return { top: fitted };
   const { top } = shown.chart;
-  if (nowMs === null || isSeekOrZoom(shown.frame, frame))
-    return { top: peak <= top && peak >= MIN_PAUSED_SHARE * top ? top : fitted };
+  if (isSeekOrZoom(shown.frame, frame))
+    return { top: peak <= top && peak >= MIN_KEPT_SHARE * top ? top : fitted };
   if (peak > top) return { top: Math.max(fitted, roundUp(MIN_GROWTH * top)) };
   if (peak >= SHRINK.share * top || MIN_GROWTH * fitted > top) return { top };
   const lowSinceMs = shown.lowSinceMs ?? nowMs;

@@ -5,6 +5,7 @@ import { everyNth } from '../../../labs/testing/sample';
 import { formatRate, formatRatio } from '../../../scenario/signal-format';
 import type { Chart } from './chart';
 import { latencyFormat } from './latency-chart';
+import { SteadyCharts } from './steady';
 import { chartsOverTime, labs, playFreely, playStep, type ShownRow } from './testing/playback';
 
 /** All that a headline shows besides its digits, without plurals. */
@@ -51,6 +52,17 @@ function expectCurrentNumbers({ first, signals: { now } }: ShownRow, format: (ms
   }
 }
 
+/** Pauses every few seconds. A link to that moment opens without the rows before it. */
+function expectSameWhenPaused(rows: readonly ShownRow[]): void {
+  const played = new SteadyCharts();
+  for (const { input, ms } of rows) {
+    played.nextRow(input, ms, []);
+    if (ms % 3_000 !== 0) continue;
+    const [paused, linked] = [played, new SteadyCharts()].map((charts) => charts.nextRow(input, null, []));
+    expect(JSON.stringify(paused), `after ${ms} ms`).toBe(JSON.stringify(linked));
+  }
+}
+
 describe.each(everyNth(labs, 4, 1))('the headlines of $id', (one) => {
   const { lab, lesson } = one;
 
@@ -69,6 +81,7 @@ describe.each(everyNth(labs, 4, 1))('the headlines of $id', (one) => {
     ({ inputs, speed }) => {
       const rows = playFreely(one, inputs, 25_000_000, speed);
       expectSteadyHeadlines(rows);
+      expectSameWhenPaused(rows);
       for (const row of rows) expectCurrentNumbers(row, latencyFormat(lab));
       // Between two actions, no chart changes to the same plot twice.
       for (const changes of changesOf(rows, ({ plots }) => plots))

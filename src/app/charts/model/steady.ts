@@ -31,13 +31,16 @@ function withLookOf(earlier: Chart, chart: Chart): Chart {
 export class SteadyCharts {
   private readonly shown = new Map<string, ShownChart>();
 
-  /** @param nowMs the real time while the run plays; null while it is paused */
-  nextRow(input: RowInput, nowMs: number | null, fixed: FixedAxes): Row {
+  /** @param playingMs the real time while the run plays; null while it is paused */
+  nextRow(input: RowInput, playingMs: number | null, fixed: FixedAxes): Row {
+    // A paused row depends on its moment alone, so that a link shows what its sender saw.
+    if (playingMs === null) this.shown.clear();
+    const nowMs = playingMs ?? 0;
     const earlier = (id: string): EarlierChart | undefined => {
       const shown = this.shown.get(id);
       if (shown?.inputCount !== input.clips.length || shown.frame.playheadUs > input.data.atUs)
         return undefined;
-      return { plots: shown.chart.plots, isHeld: nowMs !== null && nowMs - shown.changedMs < HOLD_MS };
+      return { plots: shown.chart.plots, isHeld: nowMs - shown.changedMs < HOLD_MS };
     };
     const row = rowOf({ ...input, earlier });
     const steady = (built: Chart): Chart => {
@@ -46,7 +49,7 @@ export class SteadyCharts {
       const held = isHeld ? withLookOf(shown.chart, built) : built;
       const { chart, lowSinceMs } = withAxis(held, row.frame, shown, nowMs, fixed);
       const isSame = shown !== undefined && lookOf(shown.chart) === lookOf(chart);
-      const changedMs = nowMs === null || !shown ? -Infinity : isSame ? shown.changedMs : nowMs;
+      const changedMs = !shown ? -Infinity : isSame ? shown.changedMs : nowMs;
       this.shown.set(chart.id, {
         chart,
         frame: row.frame,
@@ -64,7 +67,7 @@ function withAxis(
   chart: Chart,
   frame: Frame,
   shown: ShownAxis | undefined,
-  nowMs: number | null,
+  nowMs: number,
   fixed: FixedAxes,
 ): Omit<ShownAxis, 'frame'> {
   const fixedChart = withFixedAxis(chart, frame, fixed);

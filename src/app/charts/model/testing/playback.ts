@@ -56,6 +56,7 @@ export function rowInputAt(session: Session, lab: Lab, subject: Subject, firstRu
 export interface ShownRow extends Row {
   ms: number;
   inputCount: number;
+  input: RowInput;
 }
 
 interface Playback {
@@ -73,7 +74,7 @@ function play({ session, inputAt, untilUs, speed, fixed = [] }: Playback): Shown
   for (let ms = 0; rows.at(-1)?.atUs !== untilUs; ms += ROW_INTERVAL_MS) {
     session.advance(Math.min(untilUs, fromUs + Math.round(ms * speed * US_PER_MS)));
     const input = inputAt();
-    rows.push({ ...charts.nextRow(input, ms, fixed), ms, inputCount: input.clips.length });
+    rows.push({ ...charts.nextRow(input, ms, fixed), ms, inputCount: input.clips.length, input });
   }
   return rows;
 }
