@@ -15,8 +15,8 @@ const LABS = [
 ];
 type Lab = (typeof LABS)[number];
 
-/** Chromium's processor is slowed by this factor for each million events a second that simjs does on it. */
-const THROTTLE_PER_SIMJS = 12;
+/** Chromium's processor is throttled to one on which simjs does this many million events a second. */
+const DEVICE_SIMJS = 0.08;
 const SETTLE_MS = 2_000;
 const FRAMES_MS = 8_000;
 const LEAST_SPEED = 0.95;
@@ -45,7 +45,7 @@ async function framesOf(...args: Parameters<typeof openBusyLab>): Promise<Frames
 }
 
 async function throttleOf(stage: Stage): Promise<number> {
-  return Math.max(1, Math.round(THROTTLE_PER_SIMJS * (await stage.simjs())));
+  return Math.max(1, Math.round((await stage.simjs()) / DEVICE_SIMJS));
 }
 
 function keepsTime(stage: Stage, lab: Lab): SingleRow {
@@ -55,6 +55,7 @@ function keepsTime(stage: Stage, lab: Lab): SingleRow {
   return {
     name: `slow device: simulated time in ${lab.id}`,
     goal: `≥ ${LEAST_SPEED} of its speed`,
+    simjs: DEVICE_SIMJS,
     measure: async () => {
       const [throttle, baseline] = [await throttleOf(stage), await stage.baselineApp()];
       const ours = await framesOf(stage, lab, throttle);
@@ -84,6 +85,7 @@ function showsPress(stage: Stage, lab: Lab): SingleRow {
   return {
     name: `slow device: a crash shows in ${lab.id}`,
     goal: `≤ ${MOST_FRAMES} frames`,
+    simjs: DEVICE_SIMJS,
     measure: async () => {
       const [throttle, presses] = [await throttleOf(stage), [] as Awaited<ReturnType<typeof crashTime>>[]];
       while (presses.length < PRESSES) presses.push(await crashTime(stage, lab, throttle));
