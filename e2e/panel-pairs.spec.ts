@@ -210,6 +210,9 @@ test('after a fault of their own, the main button heals it; after a click on tha
   await expect(step).toHaveText('2Fix');
 
   // A button that has the focus from the keyboard is pressed by Space as ever.
+  await expect(mainButton).toHaveText('Continue');
+  await mainButton.press('Space');
+  await expect(mainButton).not.toHaveText(/^(Continue|Playing)/);
   await mainButton.press('Space');
   await expect(step).toHaveText(/^3/);
 });

@@ -184,11 +184,11 @@ describe('keys', () => {
     expect(mocks.act).toHaveBeenLastCalledWith({ action: 'restart', target: 's1', args: [] });
   });
 
-  it('go to the next stop of the speed', () => {
+  it('go to the next stop of the speed, as the choice of the user', () => {
     keyCommands(stateWith({ speed: 1 }))
       .find(({ id }) => id === 'slower')
       ?.run();
-    expect(mocks.setSpeed).toHaveBeenCalledWith(0.5);
+    expect(mocks.setSpeed).toHaveBeenCalledWith(0.5, true);
   });
 });
 
