@@ -141,6 +141,27 @@ describe('a visitor', () => {
     },
   );
 
+  it('sees no sentence and no key event of a step again while it rewinds to the next', async () => {
+    const { enter, press, seek, line, state, playLessonStep } = await openLesson();
+    const { followNarration, useHeldNarration } = await import('../narration/held-narration');
+    const { currentKeyEvent } = await import('../../state/lesson/paced');
+    await enter('saga');
+    await seek((await press(0)).toldUs);
+    vi.stubGlobal('matchMedia', () => ({ matches: false }));
+    const [stop, outcome] = [followNarration(), line()];
+    const [shown, passed] = [new Set<string>(), new Set<string>()];
+    void playLessonStep(1);
+    for (let frame = 0; frame < 50; frame++) {
+      await animate(1);
+      passed.add(line());
+      shown.add(textOf(useHeldNarration.getState().held?.narration ?? { parts: [] }));
+      expect(currentKeyEvent(state())).toBeNull();
+    }
+    stop();
+    expect(passed.size).toBeGreaterThan(3);
+    expect([...shown]).toEqual([outcome, line()]);
+  });
+
   it('undoes and redoes beats, and a second press meanwhile does nothing', async () => {
     const { enter, press, done, index, undo, redo, playLessonStep, store, state } = await openLesson();
     await enter('retries');

@@ -34,6 +34,8 @@ function isSame(a: Narration | null, b: Narration | null): boolean {
  */
 export function followNarration(): () => void {
   const update = (): void => {
+    // Before a lesson step the playhead rewinds, through sentences that would only flash up.
+    if (useLesson.getState().isBusy) return;
     const state = useLab.getState();
     const { life } = state;
     const told = lessonStepNarration(state) ?? runNarration(state);

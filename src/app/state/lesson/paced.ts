@@ -2,7 +2,7 @@
 import type { KeyEvent, Narration, StagedLessonStep } from '../../../protocol/messages';
 import type { LabState } from '../run/store';
 import { paceOf, sentenceOf, spanAt, type PaceSpan } from './pace';
-import { currentLessonStep, lessonFor } from './store';
+import { currentLessonStep, lessonFor, useLesson } from './store';
 
 const paces = new WeakMap<StagedLessonStep, readonly PaceSpan[]>();
 
@@ -28,10 +28,10 @@ export function currentSpan(state: LabState, us = state.position.us): PaceSpan |
   return spanAt(currentPace(state) ?? [], us);
 }
 
-/** The key event that the narration tells. */
+/** The key event that the narration tells. It tells none while the playhead rewinds to the next step. */
 export function currentKeyEvent(state: LabState): KeyEvent | null {
   const tells = currentSpan(state)?.tells;
-  return typeof tells === 'object' ? tells : null;
+  return typeof tells === 'object' && !useLesson.getState().isBusy ? tells : null;
 }
 
 /** The operation that the step's key events are about, such as `order 42`, until they are over. */
