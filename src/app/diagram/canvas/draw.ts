@@ -12,7 +12,7 @@ import { middleCurveOf, type Cable, type Scene } from './scene';
 /** What drawing needs in addition to the frame. */
 export interface DrawOptions {
   palette: Palette;
-  /** Smoothed messages per second, in the order of `sentCounters`. */
+  /** Messages per second, in the order of `sentCounters`. */
   rates: Float64Array;
   paused: boolean;
   /** The selected message, or null. */

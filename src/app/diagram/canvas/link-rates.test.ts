@@ -1,31 +1,46 @@
 import { expect, it } from 'vitest';
 import { measureLinks, type LinkRates } from './link-rates';
 
-/** The traffic after some frames of 50 ms, with ten messages per second on the first link and none on the second. */
-function watched(fromUs: number, toUs: number, known: LinkRates | null = null): LinkRates {
-  let rates = known ?? measureLinks(null, fromUs, Float64Array.of(fromUs / 1e5, 0));
-  for (let us = fromUs; us <= toUs; us += 50_000)
-    rates = measureLinks(rates, us, Float64Array.of(us / 1e5, 0));
+/** Watches one link from one time to another, forwards or backwards. */
+function watch(
+  sentAt: (sec: number) => number,
+  [fromSec, toSec]: [number, number],
+  known: LinkRates | null = null,
+  stepSec = 0.125,
+): LinkRates {
+  const measure = (previous: LinkRates | null, sec: number) =>
+    measureLinks(previous, sec * 1e6, Float64Array.of(sentAt(sec)));
+  let rates = measure(known, fromSec);
+  for (let i = 1; i <= Math.abs(toSec - fromSec) / stepSec; i++)
+    rates = measure(rates, fromSec + Math.sign(toSec - fromSec) * i * stepSec);
   return rates;
 }
 
-it('follows what links carry', () => {
-  const steady = watched(0, 10e6);
-  expect(steady.rates[0]).toBeCloseTo(10, 1);
-  expect(steady.rates[1]).toBe(0);
-  const silent = measureLinks(steady, 20e6, steady.sent);
-  expect(silent.rates[0]).toBeLessThan(0.1);
+const stopsAtTen = (sec: number) => 40 * Math.min(10, sec);
+
+it('follows a busy link within a second', () => {
+  const rates = [0, 0.5, 10, 10.5, 11, 14, 60].map((sec) => watch(stopsAtTen, [0, sec]).rates[0]);
+  expect(rates).toEqual([0, 40, 40, 20, 0, 0, 0]);
 });
 
-it('shows nothing of another run, and after a jump back the mean until there', () => {
-  const later = watched(0, 10e6);
-  expect([...measureLinks(later, 0, Float64Array.of(0, 0)).rates]).toEqual([0, 0]);
-  expect([...measureLinks(later, 4e6, Float64Array.of(8, 4)).rates]).toEqual([2, 1]);
-  expect([...measureLinks(later, 4e6, Float64Array.of(8)).rates]).toEqual([2]);
+it('is steady between rare messages, and follows a spike of them within a second', () => {
+  const sentAt = (sec: number) => Math.floor(sec / 2.5) + 100 * Math.max(0, sec - 20);
+  expect([10, 11, 12, 21].map((sec) => watch(sentAt, [0, sec]).rates[0])).toEqual([0.4, 0.4, 0.4, 100]);
+});
+
+it.each([0.125, 1, 8])('keeps nothing of the future after a rewind in steps of %f s', (stepSec) => {
+  expect(watch(stopsAtTen, [16, 8], watch(stopsAtTen, [0, 16]), stepSec).rates[0]).toBe(40);
 });
 
 it('stays as it is when somebody steps back by an event', () => {
-  const later = watched(0, 10e6);
-  const back = measureLinks(later, later.us - 3_000, later.sent);
-  expect(back.rates).toEqual(later.rates);
+  expect(watch(stopsAtTen, [11.997, 11.997], watch(stopsAtTen, [0, 12])).rates[0]).toBe(0);
+});
+
+it('shows nothing of a run with other links', () => {
+  const { rates } = measureLinks(watch(stopsAtTen, [0, 3]), 4e6, Float64Array.of(800, 4));
+  expect([...rates]).toEqual([200, 1]);
+});
+
+it('keeps a bounded number of samples in slow motion', () => {
+  expect(watch(stopsAtTen, [0, 20], null, 0.002).samples.length).toBeLessThanOrEqual(102);
 });

@@ -56,7 +56,7 @@ export function linkStateOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates
   };
 }
 
-/** Below this rate, a line has carried only responses and control messages for some seconds. */
+/** Below this rate, a line has carried only responses and control messages in its window. */
 const MIN_PAYLOAD_RATE = 0.02;
 
 export const isControlOnly = ({ payloadRate }: LinkState): boolean => payloadRate < MIN_PAYLOAD_RATE;

@@ -55,8 +55,9 @@ class Painter {
 
   setFrame(frame: Frame): void {
     const nowMs = performance.now();
+    if (frame.run !== this.frame?.run) this.traffic = null;
     this.frame = frame;
-    this.measure(frame);
+    if (frame.isSnapshot || !this.traffic) this.measure(frame);
     this.flashes.push(...frame.flashes.map((flash) => ({ ...flash, sinceMs: nowMs })));
     this.repaint();
   }
