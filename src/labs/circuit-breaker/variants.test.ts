@@ -61,6 +61,17 @@ describe.each([1, 2, 3])('the trip rules with seed %i', (seed) => {
   });
 });
 
+it.each([
+  { inputs: ['0s..1s set dependency.failureRatio 1'], result: 'passed', state: 'closed' },
+  { inputs: HANG, result: 'failed', state: 'open' },
+])('the card says for three seconds after half-open that the trial $result', ({ inputs, result, state }) => {
+  const cards = [5, 6, 7, 8, 9, 10, 11, 12].map((sec) => drawn('count-window', inputs, sec));
+  const told = cards.filter((card) => card?.note?.words[0].startsWith('was half-open'));
+  expect(told.map((card) => [card?.state?.value, card?.note?.words.at(-1)])).toEqual(
+    Array(3).fill([state, `trial ${result}`]),
+  );
+});
+
 describe('the drawn trip rule', () => {
   it.each(Object.entries(RULES))('of %s keeps what opened it through failed trials', (id, rule) => {
     const tally = drawn(id, HANG, 5)?.trip?.tally;

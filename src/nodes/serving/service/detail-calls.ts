@@ -13,11 +13,15 @@ import type { LabelledValue } from '../details/widgets';
 import { hasFaultyLink, isWell, remark, type Remark } from '../details/notes';
 import type { Vessel } from '../details/vessel';
 import { CIRCUIT_BREAKER, SERVICE } from '../kinds';
+import { lasting } from '../phrases';
 import { policyKey } from './dependencies';
 import type { ServiceState } from './state';
 import type { ServiceContext } from './context';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
+
+/** In real seconds, at the lab's pace. */
+const TRIAL_SHOWN_SEC = 3;
 
 const MODES: Readonly<Record<BreakerStateName, LabelledValue>> = {
   closed: { value: 'closed', says: '' },
@@ -80,6 +84,19 @@ function isDiluted(guard: Breaker, nowUs: number): boolean {
   );
 }
 
+/** Half-open lasts a fraction of a second, so the state after it says how the trial went. */
+function trialNote({ nowUs, secondUs }: Service, guard: Breaker, trialUs: number | null): Remark | null {
+  if (trialUs === null || nowUs - guard.sinceUs >= TRIAL_SHOWN_SEC * secondUs) return null;
+  const [stress, result] =
+    guard.mode === 'closed' ? (['calm', 'passed'] as const) : (['warns', 'failed'] as const);
+  return remark(
+    stress,
+    `was half-open for ${lasting(trialUs)}: the trial ${result}`,
+    `half-open trial ${result}`,
+    `trial ${result}`,
+  );
+}
+
 function breakerNote({ params, named, world, node, nowUs }: Service, to: string, guard: Breaker): Remark {
   const { mode } = guard;
   if (mode === 'closed' && isDiluted(guard, nowUs))
@@ -106,7 +123,7 @@ export function breaker(seen: Service): Vessel | null {
   } = seen;
   const guards = dependencies.flatMap((to) => {
     const policy = policyStateOf(node, policyKey(dependencies, to), CIRCUIT_BREAKER);
-    return policy ? { to, guard: policy.breaker, trippedBy: policy.trippedBy } : [];
+    return policy ? { to, guard: policy.breaker, trippedBy: policy.trippedBy, trialUs: policy.trialUs } : [];
   });
   const shown = guards.find(({ guard }) => guard.mode !== 'closed') ?? guards.at(0);
   const place = { is: 'vessel', name: 'circuit breaker', holds: 'calls' } as const;
@@ -115,7 +132,7 @@ export function breaker(seen: Service): Vessel | null {
       ...place,
       ...windowOf(shown.guard, shown.trippedBy, seen.nowUs),
       returns: seen.params.fallback ? 'fallback' : 'rejected',
-      note: breakerNote(seen, shown.to, shown.guard),
+      note: trialNote(seen, shown.guard, shown.trialUs) ?? breakerNote(seen, shown.to, shown.guard),
     };
   const note = remark('calm', 'every call is sent');
   return shows.includes('breaker') ? { ...place, isOff: true, level: 0, limit: null, note } : null;

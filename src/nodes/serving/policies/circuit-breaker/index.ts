@@ -36,6 +36,8 @@ export type BreakerPolicyState = {
   modeTimer: EventHandle;
   /** For the diagram: what opened the breaker. Trial calls replace the breaker's own window. */
   trippedBy: TripTally | null;
+  /** For the diagram: how long the breaker was half-open, if trial calls led to its current state. */
+  trialUs: number | null;
 };
 
 /** Records a step of the machine. A change of state may need a timer, or make one unnecessary. */
@@ -43,6 +45,7 @@ function show(ctx: BreakerContext, state: BreakerPolicyState, change: Change | n
   if (change === null) return;
   ctx.changeState(change);
   if (change.from === change.to) return;
+  state.trialUs = null;
   if (change.from === 'closed' && change.to === 'open')
     state.trippedBy = tripTallyOf(state.breaker, ctx.nowUs);
   else if (change.to !== 'open' && change.to !== 'halfOpen') state.trippedBy = null;
@@ -87,6 +90,7 @@ export const policy = definePolicy({
     breaker: createBreaker(breakerSettings(ctx.params), ctx.nowUs),
     modeTimer: NO_EVENT,
     trippedBy: null,
+    trialUs: null,
   }),
   before: (ctx, state, { to }) => {
     const { breaker } = state;
@@ -103,6 +107,7 @@ export const policy = definePolicy({
     }
     const tookUs = ctx.nowUs - attempt.attemptAtUs;
     const before = ctx.isStepping ? viewBreaker(breaker) : null;
+    const { sinceUs } = breaker;
     const { ignored, change } = countResult(breaker, attempt.memo, !isGood(status), tookUs, ctx.nowUs);
     if (before) ctx.step(sayResult, { breaker, before, ignored, change, to: attempt.to, status, tookUs });
     if (ignored)
@@ -110,6 +115,7 @@ export const policy = definePolicy({
         detail: true,
       });
     show(ctx, state, change);
+    if (change?.from === 'halfOpen' && change.to !== 'halfOpen') state.trialUs = ctx.nowUs - sinceUs;
     return null;
   },
   onTimer: (ctx, state) => {
