@@ -133,7 +133,7 @@ export const lab: Lab = {
       knobs: { 'inventory.each': 3 },
     },
   ],
-  successes: 'responses to buyers',
+  successes: 'responses',
   charts: [
     {
       id: 'ends',

@@ -54,6 +54,20 @@ describe.each([1, 2, 3])('the styles of a saga, seed %i', (seed) => {
     expect(orders).toEqual(orders.toSorted((a, b) => a - b));
   });
 
+  it('draw an undo as arrived once its service has acted, and as compensated only after the last', () => {
+    const { session } = play('orchestration', REJECT, { toSec: 0.01 });
+    const cards = ['orchestrator', 'payments'].map((id) => ({ id }));
+    const seen = Array.from({ length: 400 }, () => {
+      session.advance(session.playheadUs + 5_000);
+      const view = viewOfDetails(session, { cards, names: {} });
+      const [steps, money] = cards.map(({ id }) => JSON.stringify(view.cards[id]));
+      const undo = view.arrows.find(({ to, text }) => to === 'payments' && text === 'undo');
+      expect(undo !== undefined && undo.fate === undefined).toBe(money.includes('released'));
+      return `${steps.includes('undoing')} ${steps.includes('are compensated')}`;
+    });
+    expect(new Set(seen)).toEqual(new Set(['false false', 'true false', 'false true']));
+  });
+
   it('complete an order sooner with choreography', () => {
     const slow = play('orchestration', [], { metric: 'orchestrator.sagaMs', stat: 'mean' }).value;
     const fast = play('choreography', [], { metric: 'orders.sagaMs', stat: 'mean' }).value;

@@ -23,8 +23,9 @@ const stepOf = (name: string): number => ORDER_SAGA.findIndex(({ id }) => id ===
 
 function endOf({ saga: { mode, steps } }: SeenOrder): LogStep | undefined {
   if (mode === 'needsPerson') return { text: 'Manual intervention|Manual fix', state: 'harm' };
+  if (mode === 'compensating') return { text: 'Compensating', state: 'tentative' };
   if (!steps.includes('undone')) return undefined;
-  return { text: 'Earlier steps are compensated|Compensation', state: 'good' };
+  return { text: 'Earlier steps are compensated|Compensated', state: 'good' };
 }
 
 /** What the service of this role really has of the order. */
@@ -125,10 +126,12 @@ function arrows(seen: Watched<Record<string, unknown>>): Arrow[] {
     const step: Arrow = { ...ends, text: id, look: 'asks', order: i + 1, ...(isLost && { fate: 'lost' }) };
     const order = isReverse && refused > i ? 2 * refused + 1 - i : undefined;
     const undo: Arrow = { ...ends, text: 'undo', look: 'repeat', order };
-    if (state === 'running') return [{ ...step, fate: 'on-its-way' }];
-    if (state === 'refused') return [{ ...step, fate: 'turned-back', note: 'rejected' }];
+    // An arrow arrives when its service has acted, which is before the orchestrator hears of it.
+    if (state === 'refused' || (state === 'running' && held === 'refused'))
+      return [{ ...step, fate: 'turned-back', note: 'rejected' }];
+    if (state === 'running') return [isLost ? { ...step, fate: 'on-its-way' } : step];
     if (state === 'unknown') return [{ ...step, note: 'timed out' }];
-    if (state === 'undoing') return [step, { ...undo, fate: 'on-its-way' }];
+    if (state === 'undoing') return [step, held === 'back' ? undo : { ...undo, fate: 'on-its-way' }];
     if (state === 'stuck') return [step, { ...undo, look: 'wrong', fate: isLost ? 'lost' : 'turned-back' }];
     return state === 'undone' ? [step, undo] : [step];
   });
