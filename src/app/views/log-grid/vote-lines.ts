@@ -52,6 +52,12 @@ export function countedVotes({ seats }: VoteCount): number {
   return seats.filter(({ state }) => state === 'counted').length;
 }
 
+/** Explains why a tally is behind the votes in the rows; empty if it is not. */
+export function votesInFlight({ seats }: Pick<VoteCount, 'seats'>): string {
+  const count = seats.filter(({ state }) => state === 'awaited').length;
+  return count > 0 ? `and ${count} more in flight` : '';
+}
+
 /**
  * Splits the candidates' tallies into those drawn in full and the rest. The `next` node to act is always drawn.
  * @param isTight a second tally would displace the note beside the first

@@ -10,6 +10,7 @@ import {
   expandVoteLine,
   splitVoteCounts,
   countedVotes,
+  votesInFlight,
 } from './vote-lines';
 import type { QuorumCount } from './conflicts';
 import styles from './log-grid.module.css';
@@ -99,7 +100,7 @@ export function VoteCounts({ election, sizes, width, sides, hasVotes }: VoteCoun
             <p>
               <b>{count.candidate}</b> {count.says[0]}{' '}
               <span data-alarm={(showsNoteInline && note.isAlarm) || undefined}>
-                {showsNoteInline ? sideNote : count.says[1]}
+                {showsNoteInline ? sideNote : (isNarrow && votesInFlight(count)) || count.says[1]}
               </span>
             </p>
             {size >= 20 && <VoteRow {...count} colour={epochColour(count.epoch)} size={size} />}
