@@ -62,7 +62,7 @@ test('a step plays in slow motion, points at its events, and no click skips it',
   await goTo(page, 11);
   const main = line(page).locator('[data-main-button]');
   await main.dblclick();
-  await expect(main).toHaveText('Playing, with slow motion…');
+  await expect(main).toHaveText('Playing…');
   await main.click();
   await expect(line(page)).toContainText(/s\d times out, and becomes a candidate/);
   await press(page, 'k');

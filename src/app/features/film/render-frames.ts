@@ -12,6 +12,7 @@ import type { Row } from '../../charts/model/row';
 import { loadRenderers } from '../../diagram/widgets/renderers';
 import { codeFailure } from '../narration/code-failure';
 import { openedNodes } from '../../diagram/layout/lay-out-diagram';
+import { drawingSpeed } from '../../state/lesson/paced';
 import { enterLesson, noteLessonStep } from '../../state/lesson/store';
 import { overrideTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
@@ -88,7 +89,11 @@ export async function prepareFilm(filmSpec: FilmSpec, root: HTMLElement): Promis
   const charts = config && new RowReader({ ...config, charts: 'row' });
   return async (us, filmMs, pen) => {
     const isFirst = useFilmFrame.getState().shot === null;
-    const snapshot = await controller.request('still', { us, speed, ...detailsRequest });
+    const snapshot = await controller.request('still', {
+      us,
+      speed: drawingSpeed(useLab.getState(), us),
+      ...detailsRequest,
+    });
     if (!snapshot) throw new Error('The run has ended.');
     await loadRenderers(snapshot.details);
     const row = (await charts?.read(filmMs)) ?? null;

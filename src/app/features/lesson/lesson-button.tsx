@@ -34,7 +34,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
     ),
   );
   const progress = useLab(progressOf);
-  const activity = useLab(activityOf);
+  const isPlaying = useLab(({ life }) => life === 'running');
   if (!lesson) return null;
   // The second click of a double click would skip a lesson step.
   const ignoreDoubleClick = (action: () => void) => (event: { detail: number }) => {
@@ -46,12 +46,12 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
         className={styles.playing}
         style={{ '--progress': progress } as CSSProperties}
         data-main-button
-        aria-busy={activity !== null}
+        aria-busy={isPlaying}
         onClick={ignoreDoubleClick(() => {
-          if (activity === null) controller.play();
+          if (!isPlaying) controller.play();
         })}
       >
-        {activity ?? 'Continue'}
+        {isPlaying ? 'Playing…' : 'Continue'}
       </Button>
     );
   }
@@ -97,14 +97,6 @@ function progressOf(state: LabState): number | null {
   if (!staged || us >= staged.toldUs || useLesson.getState().isBusy) return null;
   const { atUs } = staged.now;
   return pace ? elapsedMsAt(pace, us) / durationOf(pace) : Math.max(0, us - atUs) / (staged.toldUs - atUs);
-}
-
-/** How the step is playing; null while it is paused. */
-function activityOf(state: LabState): string | null {
-  if (state.life !== 'running') return null;
-  return currentPace(state)?.some(({ tells }) => tells !== 'step')
-    ? 'Playing, with slow motion…'
-    : 'Playing…';
 }
 
 /** The target of the first input of a lesson step. `$leader` resolves to the node that has the lab's role now. */

@@ -141,6 +141,20 @@ describe('a visitor', () => {
     },
   );
 
+  it('sees single messages throughout a step with slow motion, where the lab shows only their rates', async () => {
+    const { enter, press, state, controller } = await openLesson();
+    await enter('circuit-breaker');
+    await animate(3);
+    expect(controller.frames.latest?.detail).toBe('flow');
+    const details = new Set();
+    await press(0);
+    for (let i = 0; i < 200 && state().life === 'running'; i++) {
+      await animate(2, 100);
+      details.add(controller.frames.latest?.detail);
+    }
+    expect([...details, state().life]).toEqual(['single', 'paused']);
+  });
+
   it('sees no sentence and no key event of a step again while it rewinds to the next', async () => {
     const { enter, press, seek, line, state, playLessonStep } = await openLesson();
     const { followNarration, useHeldNarration } = await import('../narration/held-narration');

@@ -6,6 +6,7 @@ import { formatMoment, formatSince } from '../../../ui/format';
 import { Tip } from '../../../ui/tip';
 import { shortcutOf } from '../../state/actions/keys';
 import { watchBaseline } from '../../state/run/baseline';
+import { hasSlowMotion } from '../../state/lesson/paced';
 import { controller } from '../../state/run/controller';
 import { watchExperiment } from '../../state/run/experiments';
 import { useHistory } from '../../state/run/history';
@@ -86,7 +87,8 @@ function Clock() {
       controller.frames.subscribe(({ position: { us }, realSpeed }) => {
         if (!text.current) return;
         // During playback, digits beyond tenths of a second change too fast to read, except in slow motion.
-        const timeText = realSpeed > SLOW_MOTION ? formatSince(us) : formatMoment(us);
+        const isSlow = realSpeed <= SLOW_MOTION || hasSlowMotion(useLab.getState(), us);
+        const timeText = isSlow ? formatMoment(us) : formatSince(us);
         if (text.current.textContent === timeText) return;
         text.current.textContent = timeText;
         text.current.style.setProperty('--characters', String(timeText.length));

@@ -21,7 +21,7 @@ const KEY_STATE_MS = 1_500;
 /** Slow motion begins this long before a key event, so that its cause is seen to arrive. */
 const LEAD_IN_MS = 300;
 /** Speeds in relation to the lab's: that of slow motion at most, and that of a wait. */
-const SLOW_MOTION = 0.25;
+export const SLOW_MOTION = 0.25;
 const HURRY = 4;
 /** No wait lasts longer, however fast it must then play. */
 const LONGEST_WAIT_MS = 1_500;

@@ -1,7 +1,7 @@
 /** Applies the pace of a lesson step to the run on screen. */
 import type { KeyEvent, Narration, StagedLessonStep } from '../../../protocol/messages';
 import type { LabState } from '../run/store';
-import { paceOf, sentenceOf, spanAt, type PaceSpan } from './pace';
+import { paceOf, sentenceOf, SLOW_MOTION, spanAt, type PaceSpan } from './pace';
 import { currentLessonStep, lessonFor, useLesson } from './store';
 
 const paces = new WeakMap<StagedLessonStep, readonly PaceSpan[]>();
@@ -26,6 +26,16 @@ export function currentPace(state: LabState): readonly PaceSpan[] | null {
 
 export function currentSpan(state: LabState, us = state.position.us): PaceSpan | undefined {
   return spanAt(currentPace(state) ?? [], us);
+}
+
+/** Whether the playhead is in a step that slows down for key events, also while it hurries between them. */
+export function hasSlowMotion(state: LabState, us = state.position.us): boolean {
+  return currentSpan(state, us) !== undefined && currentLessonStep(state)?.keyEvents.length !== 0;
+}
+
+/** The speed that decides whether single messages are drawn. It stays the same throughout a step. */
+export function drawingSpeed(state: LabState, us: number): number {
+  return state.speed * (hasSlowMotion(state, us) ? SLOW_MOTION : 1);
 }
 
 /** The key event that the narration tells. It tells none while the playhead rewinds to the next step. */

@@ -11,6 +11,7 @@ import type {
 import { createLog } from '../../../run/history/log';
 import type { Lab } from '../../../scenario/types';
 import { forPrograms, loadForPrograms } from '../programs/load';
+import { drawingSpeed } from '../lesson/paced';
 import { isMissingCode, WorkerClient } from './client';
 import { PinnedRun } from './pinned-run';
 import { FrameBus } from './frame-bus';
@@ -262,7 +263,11 @@ export class RunController {
     this.generation = frame.generation;
     this.frames.emit(frame);
     const goesOn = this.playing && frame.stopped === null;
-    this.pinnedRun.follow(this.client, frame, goesOn ? useLab.getState().speed : 0);
+    this.pinnedRun.follow(
+      this.client,
+      frame,
+      goesOn ? drawingSpeed(useLab.getState(), frame.position.us) : 0,
+    );
     if (frame.isSnapshot) {
       storeHistory(frame);
       if (goesOn && !jumped) void this.snapshots.take(frame);

@@ -1,7 +1,7 @@
 /** Decides how fast and how far the next tick takes the run on screen. */
 import type { Frame, TickMessage } from '../../../protocol/messages';
 import { speedOf } from '../lesson/pace';
-import { currentPace, currentSpan } from '../lesson/paced';
+import { currentPace, currentSpan, drawingSpeed } from '../lesson/paced';
 import { frameLoad } from './frame-load';
 import { useLab } from './store';
 
@@ -18,14 +18,14 @@ export class TickPlan {
 
   next(latest: Frame | null, needsSnapshot: boolean): Omit<TickMessage, 'type' | 'run' | 'elapsedMs'> {
     const state = useLab.getState();
-    const { speed, adaptive } = state;
     const { us } = (latest ?? state).position;
     const span = currentSpan(state, us);
+    const speed = drawingSpeed(state, us);
     // A tick stops where the pace changes, so that no device skips a key event.
     const changesAtUs = span?.toUs ?? currentPace(state)?.find(({ fromUs }) => fromUs > us)?.fromUs;
     return {
       speed,
-      adaptive,
+      adaptive: state.adaptive,
       factor: span && speedOf(span) / speed,
       untilUs: Math.min(this.alarm?.atUs ?? Infinity, changesAtUs ?? Infinity),
       snapshotEveryMs: needsSnapshot ? 0 : frameLoad.snapshotEveryMs,
