@@ -72,6 +72,16 @@ it.each([
   );
 });
 
+it.each([
+  ['hangRatio', true],
+  ['failureRatio', false],
+])('calls to a dependency with a %s of 1 are drawn as stuck: %s', (param, isStuck) => {
+  const fault = { inputs: [`0s set dependency.${param} 1`] };
+  const { session } = playVariant(lab, lesson, 'time-window', { fault, figure: { toSec: 0.8 } });
+  const { wires } = viewOfDetails(session, { cards: [{ id: 'caller' }, { id: 'dependency' }], names: {} });
+  expect(wires.some(({ said }) => said?.says === 'stuck')).toBe(isStuck);
+});
+
 describe('the drawn trip rule', () => {
   it.each(Object.entries(RULES))('of %s keeps what opened it through failed trials', (id, rule) => {
     const tally = drawn(id, HANG, 5)?.trip?.tally;

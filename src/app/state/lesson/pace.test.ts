@@ -115,7 +115,7 @@ describe.each([0, 1, 2])('with seed +%i, a step tells in order', (seedOffset) =>
 
   it('the opening of the breaker', async () => {
     expect(await told('circuit-breaker', 1)).toMatch(
-      /first failed call.*\n.*opens its breaker.*\n.*rejects calls/,
+      /count failed calls.*\n.*opens its breaker.*\n.*rejects calls/,
     );
   });
 

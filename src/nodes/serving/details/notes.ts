@@ -20,7 +20,12 @@ export function hasFaultyLink({ links }: SeenWorld, node: SeenNode, other?: Seen
   );
 }
 
+/** Whether a node keeps its callers waiting. One that only returns errors does not. */
+export function isStalling({ up, pauses, slow, params }: SeenNode): boolean {
+  return up && (pauses > 0 || slow > 1 || Boolean(params.hangRatio));
+}
+
 /** Tells whether a node runs at its speed, and is not set to fail or hang. */
-export function isWell({ up, pauses, slow, params }: SeenNode): boolean {
-  return up && pauses === 0 && slow <= 1 && !params.failureRatio && !params.hangRatio;
+export function isWell(node: SeenNode): boolean {
+  return node.up && !isStalling(node) && !node.params.failureRatio;
 }

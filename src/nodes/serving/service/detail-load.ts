@@ -3,7 +3,7 @@ import { stateOf, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import type { Seen, Watched } from '../details/contract';
 import type { Wire } from '../details/widgets';
-import { isWell, remark, type Remark } from '../details/notes';
+import { isStalling, isWell, remark, type Remark } from '../details/notes';
 import { isCutOff } from '../details/reach';
 import type { Seat, Seats, Wall } from '../details/seats';
 import { sentOf } from '../details/sent';
@@ -192,7 +192,7 @@ export function loadWires({ node, world, named, recent, count, nowUs, secondUs }
       ) ?? [];
     const one = held.at(0) ?? sent.find((message) => message.to === to);
     const sender = one && senderOf(clientFields(one), world.nodes);
-    const isStuck = held.length > 1 && named(to).some((callee) => callee.up && !isWell(callee));
+    const isStuck = held.length > 1 && named(to).some(isStalling);
     const items = sender
       ? [{ id: 'on', text: `${sender.name}s`, who: sender.who, look: 'asks' } as const]
       : [];

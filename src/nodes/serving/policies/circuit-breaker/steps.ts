@@ -151,7 +151,7 @@ function counting({ breaker, before, change, status }: Result, me: NodeId, isFin
   const isMinor = (was === is && isFine) || (from === to && was > 0 && is > 0);
   const isFew = view.calls < view.callsNeeded && (bySlow || settings.tripRule !== 'consecutive');
   const once = isFew ? `, once it has ${counted(view.callsNeeded, 'call')}` : '';
-  const brief = isFine ? undefined : `{${me}} counts the first ${bySlow ? 'slow' : 'failed'} call`;
+  const brief = isFine ? undefined : `{${me}} begins to count ${bySlow ? 'slow' : 'failed'} calls`;
   return {
     says: `${has}. The breaker opens at ${limit}${once}.`,
     brief,
