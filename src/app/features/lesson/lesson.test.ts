@@ -162,7 +162,7 @@ describe('a visitor', () => {
     await enter('saga');
     await seek((await press(0)).toldUs);
     vi.stubGlobal('matchMedia', () => ({ matches: false }));
-    const [stop, outcome] = [followNarration(), line()];
+    const stop = followNarration();
     const [shown, passed] = [new Set<string>(), new Set<string>()];
     void playLessonStep(1);
     for (let frame = 0; frame < 50; frame++) {
@@ -173,7 +173,7 @@ describe('a visitor', () => {
     }
     stop();
     expect(passed.size).toBeGreaterThan(3);
-    expect([...shown]).toEqual([outcome, line()]);
+    expect([...shown]).toEqual(['Rewinding…', line()]);
   });
 
   it('undoes and redoes beats, and a second press meanwhile does nothing', async () => {

@@ -71,7 +71,7 @@ export async function playLessonStep(index: number): Promise<void> {
         );
     }
   } finally {
-    useLesson.setState({ isBusy: false });
+    useLesson.setState({ isBusy: false, isRewinding: false });
   }
 }
 
@@ -135,6 +135,7 @@ function runStartFor({ scenario, invariants }: Lab, staged: StagedLessonStep, us
 
 async function animateRewind(fromUs: number, toUs: number, isStillCurrent: () => boolean): Promise<void> {
   if (fromUs <= toUs || prefersReducedMotion()) return;
+  useLesson.setState({ isRewinding: true });
   const startMs = performance.now();
   for (let progress = 0; progress < 1 && isStillCurrent();) {
     await new Promise((resolve) => setTimeout(resolve, 16));

@@ -15,6 +15,14 @@ const WITHHELD = [
   { text: 'The narration waits until you have named the cause. Click a node to see its numbers.' },
 ];
 
+/** Replaces the sentences that would flash up while the playhead rewinds to a lesson step. */
+const REWINDING: Narration = {
+  parts: [{ text: 'Rewinding…' }],
+  rule: 'lessonStep',
+  tone: 'calm',
+  aboutInput: 'rewind',
+};
+
 interface NarrationState {
   held: HeldNarration | null;
   /** The narration with its totals, whose links tell what *Why?* explains. */
@@ -34,11 +42,11 @@ function isSame(a: Narration | null, b: Narration | null): boolean {
  */
 export function followNarration(): () => void {
   const update = (): void => {
-    // Before a lesson step the playhead rewinds, through sentences that would only flash up.
-    if (useLesson.getState().isBusy) return;
     const state = useLab.getState();
     const { life } = state;
-    const told = lessonStepNarration(state) ?? runNarration(state);
+    const told = useLesson.getState().isRewinding
+      ? REWINDING
+      : (lessonStepNarration(state) ?? runNarration(state));
     const isWithheld = told && useCause.getState().openIn === state.labId;
     const current = isWithheld ? { ...told, parts: WITHHELD, brief: undefined } : told;
     const { held } = useHeldNarration.getState();

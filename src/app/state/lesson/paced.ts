@@ -41,7 +41,7 @@ export function drawingSpeed(state: LabState, us: number): number {
 /** The key event that the narration tells. It tells none while the playhead rewinds to the next step. */
 export function currentKeyEvent(state: LabState): KeyEvent | null {
   const tells = currentSpan(state)?.tells;
-  return typeof tells === 'object' && !useLesson.getState().isBusy ? tells : null;
+  return typeof tells === 'object' && !useLesson.getState().isRewinding ? tells : null;
 }
 
 /** The operation that the step's key events are about, such as `order 42`, until they are over. */

@@ -22,6 +22,8 @@ interface LessonState {
   seen: readonly number[];
   /** The worker is preparing a step. */
   isBusy: boolean;
+  /** The playhead is on its way back to the start of that step. */
+  isRewinding: boolean;
   /** The id of the run's last input when the user chose a variant. */
   chosenAfter: string | null;
 }
@@ -33,6 +35,7 @@ const NO_LESSON: LessonState = {
   last: null,
   seen: [],
   isBusy: false,
+  isRewinding: false,
   chosenAfter: null,
 };
 
