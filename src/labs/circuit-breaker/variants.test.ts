@@ -78,7 +78,7 @@ it.each([
 ])('calls to a dependency with a %s of 1 are drawn as stuck: %s', (param, isStuck) => {
   const fault = { inputs: [`0s set dependency.${param} 1`] };
   const { session } = playVariant(lab, lesson, 'time-window', { fault, figure: { toSec: 0.8 } });
-  const { wires } = viewOfDetails(session, { cards: [{ id: 'caller' }, { id: 'dependency' }], names: {} });
+  const { wires } = viewOfDetails(session, { cards: [{ id: 'caller', shows: ['load'] }], names: {} });
   expect(wires.some(({ said }) => said?.says === 'stuck')).toBe(isStuck);
 });
 
