@@ -9,6 +9,9 @@ import {
   formatFallbacks,
 } from '../../../scenario/signal-format';
 
+/** A younger request is in flight too briefly to change the label of an idle client. */
+const PENDING_MS = 500;
+
 /** The combined signals of all clients among these nodes; undefined when there are no clients. */
 export function combineSignals(summaries: readonly SummaryView[]): ClientSignals | undefined {
   const [first, ...others] = summaries.flatMap(({ signals }) => signals ?? []);
@@ -44,7 +47,7 @@ export function errorRateLabel(signals: ClientSignals): string {
   // The chart's window has no error, but one just before or after it may be on screen.
   if (signals.hasRecentErrors) return '';
   // While every request is still being retried, "no errors" would read as good news.
-  return signals.throughput === 0 && signals.inFlight > 0 ? 'pending' : 'no errors';
+  return signals.throughput === 0 && signals.waitingMs >= PENDING_MS ? 'pending' : 'no errors';
 }
 
 /** A long label with throughput and error rate, and a short one with whichever matters more. */

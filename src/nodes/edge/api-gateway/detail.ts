@@ -72,7 +72,9 @@ function chosen(fates: readonly Fate[], { world }: Gateway): Fate[] {
       role !== 'user' ||
       first.role === 'thief' ||
       (first.role === 'user' && (status === 200) !== (first.status === 200));
-    return rest.find(isOther) ?? [];
+    // The rare fates of a flood are about equally common, so they would take turns.
+    const candidates = first.role === 'forger' ? rest.toSorted((a, b) => a.status - b.status) : rest;
+    return candidates.find(isOther) ?? [];
   });
   const kept = [...senders.map(([first]) => first), ...others].slice(0, LANES);
   return senders.flatMap((own) =>

@@ -39,10 +39,10 @@ function captionOf(seen: Watched, map: ShardMap, some: readonly Routed[]): Keyma
   const sent = `${isScan ? 'a scan' : counted(some.length, rowWord(seen))} to ${target}`;
   const lost = some.filter(({ missed }) => missed.size > 0).length;
   const refused = some.filter((one) => refusersOf(one).length > 0).length;
-  if (lost + refused === 0)
-    return { words: [`sample: ${sent}`, sent], stress: isScattered ? 'warns' : 'calm' };
   const failed = lost > 0 ? `${lost} lost` : `${refused} rejected`;
-  return { words: [`${sent}, ${failed}`, failed], stress: 'hurts' };
+  const words = [`sample: ${sent}, ${failed}`, `${sent}, ${failed}`];
+  if (lost + refused > 0) return { words: [...words, failed], stress: 'hurts' };
+  return { words: [...words, sent], stress: isScattered ? 'warns' : 'calm' };
 }
 
 function lookup(seen: Seen<RouterState>): Keymap | Slots {

@@ -76,8 +76,8 @@ function requests(seen: FanOut): Parts {
     seen,
     ({ from }) => from === node.id,
     ({ to }, step) => !holders.includes(to) || to === holders[step % holders.length],
-    // Each row has a sentence, which takes a second to read.
-    secondUs,
+    // Each row has a sentence, which takes a second to read, also while a lesson step hurries.
+    2 * secondUs,
   );
   const users = triesOf(
     seen,

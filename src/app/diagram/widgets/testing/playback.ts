@@ -4,14 +4,17 @@ import { sessionOf } from '../../../../labs/testing/runs';
 import { knobReaderOf, playVariant } from '../../../../labs/testing/variants';
 import type { DetailsView, SummaryView } from '../../../../protocol/messages';
 import { viewOfSummary } from '../../../../run/cards/summaries';
+import { createLog } from '../../../../run/history/log';
 import { playLessonRun, type LessonRunResult } from '../../../../run/lesson/play';
+import { stageLessonStep } from '../../../../run/lesson/stage';
 import { Session } from '../../../../run/session';
 import { lessonStepsOf, ownPress, type Lesson } from '../../../../scenario/lesson';
 import { builtIn } from '../../../../scenario/parts';
 import type { Lab } from '../../../../scenario/types';
 import { diagramOf } from '../../../../scenario/variants';
 import { describeRun } from '../../../../worker/opened';
-import { lessonLayout } from '../../../state/lesson/layout';
+import { lessonLayout, stepRequestOf } from '../../../state/lesson/layout';
+import { paceOf, type PaceSpan } from '../../../state/lesson/pace';
 import { cardSummary } from '../../canvas/group-summary';
 import { sceneOf } from '../../canvas/scene';
 import { diagramNodes, layOutDiagram } from '../../layout/lay-out-diagram';
@@ -31,17 +34,49 @@ export interface Playback {
   lab: Lab;
   /** A session at its start, with the inputs of the play. */
   session: Session;
-  fromUs: number;
-  untilUs: number;
+  /** The simulated time of each snapshot. */
+  times: number[];
+}
+
+function snapshotTimes(spans: readonly PaceSpan[]): number[] {
+  const everyMs = 1_000 / SNAPSHOTS_PER_SEC;
+  const times: number[] = [];
+  let startMs = 0;
+  for (const { fromUs, toUs, ms } of spans) {
+    while (times.length * everyMs <= startMs + ms)
+      times.push(Math.round(fromUs + ((toUs - fromUs) * (times.length * everyMs - startMs)) / ms));
+    startMs += ms;
+  }
+  return times;
+}
+
+/** Each lesson step at its own pace, which hurries through waiting. */
+export function* pacedPlaybacksOf(lab: Lab, lesson: Lesson, press = ownPress(lab)): Generator<Playback> {
+  for (const [index, { id }] of lessonStepsOf(lesson).entries()) {
+    const staged = stageLessonStep(
+      sessionOf(lab),
+      stepRequestOf(lab, { lesson, index, press }),
+      () => undefined,
+    );
+    const spec = { ...lab, knobs: staged.now.knobs, seed: press.seed, log: createLog(staged.now.inputs) };
+    yield {
+      name: `${id}, paced`,
+      lab: { ...lab, opening: lessonLayout(lesson, index + 1) ?? lab.opening },
+      session: new Session(builtIn, spec, { clockMs: () => 0 }),
+      times: snapshotTimes(paceOf(lesson, staged, lab.scenario.pace)),
+    };
+  }
 }
 
 /** Each lesson step, each further variant with its fault, the *Spike* button, and a crash of the last card. */
 export function* playbacksOf(lab: Lab, lesson: Lesson | null, press = ownPress(lab)): Generator<Playback> {
   const secondUs = lab.scenario.pace * US_PER_S;
-  const around = (atUs: number) => ({
-    fromUs: Math.max(0, atUs - HEALTHY_SEC * secondUs),
-    untilUs: atUs + FAULTY_SEC * secondUs,
-  });
+  const around = (atUs: number) => {
+    const [fromUs, toUs] = [Math.max(0, atUs - HEALTHY_SEC * secondUs), atUs + FAULTY_SEC * secondUs];
+    return {
+      times: snapshotTimes([{ fromUs, toUs, ms: (1_000 * (toUs - fromUs)) / secondUs, tells: 'step' }]),
+    };
+  };
   const replay = ({ session: { spec, log }, atUs }: LessonRunResult) => ({
     session: new Session(builtIn, { ...spec, log }, { clockMs: () => 0 }),
     ...around(atUs),
@@ -78,15 +113,15 @@ export interface Snapshot {
   links: Mark[];
 }
 
-/** Plays at the lab's pace. Returns the snapshots of the whole play for each of the spaces. */
+/** Returns the snapshots of the whole play for each of the spaces. */
 export async function snapshotsOf(playback: Playback, spaces: readonly LayoutSpace[]): Promise<Snapshot[][]> {
-  const { lab, session, fromUs, untilUs } = playback;
+  const { lab, session, times } = playback;
   const { opening = {} } = lab;
   const rooms = spaces.flatMap((space) => roomsOf(lab, { space }).map(([, room]) => room));
   const snapshots = rooms.map((): Snapshot[] => []);
   const layouts = new Map<string, Diagram[]>();
-  for (let us = fromUs; us <= untilUs; us += (lab.scenario.pace * US_PER_S) / SNAPSHOTS_PER_SEC) {
-    session.advance(Math.round(us));
+  for (const us of times) {
+    session.advance(us);
     const { sim, model, playheadUs } = session;
     const { nodes, links } = describeRun(model, []);
     const summaries = sim.world.nodes.map((node) => viewOfSummary(sim, node, playheadUs));
