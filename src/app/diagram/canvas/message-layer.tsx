@@ -17,6 +17,7 @@ import {
   type DrawOptions,
 } from './draw';
 import { fitCanvas } from '../../../ui/fit-canvas';
+import { addFlashes, FLASH_MS, type LiveFlash } from './flashes';
 import { type Box } from './geometry';
 import { displayedFlashAge } from './reduced-motion';
 import styles from './canvas.module.css';
@@ -26,12 +27,6 @@ import { useReplacedLinks } from './replaced';
 import type { Scene } from './scene';
 import { framesOf, useDownIds, useSide } from './side';
 import { hideTopology, showTopology } from './shown-topology';
-
-const FLASH_MS = 700;
-
-interface LiveFlash extends Flash {
-  sinceMs: number;
-}
 
 /** Mutable drawing state of one mounted layer. */
 class Painter {
@@ -58,7 +53,7 @@ class Painter {
     if (frame.run !== this.frame?.run) this.traffic = null;
     this.frame = frame;
     if (frame.isSnapshot || !this.traffic) this.measure(frame);
-    this.flashes.push(...frame.flashes.map((flash) => ({ ...flash, sinceMs: nowMs })));
+    addFlashes(this.flashes, frame.flashes, nowMs);
     this.repaint();
   }
 

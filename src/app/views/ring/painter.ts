@@ -1,11 +1,12 @@
 /** Draws the moving parts of a ring with every frame and without React state: links, messages, losses and timers. */
-import { DIAL_STRIDE, MESSAGE_STRIDE, type Flash, type Frame } from '../../../protocol/messages';
+import { DIAL_STRIDE, MESSAGE_STRIDE, type Frame } from '../../../protocol/messages';
 import { drawFlash, flashPoint, drawLinks, drawMessages, type DrawOptions } from '../../diagram/canvas/draw';
 import { fitCanvas } from '../../../ui/fit-canvas';
 import { type Point } from '../../diagram/canvas/geometry';
 import { labelOf, linkStateOf } from '../../diagram/canvas/link-state';
 import { readPalette, type Palette } from '../../../ui/colours';
 import type { Bundle, Cable, Scene } from '../../diagram/canvas/scene';
+import { addFlashes, FLASH_MS, type LiveFlash } from '../../diagram/canvas/flashes';
 import { displayedFlashAge } from '../../diagram/canvas/reduced-motion';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
@@ -30,7 +31,6 @@ export interface RingDrawing {
   down: ReadonlySet<string>;
 }
 
-const FLASH_MS = 700;
 const TAU = 2 * Math.PI;
 const NO_RATES = new Float64Array(0);
 
@@ -45,7 +45,7 @@ export class RingPainter {
   private readonly canvas: HTMLCanvasElement;
   private palette: Palette = readPalette();
   private colours = new Map<string, string>();
-  private flashes: (Flash & { sinceMs: number })[] = [];
+  private flashes: LiveFlash[] = [];
   private animationRequest = 0;
   private frame: Frame | null = null;
 
@@ -56,7 +56,7 @@ export class RingPainter {
   showFrame(frame: Frame): void {
     const sinceMs = performance.now();
     this.frame = frame;
-    this.flashes.push(...frame.flashes.map((flash) => ({ ...flash, sinceMs })));
+    addFlashes(this.flashes, frame.flashes, sinceMs);
     this.repaint();
   }
 
