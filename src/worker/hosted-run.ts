@@ -24,7 +24,7 @@ const MEASURED_MS = 500;
 /** On a page that draws slowly, a tick may compute for this share of the time that it covers. */
 const LATE_SHARE = 0.75;
 /** The most real time that one tick can cover. So a page that was asleep does not jump forward. */
-const LONGEST_TICK_MS = 1_000;
+const LONGEST_TICK_MS = 2_000;
 const US_PER_MS = 1_000;
 /** A run of user code ends at this time, because its memory snapshots and its clients' history keep growing. */
 const USER_CODE_LIMIT_US = 60_000_000;

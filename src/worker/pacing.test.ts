@@ -42,7 +42,7 @@ describe('simulated time', () => {
   it('does not leap after the page was asleep', async () => {
     const rig = await rigWithRun();
     rig.tick(60_000, 1);
-    expect(rig.lastFrame.position.us).toBe(SECOND_US);
+    expect(rig.lastFrame.position.us).toBe(2 * SECOND_US);
   });
 
   it('stands still while paused, and is shown again when asked', async () => {
