@@ -14,6 +14,8 @@ export interface Doings {
   inFlight: number;
   /** The simulated time of that frame. */
   atUs: number;
+  /** The real time of the tick that this frame answers. */
+  tickMs: number;
   /** How far the latest data for the charts reach. In a forecast that is beyond the frame. */
   chartsUs: number;
   /** Lengths of tasks that took longer than 50 ms, in milliseconds. */
@@ -34,6 +36,7 @@ export function watch(stride: number): void {
     pictures: 0,
     inFlight: 0,
     atUs: 0,
+    tickMs: 0,
     chartsUs: 0,
     longTasks: [],
   };
@@ -44,7 +47,16 @@ export function watch(stride: number): void {
       doings.frames++;
       callback(ms);
     });
+  let tickMs = 0;
   globalThis.Worker = class extends Worker {
+    override postMessage(
+      message: { type?: string },
+      options?: StructuredSerializeOptions | Transferable[],
+    ): void {
+      if (message.type === 'tick') tickMs = performance.now();
+      super.postMessage(message, Array.isArray(options) ? { transfer: options } : options);
+    }
+
     constructor(address: string | URL, options?: WorkerOptions) {
       super(address, options);
       this.addEventListener(
@@ -61,6 +73,7 @@ export function watch(stride: number): void {
           if (!data.messages) return;
           doings.pictures++;
           doings.atUs = data.position.us;
+          doings.tickMs = tickMs;
           doings.inFlight = data.messages.length / stride;
         },
       );

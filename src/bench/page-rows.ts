@@ -55,7 +55,7 @@ async function framesOf(
   return { gaps, count: gaps.length, totalMs: sum(gaps), busyMs };
 }
 
-function sum(values: readonly number[]): number {
+export function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 

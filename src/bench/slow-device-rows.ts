@@ -1,11 +1,10 @@
 /** Rows about a slow device, and about the main thread's time for a frame compared with that of another build. */
 import type { Page } from 'playwright';
-import { timeEffect } from './in-page';
+import { takeDoings, timeEffect, timeFrames } from './in-page';
 import { median } from './measure';
-import { framesAtRealTime, openLab } from './page-rows';
+import { framesAtRealTime, openLab, sum } from './page-rows';
 import type { Stage } from './places';
 import type { SingleRow } from './row';
-import type { Frames } from './scale';
 
 /** Each lab with its speed, and a node to crash. */
 const LABS = [
@@ -16,7 +15,7 @@ const LABS = [
 type Lab = (typeof LABS)[number];
 
 /** Chromium's processor is throttled to one on which simjs does this many million events a second. */
-const DEVICE_SIMJS = 0.08;
+const DEVICE_SIMJS = 0.13;
 const SETTLE_MS = 2_000;
 const FRAMES_MS = 8_000;
 const LEAST_SPEED = 0.95;
@@ -40,8 +39,17 @@ async function openBusyLab(stage: Stage, { id }: Lab, throttle: number, address?
   return page;
 }
 
-async function framesOf(...args: Parameters<typeof openBusyLab>): Promise<Frames> {
-  return framesAtRealTime(await openBusyLab(...args), FRAMES_MS);
+/** Long frames begin and end outside the measurement, so the speed is taken from one tick to another. */
+async function speedOf(page: Page, lab: Lab): Promise<{ share: number; says: string }> {
+  const from = await page.evaluate(takeDoings);
+  const gaps = await page.evaluate(timeFrames, FRAMES_MS);
+  const to = await page.evaluate(takeDoings);
+  await page.context().close();
+  const share = (to.atUs - from.atUs) / 1000 / (to.tickMs - from.tickMs) / lab.speed;
+  return {
+    share,
+    says: `${share.toFixed(2)} of its speed, ${((gaps.length * 1000) / sum(gaps)).toFixed(1)} frames/s`,
+  };
 }
 
 async function throttleOf(stage: Stage): Promise<number> {
@@ -49,20 +57,17 @@ async function throttleOf(stage: Stage): Promise<number> {
 }
 
 function keepsTime(stage: Stage, lab: Lab): SingleRow {
-  const shareOf = ({ simulatedMs = 0, totalMs }: Frames): number => simulatedMs / totalMs / lab.speed;
-  const describe = (frames: Frames): string =>
-    `${shareOf(frames).toFixed(2)} of its speed, ${((frames.count * 1000) / frames.totalMs).toFixed(1)} frames/s`;
   return {
     name: `slow device: simulated time in ${lab.id}`,
     goal: `≥ ${LEAST_SPEED} of its speed`,
     simjs: DEVICE_SIMJS,
     measure: async () => {
       const [throttle, baseline] = [await throttleOf(stage), await stage.baselineApp()];
-      const ours = await framesOf(stage, lab, throttle);
+      const ours = await speedOf(await openBusyLab(stage, lab, throttle), lab);
       return {
-        says: `${describe(ours)}, throttled ${throttle}×`,
-        peer: baseline && describe(await framesOf(stage, lab, throttle, baseline)),
-        met: shareOf(ours) >= LEAST_SPEED,
+        says: `${ours.says}, throttled ${throttle}×`,
+        peer: baseline && (await speedOf(await openBusyLab(stage, lab, throttle, baseline), lab)).says,
+        met: ours.share >= LEAST_SPEED,
       };
     },
   };
@@ -72,7 +77,7 @@ async function crashTime(stage: Stage, lab: Lab, throttle: number): Promise<{ fr
   const page = await openBusyLab(stage, lab, throttle);
   await page.getByRole('button', { name: 'Crash', exact: true }).first().click();
   const targets = page.getByRole('group', { name: 'Nodes to choose' });
-  const target = targets.getByRole('button', { name: lab.node, exact: true }).first();
+  const target = targets.getByRole('button', { name: `Crash ${lab.node}`, exact: true }).first();
   await target.hover();
   const timed = await page.evaluateHandle(timeEffect, lab.node);
   await target.click();
@@ -98,7 +103,7 @@ function showsPress(stage: Stage, lab: Lab): SingleRow {
 /** Not throttled, since a throttled page saves most by drawing fewer snapshots. */
 function frameTime(stage: Stage, lab: Lab): SingleRow {
   const frameMs = async (address?: string): Promise<number> => {
-    const { busyMs, count } = await framesOf(stage, lab, 1, address);
+    const { busyMs, count } = await framesAtRealTime(await openBusyLab(stage, lab, 1, address), FRAMES_MS);
     return busyMs / count;
   };
   return {
