@@ -186,7 +186,7 @@ describe('the real ratio', () => {
 
   it('counts all the real time of a page that draws slowly, beyond what a tick makes up for', async () => {
     const rig = await rigWithRun();
-    play(rig, 5, 1, 4_000);
+    play(rig, 5, 1, 8_000);
     expect(rig.lastFrame.realSpeed).toBeCloseTo(0.25, 6);
   });
 
