@@ -11,7 +11,6 @@ import type {
 import { createLog } from '../../../run/history/log';
 import type { Lab } from '../../../scenario/types';
 import { forPrograms, loadForPrograms } from '../programs/load';
-import { drawingSpeed } from '../lesson/paced';
 import { isMissingCode, WorkerClient } from './client';
 import { PinnedRun } from './pinned-run';
 import { FrameBus } from './frame-bus';
@@ -23,8 +22,6 @@ import {
   selectionForNewRun,
   resumePointOf,
   defaultStartOf,
-  storeHistory,
-  storeNumbers,
   storePosition,
 } from './run-position';
 import { reportMissingCode, reportRejection } from './rejection';
@@ -37,7 +34,7 @@ import { reportLoading, loadWithRetry } from './load-with-retry';
 
 export class RunController {
   readonly frames = new FrameBus();
-  readonly snapshots = new Snapshots(storeNumbers);
+  readonly snapshots = new Snapshots();
   readonly pinnedRun = new PinnedRun();
   /** Set during a *Why?* replay: it returns to the position before the replay, and must precede any action. */
   leaveReplay: (() => Promise<void>) | null = null;
@@ -263,16 +260,8 @@ export class RunController {
     this.generation = frame.generation;
     this.frames.emit(frame);
     const goesOn = this.playing && frame.stopped === null;
-    this.pinnedRun.follow(
-      this.client,
-      frame,
-      goesOn ? drawingSpeed(useLab.getState(), frame.position.us) : 0,
-    );
-    if (frame.isSnapshot) {
-      storeHistory(frame);
-      if (goesOn && !jumped) void this.snapshots.take(frame);
-      else this.snapshots.storeAlone(frame);
-    }
+    this.pinnedRun.follow(this.client, frame, goesOn);
+    if (frame.isSnapshot) this.snapshots.show(frame, goesOn && !jumped);
     if (this.playing && !goesOn) this.playback.send({ type: 'pause' });
     this.tickPlan.noteFrame(frame);
   }
@@ -327,7 +316,10 @@ export class RunController {
   async act(act: ActionRequest): Promise<void> {
     if (this.leaveReplay) await this.leaveReplay();
     const from = this.frames.latest?.position;
-    const response = await this.request('act', { ...act, label: labelOf(act) });
+    const request = this.request('act', { ...act, label: labelOf(act) });
+    // On a slow device each round trip costs a frame, so the tick that shows the effect does not wait.
+    if (this.playing) this.ticker.tickNow();
+    const response = await request;
     if (!response) return;
     this.noteInput(labelOf(act), response);
     // The input takes effect a microsecond after the playhead, so a paused run would not show it.

@@ -1,8 +1,10 @@
 /** Keeps the pinned (baseline) run at the same time as the run on screen, and receives its frames. */
 import { create } from 'zustand';
 import type { Frame, RunId, SummaryView } from '../../../protocol/messages';
+import { drawingSpeed } from '../lesson/paced';
 import type { WorkerClient } from './client';
 import { FrameBus } from './frame-bus';
+import { useLab } from './store';
 
 interface PinnedRunState {
   /** The playhead of the pinned run. */
@@ -27,14 +29,11 @@ export class PinnedRun {
     usePinnedRun.setState(EMPTY);
   }
 
-  /**
-   * Moves the pinned run to the playhead of the run on screen.
-   * @param speed simulated seconds for each real second; 0 while the run is paused
-   */
-  follow(client: WorkerClient | null, { position: { us }, isSnapshot }: Frame, speed: number): void {
+  /** Moves the pinned run to the playhead of the run on screen. */
+  follow(client: WorkerClient | null, { position: { us }, isSnapshot }: Frame, isPlaying: boolean): void {
     const { run } = this;
     if (run !== null && (isSnapshot || this.frames.hasListeners))
-      client?.follow({ run, us, speed, isSnapshot });
+      client?.follow({ run, us, speed: isPlaying ? drawingSpeed(useLab.getState(), us) : 0, isSnapshot });
   }
 
   /** @returns whether the frame belongs to the pinned run */

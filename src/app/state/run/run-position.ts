@@ -44,6 +44,13 @@ export function defaultStartOf(
   return { spec: { scenario, knobs, seed: scenario.seed, invariants, log }, at };
 }
 
+function withSummaries(changed: Frame['summaries']): LabState['summaries'] {
+  return {
+    ...useLab.getState().summaries,
+    ...Object.fromEntries(changed.map((summary) => [summary.id, summary])),
+  };
+}
+
 /** Copies the history that a snapshot brings into the store. A frame holds only what has changed. */
 export function storeHistory(frame: Frame): void {
   const state = useLab.getState();
@@ -53,6 +60,11 @@ export function storeHistory(frame: Frame): void {
   }
   if (frame.clips) change.clips = frame.clips;
   if (frame.log) change.log = frame.log;
+  // A node that the user has just crashed does not wait for the data of cards and charts.
+  const down = frame.log
+    ? frame.summaries.filter(({ id, life }) => life === 'down' && id in state.summaries)
+    : [];
+  if (down.length > 0) change.summaries = withSummaries(down);
   if (Object.keys(change).length > 0) useLab.setState(change);
 }
 
@@ -60,12 +72,7 @@ export function storeHistory(frame: Frame): void {
 export function storeNumbers(frame: Frame): void {
   const { invariants, nextUs, stopped, summaries, narration } = frame;
   const change: Partial<LabState> = { ...positionOf(frame), invariants, nextUs, stopped };
-  if (summaries.length > 0) {
-    change.summaries = {
-      ...useLab.getState().summaries,
-      ...Object.fromEntries(summaries.map((summary) => [summary.id, summary])),
-    };
-  }
+  if (summaries.length > 0) change.summaries = withSummaries(summaries);
   if (narration !== undefined) change.narration = narration;
   useLab.setState(change);
   for (const sentence of frame.refusals) notify(sentence, 'warn');

@@ -36,6 +36,17 @@ it('shows an action before the next animation frame', async () => {
   expect(shown.at(-1)?.ownUs).toBe(state().position.us);
 });
 
+it('shows a crash after one round trip to the worker', async () => {
+  const { controller, state, done, worker } = await openPage();
+  await animate(3);
+  controller.snapshots.subscribe(() => new Promise(() => undefined));
+  vi.advanceTimersByTime(1);
+  const acted = controller.act({ action: 'crash', target: 'back', args: [] });
+  expect(worker().got.slice(-2)).toMatchObject([{ type: 'act' }, { type: 'tick' }]);
+  await done(acted);
+  expect(state().summaries.back.life).toBe('down');
+});
+
 it('goes on updating the cards while a reader waits for its code', async () => {
   const { controller, state } = await openPage();
   controller.snapshots.subscribe(() => new Promise(() => undefined));

@@ -4,22 +4,17 @@
  */
 import type { Frame } from '../../../protocol/messages';
 import { frameLoad } from './frame-load';
+import { storeHistory, storeNumbers } from './run-position';
 
 /** Requests data of the run on screen. The function that it resolves to shows that data. */
 export type SnapshotReader = () => Promise<() => void>;
 
 export class Snapshots {
   private readonly readers = new Set<SnapshotReader>();
-  private readonly store: (frame: Frame) => void;
   /** The frame whose readers have not all answered yet. */
   private pending: Frame | null = null;
   private isReading = false;
   private hasNewReader = false;
-
-  /** @param store shows the numbers that the frame itself carries */
-  constructor(store: (frame: Frame) => void) {
-    this.store = store;
-  }
 
   /** Whether a reader waits for its first snapshot. */
   get isWanted(): boolean {
@@ -33,8 +28,15 @@ export class Snapshots {
     return () => this.readers.delete(reader);
   }
 
+  /** @param isPlayback false for the frame of a pause or a jump, which waits for no reader */
+  show(frame: Frame, isPlayback: boolean): void {
+    storeHistory(frame);
+    if (isPlayback) void this.take(frame);
+    else this.storeAlone(frame);
+  }
+
   /** Shows a frame together with the data of all readers. */
-  async take(frame: Frame): Promise<void> {
+  private async take(frame: Frame): Promise<void> {
     // A reader that waits for its code to load must not freeze the cards.
     if (this.isReading) {
       this.storeAlone(frame);
@@ -55,16 +57,16 @@ export class Snapshots {
   }
 
   /** Shows a frame at once. A frame holds only what has changed, so an earlier one goes first. */
-  storeAlone(frame: Frame): void {
+  private storeAlone(frame: Frame): void {
     this.flush();
-    this.store(frame);
+    storeNumbers(frame);
   }
 
   /** Stops waiting for the readers of the last frame. */
   flush(): void {
     const frame = this.pending;
     this.pending = null;
-    if (frame) this.store(frame);
+    if (frame) storeNumbers(frame);
   }
 
   /** Forgets the pending frame, whose run has left the screen. */
