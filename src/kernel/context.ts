@@ -23,7 +23,7 @@ import { countEnd, countLogicalEnd, countLogicalStart } from './requests';
 import { EVENT, eventMeta } from './events';
 import type { Simulation } from './simulation';
 import { shouldSkip } from './dead-peers';
-import { emitStep, type StepFormatter } from './steps';
+import { emitStep, type Explain, type StepFormatter } from './steps';
 import { receiverIndex } from './targets';
 import { ENTRY, type NoteFacts } from './trace';
 import type { SimNode } from './world';
@@ -31,6 +31,9 @@ import type { SimNode } from './world';
 export class NodeContext implements Context {
   readonly sim: Simulation;
   readonly observer: Observer;
+  explain: Explain | null = null;
+  /** While the user's request is sent, all draws come from one separate stream, so other requests keep theirs. */
+  isSendingRequest = false;
   node: SimNode;
   /** Indices of the metrics of each node by their short names. */
   private readonly metrics: NameList[];
@@ -337,6 +340,7 @@ export class NodeContext implements Context {
 
   /** The offset of one of the node's random streams. */
   stream(purpose: string, node = this.node): number {
+    if (this.isSendingRequest) return this.sim.stream(`${node.id}/sent request`);
     const streams = this.streams[node.index];
     for (let i = 0; i < streams.names.length; i++)
       if (streams.names[i] === purpose) return streams.numbers[i];

@@ -19,6 +19,7 @@ import {
 } from './lifecycle';
 import { findInFlight, applyMessageAction } from './network';
 import { combinationProblem, coerceValue, type ParamValue } from './params';
+import { resolveSentRequest } from './sent-request';
 import type { Simulation } from './simulation';
 import { findUnlinkedPair } from './required-links';
 import { addNode, removeNode } from './scaling';
@@ -156,15 +157,23 @@ function applyInstantOnNode(sim: Simulation, node: SimNode, input: Input): strin
 }
 
 function runNodeAction(sim: Simulation, node: SimNode, { id, args }: Input): string | null {
-  if (!node.up) return `${node.id} is down.`;
-  if (node.pauses > 0) return `${node.id} is paused.`;
   const action = sim.kindOf(node).actions?.[String(args[0])];
+  const choices = action?.choices?.(node.params, sim.model);
+  if (!node.up) return `${node.id} is down${choices ? ': restart it to send a request' : ''}.`;
+  if (node.pauses > 0) return `${node.id} is paused${choices ? ': resume it to send a request' : ''}.`;
+  const argument = String(args[1] ?? '');
+  const sent = choices && resolveSentRequest(node.id, argument, choices);
+  if (typeof sent === 'string') return sent;
   const rejection = action?.refuse?.(node.state, node.params) ?? null;
   if (!action || rejection !== null) return rejection;
   const subjects = action.subjects?.(node.state, sim.world.nodes) ?? [];
-  return recordAction(sim.world, node, { inputId: id, subjects }, () =>
-    action.run(sim.enter(node), node.state, String(args[1] ?? '')),
-  );
+  return recordAction(sim.world, node, { inputId: id, subjects }, () => {
+    const ctx = sim.enter(node);
+    ctx.isSendingRequest = sent !== undefined;
+    const problem = action.run(ctx, node.state, argument, sent);
+    ctx.isSendingRequest = false;
+    return problem;
+  });
 }
 
 /** Computes the combined effect of the open clips of one action on a node. */

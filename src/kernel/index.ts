@@ -93,6 +93,9 @@ export {
 export type { Probe, ProbeAnswer, ProbeQuestion, SelfReport } from './probe';
 export { forEachPending, NO_EVENT, type EventHandle } from './queue';
 export { createStreams, nextUniform, streamOffset } from './random';
+export type { Model } from './model';
+export { referencedPeers } from './required-links';
+export type { RequestChoices, SentRequest } from './sent-request';
 export type { Scaling } from './scaling';
 export {
   escapeBraces,

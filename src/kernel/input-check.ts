@@ -13,6 +13,7 @@ import {
 } from './input';
 import type { Model } from './model';
 import { coerceValue, namesIn, paramProblem } from './params';
+import { resolveSentRequest } from './sent-request';
 
 /** The problem with an input, in a sentence, or null. */
 export function inputProblem(model: Model, input: Input): string | null {
@@ -96,8 +97,12 @@ export function typedInputProblem(model: Model, input: Input): string | null {
   const errorMessage = inputProblem(model, input);
   if (errorMessage !== null || input.action !== 'do') return errorMessage;
   const [name, argument] = input.args.map(String) as [string, string?];
-  const { actions } = model.nodes[model.nodeIndex.get(input.target) ?? 0].kind;
-  const action = actions?.[name];
+  const { kind, params } = model.nodes[model.nodeIndex.get(input.target) ?? 0];
+  const action = kind.actions?.[name];
+  if (action?.choices) {
+    const sent = resolveSentRequest(input.target, argument ?? '', action.choices(params, model));
+    return typeof sent === 'string' ? sent : null;
+  }
   const isArgumentUsed = argument === undefined || action?.namesOthers === true || action?.takesText === true;
   return isArgumentUsed ? null : `${name} takes no argument such as ${argument}.`;
 }

@@ -3,7 +3,9 @@ import type { ActionRecord } from './action-record';
 import type { Context } from './contract';
 import type { Messages } from './exchange';
 import type { SeenNode } from './kinds';
+import type { Model } from './model';
 import type { ParamSpecs, ParamsOf } from './params';
+import type { RequestChoices, SentRequest } from './sent-request';
 
 export interface ActionOutcome {
   /** `partial`: the action has worked, but has left a part of the problem. */
@@ -36,10 +38,14 @@ export interface NodeAction<S, P extends ParamSpecs, M extends Messages = Messag
   offered?: (params: ParamsOf<P>) => boolean;
   /** The fault search does not try this action. */
   isUnsearched?: true;
+  /** Menus leave it out, because *Send a request* does the same. */
+  isUnlisted?: true;
   /** The argument may name other nodes, as the recipients of the node's messages. */
   namesOthers?: true;
   /** The argument is free text: one line of at most 200 characters. It may be empty. */
   takesText?: true;
+  /** For the action that sends one request: what its argument may name. */
+  choices?: (params: ParamsOf<P>, model: Model) => RequestChoices;
   /** Returns a sentence that says why the action is impossible now, or null. */
   refuse?: (state: S, params: ParamsOf<P>) => string | null;
   /** Says why the action would do nothing without an argument, or null. Menus then disable it. */
@@ -51,6 +57,10 @@ export interface NodeAction<S, P extends ParamSpecs, M extends Messages = Messag
    * time or depends on other nodes.
    */
   outcome?: (progress: ActionProgress<S>) => ActionOutcome | null;
-  /** Carries out the action. @returns what could not be done and why, or null when everything is done */
-  run: (ctx: Context<P, M>, state: S, arg: string) => string | null;
+  /**
+   * Carries out the action.
+   * @param sent the checked argument of an action with `choices`
+   * @returns what could not be done and why, or null when everything is done
+   */
+  run: (ctx: Context<P, M>, state: S, arg: string, sent?: SentRequest) => string | null;
 }

@@ -17,6 +17,8 @@ export interface DataFlow<P = ParamValues> {
   store?: 'alone' | 'together';
   /** The size of a store's response to a read, if the store defines one. */
   answerBytes?: (params: P) => number | undefined;
+  /** For a router: the group whose members a request may name as its `server`. */
+  replicas?: (params: P) => string;
   /** Tells whether a source sends no reads. */
   onlyWrites?: (params: P) => boolean;
   /** The nodes or groups that get requests though no parameter names them. */

@@ -9,11 +9,21 @@ import {
   type ActionOutcome,
   type ActionProgress,
 } from '../../kernel/index';
-import type { CallEnd, Context, ParamsOf, Trait } from '../../kernel/index';
+import type {
+  CallEnd,
+  Context,
+  Messages,
+  NodeAction,
+  ParamsOf,
+  ParamSpecs,
+  SentRequest,
+  Trait,
+} from '../../kernel/index';
 import { closeOperation, type ClientHistory, type ClientOperation } from './client-history';
 import { shapeParam, timeUs } from './distribution-params';
 import { ASKING } from './step-words';
 import { outcomeOfRequest } from './outcomes';
+import { requestAction, type ChoicesOf } from './request-action';
 
 export const sessionParams = {
   sessions: int({
@@ -214,6 +224,22 @@ function outcomeOfOperation(progress: ActionProgress<Sessions>): ActionOutcome |
   return outcomeOfRequest(progress);
 }
 
+function refuseWhileOpen({ durable }: Sessions): string | null {
+  return durable.open[BY_HAND] === null ? null : 'The last operation started by hand has no response yet.';
+}
+
+/** The action `request` of a client with sessions. */
+export function sessionRequestAction<S extends Sessions, P extends ParamSpecs, M extends Messages>(
+  begin: (ctx: Context<P, M>, state: S, place: number, sent: SentRequest) => void,
+  choices?: ChoicesOf<P>,
+): NodeAction<S, P, M> {
+  const action = requestAction<S, P, M>((ctx, state, sent) => {
+    begin(ctx, state, BY_HAND, sent);
+    return null;
+  }, choices);
+  return { ...action, refuse: refuseWhileOpen, outcome: outcomeOfOperation };
+}
+
 /** An action that starts one operation now, in a separate session. */
 export function byHand<C, S extends Sessions>(
   begin: (ctx: C, state: S, place: number, arg: string) => void,
@@ -223,8 +249,8 @@ export function byHand<C, S extends Sessions>(
   return {
     title,
     help,
-    refuse: (state: S) =>
-      state.durable.open[BY_HAND] === null ? null : 'The last operation started by hand has no response yet.',
+    isUnlisted: true as const,
+    refuse: refuseWhileOpen,
     outcome: outcomeOfOperation,
     run: (ctx: C, state: S, arg: string) => {
       begin(ctx, state, BY_HAND, arg);

@@ -145,6 +145,8 @@ export type RequestBody = Written & {
   /** The node that the request finally needs, and its priority, if the source sets them. */
   route?: string;
   priority?: Priority;
+  /** The replica that the user has chosen for this request. */
+  server?: string;
   /** The operation that a service is asked for. */
   operation?: string;
   /** The number of consecutive keys; one when left out. */

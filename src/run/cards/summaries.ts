@@ -2,6 +2,8 @@
  * Computes what is displayed for a node: the summary on its card, with metric references resolved to numbers, and the
  * state machines, timer dial and custom data that views read.
  */
+import type { Model } from '../../kernel/model';
+import type { RequestChoices } from '../../kernel/sent-request';
 import type { AnyNodeKind, NodeSummary, MachineView, Reading, NodeView, Tone } from '../../kernel/contract';
 import { findingIn } from '../../kernel/invariant';
 import type { ParamValues } from '../../kernel/params';
@@ -211,6 +213,9 @@ export interface OfferedAction {
   name: string;
   title: string;
   help: string;
+  choices?: RequestChoices;
+  /** Menus leave it out. */
+  isUnlisted?: true;
 }
 
 /** Everything that the inspector shows of a node. */
@@ -288,10 +293,16 @@ export function dialOf(sim: Simulation, node: SimNode): NodeSnapshot['dial'] {
 }
 
 /** The actions specific to a node's kind, without those that every node has. */
-export function offeredActions(kind: AnyNodeKind, params: ParamValues): OfferedAction[] {
+export function offeredActions(kind: AnyNodeKind, params: ParamValues, model: Model): OfferedAction[] {
   return Object.entries(kind.actions ?? {})
     .filter(([, action]) => action.offered?.(params) ?? true)
-    .map(([name, { title, help }]) => ({ name, title, help }));
+    .map(([name, { title, help, choices, isUnlisted }]) => ({
+      name,
+      title,
+      help,
+      ...(isUnlisted && { isUnlisted }),
+      ...(choices && { choices: choices(params, model) }),
+    }));
 }
 
 /** The state machines of a node: its own, and those of its call policies. */

@@ -21,6 +21,7 @@ import type {
   EventHandle,
   NodeSummary,
   Operation,
+  SentRequest,
   Shape,
   Sizes,
   Timer,
@@ -34,12 +35,14 @@ import { ASKING } from '../step-words';
 import type { ClientMessages, RequestBody } from '../messages';
 import { counted } from '../phrases';
 import type { RetryPolicyState } from '../policies/retry/index';
+import { requestAction } from '../request-action';
 import { askable, living } from '../routing';
 import { TRAFFIC_SOURCE } from '../kinds';
 import { skippingDead } from '../traits/skipping-dead';
 import { callUsers, goOn, think } from '../traits/users';
 import { within } from '../traits/timeout';
-import { createKeys, knowsAhead, takeKey, type Keys } from './keys';
+import { sourceChoices } from './choices';
+import { createKeys, knowsAhead, peekKey, takeKey, type Keys } from './keys';
 import { sourceParams } from './params';
 
 export type SourceContext = Context<typeof sourceParams, ClientMessages>;
@@ -136,16 +139,21 @@ function arrive(ctx: SourceContext, state: SourceState, timer: Timer): void {
   ask(ctx, state, -1);
 }
 
-/** Starts a logical request. `user` is −1 in the open loop. */
-function ask(ctx: SourceContext, state: SourceState, user: number): void {
+/** Starts a logical request. `user` is −1 in the open loop, and for a request that is `sent` by hand. */
+function ask(ctx: SourceContext, state: SourceState, user: number, sent?: SentRequest): void {
   const { params } = ctx;
   const request = ctx.beginRequest();
-  const nth = params.clients > 1 ? ctx.zipf('clients', zipfTable(params.clients, params.clientSkew)) : 0;
+  // Requests sent by hand come from one client, so they share its session, cache and rate limit.
+  const nth =
+    params.clients > 1 && !sent ? ctx.zipf('clients', zipfTable(params.clients, params.clientSkew)) : 0;
   const client = params.firstClient + nth;
-  const { key: nthKey, again } = takeKey(ctx, state.keys);
+  const { key: nthKey, again } = sent ? peekKey(ctx, state.keys, sent.key) : takeKey(ctx, state.keys);
   const key = params.firstKey + nthKey;
-  const writes = params.writeRatio > 0 && ctx.uniform('writes') < params.writeRatio;
+  const writes = sent?.operation
+    ? sent.operation === 'write'
+    : params.writeRatio > 0 && ctx.uniform('writes') < params.writeRatio;
   const body: RequestBody = { client, key, op: writes ? 'write' : 'read', value: request };
+  if (sent?.server) body.server = sent.server;
   if (params.route !== '') body.route = params.route;
   if (params.operation !== '') body.operation = params.operation;
   if (params.priority !== 'normal') body.priority = params.priority;
@@ -159,6 +167,11 @@ function ask(ctx: SourceContext, state: SourceState, user: number): void {
     data: { user, key, atLeast: versionsOf(ctx.observer, state.stores.read, key).at(-1) ?? 0 },
   });
   showBudget(ctx);
+}
+
+function send(ctx: SourceContext, state: SourceState, sent: SentRequest): null {
+  ask(ctx, state, -1, sent);
+  return null;
 }
 
 /** The node for the next request; a random one of several. In a call to their group, the kernel chooses. */
@@ -301,6 +314,7 @@ export const kind = defineNode({
   onOutcome,
   onParams,
   onMembers,
+  actions: { request: requestAction(send, sourceChoices) },
   summary,
   inspect: (state: SourceState) => ({ inFlight: state.inFlight, users: state.users, ratePerSec: state.rate }),
   noteMeaning: () => 'refusal',

@@ -37,6 +37,19 @@ export function takeKey(ctx: SourceContext, keys: Keys): { key: number; again: n
   return { key, again: ahead.indexOf(key) + 1 };
 }
 
+/** As `takeKey`, for the user's request. The sequence of the other requests does not advance. */
+export function peekKey(
+  ctx: SourceContext,
+  keys: Keys,
+  chosen: number | undefined,
+): { key: number; again: number } {
+  const key =
+    chosen === undefined
+      ? drawKey(ctx, { ...keys, reader: { ...keys.reader, scanLeft: 0 } })
+      : chosen - ctx.params.firstKey;
+  return { key, again: keys.ahead.indexOf(key) + 1 };
+}
+
 /** The hot key, or a key according to the configured order. */
 function drawKey(ctx: SourceContext, { reader }: Keys): number {
   const { keys, keySkew, hotRatio, keyOrder, changeEvery, scanKeys } = ctx.params;
