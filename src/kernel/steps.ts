@@ -52,6 +52,13 @@ export function emitStep<F>(
   if (step) stepLog.push(step);
 }
 
+/**
+ * Says what a node has just decided about a request, and why, to a user who follows that request.
+ * @param label a word or two, such as `miss`
+ * @param says one sentence in the present tense, with ids in braces. The lab's name for the key replaces `key 3`
+ */
+export type Explain = (request: number, label: string, says: string) => void;
+
 /** Replaces braces in user text by full-width ones, so that they do not become links. Rendering restores them. */
 export function escapeBraces(text: string): string {
   return text.replaceAll('{', '\uff5b').replaceAll('}', '\uff5d');

@@ -27,7 +27,7 @@ import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { ParsedAction } from '../run/steering/typed-action';
 import type { RunSummary } from '../run/metrics/view';
 import type { StopCondition } from '../run/steering/until';
-import type { Replay, ReplayQuery } from '../run/why/types';
+import type { FollowQuery, Replay, ReplayQuery } from '../run/why/types';
 import type { CausalChain, WhyQuery } from '../run/trace/why';
 import type { TraceQuery, TraceRow } from '../run/trace/rows';
 import type { SuggestedQuestion } from '../run/grading/questions';
@@ -173,6 +173,7 @@ export interface Requests extends RowRequests {
   why: { ask: WhyQuery; answer: CausalChain | null };
   /** The path of one request with captions, for an animated replay. */
   replay: { ask: ReplayQuery; answer: Replay | null };
+  followRequest: { ask: { of: FollowQuery }; answer: Replay | null };
   /** Recently ended requests, and the journey of one of them. */
   journeys: { ask: { of: JourneyQuery }; answer: JourneysView };
   /** A part of the trace, packed for drawing. */
@@ -354,6 +355,7 @@ export type {
 } from '../kernel/contract';
 export type { NumberSpec, ParamSpec, ParamValue } from '../kernel/params';
 export type { RunDescription, NodeDescription } from './opened';
+export type { LatencyPart } from '../run/trace/hop';
 export type * from './charts';
 export type * from '../run/code/types';
 export type { Plain } from '../kernel/plain';
@@ -386,7 +388,7 @@ export type { SweepPlan } from '../run/sweep/sweep-plan';
 export type { BriefSentence, Narration, NarrationLink, NarrationPart } from '../run/narration/narration';
 export type { RunSummary } from '../run/metrics/view';
 export type { AwaitedEvent, StopCondition } from '../run/steering/until';
-export type { TimeBar, Caption, Leg, Replay, ReplayQuery } from '../run/why/types';
+export type * from '../run/why/types';
 export type { EntryName, CausalChain, WhyQuery, WhyStep } from '../run/trace/why';
 export type { EntryRow, TraceQuery, TraceRow } from '../run/trace/rows';
 export * from './frame';

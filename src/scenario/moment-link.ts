@@ -53,6 +53,7 @@ export function shortMoment(moment: Moment): string {
     u: rest.pressUs,
     a: rest.chart && [rest.chart.fromUs, rest.chart.toUs, rest.chart.columnUs],
     y: rest.why,
+    q: rest.followed,
     f: rest.step && [rest.step.size, rest.step.follows],
     l: rest.code,
     v: rest.variant,

@@ -101,6 +101,8 @@ export interface Moment {
   chart?: { fromUs: number; toUs: number; columnUs: number };
   /** The request that *Why?* replays. */
   why?: number;
+  /** The request that is followed hop by hop. */
+  followed?: number;
   /** The visitor steps: by events or by steps of the protocol, and along which case, such as `trip 42`. */
   step?: { size: 'event' | 'protocol'; follows: string | null };
   /** The Code panel is open. */
@@ -202,6 +204,7 @@ export const momentForm = v.strictObject({
   chart: v.optional(
     v.strictObject({ fromUs: time, toUs: wholeBetween(0, 2 * MOMENT_LIMITS.us), columnUs: time }),
   ),
+  followed: v.optional(wholeBetween(1, Number.MAX_SAFE_INTEGER)),
   why: v.optional(wholeBetween(0, Number.MAX_SAFE_INTEGER)),
   step: v.optional(
     v.strictObject({

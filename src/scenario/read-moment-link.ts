@@ -49,6 +49,7 @@ function expand(lab: string, version: number, from: ReadonlyMap<string, unknown>
     pressUs: from.get('u'),
     chart: isList(axis) ? { fromUs: axis[0], toUs: axis[1], columnUs: axis[2] } : axis,
     why: from.get('y'),
+    followed: from.get('q'),
     step: isList(step) ? { size: step[0], follows: step[1] } : step,
     code: from.get('l'),
     variant: from.get('v'),

@@ -48,7 +48,10 @@ export function writeMoment(moment: Moment): WrittenMoment {
   };
 }
 
-type Optional = Pick<Moment, 'beat' | 'pressUs' | 'chart' | 'why' | 'step' | 'code' | 'program' | 'variant'>;
+type Optional = Pick<
+  Moment,
+  'beat' | 'pressUs' | 'chart' | 'why' | 'followed' | 'step' | 'code' | 'program' | 'variant'
+>;
 
 /** The optional fields that a moment has. */
 export function optional({
@@ -56,6 +59,7 @@ export function optional({
   pressUs,
   chart,
   why,
+  followed,
   step,
   code,
   program,
@@ -66,6 +70,7 @@ export function optional({
     ...(pressUs !== undefined && { pressUs }),
     ...(chart && { chart }),
     ...(why !== undefined && { why }),
+    ...(followed !== undefined && { followed }),
     ...(step && { step }),
     ...(code && { code }),
     ...(program && { program }),

@@ -23,7 +23,7 @@ export function describeRun(model: Model, initialStates: readonly string[]): Run
       ...(zone && { zone }),
       present,
       mode: initialStates[index],
-      actions: offeredActions(kind, params),
+      actions: offeredActions(kind, params, model),
       ...(kind.scaling && { scaling: { noun: kind.scaling.noun, addTitle: kind.scaling.addTitle } }),
       ...(kind.cluster && { cluster: kind.cluster }),
       pictures: kind.pictures?.map(({ name, role }) => ({ name, role })),

@@ -163,6 +163,7 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
     case 'trace':
     case 'why':
     case 'replay':
+    case 'followRequest':
     case 'journeys':
     case 'spaceTime':
     case 'shiviz':

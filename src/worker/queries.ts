@@ -26,6 +26,7 @@ export function handleQuery(
     case 'trace':
     case 'why':
     case 'replay':
+    case 'followRequest':
     case 'journeys':
     case 'spaceTime':
     case 'shiviz':

@@ -4,6 +4,7 @@
 import type { ResponseOf, RequestMessage } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { showJourneys } from '../run/trace/journeys';
+import { followRequest } from '../run/why/follow';
 import { buildReplay } from '../run/why/index';
 import { traceRows } from '../run/trace/rows';
 import { shivizLog } from '../run/trace/shiviz';
@@ -14,7 +15,15 @@ import { packSpaceTime } from './space-time';
 /** With more events ShiViz becomes unusably slow. */
 const SHIVIZ_EVENTS = 5_000;
 
-type TraceQueryType = 'message' | 'trace' | 'why' | 'replay' | 'journeys' | 'spaceTime' | 'shiviz';
+type TraceQueryType =
+  | 'message'
+  | 'trace'
+  | 'why'
+  | 'replay'
+  | 'followRequest'
+  | 'journeys'
+  | 'spaceTime'
+  | 'shiviz';
 
 export function handleTraceQuery(
   session: Session,
@@ -29,6 +38,8 @@ export function handleTraceQuery(
       return explainWhy(session, message);
     case 'replay':
       return buildReplay(session, message);
+    case 'followRequest':
+      return followRequest(session, message);
     case 'journeys':
       return showJourneys(session, message.of);
     case 'spaceTime':

@@ -62,7 +62,7 @@ export function inspectNode(
       );
       return { name, value: total };
     }).filter(({ value }) => value > 0),
-    actions: offeredActions(kind, node.params).map((action) => ({
+    actions: offeredActions(kind, node.params, sim.model).map((action) => ({
       ...action,
       refusal: node.up
         ? (kind.actions?.[action.name].refuse?.(node.state, node.params) ??

@@ -14,7 +14,7 @@ const MAX_VALUE_LENGTH = 16;
 const MAX_TITLE_LENGTH = 20;
 
 /** For each reply status: its title, the verb for its sender, and the noun for what its receiver gets. */
-const REPLIES: Readonly<Record<Status, { title: string; does: string; arrives: string }>> = {
+export const REPLIES: Readonly<Record<Status, { title: string; does: string; arrives: string }>> = {
   completed: { title: 'Response', does: 'responds to', arrives: 'the response' },
   degraded: { title: 'Fallback', does: 'gives a fallback for', arrives: 'a fallback' },
   failed: { title: 'Error', does: 'reports an error for', arrives: 'an error' },
@@ -39,7 +39,7 @@ export function describeMessage(model: Model, message: Message): MessageDescript
 }
 
 /** The name of a message in a sentence, without an article: `read`, `health probe`. */
-function nameOf(model: Model, message: Message): string {
+export function nameOf(model: Model, message: Message): string {
   const { type } = message;
   const nameTables = [
     ...endpointWordings(model, message).map(({ messages = {} }) => messages),

@@ -33,10 +33,25 @@ export interface Hop {
   /** The time at which the attempt times out at the caller; 0 for never. */
   deadlineUs: number;
   end: HopEnd;
+  /** When its request or response was lost, if no response arrived afterwards. */
+  lostUs?: number;
   /** The callee's own record of its work on the request: `waiting`, `serving`. */
   spans: (TimeInterval & { name: string })[];
   /** The periods during which the whole request waited only for this hop. */
   critical: TimeInterval[];
   /** The request message of this attempt on the network. */
   message: { link: number; number: number };
+}
+
+/** A period of a request's critical path. */
+export interface LatencyPart extends TimeInterval {
+  /** `retrying`: waiting for a timeout or a retry. `waiting`: time at a node for which it has no span. */
+  kind: 'network' | 'queueing' | 'work' | 'retrying' | 'waiting';
+  /** For the network, the receiver. */
+  node: string;
+}
+
+export interface PathPart extends LatencyPart {
+  /** Null for time at the client. */
+  hop: Hop | null;
 }

@@ -2,12 +2,12 @@
  * Reconstructs the call tree of one request from the trace. Each hop has the times of its sending, arrival and
  * response, and the spans of work done for it.
  */
-import { CANCEL, isGood, type Message } from '../../kernel/message';
+import { CANCEL, type Message } from '../../kernel/message';
 import { ENTRY, type Recorder } from '../../kernel/trace';
-import { markCritical } from './critical-path';
+import { hopSucceeded, markCritical } from './critical-path';
 import type { Hop } from './hop';
 
-type HopTimeField = 'arrivedUs' | 'answeredUs' | 'endedUs';
+type HopTimeField = 'arrivedUs' | 'answeredUs' | 'endedUs' | 'lostUs';
 
 class HopCollector {
   readonly hops: Hop[] = [];
@@ -31,9 +31,9 @@ class HopCollector {
     else if (role === 'reply') this.set(message, message.to, { endedUs: atUs });
   }
 
-  lose(message: Message): void {
+  lose(message: Message, atUs: number): void {
     const caller = message.role === 'request' ? message.from : message.to;
-    if (message.role !== 'note') this.set(message, caller, { end: 'lost' });
+    if (message.role !== 'note') this.set(message, caller, { end: 'lost', lostUs: atUs });
   }
 
   span({ name, fromUs, message }: { name: string; fromUs: number; message: Message }, toUs: number): void {
@@ -70,6 +70,8 @@ class HopCollector {
     const hop = this.byKey.get(keyOf(caller, message));
     if (hop === undefined) return;
     if (update.end !== undefined && hop.endedUs === null) hop.end = update.end;
+    // A duplicate or a connection error can follow a loss.
+    if (hop.endedUs === null && message.role !== 'note') hop.lostUs = update.lostUs;
     hop.arrivedUs ??= update.arrivedUs ?? null;
     hop.answeredUs ??= update.answeredUs ?? null;
     hop.endedUs ??= update.endedUs ?? null;
@@ -107,7 +109,7 @@ function closeUnanswered(hops: readonly Hop[], nowUs: number): void {
         one.from === hop.from &&
         one.call === hop.call &&
         one.endedUs !== null &&
-        succeeded(one),
+        hopSucceeded(one),
     );
     const parent = hop.parent < 0 ? undefined : hops[hop.parent];
     const unneededUs = Math.min(winner?.endedUs ?? Infinity, parent?.answeredUs ?? Infinity);
@@ -115,12 +117,8 @@ function closeUnanswered(hops: readonly Hop[], nowUs: number): void {
     const endedUs = Math.min(unneededUs, timeoutUs);
     if (endedUs === Infinity) continue;
     hop.endedUs = endedUs;
-    hop.end = unneededUs <= timeoutUs ? 'unneeded' : 'timedOut';
+    hop.end = unneededUs < timeoutUs ? 'unneeded' : 'timedOut';
   }
-}
-
-function succeeded({ end }: Hop): boolean {
-  return end !== 'open' && end !== 'lost' && end !== 'unneeded' && isGood(end);
 }
 
 /** The tree in depth-first order: each hop precedes its children, and the attempts of a call are adjacent. */
@@ -155,7 +153,7 @@ export function hopsOf(recorder: Recorder, request: number, nowUs: number): Hop[
       else collector.deliver(message, times[at]);
     } else if (code === ENTRY.drop) {
       const { message } = subjects[at] as { message: Message };
-      if (message.request === request) collector.lose(message);
+      if (message.request === request) collector.lose(message, times[at]);
     }
   }
   closeUnanswered(collector.hops, nowUs);

@@ -9,7 +9,9 @@ import { blameCaption, type CauseCaption } from './blame';
 import { describeCause, isReason } from './cause';
 import type { Caption } from './types';
 import { combinedFaultsCaption } from './combined-faults';
-import { hopSucceeded, type Diagnosis } from './diagnosis';
+import { hopSucceeded } from '../trace/critical-path';
+import type { ScannedRequest } from './scan';
+import type { Diagnosis } from './diagnosis';
 import { caption, makeChronological, describeSender, formatLatency } from './wording';
 import { isStale, ANOMALIES } from './anomalies';
 
@@ -56,18 +58,20 @@ function startCaption({ model, request, diagnosis: { hops } }: RequestFacts): Ca
   return caption(request.start, 'sends', sends, `${who} begins a request.`);
 }
 
+/** Why a node did not send a call. */
+export function describeRejection({ node, policy, to }: ScannedRequest['refusals'][number]): string {
+  if (policy === '') return `{${node}} has no target.`;
+  const why = isReason(policy)
+    ? describeCause({ reason: policy, part: node }, true)
+    : `its ${spell(policy).replaceAll('-', ' ')} rejects it`;
+  return `{${node}} does not call {${to}}: ${why}.`;
+}
+
 function turningPointCaption(facts: RequestFacts): Caption {
   const { request, diagnosis, contention, missed, fate } = facts;
   const { hop, node, arrival, loss, refusal } = diagnosis;
   const me = `{${node}}`;
-  if (refusal) {
-    const { policy, to } = refusal;
-    const why = isReason(policy)
-      ? describeCause({ reason: policy, part: node }, true)
-      : `its ${spell(policy).replaceAll('-', ' ')} rejects it`;
-    const says = policy === '' ? `${me} has no target.` : `${me} does not call {${to}}: ${why}.`;
-    return caption(refusal, 'no call', says);
-  }
+  if (refusal) return caption(refusal, 'no call', describeRejection(refusal));
   if (!hop) return caption(request.start, 'waits', `It does not leave ${me}.`);
   const sent = { node: hop.from, atUs: hop.sentUs };
   const answered = { node, atUs: hop.answeredUs ?? hop.sentUs };

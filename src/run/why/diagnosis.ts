@@ -1,8 +1,9 @@
 /** Diagnoses a request: finds the call at which it failed or was delayed, and the user action that caused that. */
 import { touchesLink } from '../../kernel/input';
-import { isGood, type Message } from '../../kernel/message';
+import type { Message } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import { createRecorder, ENTRY, writeEntry } from '../../kernel/trace';
+import { hopSucceeded } from '../trace/critical-path';
 import type { Hop } from '../trace/hop';
 import { hopsOf } from '../trace/hops';
 import type { Clip } from '../history/log';
@@ -44,8 +45,12 @@ export function requestEndUs({ end, wrong }: ScannedRequest, { untilUs }: Scan):
   return wrong ? Math.max(wrong.atUs, end?.atUs ?? 0) : (end?.atUs ?? untilUs);
 }
 
-export function hopSucceeded({ end }: Hop): boolean {
-  return end !== 'open' && end !== 'lost' && end !== 'unneeded' && isGood(end);
+/** The calls that were made for a request up to a time. */
+export function hopsUntil({ number, entries }: ScannedRequest, untilUs: number): Hop[] {
+  const recorder = createRecorder(entries.length + 1);
+  for (const { kind, event, cause, atUs, node, subject } of entries)
+    if (atUs <= untilUs) writeEntry(recorder, ENTRY[kind], event, cause, atUs, node, subject);
+  return hopsOf(recorder, number, untilUs);
 }
 
 /** Whether a message is the request or the response of a hop. */
@@ -59,10 +64,7 @@ export const arrivalOf = ({ arrivals }: ScannedRequest, hop: Hop): Arrival | und
 /** Of several attempts, diagnoses the first that a user action explains; else the longest. */
 export function diagnose(scan: Scan, actions: readonly Clip[], request: ScannedRequest): Diagnosis {
   const untilUs = requestEndUs(request, scan);
-  const recorder = createRecorder(request.entries.length + 1);
-  for (const { kind, event, cause, atUs, node, subject } of request.entries)
-    if (atUs <= untilUs) writeEntry(recorder, ENTRY[kind], event, cause, atUs, node, subject);
-  const hops = hopsOf(recorder, request.number, untilUs);
+  const hops = hopsUntil(request, untilUs);
   const durationUs = (hop: Hop | null): number => (hop ? (hop.endedUs ?? untilUs) - hop.sentUs : 0);
   const attempts = hops.filter(({ parent }) => parent < 0);
   const failedAttempts = attempts.filter((hop) => !hopSucceeded(hop));

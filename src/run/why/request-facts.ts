@@ -1,6 +1,7 @@
 /** The input from which the captions of a *Why?* replay are written. Types only. */
 import type { Model } from '../../kernel/model';
 import type { Clip } from '../history/log';
+import type { Hop, PathPart } from '../trace/hop';
 import type { Contention } from './contention';
 import type { ScannedRequest, Scan } from './scan';
 import type { RequestOutcome } from './types';
@@ -23,4 +24,11 @@ export interface RequestFacts {
   usualUs: number | null;
   /** Whether some requests ended before a time, and none of them had this outcome. */
   isNewSince: (us: number) => boolean;
+}
+
+/** All that is known about a request that is followed hop by hop. */
+export interface FollowedRequest extends Pick<RequestFacts, 'model' | 'scan' | 'request'> {
+  hops: Hop[];
+  /** Its critical path. */
+  path: PathPart[];
 }

@@ -1,7 +1,8 @@
 /** Replays the last seconds of a run in a separate simulation, and groups the trace entries by request. */
 import type { CallTimer } from '../../kernel/events';
-import { STATUSES, type LostMessage, type Message, type Status } from '../../kernel/message';
-import { requestOffset } from '../../kernel/metrics';
+import type { LifecycleChange, LifecycleEntry } from '../../kernel/lifecycle';
+import type { LostMessage, Message, Status } from '../../kernel/message';
+import { RunStopped } from '../../kernel/stopped';
 import type { Simulation } from '../../kernel/simulation';
 import type { Impact } from '../../kernel/narration';
 import { createRecorder, entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
@@ -28,6 +29,8 @@ export interface Arrival extends NodeEvent {
 /** Everything that the scan has observed about one client request. */
 export interface ScannedRequest {
   number: number;
+  /** An input of the user sent it. */
+  isOwn: boolean;
   start: NodeEvent;
   end: (NodeEvent & { status: Status }) | null;
   /** The sends, deliveries and losses of its messages, and the spans of work done for it. */
@@ -35,6 +38,10 @@ export interface ScannedRequest {
   arrivals: Arrival[];
   /** Calls that a client-side policy, such as a circuit breaker, rejected before they were sent. */
   refusals: (NodeEvent & { policy: string; to: string })[];
+  /** The timeouts, retries and hedges of its calls. */
+  timers: (NodeEvent & Pick<CallTimer, 'purpose'>)[];
+  /** What nodes have explained about it, if it is followed. */
+  notes: (NodeEvent & { label: string; says: string })[];
   /** When a retry was due, but the retry budget had no token for it. */
   unpaid: NodeEvent | null;
   /** The consistency anomaly that it met, such as a stale read or a lost write. */
@@ -48,6 +55,7 @@ export interface Scan {
   /** By request number, in the order in which they began. */
   requests: Map<number, ScannedRequest>;
   losses: (LostMessage & { atUs: number; event: number })[];
+  lifecycle: (NodeEvent & { change: LifecycleChange })[];
   /** Each increase of an impact counter, with the name of the metric without its node. */
   counts: (NodeEvent & { metric: string; by: number })[];
   /** The violations of invariants. */
@@ -60,7 +68,13 @@ export interface Scan {
 const MAX_ENTRIES_PER_EVENT = 1_024;
 const MAX_EVENTS = 250_000;
 
-export function scanRun(traced: TraceSource, fromUs: number, untilUs: number): Scan {
+/** A request that nodes explain. The scan ends as soon as it is over. */
+interface Followed {
+  number: number;
+  isOver: (request: ScannedRequest, nowUs: number) => boolean;
+}
+
+export function scanRun(traced: TraceSource, fromUs: number, untilUs: number, followed?: Followed): Scan {
   const recorder = createRecorder(MAX_ENTRIES_PER_EVENT);
   const sim = replayFrom(traced, checkpointAtTime(traced.kept, fromUs - 1), recorder);
   sim.advance(fromUs - 1);
@@ -71,23 +85,38 @@ export function scanRun(traced: TraceSource, fromUs: number, untilUs: number): S
     untilUs,
     requests: new Map(),
     losses: [],
+    lifecycle: [],
     counts: [],
     broken: [],
     piled: [],
   };
-  const reader = new ScanReader(scan, sim);
+  const reader = new ScanReader(scan, sim, followed?.number);
   for (let eventsLeft = MAX_EVENTS; eventsLeft > 0; eventsLeft--) {
     const call = nextCall(sim);
     recorder.first = recorder.written;
-    if (sim.advance(untilUs, 1) === 0) break;
+    if (!handleNext(sim, scan)) break;
     reader.read(
       Array.from({ length: entryCount(recorder) }, (_, i) => entryAt(recorder, i)),
       call,
     );
-    if (eventsLeft === 1) scan.untilUs = sim.world.nowUs;
+    const { nowUs } = sim.world;
+    const request = followed && scan.requests.get(followed.number);
+    if (eventsLeft === 1 || (request && followed.isOver(request, nowUs))) scan.untilUs = nowUs;
   }
   scan.piled = readImpactGauges(sim).map((gauge, i) => ({ ...gauge, before: before[i].now }));
   return scan;
+}
+
+/** Past the playhead the run may stop, for example at an error in the user's code. The scan then ends there. */
+function handleNext(sim: Simulation, scan: Scan): boolean {
+  const { nowUs } = sim.world;
+  try {
+    return sim.advance(scan.untilUs, 1) > 0;
+  } catch (error) {
+    if (!(error instanceof RunStopped)) throw error;
+    scan.untilUs = nowUs;
+    return false;
+  }
 }
 
 function readImpactGauges({ model, world }: Simulation): Omit<Scan['piled'][number], 'before'>[] {
@@ -134,8 +163,8 @@ function deniedRetriesAt({ policies }: SimNode): number {
 }
 
 /**
- * Fills a `Scan` event by event. The trace has no entries for the end of a request or for impact, so these are
- * detected as counters that grow during an event.
+ * Fills a `Scan` event by event. The trace has no entries for impact, so it is detected as counters that grow during
+ * an event.
  */
 class ScanReader {
   private readonly scan: Scan;
@@ -146,15 +175,28 @@ class ScanReader {
   private readonly unpaid: number[];
   /** For each node, the impact counters that it can increase. */
   private readonly impactCounters: { metric: string; index: number }[][];
-  private lastRequestNumber: number;
+  /** The open requests by node and start time, which is all that a source tells at their end. */
+  private readonly open = new Map<string, ScannedRequest[]>();
+  private readonly endsInEvent: { key: string; end: NodeEvent & { status: Status } }[] = [];
 
-  constructor(scan: Scan, sim: Simulation) {
+  constructor(scan: Scan, sim: Simulation, followed?: number) {
     const { model, world } = sim;
     const { places } = model.catalog;
     this.scan = scan;
     this.sim = sim;
     this.counters = world.metrics.counters.slice();
-    this.lastRequestNumber = world.requests;
+    const now = (node: string): NodeEvent => ({ node, atUs: world.nowUs, event: world.events });
+    sim.onRequest = (index, sinceUs, status) => {
+      const at = now(model.nodes[index].id);
+      const key = `${index} ${sinceUs}`;
+      if (status === null) this.begin(at, key);
+      else this.endsInEvent.push({ key, end: { ...at, status } });
+    };
+    if (followed !== undefined)
+      sim.context.explain = (number, label, says) => {
+        if (number === followed)
+          scan.requests.get(number)?.notes.push({ ...now(sim.context.id), label, says });
+      };
     this.unpaid = world.nodes.map(deniedRetriesAt);
     this.queueGaugeIndices = model.nodes.map(({ id }) => places.get(`${id}.queueLength`)?.index);
     this.queueLengths = model.nodes.map((_, index) => this.queueAt(index));
@@ -175,47 +217,72 @@ class ScanReader {
     const { atUs, event } = head;
     const index = head.kind === 'drop' ? -1 : head.node;
     const at = { atUs, event, node: index < 0 ? '' : sim.model.nodes[index].id };
-    while (this.lastRequestNumber < sim.world.requests) this.begin(at, entries);
     for (const entry of entries) {
       scan.requests.get(messageOf(entry)?.request ?? 0)?.entries.push(entry);
       if (entry.kind === 'drop') scan.losses.push({ ...(entry.subject as LostMessage), atUs, event });
       else if (entry.kind === 'invariant') scan.broken.push(entry);
+      else if (entry.kind === 'node') {
+        const { change } = entry.subject as LifecycleEntry;
+        scan.lifecycle.push({ ...at, node: sim.model.nodes[entry.node].id, change });
+      }
     }
     if (head.kind === 'input') for (const node of sim.world.nodes) this.readNode(node.index, at);
-    if (index < 0) return;
     const message = head.kind === 'deliver' ? (head.subject as Message) : null;
     const replies = entries.flatMap((one) => (one.kind === 'send' ? (one.subject as Message) : []));
     const reply = replies.find(({ role }) => role === 'reply');
     const request = scan.requests.get(call?.request ?? (message?.request || (reply?.request ?? 0)));
+    this.endRequests(request);
+    if (index < 0) return;
     if (request && message?.role === 'request') {
       const ahead = this.queueLengths[index];
       request.arrivals.push({ ...at, message, ahead, isQueued: this.queueAt(index) > ahead });
     }
     const timer = head.subject as CallTimer;
+    if (call) request?.timers.push({ ...at, purpose: timer.purpose });
     if (request && call && timer.purpose === 'refused')
       request.refusals.push({ ...at, policy: timer.policy, to: call.to });
     this.readNode(index, at, request);
   }
 
-  private begin(at: NodeEvent, entries: readonly TraceEntry[]): void {
-    const number = ++this.lastRequestNumber;
-    const node = entries.map(messageOf).find((message) => message?.request === number)?.from ?? at.node;
-    const emptyFields = { end: null, entries: [], arrivals: [], refusals: [], unpaid: null, wrong: null };
-    if (node !== '') this.scan.requests.set(number, { number, start: { ...at, node }, ...emptyFields });
+  private begin(start: NodeEvent, key: string): void {
+    const { world, edges } = this.sim;
+    const edge = edges.at(world.inputCursor - 1);
+    const request: ScannedRequest = {
+      number: world.requests + 1,
+      isOwn: edge?.atUs === start.atUs && edge.input.action === 'do' && this.sim.cause === 0,
+      start,
+      end: null,
+      entries: [],
+      arrivals: [],
+      refusals: [],
+      timers: [],
+      notes: [],
+      unpaid: null,
+      wrong: null,
+    };
+    this.scan.requests.set(request.number, request);
+    const sameStart = this.open.get(key) ?? [];
+    sameStart.push(request);
+    this.open.set(key, sameStart);
+  }
+
+  /** @param handled the request that the event is about. It decides between those that began together */
+  private endRequests(handled: ScannedRequest | undefined): void {
+    for (const { key, end } of this.endsInEvent.splice(0)) {
+      const candidates = this.open.get(key) ?? (handled?.start.node === end.node ? [handled] : []);
+      const index = Math.max(0, handled ? candidates.indexOf(handled) : 0);
+      for (const request of candidates.splice(index, 1)) request.end ??= end;
+    }
   }
 
   private readNode(index: number, nodeEvent: NodeEvent, request?: ScannedRequest): void {
     const { model, world } = this.sim;
-    const { id, kind } = model.nodes[index];
+    const { id } = model.nodes[index];
     const at = { ...nodeEvent, node: id };
     this.queueLengths[index] = this.queueAt(index);
     const deniedRetries = deniedRetriesAt(world.nodes[index]);
     if (request && deniedRetries > this.unpaid[index]) request.unpaid = at;
     this.unpaid[index] = deniedRetries;
-    for (const status of kind.isSource ? STATUSES : []) {
-      const ended = this.takeCounterIncrease(model.nodeMetrics[index].requests + requestOffset(status));
-      if (ended > 0 && request?.start.node === id) request.end = { ...at, status };
-    }
     for (const { metric, index: slot } of this.impactCounters[index]) {
       const by = this.takeCounterIncrease(slot);
       if (by <= 0) continue;

@@ -1,4 +1,6 @@
 /** The query and the result of a *Why?* replay: a few captions, and the path of one request. Types only. */
+import type { LatencyPart } from '../trace/hop';
+import type { SignalScope } from '../../scenario/signals';
 import type { WhyQuery } from '../trace/why';
 
 export interface ReplayQuery {
@@ -17,7 +19,7 @@ export interface ReplayQuery {
 }
 
 export interface Caption {
-  /** At most 14 words. Node ids are in braces. */
+  /** Node ids are in braces. */
   says: string;
   /** A word or two for the time axis. */
   label: string;
@@ -26,6 +28,8 @@ export interface Caption {
   atUs: number;
   /** The event after which the caption is true. Without one, it is true at `atUs`. */
   event?: number;
+  /** The server that has a followed request now, or gets it next. */
+  holder?: string;
 }
 
 /** One message of the request, travelling over one link. */
@@ -64,4 +68,28 @@ export interface Replay {
   tries: TimeBar[];
   /** The user action that the captions name, and how long it lasted. */
   act: TimeBar | null;
+  /** Set when the request is followed hop by hop. */
+  result?: RequestResult;
+}
+
+/** The slowest or a failed request of a chart's window, like an exemplar in Grafana. */
+export interface ExemplarQuery {
+  /** `pending`: the oldest request in flight at the end of the window. */
+  exemplar: 'slowest' | 'failed' | 'pending';
+  /** Whose requests the chart counts. */
+  scope: SignalScope;
+  fromUs: number;
+  toUs: number;
+}
+
+/** Selects a request to follow: by its number, by the time of the input that sent it, or from a chart. */
+export type FollowQuery = { request: number } | { sentAtUs: number } | ExemplarQuery;
+
+export interface RequestResult {
+  /** The index of the caption that tells the result. Later ones tell asynchronous work. */
+  caption: number;
+  /** The user sent the request. */
+  isOwn: boolean;
+  /** In order and without gaps, from the start of the request to its end. */
+  parts: LatencyPart[];
 }

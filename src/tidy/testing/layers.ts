@@ -209,6 +209,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'run/grading/class-results',
     'scenario/first-break',
     'kernel/removal',
+    'kernel/sent-request',
     // All of a challenge but its checks and runs, which the worker makes.
     ...'class design fairness file list/index make means result types verdict words'
       .split(' ')
@@ -300,6 +301,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   'app/state': ['types:exercises/*'],
   'app/diagram/layout': ['kernel/input'],
+  'app/diagram/request': ['types:nodes/caching/view'],
   'app/diagram/sketch': ['types:nodes/own-code/view'],
   'app/state/programs': ['nodes/own-code/guest/watchdog'],
   // Widgets know no system: only the data that all modules share.

@@ -28,7 +28,7 @@ export function Overlay({
   avoid,
   transform = IDENTITY_TRANSFORM,
 }: DiagramOverlayProps & { replay: Replay }) {
-  const { captions, legs } = replay;
+  const { captions, legs, result } = replay;
   const layer = useRef<HTMLDivElement>(null);
   const room = useSize(layer);
   const isWide = useMedia(WIDE_SCREEN);
@@ -57,10 +57,10 @@ export function Overlay({
     setHeights([...(layer.current?.querySelectorAll('p') ?? [])].map(({ offsetHeight }) => offsetHeight));
   }, [captions]);
   const captionBoxes = useMemo(() => {
-    if (!room || !isWide) return null;
+    if (!room || !isWide || result) return null;
     const wires = new Map(legPaths.map(({ link, points }) => [link, points.filter((_, i) => i % 5 === 0)]));
     return placeCaptions(captions, heights, { room, boxes, keepClear, trail: [...wires.values()].flat() });
-  }, [captions, heights, room, isWide, boxes, keepClear, legPaths]);
+  }, [captions, result, heights, room, isWide, boxes, keepClear, legPaths]);
   const isOnDiagram = captionBoxes !== null;
   useEffect(() => {
     usePlayer.setState({ isOnDiagram });
@@ -71,7 +71,7 @@ export function Overlay({
   const shownCaptions = captions.slice(0, index + 1);
   const lit = [...new Set(shownCaptions.flatMap(nodesNamedBy))].flatMap((id) => boxes.get(id) ?? []);
   return (
-    <div ref={layer} className={styles.layer} aria-hidden="true" data-replay>
+    <div ref={layer} className={classes(styles.layer, result && styles.live)} aria-hidden="true" data-replay>
       <svg>
         <mask id={mask}>
           <rect width="100%" height="100%" fill="white" />
@@ -95,21 +95,22 @@ export function Overlay({
         })}
       </svg>
       {replay.request && <Request replay={replay} legPaths={legPaths} boxes={boxes} />}
-      {captions.map(({ says }, i) => (
-        <p
-          key={i}
-          className={classes(styles.caption, styles.placed)}
-          aria-current={i === index ? 'step' : undefined}
-          style={{
-            width: CAPTION_PX,
-            left: captionBoxes?.[i]?.x,
-            top: captionBoxes?.[i]?.y,
-            visibility: captionBoxes && i <= index ? undefined : 'hidden',
-          }}
-        >
-          <CaptionText says={says} index={i} />
-        </p>
-      ))}
+      {!result &&
+        captions.map(({ says }, i) => (
+          <p
+            key={i}
+            className={classes(styles.caption, styles.placed)}
+            aria-current={i === index ? 'step' : undefined}
+            style={{
+              width: CAPTION_PX,
+              left: captionBoxes?.[i]?.x,
+              top: captionBoxes?.[i]?.y,
+              visibility: captionBoxes && i <= index ? undefined : 'hidden',
+            }}
+          >
+            <CaptionText says={says} index={i} />
+          </p>
+        ))}
     </div>
   );
 }
@@ -125,14 +126,19 @@ function Request({
   boxes: ReadonlyMap<string, Box>;
 }) {
   const { atUs, index } = usePlayer();
-  const { captions, request } = replay;
+  const { captions, request, result } = replay;
   const startedLegs = legPaths.filter(({ fromUs, toUs }) => fromUs < atUs || (toUs <= atUs && index > 0));
   const travelled = ({ points, fromUs, toUs }: LegPath): Point[] =>
     atUs >= toUs ? points : points.slice(0, Math.ceil((points.length * (atUs - fromUs)) / (toUs - fromUs)));
-  const currentLeg = startedLegs.at(-1);
-  const isFinished = index === captions.length - 1 && request?.fate !== 'open';
-  const isOnWire = currentLeg !== undefined && !isFinished && (atUs < currentLeg.toUs || currentLeg.isLost);
-  const card = boxes.get((isFinished ? captions[index]?.node : currentLeg?.to) ?? captions[0]?.node ?? '');
+  // Of parallel messages, the label goes with the one that the next caption is about.
+  const nextNode = captions[index + 1]?.node;
+  const currentLeg =
+    startedLegs.findLast(({ to, toUs }) => toUs > atUs && to === nextNode) ?? startedLegs.at(-1);
+  const isAtNode = result
+    ? atUs === captions[index]?.atUs && captions[index].label !== 'lost'
+    : index === captions.length - 1 && request?.fate !== 'open';
+  const isOnWire = currentLeg !== undefined && !isAtNode && (atUs < currentLeg.toUs || currentLeg.isLost);
+  const card = boxes.get((isAtNode ? captions[index]?.node : currentLeg?.to) ?? captions[0]?.node ?? '');
   const at = isOnWire ? travelled(currentLeg).at(-1) : card && { x: card.x + card.width / 2, y: card.y - 3 };
   const lossPoints = startedLegs.flatMap(({ isLost, toUs, points }) =>
     isLost && toUs <= atUs ? points.slice(-1) : [],
@@ -153,7 +159,7 @@ function Request({
           className={classes(styles.request, isOnWire && styles.onWire)}
           style={{ left: at.x, top: at.y }}
         >
-          request #{request?.number}
+          {result?.isOwn ? 'your request' : `request #${request?.number}`}
         </span>
       )}
     </>

@@ -26,7 +26,7 @@ import { notify, select, useLab } from '../../state/run/store';
 import { loadWithRetry } from '../../state/run/load-with-retry';
 import { restoreLinkZoom } from '../../charts/live/link-zoom';
 import { setOpenViews } from '../../state/open-views';
-import { replayRequest } from '../../state/why/ask-why';
+import { followRequest, replayRequest } from '../../state/why/ask-why';
 import { displayModeOf, pathOf } from '../../state/address';
 import { encodedMomentIn, momentLink } from './link';
 import { startOfMoment, type MomentStart } from '../../state/run/start';
@@ -303,6 +303,7 @@ async function restoreViewState(
   });
   if (moment.beat !== undefined) void restoreLessonStep(moment.beat, moment.pressUs);
   if (moment.why !== undefined) void replayRequest(moment.why, true);
+  else if (moment.followed !== undefined) void followRequest({ request: moment.followed });
   else if (moment.step) await showStep(moment.step.size, moment.step.follows);
 }
 

@@ -56,7 +56,8 @@ export function momentAt({ spec, position, speed, lab }: ResumePoint, hash: stri
  */
 export async function captureMoment(retry: () => void): Promise<Checked<Moment> | null> {
   // A *Why?* replay has rewound the run. The moment to share is the one at which the user started the replay.
-  const { request: replayedRequest } = useWhy.getState();
+  const { request, replay } = useWhy.getState();
+  const replayedRequest = replay?.result ? null : request;
   const { step: currentStep } = useLab.getState();
   const step = currentStep ? { size: currentStep.size, follows: currentStep.follows } : undefined;
   await controller.leaveReplay?.();
@@ -70,6 +71,7 @@ export async function captureMoment(retry: () => void): Promise<Checked<Moment> 
   const written = writeMoment({
     ...moment,
     why: replayedRequest ?? undefined,
+    followed: replay?.result && replay.request?.number,
     step,
     ...(isRegularLab({ labId: moment.lab }) && isCodeShown() && { code: true }),
     chart: rangeForLink(position.us),

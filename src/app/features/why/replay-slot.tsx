@@ -1,7 +1,6 @@
 /** The slot for the panel of a *Why?* replay, which replays one request with captions. The panel is loaded lazily. */
 import { useEffect } from 'react';
 import { lazyComponent } from '../../state/loading/lazy-component';
-import { controller } from '../../state/run/controller';
 import { useWhy } from '../../state/why/store';
 
 const Panel = lazyComponent('The replay', async () => (await import('./replay/panel')).Panel, {
@@ -15,7 +14,6 @@ export function ReplaySlot() {
     useWhy.setState({ canReplay: true });
     return () => {
       useWhy.setState({ canReplay: false });
-      void controller.leaveReplay?.();
     };
   }, []);
   return replay && <Panel replay={replay} />;

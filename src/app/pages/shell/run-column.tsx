@@ -25,7 +25,7 @@ interface RunColumnProps {
 export function RunColumn({ line, banner, charts }: RunColumnProps): ReactNode {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const isGuided = useGuide(isGuideLeading);
-  const isReplaying = useWhy(({ replay }) => replay !== null);
+  const isReplaying = useWhy(({ replay }) => replay !== null && !replay.result);
   const hasTallCard = hasGuide || isReplaying || line !== undefined;
   const diagram = useRef<HTMLDivElement>(null);
   return (

@@ -1,5 +1,5 @@
 /** Entry point of *Why?*: explains an event with a replay of a request, or with its causal chain. */
-import type { WhyQuery } from '../../../protocol/messages';
+import type { FollowQuery, WhyQuery } from '../../../protocol/messages';
 import { waitsForCause } from '../cause';
 import { loadAndRun } from '../loading/on-demand';
 import { useLab } from '../run/store';
@@ -28,4 +28,15 @@ export async function askWhy(about: WhyQuery | null, isPaused = false): Promise<
 /** Replays one request, by its number. */
 export function replayRequest(request: number, isPaused = false): Promise<void> {
   return askWhy({ about: 'request', request }, isPaused);
+}
+
+/** Follows a request hop by hop. */
+export async function followRequest(query: FollowQuery): Promise<void> {
+  if (!useWhy.getState().canReplay || waitsForCause('The way of a request')) return;
+  await loadAndRun(
+    'The replay',
+    () => import('./follow'),
+    ({ startFollowing }) => startFollowing(query),
+    'The request could not be followed.',
+  );
 }

@@ -7,8 +7,21 @@ const MOVES_MS = 5_000;
 /** With more departures and arrivals between two captions, time passes evenly. */
 const MAX_WAYPOINTS = 8;
 
+/** A followed request has any number of hops, and sentences of any length. */
+const HOP = { moveMs: 1_000, holdMsPerWord: 180 };
+
+export function holdMs({ captions, result }: Replay, index: number): number {
+  return result ? HOP.holdMsPerWord * (captions[index]?.says.split(' ').length ?? 0) : HOLD_MS;
+}
+
+/** The caption at which playing stops. A followed request stops at its result, so that the next one can be sent then. */
+export function nextStop({ captions, result }: Replay, from: number): number {
+  return result && from < result.caption ? result.caption : captions.length - 1;
+}
+
 /** The real time from a caption to the next one. */
-export function moveMs({ captions }: Replay, from: number): number {
+export function moveMs({ captions, result }: Replay, from: number): number {
+  if (result) return HOP.moveMs;
   const advancesTime = captions.map(({ atUs }, i) => (captions[i + 1]?.atUs ?? atUs) > atUs);
   return advancesTime[from] ? MOVES_MS / Math.max(2, advancesTime.filter(Boolean).length) : 0;
 }

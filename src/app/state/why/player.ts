@@ -8,11 +8,11 @@ import { numberAt } from '../lesson/narration';
 import { isReportRunOnScreen } from '../resilience/on-screen';
 import { useReportRun } from '../resilience/report-run';
 import { controller } from '../run/controller';
-import { notify, select, useLab, type Selection } from '../run/store';
+import { notify, select, useLab, type LabState, type Selection } from '../run/store';
 import { currentLessonStep, useLesson } from '../lesson/store';
 import { lessonStepsOf, countedOf } from '../../../scenario/lesson';
 import { closeChain, showChain, useWhy } from './store';
-import { HOLD_MS, moveMs, timeAt } from './pace';
+import { holdMs, moveMs, nextStop, timeAt } from './pace';
 
 /** The state of the page before the replay, which is restored afterwards. */
 interface ReplayOrigin {
@@ -23,6 +23,8 @@ interface ReplayOrigin {
   impact: ReplayQuery['impact'];
   /** The run was opened from a resilience report. */
   isOfReport: boolean;
+  /** False once the user has sent a request or acted on its way: the run then goes on from there. */
+  returns: boolean;
 }
 
 interface PlayerState {
@@ -31,6 +33,8 @@ interface PlayerState {
   /** The current caption. */
   index: number;
   atUs: number;
+  /** The time of the current caption, or of an action after it. The next move starts there. */
+  fromUs: number;
   isPlaying: boolean;
   /** The diagram has space for the captions. Otherwise the panel shows them. */
   isOnDiagram: boolean;
@@ -40,6 +44,7 @@ export const usePlayer = create<PlayerState>(() => ({
   origin: null,
   index: 0,
   atUs: 0,
+  fromUs: 0,
   isPlaying: false,
   isOnDiagram: false,
 }));
@@ -57,6 +62,7 @@ let stopWatching = (): void => undefined;
 export async function startReplay(about: WhyQuery | null, isPaused: boolean): Promise<void> {
   if (isRequesting) return;
   isRequesting = true;
+  if (useWhy.getState().replay?.result) await leaveReplay();
   const origin = usePlayer.getState().origin ?? (await pauseForReplay());
   const { opened } = useLab.getState();
   const { position, impact, isOfReport } = origin;
@@ -71,17 +77,32 @@ export async function startReplay(about: WhyQuery | null, isPaused: boolean): Pr
   }
   if (!usePlayer.getState().origin) {
     replayedRequests = [];
-    usePlayer.setState({ origin });
-    select(null);
+    beginReplay(origin, watchRun);
     controller.leaveReplay = () => leaveReplay();
-    stopWatching = watchRun();
   }
   showReplay(replay);
   if (isPaused) goToCaption(replay.captions.length - 1);
 }
 
+/** @param watch gets every change of the run until the replay ends */
+export function beginReplay(origin: ReplayOrigin, watch: (state: LabState, before: LabState) => void): void {
+  stopWatching();
+  usePlayer.setState({ origin });
+  select(null);
+  useLab.setState({ step: null });
+  const subscriptions = [
+    useLab.subscribe(watch),
+    useWhy.subscribe(({ canReplay }) => {
+      if (!canReplay) void leaveReplay();
+    }),
+  ];
+  stopWatching = () => {
+    for (const unsubscribe of subscriptions) unsubscribe();
+  };
+}
+
 /** Pauses the run, and records its exact position. */
-async function pauseForReplay(): Promise<ReplayOrigin> {
+export async function pauseForReplay(): Promise<ReplayOrigin> {
   closeChain();
   const wasPlaying = controller.playing;
   controller.pause();
@@ -91,7 +112,7 @@ async function pauseForReplay(): Promise<ReplayOrigin> {
   const at = controller.frames.latest?.position ?? position;
   const isOfReport =
     useReportRun.getState().opened?.from === 'report' && isReportRunOnScreen(useLab.getState());
-  return { position: at, wasPlaying, selection, impact: impactAt(at.us), isOfReport };
+  return { position: at, wasPlaying, selection, impact: impactAt(at.us), isOfReport, returns: true };
 }
 
 /** The impact of the lesson step on screen. */
@@ -145,7 +166,7 @@ export function goToCaption(index: number): void {
 function arriveAt(index: number): void {
   const { atUs = 0, event } = useWhy.getState().replay?.captions[index] ?? {};
   captionAgeMs = 0;
-  usePlayer.setState({ index, atUs });
+  usePlayer.setState({ index, atUs, fromUs: atUs });
   void controller.request('seek', { us: atUs, events: event });
 }
 
@@ -154,8 +175,9 @@ export function setPlaying(isPlaying: boolean): void {
   const { replay } = useWhy.getState();
   usePlayer.setState({ isPlaying });
   if (!isPlaying || !replay) return;
-  const last = replay.captions.length - 1;
-  if (usePlayer.getState().index === last) arriveAt(0);
+  if (usePlayer.getState().index === replay.captions.length - 1) arriveAt(0);
+  if (usePlayer.getState().atUs === usePlayer.getState().fromUs) captionAgeMs = 0;
+  const last = nextStop(replay, usePlayer.getState().index);
   const reducesMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
   let [lastFrameMs, lastSeekMs, isSeeking] = [performance.now(), 0, false];
   const frame = (): void => {
@@ -163,11 +185,11 @@ export function setPlaying(isPlaying: boolean): void {
     // A page that was asleep skips no caption.
     captionAgeMs += Math.min(250, nowMs - lastFrameMs);
     lastFrameMs = nowMs;
-    const { index } = usePlayer.getState();
-    const [movedMs, durationMs] = [captionAgeMs - HOLD_MS, moveMs(replay, index)];
+    const { index, fromUs } = usePlayer.getState();
+    const [movedMs, durationMs] = [captionAgeMs - holdMs(replay, index), moveMs(replay, index)];
     if (movedMs >= durationMs) arriveAt(index + 1);
     else if (movedMs > 0 && !reducesMotion) {
-      const atUs = timeAt(replay, index, movedMs / durationMs);
+      const atUs = Math.max(fromUs, timeAt(replay, index, movedMs / durationMs));
       usePlayer.setState({ atUs });
       if (!isSeeking && nowMs - lastSeekMs > SEEK_EVERY_MS) {
         [lastSeekMs, isSeeking] = [nowMs, true];
@@ -181,7 +203,7 @@ export function setPlaying(isPlaying: boolean): void {
 }
 
 /** Ends the replay without moving the run. @returns where it had started */
-function endReplay(): ReplayOrigin | null {
+export function endReplay(): ReplayOrigin | null {
   const { origin } = usePlayer.getState();
   setPlaying(false);
   stopWatching();
@@ -195,7 +217,7 @@ function endReplay(): ReplayOrigin | null {
 export async function leaveReplay(resumes = false): Promise<void> {
   const origin = endReplay();
   if (!origin) return;
-  await controller.seek(origin.position.us, origin.position.events);
+  if (origin.returns) await controller.seek(origin.position.us, origin.position.events);
   select(origin.selection);
   if (origin.wasPlaying || resumes) controller.play();
 }
@@ -208,15 +230,13 @@ export async function showDetails(): Promise<void> {
 }
 
 /** Whatever else moves or changes the run ends the replay. */
-function watchRun(): () => void {
-  return useLab.subscribe((state, before) => {
-    const isOtherRun = state.opened !== before.opened || state.position.branch !== before.position.branch;
-    if (isOtherRun || state.life === 'seeking' || state.life === 'loading') endReplay();
-    else if (state.life === 'running') void leaveReplay(true);
-    else if (state.log !== before.log) {
-      // Other inputs lead to another number of events.
-      const origin = endReplay();
-      if (origin) void controller.seek(origin.position.us);
-    }
-  });
+function watchRun(state: LabState, before: LabState): void {
+  const isOtherRun = state.opened !== before.opened || state.position.branch !== before.position.branch;
+  if (isOtherRun || state.life === 'seeking' || state.life === 'loading') endReplay();
+  else if (state.life === 'running') void leaveReplay(true);
+  else if (state.log !== before.log) {
+    // Other inputs lead to another number of events.
+    const origin = endReplay();
+    if (origin) void controller.seek(origin.position.us);
+  }
 }

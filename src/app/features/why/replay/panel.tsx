@@ -2,12 +2,12 @@
  * The panel of a *Why?* replay: the question, the captions, and the request over time. It replaces the narration and
  * the chart.
  */
-import { ArrowRight, Check, List, Pause, Play, Shuffle, StepBack, StepForward, X } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+import { ArrowRight, Check, List, Shuffle, X } from 'lucide-react';
+import { useEffect } from 'react';
 import type { Replay } from '../../../../protocol/messages';
-import { Button, IconButton } from '../../../../ui/button';
+import { Button } from '../../../../ui/button';
 import { classes } from '../../../../ui/classes';
-import { formatMoment, formatSince } from '../../../../ui/format';
+import { formatSince } from '../../../../ui/format';
 import { listenToKeys } from './keys';
 import {
   replayAnother,
@@ -18,6 +18,9 @@ import {
   usePlayer,
 } from '../../../state/why/player';
 import styles from '../../../diagram/replay/replay.module.css';
+import { Clock } from './clock';
+import { FollowPanel } from './follow-panel';
+import followStyles from './follow.module.css';
 import { Rows } from './rows';
 import { CaptionText } from '../../../diagram/replay/caption-text';
 
@@ -26,23 +29,23 @@ export function Panel({ replay }: { replay: Replay }) {
   const index = usePlayer((state) => state.index);
   const isOnDiagram = usePlayer((state) => state.isOnDiagram);
   const originUs = usePlayer(({ origin }) => origin?.position.us ?? 0);
-  const heading = useRef<HTMLHeadingElement>(null);
   useEffect(listenToKeys, []);
-  useEffect(() => {
-    heading.current?.focus({ preventScroll: true });
-  }, []);
+  if (replay.result)
+    return (
+      <section className={followStyles.panel} aria-label="Followed request" ref={whileFollowing}>
+        <FollowPanel replay={replay} result={replay.result} />
+      </section>
+    );
   const next = captions.at(index + 1);
   const isFailed = request?.fate === 'failed';
   return (
     <section
       className={classes(styles.panel, !isOnDiagram && styles.withList)}
       aria-label="Replay"
-      ref={markParent}
+      ref={whileReplaying}
     >
       <header className={styles.question}>
-        <h2 ref={heading} tabIndex={-1}>
-          {question}
-        </h2>
+        <h2 tabIndex={-1}>{question}</h2>
         <p>{request ? 'One request, played again from its start.' : 'No single request shows it.'}</p>
       </header>
       <ol className={isOnDiagram ? 'visually-hidden' : styles.list} aria-label="Captions" aria-live="polite">
@@ -66,7 +69,7 @@ export function Panel({ replay }: { replay: Replay }) {
           {next ? 'Next' : 'Once more'} {next && <ArrowRight size={16} aria-hidden="true" />}
         </Button>
       </div>
-      <Clock count={captions.length} />
+      <Clock count={captions.length} className={styles.clock} />
       <Rows replay={replay} />
       <div className={styles.others}>
         {request && (
@@ -90,47 +93,15 @@ export function Panel({ replay }: { replay: Replay }) {
   );
 }
 
-function Clock({ count }: { count: number }) {
-  const { atUs, index, isPlaying } = usePlayer();
-  return (
-    <div className={styles.clock}>
-      <span>{formatMoment(atUs)}</span>
-      <IconButton
-        label={isPlaying ? 'Pause the replay' : 'Play the replay'}
-        shortcut="K"
-        look="primary"
-        icon={isPlaying ? <Pause size={16} /> : <Play size={16} />}
-        onClick={() => {
-          setPlaying(!isPlaying);
-        }}
-      />
-      <IconButton
-        label="Previous caption"
-        shortcut="←"
-        look="ghost"
-        refusal={index === 0 ? 'This is the first one.' : null}
-        icon={<StepBack size={16} />}
-        onClick={() => {
-          goToCaption(index - 1);
-        }}
-      />
-      <IconButton
-        label="Next caption"
-        shortcut="→"
-        look="ghost"
-        refusal={index === count - 1 ? 'This is the last one.' : null}
-        icon={<StepForward size={16} />}
-        onClick={() => {
-          goToCaption(index + 1);
-        }}
-      />
-    </div>
-  );
+/** Flags the parent so that CSS hides the panel's siblings. A `:has()` rule would be checked on every DOM change. */
+function replaceSiblings(flag: string): (panel: HTMLElement) => () => void {
+  return (panel) => {
+    const parent = panel.parentElement;
+    parent?.toggleAttribute(flag, true);
+    panel.querySelector('h2')?.focus({ preventScroll: true });
+    return () => parent?.removeAttribute(flag);
+  };
 }
 
-/** Flags the parent so that CSS hides the panel's siblings. A `:has()` rule would be checked on every DOM change. */
-function markParent(panel: HTMLElement): () => void {
-  const parent = panel.parentElement;
-  parent?.toggleAttribute('data-replays', true);
-  return () => parent?.removeAttribute('data-replays');
-}
+const whileReplaying = replaceSiblings('data-replays');
+const whileFollowing = replaceSiblings('data-follows');

@@ -1,0 +1,108 @@
+/** The content of the panel while a request is followed: the sentence of the current hop, all hops, and the result. */
+import { Code, Play, Power, X } from 'lucide-react';
+import { useEffect, useRef, type ReactNode } from 'react';
+import type { Replay, RequestResult } from '../../../../protocol/messages';
+import { Button } from '../../../../ui/button';
+import { formatSince } from '../../../../ui/format';
+import { CaptionText } from '../../../diagram/replay/caption-text';
+import { controller } from '../../../state/run/controller';
+import { useLab } from '../../../state/run/store';
+import { toggleTool } from '../../../state/sheet';
+import { goToCaption, leaveReplay, setPlaying, usePlayer } from '../../../state/why/player';
+import { withKeyNames } from '../../narration/key-names';
+import { isRegularLab } from '../../share/title';
+import { Clock } from './clock';
+import styles from './follow.module.css';
+import { LatencyBar } from './latency-bar';
+
+interface FollowProps {
+  replay: Replay;
+  result: RequestResult;
+}
+
+export function FollowPanel({ replay, result }: FollowProps): ReactNode {
+  const { captions, question } = replay;
+  const index = usePlayer((state) => state.index);
+  const origin = usePlayer((state) => state.origin);
+  const keys = useLab(({ lab }) => lab?.names?.keys);
+  const { says = '', holder } = captions[index] ?? {};
+  const hasEnded = index >= result.caption;
+  return (
+    <>
+      <p className={styles.sentence} aria-live="polite">
+        <CaptionText says={withKeyNames(says, keys)} index={index} />
+      </p>
+      <div className={styles.actions}>
+        <HopActions holder={holder} />
+        <Button look={hasEnded ? 'primary' : 'plain'} onClick={() => void leaveReplay(!origin?.returns)}>
+          {origin?.returns ? <X size={15} aria-hidden="true" /> : <Play size={15} aria-hidden="true" />}
+          {origin?.returns ? `Back to ${formatSince(origin.position.us)}` : 'Resume the run'}
+        </Button>
+      </div>
+      {(hasEnded || origin?.returns) && <LatencyBar parts={result.parts} />}
+      <div className={styles.transport}>
+        <Clock count={captions.length} className={styles.clock} />
+        <h2 tabIndex={-1}>{question}</h2>
+        <Hops replay={replay} result={result} />
+      </div>
+    </>
+  );
+}
+
+function HopActions({ holder }: { holder: string | undefined }): ReactNode {
+  const isDown = useLab(({ summaries }) => summaries[holder ?? '']?.life === 'down');
+  const hasCode = useLab(isRegularLab);
+  const crash = (target: string): void => {
+    setPlaying(false);
+    void controller.act({ action: 'crash', target, args: [] });
+  };
+  const toggleCode = (): void => {
+    // The Code panel explains the last event, which must be that of this hop.
+    goToCaption(usePlayer.getState().index);
+    toggleTool('code');
+  };
+  return (
+    <>
+      {holder !== undefined && !isDown && (
+        <Button onClick={crash.bind(null, holder)}>
+          <Power size={15} aria-hidden="true" /> Crash {holder}
+        </Button>
+      )}
+      {hasCode && (
+        <Button onClick={toggleCode}>
+          <Code size={15} aria-hidden="true" /> Code
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** Hops that are still to come show only their number, since an action can change them. */
+function Hops({ replay: { captions }, result }: FollowProps): ReactNode {
+  const index = usePlayer((state) => state.index);
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    const item = list.current?.children[index] as HTMLElement | undefined;
+    if (item)
+      list.current?.scrollTo({ left: item.offsetLeft + 2 * item.offsetWidth - list.current.clientWidth });
+  }, [index]);
+  const labelAt = (i: number): string => {
+    if (i <= index) return captions[i]?.label ?? '';
+    return ['result', 'afterwards'][i - result.caption] ?? '';
+  };
+  return (
+    <ol ref={list} className={styles.hops} aria-label="Hops">
+      {captions.map((_, i) => (
+        <li key={i}>
+          <button
+            type="button"
+            aria-current={i === index ? 'step' : undefined}
+            onClick={goToCaption.bind(null, i)}
+          >
+            <b>{i + 1}</b> {labelAt(i)}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,71 @@
+/**
+ * Follows a request hop by hop in the player of *Why?*. Unlike a replay, this is the live run: an action takes effect
+ * at the hop on screen, and the rest of the request's way is computed again.
+ */
+import type { FollowQuery, Position, Replay } from '../../../protocol/messages';
+import { controller } from '../run/controller';
+import { notify, select, useLab, type LabState } from '../run/store';
+import { beginReplay, endReplay, goToCaption, pauseForReplay, setPlaying, usePlayer } from './player';
+import { useWhy } from './store';
+
+/** A request that is named by its number, as in a link, is shown paused at the playhead. */
+export async function startFollowing(query: FollowQuery): Promise<void> {
+  await controller.leaveReplay?.();
+  const earlierOrigin = endReplay();
+  const here = await pauseForReplay();
+  const { opened } = useLab.getState();
+  const replay = await controller.request('followRequest', { of: query });
+  if (useLab.getState().opened !== opened) return;
+  if (!replay) {
+    // A client that could not send has said why.
+    if (!('sentAtUs' in query)) notify('There is no such request. Choose another time on the chart.');
+    if (here.wasPlaying) controller.play();
+    return;
+  }
+  const origin = earlierOrigin?.returns ? earlierOrigin : here;
+  beginReplay({ ...origin, selection: null, returns: 'exemplar' in query }, watchRun);
+  showAt(replay, here.position);
+  if ('request' in query) return;
+  goToCaption(0);
+  setPlaying(true);
+}
+
+/** Shows the last caption up to a position, without moving the run. */
+function showAt(replay: Replay, { us, events }: Position): void {
+  const index = replay.captions.findLastIndex(({ event = 0 }) => event <= events);
+  usePlayer.setState({ index: Math.max(0, index), atUs: us, fromUs: us });
+  useWhy.setState({ replay, request: replay.request?.number ?? null });
+}
+
+async function followAfterAction(): Promise<void> {
+  const { replay: before, request } = useWhy.getState();
+  if (!before || request === null) return;
+  setPlaying(false);
+  const replay = await controller.request('followRequest', { of: { request } });
+  // The response arrives after the frame that shows the action.
+  await controller.tryRequest('stop', {});
+  if (useWhy.getState().replay !== before) return;
+  const position = controller.frames.latest?.position;
+  const wasOver =
+    before.request?.fate !== 'open' && usePlayer.getState().index === before.captions.length - 1;
+  if (!replay || !position || wasOver) {
+    endReplay();
+    controller.play();
+    return;
+  }
+  usePlayer.setState(({ origin }) => ({ origin: origin && { ...origin, returns: false } }));
+  showAt({ ...replay, question: before.question }, position);
+  select(null);
+  if (usePlayer.getState().index < replay.captions.length - 1) setPlaying(true);
+}
+
+function newestInput({ log }: LabState): string | undefined {
+  return log?.branches.find(({ id }) => id === log.current)?.inputs.at(-1)?.id;
+}
+
+function watchRun(state: LabState, before: LabState): void {
+  if (state.opened !== before.opened || state.life !== 'paused' || state.step) endReplay();
+  else if (newestInput(state) !== newestInput(before)) void followAfterAction();
+  // The user is about to act on a node.
+  else if (state.selection && state.selection !== before.selection) setPlaying(false);
+}
