@@ -92,17 +92,25 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   const choose = (us: number, change: SlideChoice): void => {
     setDraft((now) => ({ ...now, choices: { ...now.choices, [us]: { ...now.choices[us], ...change } } }));
   };
-  const resumeDraft = async (): Promise<void> => {
-    if (stored && (await openMoment(stored.moment, 'Your draft'))) setDraft(stored);
+  const [isOpening, setOpening] = useState(false);
+  const openDraft: OpenDraft = async (saved, otherName) => {
+    setOpening(true);
+    const isOpen = await openMoment(saved.moment, 'Your draft').finally(() => {
+      setOpening(false);
+    });
+    if (isOpen && otherName !== undefined) swapDraft(labId, otherName);
+    if (isOpen) setDraft(saved);
   };
+  // The draft's run appears before its texts. A guide that was saved in between would lack them.
+  if (isOpening) return <p role="status">Opening your draft…</p>;
   return (
     <div className={styles.stack}>
       {stored && draft === EMPTY_DRAFT && (
-        <Button className={styles.multiline} onClick={() => void resumeDraft()}>
+        <Button className={styles.multiline} onClick={() => void openDraft(stored)}>
           Go on with your draft{stored.title && ` “${stored.title}”`}
         </Button>
       )}
-      <OtherDrafts labId={labId} take={setDraft} />
+      <OtherDrafts labId={labId} open={openDraft} />
       {slides.every(({ goal }) => !goal) && <GoalShortcut choose={choose} />}
       <p className={styles.hint}>
         A guide leads students through this run, and each bookmark is a slide. A slide can ask a question,
@@ -158,14 +166,14 @@ function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   );
 }
 
-function OtherDrafts({ labId, take }: { labId: string; take: (draft: Draft) => void }) {
-  const open = async ({ name, draft }: ReturnType<typeof otherDrafts>[number]): Promise<void> => {
-    if (!(await openMoment(draft.moment, 'Your draft'))) return;
-    swapDraft(labId, name);
-    take(draft);
-  };
+type OpenDraft = (
+  draft: ReturnType<typeof otherDrafts>[number]['draft'],
+  otherName?: string,
+) => Promise<void>;
+
+function OtherDrafts({ labId, open }: { labId: string; open: OpenDraft }) {
   return otherDrafts(labId).map((other) => (
-    <Button key={other.name} className={styles.multiline} onClick={() => void open(other)}>
+    <Button key={other.name} className={styles.multiline} onClick={() => void open(other.draft, other.name)}>
       Switch to your other draft{other.draft.title && ` “${other.draft.title}”`}
     </Button>
   ));
