@@ -1,4 +1,5 @@
 /** Selects the inputs that the charts mark, and labels them. A clip is an input together with its duration. */
+import { isSentRequest } from '../../kernel/sent-request';
 import type { Clip } from '../../protocol/messages';
 import { faultTag, inputLabel, type Naming } from '../../scenario/input-label';
 import { isMoment } from './slider/range';
@@ -12,7 +13,11 @@ export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
     clips.filter(({ closedEarly }) => closedEarly).map(({ endsAtUs }) => endsAtUs),
   );
   return clips.filter(
-    (clip) => !isMoment(clip) || clip.input.action === 'set' || !earlyEndTimes.has(clip.input.atUs),
+    (clip) =>
+      !isSentRequest(clip.input) &&
+      (!isMoment(clip) ||
+        ['set', 'traffic'].includes(clip.input.action) ||
+        !earlyEndTimes.has(clip.input.atUs)),
   );
 }
 
@@ -34,7 +39,7 @@ function areAlike(a: Clip, b: Clip): boolean {
     keyOf(a) === keyOf(b) &&
     a.input.target !== b.input.target &&
     // Settings, partitions, messages and *Heal everything* have labels of their own.
-    [a, b].every(({ input }) => input.action !== 'set' && /^[^|#*]+$/.test(input.target))
+    [a, b].every(({ input }) => !['set', 'traffic'].includes(input.action) && /^[^|#*]+$/.test(input.target))
   );
 }
 
@@ -73,7 +78,7 @@ export function titledClips(clips: readonly Clip[], naming: Naming): Clip[] {
 
 /** The label of a fault without its targets, where that is shorter. Settings and a kind's own actions have none. */
 export function briefLabelOf({ input, words }: Clip): string | undefined {
-  const tag = input.action === 'set' || input.action === 'do' ? words : faultTag(input);
+  const tag = ['set', 'do', 'traffic'].includes(input.action) ? words : faultTag(input);
   return tag.length < words.length ? tag.charAt(0).toUpperCase() + tag.slice(1) : undefined;
 }
 

@@ -1,4 +1,5 @@
 /** Collects the data for the row of charts: the standard signals, the lesson chart, and the lab's own charts. */
+import { actionSpec } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
 import { quorumChangesOf, type QuorumChange } from '../../nodes/serving/quorums';
 import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/signals';
@@ -45,6 +46,8 @@ export interface SignalData {
   steady?: Signals;
   /** If that input changed a setting: the same for the time since the input before it. */
   previous?: Signals;
+  /** The signals from the latest fault to the first window, if the fault came before that. */
+  scrolledOut?: Signals;
   latencies: SingleLatencies | null;
   /** The names of the clients that are counted. Empty when all are. */
   whose: readonly string[];
@@ -104,8 +107,10 @@ function signalData(run: ReplayableRun, scope: SignalScope, grid: Grid, range: S
   const { names, lookups, isServer, serverLatency } = signalSourcesOf(run.model, scope);
   const untilUs = Math.min(BASELINE_US, firstInputUs(run), run.playheadUs);
   const baseline = { fromUs: 0, toUs: Math.max(1, Math.floor(untilUs / US_PER_S)) * US_PER_S };
+  const spans = windowsOf(run, grid, range, MAX_WINDOWS);
   return {
-    windows: signalsIn(run, scope, windowsOf(run, grid, range, MAX_WINDOWS)),
+    windows: signalsIn(run, scope, spans),
+    scrolledOut: scrolledOutSignals(run, scope, spans),
     now: signalsNow(run, scope, grid),
     baseline: signalsIn(run, scope, [baseline])[0],
     ...steadySignals(run, scope),
@@ -114,6 +119,20 @@ function signalData(run: ReplayableRun, scope: SignalScope, grid: Grid, range: S
     hasCache: lookups.length > 0,
     hasLatency: !isServer || serverLatency !== null,
   };
+}
+
+function scrolledOutSignals(
+  run: ReplayableRun,
+  scope: SignalScope,
+  shown: readonly Span[],
+): Signals | undefined {
+  const [toUs, endUs] = [shown.at(0)?.fromUs ?? 0, shown.at(-1)?.toUs ?? 0];
+  const begun = run.sim.edges.filter(({ atUs, ends }) => !ends && atUs < endUs);
+  // Some labs inject their fault with a setting or a node's action.
+  const fault =
+    begun.findLast(({ input: { action } }) => action !== 'set' && actionSpec(action)?.lasts) ?? begun.at(0);
+  if (!fault || fault.atUs >= toUs) return undefined;
+  return signalsIn(run, scope, [{ fromUs: fault.atUs - (fault.atUs % US_PER_S), toUs }])[0];
 }
 
 function steadySignals(run: ReplayableRun, scope: SignalScope): Pick<SignalData, 'steady' | 'previous'> {

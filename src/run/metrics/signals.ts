@@ -40,6 +40,7 @@ export interface Signals extends Span {
    */
   p50Ms: number;
   p99Ms: number;
+  maxMs: number;
   /** From 0 to 1. */
   hitRatio: number;
   /** Requests that have begun and not ended, at the end of the window or at the playhead. */
@@ -137,12 +138,13 @@ function measureWindow(
     errorRate: errorRateOf({ throughput: completed, errors }),
     p50Ms: quantile(latencies, 0.5),
     p99Ms: quantile(latencies, 0.99),
+    maxMs: latencies.count > 0 ? latencies.max : NaN,
     // Hits and lookups may be counted at different moments, so a window can have more hits.
     hitRatio: lookups > 0 ? Math.min(1, countIn(windows, sources.hits) / lookups) : NaN,
   };
 }
 
-function latenciesIn(windows: readonly FastWindow[], { latencies }: SignalSources): Histogram {
+export function latenciesIn(windows: readonly FastWindow[], { latencies }: SignalSources): Histogram {
   const all = createHistogram();
   for (const window of windows)
     if (window.latencies.length > 0) for (const index of latencies) addClosed(all, window.latencies, index);

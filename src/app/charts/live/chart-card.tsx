@@ -3,6 +3,7 @@ import { useId, useMemo, useRef, type CSSProperties, type ReactNode } from 'reac
 import type { Lab } from '../../../scenario/types';
 import { classes } from '../../../ui/classes';
 import { useSize } from '../../../ui/use-size';
+import { useWhy } from '../../state/why/store';
 import type { Chart, Reading } from '../model/chart';
 import type { ChartStyle } from '../model/layout';
 import { cssColour } from '../model/paint';
@@ -11,6 +12,7 @@ import type { Row } from '../model/row';
 import { ChartMenu } from './chart-menu';
 import styles from './charts.module.css';
 import { Drawing } from './drawing';
+import { FollowButton } from './exemplars';
 import { Surface } from './surface';
 import { useChartLayout } from './use-chart-layout';
 
@@ -56,6 +58,9 @@ export function ChartCard({
     [size, fontSize, axisPx, index, isLesson, isFolded],
   );
   const laidOut = useChartLayout(chart, row.frame, chartStyle, index);
+  // During a replay the charts end at its playhead, so their slowest request would keep changing.
+  const canFollow = useWhy(({ canReplay, replay }) => canReplay && !replay);
+  const exemplars = canFollow ? laidOut?.chart.exemplars : undefined;
   const fractionAbove =
     readings.length === 1 ? 1 - Math.min(1, (readings[0]?.value ?? 0) / chart.top || 0) : undefined;
   return (
@@ -92,10 +97,14 @@ export function ChartCard({
             chart={chart}
             plot={laidOut.layout.plot}
             range={laidOut.frame.range}
+            exemplars={exemplars}
             describedBy={`${id}words`}
           >
             <Drawing {...laidOut} />
           </Surface>
+        )}
+        {laidOut && exemplars?.worst && (
+          <FollowButton row={row} exemplar={exemplars.worst} plot={laidOut.layout.plot} />
         )}
       </div>
       {!isFolded && chart.comparison !== undefined && <p className={styles.comparison}>{chart.comparison}</p>}

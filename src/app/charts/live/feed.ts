@@ -15,7 +15,7 @@ const MIN_INTERVAL_MS = 30;
 function dependencies(): readonly unknown[] {
   const state = useLab.getState();
   const { branch, us, events } = playheadNow();
-  const { zoom, scrubbed } = useChartView.getState();
+  const { zoom, scrubbed, held } = useChartView.getState();
   const stores = [useForecast, useLinkZoom, useSpreads].map((store) => store.getState());
   const { opened, life, clips, marks, step } = state;
   return [
@@ -32,6 +32,7 @@ function dependencies(): readonly unknown[] {
     events,
     zoom,
     scrubbed,
+    held,
     ...stores,
   ];
 }

@@ -5,12 +5,13 @@ import { controller } from '../../state/run/controller';
 import { useForecast } from '../../state/run/forecast';
 import { clipNaming } from '../../state/lesson/variant-inputs';
 import { comparisonRunOf, useLab } from '../../state/run/store';
+import { useWhy } from '../../state/why/store';
 import { namedClips, titledClips } from '../bands';
 import type { FixedAxes } from '../model/axes';
 import { comparisonRequestOf, outcomeRequestOf, rowRequestOf, type RowConfig } from '../model/request';
 import type { Chart } from '../model/chart';
 import { withSpreads } from '../model/lab-chart';
-import { forecastRange, rangeAt } from '../model/ranges';
+import { forecastRange, rangeAt, rangeContaining } from '../model/ranges';
 import { rowOf, stepAxesOf, type Row, type RowInput } from '../model/row';
 import { SteadyCharts } from '../model/steady';
 import { stepAt } from '../model/subject';
@@ -32,6 +33,14 @@ export function playheadNow(): { branch: string; us: number; events: number } {
 /** The real time while the run plays; null while it is paused. */
 function playingMs(): number | null {
   return useLab.getState().life === 'running' ? performance.now() : null;
+}
+
+/** The range while a request from a chart is followed. */
+function heldRange(): Range | undefined {
+  const { held } = useChartView.getState();
+  const times = useWhy.getState().replay?.captions.map(({ atUs }) => atUs);
+  if (!held || !times) return held?.range;
+  return rangeContaining(held.range, { fromUs: Math.min(...times), toUs: Math.max(...times) });
 }
 
 /** By the run's description, or by script. A fault or a selection replaces the reader, and must not reset the charts. */
@@ -87,8 +96,10 @@ export class RowReader {
     return { ...row, first: row.first.map(addSpreads), more: row.more.map(addSpreads) };
   }
 
-  /** The axes of the lesson step on screen, unless the user has zoomed. */
+  /** The held axes, or those of the lesson step on screen, unless the user has zoomed. */
   private async fixedAxes(input: RowInput): Promise<FixedAxes> {
+    const { held } = useChartView.getState();
+    if (held) return held.axes;
     const step = stepAt(this.config.subject, input.data.atUs);
     if (!step || chosenRange(input.data.atUs)) return [];
     if (this.stepAxes) return this.stepAxes;
@@ -102,6 +113,7 @@ export class RowReader {
     const isStepping = useLab.getState().step !== null;
     return (
       useChartView.getState().scrubbed ??
+      heldRange() ??
       chosenRange(us) ??
       this.script?.range ??
       rangeAt(this.config.subject, us, isStepping)

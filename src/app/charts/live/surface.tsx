@@ -5,12 +5,15 @@ import { useHoveredLink } from '../../state/hovered-link';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import type { Chart } from '../model/chart';
+import { exemplarAt, followLabel, type Exemplar, type Exemplars } from '../model/exemplars';
 import type { Box } from '../model/labels';
 import { clampTo, rangeBetween, zoomBy } from '../model/ranges';
 import { readoutAt, type Readout } from '../model/readout';
 import type { Row } from '../model/row';
 import { pixelOf, timeAt, type Range } from '../time-axis';
 import styles from './charts.module.css';
+import { Diamond } from './exemplars';
+import { followExemplar } from './follow-exemplar';
 import { Tooltip } from './tooltip';
 import { resetZoom, useChartView } from './view';
 
@@ -21,22 +24,29 @@ interface SurfaceProps {
   /** The plot area within the surface, and the time range that it shows. */
   plot: Box;
   range: Range;
+  exemplars: Exemplars | undefined;
   describedBy: string;
   children: ReactNode;
 }
 
 const ZOOM_STEP = 2;
+/** A press on a diamond becomes a drag after this distance. */
+const DRAG_PX = 6;
 
 /** Hovering highlights a time window in all charts, dragging moves the playhead, and Shift-dragging zooms. */
-export function Surface({ row, lab, chart, plot, range, describedBy, children }: SurfaceProps) {
+export function Surface({ row, lab, chart, plot, range, exemplars, describedBy, children }: SurfaceProps) {
   const cursor = useChartView((view) => view.cursor);
   const selected = useChartView((view) => view.selected);
   // The time range of the requests that the hovered text refers to.
   const hoveredRange = useHoveredLink(({ at }) => (at && 'asked' in at ? at.asked : null));
   const surface = useRef<HTMLDivElement>(null);
   const selectsFromUs = useRef<number | null>(null);
+  const pressed = useRef<{ exemplar: Exemplar; x: number } | null>(null);
   const readout = cursor && readoutAt(row, lab, chart, cursor.us);
   const isHovered = cursor?.chart === chart.id;
+  const pointed = isHovered ? exemplarAt(exemplars, cursor.us) : undefined;
+  const diamondUnder = ({ target }: PointerEvent): Exemplar | undefined =>
+    exemplarAt(exemplars, Number((target as HTMLElement).dataset.exemplarUs));
   const timeOf = ({ clientX, currentTarget }: PointerEvent): number => {
     const { left, width } = currentTarget.getBoundingClientRect();
     // In presentations the page is scaled, so client pixels differ from layout pixels.
@@ -44,14 +54,19 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
     return Math.round(timeAt(range, plot.width, x - plot.x));
   };
   const trackPointer = (event: PointerEvent): void => {
+    if (pressed.current && Math.abs(event.clientX - pressed.current.x) < DRAG_PX) return;
+    pressed.current = null;
     const [us, fromUs] = [timeOf(event), selectsFromUs.current];
     if (useChartView.getState().scrubbed) void controller.seek(Math.min(useLab.getState().headUs, us));
     else if (fromUs !== null)
       useChartView.setState({ selected: { fromUs: Math.min(fromUs, us), toUs: Math.max(fromUs, us) } });
-    else useChartView.setState({ cursor: { us: clampTo(range, us), chart: chart.id } });
+    else
+      useChartView.setState({
+        cursor: { us: diamondUnder(event)?.fromUs ?? clampTo(range, us), chart: chart.id },
+      });
   };
   const endDrag = (): void => {
-    selectsFromUs.current = null;
+    selectsFromUs.current = pressed.current = null;
     useChartView.setState({ scrubbed: null, selected: null });
   };
   const leave = (): void => {
@@ -70,11 +85,14 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
       tabIndex={0}
       aria-label={`Cursor of ${`${chart.node ?? ''} ${chart.title}`.trim()}`}
       aria-describedby={describedBy}
+      aria-keyshortcuts={exemplars?.peak && 'Shift+Enter'}
       aria-valuemin={Math.round(range.fromUs / 1000)}
       aria-valuemax={Math.round(range.toUs / 1000)}
       aria-valuenow={Math.round((cursor?.us ?? range.fromUs) / 1000)}
       aria-valuetext={readout ? readoutText(readout) : 'not set'}
       onPointerDown={(event) => {
+        const exemplar = event.button === 0 && !event.shiftKey && diamondUnder(event);
+        pressed.current = exemplar ? { exemplar, x: event.clientX } : null;
         // Touch only reads values and scrolls the page. Touch users can scrub on the timeline.
         if (event.button === 0 && event.pointerType !== 'touch') {
           event.currentTarget.setPointerCapture(event.pointerId);
@@ -85,7 +103,8 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
       }}
       onPointerMove={trackPointer}
       onPointerUp={() => {
-        if (selected)
+        if (pressed.current) void followExemplar(row, pressed.current.exemplar);
+        else if (selected)
           useChartView.setState({
             zoom: rangeBetween(selected.fromUs, selected.toUs, useLab.getState().headUs),
           });
@@ -97,7 +116,8 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
       }}
       onBlur={leave}
       onKeyDown={(event) => {
-        if (event.ctrlKey || event.metaKey || !handleKey(event, row, chart.id)) return;
+        if (pointed && event.key === 'Enter' && event.shiftKey) void followExemplar(row, pointed);
+        else if (event.ctrlKey || event.metaKey || !handleKey(event, row, chart.id)) return;
         event.preventDefault();
         event.stopPropagation();
       }}
@@ -109,7 +129,18 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
           style={{ left, width: right - left, top: plot.y, height: plot.height }}
         />
       )}
-      {readout && isHovered && <Tooltip readout={readout} chartRef={surface} left={left} right={right} />}
+      {[...new Set([pointed, exemplars?.peak])].map(
+        (one) => one && <Diamond key={one.fromUs} exemplar={one} plot={plot} range={range} top={chart.top} />,
+      )}
+      {readout && isHovered && (
+        <Tooltip
+          readout={readout}
+          chartRef={surface}
+          left={left}
+          right={right}
+          action={pointed && followLabel(pointed)}
+        />
+      )}
     </div>
   );
 }

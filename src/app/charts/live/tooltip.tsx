@@ -10,12 +10,14 @@ interface TooltipProps {
   chartRef: RefObject<HTMLElement | null>;
   left: number;
   right: number;
+  /** What the window's diamond does, if it has one. */
+  action?: string;
 }
 
 const GAP = 10;
 
 /** Shows the exact values of a time window, beside that window. It is a portal, as it may be taller than the chart. */
-export function Tooltip({ readout, chartRef, left, right }: TooltipProps) {
+export function Tooltip({ readout, chartRef, left, right, action }: TooltipProps) {
   const tip = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (!tip.current || !chartRef.current) return;
@@ -37,6 +39,13 @@ export function Tooltip({ readout, chartRef, left, right }: TooltipProps) {
           </Fragment>
         ))}
       </dl>
+      {action !== undefined && (
+        <p>
+          <b>{action}</b>
+          <br />
+          Press ◆ or Shift+Enter
+        </p>
+      )}
     </div>,
     document.fullscreenElement ?? document.body,
   );

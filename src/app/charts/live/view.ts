@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import type { RunDescription } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import { NONE, useLab } from '../../state/run/store';
+import type { FixedAxes } from '../model/axes';
 import type { SpreadBand } from '../model/lab-chart';
 import type { Range } from '../time-axis';
 
@@ -11,6 +12,8 @@ interface ChartView {
   zoom: Range | null;
   /** The range that is frozen while a drag moves the playhead. */
   scrubbed: Range | null;
+  /** The axes that stay while a request from a chart is followed. */
+  held: { range: Range; axes: FixedAxes } | null;
   /** The range that the user is selecting for a zoom. */
   selected: Range | null;
   /** The time under the pointer, and the id of the chart that it is in. */
@@ -22,6 +25,7 @@ interface ChartView {
 export const useChartView = create<ChartView>(() => ({
   zoom: null,
   scrubbed: null,
+  held: null,
   selected: null,
   cursor: null,
   shown: null,

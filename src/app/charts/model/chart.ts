@@ -1,6 +1,7 @@
 /** The data model of a chart. Recharts renders it on the page, and `svg.ts` renders it without a browser. */
 import type { Ink } from '../../../ui/colours';
 import type { Range } from '../time-axis';
+import type { Exemplars } from './exemplars';
 
 /** A value of NaN is a gap. An area reaches from `base` up to the value. */
 export interface Point {
@@ -65,6 +66,8 @@ export interface Chart {
   /** After a change of settings: the figure since then, beside that of the previous settings. */
   comparison?: string;
   series: readonly Series[];
+  /** Set where the chart is about the clients' requests, which the user can follow. */
+  exemplars?: Exemplars;
   /** The maximum of the y axis. The minimum is always zero. */
   top: number;
   /** The highest value in view. A chart whose axis does not depend on its data has none. */

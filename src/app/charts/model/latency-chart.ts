@@ -4,6 +4,7 @@ import type { LabSignals } from '../../../scenario/chart-spec';
 import { formatLatency, formatRate } from '../../../scenario/signal-format';
 import { fitAxis } from './axes';
 import type { Chart, Point, Reading, Series } from './chart';
+import { exemplarsOf, slowestOf } from './exemplars';
 import { anchorsOf, dots, highest, pointsFromPairs, steps } from './shapes';
 import {
   comparisonSeries,
@@ -145,6 +146,8 @@ export function latencyChart(input: SignalInput): Chart {
     plots,
     comparison: comparisonText(input, ({ p99Ms }) => format(p99Ms))?.replace(/^/, 'p99 '),
     series: series.slice(0, MAX_SERIES),
+    exemplars:
+      present || lab.waits ? undefined : exemplarsOf(data, (one) => slowestOf(one, isStuck(input, one))),
     ...fitAxis(series, frame.range, MIN_TOP_MS),
     formatTop: format,
     ...signalChart(input, 'ms', {

@@ -30,6 +30,14 @@ export function rangeAt(subject: Subject, playheadUs: number, isStepping = false
   return { fromUs: Math.max(0, toUs - (isStepping ? SHORT_US : FREE_PLAY_US)), toUs };
 }
 
+/** The range itself if it contains a period. Otherwise one around the period, as long as the range if that is enough. */
+export function rangeContaining(range: Range, period: Range): Range {
+  if (period.fromUs >= range.fromUs && period.toUs <= range.toUs) return range;
+  const width = Math.max(range.toUs - range.fromUs, period.toUs - period.fromUs + 2 * US_PER_S);
+  const fromUs = Math.max(0, windowStart(PLAIN_GRID, (period.fromUs + period.toUs - width) / 2));
+  return { fromUs, toUs: fromUs + Math.ceil(width / US_PER_S) * US_PER_S };
+}
+
 export function forecastRange(playheadUs: number): Range {
   const nowUs = windowStart(PLAIN_GRID, playheadUs - 1) + PLAIN_GRID.windowUs;
   return { fromUs: Math.max(0, nowUs - FORECAST.pastUs), toUs: nowUs + FORECAST.aheadUs };

@@ -1,10 +1,10 @@
 /** Builds the row of charts for one point in time. Pure: the page, exported videos and story pages all use it. */
 import type { Clip, Mark, ChartRowData, LessonChartData, SignalData } from '../../../protocol/messages';
-import { currentChartId } from '../../../scenario/signals';
+import { currentChartId, type SignalScope } from '../../../scenario/signals';
 import { bandsFor, briefLabelOf } from '../bands';
 import { isMoment } from '../slider/range';
 import type { Range } from '../time-axis';
-import { hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
+import { chartScope, hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
 import type { FixedAxes } from './axes';
 import type { Chart, EarlierChart, Fault, Frame } from './chart';
 import { labChart } from './lab-chart';
@@ -37,6 +37,8 @@ export interface Row {
   first: Chart[];
   more: Chart[];
   signals: SignalData;
+  /** Whose requests the signals count. */
+  scope: SignalScope;
   /** The comparison run. */
   other?: SignalInput['other'];
   /** The simulated time up to which there is data. */
@@ -172,13 +174,14 @@ function nodeSignals(input: RowInput, frame: Frame): Chart[] {
     throughputChart(signals),
     ...(hasLatency ? [latencyChart(signals)] : []),
     ...(hasCache ? [hitRatioChart(signals)] : []),
-  ].map((chart) => ({ ...chart, id: `node-${chart.id}`, node: input.node }));
+  ].map((chart) => ({ ...chart, id: `node-${chart.id}`, node: input.node, exemplars: undefined }));
 }
 
 export function rowOf(input: RowInput): Row {
   const { range, data, forecast, charts, opened, lab } = input;
   const frame = { range, playheadUs: data.atUs, faults: faultsOf(input), forecast: forecast?.words };
   const { signals, atUs } = forecast?.data ?? data;
+  const scope = chartScope(input);
   const { own: labCharts, ofNode } = declaredCharts(input, frame);
   const signalsInput = hasRequests(opened) ? signalInput(input, frame, (one) => one.signals) : null;
   const standardCharts = signalsInput
@@ -194,6 +197,7 @@ export function rowOf(input: RowInput): Row {
     return {
       frame,
       signals,
+      scope,
       atUs,
       first: [...labCharts, ...standardCharts, ...inFlight].filter((chart) => chart.id === id),
       more: [],
@@ -206,6 +210,7 @@ export function rowOf(input: RowInput): Row {
   return {
     frame,
     signals,
+    scope,
     other: signalsInput?.other,
     atUs,
     first,

@@ -6,6 +6,7 @@ import { formatRate, formatRatio, throughputUnit } from '../../../scenario/signa
 import { formatTime } from '../time-axis';
 import { fitAxis } from './axes';
 import type { Chart, EarlierChart, Frame, Reading, Series } from './chart';
+import { exemplarsOf, failedOf } from './exemplars';
 import { anchorsOf, bars, steps } from './shapes';
 
 export interface SignalInput {
@@ -235,6 +236,7 @@ export function throughputChart(input: SignalInput): Chart {
     ...throughputReadings(input),
     plots,
     series: all.length > STACK.length ? [...outcomes, ...compared] : all,
+    exemplars: input.present ? undefined : exemplarsOf(data, failedOf),
     // A line that gives way to others was drawn until then, so the axis covers it too.
     ...fitAxis(all, frame.range, LOW_TRAFFIC.perSec),
     formatTop: formatRate,
