@@ -105,6 +105,13 @@ function checkPlay(lab: Lab, inputs: string[]) {
     );
     expect(isInFlight || !measured, `${context}: ${JSON.stringify(part)}`).toBe(true);
   }
+  // Each call is told when it is sent, except in a wide fan-out or in endless retries.
+  const departures = legs.filter(({ fromUs }) => fromUs < endUs);
+  const isShort =
+    result.caption < 40 &&
+    departures.every((leg) => departures.filter(({ fromUs }) => fromUs === leg.fromUs).length <= 3);
+  const untold = departures.filter(({ fromUs }) => captions.every(({ atUs }) => atUs !== fromUs));
+  expect(isShort ? untold : [], context).toEqual([]);
   const events = captions.map(({ event = 0 }) => event);
   expect(events, context).toEqual(events.toSorted((a, b) => a - b));
   expect(captions.map(({ says }) => says).join(' '), context).not.toMatch(/undefined|NaN|\{\}|Infinity/);

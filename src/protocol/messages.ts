@@ -27,7 +27,7 @@ import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { ParsedAction } from '../run/steering/typed-action';
 import type { RunSummary } from '../run/metrics/view';
 import type { StopCondition } from '../run/steering/until';
-import type { FollowQuery, Replay, ReplayQuery } from '../run/why/types';
+import type { FollowRequest, Replay, ReplayQuery } from '../run/why/types';
 import type { CausalChain, WhyQuery } from '../run/trace/why';
 import type { TraceQuery, TraceRow } from '../run/trace/rows';
 import type { SuggestedQuestion } from '../run/grading/questions';
@@ -173,7 +173,7 @@ export interface Requests extends RowRequests {
   why: { ask: WhyQuery; answer: CausalChain | null };
   /** The path of one request with captions, for an animated replay. */
   replay: { ask: ReplayQuery; answer: Replay | null };
-  followRequest: { ask: { of: FollowQuery }; answer: Replay | null };
+  followRequest: { ask: FollowRequest; answer: Replay | null };
   /** Recently ended requests, and the journey of one of them. */
   journeys: { ask: { of: JourneyQuery }; answer: JourneysView };
   /** A part of the trace, packed for drawing. */

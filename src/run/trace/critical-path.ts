@@ -98,9 +98,12 @@ function partsOfCall(hops: readonly Hop[], hop: Hop, toUs: number): PathPart[] {
   ];
 }
 
-/** Splits a node's own time. Where spans overlap, the one that began last counts. */
+/** Splits a node's own time. Where spans overlap, the innermost counts. */
 function partsBySpans({ node, hop, fromUs, toUs }: Stay): PathPart[] {
-  const spans = clip(hop?.spans.toSorted((a, b) => a.fromUs - b.fromUs) ?? [], { fromUs, toUs });
+  const spans = clip(hop?.spans.toSorted((a, b) => a.fromUs - b.fromUs || b.toUs - a.toUs) ?? [], {
+    fromUs,
+    toUs,
+  });
   const edges = [fromUs, toUs, ...spans.flatMap((span) => [span.fromUs, span.toUs])].sort((a, b) => a - b);
   return edges.slice(1).map((endUs, i) => {
     const span = spans.findLast((one) => one.fromUs <= edges[i] && one.toUs >= endUs);

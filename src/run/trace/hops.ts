@@ -2,7 +2,7 @@
  * Reconstructs the call tree of one request from the trace. Each hop has the times of its sending, arrival and
  * response, and the spans of work done for it.
  */
-import { CANCEL, type Message } from '../../kernel/message';
+import { CANCEL, type Message, type Work } from '../../kernel/message';
 import { ENTRY, type Recorder } from '../../kernel/trace';
 import { hopSucceeded, markCritical } from './critical-path';
 import type { Hop } from './hop';
@@ -38,6 +38,12 @@ class HopCollector {
 
   span({ name, fromUs, message }: { name: string; fromUs: number; message: Message }, toUs: number): void {
     this.byKey.get(keyOf(message.from, message))?.spans.push({ name, fromUs, toUs });
+  }
+
+  /** Work without a span of its own lasts from the arrival, or from the span before it. */
+  work(name: string, message: Message, toUs: number): void {
+    const hop = this.byKey.get(keyOf(message.from, message));
+    hop?.spans.push({ name, fromUs: hop.spans.at(-1)?.toUs ?? hop.arrivedUs ?? toUs, toUs });
   }
 
   private addHop(message: Message, atUs: number): void {
@@ -93,6 +99,12 @@ class HopCollector {
     }
     return found;
   }
+}
+
+/** The request that a node has given to a piece of work as its data. */
+export function messageOfWork({ data }: Work): Message | null {
+  const message = data as Partial<Message> | null;
+  return message?.role === 'request' ? (message as Message) : null;
 }
 
 function keyOf(caller: string, { call, attempt }: Message): string {
@@ -151,6 +163,10 @@ export function hopsOf(recorder: Recorder, request: number, nowUs: number): Hop[
       if (message.request !== request) continue;
       if (code === ENTRY.send) collector.send(message, times[at]);
       else collector.deliver(message, times[at]);
+    } else if (code === ENTRY.work) {
+      const work = subjects[at] as Work;
+      const message = messageOfWork(work);
+      if (message?.request === request) collector.work(work.name, message, times[at]);
     } else if (code === ENTRY.drop) {
       const { message } = subjects[at] as { message: Message };
       if (message.request === request) collector.lose(message, times[at]);

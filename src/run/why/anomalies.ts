@@ -21,6 +21,7 @@ export const ANOMALIES = {
   staleReads: STALE,
   staleBalances: STALE,
   outdatedReads: STALE,
+  newest: STALE,
   wrongAnswers: {
     question: 'Why was this response wrong?',
     label: 'wrong response',

@@ -5,6 +5,7 @@
 import { isGood } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import { createRecorder } from '../../kernel/trace';
+import { valueWords } from '../../nodes/serving/details/screen';
 import { checkpointAtTime } from '../history/checkpoints';
 import { replayFrom } from '../history/past';
 import type { Session } from '../session';
@@ -17,7 +18,7 @@ import type { FollowedRequest } from './request-facts';
 import { legsOf } from './request-path';
 import { resultCaption } from './result-caption';
 import { messageOf, scanRun, type Scan, type ScannedRequest } from './scan';
-import type { FollowQuery, Replay, RequestOutcome } from './types';
+import type { FollowQuery, FollowRequest, Replay, RequestOutcome } from './types';
 
 /** A request without a response for this long after the playhead is stuck. */
 const STUCK_AFTER_US = 30 * US_PER_S;
@@ -27,7 +28,7 @@ const QUIET_US = { usual: 3 * US_PER_S, afterTimeout: 15 * US_PER_S };
 const MAX_CAPTIONS = { beforeResult: 40, afterResult: 12 };
 
 /** @returns null when no such request has begun up to the playhead */
-export function followRequest(session: Session, { of }: { of: FollowQuery }): Replay | null {
+export function followRequest(session: Session, { of, names = {} }: FollowRequest): Replay | null {
   const followed = observeRequest(session, of);
   if (!followed) return null;
   const { request, scan, path } = followed;
@@ -42,7 +43,10 @@ export function followRequest(session: Session, { of }: { of: FollowQuery }): Re
   return {
     request: { number: request.number, fate: outcomeOf(request) },
     question: titleOf(request, of),
-    captions,
+    captions: captions.map((one) => ({
+      ...one,
+      says: one.says.replace(/\bvalue (\d+)/g, (_, value) => valueWords(names, Number(value))),
+    })),
     legs: legsOf(request, scan.untilUs),
     tries: [],
     act: null,
@@ -55,7 +59,7 @@ export function followRequest(session: Session, { of }: { of: FollowQuery }): Re
 }
 
 function titleOf({ isOwn, number }: ScannedRequest, query: FollowQuery): string {
-  if ('exemplar' in query) return `${query.exemplar === 'slowest' ? 'Slowest' : 'Failed'} request #${number}`;
+  if ('exemplar' in query) return `${query.exemplar === 'failed' ? 'Failed' : 'Slowest'} request #${number}`;
   return isOwn ? 'Your request' : `Request #${number}`;
 }
 

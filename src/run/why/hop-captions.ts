@@ -51,7 +51,14 @@ export function hopCaptions(followed: FollowedRequest): Caption[] {
     const holder = (calls.at(0) ?? response)?.to ?? node;
     const isHeld = holder !== start.node && entries.every(({ kind }) => kind !== 'drop');
     const says = sentences.map((one) => one.says).join(' ');
-    return { label: sentences[0].label, says, node, atUs, event, ...(isHeld && { holder }) };
+    return {
+      label: sentences[event === start.event ? 0 : sentences.length - 1].label,
+      says,
+      node,
+      atUs,
+      event,
+      ...(isHeld && { holder }),
+    };
   });
 }
 
@@ -188,6 +195,7 @@ function describeResponse(
   const label = title.toLowerCase();
   if (received?.status === status) return { label, says: `{${node}} passes ${arrives} on to {${to}}.` };
   const heldUs = atUs - (hopOf(followed, response)?.arrivedUs ?? atUs);
+  if (status === 'timedOut') return { label, says: `{${node}} reports the timeout to {${to}}.` };
   const when = heldUs === 0 ? ' at once' : `, ${formatLatency(heldUs)} after the request arrived`;
   return { label, says: `{${node}} sends ${arrives} to {${to}}${when}.` };
 }

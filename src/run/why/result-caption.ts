@@ -1,5 +1,6 @@
 /** The last sentence about a followed request: its response or error, or where it is stuck. */
 import type { Status } from '../../kernel/message';
+import type { PathPart } from '../trace/hop';
 import { ANOMALIES, isAnomaly, isStale } from './anomalies';
 import { describeRejection } from './captions';
 import { arrivalOf } from './diagnosis';
@@ -25,7 +26,7 @@ export function resultCaption(followed: FollowedRequest): Omit<Caption, 'atUs'> 
   const { start, end, notes, refusals, unpaid } = request;
   if (!end) {
     const { node, where } = whereItWaits(followed);
-    const says = `The request is stuck ${where}. It gets no response in ${formatLatency(scan.untilUs - start.atUs)}.`;
+    const says = `The request is stuck ${where}. It is still pending after ${formatLatency(scan.untilUs - start.atUs)}.`;
     return { label: 'stuck', node, says };
   }
   const wrong = request.wrong && request.wrong.event <= end.event ? request.wrong : null;
@@ -56,12 +57,22 @@ function isJudgedRead({ model, request: { start, end, entries } }: FollowedReque
   return (hasVersion || kind.keepsHistory === true) && metrics.filter(isAnomaly).some(isStale);
 }
 
-/** The place at the end of the critical path. */
+function reportsTimeout({ kind, hop, node }: PathPart, endUs: number): boolean {
+  if (kind !== 'network' || hop?.from !== node || hop.end !== 'timedOut') return false;
+  return hop.endedUs !== hop.deadlineUs && (hop.endedUs ?? Infinity) <= endUs;
+}
+
+/** The place at the end of the critical path, before a timeout was reported back. */
 function whereItWaits({ request, scan, path }: FollowedRequest): { node: string; where: string } {
-  const { node = request.start.node, kind, hop, toUs = 0 } = path.at(-1) ?? {};
+  const {
+    node = request.start.node,
+    kind,
+    hop,
+    toUs = 0,
+  } = path.findLast((part) => !reportsTimeout(part, request.end?.atUs ?? 0)) ?? {};
   const me = `{${node}}`;
   if (kind === 'network') return { node, where: `on its way to ${me}` };
-  if (hop?.from === node) return { node, where: `while ${me} waits in vain for {${hop.to}}` };
+  if (hop?.from === node) return { node, where: `with no response from {${hop.to}} to ${me}` };
   const lastChange = scan.lifecycle.findLast((one) => one.node === node && one.atUs <= toUs);
   if (lastChange?.change === 'pauses') return { node, where: `at ${me}, which is paused` };
   const isStillQueued = hop?.spans.length === 0 && arrivalOf(request, hop)?.isQueued === true;

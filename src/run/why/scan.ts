@@ -1,7 +1,7 @@
 /** Replays the last seconds of a run in a separate simulation, and groups the trace entries by request. */
 import type { CallTimer } from '../../kernel/events';
 import type { LifecycleChange, LifecycleEntry } from '../../kernel/lifecycle';
-import type { LostMessage, Message, Status } from '../../kernel/message';
+import type { LostMessage, Message, Status, Work } from '../../kernel/message';
 import { RunStopped } from '../../kernel/stopped';
 import type { Simulation } from '../../kernel/simulation';
 import type { Impact } from '../../kernel/narration';
@@ -9,6 +9,7 @@ import { createRecorder, entryAt, entryCount, type TraceEntry } from '../../kern
 import type { SimNode, World } from '../../kernel/world';
 import { checkpointAtEvent, checkpointAtTime } from '../history/checkpoints';
 import { replayFrom, type TraceSource } from '../history/past';
+import { messageOfWork } from '../trace/hops';
 import { isStale, isAnomaly, type AnomalyName } from './anomalies';
 
 /** An event at a node. */
@@ -26,13 +27,18 @@ export interface Arrival extends NodeEvent {
   isQueued: boolean;
 }
 
+interface RequestEnd extends NodeEvent {
+  status: Status;
+  isWrite?: boolean;
+}
+
 /** Everything that the scan has observed about one client request. */
 export interface ScannedRequest {
   number: number;
   /** An input of the user sent it. */
   isOwn: boolean;
   start: NodeEvent;
-  end: (NodeEvent & { status: Status }) | null;
+  end: RequestEnd | null;
   /** The sends, deliveries and losses of its messages, and the spans of work done for it. */
   entries: TraceEntry[];
   arrivals: Arrival[];
@@ -152,6 +158,7 @@ function nextCall(sim: Simulation): { request: number; to: string } | null {
 
 export function messageOf({ kind, subject }: TraceEntry): Message | null {
   if (kind === 'send' || kind === 'deliver') return subject as Message;
+  if (kind === 'work') return messageOfWork(subject as Work);
   return kind === 'drop' || kind === 'span' ? (subject as { message: Message }).message : null;
 }
 
@@ -177,7 +184,7 @@ class ScanReader {
   private readonly impactCounters: { metric: string; index: number }[][];
   /** The open requests by node and start time, which is all that a source tells at their end. */
   private readonly open = new Map<string, ScannedRequest[]>();
-  private readonly endsInEvent: { key: string; end: NodeEvent & { status: Status } }[] = [];
+  private readonly endsInEvent: { key: string; end: RequestEnd }[] = [];
 
   constructor(scan: Scan, sim: Simulation, followed?: number) {
     const { model, world } = sim;
@@ -186,11 +193,11 @@ class ScanReader {
     this.sim = sim;
     this.counters = world.metrics.counters.slice();
     const now = (node: string): NodeEvent => ({ node, atUs: world.nowUs, event: world.events });
-    sim.onRequest = (index, sinceUs, status) => {
+    sim.onRequest = (index, sinceUs, status, _isAside, isWrite) => {
       const at = now(model.nodes[index].id);
       const key = `${index} ${sinceUs}`;
       if (status === null) this.begin(at, key);
-      else this.endsInEvent.push({ key, end: { ...at, status } });
+      else this.endsInEvent.push({ key, end: { ...at, status, isWrite } });
     };
     if (followed !== undefined)
       sim.context.explain = (number, label, says) => {
@@ -288,7 +295,8 @@ class ScanReader {
       if (by <= 0) continue;
       this.scan.counts.push({ ...at, metric, by });
       // Only the source of a read can judge whether the response is stale.
-      if (!isAnomaly(metric) || (isStale(metric) && request?.start.node !== id)) continue;
+      if (!isAnomaly(metric) || (isStale(metric) && (request?.start.node !== id || request.end?.isWrite)))
+        continue;
       const victim = metric === 'lostWrites' ? this.findLostWrite(index, at) : request;
       if (victim) victim.wrong ??= { ...at, name: metric };
     }

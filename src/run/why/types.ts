@@ -1,4 +1,5 @@
 /** The query and the result of a *Why?* replay: a few captions, and the path of one request. Types only. */
+import type { Names } from '../../nodes/serving/details/contract';
 import type { LatencyPart } from '../trace/hop';
 import type { SignalScope } from '../../scenario/signals';
 import type { WhyQuery } from '../trace/why';
@@ -84,6 +85,12 @@ export interface ExemplarQuery {
 
 /** Selects a request to follow: by its number, by the time of the input that sent it, or from a chart. */
 export type FollowQuery = { request: number } | { sentAtUs: number } | ExemplarQuery;
+
+export interface FollowRequest {
+  of: FollowQuery;
+  /** The lab's words for values. */
+  names?: Names;
+}
 
 export interface RequestResult {
   /** The index of the caption that tells the result. Later ones tell asynchronous work. */

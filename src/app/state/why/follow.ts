@@ -14,7 +14,7 @@ export async function startFollowing(query: FollowQuery): Promise<void> {
   const earlierOrigin = endReplay();
   const here = await pauseForReplay();
   const { opened } = useLab.getState();
-  const replay = await controller.request('followRequest', { of: query });
+  const replay = await loadReplay(query);
   if (useLab.getState().opened !== opened) return;
   if (!replay) {
     // A client that could not send has said why.
@@ -30,6 +30,10 @@ export async function startFollowing(query: FollowQuery): Promise<void> {
   setPlaying(true);
 }
 
+function loadReplay(of: FollowQuery): Promise<Replay | null> {
+  return controller.request('followRequest', { of, names: useLab.getState().lab?.names });
+}
+
 /** Shows the last caption up to a position, without moving the run. */
 function showAt(replay: Replay, { us, events }: Position): void {
   const index = replay.captions.findLastIndex(({ event = 0 }) => event <= events);
@@ -41,7 +45,7 @@ async function followAfterAction(): Promise<void> {
   const { replay: before, request } = useWhy.getState();
   if (!before || request === null) return;
   setPlaying(false);
-  const replay = await controller.request('followRequest', { of: { request } });
+  const replay = await loadReplay({ request });
   // The response arrives after the frame that shows the action.
   await controller.tryRequest('stop', {});
   if (useWhy.getState().replay !== before) return;
