@@ -88,7 +88,8 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
 }
 
 export function phoneOf(seen: Watched, read?: Sent): Screen {
-  const screen = { is: 'screen', title: 'Web shop', of: '', who: 'one of the readers' } as const;
+  const who = read && read.message.request === seen.asked ? 'the followed reader' : 'one of the readers';
+  const screen = { is: 'screen', title: 'Web shop', of: '', who } as const;
   return { ...screen, items: [], ...(read && shown(seen, read)) };
 }
 

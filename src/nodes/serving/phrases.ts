@@ -1,6 +1,9 @@
 /** Parts of the sentences that node kinds give to the narration. */
 import { US_PER_MS, US_PER_S, type SeenNode } from '../../kernel/index';
 
+/** A decision about a request, as `ctx.explain` takes it. */
+export type Explanation = readonly [label: string, says: string];
+
 /** `1 order`, `3 orders`. */
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;

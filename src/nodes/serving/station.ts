@@ -304,3 +304,23 @@ export const QUEUED: Impact = {
   one: 'call is queued',
   many: 'calls are queued',
 };
+
+/** Records the time that a job has spent in the queue. Call it when the job leaves the queue. */
+export function spanWaiting(ctx: Pick<Context, 'nowUs' | 'span'>, { arrivedAtUs, message }: Job): void {
+  if (arrivedAtUs < ctx.nowUs) ctx.span('waiting', arrivedAtUs, message);
+}
+
+export function describeFull(station: Station): string {
+  const waiting = waitingCount(station);
+  const workers = station.busy === 1 ? 'its only worker is' : `all ${station.busy} workers are`;
+  return `${workers} busy, and ${waiting > 0 ? `its queue of ${waiting} is full` : 'it has no queue'}`;
+}
+
+export function rejectAsFull(
+  ctx: Pick<Context, 'id' | 'reply' | 'explain'>,
+  station: Station,
+  message: Message,
+): void {
+  ctx.explain?.(message.request, 'rejected', `{${ctx.id}} rejects the request: ${describeFull(station)}.`);
+  ctx.reply(message, 'rejected');
+}

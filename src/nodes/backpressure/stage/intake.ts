@@ -122,11 +122,14 @@ function admit(ctx: StageContext, state: StageState, one: Waiting): void {
   const requested =
     subscription !== undefined && subscription.limit !== UNLIMITED && number <= subscription.limit;
   const offered = offerItem(ctx, state, itemOf(ctx, message), requested);
+  if (ctx.explain) explainOffer(ctx, state, message.request, offered);
   for (const item of offered.evicted) letGo(ctx, state, item);
   if (offered.outcome === 'blocked') {
+    one.blockedAtUs ??= ctx.nowUs;
     state.door.push(one);
     return;
   }
+  if (one.blockedAtUs !== undefined) ctx.span('held', one.blockedAtUs, message);
   if (subscription) receive(subscription, number);
   const lost = offered.evicted.length + (offered.outcome === 'dropped' ? 1 : 0);
   if (lost > 0) ctx.count('dropped', lost);
@@ -210,4 +213,26 @@ export function useParams(ctx: StageContext, state: StageState): void {
   }
   if (policy !== 'block') for (const one of state.door.splice(0)) admit(ctx, state, one);
   refill(ctx, state);
+}
+
+function explainOffer(
+  ctx: StageContext,
+  { buffer }: StageState,
+  item: number,
+  { outcome, evicted }: Offered<Item>,
+): void {
+  const [me, length] = [`{${ctx.id}}`, buffered(buffer)];
+  const full = `The buffer of ${me} is full (${length}), so`;
+  const taken = length > 0 ? `buffers it at position ${length}` : 'starts on it at once';
+  const sentences = {
+    accepted:
+      evicted.length > 0
+        ? `${full} it drops the oldest item to take this one.`
+        : `${me} acknowledges the item, and ${taken}.`,
+    blocked: `${full} the sender is blocked until there is room.`,
+    dropped: `${full} it drops the item, but still acknowledges it.`,
+    rejected: `${full} it rejects the item.`,
+  };
+  ctx.explain?.(item, outcome, sentences[outcome]);
+  for (const old of evicted) ctx.explain?.(old.request, 'dropped', `${full} it drops this item, the oldest.`);
 }

@@ -10,6 +10,7 @@ import {
   type ReceivedNote,
 } from '../../../kernel/index';
 import { heed, isLimited, isNew, maySend, nextNumber } from '../../../patterns/backpressure/index';
+import { lasting } from '../../serving/phrases';
 import { STAGE } from '../kinds';
 import type { Handover, StageMessages } from '../messages';
 import { refill } from './intake';
@@ -31,6 +32,12 @@ export function handOver(ctx: StageContext, state: StageState, worker: number): 
   state.outgoing.push({ item, worker, call: 0 });
   if (ctx.params.downstream !== '') sendOn(ctx, state);
   else leave(ctx, state, state.outgoing.splice(0)[0], 'finished');
+  if (state.outgoing.length > 0)
+    ctx.explain?.(
+      item.request,
+      'blocked',
+      `{${ctx.id}} has processed the item, but holds it until {${ctx.params.downstream}} asks for more.`,
+    );
 }
 
 /**
@@ -80,6 +87,11 @@ function leave(
   letGo(ctx, state, outgoing.item);
   ctx.count(how);
   if (how === 'finished') {
+    ctx.explain?.(
+      outgoing.item.request,
+      'finished',
+      `{${ctx.id}} finishes the item, ${lasting(ctx.nowUs - bornAtUs)} after it was sent.`,
+    );
     ctx.observe('ageMs', (ctx.nowUs - bornAtUs) / US_PER_MS);
     ctx.observer.waited(ctx.id, ctx.nowUs - bornAtUs);
   }

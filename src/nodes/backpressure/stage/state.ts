@@ -42,6 +42,7 @@ export type Item = {
 
 /** An offered item without an answer; its sender may be waiting. `number` is 0 for an item of a client. */
 export type Waiting = {
+  blockedAtUs?: number;
   message: ItemRequest;
   number: number;
 };

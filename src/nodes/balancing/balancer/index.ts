@@ -14,6 +14,7 @@ import { forward } from '../../serving/routing';
 import { within } from '../../serving/traits/timeout';
 import { BALANCER } from '../kinds';
 import type { BalancingMessages } from '../messages';
+import { describeNoPick, describePick } from './explain';
 import { chooseGroup, chooserOf, routeFor } from './groups';
 import { takeEndpoints } from './endpoints';
 import { summary, inspect, machinesOf, subjectOf } from './summary';
@@ -143,9 +144,12 @@ function passOn(ctx: BalancerContext, state: BalancerNodeState, request: Request
     state.routeBalancers.get(route) ?? chooseGroup(ctx, state, tiesClients ? client : undefined);
   const index = pick(balancer, fleet.candidates, { client, nowUs: ctx.nowUs }, () => ctx.uniform('pick'));
   if (index < 0) {
-    if (!someUsable || !waitInLine(ctx, state.line, request)) ctx.reply(message, 'rejected');
+    const isQueued = someUsable && waitInLine(ctx, state.line, request);
+    ctx.explain?.(message.request, ...describeNoPick(ctx, state, request, { someUsable, isQueued }));
+    if (!isQueued) ctx.reply(message, 'rejected');
     return;
   }
+  ctx.explain?.(message.request, ...describePick(ctx, state, balancer, index, request));
   const { id } = fleet.candidates[index];
   // Only the first server counts. After a refusal, the next server says nothing about where the client belongs.
   if (refusedBy.length === 0 && tiesClients && route === '') noteClient(ctx, state, client, index);

@@ -29,7 +29,7 @@ function readOutcome(seen: Application, read: Example, isOld: boolean): Outcome 
   if (read.refresh) return { state: 'held', note: ['hit on an ageing entry', 'hit'] };
   if (isHit(read)) return { state: 'held', note: ['hit'] };
   const loader = read.calls.find(({ message }) => message.to === params.database)?.message.from;
-  const cause = read.calls[0].reply?.message.status === 'completed' ? 'miss' : 'no cache';
+  const cause = read.calls.at(0)?.reply?.message.status === 'completed' ? 'miss' : 'no cache';
   const note = loader ? [`${cause}: ${loader} loaded it`, `${loader} loaded it`, cause] : [cause];
   if (!loader || cause !== 'miss' || !isDeletedSince(seen, read)) return { state: 'held', note };
   const since = [`${loader} loaded it, deleted since`, 'loaded, deleted since', cause];
@@ -52,8 +52,9 @@ function writeOutcome({ params, named }: Application, { calls, request }: Exampl
 
 function slotOf(seen: Application, { request }: Example, outcome: Outcome): Slot {
   const { type } = request.message;
-  const { fromUs, untilUs = seen.nowUs } = periodOf(seen, request);
+  const { fromUs, untilUs } = periodOf(seen, request);
   const name = `${type} ${keyWord(seen, keyOf(request))}`;
+  if (untilUs === undefined) return { id: type, title: name, state: 'loading', note: ['in flight'] };
   return {
     id: type,
     title: `${name}, ${lasting(untilUs - fromUs)}`,
@@ -71,10 +72,11 @@ export function paths(watched: Watched): Lent {
   const isOld =
     read !== undefined &&
     seen.named(read.request.message.from).some((node) => isStale({ ...seen, node }, read.request));
+  const isAsked = (read ?? write)?.request.message.request === (seen.asked ?? -1);
   const slots = [
     read ? slotOf(seen, read, readOutcome(seen, read, isOld)) : emptySlot('read'),
     write ? slotOf(seen, write, writeOutcome(seen, write)) : emptySlot('write'),
-  ];
+  ].filter(({ state }) => !isAsked || state !== 'absent');
   const dated = (example: Example, arrows: Arrow[]): Arrow[] =>
     predatesRestart(seen, example) ? arrows.map((arrow) => ({ ...arrow, isPast: true })) : arrows;
   return {

@@ -3,7 +3,7 @@ import { stateOf } from '../../../kernel/index';
 import { peek } from '../../../patterns/cache/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
-import { keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import { askedAmong, keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
 import { ago, keyWord } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
 import { STALE_PERIODS, type StalePeriods } from '../cache/state';
@@ -144,6 +144,8 @@ function callsOf(seen: Watched, read: Sent): Sent[] {
 
 /** None while the traffic is stopped, and after that the first new read. */
 function followed(seen: Watched): Sent | undefined {
+  const asked = askedAmong(seen, readsOf(seen));
+  if (asked) return asked;
   if (seen.node.trafficFactor === 0) return undefined;
   const [reads, untilUs] = [readsOf(seen), steadyUs(seen, CHOSEN)];
   const late = reads.filter(({ message }) => message.sentAtUs > untilUs - seen.secondUs);
@@ -158,7 +160,11 @@ export function reader(seen: Watched): Lent {
   const trip = callsOf(seen, read);
   if (phone.verdict?.stress === 'calm' && trip.some((one) => isStaleHit(seen, one)))
     phone.verdict = { text: 'Gets the old page.', stress: 'warns' };
-  const loads = shared.length > 0 ? shared : loadArrows(seen, read, trip);
+  const hasOwnLoad = askedAmong(
+    seen,
+    trip.filter(({ message }) => message.to === storeOf(seen)?.id),
+  );
+  const loads = shared.length > 0 && !hasOwnLoad ? shared : loadArrows(seen, read, trip);
   const arrows = [...readArrows(seen, read), ...lookArrows(seen, trip), ...loads];
   return { widgets: [phone], follows: readWords(seen, read), period: periodOf(seen, read), arrows };
 }

@@ -5,7 +5,7 @@ import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/details/sent';
+import { askedAmong, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/details/sent';
 import { keyWord, rowOf, valueWord } from '../../serving/details/slots';
 import { lasting } from '../../serving/phrases';
 import { LOSSES, type Losses } from '../cache/state';
@@ -51,9 +51,13 @@ function isSlow({ secondUs }: Watched, { end, tookUs }: Write): boolean {
 function writesOf(seen: Watched): Write[] {
   const last = new Map<number, Write>();
   const [writeType] = writeTypesOf(seen.params as Params);
-  for (const sent of sentOf(seen)) {
+  const asked = askedAmong(
+    seen,
+    sentOf(seen).filter(({ message }) => message.from === seen.node.id && message.type === writeType),
+  );
+  for (const sent of asked ? [asked] : sentOf(seen)) {
     const [{ from, type }, key] = [sent.message, keyOf(sent)];
-    const isShown = !sent.fate || (sent.fate === 'lost' && cacheOf(seen) !== undefined);
+    const isShown = sent === asked || !sent.fate || (sent.fate === 'lost' && cacheOf(seen) !== undefined);
     if (from !== seen.node.id || type !== writeType || !isShown || last.get(key)?.end === 'stuck') continue;
     const end = endOf(seen, sent);
     if (end === 'open' && last.has(key)) continue;

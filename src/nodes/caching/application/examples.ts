@@ -47,9 +47,9 @@ function matchesSettings(seen: Watched<Params>, { request, calls }: Example): bo
 
 const endUsOf = (seen: Watched, { request }: Example): number => periodOf(seen, request).untilUs ?? Infinity;
 
-export const isHit = ({ calls }: Example): boolean => bodyOf(calls[0].reply?.message).hit === true;
+export const isHit = ({ calls }: Example): boolean => bodyOf(calls.at(0)?.reply?.message).hit === true;
 
-function finishedExamples(seen: Watched<Params>): Example[] {
+function recentExamples(seen: Watched<Params>): Example[] {
   const byRequest = new Map<number, Example & { calls: Sent[] }>();
   // A refresh serves no request. It is sent together with the response to the hit that started it.
   const refreshes = new Map<string, Sent>();
@@ -60,10 +60,14 @@ function finishedExamples(seen: Watched<Params>): Example[] {
     else if (from === seen.params.cache && type === 'read') refreshes.set(`${keyOf(sent)} ${sentAtUs}`, sent);
   }
   return [...byRequest.values()]
-    .filter((one) => endUsOf(seen, one) < Infinity && matchesSettings(seen, one))
+    .filter(
+      (one) =>
+        one.request.message.request === seen.asked ||
+        (endUsOf(seen, one) < Infinity && matchesSettings(seen, one)),
+    )
     .map((one) => ({
       ...one,
-      refresh: refreshes.get(`${keyOf(one.request)} ${one.calls[0].reply?.message.sentAtUs}`),
+      refresh: refreshes.get(`${keyOf(one.request)} ${one.calls.at(0)?.reply?.message.sentAtUs}`),
     }))
     .sort((a, b) => endUsOf(seen, a) - endUsOf(seen, b));
 }
@@ -90,7 +94,10 @@ function isLastWrite({ named, params }: Watched<Params>, { request }: Example): 
 
 /** Both have ended, and stay for two seconds so that their arrows can be read; an update only until it is overwritten. */
 export function examplesOf(seen: Watched<Params>): { read?: Example; write?: Example } {
-  const [all, untilUs] = [finishedExamples(seen), steadyUs(seen, CHOSEN)];
+  const [all, untilUs] = [recentExamples(seen), steadyUs(seen, CHOSEN)];
+  // The request that the user follows stands alone, also before it has ended.
+  const asked = all.find(({ request }) => request.message.request === seen.asked);
+  if (asked) return asked.request.message.type === 'read' ? { read: asked } : { write: asked };
   const choose = (some: readonly Example[]): Example | undefined =>
     some.findLast((one) => endUsOf(seen, one) <= untilUs) ?? some.at(0);
   const [reads, writes] = ['read', 'write'].map((type) => {

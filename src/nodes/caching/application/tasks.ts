@@ -10,6 +10,7 @@ import {
   type StepResult,
 } from '../../../patterns/caching-strategies/index';
 import type { CacheMessages, GetBody } from '../messages';
+import { explainStep } from './explain';
 import { beginLoad, endLoad } from './loads';
 import type { ApplicationContext, ApplicationState, Reason, Task } from './state';
 
@@ -54,6 +55,11 @@ export function begin(
   const leads = op === 'read' && strategy === 'cacheAside' && loading === 'singleFlight';
   if (leads && joinFlight(state.flights, key, message) === 'wait') {
     state.sharing++;
+    ctx.explain?.(
+      message.request,
+      'coalesced',
+      `{${ctx.id}} is already fetching key ${key} for another reader, so this read waits for that result.`,
+    );
     showProgress(ctx, state);
     return;
   }
@@ -82,6 +88,7 @@ function showProgress(ctx: ApplicationContext, state: ApplicationState): void {
 /** Does the next step of the recipe. */
 function goOn(ctx: ApplicationContext, state: ApplicationState, id: number, task: Task, done: Done): void {
   task.step = nextStep(task.strategy, { op: task.op, ...done }, ctx.params);
+  if (ctx.explain) explainStep(ctx, task, done);
   if (task.step === 'respond') {
     end(ctx, state, id, task);
     return;
@@ -239,9 +246,20 @@ function holdUp(ctx: ApplicationContext, state: ApplicationState, id: number, ta
   if (task.heldUpSinceUs < 0) task.heldUpSinceUs = ctx.nowUs;
   const isPatient = ctx.nowUs - task.heldUpSinceUs < databaseTimeoutMs * US_PER_MS;
   if (isPatient && task.reason === 'request') {
+    ctx.explain?.(
+      task.message?.request ?? 0,
+      'locked',
+      `{${ctx.id}} leaves the load to the lock holder, and looks again in ${askAgainMs} ms.`,
+    );
     ctx.setTimer('askAgain', askAgainMs * US_PER_MS, id);
     return;
   }
+  if (task.message)
+    ctx.explain?.(
+      task.message.request,
+      'gives up',
+      `{${ctx.id}} gives up: the lock holder has not filled the cache within ${databaseTimeoutMs} ms.`,
+    );
   task.status = 'timedOut';
   end(ctx, state, id, task);
 }

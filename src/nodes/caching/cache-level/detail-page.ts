@@ -6,7 +6,7 @@ import { clientFields } from '../../serving/client-fields';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Screen } from '../../serving/details/screen';
-import { answerOf, hasFailed, keyOf, periodOf, type Sent } from '../../serving/details/sent';
+import { answerOf, askedAmong, hasFailed, keyOf, periodOf, type Sent } from '../../serving/details/sent';
 import { keyWord, rowOf, type Slot } from '../../serving/details/slots';
 import { TRAFFIC_SOURCE } from '../../serving/kinds';
 import { CACHE_LEVEL } from '../kinds';
@@ -20,6 +20,8 @@ const STAYS_SEC = 1;
  * Chance decides which read an overloaded disk refuses, so two runs follow the same page and not the same read.
  */
 function followed(seen: Watched): Sent | undefined {
+  const asked = askedAmong(seen, readsOf(seen));
+  if (asked) return asked;
   const reads = readsOf(seen);
   const lately = reads
     .filter((read) => hasFailed(seen, read) || answerOf(read))

@@ -3,7 +3,7 @@ import { stateOf } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { hasFaultyLink } from '../../serving/details/notes';
-import { keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import { askedAmong, keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
 import { keyWord, valueWord, type Slot } from '../../serving/details/slots';
 import { CACHE_LEVEL } from '../kinds';
 import { bodyOf, isStale, phoneOf, readArrows, readsOf, readWords, storeOf } from '../reader';
@@ -42,6 +42,8 @@ function serverOf(seen: Watched, read: Sent) {
  * a link has a fault, so a break and its fix follow the same read.
  */
 function followed(seen: Watched): Sent | undefined {
+  const asked = askedAmong(seen, readsOf(seen));
+  if (asked) return asked;
   const untilUs = steadyUs(seen, CHOSEN);
   const weightOf = (read: Sent): number => {
     const [write, server] = [lastWrite(seen, keyOf(read), untilUs)?.message, serverOf(seen, read)];
@@ -105,6 +107,15 @@ function writeArrows(seen: Watched, write: Sent): Arrow[] {
 }
 
 export function price(seen: Watched): Lent {
+  const ownWrite = askedAmong(
+    seen,
+    sentOf(seen).filter(({ message }) => message.type === 'write'),
+  );
+  if (ownWrite)
+    return {
+      widgets: [phoneOf(seen)],
+      arrows: ownWrite.message.to === storeOf(seen)?.id ? writeArrows(seen, ownWrite) : [],
+    };
   const read = followed(seen);
   const widgets = [phoneOf(seen, read)];
   if (!read) return { widgets };

@@ -5,7 +5,7 @@ import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { RecordCell } from '../../serving/details/records';
-import { answerOf, keyOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import { answerOf, askedAmong, keyOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
 import { CACHE_LEVEL } from '../kinds';
 import { bodyOf } from '../reader';
 import { countEntries, type CacheLevelState } from './state';
@@ -35,6 +35,11 @@ function depthOf(seen: Watched, node: SeenNode): number {
 
 /** A hit since the last input, in the deepest level that had one, other than the first. The most popular key comes first. */
 function followedHit(seen: Watched): Sent | undefined {
+  if (seen.asked)
+    return askedAmong(
+      seen,
+      sentOf(seen).filter(({ reply }) => bodyOf(reply?.message).hit),
+    );
   const untilUs = steadyUs(seen, CHOSEN);
   const depths = new Map(seen.world.nodes.map((node) => [node.id, node.params.on ? depthOf(seen, node) : 0]));
   const depth = ({ message }: Sent): number => depths.get(message.to) ?? 0;

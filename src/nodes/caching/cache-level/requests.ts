@@ -1,8 +1,10 @@
 /** Requests on their way down the levels, and answers on their way up. */
 import { isGood, type Ended, type Status, type ReceivedNote } from '../../../kernel/index';
 import { deleteEntry, takeEntry, getEntry, type Entry } from '../../../patterns/cache-levels/index';
+import type { CacheKey } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
 import type { LevelBody, LevelMessages, LevelRequest } from '../messages';
+import { describeLookup, describeResponse } from './explain';
 import { tell } from './news';
 import {
   storeEntry,
@@ -28,7 +30,12 @@ export function serve(ctx: LevelContext, state: CacheLevelState, message: LevelR
   }
   ctx.count('lookups');
   if (ctx.params.versioned) askVersion(ctx, state, message);
-  else handleRead(ctx, state, message, 0);
+  else read(ctx, state, message, 0);
+}
+
+function read(ctx: LevelContext, state: CacheLevelState, message: LevelRequest, minVersion: number): void {
+  ctx.explain?.(message.request, ...describeLookup(ctx, state, message, minVersion));
+  handleRead(ctx, state, message, minVersion);
 }
 
 /** Revalidation: asks the next level for the version of the key, so that an older copy is not used. */
@@ -37,7 +44,14 @@ function askVersion(ctx: LevelContext, state: CacheLevelState, message: LevelReq
   const to = memberFor(ctx, state, key);
   const pending: Pending = { message, tried: [] };
   if (to === undefined) askNextLevel(ctx, state, pending);
-  else ctx.call(to, 'version', { key }, { policies: NEXT, serving: message, data: pending });
+  else {
+    ctx.explain?.(
+      message.request,
+      'revalidate',
+      `{${ctx.id}} first asks {${to}} for the current version of key ${key}.`,
+    );
+    ctx.call(to, 'version', { key }, { policies: NEXT, serving: message, data: pending });
+  }
 }
 
 /**
@@ -115,6 +129,12 @@ function askNextLevel(ctx: LevelContext, state: CacheLevelState, pending: Pendin
     ctx.reply(message, 'failed');
     return;
   }
+  if (tried.length > 0)
+    ctx.explain?.(
+      message.request,
+      'failover',
+      `The call to {${tried[tried.length - 1]}} has failed, so {${ctx.id}} tries {${to}}.`,
+    );
   const handsOver = on && takes === 'entry';
   const body: LevelBody = { client, key, value, handsOver };
   ctx.call(to, message.type, body, { policies: NEXT, serving: message, data: pending });
@@ -139,14 +159,15 @@ export function endRequest(
     const version = end.answer?.version ?? 0;
     // The level above may have asked for the version alone.
     if (message.type === 'version') ctx.reply(message, 'completed', { version });
-    else handleRead(ctx, state, message, version);
+    else read(ctx, state, message, version);
     return;
   }
   const { value = 0, version = 0, leftAtUs = ctx.nowUs, ...counted } = end.answer ?? {};
   const bornAtUs = ctx.params.agesAnew ? ctx.nowUs : (counted.bornAtUs ?? ctx.nowUs);
   const copy: Entry = { $shared: true, value, version, bornAtUs, leftAtUs };
-  if (ctx.params.on) settle(ctx, state, message, copy);
+  const victim = ctx.params.on ? settle(ctx, state, message, copy) : null;
   if (message.type === 'write') tell(ctx, { key: message.body.key, copy });
+  if (ctx.params.on) ctx.explain?.(message.request, ...describeResponse(ctx, state, message, copy, victim));
   answer(ctx, message, copy, false);
 }
 
@@ -157,21 +178,28 @@ function retry(ctx: LevelContext, state: CacheLevelState, pending: Pending, stat
   else ctx.reply(pending.message, status);
 }
 
-/** Updates the copy of this level when an answer passes. */
-function settle(ctx: LevelContext, state: CacheLevelState, message: LevelRequest, copy: Entry): void {
+/** Updates the copy of this level when an answer passes. @returns the evicted key */
+function settle(
+  ctx: LevelContext,
+  state: CacheLevelState,
+  message: LevelRequest,
+  copy: Entry,
+): CacheKey | null {
   const writes = message.type === 'write';
-  if (!writes && message.type !== 'read') return;
+  if (!writes && message.type !== 'read') return null;
   const key = keyOf(ctx, message.body);
   const { level } = state;
-  if (writes && ctx.params.onWrite === 'nothing') return;
+  if (writes && ctx.params.onWrite === 'nothing') return null;
+  let victim: CacheKey | null = null;
   if (writes && ctx.params.onWrite === 'delete') deleteEntry(level, key);
   // An entry that the level above takes does not stay here.
   else if (!isFromExclusiveCache(message) || writes) {
-    storeEntry(ctx, state, { key, copy });
+    victim = storeEntry(ctx, state, { key, copy });
   }
   showFill(ctx, state);
-  if (!ctx.params.copiesToPeers) return;
-  for (const peer of ctx.members(ctx.params.peers)) if (peer !== ctx.id) handOn(ctx, peer, { key, copy });
+  if (ctx.params.copiesToPeers)
+    for (const peer of ctx.members(ctx.params.peers)) if (peer !== ctx.id) handOn(ctx, peer, { key, copy });
+  return victim;
 }
 
 /** A peer, or the level above, gives a copy to this level. */

@@ -97,11 +97,17 @@ export function deleteAllEntries(state: CacheLevelState): void {
 }
 
 /** Stores a copy, and hands on the copy that was evicted for it. */
-export function storeEntry(ctx: LevelContext, state: CacheLevelState, { key, copy }: KeyedEntry): void {
+export function storeEntry(
+  ctx: LevelContext,
+  state: CacheLevelState,
+  { key, copy }: KeyedEntry,
+): CacheKey | null {
   touchKey(ctx, state, key);
   const { evicted } = putEntry(state.level, key, copy, ctx.nowUs, randomOf(ctx));
-  passDown(ctx, state, evicted ?? evictUntouched(state));
+  const victim = evicted ?? evictUntouched(state);
+  passDown(ctx, state, victim);
   showFill(ctx, state);
+  return victim?.key ?? null;
 }
 
 /** Sets the gauge of entries. */

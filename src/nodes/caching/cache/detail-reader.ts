@@ -2,7 +2,15 @@
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import type { Screen } from '../../serving/details/screen';
-import { answerOf, keyOf, periodOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import {
+  answerOf,
+  askedAmong,
+  keyOf,
+  periodOf,
+  steadyUs,
+  tripOf,
+  type Sent,
+} from '../../serving/details/sent';
 import { keyWord, scanNumber } from '../../serving/details/slots';
 import { lasting } from '../../serving/phrases';
 import { phoneOf, readArrows, readsOf, readWords } from '../reader';
@@ -16,6 +24,8 @@ const CANDIDATES = 6;
  * under every policy. Without scans it is the last miss.
  */
 export function followed(seen: Watched): Sent | undefined {
+  const asked = askedAmong(seen, readsOf(seen));
+  if (asked) return asked;
   const untilUs = steadyUs(seen, CHOSEN);
   const all = readsOf(seen).filter(({ message }) => message.sentAtUs <= untilUs);
   const standsOut = (read: Sent): boolean => {

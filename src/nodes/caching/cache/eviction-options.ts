@@ -1,5 +1,5 @@
 /** The names and rules of the eviction policies. */
-import type { EvictionPolicy } from '../../../patterns/cache/index';
+import type { CacheKey, EvictionPolicy } from '../../../patterns/cache/index';
 
 type EvictionOption = {
   value: EvictionPolicy;
@@ -41,3 +41,24 @@ export const evictionOptions = [
   },
   { value: 'ttl', title: 'TTL', help: 'the entry that expires first' },
 ] as const satisfies readonly EvictionOption[];
+
+const VICTIMS: Readonly<Record<EvictionPolicy, string>> = {
+  lru: 'the least recently used',
+  sampledLru: 'the least recently used of a sample',
+  lfu: 'the least frequently used',
+  allTimeLfu: 'the least used of all time',
+  fifo: 'the oldest entry',
+  random: 'chosen at random',
+  clock: 'unused since the last sweep',
+  sieve: 'unused since the last sweep',
+  arc: 'chosen by ARC',
+  tinyLfu: 'chosen by W-TinyLFU',
+  ttl: 'the first to expire',
+};
+
+/** A sentence to append; empty without a victim. A private cache has the client before its keys. */
+export function describeEviction(policy: EvictionPolicy, victim: CacheKey | null): string {
+  return victim === null
+    ? ''
+    : ` To make room it evicts key ${String(victim).replace(/.*\//, '')}, ${VICTIMS[policy]}.`;
+}

@@ -13,7 +13,9 @@ import {
   createStation,
   dequeue,
   enqueue,
+  rejectAsFull,
   release,
+  spanWaiting,
   waitingCount,
   type Job,
 } from '../../serving/station';
@@ -29,10 +31,12 @@ import {
 } from '../../serving/traits/standby';
 import { timeout } from '../../serving/traits/timeout';
 import { outcomeOfCalls } from '../../serving/outcomes';
+import { cachedKeys } from '../cached-keys';
 import { CACHE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { CacheMessages, CacheRequest } from '../messages';
 import { warmKeys } from '../warm';
+import { explainServed, snapshotKey } from './explain';
 import { summary, inspect } from './summary';
 import { changeInterval, endFlush, flush, isFlush, onFlushTimer, startFlushing } from './flush';
 import { countLostWrites, noteWritesAtRisk } from './losses';
@@ -99,7 +103,7 @@ function onMessage(ctx: CacheContext, state: CacheNodeState, message: CacheReque
     const job: Job<CacheRequest> = { message, arrivedAtUs: ctx.nowUs, startedAtUs: -1, status: 'completed' };
     if (assign(station, job, ctx.nowUs) < 0) {
       if (waitingCount(station) < queueCapacity) enqueue(station, job);
-      else ctx.reply(message, 'rejected');
+      else rejectAsFull(ctx, station, message);
       ctx.gauge('queueLength', waitingCount(station));
       return;
     }
@@ -122,7 +126,9 @@ function endLookup(ctx: CacheContext, state: CacheNodeState, work: Work): void {
   }
   if (state.untouched) touchKey(ctx, state, clientFields(message).key ?? 0);
   tellShadows(ctx, message);
+  const before = ctx.explain && snapshotKey(state, clientFields(message).key ?? 0);
   serve(ctx, state, message);
+  if (before) explainServed(ctx, state, message, before);
   replicateServed(ctx, state, message);
   showFill(ctx, state);
 }
@@ -130,11 +136,11 @@ function endLookup(ctx: CacheContext, state: CacheNodeState, work: Work): void {
 /** A lookup has ended: its worker takes the request that has waited longest. */
 function lookUpNext(ctx: CacheContext, { station }: CacheNodeState, done: CacheRequest): void {
   const worker = station.workers.findIndex((job) => job?.message === done);
-  const job = release(station, worker, ctx.params.workers);
-  if (job !== null && job.startedAtUs > job.arrivedAtUs) ctx.span('waiting', job.arrivedAtUs, done);
+  release(station, worker, ctx.params.workers);
   const next = dequeue(station, false);
   if (next === null) return;
   assign(station, next, ctx.nowUs);
+  spanWaiting(ctx, next);
   lookUp(ctx, next.message);
   ctx.gauge('queueLength', waitingCount(station));
 }
@@ -219,6 +225,7 @@ export const kind = defineNode({
   },
   scaling: { noun: 'cache node' },
   summary,
+  pictures: [cachedKeys(({ cache }: Partial<CacheNodeState>) => cache)],
   inspect,
   narration: {
     replication: standbyReplication,

@@ -21,6 +21,7 @@ import type {
   ReadAnswer,
   ThroughRequest,
 } from '../messages';
+import { describeSet, describeSettled } from './explain';
 import { unbackedWrites } from './losses';
 import { keep, whoLoads } from './refreshing';
 import {
@@ -74,7 +75,8 @@ const set: Handler<'set'> = (ctx, state, message) => {
   const previous = cachedValue(state, key);
   const lastWrite = state.lastWrites.get(key);
   const { stored, evicted } = keep(ctx, state, key, arrival, put, NOT_KEPT);
-  countEvicted(ctx, state, evicted);
+  const victim = countEvicted(ctx, state, evicted);
+  ctx.explain?.(message.request, ...describeSet(ctx, message.body, stored, victim));
   // A refused value leaves the entry as the last write left it.
   if (!stored && lastWrite) noteWrite(state, key, lastWrite);
   if (stored && loadMs === undefined)
@@ -325,13 +327,18 @@ export function endRequest(
   const arrival = { loadUs: loads ? ctx.nowUs - end.startedAtUs : 0, missing: answer?.missing === true };
   const put = (): CacheKey | null =>
     settle(state.cache, request, key, ended, answer, token, ctx.nowUs, randomOf(ctx));
-  countEvicted(ctx, state, answer === null ? put() : keep(ctx, state, key, arrival, put, null));
+  const victim = countEvicted(
+    ctx,
+    state,
+    answer === null ? put() : keep(ctx, state, key, arrival, put, null),
+  );
   replicateKey(ctx, state, key);
   if (loads && peek(state.cache, key)?.storedAtUs === ctx.nowUs) ctx.count('fills');
   if (loads) state.toldToLoad.delete(key);
   if (request === 'refresh') state.refreshing.delete(key);
   else if (request !== 'load' && ended === 'ok') dropWrites(state.buffer, key);
   if (!('message' in pending)) return;
+  ctx.explain?.(pending.message.request, ...describeSettled(ctx, state, { key, request, ended, victim }));
   const body: ReadAnswer | null =
     answer === null ? null : { value: answer.value, version: answer.version, hit: false };
   ctx.reply(pending.message, end.status, body);

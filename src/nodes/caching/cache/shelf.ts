@@ -47,6 +47,9 @@ function metBy(seen: Cache, reads: readonly Read[]): Contents & { wanted?: numbe
   const read = source && followed({ ...seen, node: source });
   const lookup =
     read && reads.find(({ key, atUs }) => key === keyOf(read) && atUs >= (read.arrivedUs ?? Infinity));
+  // The user steps through this read, and is to see its fill and the eviction when they happen.
+  if (read && read.message.request === seen.asked)
+    return { ...contentsOf(seen.state, nowUs), wanted: lookup?.key ?? -1 };
   const fromUs = Math.max(troubleUs ?? 0, nowUs - UNUSED_SEC * secondUs);
   const lookups = (world.notes.get(LOOKUPS) as Lookups | undefined)?.get(node.id) ?? [];
   const met = lookups.find(({ atUs }) => atUs === lookup?.atUs && atUs >= fromUs);

@@ -220,13 +220,18 @@ export function evictUntouched({ cache, untouched }: CacheNodeState): number | n
 }
 
 /** After a store: counts the evicted entry, and forgets the facts about it. */
-export function countEvicted(ctx: CacheContext, state: CacheNodeState, victim: CacheKey | null): void {
+export function countEvicted(
+  ctx: CacheContext,
+  state: CacheNodeState,
+  victim: CacheKey | null,
+): CacheKey | null {
   const evicted = victim ?? evictUntouched(state);
-  if (evicted === null) return;
+  if (evicted === null) return null;
   state.refresh.facts.delete(evicted);
   if (state.evicted.push(evicted) > REMEMBERED) state.evicted.shift();
   ctx.count('evictions');
   replicate(ctx, state, { key: evicted });
+  return evicted;
 }
 
 /** Sets the gauges of entries and of unflushed writes. */

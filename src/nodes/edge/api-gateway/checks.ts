@@ -1,5 +1,6 @@
 /** The stages of a gateway. Each lets a request pass, refuses it, or asks another node first. */
 import { murmur3, US_PER_S } from '../../../kernel/index';
+import { escapeBraces } from '../../../kernel/steps';
 import {
   bodyBytesOf,
   isOwnPath,
@@ -77,6 +78,11 @@ const authenticate: Check = (ctx, state, exchange) => {
   if (token === null) return { cause: 'noToken' };
   if (params.tokens === 'asks') {
     const options = { policies: HELPERS.auth, serving: exchange.message, data: exchange };
+    ctx.explain?.(
+      exchange.message.request,
+      'authenticate',
+      `{${ctx.id}} asks {${params.auth}} whether the token is valid.`,
+    );
     ctx.call(params.auth, 'introspect', { token }, options);
     return 'waits';
   }
@@ -107,6 +113,11 @@ const authorise: Check = (ctx, _state, exchange) => {
     return isForeign ? { cause: 'notOwner' } : 'passes';
   }
   const options = { policies: HELPERS.policy, serving: message, data: exchange };
+  ctx.explain?.(
+    message.request,
+    'authorise',
+    `{${ctx.id}} ${user && `has accepted the token of ${escapeBraces(user)}, and `}asks {${params.policy}} whether the request is allowed.`,
+  );
   ctx.call(params.policy, 'authorise', accessOf(exchange), options);
   return 'waits';
 };

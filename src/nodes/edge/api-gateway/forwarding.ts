@@ -18,6 +18,7 @@ import {
 import { answerFromCopy } from '../../../patterns/http-api/conditions';
 import { earn, judgeRetry, type RetrySettings } from '../../../patterns/retrying/index';
 import { httpRequestIn, httpResponseIn } from '../../serving/http';
+import { lasting } from '../../serving/phrases';
 import { retrySettings } from '../../serving/policies/retry/params';
 import { forward } from '../../serving/routing';
 import { isLogin } from './checks';
@@ -31,6 +32,7 @@ import {
   type GatewayState,
   type Exchange,
 } from './state';
+import { describeAdmitted, WORDS } from './words';
 
 export const retriesOf = cacheByParams((params: GatewayParams): RetrySettings =>
   retrySettings({
@@ -61,7 +63,14 @@ export function serve(ctx: GatewayContext, state: GatewayState, exchange: Exchan
   const found = lookup(state.answers, key, ctx.nowUs);
   const flight = state.flights.get(key);
   const isFresh = found.outcome === 'hit' && ctx.nowUs < found.entry.value.freshUntilUs;
-  if (isFresh || flight) ctx.count('shared');
+  if (isFresh || flight) {
+    ctx.count('shared');
+    ctx.explain?.(
+      exchange.message.request,
+      isFresh ? 'hit' : 'coalesced',
+      `${describeAdmitted(ctx, exchange)}, and ${isFresh ? 'responds from its cache' : 'lets it wait for an identical request in flight'}.`,
+    );
+  }
   if (isFresh) respondFrom(ctx, state, exchange, found.entry.value);
   else if (flight) flight.push(exchange);
   else {
@@ -78,6 +87,13 @@ export function callService(ctx: GatewayContext, state: GatewayState, exchange: 
     return;
   }
   ctx.count('forwarded');
+  ctx.explain?.(
+    message.request,
+    'routed',
+    exchange.attempt > 0
+      ? `{${ctx.id}} sends attempt ${exchange.attempt + 1} to {${service}}.`
+      : `${describeAdmitted(ctx, exchange)}, ${exchange.key && 'misses its cache, '}and routes it to {${service}}.`,
+  );
   const body = httpRequestIn(message) ? { ...request, user } : message.body;
   forward(
     ctx,
@@ -121,6 +137,11 @@ export function onServed(ctx: GatewayContext, state: GatewayState, end: CallEnd)
     );
     if (typeof waitUs === 'number') {
       ctx.count('retries');
+      ctx.explain?.(
+        message.request,
+        'retry',
+        `{${ctx.id}} will retry in ${lasting(waitUs)}: ${WORDS[response][1]}.`,
+      );
       ctx.setTimer('retry', waitUs, updateExchange(exchange, { waitedUs: waitUs }));
       return;
     }

@@ -147,10 +147,20 @@ function decisionFor(
   if (kept.outcome === 'hit') {
     state.without = 'cached decisions';
     ctx.count('oldDecisions');
+    ctx.explain?.(
+      exchange.message.request,
+      'cached decision',
+      `{${ctx.params.policy}} gives no decision, so a cached one applies.`,
+    );
     return kept.entry.value === 'allowed' ? 'passes' : { cause: kept.entry.value };
   }
   if (!ctx.params.failsOpen) return { cause: 'policyFailed' };
   state.without = 'fails open';
   ctx.count('undecided');
+  ctx.explain?.(
+    exchange.message.request,
+    'fails open',
+    `{${ctx.params.policy}} gives no decision, and {${ctx.id}} fails open.`,
+  );
   return 'passes';
 }

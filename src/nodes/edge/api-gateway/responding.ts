@@ -5,6 +5,7 @@ import { endOf } from '../../serving/http';
 import { LOGIN } from '../site';
 import { isLogin, type Refusal } from './checks';
 import type { Ending, GatewayContext, GatewayState, Exchange } from './state';
+import { WORDS } from './words';
 
 /** The card shows so many of the newest endings. */
 const ENDINGS_KEPT = 60;
@@ -13,6 +14,11 @@ export function refuse(ctx: GatewayContext, state: GatewayState, exchange: Excha
   const { cause, headers } = refusal;
   const told = cause === 'authFailed' && ctx.params.blamesToken ? 'malformed' : cause;
   ctx.count(`status${CAUSES[told].status}`);
+  ctx.explain?.(
+    exchange.message.request,
+    WORDS[cause][0],
+    `{${ctx.id}} returns ${CAUSES[told].status}: ${WORDS[cause][1]}.`,
+  );
   respond(ctx, state, exchange, refusalOf(told, headers), cause);
 }
 

@@ -1,11 +1,19 @@
 /** What a gateway says about its answers: on its card, in the narration, and as metrics. */
 import { counter, gauge } from '../../../kernel/index';
 import type { NodeSummary, MetricSpec, KindNarration, Tone, FaultContext } from '../../../kernel/index';
+import { escapeBraces } from '../../../kernel/steps';
 import { CAUSES, reasonOf, type Cause } from '../../../patterns/edge/index';
 import { counted, listed, abridged, runningCount } from '../../serving/phrases';
 import type { MatrixCell, MatrixPicture } from '../../serving/view';
 import { LOGIN } from '../site';
-import { namesOf, type Ending, type GatewayParams, type GatewayState } from './state';
+import {
+  namesOf,
+  type Ending,
+  type Exchange,
+  type GatewayContext,
+  type GatewayParams,
+  type GatewayState,
+} from './state';
 
 /** For each cause a few words for the card, and the reason that follows *answers 401*. */
 export const WORDS: Readonly<Record<Cause, readonly [chip: string, reason: string]>> = {
@@ -184,4 +192,9 @@ export function drawStatuses({ statuses }: GatewayState, params: GatewayParams):
       cells: seen.map((status) => cellOf(statuses.get(route)?.get(status), status)),
     })),
   };
+}
+
+/** The start of a sentence about a request that has passed all stages. */
+export function describeAdmitted({ id }: GatewayContext, { request, user }: Exchange): string {
+  return `{${id}} admits ${escapeBraces(`${request.method} ${request.target}${user && ` from ${user}`}`)}`;
 }

@@ -71,12 +71,23 @@ function answer(ctx: AuthContext, state: AuthState, message: Task): void {
   state.usedAtUs = ctx.clockUs();
   if (message.type === 'http') {
     const response = logIn(ctx, state, message.body.body);
+    ctx.explain?.(
+      message.request,
+      'login',
+      `{${ctx.id}} ${response.status < 400 ? 'accepts the credentials, and issues a token' : 'does not accept the credentials'}.`,
+    );
     ctx.reply(message, endOf(response), response);
   } else if (message.type === 'keys') ctx.reply(message, 'completed', { key, revoked: new Map(revoked) });
   else {
     const verifier = { key, revoked, issuer: ISSUER, audience: AUDIENCE, leewayUs: 0, checks: ALL_CHECKS };
     ctx.count('checks');
-    ctx.reply(message, 'completed', { found: verifyToken(message.body.token, verifier, ctx.clockUs()) });
+    const found = verifyToken(message.body.token, verifier, ctx.clockUs());
+    ctx.explain?.(
+      message.request,
+      'token check',
+      `{${ctx.id}} tells {${message.from}} that the token is ${typeof found === 'string' ? 'not ' : ''}valid.`,
+    );
+    ctx.reply(message, 'completed', { found });
   }
 }
 

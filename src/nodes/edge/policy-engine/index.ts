@@ -1,7 +1,7 @@
 /** A policy engine: makes authorisation decisions for gateways. It keeps the risk level of each user on disk. */
 import { choice, counter, defineNode, failEverything } from '../../../kernel/index';
 import type { Asked, Context, NodeSummary, NodeAction } from '../../../kernel/index';
-import { authorise } from '../../../patterns/access/index';
+import { authorise, type AccessVerdict } from '../../../patterns/access/index';
 import { listed } from '../../serving/phrases';
 import { busyMeter, createStation, QUEUED, waitingCount } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
@@ -31,11 +31,23 @@ const params = {
 
 type EngineContext = Context<typeof params, PolicyMessages>;
 
+const VERDICTS: Readonly<Record<AccessVerdict, string>> = {
+  allowed: 'allows it: the user’s role has the permission',
+  noRight: 'denies it: the user’s role lacks the permission',
+  unknownDevice: 'denies it: the device is not managed',
+  highRisk: 'denies it: the user’s risk score is high',
+};
+
 function answer(ctx: EngineContext, { durable }: EngineState, message: Asked<PolicyMessages>): void {
   const { user, isManaged } = message.body;
   if (ctx.params.risk === 'devices' && !isManaged) durable.risky.add(user);
   const verdict = authorise(message.body, ctx.params.risk !== 'ignored' && durable.risky.has(user));
   ctx.count(verdict === 'allowed' ? 'allowed' : 'denied');
+  ctx.explain?.(
+    message.request,
+    verdict === 'allowed' ? verdict : 'denied',
+    `{${ctx.id}} ${VERDICTS[verdict]}.`,
+  );
   ctx.reply(message, 'completed', { verdict });
 }
 

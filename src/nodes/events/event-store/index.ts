@@ -12,7 +12,7 @@ import {
   storeWithPast,
 } from '../../../patterns/event-sourcing/index';
 import { createStation } from '../../serving/station';
-import { serviceUs, waitingAndServing, workerPool } from '../../serving/traits/worker-pool';
+import { serviceUs, workerPool } from '../../serving/traits/worker-pool';
 import { EVENT_STORE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { AllPart, StoreMessages } from '../messages';
@@ -41,7 +41,6 @@ const pool = workerPool(REQUESTS, answer, {
   work: REQUESTS,
   durationUs: (ctx, { type }) =>
     serviceUs(ctx, type === 'append' ? ctx.params.appendTimeMs : ctx.params.serviceTimeMs),
-  spans: waitingAndServing,
 });
 
 function answer(

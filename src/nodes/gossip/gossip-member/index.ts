@@ -17,7 +17,16 @@ import {
   takeRandom,
   type GossipTimer,
 } from '../../../patterns/gossip/index';
-import { admit, createStation, release, takeWaiting } from '../../serving/station';
+import { counted } from '../../serving/phrases';
+import {
+  admit,
+  createStation,
+  rejectAsFull,
+  release,
+  spanWaiting,
+  takeWaiting,
+  type Job,
+} from '../../serving/station';
 import { timeout } from '../../serving/traits/timeout';
 import { outcomeOfDelivery } from '../../serving/outcomes';
 import { GOSSIP_MEMBER } from '../kinds';
@@ -57,21 +66,26 @@ function isGossip(message: Received<GossipMessages>): message is ReceivedNote<Go
   return role === 'note' && typeof body === 'object' && body !== null && 'checksum' in body && 'news' in body;
 }
 
-function beginWork(ctx: MemberContext): () => void {
-  return () => void ctx.work('message', ctx.params.workMs * US_PER_MS);
+function beginWork(ctx: MemberContext): (job: Job) => void {
+  return (job) => {
+    if (job.message.role === 'request') spanWaiting(ctx, job);
+    ctx.work('message', ctx.params.workMs * US_PER_MS);
+  };
 }
 
 function onMessage(ctx: MemberContext, state: MemberState, message: Received<GossipMessages>): void {
   const { lossRatio } = ctx.params;
   const isNote = message.role === 'note';
   if (isNote && (!isGossip(message) || (lossRatio > 0 && ctx.uniform('loss') < lossRatio))) return;
-  if (!admit(ctx, state.inbox, message, INBOX, beginWork(ctx)) && !isNote) ctx.reply(message, 'rejected');
+  if (!admit(ctx, state.inbox, message, INBOX, beginWork(ctx)) && !isNote)
+    rejectAsFull(ctx, state.inbox, message);
 }
 
 function read(ctx: MemberContext, state: MemberState): void {
-  const message = release(state.inbox, 0, 1)?.message;
+  const job = release(state.inbox, 0, 1);
   takeWaiting(ctx, state.inbox, beginWork(ctx));
-  if (!message) return;
+  if (!job) return;
+  const { message } = job;
   if (isGossip(message)) {
     step(ctx, state, (turn) => {
       onGossip(turn, message.from, message.body);
@@ -80,8 +94,16 @@ function read(ctx: MemberContext, state: MemberState): void {
   }
   const to =
     message.type === 'serve' ? undefined : takeRandom(living(state), (n) => ctx.below('requests', n));
+  ctx.span('serving', job.startedAtUs, message);
   if (to === undefined) ctx.reply(message, 'completed', null);
-  else ctx.call(to, 'serve', null, { policies: 'serve', serving: message, data: message });
+  else {
+    ctx.explain?.(
+      message.request,
+      'picked',
+      `{${ctx.id}} picks {${to}} at random: its list has ${counted(living(state).length, 'member')} not declared dead.`,
+    );
+    ctx.call(to, 'serve', null, { policies: 'serve', serving: message, data: message });
+  }
 }
 
 function onOutcome(ctx: MemberContext, _state: MemberState, end: Ended<GossipMessages>): void {

@@ -51,17 +51,17 @@ function textOf({ source, keys }: Statement): string {
 }
 
 /** A round needs the results of the one before it, so a run that failed may not have begun them all. */
-function roundsBegun({ plan, rounds, error }: Run): Run['plan']['rounds'] {
-  return error === '' ? plan.rounds : plan.rounds.slice(0, rounds.length);
+function roundsBegun({ plan, rounds, error, endedAtUs }: Run): Run['plan']['rounds'] {
+  return error === '' && endedAtUs !== null ? plan.rounds : plan.rounds.slice(0, rounds.length);
 }
 
 /** The SQL queries of a run in the order in which they stand in line. */
 function queriesOf(run: Run): { text: string; isAnswered: boolean }[] {
-  const { rounds, error } = run;
+  const { rounds } = run;
   return roundsBegun(run).flatMap((statements, round) =>
     statements.map((one, place) => ({
       text: textOf(one),
-      isAnswered: error === '' || typeof rounds.at(round)?.sent.at(place)?.toUs === 'number',
+      isAnswered: typeof rounds.at(round)?.sent.at(place)?.toUs === 'number',
     })),
   );
 }
@@ -122,9 +122,14 @@ function levels({ state: { sampled: last }, params }: Server): Slots {
 }
 
 /** The server and its last page, for the cards of other nodes. */
-function lastOf({ world }: Watched): { server?: SeenNode; last?: Run | null } {
+function lastOf({ world, asked }: Watched): { server?: SeenNode; last?: Run | null } {
   const server = world.nodes.find(({ kind }) => kind === GRAPHQL_SERVER);
-  return { server, last: server && stateOf(server, GRAPHQL_SERVER)?.sampled };
+  const state = server && stateOf(server, GRAPHQL_SERVER);
+  const runs = state && asked ? [...state.runs.values(), state.last] : [];
+  return {
+    server,
+    last: runs.find((run) => run?.isMain && run.message?.request === asked) ?? state?.sampled,
+  };
 }
 
 function periodOf(run?: Run | null): Period | undefined {
@@ -141,6 +146,7 @@ function line(seen: Watched): Lent {
     some.slice(0, MOST_ITEMS).map(({ text }) => ({ text, look }));
   const deadline = `Deadline of ${lasting(Number(server?.params.timeoutMs) * US_PER_MS)}`;
   const mixed = last && server?.params.trustsOrder ? mixUp(last) : [];
+  const open: List = { title: `${left.length} pending`, items: itemsOf(left, 'asks'), total: left.length };
   const rest: List =
     left.length > 0
       ? {
@@ -169,7 +175,9 @@ function line(seen: Watched): Lent {
         is: 'slots',
         slots: [],
         more: 0,
-        lists: last ? [first, ...(mixed.length > 0 ? mixed : [rest])] : [idle],
+        lists: last
+          ? [first, ...(mixed.length > 0 ? mixed : [last.endedAtUs === null ? open : rest])]
+          : [idle],
       },
     ],
   };
@@ -192,6 +200,8 @@ function postsOf(value: unknown, path: string, wrong: readonly string[]): Screen
 
 function screenOf({ server, last }: ReturnType<typeof lastOf>): Screen {
   if (!last && server?.up) return { ...PHONE, items: [] };
+  if (last?.endedAtUs === null)
+    return { ...PHONE, items: [{ form: 'hole', text: 'Loading the page', state: 'waits' }] };
   if (last?.error !== '') return { ...PHONE, ...NO_PAGE };
   const wrong = last.plan.mistakes.map(({ path }) => `.data.${path}`);
   const items = postsOf(JSON.parse(last.plan.json), '', wrong).slice(0, POSTS_SHOWN);
@@ -232,7 +242,12 @@ function phone(seen: Watched): Lent {
     },
     { from: api, to: from, text: page, look: page === 'page' ? 'answers' : 'wrong' },
   ];
-  return { widgets, follows: last.plan.text, period: periodOf(last), arrows };
+  return {
+    widgets,
+    follows: last.plan.text,
+    period: periodOf(last),
+    arrows: last.endedAtUs === null ? arrows.slice(0, 2) : arrows,
+  };
 }
 
 export const detail = defineDetail<ServerState, ServerParams>({

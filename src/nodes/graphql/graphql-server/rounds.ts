@@ -1,6 +1,8 @@
 /** The life of a query in simulated time: round after round, through a pool of connections. */
 import { isGood, US_PER_MS, US_PER_S, type Ended, type Status } from '../../../kernel/index';
+import { escapeBraces } from '../../../kernel/steps';
 import { giveBack, take } from '../../../patterns/bulkhead/index';
+import { counted } from '../../serving/phrases';
 import type { SqlMessages } from '../messages';
 import { planOf, type Statement } from './plan';
 import type { Run, ServerContext, ServerState } from './state';
@@ -42,6 +44,8 @@ function runResolvers(ctx: ServerContext, id: number): void {
 /** The engine has gone through the query once more. */
 export function nextRound(ctx: ServerContext, state: ServerState, run: Run): void {
   const statements = run.plan.rounds.at(run.rounds.length);
+  const sinceUs = run.rounds.at(-1)?.sent.reduce((last, { toUs }) => Math.max(last, toUs ?? 0), 0);
+  if (run.message) ctx.span('resolving', sinceUs ?? run.startedAtUs, run.message);
   if (run.plan.refusal !== '') {
     ctx.count('overLimit');
     end(ctx, state, run, 'rejected', run.plan.refusal);
@@ -83,6 +87,12 @@ function startLevel(
 
 function enqueue(ctx: ServerContext, { pool }: ServerState, run: Run, queries: readonly Statement[]): void {
   run.rounds.push({ fromUs: ctx.nowUs, sent: [] });
+  if (run.message)
+    ctx.explain?.(
+      run.message.request,
+      'resolves',
+      `{${ctx.id}} needs ${counted(queries.length, 'SQL query', 'SQL queries')} for level ${run.rounds.length} of the request, ${ctx.params.batches ? 'with' : 'without'} batching.`,
+    );
   pool.line.push(...queries.map(() => run.id));
 }
 
@@ -115,7 +125,10 @@ export function send(ctx: ServerContext, state: ServerState, id: number): void {
     sendWaiting(ctx, state);
     return;
   }
-  const { sent } = run.rounds[run.rounds.length - 1];
+  const { sent, fromUs } = run.rounds[run.rounds.length - 1];
+  // One span for a level: until its last query has a connection.
+  if (run.message && fromUs < ctx.nowUs && sent.length === queriesOf(run).length - 1)
+    ctx.span('waiting', fromUs, run.message);
   const { keys, sql } = queriesOf(run)[sent.length];
   const options = { policies: SQL, serving: run.message ?? undefined, data: [id, sent.length] };
   sent.push({ fromUs: ctx.nowUs, toUs: null });
@@ -193,6 +206,14 @@ export function end(ctx: ServerContext, state: ServerState, run: Run, status: St
     state.sampled = run;
   if (state.own === run.id) state.own = run;
   const { json } = run.plan;
+  if (run.message)
+    ctx.explain?.(
+      run.message.request,
+      status,
+      error
+        ? `{${ctx.id}} returns an error. ${escapeBraces(error)}`
+        : `{${ctx.id}} responds after ${counted(run.plan.rounds.flat().length, 'SQL query', 'SQL queries')}.`,
+    );
   if (run.message === null) ctx.log(`${ctx.id} ends your query: ${error || json.slice(0, 200)}`);
   else if (status === 'completed') ctx.reply(run.message, status, { json }, json.length);
   else ctx.reply(run.message, status);

@@ -6,7 +6,16 @@ import { counter, defineNode, histogram, isGood, US_PER_MS } from '../../../kern
 import type { CallEnd, Message, Work } from '../../../kernel/index';
 import { SERVING } from '../../serving/step-words';
 import { forward } from '../../serving/routing';
-import { admit, createStation, release, takeWaiting, waitingCount, type Job } from '../../serving/station';
+import {
+  admit,
+  createStation,
+  rejectAsFull,
+  release,
+  spanWaiting,
+  takeWaiting,
+  waitingCount,
+  type Job,
+} from '../../serving/station';
 import { ownPool, serviceUs } from '../../serving/traits/worker-pool';
 import { timeout } from '../../serving/traits/timeout';
 import { CHECKED_SERVICE } from '../kinds';
@@ -32,8 +41,16 @@ function createState(ctx: CheckedContext): CheckedServiceState {
 
 function onMessage(ctx: CheckedContext, state: CheckedServiceState, message: Message): void {
   // A stuck process does not answer. The request stays there until the process ends.
-  if (state.process === 'stuck') return;
+  if (state.process === 'stuck') {
+    ctx.explain?.(
+      message.request,
+      'stuck',
+      `{${ctx.id}} accepts the request, but its process is stuck and will not respond.`,
+    );
+    return;
+  }
   if (state.process === 'starting') {
+    ctx.explain?.(message.request, 'rejected', `{${ctx.id}} rejects the request: it is still starting.`);
     ctx.reply(message, 'rejected');
     return;
   }
@@ -44,7 +61,7 @@ function onMessage(ctx: CheckedContext, state: CheckedServiceState, message: Mes
   const fits = admit(ctx, state.station, message, ctx.params.queueCapacity, (job, worker) => {
     serve(ctx, job, worker);
   });
-  if (!fits) ctx.reply(message, 'rejected');
+  if (!fits) rejectAsFull(ctx, state.station, message);
 }
 
 function serve(ctx: CheckedContext, { message }: Job, worker: number): void {
@@ -70,6 +87,7 @@ function endWork(ctx: CheckedContext, state: CheckedServiceState, work: Work): v
 /** Gives waiting requests to idle workers. */
 function goOn(ctx: CheckedContext, state: CheckedServiceState): void {
   takeWaiting(ctx, state.station, (job, worker) => {
+    spanWaiting(ctx, job);
     serve(ctx, job, worker);
   });
 }
@@ -84,6 +102,7 @@ function askOthers(
   const { hangRatio } = ctx.params;
   if (hangRatio > 0 && ctx.uniform('hangs') < hangRatio) {
     ctx.count('hung');
+    ctx.explain?.(message.request, 'hangs', `The request hangs in {${ctx.id}}, which will not respond.`);
     ctx.abandon(message, 'dropped');
     return;
   }
@@ -117,6 +136,12 @@ function onOutcome(ctx: CheckedContext, state: CheckedServiceState, end: CallEnd
   // Without a needed dependency there is no answer. Without a used one the answer is degraded.
   if (failed && !asked.needed) pending.degraded = true;
   const hopeless = failed && asked.needed;
+  if (failed)
+    ctx.explain?.(
+      pending.message.request,
+      hopeless ? 'error' : 'fallback',
+      `The call to {${end.to}} has failed. {${ctx.id}} ${hopeless ? 'needs it, and returns an error' : 'can respond without it'}.`,
+    );
   if (pending.left > 0 && !hopeless) return;
   state.pending.delete(asked.request);
   ctx.observe('responseTimeMs', (ctx.nowUs - pending.arrivedAtUs) / US_PER_MS);

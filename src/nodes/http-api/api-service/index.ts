@@ -12,7 +12,8 @@ import type {
   Received,
   FaultContext,
 } from '../../../kernel/index';
-import { headerOf, isSafe, sentFor, type HttpRequest } from '../../../patterns/edge/index';
+import { escapeBraces } from '../../../kernel/steps';
+import { headerOf, isSafe, reasonOf, sentFor, type HttpRequest } from '../../../patterns/edge/index';
 import {
   contentResponse,
   errorResponse,
@@ -63,6 +64,11 @@ function onMessage(ctx: ApiContext, state: ApiState, message: Received<HttpMessa
   else if (route.resource === 'entry') respond(ctx, message, found.result, route);
   else {
     if (route.resource === 'products') countRows(ctx, state, message, found);
+    ctx.explain?.(
+      message.request,
+      'query',
+      `{${ctx.id}} reads ${counted(found.rows, 'row')} from {${ctx.params.database}} for ${escapeBraces(message.body.target)}.`,
+    );
     ctx.call(ctx.params.database, 'read', { key: route.id, count: found.rows }, options);
   }
 }
@@ -134,6 +140,11 @@ function respond(ctx: ApiContext, message: Request, result: Result, route: Route
   // As in a web framework, the route gives its headers to every response with a good status.
   const usual = made.status < 400 ? route?.headers : { 'Cache-Control': 'no-store' };
   const response = sentFor(message.body, { ...made, headers: { ...made.headers, ...usual } });
+  ctx.explain?.(
+    message.request,
+    String(made.status),
+    `{${ctx.id}} returns ${made.status} ${reasonOf(made.status)}${made.status === status ? '' : ` in place of ${status}`}.${'detail' in result ? ` ${escapeBraces(result.detail)}` : ''}`,
+  );
   ctx.count('bodyBytes', response.body.length);
   if (made.status === 304) ctx.count('notModified');
   // A 4xx is the client's mistake: no breaker counts it, and no policy repeats it.

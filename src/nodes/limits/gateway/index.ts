@@ -39,6 +39,7 @@ import { limiterParams, limiterSettings } from '../../serving/limiter-params';
 import { probeForwarder } from '../../serving/routing';
 import { skippingDead } from '../../serving/traits/skipping-dead';
 import { timeout } from '../../serving/traits/timeout';
+import { describeDecision } from '../explain';
 import { createDeciding, EVERYONE, inspectDeciding, limitSlots, noteVerdict, verdictOf } from '../limiting';
 import { noteWindowCount } from '../window-history';
 import { GATEWAY } from '../kinds';
@@ -84,6 +85,11 @@ function onMessage(ctx: GatewayContext, state: GatewayState, message: Received<G
   } else {
     const { settings } = state.limiters;
     const body: LimitBody = { key: keyOf(ctx, message), settings, request: nameOf(message) };
+    ctx.explain?.(
+      message.request,
+      'limit check',
+      `{${ctx.id}} checks the rate limit at {${params.store}}, which counts for all gateways.`,
+    );
     askStore(ctx, params.readsThenWrites ? 'load' : 'take', body, message);
   }
 }
@@ -155,6 +161,10 @@ function carryOut(
   decision: Decision,
 ): void {
   const headers = headersOf(decision, state.limiters.settings, ctx.params.limitFields);
+  ctx.explain?.(
+    message.request,
+    ...describeDecision(ctx.id, ctx.params.to, decision, state.limiters.settings, keyOf(ctx, message)),
+  );
   if (!decision.allowed) {
     ctx.count('refused');
     ctx.reply(message, 'rejected', { headers });
@@ -179,6 +189,11 @@ function doWithoutStore(ctx: GatewayContext, state: GatewayState, message: Clien
     remaining: 0,
   };
   ctx.count('undecided');
+  ctx.explain?.(
+    message.request,
+    `fails ${ctx.params.storeDown}`,
+    `{${ctx.id}} gets no count from {${ctx.params.store}}, and fails ${allowed ? 'open: the request passes unchecked' : 'closed: the request gets an error'}.`,
+  );
   if (allowed) passOn(ctx, { message, headers: {} });
   else ctx.reply(message, 'failed', { headers: {} });
 }

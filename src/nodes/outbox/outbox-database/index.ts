@@ -17,14 +17,15 @@ import {
   admit,
   busyMeter,
   createStation,
+  rejectAsFull,
   release,
   resizeStation,
+  spanWaiting,
   stationMetrics,
   takeWaiting,
   waitingCount,
 } from '../../serving/station';
 import type { Job } from '../../serving/station';
-import { waitingAndServing } from '../../serving/traits/worker-pool';
 import { OUTBOX_DATABASE } from '../kinds';
 import type { OutboxMessages } from '../messages';
 import { outboxDatabaseParams } from './params';
@@ -53,7 +54,7 @@ function onMessage(
   const fits = admit(ctx, state.station, message, ctx.params.queueCapacity, (job, worker) => {
     serve(ctx, state, job, worker);
   });
-  if (!fits) ctx.reply(message, 'rejected');
+  if (!fits) rejectAsFull(ctx, state.station, message);
 }
 
 /** The log exists anyway. So following it, or reporting a position, needs no query. */
@@ -84,9 +85,11 @@ function follow(
 function serve(
   ctx: DatabaseContext,
   { durable }: OutboxDatabaseState,
-  { message }: Job<Query>,
+  job: Job<Query>,
   worker: number,
 ): void {
+  const { message } = job;
+  spanWaiting(ctx, job);
   const { serviceTimeMs, queryTimeMs, serviceShape, serviceCv } = ctx.params;
   const isQuery = message.type !== 'commit';
   const takesUs = ctx.sample(
@@ -102,7 +105,7 @@ function answer(ctx: DatabaseContext, state: OutboxDatabaseState, work: Work): v
   const job = release(station, worker, ctx.params.workers);
   if (job === null) return;
   const { message } = job;
-  waitingAndServing(ctx, job);
+  ctx.span('serving', job.startedAtUs, message);
   if (message.type === 'commit') end(ctx, state, message, number);
   else {
     ctx.count('queries');
@@ -129,11 +132,17 @@ function end(
   const rollsBack = rollbackRatio > 0 && ctx.uniform('rollbacks') < rollbackRatio;
   if (rollsBack || !commit(state.durable, change, number, ctx.nowUs)) {
     ctx.count('rolledBack');
+    ctx.explain?.(message.request, 'rejected', `{${ctx.id}} rolls the transaction back: nothing is stored.`);
     ctx.reply(message, 'rejected');
     return;
   }
   ctx.count('committed');
   const hasEvent = change.event !== undefined;
+  ctx.explain?.(
+    message.request,
+    'committed',
+    `{${ctx.id}} commits the order${hasEvent ? ' and its outbox event in one transaction' : '. Its event is not part of the transaction'}.`,
+  );
   state.latest = { $shared: true, key: change.key, hasEvent };
   ctx.reply(message, 'completed');
   if (hasEvent) tellFollowers(ctx, state);

@@ -27,7 +27,16 @@ function onMessage(ctx: ServiceContext, state: PublishingState, message: Message
     return;
   }
   const plan = ctx.params.events;
-  const task: Task = { key: message.request, message, plan, stage: -1, open: 0, good: 0, bad: 0 };
+  const task: Task = {
+    key: message.request,
+    message,
+    plan,
+    arrivedAtUs: ctx.nowUs,
+    stage: -1,
+    open: 0,
+    good: 0,
+    bad: 0,
+  };
   state.hand.set(++state.lastTask, task);
   ctx.gauge('inHand', state.hand.size);
   goOn(ctx, state, state.lastTask, task);
@@ -73,9 +82,15 @@ function finish(ctx: ServiceContext, state: PublishingState, id: number, task: T
   const { key, message, good, bad } = task;
   if (good > 0 && bad > 0) {
     ctx.count('halfDone');
+    ctx.explain?.(
+      message.request,
+      'partial write',
+      `{${ctx.id}} returns an error: one of its two writes has failed, and the other is not undone.`,
+    );
     state.note = `Request ${key} is incomplete`;
     ctx.log(`${ctx.id} gives up: one of two writes for request ${key} failed`, { detail: true });
   }
+  ctx.span('serving', task.arrivedAtUs, message);
   ctx.reply(message, bad > 0 ? 'failed' : 'completed');
   state.hand.delete(id);
   ctx.gauge('inHand', state.hand.size);

@@ -6,6 +6,7 @@ export type Task = {
   /** Key of the change: the number of its request. */
   key: number;
   message: Message;
+  arrivedAtUs: number;
   plan: PlanName;
   stage: number;
   /** Number of open steps of the stage. The other fields tell whether steps have succeeded or failed. */

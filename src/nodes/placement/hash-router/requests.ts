@@ -25,9 +25,19 @@ export function passOn(ctx: RouterContext, state: HashRouterState, message: Rout
   const place = placeFor(ctx, state, key, message.type === 'write');
   const node = state.nodes.find(({ id }) => id === layout.ids[place]);
   if (node === undefined) {
+    ctx.explain?.(
+      message.request,
+      'rejected',
+      `{${ctx.id}} rejects the request: no node is available for key ${key}.`,
+    );
     ctx.reply(message, 'rejected');
     return;
   }
+  ctx.explain?.(
+    message.request,
+    'routed',
+    `{${ctx.id}} sends key ${key} to {${node.id}}: ${reasonFor(ctx, state, key, place)}.`,
+  );
   node.inFlight++;
   ctx.gauge('inFlight', ++state.inFlight);
   if (place !== layout.owners[key] && key < layout.owners.length) ctx.count('passedOver');
@@ -133,4 +143,24 @@ function judge(ctx: RouterContext, state: HashRouterState, node: RouterNode, goo
   ctx.setTimer('retry', retryAfterMs * US_PER_MS, node.id);
   ctx.log(`${node.id} ejected: ${counted(ejectAfter, 'failure')} in a row`, { about: node.id });
   rearrange(ctx, state);
+}
+
+function reasonFor(
+  { params }: RouterContext,
+  { layout: { placement, ids } }: HashRouterState,
+  key: number,
+  place: number,
+): string {
+  const [owner] = holdersOf(placement, keyName(key), 1, params.nextPoints);
+  if (place !== owner)
+    return params.bound === 'none'
+      ? `it holds one of the key’s ${params.copies} replicas`
+      : `the owner {${ids[owner]}} is at its load bound`;
+  return {
+    ring: 'it is the next node clockwise from the key’s hash',
+    rendezvous: `of ${counted(ids.length, 'node')} it has the highest score for this key`,
+    jump: `jump hash gives bucket ${place + 1} of ${ids.length}`,
+    maglev: 'it owns the key’s entry in the Maglev table',
+    modulo: `the key’s hash modulo ${ids.length} is ${place}`,
+  }[params.scheme];
 }

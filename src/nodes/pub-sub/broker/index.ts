@@ -6,11 +6,13 @@ import { defineNode, isConnectionError, isGood, US_PER_MS } from '../../../kerne
 import type { Asked, CallEnd, NodeSummary, Message, Received } from '../../../kernel/index';
 import {
   acknowledge,
+  backlogOf,
   createTopic,
   disconnect,
   fail,
   next,
   offer,
+  passes,
   passOnLeftOvers,
   publish,
   rebalance,
@@ -18,11 +20,11 @@ import {
   reconnect,
   sent,
   subscribe,
-  backlogOf,
 } from '../../../patterns/pub-sub/index';
 import type { TopicMessage, Rules, Subscription } from '../../../patterns/pub-sub/index';
 import { clientFields } from '../../serving/client-fields';
 import type { NewsBody } from '../../serving/messages';
+import { linked } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
 import {
@@ -130,7 +132,17 @@ function take(ctx: BrokerContext, state: BrokerState, message: Message): void {
   const news = publish(state.durable.topic, key + 1, ctx.nowUs, message.request, params.history);
   ctx.count('published');
   const all = [...state.durable.subscriptions.values()];
-  for (const subscription of recipientsOf(all, news, params.partitions)) {
+  const recipients = recipientsOf(all, news, params.partitions);
+  const wanting =
+    ctx.explain &&
+    recipients.filter((one) => passes(one.filter, news.subject)).map(({ subscriber }) => subscriber);
+  if (wanting)
+    ctx.explain?.(
+      message.request,
+      'published',
+      `{${ctx.id}} acknowledges at once. ${wanting.length > 0 ? `The message is for ${linked(wanting)}` : 'No subscription matches the message'}.`,
+    );
+  for (const subscription of recipients) {
     const { subscriber } = subscription;
     const became = countingLost(ctx, subscription, () => offer(subscription, news, rulesOf(params)));
     if (became === 'disconnected')

@@ -6,6 +6,7 @@ import { counter, defineNode, histogram, isAnswered, isGood, US_PER_MS } from '.
 import type { Context, Ended, NodeSummary, Received } from '../../../kernel/index';
 import { passes } from '../../../patterns/pub-sub/index';
 import type { NewsBody, SubscribeBody } from '../../serving/messages';
+import { lasting } from '../../serving/phrases';
 import {
   admit,
   createStation,
@@ -96,6 +97,11 @@ function handle(ctx: SubscriberContext, state: SubscriberState): void {
   const job = release(state.station, 0, 1);
   if (job === null) return;
   ctx.span('handling', job.startedAtUs, job.message);
+  ctx.explain?.(
+    job.message.request,
+    'handled',
+    `{${ctx.id}} is done with its copy, ${lasting(ctx.nowUs - job.message.body.publishedAtUs)} after it was published.`,
+  );
   see(ctx, state, job.message.body);
   ctx.reply(job.message, 'completed');
   takeWaiting(ctx, state.station, ({ arrivedAtUs, message }) => {

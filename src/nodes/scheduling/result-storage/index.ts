@@ -130,6 +130,11 @@ function answer(ctx: StorageContext, state: ResultStorageState, message: Receive
     else ctx.reply(message, 'failed');
   } else {
     read(ctx, state);
+    ctx.explain?.(
+      message.request,
+      'result',
+      `{${ctx.id}} returns the newest result, which is ${state.readAgeMin.toFixed(1)} min old${state.readAgeMin >= STALE_MIN ? ' and stale' : ''}.`,
+    );
     ctx.reply(message, 'completed');
   }
 }

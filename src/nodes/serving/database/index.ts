@@ -20,7 +20,7 @@ import type { Row as Answer, StoreMessages, Write } from '../messages';
 import { busyMeter, createStation, QUEUED, queueSlots, waitingCount } from '../station';
 import type { Job, Station } from '../station';
 import { DATABASE } from '../kinds';
-import { serviceUs, waitingAndServing, workerPool } from '../traits/worker-pool';
+import { serviceUs, workerPool } from '../traits/worker-pool';
 import { dropCancelled, underOverload } from '../dropping';
 import { databaseParams } from './params';
 
@@ -96,6 +96,11 @@ function write(ctx: DatabaseContext, state: DatabaseState, message: WriteRequest
   const outdated = outdatedRow(ctx, state, message);
   if (outdated !== null) {
     ctx.count('conflicts');
+    ctx.explain?.(
+      message.request,
+      'rejected',
+      `{${ctx.id}} rejects the write: the row has changed since it was read.`,
+    );
     ctx.reply(message, 'rejected', outdated);
     return;
   }
@@ -176,7 +181,7 @@ export const kind = defineNode({
       'less',
     ),
   },
-  traits: [workerPool(['read', 'write'], answer, { durationUs, spans: waitingAndServing, ...underOverload })],
+  traits: [workerPool(['read', 'write'], answer, { durationUs, ...underOverload })],
   disk: () => ({ table: new Map<number, Row>(), log: createLog<Row>() }),
   state: (_ctx, durable): DatabaseState => ({ station: createStation(), durable }),
   onMessage,

@@ -51,7 +51,7 @@ function conclude(row: AttemptRow, limits: readonly number[], isOpen: boolean, n
 }
 
 /** The first call of each half second, whatever became of it. */
-export function attemptsOf({ node, recent, nowUs, secondUs }: Watched): Attempts {
+export function attemptsOf({ node, recent, nowUs, secondUs, asked }: Watched): Attempts {
   const [entries, stepUs] = [recent(), secondUs / ROWS_A_SECOND];
   const knownFromUs = entries.at(0)?.atUs ?? 0;
   // The entries may begin in the middle of a half second, and so miss its first call.
@@ -62,7 +62,7 @@ export function attemptsOf({ node, recent, nowUs, secondUs }: Watched): Attempts
     const message = subject as Message;
     const { role, call, attempt, request, deadlineUs } = message;
     if (kind === 'send' && role === 'request' && message.from === node.id) {
-      if (attempt === 1 && atUs >= next * stepUs) {
+      if (attempt === 1 && (atUs >= next * stepUs || request === asked)) {
         next = Math.floor(atUs / stepUs) + 1;
         calls.set(call, { row: { request, bars: [] }, limits: [], slot: message.callSlot });
       }

@@ -45,6 +45,11 @@ export function sentOf({ recent }: Watched): readonly Sent[] {
   return all;
 }
 
+/** The latest of these messages that belongs to the request which *Why?* follows. */
+export function askedAmong({ asked }: Watched, some: readonly Sent[]): Sent | undefined {
+  return asked ? some.findLast(({ message }) => message.request === asked) : undefined;
+}
+
 /** All calls that serve the same request. */
 export function tripOf(seen: Watched, { message }: Sent): Sent[] {
   return sentOf(seen).filter((one) => one.message.request === message.request);

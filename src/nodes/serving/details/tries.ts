@@ -168,6 +168,11 @@ export function sampledRequests(
     if (kind === 'deliver' && to === node.id) arrived.add(request);
     if (kind !== 'send' || from !== node.id || !arrived.delete(request)) continue;
     const step = Math.floor((atUs - originUs) / stepUs);
+    // The request that the user follows is the newest of the sample.
+    if (request === seen.asked) {
+      chosen.add(request);
+      break;
+    }
     if (step < next || !isTurn(message, step)) continue;
     chosen.add(request);
     next = step + 1;

@@ -12,6 +12,7 @@ import {
   type Job,
   type Station,
 } from '../station';
+import { describeRejection, describeShedding } from './explain';
 import { countWaiting, findDisplaced } from './priority';
 import { answerProbe, dropLate, isLate, serve } from './serving';
 import { freeMemory, holdMemory, insideCount, type ServiceState } from './state';
@@ -23,13 +24,18 @@ export function onRequest(ctx: ServiceContext, state: ServiceState, message: Mes
   const job: Job = { message, arrivedAtUs: ctx.nowUs, startedAtUs: -1, status: 'completed' };
   // Queues and topics limit themselves how many messages are open, and would only send a refused one again.
   if (message.type === 'news' || message.type === 'delivery') takeIn(ctx, state, job);
-  else if (!state.loading.isLoaded) ctx.reply(message, 'rejected');
+  else if (!state.loading.isLoaded) reject(ctx, state, message);
   else if (isLate(ctx, job)) dropLate(ctx, job);
   else if (hasRoom(ctx, state) || makeRoom(ctx, state, message)) takeIn(ctx, state, job);
   else {
     recordRequest(ctx, state, job, -1, 'rejected');
-    ctx.reply(message, 'rejected');
+    reject(ctx, state, message);
   }
+}
+
+function reject(ctx: ServiceContext, state: ServiceState, message: Message): void {
+  ctx.explain?.(message.request, ...describeRejection(ctx, state));
+  ctx.reply(message, 'rejected');
 }
 
 /** A probe that waits takes a place in the queue, and no time of its worker. */
@@ -84,6 +90,7 @@ function makeRoom(ctx: ServiceContext, state: ServiceState, newcomer: Message): 
   if (job === null) return false;
   leaveQueue(ctx, state, job);
   ctx.count('displaced');
+  ctx.explain?.(job.message.request, ...describeShedding(ctx, job.message, newcomer));
   ctx.reply(job.message, 'rejected');
   return true;
 }

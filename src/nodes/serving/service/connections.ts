@@ -6,6 +6,7 @@ import type { ServiceContext } from './context';
 import { keyFor } from './dependencies';
 import { drawUs } from './drawing';
 import type { OpenCall } from './errand';
+import { describeTarget } from './explain';
 import { throughSidecar } from './sidecar-calls';
 import { connectionsOf, type ServiceState } from './state';
 import { withContext } from './telemetry';
@@ -24,7 +25,14 @@ export function connect(ctx: ServiceContext, state: ServiceState, { data }: Pick
   const ticket = Number(data);
   if (canSend(ctx, state, ticket)) send(ctx, state, ticket);
   else {
+    const { serving, to } = state.calls[ticket];
+    ctx.explain?.(
+      serving.request,
+      'waits',
+      `{${ctx.id}} waits for a free connection to call {${to}}: ${state.connections.taken} calls are open.`,
+    );
     joinLine(state.connections, ticket);
+    state.calls[ticket].queuedAtUs = ctx.nowUs;
     state.calls[ticket].timer = ctx.setTimer('connection', ctx.params.connectionWaitMs * US_PER_MS, ticket);
   }
 }
@@ -47,6 +55,7 @@ function send(ctx: ServiceContext, state: ServiceState, ticket: number): void {
   const question = withContext(ctx, serving, planned.number, open.question);
   const meshed = state.sidecar && throughSidecar(ctx, state.sidecar, to, question);
   const targets = meshed?.targets ?? targetsOf(ctx, state, to);
+  if (targets) ctx.explain?.(serving.request, ...describeTarget(ctx, state, to, targets));
   open.call = forward(ctx, targets ? (targets.at(0) ?? '') : to, meshed ?? question, {
     elsewhere: targets?.slice(1),
     policies,
@@ -94,10 +103,18 @@ function connectWaiting(ctx: ServiceContext, state: ServiceState): void {
     const ticket = connections.line.find((one) => canSend(ctx, state, one));
     if (ticket === undefined) return;
     ctx.cancelTimer(calls[ticket].timer);
+    spanConnectionWait(ctx, calls[ticket]);
     send(ctx, state, ticket);
   }
 }
 
 function showConnections(ctx: ServiceContext, { connections }: ServiceState): void {
   if (connections.size < Infinity) ctx.gauge('connectionsTaken', connections.taken);
+}
+
+export function spanConnectionWait(
+  ctx: ServiceContext,
+  { isAwaited, queuedAtUs = ctx.nowUs, serving }: OpenCall,
+): void {
+  if (isAwaited) ctx.span('waiting', queuedAtUs, serving);
 }

@@ -3,7 +3,7 @@ import type { Message } from '../../../kernel/index';
 import type { Arrow } from '../details/arrows';
 import type { Lent, Watched } from '../details/contract';
 import type { Screen, ScreenItem } from '../details/screen';
-import { sentOf, type Sent } from '../details/sent';
+import { askedAmong, sentOf, type Sent } from '../details/sent';
 import { lasting } from '../phrases';
 import { hasStoppedCalling } from './detail-calls';
 
@@ -64,12 +64,17 @@ function arrowOf({ kind, tookUs, reply }: End, { node, secondUs }: Watched): Arr
 export function answers(seen: Watched): Lent {
   const { node, nowUs, secondUs } = seen;
   const sent = sentOf(seen).filter(({ message }) => message.from === node.id && message.role === 'request');
-  const ends = sent.flatMap((one) => endOf(one, nowUs)).filter(({ atUs }) => atUs > nowUs - STAYS * secondUs);
+  const asked = askedAmong(seen, sent);
+  const ends = asked
+    ? [endOf(asked, nowUs)].flat()
+    : sent.flatMap((one) => endOf(one, nowUs)).filter(({ atUs }) => atUs > nowUs - STAYS * secondUs);
   const screen = { is: 'screen', title: 'Web shop', of: '', who: 'one of the users' } as const;
   const to = sent.at(-1)?.message.to;
   // Once a breaker is open, the errors that led to it no longer say what users get.
   const showsLatest = seen.named(to ?? '').some(hasStoppedCalling);
   const worst = (showsLatest ? ends : ends.toSorted((a, b) => a.kind - b.kind)).at(-1);
+  if (asked && !worst)
+    return { widgets: [{ ...screen, items: [{ form: 'hole', text: 'Loading the page', state: 'waits' }] }] };
   if (!worst || to === undefined) return { widgets: [{ ...screen, items: [] }] };
   const { item, verdict } = KINDS[worst.kind];
   const rest: ScreenItem[] =

@@ -47,6 +47,8 @@ function choose(seen: Watched): Trip | undefined {
     const depths = [...new Set(below.map(({ message }) => message.hops))];
     return { root, hops: depths.map((depth) => below.filter(({ message }) => message.hops === depth)) };
   });
+  const asked = trips.find(({ root }) => root.message.request === seen.asked);
+  if (asked) return asked;
   const ended = trips.filter(({ root }) => root.bar.end);
   // A break and its fix are the same run up to the first error.
   const isKnown =
@@ -141,7 +143,9 @@ function servers(seen: Watched, trip?: Trip): Slots {
       return { ...tile, state: 'stale', note: [errors > 1 ? `fails ${errors} times` : 'fails'] };
     if (!isWell(server))
       return { ...tile, state: 'off', note: [server.params.failureRatio === 1 ? 'failing' : 'degraded'] };
-    return bars.length > 0 ? { ...tile, state: 'hit', note: ['responds'] } : { ...tile, state: 'dim' };
+    return bars.some(({ end }) => end)
+      ? { ...tile, state: 'hit', note: ['responds'] }
+      : { ...tile, state: 'dim' };
   });
   return { is: 'slots', slots, more: 0, columns: slots.length };
 }
@@ -205,6 +209,8 @@ function pairOf(seen: Watched, [from, to]: readonly string[], tries: readonly Tr
     text: tries.length > 1 ? counted(tries.length, 'call') : first,
     look: tries.length > 1 ? 'repeat' : 'asks',
   };
+  if (responses.length === 0 && tries.some(({ bar, message }) => !bar.end && message.request === seen.asked))
+    return [call];
   if (responses.length === 0)
     return tries.every((one) => isLost(seen, one))
       ? [{ ...call, fate: 'lost' }]

@@ -38,6 +38,8 @@ export type OpenCall = {
   /** The id of the call; 0 until it is sent. Until then the timer ends its travel, or its wait for a connection. */
   call: number;
   timer: EventHandle;
+  /** When it began to wait for a connection. */
+  queuedAtUs?: number;
 };
 
 export function beginErrand(plan: Plan): Errand {

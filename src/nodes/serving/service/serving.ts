@@ -3,12 +3,15 @@ import { isGood, US_PER_MS, type Plain, type Probe, type Status } from '../../..
 import { learn } from '../../../patterns/concurrency-limit/index';
 import { isTooLate } from '../../../patterns/retrying/index';
 import { countServed } from '../../../patterns/rollout/tally';
+import { describeLate } from '../dropping';
+import { lasting } from '../phrases';
 import {
   assign,
   dequeue,
   probeStation,
   release,
   showBusy,
+  spanWaiting,
   takeOut,
   waitingCount,
   type Job,
@@ -31,13 +34,14 @@ export function isLate({ params, nowUs }: ServiceContext, { message }: Job): boo
 export function dropLate(ctx: ServiceContext, { message, arrivedAtUs }: Job): void {
   ctx.span('waiting', arrivedAtUs, message);
   ctx.count('droppedLate');
+  ctx.explain?.(message.request, ...describeLate(ctx, message));
   if (ctx.nowUs >= message.deadlineUs) ctx.abandon(message, 'dropped');
   else ctx.reply(message, 'dropped');
 }
 
 /** A worker begins a job. Its way, its first work and its failure are drawn now. */
 export function serve(ctx: ServiceContext, state: ServiceState, job: Job, worker: number): void {
-  if (job.arrivedAtUs < ctx.nowUs) ctx.span('waiting', job.arrivedAtUs, job.message);
+  spanWaiting(ctx, job);
   const { hangRatio, hangMs, failureRatio, failsFast } = ctx.params;
   const way = drawWay(ctx, state.plans, job.message);
   state.errands[worker] = way && beginErrand(way);
@@ -45,6 +49,12 @@ export function serve(ctx: ServiceContext, state: ServiceState, job: Job, worker
   const fails =
     hangs || isPoison(job.message) || (failureRatio > 0 && ctx.uniform('failures') < failureRatio);
   if (fails) job.status = 'failed';
+  if (hangs)
+    ctx.explain?.(
+      job.message.request,
+      'hangs',
+      `The request hangs in {${ctx.id}}, and blocks a worker for ${lasting(hangMs * US_PER_MS)}.`,
+    );
   // A request that hangs holds no core.
   if (hangs) state.works[worker] = ctx.work('serve', hangMs * US_PER_MS, worker);
   else if (fails && failsFast) compute(ctx, state, worker, 0);

@@ -27,6 +27,11 @@ export function admits(ctx: ServiceContext, sidecar: Sidecar, message: Message, 
     return false;
   }
   if (!canServe(sidecar)) {
+    ctx.explain?.(
+      message.request,
+      'error',
+      `The sidecar of {${ctx.id}} fails the request: it has no usable configuration.`,
+    );
     countServed(sidecar.served, false);
     ctx.reply(message, 'failed');
     return false;
@@ -34,6 +39,11 @@ export function admits(ctx: ServiceContext, sidecar: Sidecar, message: Message, 
   if (ctx.params.isEdge || isFetched || knowsCaller(ctx, sidecar, message)) return true;
   lookAtCertificate(ctx, sidecar);
   ctx.count('failedHandshakes');
+  ctx.explain?.(
+    message.request,
+    'mTLS fails',
+    `The sidecar of {${ctx.id}} refuses {${message.from}}: ${shownBy(message) === undefined ? 'the call is plaintext, and mTLS is required' : 'one of their certificates is not valid'}.`,
+  );
   ctx.reply(message, 'failed');
   return false;
 }

@@ -28,7 +28,14 @@ import { finish } from './serving';
 import { noteSkippedWrite } from './skipped-writes';
 import { recordCall } from './telemetry';
 import type { ServiceState, ServiceTrait } from './state';
-import { closeCall, connect, freeConnection, openCall, resizeConnections } from './connections';
+import {
+  closeCall,
+  connect,
+  freeConnection,
+  openCall,
+  resizeConnections,
+  spanConnectionWait,
+} from './connections';
 import { compute, leaveCore } from './cores';
 import { canDoWithout, useDependencies } from './dependencies';
 import { drawUs } from './drawing';
@@ -107,8 +114,14 @@ function begin(
   if (share < 1 && ctx.uniform('shares') >= share) return;
   const to = does === 'downstream' ? downstreamOf(ctx, state, serving, planned.to) : planned.to;
   if (to === '') return;
-  if (isSwitchedOff(ctx.params, planned, to)) doWithout(errand, planned, to, 'off');
-  else {
+  if (isSwitchedOff(ctx.params, planned, to)) {
+    ctx.explain?.(
+      serving.request,
+      'skipped',
+      `{${ctx.id}} skips the call to {${to}}: that feature is switched off.`,
+    );
+    doWithout(errand, planned, to, 'off');
+  } else {
     const { type, body, by } = questionOf(errand, planned, serving);
     const question = { $shared: true, type, body, by } as const;
     const ticket = openCall(ctx, state, {
@@ -162,6 +175,8 @@ function onNoConnection(ctx: ServiceContext, state: ServiceState, { data }: Time
   ctx.count('withoutConnection');
   const ended = closeCall(state, Number(data));
   noteIfSkipped(ctx, ended);
+  spanConnectionWait(ctx, ended);
+  explainFailedCall(ctx, ended, 'connection');
   onCallEnded(ctx, state, ended, { status: 'rejected', by: 'connection', answer: null });
 }
 
@@ -180,7 +195,10 @@ export function onOutcome(ctx: ServiceContext, state: ServiceState, end: CallEnd
   else if (end.by === 'bulkhead') ctx.count('refusedByBulkhead');
   else ctx.observe('downstreamTimeMs', (ctx.nowUs - end.startedAtUs) / US_PER_MS);
   freeConnection(ctx, state, ended.to, isGood(end.status));
-  if (!isGood(end.status) && end.status !== 'cancelled') noteIfSkipped(ctx, ended);
+  if (!isGood(end.status) && end.status !== 'cancelled') {
+    noteIfSkipped(ctx, ended);
+    explainFailedCall(ctx, ended, end.by);
+  }
   onCallEnded(ctx, state, ended, end);
 }
 
@@ -262,4 +280,17 @@ const REASONS: Readonly<Record<string, string>> = {
 /** Goes on without the answer to a call. That degrades the answer, unless only a cache is missing. */
 function doWithout(errand: Errand, planned: PlannedCall, to: string, by: string): void {
   if (!isOfCache(planned)) fallBack(errand, planned, `${to} ${REASONS[by] ?? 'did not answer well'}`);
+}
+
+function explainFailedCall(ctx: ServiceContext, call: OpenCall, by: string): void {
+  if (!ctx.explain || !call.isAwaited) return;
+  const cause = by in REASONS ? `{${call.to}} ${REASONS[by]}` : `The call to {${call.to}} has failed`;
+  if (isOptional(ctx, call))
+    ctx.explain(
+      call.serving.request,
+      'fallback',
+      `${cause}. {${ctx.id}} ${isOfCache(call.planned) ? 'goes on without the cache' : 'uses a fallback'}.`,
+    );
+  else if (by === 'connection')
+    ctx.explain(call.serving.request, 'rejected', `${cause}. {${ctx.id}} rejects the request.`);
 }

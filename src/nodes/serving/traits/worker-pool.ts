@@ -7,8 +7,10 @@ import {
   busyMeter,
   probeStation,
   queueSlots,
+  rejectAsFull,
   release,
   resizeStation,
+  spanWaiting,
   stationMetrics,
   takeWaiting,
   waitingCount,
@@ -18,7 +20,7 @@ import { stationParams } from '../station-params';
 import { SERVING } from '../step-words';
 
 type Server = WithParams &
-  Pick<Context, 'nowUs' | 'gauge' | 'work' | 'sample' | 'reply' | 'span' | 'answerProbe'>;
+  Pick<Context, 'id' | 'explain' | 'nowUs' | 'gauge' | 'work' | 'sample' | 'reply' | 'span' | 'answerProbe'>;
 type PoolParams = ParamsOf<typeof stationParams>;
 type Pooled = { station: Station };
 type RequestOf<S extends Pooled> = NonNullable<S['station']['queue'][number]>['message'];
@@ -31,7 +33,7 @@ interface PoolOptions<C, S, R extends Message> {
   work?: string | readonly R['type'][];
   /** The time of the work: `serviceUs(ctx)` by default. */
   durationUs?: (ctx: C, request: R, state: S) => number;
-  /** Records the parts of the request's path. By default there is one, `serving`. */
+  /** Records the spans of the work. By default there is one, `serving`. */
   spans?: (ctx: C, job: Job<R>) => void;
   /** Runs before a free worker takes the next job. It may take jobs out of the queue. */
   beforeNext?: (ctx: C, station: Station) => void;
@@ -66,7 +68,9 @@ export function workerPool<C extends Server, S extends Pooled>(
 ): WorkerPool<C, S> {
   const beginAt =
     (ctx: C, state: S) =>
-    ({ message }: Job, worker: number): void => {
+    (job: Job, worker: number): void => {
+      const { message } = job;
+      spanWaiting(ctx, job);
       ctx.work(
         typeof work === 'string' ? work : message.type,
         (durationUs?.(ctx, message, state) ?? serviceUs(ctx)) * (slowdown?.(ctx, state.station) ?? 1),
@@ -76,7 +80,7 @@ export function workerPool<C extends Server, S extends Pooled>(
   const offer = (ctx: C, state: S, request: Message): boolean =>
     admit(ctx, state.station, request, withPool(ctx).params.queueCapacity, beginAt(ctx, state));
   const take = (ctx: C, state: S, request: Message): void => {
-    if (!offer(ctx, state, request)) ctx.reply(request, 'rejected');
+    if (!offer(ctx, state, request)) rejectAsFull(ctx, state.station, request);
   };
   const finish = (ctx: C, state: S, { data }: Work): void => {
     const job = release(state.station, Number(data), withPool(ctx).params.workers);
@@ -141,10 +145,4 @@ export function spanCalled(name?: string): (ctx: Server, job: Job) => void {
   return (ctx, { startedAtUs, message }) => {
     ctx.span(name ?? message.type, startedAtUs, message);
   };
-}
-
-/** A span from the arrival, and one for the work. */
-export function waitingAndServing(ctx: Server, { arrivedAtUs, startedAtUs, message }: Job): void {
-  ctx.span('waiting', arrivedAtUs, message);
-  ctx.span('serving', startedAtUs, message);
 }

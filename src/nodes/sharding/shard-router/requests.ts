@@ -5,7 +5,7 @@
 import { isAnswered, US_PER_MS, type Ended, type Question, type Status } from '../../../kernel/index';
 import { ownerOf, ownersBetween, type ShardMap } from '../../../patterns/sharding/index';
 import { forgetPassed, notePassed } from '../../serving/passing-on';
-import { counted } from '../../serving/phrases';
+import { counted, linked } from '../../serving/phrases';
 import type {
   ClientRequest,
   KeyMessages,
@@ -57,6 +57,11 @@ export function sendOut(ctx: RouterContext, state: RouterState, id: number): voi
   if (unknown !== undefined) {
     // No shard owns the key, so the request ends with an error.
     ctx.count('unknownKeys');
+    ctx.explain?.(
+      message.request,
+      'rejected',
+      `{${ctx.id}} rejects the request: no shard owns key ${unknown}.`,
+    );
     state.note = `No shard has key ${unknown}`;
     end(ctx, state, id, 'rejected', { error: state.note });
     return;
@@ -73,6 +78,7 @@ function scan(ctx: RouterContext, map: ShardMap, id: number, job: Job): number[]
   const { from, to } = job;
   const shards = ownersBetween(map, from, to);
   job.open = shards.length;
+  ctx.explain?.(job.message.request, 'routed', describeRoute(ctx, map, job, shards));
   job.rows = 0;
   if (job.rounds === 1) ctx.observe('shardsAScan', shards.length);
   return shards.map((shard) => {
@@ -95,6 +101,7 @@ function askForKeys(ctx: RouterContext, map: ShardMap, id: number, job: Job): nu
   const { value = 0 } = message.body ?? {};
   if (job.rounds === 1 && byShard.size > 1) ctx.count('crossShardWrites');
   job.open = byShard.size;
+  ctx.explain?.(message.request, 'routed', describeRoute(ctx, map, job, [...byShard.keys()]));
   return [...byShard].map(([shard, places]) => {
     const body: KeysBody = { keys: places.map((place) => from + place), value };
     return ask(ctx, shard, message.type === 'write' ? 'write' : 'read', body, job, { job: id, places });
@@ -193,4 +200,24 @@ export function hearOfMap(ctx: RouterContext, state: RouterState, map: ShardMap)
   if (map.version <= (state.map?.version ?? 0)) return;
   state.map = map;
   for (const id of state.waiting.splice(0)) sendOut(ctx, state, id);
+}
+
+const PLACED_BY: Readonly<Record<ShardMap['scheme'], string>> = {
+  range: 'the key lies in that shard’s range',
+  hash: 'the key’s hash maps to that shard',
+  consistent: 'that shard owns the key’s hash on the ring',
+  directory: 'the directory lists that shard for the key',
+};
+
+function describeRoute(
+  { id }: RouterContext,
+  { scheme }: ShardMap,
+  { from, to, rounds }: Job,
+  shards: readonly string[],
+): string {
+  const sends = `{${id}} ${rounds > 1 ? 'tries again, and ' : ''}sends`;
+  if (to - from === 1) return `${sends} key ${from} to {${shards[0]}}: ${PLACED_BY[scheme]}.`;
+  const where =
+    shards.length > 1 ? `${linked(shards)}, and needs a response from each` : `{${shards[0]}} alone`;
+  return `${sends} the request for keys ${from}–${to - 1} to ${where}.`;
 }

@@ -26,6 +26,11 @@ export function answer(ctx: ShardContext, state: ShardState, message: KeyRequest
       message.type === 'scan' ? scan(durable, ctx.id, message.body) : perform(ctx, state, message);
     ctx.reply(message, 'completed', given);
   } else if (standing === 'closed' && ctx.params.duringSwitch === 'wait') {
+    ctx.explain?.(
+      message.request,
+      'held',
+      `{${ctx.id}} holds the request: its data is moving to another shard.`,
+    );
     state.held.push(message);
     ctx.gauge('held', state.held.length);
   } else refuse(ctx, state, message);
@@ -34,6 +39,11 @@ export function answer(ctx: ShardContext, state: ShardState, message: KeyRequest
 /** Says that keys are not its own, and what it knows of their owner. */
 export function refuse(ctx: ShardContext, state: ShardState, message: KeyRequest): void {
   ctx.count('refused');
+  ctx.explain?.(
+    message.request,
+    'rejected',
+    `{${ctx.id}} rejects the request: ${standingOfAll(ctx, state.durable, message) === 'closed' ? 'its data is moving to another shard' : `its shard map differs from that of {${message.from}}`}.`,
+  );
   ctx.reply(message, 'rejected', refusalOf(state));
 }
 

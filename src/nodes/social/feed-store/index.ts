@@ -2,6 +2,7 @@
 import { counter, defineNode, int, isAnswered, ref, US_PER_S } from '../../../kernel/index';
 import type { Asked, Context, Ended, Received } from '../../../kernel/index';
 import { append, feedOf } from '../../../patterns/feed/feeds';
+import { counted } from '../../serving/phrases';
 import { busyMeter, createStation, QUEUED } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { workerPool } from '../../serving/traits/worker-pool';
@@ -51,15 +52,16 @@ function answer(ctx: Ctx, { isOld, durable }: FeedStoreState, message: Request):
     ctx.reply(message, 'completed');
   } else {
     const reader = message.body?.client ?? 0;
+    const ids = feedOf(durable, reader, ctx.params.feedLength);
     const options = { policies: PATIENT, serving: message, data: message };
     ctx.count('looks');
-    if (isOld) ctx.count('oldLooks');
-    ctx.call(
-      ctx.params.posts,
-      'fetch',
-      { reader, ids: feedOf(durable, reader, ctx.params.feedLength) },
-      options,
+    ctx.explain?.(
+      message.request,
+      'feed',
+      `{${ctx.id}} finds ${counted(ids.length, 'post id')} in the reader’s feed, and asks {${ctx.params.posts}} for the page.`,
     );
+    if (isOld) ctx.count('oldLooks');
+    ctx.call(ctx.params.posts, 'fetch', { reader, ids }, options);
   }
 }
 

@@ -26,6 +26,12 @@ export function beginPost(
   const post = addPost(state.durable, author);
   const { id } = post;
   ctx.count('posted');
+  if (request)
+    ctx.explain?.(
+      request.request,
+      'posted',
+      `{${ctx.id}} stores the post, uploads its photo to {${ctx.params.photos}}, and sends ${SIZES.length} resize jobs to {${ctx.params.jobs}}.`,
+    );
   if (request) state.posting.set(id, { request, open: 1 + SIZES.length });
   const options = { policies: PATIENT, serving: request ?? undefined, data: id };
   ctx.call(ctx.params.photos, 'upload', { photo: id }, options);

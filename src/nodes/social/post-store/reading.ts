@@ -21,6 +21,11 @@ export function answerFetch(ctx: PostContext, state: PostStoreState, request: Fe
   if (page.some(({ author }) => author === CELEBRITY)) ctx.count('celebritySeen');
   const fetches = pulled.some(({ isAlwaysPulled }) => isAlwaysPulled);
   countAsks(ctx, state, reader, fetches);
+  ctx.explain?.(
+    request.request,
+    'merged',
+    `{${ctx.id}} merges ${pushed.length} pushed and ${pulled.length} pulled posts into a page of ${page.length}.`,
+  );
   ctx.reply(request, 'completed', { shown: page.map(({ id }) => id) });
 }
 

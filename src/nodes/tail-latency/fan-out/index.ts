@@ -15,6 +15,7 @@ import type {
   Status,
 } from '../../../kernel/index';
 import { onShardResult, startGathering } from '../../../patterns/tail-tolerance/index';
+import { lasting } from '../../serving/phrases';
 import { policyUse } from '../../serving/policies/flatten';
 import { policy as hedgePolicy, type HedgePolicyState } from '../../serving/policies/hedge/index';
 import { hedgeParams } from '../../serving/policies/hedge/params';
@@ -63,6 +64,12 @@ function onMessage(ctx: FanOutContext, state: FanOutState, message: Received<Tre
   state.asked.set(of, asked);
   ctx.gauge('inFlight', state.asked.size);
   ctx.count('asked', parts);
+  if (parts > 1)
+    ctx.explain?.(
+      message.request,
+      'fan-out',
+      `{${ctx.id}} queries ${parts} shards in parallel, and waits for ${goodEnough && enough < parts ? `the fastest ${enough}` : 'the slowest'}.`,
+    );
   for (let part = 0; part < parts && state.asked.has(of); part++) askPart(ctx, state, asked, { of, part });
 }
 
@@ -124,6 +131,12 @@ function endPart(ctx: FanOutContext, state: FanOutState, { of, part }: PartData,
   }
   ctx.observe('responseTimeMs', (ctx.nowUs - arrivedAtUs) / US_PER_MS);
   const { succeeded, parts } = gathering;
+  if (parts > 1)
+    ctx.explain?.(
+      message.request,
+      'gathered',
+      `{${ctx.id}} has ${succeeded} of ${parts} shards after ${lasting(ctx.nowUs - arrivedAtUs)}, and responds${succeeded < parts ? ' without the rest' : ''}.`,
+    );
   ctx.reply(message, succeeded < parts ? 'degraded' : 'completed', { parts: succeeded, of: parts });
 }
 

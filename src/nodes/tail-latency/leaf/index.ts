@@ -14,9 +14,11 @@ import {
   findWorker,
   QUEUED,
   queueSlots,
+  rejectAsFull,
   release,
   removeWaiting,
   showLoad,
+  spanWaiting,
   takeWaiting,
   waitingCount,
 } from '../../serving/station';
@@ -42,16 +44,23 @@ function onMessage(ctx: LeafContext, state: LeafState, message: Received<TreeMes
   const fits = admit(ctx, station, message, ctx.params.queueCapacity, (job, worker) => {
     serve(ctx, state, job, worker);
   });
-  if (!fits) ctx.reply(message, 'rejected');
+  if (!fits) rejectAsFull(ctx, state.station, message);
 }
 
 function serve(ctx: LeafContext, state: LeafState, job: Job<PartRequest>, worker: number): void {
   const { slowRatio, slowMs, serviceTimeMs } = ctx.params;
   const { message } = job;
   const { work = 1, tied } = message.body ?? {};
-  if (job.arrivedAtUs < ctx.nowUs) ctx.span('waiting', job.arrivedAtUs, message);
+  spanWaiting(ctx, job);
   const hiccups = slowRatio > 0 && ctx.uniform('hiccups') < slowRatio;
-  if (hiccups) state.slow.add(worker);
+  if (hiccups) {
+    state.slow.add(worker);
+    ctx.explain?.(
+      message.request,
+      'pause',
+      `{${ctx.id}} hits a random pause of ${slowMs} ms on this request.`,
+    );
+  }
   const tookUs = hiccups ? slowMs * US_PER_MS : serviceUs(ctx, serviceTimeMs * work);
   state.works[worker] = ctx.work('serve', tookUs, worker);
   if (tied !== undefined) tellOthers(ctx, message, tied);
@@ -84,6 +93,11 @@ function dropCopy(ctx: LeafContext, leaf: LeafState, copy: Copy): void {
 }
 
 function spare(ctx: LeafContext, message: Message): void {
+  ctx.explain?.(
+    message.request,
+    'dropped',
+    `{${ctx.id}} drops the tied request: the other replica has started on it.`,
+  );
   ctx.count('spared');
   ctx.abandon(message, 'cancelled');
 }

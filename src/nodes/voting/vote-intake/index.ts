@@ -60,6 +60,11 @@ function writerOf(ctx: IntakeContext, { durable, finder, lanes, waiting }: Intak
         durable.accepted[voteOf(keys[i]).option]++;
         durable.newest.set(partition, number);
         ctx.count('accepted');
+        ctx.explain?.(
+          ballot.request,
+          'accepted',
+          `The batch is in the log, so {${ctx.id}} confirms the vote. It is counted separately.`,
+        );
         ctx.reply(ballot, 'completed', { isLate: false });
       } else durable.marked.add(partition);
     }
@@ -73,10 +78,16 @@ function takeVote(ctx: IntakeContext, state: IntakeState, ballot: Ballot): void 
   const { client = 0, key = 0, stampedAtUs = ctx.nowUs } = clientFields(ballot);
   if (durable.isSealed || stampedAtUs >= (durable.closedAtUs ?? Infinity)) {
     ctx.count('late');
+    ctx.explain?.(ballot.request, 'too late', `{${ctx.id}} does not count the vote: voting has closed.`);
     ctx.reply(ballot, 'completed', { isLate: true });
   } else if (lanes.length > 0) {
     const vote = { voter: client >>> 0, option: (key >>> 0) % OPTIONS.length };
     const lane = lanes[partitionFor(vote, ctx.params.partitionBy, lanes.length)];
+    ctx.explain?.(
+      ballot.request,
+      'batched',
+      `{${ctx.id}} adds the vote to the batch for partition ${lane.partition}, chosen by ${ctx.params.partitionBy}.`,
+    );
     state.waiting.set(++durable.records, ballot);
     addRecord(writerOf(ctx, state), lane, recordOf(vote), durable.records, ctx.nowUs, ballot.request);
   } else if (early.length < MOST_EARLY) early.push(ballot);

@@ -118,6 +118,11 @@ function handle(ctx: ConsumerContext, state: ConsumerState, work: Work): void {
   const { params } = ctx;
   const body = job.message.body;
   if (body.poison || isPoison(ctx, body)) {
+    ctx.explain?.(
+      job.message.request,
+      'poison',
+      `It is a poison message: {${ctx.id}} ${params.poisonDoes === 'crashes' ? 'crashes' : 'fails'} on it.`,
+    );
     if (params.poisonDoes === 'crashes') crash(ctx, state, body);
     else finish(ctx, state, worker, 'failed');
   } else if (params.failureRatio > 0 && ctx.uniform('failures') < params.failureRatio) {

@@ -33,6 +33,12 @@ function answer(
     ctx.reply(message, 'completed', { repeated: markSeen(state.durable.seen, entry.key) });
   } else {
     const { repeated, times } = book(ctx, state, entry);
+    if (repeated)
+      ctx.explain?.(
+        message.request,
+        'duplicate',
+        `{${ctx.id}} has seen this message before, and ${entry.once ? 'ignores it' : 'applies it again'}.`,
+      );
     ctx.reply(message, 'completed', { repeated, times });
   }
 }

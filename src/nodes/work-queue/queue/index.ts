@@ -34,6 +34,7 @@ import {
 import { noteDelivered } from '../jobs';
 import { QUEUE } from '../kinds';
 import type { QueueMessages } from '../messages';
+import { describeAccepted, describeDelivery } from './explain';
 import { summary } from './summary';
 import { queueMetrics } from './metrics';
 import { queueParams } from './params';
@@ -94,6 +95,11 @@ function noteAsking(
 function receive(ctx: QueueContext, state: QueueState, message: Message): void {
   const { waiting } = booksOf(state);
   if (waiting.length + state.storing >= ctx.params.capacity) {
+    ctx.explain?.(
+      message.request,
+      'rejected',
+      `{${ctx.id}} is full (${ctx.params.capacity}), and rejects the message.`,
+    );
     ctx.reply(message, 'rejected');
     return;
   }
@@ -113,6 +119,7 @@ function endStoring(ctx: QueueContext, state: QueueState, work: Work): void {
 
 function keep(ctx: QueueContext, state: QueueState, message: Message): void {
   const { key = 0 } = clientFields(message);
+  ctx.explain?.(message.request, ...describeAccepted(ctx.id, booksOf(state).waiting.length));
   acceptAtAll(ctx, state, key, { sent: message.body, request: message.request });
   ctx.count('accepted');
   ctx.reply(message, 'completed');
@@ -163,6 +170,7 @@ function deliver(ctx: QueueContext, state: QueueState, consumer: string, deliver
     noteDelivered(ctx, consumer, delivery);
   }
   ctx.count('deliveries');
+  ctx.explain?.(request, ...describeDelivery(ctx.id, consumer, attempt));
   if (attempt > 1) ctx.count('redeliveries');
   const call = ctx.call(consumer, 'delivery', body, { request, data });
   const calls = state.calls.get(id);
