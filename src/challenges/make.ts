@@ -1,5 +1,6 @@
 /** Makes a challenge of a run: its clients are given, its inputs are the trial, and its system is the reference. */
 import { cardOf, cardsOf, type DrawnCard } from '../scenario/cards/cards';
+import { isSentRequest } from '../kernel/sent-request';
 import { costOf } from '../builder/cost';
 import { defined, namedIn, refsOf, specOf, type Kinds } from '../builder/kinds';
 import { isListed, PALETTE, partOf } from '../scenario/cards/palette';
@@ -96,9 +97,9 @@ function unsolved(kinds: Kinds, node: ScenarioNode, isGiven: (name: string) => b
   });
 }
 
-/** Inputs on single messages mean nothing in another design. */
-export const isRepeatable = ({ action, muted }: Input): boolean =>
-  !muted && actionSpec(action)?.target !== 'message';
+/** Inputs on single messages and requests mean nothing in another design. */
+export const isRepeatable = ({ action, args, muted }: Input): boolean =>
+  !muted && actionSpec(action)?.target !== 'message' && !isSentRequest({ action, args });
 
 /**
  * A challenge whose targets any design meets. `fitted` tightens them.

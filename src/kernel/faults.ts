@@ -71,6 +71,8 @@ function beginInput(sim: Simulation, input: Input): string | null {
       return setParam(sim, input);
     case 'message':
       return beginOnMessage(sim, input);
+    case 'onOff':
+      return switchTraffic(sim, input);
     default:
       return heal(sim, input.target);
   }
@@ -159,8 +161,8 @@ function applyInstantOnNode(sim: Simulation, node: SimNode, input: Input): strin
 function runNodeAction(sim: Simulation, node: SimNode, { id, args }: Input): string | null {
   const action = sim.kindOf(node).actions?.[String(args[0])];
   const choices = action?.choices?.(node.params, sim.model);
-  if (!node.up) return `${node.id} is down${choices ? ': restart it to send a request' : ''}.`;
-  if (node.pauses > 0) return `${node.id} is paused${choices ? ': resume it to send a request' : ''}.`;
+  if (!node.up) return `${node.id} is down${choices ? ', so restart it first' : ''}.`;
+  if (node.pauses > 0) return `${node.id} is paused${choices ? ', so resume it first' : ''}.`;
   const argument = String(args[1] ?? '');
   const sent = choices && resolveSentRequest(node.id, argument, choices);
   if (typeof sent === 'string') return sent;
@@ -190,6 +192,20 @@ function applyCombinedClips(sim: Simulation, node: SimNode, action: string): voi
     node.trafficFactor = product;
     if (node.up) sim.kindOf(node).onParams?.(sim.enter(node), node.state);
   }
+}
+
+/** Stops all sources, absent ones included, with a spike of 0 each; or ends those spikes. */
+function switchTraffic(sim: Simulation, input: Input): string | null {
+  const stop = { ...input, id: 'traffic off', action: 'spike' };
+  const isStop = ({ id }: OpenClip): boolean => id === stop.id;
+  if (input.target === 'on') return endClips(sim, isStop) > 0 ? null : 'Traffic is on already.';
+  if (sim.world.clips.some(isStop)) return 'Traffic is off already.';
+  for (const node of sim.world.nodes.filter((one) => sim.kindOf(one).isSource)) {
+    sim.touched[node.index]++;
+    openClip(sim, { ...stop, target: node.id }, node.index);
+    applyCombinedClips(sim, node, stop.action);
+  }
+  return null;
 }
 
 function addRule(link: SimLink, input: Input, kind: LinkRule['kind'], value: number): void {

@@ -43,6 +43,8 @@ export function inputProblem(model: Model, input: Input): string | null {
     }
     case 'param':
       return knobProblem(model, input);
+    case 'onOff':
+      return target === 'on' || target === 'off' ? null : `${action} takes on or off, not ${target}.`;
     case 'any': {
       const exists = ['', '*'].includes(target) || model.nodeIndex.has(target) || parseSides(target) !== null;
       return exists || linkProblem(model, target) === null

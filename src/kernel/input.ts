@@ -19,7 +19,7 @@ export interface Input {
 
 /** The kind of target that an action needs, and its argument. */
 export interface ActionSpec {
-  target: 'node' | 'source' | 'link' | 'sides' | 'param' | 'message' | 'any';
+  target: 'node' | 'source' | 'link' | 'sides' | 'param' | 'message' | 'any' | 'onOff';
   /** The action lasts until its end, or until another input closes it. */
   lasts: boolean;
   /** One of these actions ends it early. */
@@ -128,6 +128,7 @@ export const ACTIONS = {
   },
   deliver: { target: 'message', lasts: false, title: 'Deliver now' },
   copy: { target: 'message', lasts: false, title: 'Duplicate' },
+  traffic: { target: 'onOff', lasts: false, title: 'Traffic' },
 } as const satisfies Record<string, ActionSpec>;
 
 export type ActionName = keyof typeof ACTIONS;

@@ -45,6 +45,12 @@ function alternatives(words: readonly string[]): string {
   return words.length > 1 ? `${words.slice(0, -1).join(', ')} or ${words.at(-1)}` : words[0];
 }
 
+/** The syntax for one client: `request [read|write] [key]`. */
+export function sentRequestUsage({ operations, keys, servers }: RequestChoices): string {
+  const parts = [operations.join('|'), keys && 'key', servers.length > 0 && 'at server'].filter(Boolean);
+  return [SEND_REQUEST, ...parts.map((part) => `[${part}]`)].join(' ');
+}
+
 /** Checks an argument, and fills in the default operation. @returns the request, or its problem in a sentence */
 export function resolveSentRequest(
   client: NodeId,
@@ -56,15 +62,16 @@ export function resolveSentRequest(
     (keys.count > 1 ? `a number from ${keys.first} to ${keys.first + keys.count - 1}` : `${keys.first}`);
   const sent = parseSentRequest(argument);
   if (sent === null || (sent.operation !== undefined && operations.length === 0)) {
-    const parts = [operations.join('|'), keys && 'key', servers.length > 0 && 'at server'].filter(Boolean);
-    const usage = [SEND_REQUEST, ...parts.map((part) => `[${part}]`)].join(' ');
+    const usage = sentRequestUsage({ operations, keys, servers });
     return `${client} cannot send "${argument}": write "${usage}"${range ? `, where the key is ${range}` : ''}.`;
   }
   const { operation = operations.at(0), key, server } = sent;
   if (operation !== undefined && !operations.includes(operation))
     return `${client} has no operation called ${operation}: use ${alternatives(operations)}.`;
   if (key !== undefined && !(keys && key >= keys.first && key < keys.first + keys.count))
-    return `${client} has no key ${key}: ${range ? `use ${range}` : 'leave the key out'}.`;
+    return range
+      ? `${client} has no key ${key}: use ${range}.`
+      : `${client} has no choice of keys: leave out ${key}.`;
   if (server !== undefined && !servers.includes(server))
     return `${client} cannot send a request directly to ${server}: ${servers.length > 0 ? `use ${alternatives(servers)}` : `leave out "at ${server}"`}.`;
   return { ...sent, operation };

@@ -145,10 +145,16 @@ it.each(everyNth(testedLabs, 4, 2).map(({ id }) => id))(
     for (const { node, name, isLocal } of new Map(offered).values()) {
       const action = `1.1s do ${node} ${name}`;
       const whileDown = narrationAt(await open(id, [`1s crash ${node}`, action]), 1.2);
-      expect(whileDown).toMatch(/^“.*” on \S+ was rejected: it is down\.(?!.*(still down|No request fails))/);
+      expect(whileDown).toMatch(
+        /^“.*” on \S+ was rejected: it is down(, so restart it first)?\.(?!.*(still down|No request fails))/,
+      );
       if (isLocal) continue;
       const whileIsolated = narrationAt(await open(id, [`1s isolate ${node}`, action]), 3);
-      expect(whileIsolated).toMatch(/^“.*” on \S+ (was rejected|failed|is pending): (?!.*No request fails)/);
+      expect(whileIsolated).toMatch(
+        name === 'request'
+          ? / was isolated\..* You sent a request: (?!it succeeded)/
+          : /^“.*” on \S+ (was rejected|failed|is pending): (?!.*No request fails)/,
+      );
     }
   },
 );

@@ -64,5 +64,5 @@ function momentOf(host: Host, summary: v.InferOutput<typeof SUMMARY>, known?: Su
   const found = known ?? labCalled(lab);
   // The page would refuse knobs that do not fit.
   buildModel(host.catalogue, found.scenario, knobs);
-  return momentAtEnd(found, readInputs(host, found, summary.inputs), summary);
+  return momentAtEnd(found, readInputs(host, found, summary.inputs, knobs), summary);
 }

@@ -1,11 +1,12 @@
 /** Combines the words of a command with the content of a recording into the run to start. */
-import type { Input } from '../kernel/input';
+import { parseParamTarget, type Input } from '../kernel/input';
+import type { Model } from '../kernel/model';
 import { releasedRevision } from '../labs/index';
 import { currentBranch } from '../run/history/log';
 import { changesAnyOf, inputsWithout } from '../run/sweep/held-knobs';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { Axis } from '../scenario/axis';
-import { buildModel } from '../scenario/build';
+import { buildModel, type KnobValues } from '../scenario/build';
 import { readInput } from '../scenario/typed-input';
 import { formatInput } from '../scenario/words';
 import type { Host } from './host';
@@ -45,7 +46,7 @@ export function readPlan(
     knobs: { ...knobsOf(found, axes), ...knobs },
     axes,
     seeds,
-    inputs: [...done, ...readInputs(host, found, input)],
+    inputs: [...done, ...readInputs(host, found, input, { ...knobsOf(found, axes), ...knobs }, done)],
     inputWords: [...done.map(formatInput), ...input],
     // A recording at time 0 has no run to report, so the default length is used. But code can fail at its start.
     untilUs: readUntil(options.until, moment?.program ? moment.us : moment?.us || DEFAULT_UNTIL_US),
@@ -72,15 +73,39 @@ export function knobsOf({ recorded, variant }: Subject, axes: readonly Axis[] = 
   return Object.fromEntries(turned.filter(([knob]) => !axes.some(({ target }) => target === knob)));
 }
 
-export function readInputs(host: Host, { scenario, recorded }: Subject, texts: readonly string[]): Input[] {
+/** A model whose nodes have a changed setting, for the check of later inputs. */
+function withSetting(
+  model: Model,
+  { action, target, args }: Pick<Input, 'action' | 'target' | 'args'>,
+): Model {
+  const knob = action === 'set' ? parseParamTarget(target) : null;
+  if (!knob) return model;
+  const nodes = model.nodes.map((node) =>
+    [node.id, node.group].includes(knob.node)
+      ? { ...node, params: { ...node.params, [knob.param]: args[0] } }
+      : node,
+  );
+  return { ...model, nodes };
+}
+
+/** `knobs` and the settings among `earlier` inputs decide what a sent request may name. */
+export function readInputs(
+  host: Host,
+  { scenario, recorded }: Subject,
+  texts: readonly string[],
+  knobs: KnobValues = {},
+  earlier: readonly Input[] = [],
+): Input[] {
   if (texts.length === 0) return [];
-  const model = buildModel(host.catalogue, scenario);
+  const settings = Object.entries(knobs).map(([target, value]) => ({ action: 'set', target, args: [value] }));
+  let model = [...settings, ...earlier].reduce(withSetting, buildModel(host.catalogue, scenario));
   const valueOf = valueIn(host, scenario);
   // No input of a recording has such an id.
   const prefix = recorded ? 'typed' : 'i';
   return texts.flatMap((text, index) => {
     const read = readInput(model, text, `${prefix}${index + 1}`, valueOf);
     if (!read.ok) throw new UsageError(read.problem);
+    model = withSetting(model, read.value);
     return onNodes(model, [read.value]);
   });
 }

@@ -9,6 +9,7 @@ import {
   parseParamTarget,
   parseSides,
 } from '../kernel/input';
+import { isSentRequest, parseSentRequest, type SentRequest } from '../kernel/sent-request';
 import type { Input } from '../kernel/input';
 import type { Model } from '../kernel/model';
 import type { ParamSpec, ParamValue } from '../kernel/params';
@@ -36,6 +37,8 @@ export interface Naming {
   params: Readonly<Record<string, Readonly<Record<string, ParamSpec>> | undefined>>;
   /** The lab's settings, which may have titles of their own. */
   knobs?: readonly LabKnob[];
+  /** The lab's names for its first keys. */
+  keys?: readonly string[];
   /** The nodes and groups that have a card; all when it is null or missing. */
   shown?: readonly string[] | null;
   /** Tells whether these clients wait for each response, so that a spike may not reach its factor. */
@@ -169,6 +172,29 @@ function customLabel(naming: Naming, { args: [name, ...details] }: LabelledInput
   return `${title}${words.length > 0 ? `: ${words.join(' ')}` : ''}${isNamed ? ` (${nodeList(naming, ids)})` : ''}`;
 }
 
+/** Any other operation is a noun already. */
+const OPERATION_NOUNS = new Map([
+  ['cas', 'compare-and-set'],
+  ['pay', 'payment'],
+  ['repeat', 'duplicate payment'],
+  ['browse', 'page request'],
+]);
+
+/** A request that the user has sent, without its client and server: `a read of shoes`. */
+export function describeSentRequest({ operation, key }: SentRequest, keys: Naming['keys']): string {
+  const what = `a ${operation === undefined ? 'request' : (OPERATION_NOUNS.get(operation) ?? operation)}`;
+  return key === undefined ? what : `${what} ${operation ? 'of' : 'for'} ${keys?.[key] ?? `key ${key}`}`;
+}
+
+function requestLabel(naming: Naming, { target, args }: LabelledInput): string {
+  const sent = parseSentRequest(String(args[1] ?? '')) ?? {};
+  const clients = naming.nodes.filter(
+    ({ id, isSource, present }) => isSource && present && hasCard(naming, id),
+  );
+  const from = clients.length > 1 && hasCard(naming, target) ? ` from ${target}` : '';
+  return `Send ${describeSentRequest(sent, naming.keys)}${sent.server ? ` to ${sent.server}` : from}`;
+}
+
 /** The clients are named only where the diagram shows others beside them. */
 function spikeLabel(naming: Naming, input: LabelledInput, targets: string[]): string {
   const others = naming.nodes.filter(
@@ -219,7 +245,9 @@ export function inputLabel(input: LabelledInput, naming = NO_NAMES, targets = [i
   const { action, target } = input;
   const [sides, message] = [parseSides(target), parseMessageTarget(target)];
   if (action === 'set') return settingLabel(naming, input);
+  if (isSentRequest(input)) return requestLabel(naming, input);
   if (action === 'do') return customLabel(naming, input, targets);
+  if (action === 'traffic') return `Traffic ${target}`;
   if (action === 'spike') return spikeLabel(naming, input, targets);
   if (action === 'heal' && (target === '' || target === '*')) return 'Heal everything';
   if (sides) return action === 'heal' ? 'Heal the partition' : partitionLabel(naming, sides);

@@ -27,6 +27,7 @@ export function parseInput(text: string, id: string): Checked<Input> {
   const input = { id, ...times, action, muted: false };
   const target = rest[0] ?? '';
   if (spec.target === 'any') return { ok: true, value: { ...input, target, args: [] } };
+  if (target === '' && spec.target === 'onOff') return problem(text, 'must end in on or off');
   if (target === '') return problem(text, `says nothing of what to ${action}`);
   const lasts = action === 'spike' && times.untilUs === null ? rest[2] : undefined;
   const args = parseArgs(spec, lasts === undefined ? rest.slice(1) : [rest[1], ...rest.slice(3)]);

@@ -30,6 +30,8 @@ export interface ChartContext {
   scope: SignalScope;
   /** Null outside a guided step. */
   step: StepGrid | null;
+  /** The lab's names for its first keys, for the narration. */
+  keys?: readonly string[];
 }
 
 export const ALL_CLIENTS: ChartContext = { scope: {}, step: null };

@@ -37,6 +37,7 @@ export function quoted(word: string): string {
  * released. Anything else takes `inputLabel`.
  */
 export function inputWords({ action, target, args }: Pick<Input, 'action' | 'target' | 'args'>): string {
+  if (action === 'traffic') return `traffic ${target}`;
   if (action === 'set') return `${target} = ${String(args[0])}`;
   if (action === 'heal' && (target === '' || target === '*')) return 'heal everything';
   const where = target

@@ -1,11 +1,11 @@
 /** The user whom the cards follow: two operations on one key, whose order the model is about. */
-import { diskOf, type SeenWorld } from '../../kernel/index';
-import { includes, isNewer, promises, type Write } from '../../patterns/consistency/index';
+import { diskOf } from '../../kernel/index';
+import { includes, isNewer, promises } from '../../patterns/consistency/index';
 import type { Watched } from '../serving/details/contract';
 import { areConnected } from '../serving/details/reach';
 import { sentOf } from '../serving/details/sent';
 import { enforcementOf, type Enforcement } from './enforcement';
-import { PEER_REPLICA, ROAMING_CLIENT } from './kinds';
+import { ROAMING_CLIENT } from './kinds';
 import type { ConsistencyMessages } from './messages';
 import type { Findings, LoggedOperation } from './roaming-client/told';
 
@@ -120,7 +120,7 @@ export function followedVisit(seen: Watched): Visit | undefined {
   const moved = own.filter(({ first, then }) => first.replica !== then.replica);
   const waited = moved.filter(({ waitedForFirst }) => waitedForFirst);
   const asked = recent.find(({ then }) => then.request === seen.asked);
-  if (asked || isUnavailable) return asked;
+  if (seen.asked !== undefined || isUnavailable) return asked;
   // The copy from one replica to the other can be drawn only between neighbours.
   const placeOf = (id: string): number => world.nodes.findIndex((node) => node.id === id);
   const areNeighbours = ({ first, then }: Visit): boolean =>
@@ -151,19 +151,4 @@ export function followedVisit(seen: Watched): Visit | undefined {
   const first = some?.find(({ then }) => then.toldUs > (seen.troubleUs ?? Infinity));
   if (first && nowUs - (seen.troubleUs ?? 0) < FIRST_SEC * secondUs) return first;
   return some?.find((one) => stepOf(one) === stepOf(some[some.length - 1]));
-}
-
-/** All writes of a key that any replica has, in the order in which they replace each other. */
-export function writesOf({ nodes }: SeenWorld, key: number): Write[] {
-  const found = new Map<number, Write>();
-  for (const node of nodes)
-    for (const log of diskOf(node, PEER_REPLICA)?.copy.logs.values() ?? [])
-      for (let i = 0; i < log.length; i++)
-        if (log.items[i].key === key) found.set(log.items[i].value, log.items[i]);
-  return [...found.values()].sort((a, b) => (isNewer(a, b) ? 1 : -1));
-}
-
-/** The place of an operation's value among these writes, from 1; 0 for none. */
-export function rankOf(writes: readonly Write[], { value }: LoggedOperation): number {
-  return writes.findLastIndex((one) => one.value === value) + 1;
 }

@@ -31,7 +31,10 @@ export interface SeenPayment {
   payment: Payment;
   client: string;
   service: string;
+  /** The logical request that sent it last. */
   request: number;
+  /** It was sent again although its receipt had arrived. */
+  isResent: boolean;
   /** The keys with which it was sent, each once. */
   keys: string[];
   sinceUs: number;
@@ -51,9 +54,8 @@ const HELD_SEC = { troubled: 10, calm: 2 };
 
 function noteSent(seen: Map<number, SeenPayment>, message: Message, atUs: number): void {
   if (message.type === 'payment' && message.role === 'request') {
-    const { body: payment, from: client, to: service } = message;
+    const { body: payment, from: client, to: service, request } = message;
     const fresh = {
-      request: message.request,
       keys: [],
       sinceUs: atUs,
       tries: 0,
@@ -65,7 +67,17 @@ function noteSent(seen: Map<number, SeenPayment>, message: Message, atUs: number
     };
     const before = seen.get(payment.order) ?? fresh;
     const keys = [...new Set([...before.keys, payment.key])];
-    seen.set(payment.order, { ...before, keys, payment, client, service, tries: before.tries + 1 });
+    seen.set(payment.order, {
+      ...before,
+      request,
+      isResent: before.isPaid,
+      isPaid: false,
+      keys,
+      payment,
+      client,
+      service,
+      tries: before.tries + 1,
+    });
   } else if (message.type === 'charge' && message.role === 'reply') {
     const { receipt, repeated } = message.body ?? {};
     const charges = receipt && seen.get(receipt.order)?.charges;

@@ -3,12 +3,14 @@ import { diskOf, isGood, logItem, stateOf, type SeenNode, type Sent } from '../.
 import { includes, type Rule, type Version } from '../../patterns/quorum/index';
 import type { Names, Watched } from '../serving/details/contract';
 import { valueWords } from '../serving/details/screen';
+import { askedOperation } from './asked-seen';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';
 import type { QuorumMessages } from './messages';
 import { needsOf, replicasOf, ruleOf, type QuorumParams } from './quorum-node/state';
 
 /** A request of a client for the key, with its answer. */
 export interface Answered {
+  request: number;
   type: 'read' | 'write';
   client: string;
   /** The node that the client asked. */
@@ -143,18 +145,36 @@ function answeredOf(seen: Watched, quorums: Quorums): Answered[] {
       if (kind === 'deliver' && isFine && !asked?.isRepairing)
         asked?.responses.set(message.from, message.body?.versions ?? []);
     } else if (kind === 'send' && (message.type === 'read' || message.type === 'write')) {
-      const { type, from: server, to: client } = message;
+      const { request, type, from: server, to: client } = message;
       if (message.role === 'request' && message.body.key === KEY)
         open.set(message.request, { askedUs: atUs, value: message.body.value, responses: new Map() });
       if (message.role !== 'reply' || !asked) continue;
       open.delete(message.request);
       const versions = message.body?.versions ?? [];
       const value = type === 'write' ? asked.value : newestOf(versions)?.value;
-      const operation = { ...asked, type, client, server, hasFailed: !isFine, value, versions, toldUs: atUs };
+      const operation = {
+        ...asked,
+        request,
+        type,
+        client,
+        server,
+        hasFailed: !isFine,
+        value,
+        versions,
+        toldUs: atUs,
+      };
       found.push(withQuorum(seen, quorums, operation));
     }
   }
   return found;
+}
+
+/** The write that the user follows, once its coordinator has responded. */
+export function askedWrite(seen: Watched): Answered | undefined {
+  if (seen.asked === undefined) return undefined;
+  return answeredOf(seen, quorumsOf(seen, seen.node)).find(
+    ({ type, request }) => type === 'write' && request === seen.asked,
+  );
 }
 
 /** Tells whether a client has given up on a request, and has had no reply to any since it sent that. */
@@ -189,6 +209,7 @@ function candidatesOf(seen: Watched, answered: readonly Answered[], reader: stri
         ownFailed.findLast(isBefore) ?? ownFailed.at(0) ?? failed.findLast(isBefore) ?? failed.at(0);
       return { read, write, failedWrite, isStale, missesWrite };
     });
+  if (seen.asked !== undefined) return all.filter(({ read }) => read.request === seen.asked);
   const current = all.filter(({ read }) => isCurrent(read));
   return (
     [current.filter(({ write }) => isCurrent(write)), current].find(({ length }) => length > 0) ??
@@ -201,7 +222,8 @@ function candidatesOf(seen: Watched, answered: readonly Answered[], reader: stri
  * client, or else of the first.
  */
 export function followedRead(seen: Watched): SeenRead | undefined {
-  const user = [seen.node, ...seen.world.nodes].find(({ kind }) => kind === STORE_CLIENT);
+  const asked = askedOperation(seen);
+  const user = asked?.client ?? [seen.node, ...seen.world.nodes].find(({ kind }) => kind === STORE_CLIENT);
   if (!user || isUnanswered(seen, user)) return undefined;
   const reader = user.id;
   const stepUs = HELD.sec * seen.secondUs;
@@ -210,6 +232,8 @@ export function followedRead(seen: Watched): SeenRead | undefined {
   );
   const quorums = quorumsOf(seen, server ?? user);
   const all = candidatesOf(seen, answeredOf(seen, quorums), reader, quorums.rule);
+  if (asked)
+    return all.map((one) => ({ ...one, failedWrite: undefined, isStale: asked.missed !== undefined })).at(0);
   // Those are easiest to follow that the client sends straight to a replica.
   const isDirect = (one?: Answered): boolean => one?.client === reader && one.replicas.includes(one.server);
   const isAtHolder = ({ read }: SeenRead): boolean => quorums.holders.includes(read.server);

@@ -4,6 +4,7 @@ import type { OperationRecord } from '../serving/client-history';
 import type { Watched } from '../serving/details/contract';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';
 import { KEY, newestOn, wordsFor } from './read-seen';
+import { LOOKED_BACK, sharedValue } from './wording';
 
 export interface Side {
   client: string;
@@ -21,9 +22,6 @@ export interface Side {
   /** The followed write, where it is this side's. */
   wrote: OperationRecord | undefined;
 }
-
-/** So many of the last operations of each client are looked at. */
-const LOOKED_BACK = 200;
 
 export function detectsSplits({ params }: SeenNode): boolean {
   return Object.hasOwn(params, 'whenSplit') && params.whenSplit !== 'unaware';
@@ -43,26 +41,9 @@ export function writtenBy(record: OperationRecord | undefined): number | undefin
   return record?.operation.kind === 'write' ? record.operation.value : undefined;
 }
 
-function findLastOf(client: SeenNode, isIt: (one: OperationRecord) => boolean): OperationRecord | undefined {
-  const history = diskOf(client, STORE_CLIENT)?.history;
-  for (let i = (history?.length ?? 0) - 1; history && i >= 0; i--)
-    if (isIt(history.items[i])) return history.items[i];
-  return undefined;
-}
-
-/**
- * A value in the lab's words. Clients with one script send the same write to several stores, each under its own request
- * number. The lowest of these names it in all of them.
- */
+/** A value in the lab's words. */
 export function sharedWordsFor({ world, names }: Watched, value: number | undefined): string {
-  if (value === undefined) return wordsFor(names);
-  const clients = world.nodes.filter(({ kind, params }) => kind === STORE_CLIENT && params.script !== 0);
-  const isPast = ({ request }: OperationRecord): boolean => request < value - LOOKED_BACK;
-  const find = (isIt: (one: OperationRecord) => boolean): OperationRecord[] =>
-    clients.flatMap((client) => findLastOf(client, (one) => isIt(one) || isPast(one)) ?? []).filter(isIt);
-  const sentUs = find(({ request }) => request === value).at(0)?.invokedUs;
-  const twins = find(({ invokedUs }) => invokedUs === sentUs);
-  return wordsFor(names, Math.min(value, ...twins.map(({ request }) => request)));
+  return wordsFor(names, value === undefined ? value : sharedValue(world.nodes, value));
 }
 
 /**
@@ -85,13 +66,13 @@ function endedOf(client: SeenNode): OperationRecord[] {
  * The sides at the newest write that is older than the timeout. That one has ended in every store, so all follow it.
  * @param store the group of its nodes
  */
-export function sidesOf({ world, named, nowUs }: Watched, store: unknown): Side[] {
+export function sidesOf({ world, named, nowUs, asked }: Watched, store: unknown): Side[] {
   const all = world.nodes.flatMap((node) => {
     const server = diskOf(node, STORE_CLIENT) && named(String(node.params.to)).at(0);
     if (!server || server.params.group !== store) return [];
     const ended = endedOf(node);
     const ofKey = ended.filter(({ operation }) => operation.key === KEY);
-    const untilUs = nowUs - Number(node.params.timeoutMs) * US_PER_MS;
+    const untilUs = asked === undefined ? nowUs - Number(node.params.timeoutMs) * US_PER_MS : nowUs;
     const writes = ofKey.filter((one) => writtenBy(one) !== undefined && one.invokedUs < untilUs);
     // A read-only side rejects writes, which says nothing about its reads.
     const newest = ended.findLast(
@@ -102,7 +83,7 @@ export function sidesOf({ world, named, nowUs }: Watched, store: unknown): Side[
   });
   // Values are the numbers of their requests, so they grow with time.
   const writes = all.flatMap((one) => one.writes).sort((a, b) => a.request - b.request);
-  const followed = writes.at(-1);
+  const followed = writes.findLast(({ request }) => asked === undefined || request === asked);
   const confirmed = writes.filter(({ outcome }) => outcome === 'ok');
   return all.map(({ client, server, ofKey, isRefused }): Side => {
     const last = ofKey.findLast(

@@ -1,5 +1,5 @@
 /** The logs of a group of replicas as an observer sees them: which one counts, and where another has left it. */
-import { diskOf, type SeenWorld } from '../../kernel/index';
+import { diskOf, type SeenNode } from '../../kernel/index';
 import { entryAt, lastIndex, meetingPoint, type Entry } from '../../patterns/replication/index';
 import { REGION, REPLICA } from './kinds';
 import type { ReplicaDisk } from './replica/state';
@@ -36,7 +36,7 @@ export function entriesOf({ disk }: Copy, from: number, to = lastIndex(disk.stor
 }
 
 /** Null while no member has been primary. */
-export function copiesOf({ nodes }: SeenWorld, group: string): Copies | null {
+export function copiesOf({ nodes }: { readonly nodes: readonly SeenNode[] }, group: string): Copies | null {
   const members = nodes.flatMap((node) => {
     const disk =
       node.present && node.params.group === group && (diskOf(node, REPLICA) ?? diskOf(node, REGION));
@@ -57,7 +57,7 @@ export function copiesOf({ nodes }: SeenWorld, group: string): Copies | null {
 }
 
 /** The number under which an entry is shown. A new primary uses the indexes of lost entries again, and these do not. */
-export function numberOf({ fork }: Copies, copy: Copy, { index }: Entry): number {
+export function numberOf({ fork }: Copies, copy: Copy, { index }: Pick<Entry, 'index'>): number {
   const isAfterFork = index > fork.kept && copy.kept > fork.kept;
   return index + (isAfterFork ? tailOf(fork) : 0);
 }

@@ -20,7 +20,7 @@ export const SEARCHED = 400;
 const CONFIRMED_US = 260_000;
 
 /** The oldest first. A write has the number of its request as its value. */
-function savedOf({ world, recent }: Watched, copy: Copy): Saved[] {
+function savedOf({ world, recent, asked: followed }: Watched, copy: Copy): Saved[] {
   const entries = new Map(entriesOf(copy, copy.kept - SEARCHED).map((entry) => [entry.value, entry]));
   const routers = world.nodes.filter(({ kind }) => kind === 'replica-router').map(({ id }) => id);
   const [asked, shipped, waited] = [1, 2, 3].map(() => new Map<number, number>());
@@ -44,6 +44,8 @@ function savedOf({ world, recent }: Watched, copy: Copy): Saved[] {
         [...confirmed].flatMap(([id, upTo]) => (upTo >= entry.index ? id : [])),
       );
     }
+    // The followed write is searched in all logs, and belongs to the database that has acknowledged it.
+    if (request === followed && !waited.has(request)) continue;
     const [waitedUs = 0, ackedBy = []] = [waited.get(request), acked.get(request)];
     if (kind === 'deliver' && routers.includes(from))
       found.push({ entry, copy, router: from, askedUs, toldUs: atUs, waitedUs, ackedBy });
@@ -73,8 +75,10 @@ function writeAtRisk(seen: Watched, copies: Copies): Saved | undefined {
 /** In real seconds: a recent write is at least so old, so that healthy replicas have it when it is chosen. */
 const REPLICATED_SEC = 0.5;
 
-/** A write that is blocked or at risk, or else a recent one, which stays the same for a while. */
+/** The write that the user follows, one that is blocked or at risk, or else a recent one, which stays the same for a while. */
 export function followedWrite(seen: Watched, copies: Copies): Saved | BlockedWrite | undefined {
+  if (seen.asked !== undefined)
+    return copies.all.flatMap((copy) => savedOf(seen, copy)).find(({ entry }) => entry.value === seen.asked);
   const affected = blockedWrite(seen, copies) ?? writeAtRisk(seen, copies);
   if (affected) return affected;
   const stepUs = HELD_SEC * seen.secondUs;

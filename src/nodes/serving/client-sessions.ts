@@ -178,10 +178,10 @@ export function beginOperation(
   durable.open[place] = { $shared: true, session: id, serial, operation, invokedUs: nowUs, request };
 }
 
-/** The key that an action names; null when there is no such key. */
-export function keyNamed(arg: string, keys: number): number | null {
+/** The key that an action names; undefined when there is no such key. */
+export function keyNamed(arg: string, keys: number): number | undefined {
   const key = Number(arg);
-  return arg !== '' && Number.isInteger(key) && key >= 0 && key < keys ? key : null;
+  return arg !== '' && Number.isInteger(key) && key >= 0 && key < keys ? key : undefined;
 }
 
 /** The nodes that are not avoided now; all nodes when every one is avoided. */
@@ -200,7 +200,7 @@ export function thoseWhoAnswer(
  * later.
  */
 export function endBadly(
-  ctx: Pick<Context, 'nowUs' | 'count'> & { readonly params: { readonly avoidMs: number } },
+  ctx: Pick<Context, 'nowUs' | 'count' | 'explain'> & { readonly params: { readonly avoidMs: number } },
   { durable, avoided }: Sessions & { avoided: Map<string, number> },
   place: number,
   end: CallEnd,
@@ -210,11 +210,17 @@ export function endBadly(
   if (isUnanswered(end) && avoidMs > 0) avoided.set(to, ctx.nowUs + avoidMs * US_PER_MS);
   const nothing = durable.open[place]?.operation.kind === 'read' || status === 'rejected';
   ctx.count(nothing ? 'failed' : 'unknown');
-  closeOperation(durable, place, nothing ? 'failed' : 'unknown', ctx.nowUs);
+  const open = closeOperation(durable, place, nothing ? 'failed' : 'unknown', ctx.nowUs);
+  if (open && !nothing)
+    ctx.explain?.(
+      open.request,
+      'in doubt',
+      `The ${open.operation.kind} is not acknowledged, but it may still take effect.`,
+    );
 }
 
 /** The history knows more than the status of the request: a timed-out write may apply, and a comparison may fail. */
-function outcomeOfOperation(progress: ActionProgress<Sessions>): ActionOutcome | null {
+export function outcomeOfOperation(progress: ActionProgress<Sessions>): ActionOutcome | null {
   const { items, length } = progress.state.durable.history;
   const record = items.findLast(({ invokedUs }, i) => i < length && invokedUs === progress.atUs);
   if (record?.outcome === 'unknown' && record.operation.kind !== 'read')

@@ -1,10 +1,12 @@
 /** What a client of HTTP gives to the view `exchange`: its newest exchanges, examples, and the action that sends. */
+import { escapeBraces } from '../../kernel/index';
 import type { Context, Messages, NodeAction, ParamSpecs, Shared } from '../../kernel/index';
 import {
   draftOf,
   formatRequest,
   formatResponse,
   parseRequest,
+  reasonOf,
   type HttpRequest,
   type HttpResponse,
 } from '../../patterns/edge/index';
@@ -69,6 +71,7 @@ export function sendAction<S, P extends ParamSpecs, M extends Messages>(
     title: 'Send a request',
     help: 'Sends one request. In the Exchange view you can write it yourself.',
     takesText: true,
+    isUnlisted: true,
     outcome: outcomeOfRequest,
     run: (ctx, state, text) => {
       const request = text === '' ? usual(ctx) : parseRequest(text);
@@ -77,4 +80,20 @@ export function sendAction<S, P extends ParamSpecs, M extends Messages>(
       return null;
     },
   };
+}
+
+/** Tells the user who follows a request its HTTP status. */
+export function explainResponse(
+  ctx: Pick<Context, 'id' | 'explain'>,
+  request: number,
+  { method, target }: HttpRequest,
+  response: HttpResponse | null,
+): void {
+  if (response === null) return;
+  const { status } = response;
+  ctx.explain?.(
+    request,
+    String(status),
+    `{${ctx.id}} gets ${status} ${reasonOf(status)} for ${method} ${escapeBraces(target.split('?')[0])}.`,
+  );
 }

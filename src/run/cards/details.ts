@@ -3,6 +3,7 @@
  * messages and arrows on the links between cards.
  */
 import type { Message } from '../../kernel/message';
+import { isSentRequest } from '../../kernel/sent-request';
 import { US_PER_S } from '../../kernel/time';
 import type { TraceEntry } from '../../kernel/trace';
 import type { SimNode } from '../../kernel/world';
@@ -62,7 +63,9 @@ const DEFAULT_SECTIONS = 2;
 const WIRE_SAMPLING = { stepsPerSec: 4, steps: 5 };
 
 function lastInputUs({ branch, playheadUs }: Session): number | null {
-  const times = branch.inputs.map(({ atUs }) => atUs).filter((us) => us <= playheadUs);
+  const times = branch.inputs
+    .filter((input) => input.atUs <= playheadUs && !isSentRequest(input))
+    .map(({ atUs }) => atUs);
   return times.length > 0 ? Math.max(...times) : null;
 }
 

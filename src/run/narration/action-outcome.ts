@@ -17,7 +17,7 @@ const SCALING_WORDS: Readonly<Record<ScalingPhase, string>> = {
   draining: 'it still has open requests',
 };
 
-function findOutcome(context: NarrationContext): ActionOutcome | null {
+export function findOutcome(context: NarrationContext): ActionOutcome | null {
   const { target: actor, nodes, sinceUs } = context;
   const { id, action, args } = context.action.input;
   if (!actor?.present) return null;

@@ -50,6 +50,8 @@ export function describeInput(model: Model, input: Input): NarrationPart[] {
     case 'spike':
       if (value === 0) return say`${node(target)}: no more requests`;
       return say`${value < 1 ? 'Less' : `${capitalize(numberWord(value))} times the`} traffic from ${node(target)}`;
+    case 'traffic':
+      return say`Traffic was turned ${target}`;
     case 'set':
       return describeSetting(model, input);
     case 'do':
@@ -71,7 +73,11 @@ export function describeInput(model: Model, input: Input): NarrationPart[] {
 
 /** The noun for the action, as in "this fault". */
 export function actionNoun({ input }: UserAction): string {
-  return ({ set: 'setting', do: 'action' } as Record<string, string | undefined>)[input.action] ?? 'fault';
+  return (
+    ({ set: 'setting', traffic: 'setting', do: 'action' } as Record<string, string | undefined>)[
+      input.action
+    ] ?? 'fault'
+  );
 }
 
 function capitalize(word: string): string {

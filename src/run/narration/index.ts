@@ -14,8 +14,10 @@ import type { BriefSentence, Narration, NarrationPart, Opening, Statement } from
 import { capitalizeSentence, claim, event, exactForm, joinSentences, say, textOf } from './parts';
 import { formatSeconds } from './quantities';
 import { findSelfHealing } from './reactions';
+import { describeRequest } from './sent-request';
 import { describeSpike } from './spike';
 import { newestActions, type UserAction, type RejectedAction } from './user-action';
+import { describeUserEntry } from './user-entry';
 import { Visibility } from './visibility';
 import { describeOutcome } from './action-outcome';
 import { withoutRepeats } from './repeats';
@@ -31,21 +33,27 @@ const MAX_LENGTH = 205;
 /** The narration at the playhead; null before the first action. */
 export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): Narration | null {
   const visibility = new Visibility(session, charts.scope.shown);
-  const { action, rejection } = newestActions(session, visibility);
-  const subject = rejection ?? action;
+  const { action, rejection, request } = newestActions(session, visibility);
+  const subject = (rejection ?? action)?.input ?? request;
   if (!subject) return null;
   const context = action && new NarrationContext(session, action, charts, visibility, rejection);
   const outcome = context && !rejection ? describeOutcome(context) : null;
   const opening = context && !rejection ? (outcome ?? describeAction(context)) : null;
-  const first = opening?.parts ?? (rejection ? describeRejection(session.model, rejection) : []);
+  const sent = request ? describeRequest(session, request, charts, visibility) : [];
+  // After an earlier action the request comes last, so that it does not read as the cause of that action's effects.
+  const last = request && action ? [sent] : [];
+  const first = opening?.parts ?? (rejection ? describeRejection(session.model, rejection) : sent);
   const { told, others } = context ? describeEffects(context) : { told: [], others: [] };
-  const effects = told.filter((one) => !readsAsSuccess(one, rejection, outcome));
+  const effects = [
+    ...(context ? describeUserEntry(context) : []),
+    ...told.filter((one) => !readsAsSuccess(one, rejection, outcome)),
+  ];
   const statements = context ? withoutRepeats(context, first, effects) : [];
   const open = action
     ? otherOpenFaults(action, rejection !== null).filter((fault) => !isReasonOf(rejection, fault))
     : [];
   const reminders = open.length > 0 ? [describeOpenFaults(open)] : [];
-  const faults = [subject.input, ...(action?.alsoOpen ?? [])];
+  const faults = [subject, ...(action?.alsoOpen ?? [])];
   const sentenceOf = (parts: readonly NarrationPart[]): NarrationPart[] =>
     say`${capitalizeSentence(withDiagramNames(session, faults, visibility.withoutHiddenClients(parts)))}.`;
   const textWith = (chosen: readonly Statement[]): NarrationPart[] =>
@@ -55,6 +63,7 @@ export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): N
         ...chosen.filter(({ followsAction }) => followsAction).map(({ parts }) => parts),
         ...reminders,
         ...chosen.filter(({ followsAction }) => !followsAction).map(({ parts }) => parts),
+        ...last,
       ].map((parts) => sentenceOf(exactForm(parts))),
     );
   const finish = (one: BriefSentence): BriefSentence => ({ ...one, parts: sentenceOf(one.parts) });
@@ -67,17 +76,17 @@ export function narrate(session: Session, charts: ChartContext = ALL_CLIENTS): N
       lastInput:
         session.branch.inputs.findLast(({ atUs, muted }) => !muted && atUs <= session.playheadUs + 1)?.id ??
         '',
-      action: finish(opening?.action ?? event(first)),
-      effects: briefEffects(opening?.remark, effects, reminders).map(finish),
+      action: finish(opening?.action ?? (request ? claim : event)(first)),
+      effects: briefEffects(opening?.remark, effects, [...reminders, ...last]).map(finish),
       alsoTrue: briefEffects(undefined, others, []).map(finish),
     },
     rule:
       LEADING_RULES.find((rule) => rules.includes(rule)) ??
       (rejection ? 'rejected' : rules.at(0)) ??
       outcome?.rule ??
-      'healing',
+      (action ? 'healing' : 'reaction'),
     tone: TONES_WORST_FIRST.find((tone) => all.some((one) => one.tone === tone)) ?? 'calm',
-    aboutInput: subject.input.id,
+    aboutInput: subject.id,
   };
 }
 
@@ -114,8 +123,8 @@ function readsAsSuccess(
 
 /** Whether a rejection has named this fault as its reason. */
 function isReasonOf(rejection: RejectedAction | null, { action, target }: Input): boolean {
-  if (takesDown(action)) return rejection?.reason === `${target} is down.`;
-  return action === 'pause' && rejection?.reason === `${target} is paused.`;
+  if (takesDown(action)) return rejection?.reason.startsWith(`${target} is down`) === true;
+  return action === 'pause' && rejection?.reason.startsWith(`${target} is paused`) === true;
 }
 
 /** The first sentence: the action, or its end. */

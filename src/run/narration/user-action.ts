@@ -1,5 +1,6 @@
 /** Finds the user's newest action, which is the subject of the narration. */
 import type { Input } from '../../kernel/input';
+import { isSentRequest } from '../../kernel/sent-request';
 import { US_PER_S } from '../../kernel/time';
 import { clipsOf, type Clip } from '../history/log';
 import type { Session } from '../session';
@@ -30,11 +31,11 @@ const HEALING_ACTIONS: readonly string[] = ['heal', 'restore', 'resume', 'restar
 /** A fault within this time of the end of another counts as overlapping, since the system has not settled yet. */
 const SETTLES_US = 2 * US_PER_S;
 
-/** The action that took effect or was healed last, and a rejected one that came after it. */
+/** The action that took effect or was healed last, and a rejected one or a sent request that came after it. */
 export function newestActions(
   session: Session,
   visibility: Visibility,
-): { action: UserAction | null; rejection: RejectedAction | null } {
+): { action: UserAction | null; rejection: RejectedAction | null; request: Input | null } {
   const { model, branch, marks, playheadUs, refusals } = session;
   // A new action is scheduled one microsecond after the playhead, and must count already while the run is paused.
   const nowUs = playheadUs + 1;
@@ -43,14 +44,21 @@ export function newestActions(
   const isRejected = ({ input }: Clip): boolean => inputsIn(input).every(({ id }) => refusals.reasonFor(id));
   const accepted = clips.filter((clip) => !isRejected(clip) && !HEALING_ACTIONS.includes(clip.input.action));
   const onScreen = accepted.filter(
-    ({ input }) => affectedNodes(input).length === 0 || visibility.concerns(input),
+    ({ input }) => !isSentRequest(input) && (affectedNodes(input).length === 0 || visibility.concerns(input)),
   );
   const action = newestIn(session, onScreen, visibility);
   const input = clips.findLast(isRejected)?.input;
   const actionUs = action ? (action.healedUs ?? action.input.atUs) : -1;
+  const request = accepted.findLast((clip) => isSentRequest(clip.input))?.input;
+  if (request && request.atUs >= actionUs && request.atUs > (input?.atUs ?? -1))
+    return { action, rejection: null, request };
   // One click can make several inputs. If the others took effect, a rejected one among them is no news.
   const isNews = input && (input.atUs > actionUs || (input.atUs === actionUs && input.action === 'do'));
-  return { action, rejection: isNews ? { input, reason: refusals.reasonFor(input.id) ?? '' } : null };
+  return {
+    action,
+    rejection: isNews ? { input, reason: refusals.reasonFor(input.id) ?? '' } : null,
+    request: null,
+  };
 }
 
 function newestIn(

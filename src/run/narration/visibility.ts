@@ -1,5 +1,6 @@
 /** Which nodes the narration may speak of, when the diagram shows only some of them. */
 import type { Input } from '../../kernel/input';
+import { isSentRequest } from '../../kernel/sent-request';
 import type { Session } from '../session';
 import { affectedNodes } from './group-faults';
 import type { NarrationPart } from './narration';
@@ -21,7 +22,7 @@ export class Visibility {
     // A view beside the cards draws more nodes. Where the user could hit one, its group is on screen. A spike
     // proves nothing, since its button chooses the clients.
     const hit = branch.inputs
-      .filter(({ atUs, action }) => atUs <= playheadUs + 1 && action !== 'spike')
+      .filter((input) => input.atUs <= playheadUs + 1 && input.action !== 'spike' && !isSentRequest(input))
       .flatMap(affectedNodes);
     const hitGroups = model.nodes
       .filter(({ id }, index) => hit.includes(id) && !drawn.has(index))

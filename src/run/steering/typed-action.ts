@@ -29,7 +29,12 @@ export function parseTypedAction(session: Session, typed: string): ParsedAction 
       problem: `There is no ${resolved.vacant} now, so "${trimmed}" was not done.`,
       isVacant: true,
     };
-  const { model } = session;
+  // The keys of a request depend on the current settings.
+  const nodes = session.model.nodes.map((node, i) => ({
+    ...node,
+    params: session.sim.world.nodes[i].params,
+  }));
+  const model = { ...session.model, nodes };
   const text = /^[\d.]/.test(resolved) ? resolved : `${NOW} ${resolved}`;
   const read = readInput(model, text, 'typed', (target, word) => readValue(model, target, word));
   if (!read.ok)

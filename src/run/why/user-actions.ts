@@ -6,6 +6,7 @@ import {
   touchesLink,
   type Input,
 } from '../../kernel/input';
+import { isSentRequest } from '../../kernel/sent-request';
 import type { LostMessage } from '../../kernel/message';
 import type { Model, ModelNode } from '../../kernel/model';
 import { clipsOf, type Clip } from '../history/log';
@@ -14,10 +15,10 @@ import { numberWord } from '../narration/quantities';
 
 const HEALING_ACTIONS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];
 
-/** The user's actions up to a time, each with its duration, except those that heal a fault. The oldest first. */
+/** The user's actions up to a time, each with its duration, except heals and sent requests. The oldest first. */
 export function actionsUntil({ branch, marks }: TraceSource, untilUs: number): Clip[] {
   return clipsOf(branch.inputs, marks).filter(
-    ({ input }) => input.atUs <= untilUs && !HEALING_ACTIONS.includes(input.action),
+    ({ input }) => input.atUs <= untilUs && !HEALING_ACTIONS.includes(input.action) && !isSentRequest(input),
   );
 }
 

@@ -29,7 +29,7 @@ export function followChartContext(): void {
     if (!lab || !opened || dependencies.every((one, i) => one === lastDependencies[i])) return;
     lastDependencies = dependencies;
     const step = lesson && lessonStep && stepGridOf(lab, lesson, lessonStep.now.atUs, lessonStep.endUs);
-    const context = { scope: availableSignals().scope, step };
+    const context = { scope: availableSignals().scope, step, keys: lab.names?.keys };
     void controller.tryRequest('chartContext', { context });
     if (baseline) void controller.tryRequest('chartContext', { context }, baseline.run);
   };

@@ -2,6 +2,7 @@
 import { Zap } from 'lucide-react';
 import { useMemo } from 'react';
 import { breaksOf, nameOf, type Break } from '../../../scenario/first-break';
+import { isSentRequest } from '../../../kernel/sent-request';
 import type { Lab } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
 import { usePreviewTarget } from '../../diagram/canvas/previewed-target';
@@ -26,7 +27,7 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
   const wasInjected = (fault: Break): boolean =>
     fault === faults[0] || roleOf(fault) === undefined
       ? injected.has(nameOf(fault))
-      : clips.some(({ input }) => input.action === fault.action);
+      : clips.some(({ input }) => input.action === fault.action && !isSentRequest(input));
   const nextFault = isFirst ? faults[0] : faults.find((fault) => !wasInjected(fault));
   const role = roleOf(nextFault);
   const target = useLab(({ summaries }) =>

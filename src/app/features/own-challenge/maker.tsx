@@ -156,7 +156,7 @@ function Form({ made: captured, first: initial }: { made: Made; first: Challenge
       <p>
         <b>Trial of {task.untilSec} s:</b> {task.trials[0]?.title}. Links take 20 ms from clients, and 1 ms
         inside.
-        {!captured.inputs.every(isRepeatable) && ' What you did to single messages is left out.'}
+        {!captured.inputs.every(isRepeatable) && ' What you did to single messages and requests is left out.'}
       </p>
       {numberField('answered', '% succeeded, at least')}
       {numberField('ms', 'ms p95 latency, at most')}

@@ -1,5 +1,6 @@
 /** Sets up the point-of-no-return analysis for the run on screen, and plays a mitigation on a new branch. */
 import { US_PER_S } from '../../../kernel/time';
+import { isSentRequest } from '../../../kernel/sent-request';
 import type { Futures, Mitigation } from '../../../report/runs/jobs';
 import { findNoReturn, type NoReturnAnalysis } from '../../../report/no-return/no-return';
 import { formatTenthsOfSec, describePoint } from '../../../report/no-return/no-return-words';
@@ -39,7 +40,10 @@ export function currentNoReturnQuery(): NoReturnQuery | null {
     .at(-1);
   const isFailing = state.narration?.rule === 'outage' || state.narration?.rule === 'errors';
   const invariantId =
-    !violated || (isFailing && inputs.some(({ atUs }) => atUs > violated.brokenAtUs)) ? null : violated.id;
+    !violated ||
+    (isFailing && inputs.some((input) => input.atUs > violated.brokenAtUs && !isSentRequest(input)))
+      ? null
+      : violated.id;
   const plan = { ...spec, inputs };
   return {
     plan,

@@ -23,6 +23,7 @@ export function currentNaming(shown = useShownCards.getState().cards): Naming {
     nodes: state.opened?.nodes ?? [],
     params: state.opened?.params ?? {},
     knobs: state.lab?.knobs,
+    keys: state.lab?.names?.keys,
     shown,
     isClosedLoop: (clients) => isClosedLoop(useLab.getState(), clients),
   };

@@ -1,12 +1,14 @@
 /** The detail view of a replica: the writes of one key that it has, beside those that only the others have. */
 import { diskOf } from '../../../kernel/index';
+import { findOperation } from '../../serving/details/asked-operation';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import { valueWords } from '../../serving/details/screen';
 import { lasting } from '../../serving/phrases';
 import { enforcementOf } from '../enforcement';
-import { PEER_REPLICA } from '../kinds';
-import { followedVisit, rankOf, writesOf, type Visit } from '../visit';
+import { PEER_REPLICA, ROAMING_CLIENT } from '../kinds';
+import { rankOf, writesOf } from '../values';
+import { followedVisit, type Visit } from '../visit';
 
 type Params = { group: string };
 
@@ -64,7 +66,10 @@ function noteOnMissing(entries: readonly LogEntry[]): LogRow['note'] {
 function log(seen: Watched<Params>): LogRows {
   const { node, world, names, params } = seen;
   const visit = followedVisit(seen);
-  const writes = writesOf(world, visit?.then.key ?? 0);
+  const asked = world.nodes
+    .flatMap((one) => findOperation(diskOf(one, ROAMING_CLIENT), seen.asked) ?? [])
+    .at(0);
+  const writes = writesOf(world, visit?.then.key ?? asked?.operation.key ?? 0);
   const reach = diskOf(node, PEER_REPLICA)?.copy.reach ?? {};
   const [had, got] = visit ? [rankOf(writes, visit.first), rankOf(writes, visit.then)] : [0, 0];
   const end = Math.max(had, got) || writes.length;

@@ -18,6 +18,7 @@ import { outcomeOfCalls } from '../../serving/outcomes';
 import { lagBehindSites, recordGrowth, writesFrom } from '../../serving/replica-lag';
 import { PEER_REPLICA } from '../kinds';
 import type { ClientRequest, ConsistencyMessages } from '../messages';
+import { describeValue } from '../values';
 import { peerReplicaParams } from './params';
 import type { PeerReplicaState } from './state';
 
@@ -64,6 +65,11 @@ function onMessage(
     if (isReady(ctx, state, message)) {
       serve(ctx, state, message);
     } else {
+      ctx.explain?.(
+        message.request,
+        'blocked',
+        `{${ctx.id}} holds the ${message.type} back until ${describeWait(state, message)}.`,
+      );
       state.waiting.push(message);
       ctx.count('waited');
       ctx.gauge('waiting', state.waiting.length);
@@ -100,6 +106,13 @@ function isReady(
   return othersOf(ctx).every((other) => (asked.get(other)?.clockUs ?? -Infinity) >= sinceUs);
 }
 
+function describeWait({ durable }: PeerReplicaState, { body }: ClientRequest): string {
+  if (!durable.caughtUp) return 'it has caught up with a peer';
+  return body.withinUs === undefined
+    ? 'it has the writes in the session’s token'
+    : 'it is within the staleness bound';
+}
+
 function serve(ctx: ReplicaContext, state: PeerReplicaState, message: ClientRequest): void {
   const { copy } = state.durable;
   const { key, value, needs } = message.body;
@@ -110,6 +123,16 @@ function serve(ctx: ReplicaContext, state: PeerReplicaState, message: ClientRequ
     ctx.stateChanged();
   }
   const place = write === null ? null : { stamp: write.stamp, site: write.site };
+  if (ctx.explain) {
+    const words = describeValue(ctx.observer, key, write?.value ?? null);
+    if (message.type === 'write')
+      ctx.explain(
+        message.request,
+        'stored',
+        `{${ctx.id}} stores ${words} and acknowledges it before any other replica has it.`,
+      );
+    else ctx.explain(message.request, 'local read', `{${ctx.id}} has ${words}, and asks no other replica.`);
+  }
   ctx.count('served');
   ctx.reply(message, 'completed', { value: write?.value ?? null, place, had: copy.reach });
 }

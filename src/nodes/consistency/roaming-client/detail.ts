@@ -1,11 +1,14 @@
 /** The detail view of roaming clients: the phone of one user who uses a key twice. */
+import { diskOf } from '../../../kernel/index';
+import { findOperation, operationItem } from '../../serving/details/asked-operation';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Period, type Watched } from '../../serving/details/contract';
 import { valueWords, type Screen } from '../../serving/details/screen';
 import { counted, lasting } from '../../serving/phrases';
 import { enforcementOf } from '../enforcement';
 import { ROAMING_CLIENT } from '../kinds';
-import { followedVisit, rankOf, writesOf, type Visit } from '../visit';
+import { rankOf, writesOf } from '../values';
+import { followedVisit, type Visit } from '../visit';
 
 type Clients = Watched<{ sessions: number }>;
 
@@ -34,6 +37,19 @@ function goodVerdict({ first, then, had, got, noun }: Shown): string {
   return `You see ${got !== had ? 'a newer' : first.session === then.session ? 'your' : 'their'} ${noun}.`;
 }
 
+/** The request that the user follows, while it is pending or has no earlier operation to be compared with. */
+function askedScreen({ node, asked, world, names }: Clients): Pick<Screen, 'title' | 'items'> | undefined {
+  const found = findOperation(diskOf(node, ROAMING_CLIENT), asked);
+  if (!found) return undefined;
+  const { kind, key } = found.operation;
+  const ended = 'outcome' in found ? found : undefined;
+  const rank = ended?.result ? rankOf(writesOf(world, key), ended.result) : 0;
+  return {
+    title: names.keys?.[key] ?? `Key ${key}`,
+    items: [operationItem(kind, ended?.outcome ?? 'pending', rank > 0 ? valueWords(names, rank) : 'nothing')],
+  };
+}
+
 function screen(seen: Clients): Screen {
   const [shown, who] = [shownOf(seen), `one of ${counted(seen.params.sessions, 'user')}`];
   if (!shown)
@@ -43,6 +59,7 @@ function screen(seen: Clients): Screen {
       of: '',
       who,
       ...(enforcementOf(seen).isUnavailable ? UNAVAILABLE : { items: [] }),
+      ...askedScreen(seen),
     };
   const { first, then, isHarmed: isImpacted, waitedUs, had, got, noun } = shown;
   const isSlow = waitedUs > 0 && seen.shows.includes('wait');

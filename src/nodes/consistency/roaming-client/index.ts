@@ -3,7 +3,7 @@
  * every consistency guarantee.
  */
 import { counter, defineNode, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, NodeSummary, Picture, Plain } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Picture, Plain, SentRequest } from '../../../kernel/index';
 import {
   createToken,
   forgetOthers,
@@ -24,15 +24,18 @@ import {
   clientSessions,
   endBadly,
   keyNamed,
+  sessionRequestAction,
   think,
   thoseWhoAnswer,
 } from '../../serving/client-sessions';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
+import { keyChoices, serverChoices } from '../../serving/request-action';
 import { askable } from '../../serving/routing';
 import { timeout } from '../../serving/traits/timeout';
 import type { ClientMessages, ReplicaAnswer, ReplicaAsk } from '../messages';
 import type { Anomalies } from '../view';
 import { ROAMING_CLIENT } from '../kinds';
+import { describeValue } from '../values';
 import { roamingClientParams } from './params';
 import { createFindings, noteTold, shownGuarantees } from './told';
 import type { RoamingClientState } from './state';
@@ -61,16 +64,17 @@ function begin(
   state: RoamingClientState,
   place: number,
   kind: 'read' | 'write',
-  arg = '',
+  sent?: SentRequest,
 ): void {
   const request = ctx.beginRequest();
-  const key =
-    keyNamed(arg, ctx.params.keys) ?? (ctx.params.keys > 1 ? ctx.below('keys', ctx.params.keys) : 0);
+  const key = sent?.key ?? (ctx.params.keys > 1 ? ctx.below('keys', ctx.params.keys) : 0);
   const operation: ClientOperation =
     kind === 'read' ? { $shared: true, kind, key } : { $shared: true, kind, key, value: request };
   beginOperation(ctx, state, place, request, operation);
   const data: Pending = { place, serial: state.sessions[place].serial };
-  const replica = replicaFor(ctx, state, place, kind);
+  const replica = replicaFor(ctx, state, place, kind, sent?.server);
+  const reason = ctx.explain && describeRoute(ctx, kind, replica, sent?.server);
+  if (reason) ctx.explain?.(request, kind, reason);
   ctx.call(replica, kind, askOf(ctx, state, place, operation), {
     policies: ASK,
     request,
@@ -78,22 +82,41 @@ function begin(
   });
 }
 
+function describeRoute(
+  { params }: ClientContext,
+  kind: 'read' | 'write',
+  replica: string,
+  chosen = replica,
+): string {
+  const instead = chosen === replica ? '' : `, not to {${chosen}}`;
+  if (needsPrimary(params.model, params.means, kind))
+    return `In this model a ${kind} goes to the primary${instead}.`;
+  if (isSticky(params)) return `A sticky session always goes to the same replica${instead}.`;
+  return sendsToken(params.model, params.means) ? 'It carries the session’s token.' : '';
+}
+
+function isSticky({ means, model }: ClientContext['params']): boolean {
+  return means === 'sticky' && isSessionModel(model);
+}
+
+/** @param chosen the user's choice, which counts unless the model is enforced by routing */
 function replicaFor(
   ctx: ClientContext,
   { replicas, avoided }: RoamingClientState,
   place: number,
   kind: 'read' | 'write',
+  chosen?: string,
 ): string {
   const all = askable(ctx, ctx.params.to);
   if (needsPrimary(ctx.params.model, ctx.params.means, kind)) return all[0];
   const choice = thoseWhoAnswer(avoided, all, ctx.nowUs);
   const last = replicas.get(place);
-  const stays = ctx.params.means === 'sticky' && isSessionModel(ctx.params.model);
   const isThere = last !== undefined && choice.includes(last);
-  if (isThere && (stays || ctx.uniform('moves') >= ctx.params.moveRatio)) return last;
+  if (isThere && (isSticky(ctx.params) || (!chosen && ctx.uniform('moves') >= ctx.params.moveRatio)))
+    return last;
   const others = choice.filter((id) => id !== last);
   const from = others.length > 0 ? others : choice;
-  const next = from[ctx.below('replicas', from.length)];
+  const next = chosen ?? from[ctx.below('replicas', from.length)];
   replicas.set(place, next);
   return next;
 }
@@ -144,6 +167,11 @@ function noteAnswer(
   if (order !== null) updateToken(tokenOf(state.tokens, place), kind, order.site, order.stamp);
   const told = { session, kind, key, value, place: order, askedUs, had, request, replica } as const;
   const broken = noteTold(state.durable.findings, { ...told, toldUs: ctx.nowUs }, ctx.params.boundMs);
+  ctx.explain?.(
+    request,
+    'response',
+    `{${ctx.id}} ${kind === 'read' ? 'reads' : 'has written'} ${describeValue(ctx.observer, key, value)}${broken.includes('readYourWrites') ? ', and misses its own write' : ''}.`,
+  );
   ctx.count('answered');
   for (const guarantee of broken) ctx.count(guarantee);
   if (broken.some((guarantee) => promises(ctx.params.model, guarantee))) {
@@ -187,7 +215,7 @@ function inspect({ durable, sessions, tokens, replicas, avoided }: RoamingClient
 
 function asks(kind: 'read' | 'write') {
   return (ctx: ClientContext, state: RoamingClientState, place: number, arg: string): void => {
-    begin(ctx, state, place, kind, arg);
+    begin(ctx, state, place, kind, { key: keyNamed(arg, ctx.params.keys) });
   };
 }
 
@@ -237,6 +265,16 @@ export const kind = defineNode({
   expects: { answers: { read: 'had', write: 'had' } },
   onOutcome,
   actions: {
+    request: sessionRequestAction(
+      (ctx: ClientContext, state: RoamingClientState, place, sent) => {
+        begin(ctx, state, place, sent.operation === 'write' ? 'write' : 'read', { key: 0, ...sent });
+      },
+      ({ keys, to }, model) => ({
+        operations: ['read', 'write'],
+        keys: keyChoices(keys),
+        servers: serverChoices(model, to),
+      }),
+    ),
     write: byHand(asks('write'), 'Write', 'Writes a key once.'),
     read: byHand(asks('read'), 'Read', 'Reads a key once.'),
   },

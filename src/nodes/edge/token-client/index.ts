@@ -11,6 +11,7 @@ import type { Exchanges } from '../../serving/view';
 import { timeout } from '../../serving/traits/timeout';
 import { arrivals, noArrivals } from '../../serving/traits/arrivals';
 import { outcomeOfTests } from '../../serving/outcomes';
+import { requestAction } from '../../serving/request-action';
 import { TOKEN_CLIENT } from '../kinds';
 import { AUDIENCE, ISSUER, userName } from '../site';
 import { examplesOf, OFFICE, requestWith, TOKEN, usualRequests, wrongRequests } from './requests';
@@ -118,6 +119,16 @@ const actions: Record<string, NodeAction<ClientState, typeof clientParams, HttpM
       return null;
     },
   },
+  request: requestAction(
+    (ctx, state, { operation }) => {
+      const path = inOffice(ctx.params) ? '/posts' : '/orders';
+      const { theft } = state;
+      const request = requestWith(theft?.token ?? TOKEN, operation === 'write' ? 'POST' : 'GET', path);
+      ask(ctx, state, { user: ctx.params.firstUser, request, by: theft ? 'thief' : 'usual', label: '' });
+      return null;
+    },
+    () => ({ operations: ['read', 'write'] }),
+  ),
   send: sendAction(
     ({ params }) => usualRequests(params, params.firstUser)[0],
     (ctx, state, request) => {

@@ -1,7 +1,7 @@
 /** How users get their tokens, send requests with them, and lose them. */
 import { isGood, US_PER_S, type Ended, type Status } from '../../../kernel/index';
 import { headerOf, jsonObjectOf, segmentsOf, type HttpRequest } from '../../../patterns/edge/index';
-import { noteExchange } from '../../serving/exchanges';
+import { explainResponse, noteExchange } from '../../serving/exchanges';
 import { endOf, httpResponseIn, type HttpMessages } from '../../serving/http';
 import { bearerOf, ownerOf, userName } from '../site';
 import { loginOf, TOKEN } from './requests';
@@ -56,7 +56,14 @@ export function ask(
     logIn(ctx, { user, refreshToken: session.refreshToken });
   }
   if (ctx.nowUs < session.endsAtUs) send(ctx, state, errand, withToken(request, session.token));
-  else session.waiting.push(errand);
+  else {
+    ctx.explain?.(
+      errand.number,
+      'login',
+      `{${ctx.id}} has no valid token, so the request waits for a login.`,
+    );
+    session.waiting.push(errand);
+  }
 }
 
 function withToken(request: HttpRequest, token: string): HttpRequest {
@@ -105,7 +112,8 @@ export function onOutcome(ctx: ClientContext, state: ClientState, end: Ended<Htt
     onLogin(ctx, state, sent, end, status);
     return;
   }
-  const { by, user, sinceUs } = sent.errand;
+  const { by, user, sinceUs, number } = sent.errand;
+  explainResponse(ctx, number, request, response);
   ctx.endRequest(status, sinceUs, by === 'thief');
   if (by === 'thief' && state.theft) state.theft.isRefused = !isGood(status);
   if (isGood(status) && by === 'thief') ctx.count('stolenAnswers');
@@ -115,6 +123,11 @@ export function onOutcome(ctx: ClientContext, state: ClientState, end: Ended<Htt
   if (!isGood(status)) return;
   state.sinceForeignPage++;
   if ([userName(user), ''].includes(ownerOf(response))) return;
+  ctx.explain?.(
+    number,
+    'wrong user',
+    `The response has the data of ${ownerOf(response)}, not of ${userName(user)}.`,
+  );
   state.sinceForeignPage = 0;
   ctx.count('foreignPages');
 }
@@ -170,6 +183,7 @@ function onLogin(
     if (hasToken) send(ctx, state, errand, withToken(request, token));
     else {
       if (label !== '') noteExchange(state.exchanges, label, { atUs, request, response: 'no answer' });
+      ctx.explain?.(errand.number, 'no token', `The login fails, so {${ctx.id}} cannot send the request.`);
       ctx.endRequest(isGood(status) ? 'failed' : status, atUs);
     }
   }

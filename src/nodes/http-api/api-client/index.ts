@@ -8,8 +8,9 @@ import { policyUse } from '../../serving/policies/flatten';
 import { policy as retryPolicy } from '../../serving/policies/retry/index';
 import { retryParams } from '../../serving/policies/retry/params';
 import type { Exchanges } from '../../serving/view';
-import { beginAsking, noUsers, users } from '../../serving/traits/users';
+import { beginAsking, MANUAL_USER, noUsers, users } from '../../serving/traits/users';
 import { timeout, within } from '../../serving/traits/timeout';
+import { keyChoices, requestAction } from '../../serving/request-action';
 import { API_CLIENT } from '../kinds';
 import { examplesOf } from './examples';
 import { clientParams } from './params';
@@ -40,13 +41,13 @@ function followVersion({ params }: ClientContext, state: ClientState): void {
   }
 }
 
-function ask(ctx: ClientContext, state: ClientState, user: number): void {
+function ask(ctx: ClientContext, state: ClientState, user: number, product?: number): void {
   begin(ctx, state, {
     $shared: true,
     user,
     request: beginAsking(ctx, state),
     startedAtUs: ctx.nowUs,
-    product: 1 + ctx.below('product', ctx.params.products),
+    product: product ?? 1 + ctx.below('product', ctx.params.products),
     hasLookedAgain: false,
     conflicts: 0,
     read: null,
@@ -119,6 +120,13 @@ export const kind = defineNode({
   onOutcome: onResponse,
   onParams: followVersion,
   actions: {
+    request: requestAction(
+      (ctx: ClientContext, state: ClientState, { key }) => {
+        ask(ctx, state, MANUAL_USER, key);
+        return null;
+      },
+      ({ job, products }) => ({ keys: job === 'reads' || job === 'stock' ? keyChoices(products, 1) : null }),
+    ),
     send: sendAction(
       ({ params }: ClientContext) => examplesOf(builtInLinks(params))[0].request,
       (ctx, state: ClientState, request) => {

@@ -2,7 +2,7 @@
 import { isGood, US_PER_MS, type Ended, type Status } from '../../../kernel/index';
 import type { HttpRequest } from '../../../patterns/edge/index';
 import { contentOf, hidesFailure, VERSION_HEADER, versionQuery } from '../../../patterns/http-api/index';
-import { noteExchange, TYPED } from '../../serving/exchanges';
+import { explainResponse, noteExchange, TYPED } from '../../serving/exchanges';
 import { endOf, httpResponseIn, type HttpMessages } from '../../serving/http';
 import { goOn } from '../../serving/traits/users';
 import { get, JOBS, type Done, type NextRequest } from './jobs';
@@ -66,15 +66,25 @@ export function onCopy(
   state: ClientState,
   hit: { task: Task; isFailure: boolean },
 ): void {
+  ctx.explain?.(
+    hit.task.request,
+    'hit',
+    `{${ctx.id}} has a fresh response in its own HTTP cache, so it does not call the API.`,
+  );
   tally(ctx, state, 'good');
   if (hit.isFailure) {
     ctx.count('failuresFromCache');
-    takeForGood(ctx, state);
+    takeForGood(ctx, state, hit.task);
   }
   finish(ctx, state, hit.task, 'completed');
 }
 
-function takeForGood(ctx: ClientContext, state: ClientState): void {
+function takeForGood(ctx: ClientContext, state: ClientState, { request }: Task): void {
+  ctx.explain?.(
+    request,
+    'hidden error',
+    'The body reports an error, but the status 200 counts as a success.',
+  );
   ctx.count('hiddenFailures');
   tally(ctx, state, 'hidden');
   state.tookFailureForGood = true;
@@ -92,6 +102,7 @@ export function onResponse(ctx: ClientContext, state: ClientState, end: Ended<Ht
   const response = httpResponseIn(end.answer);
   noteExchange(state.exchanges, label, { atUs: end.startedAtUs, request, response: response ?? 'no answer' });
   if (task === null) return;
+  explainResponse(ctx, task.request, request, response);
   if (end.attempts > 1) ctx.count('retries', end.attempts - 1);
   if (end.by === 'circuit-breaker') ctx.count('stopped');
   if (response === null || response.status >= 500) {
@@ -115,7 +126,7 @@ function onGood(ctx: ClientContext, state: ClientState, done: Done): void {
   }
   const { job } = ctx.params;
   const isFailure = hidesFailure(response);
-  if (isFailure) takeForGood(ctx, state);
+  if (isFailure) takeForGood(ctx, state, task);
   // A job sees that its data is missing. A cache reads no body.
   const links = state.links ?? builtInLinks(ctx.params);
   const next = isFailure && job !== 'reads' ? null : JOBS[job].goOn(ctx, state, done, links);

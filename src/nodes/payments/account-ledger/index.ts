@@ -11,7 +11,7 @@ import {
   type Plain,
 } from '../../../kernel/index';
 import { checkKey, createKeyStore, saveResponse } from '../../../patterns/idempotency/index';
-import { counted } from '../../serving/phrases';
+import { counted, euros } from '../../serving/phrases';
 import { busyMeter, createStation, queueSlots, waitingCount } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
@@ -38,6 +38,25 @@ function onStart(ctx: LedgerContext, state: AccountLedgerState, isRestart: boole
   restartBalances(ctx, state);
 }
 
+function describeCharge(
+  id: string,
+  { durable }: AccountLedgerState,
+  { receipt, repeated }: ChargeAnswer,
+): [label: string, says: string] {
+  if (receipt === null)
+    return ['rejected', `{${id}} knows this key from a different payment, and charges nothing.`];
+  if (repeated)
+    return [
+      'duplicate',
+      `{${id}} knows this idempotency key: it returns the stored receipt, and charges nothing.`,
+    ];
+  const times = durable.orders.get(receipt.order)?.times ?? 1;
+  const charges = `{${id}} charges ${euros(receipt.cents)} for order ${receipt.order}`;
+  return times > 1
+    ? ['charged again', `${charges} again: it is now paid ${times} times.`]
+    : ['charged', `${charges}.`];
+}
+
 /** A transaction takes effect at one moment, the end of the work. */
 function transact(ctx: LedgerContext, state: AccountLedgerState, message: LedgerRequest): void {
   if (message.type !== 'charge') {
@@ -45,6 +64,7 @@ function transact(ctx: LedgerContext, state: AccountLedgerState, message: Ledger
     return;
   }
   const answer = chargeOnce(ctx, state, message.body);
+  ctx.explain?.(message.request, ...describeCharge(ctx.id, state, answer));
   if (message.body.keyRules !== null) {
     const { keys } = state.durable;
     if (answer.repeated) ctx.count('repeatsKeptOut');

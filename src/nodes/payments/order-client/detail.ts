@@ -12,7 +12,7 @@ function followedOf(seen: Clients): SeenPayment | undefined {
   return followedIn(own, seen);
 }
 
-function itemsOf({ payment, charges, tries, lostAnswers, isPaid }: SeenPayment): ScreenItem[] {
+function itemsOf({ payment, charges, tries, lostAnswers, isPaid, isResent }: SeenPayment): ScreenItem[] {
   const rows = charges.map(({ number, cents, atUs, isRepeat }): ScreenItem => ({
     id: number,
     form: 'row',
@@ -21,8 +21,8 @@ function itemsOf({ payment, charges, tries, lostAnswers, isPaid }: SeenPayment):
     small: `charged ${isRepeat ? 'again ' : ''}at ${lasting(atUs)}`,
     ...(isRepeat && { state: 'harm' }),
   }));
-  const text = lostAnswers > 0 ? 'Response lost' : 'No receipt came';
-  const small = tries > 1 ? 'so the app retried' : 'the app waits';
+  const text = isResent ? 'You sent it again' : lostAnswers > 0 ? 'Response lost' : 'No receipt came';
+  const small = isResent ? 'the same payment' : tries > 1 ? 'so the app retried' : 'the app waits';
   const wait: ScreenItem[] =
     tries > 1 || lostAnswers > 0 ? [{ form: 'row', text, small, state: 'waits' }] : [];
   if (rows.length === 1 && tries > 1 && isPaid)

@@ -3,16 +3,17 @@
  * attempts, even after a crash: key and order are on the client's disk.
  */
 import { counter, defineNode, gauge, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, NodeSummary, Shared, Status } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, SentRequest, Shared, Status } from '../../../kernel/index';
 import { collisionProbability, drawKey } from '../../../patterns/idempotency/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { backoffSettings } from '../../serving/backoff-params';
 import { timeUs } from '../../serving/distribution-params';
 import { ASKING } from '../../serving/step-words';
-import { counted } from '../../serving/phrases';
+import { counted, euros, lasting } from '../../serving/phrases';
+import { requestAction } from '../../serving/request-action';
 import { askable } from '../../serving/routing';
 import { timeout } from '../../serving/traits/timeout';
-import type { Payment, PaymentMessages } from '../messages';
+import type { Payment, PaymentAnswer, PaymentMessages } from '../messages';
 import { orderClientParams } from './params';
 
 type ClientContext = Context<typeof orderClientParams, PaymentMessages>;
@@ -22,6 +23,8 @@ type Order = Shared & {
   readonly payment: Payment;
   /** A repeated request will have a higher amount. */
   readonly changes: boolean;
+  /** It was sent by hand, so no customer waits for it. */
+  readonly isManual?: true;
 };
 
 /** The attempts to pay for an order. */
@@ -39,7 +42,7 @@ type OrderClientState = {
   heldBack: number;
   /** Attempts by order. */
   underway: Map<number, Attempts>;
-  durable: { orders: Map<number, Order>; keysDrawn: number };
+  durable: { orders: Map<number, Order>; keysDrawn: number; lastManual: Payment | null };
 };
 
 /** The order of a call, and whether a second click caused the call. */
@@ -50,8 +53,8 @@ const PAYMENT = 'payment';
 
 /** After a restart, unpaid orders are tried again, each with its key. */
 function onStart(ctx: ClientContext, state: OrderClientState): void {
-  for (const order of state.durable.orders.keys()) {
-    state.users++;
+  for (const [order, { isManual }] of state.durable.orders) {
+    if (!isManual) state.users++;
     begin(ctx, state, order, ctx.beginRequest());
   }
   startUsers(ctx, state);
@@ -79,14 +82,38 @@ const SECOND_CLICK_US = 80 * US_PER_MS;
 function buy(ctx: ClientContext, state: OrderClientState): void {
   const request = ctx.beginRequest();
   const { doubleRatio, changeRatio } = ctx.params;
-  const customer = ctx.below('customers', CUSTOMERS);
-  const cents = 100 * (10 + ctx.below('prices', PRICES));
-  const payment: Payment = { $shared: true, order: request, customer, cents, key: newKey(ctx, state) };
+  const payment = newPayment(ctx, state, request);
   const changes = changeRatio > 0 && ctx.uniform('changes') < changeRatio;
   state.durable.orders.set(request, { $shared: true, payment, changes });
   begin(ctx, state, request, request);
   if (doubleRatio > 0 && ctx.uniform('clicks') < doubleRatio)
     ctx.setTimer('second click', SECOND_CLICK_US, request);
+}
+
+function newPayment(ctx: ClientContext, state: OrderClientState, order: number): Payment {
+  const customer = ctx.below('customers', CUSTOMERS);
+  const cents = 100 * (10 + ctx.below('prices', PRICES));
+  return { $shared: true, order, customer, cents, key: newKey(ctx, state) };
+}
+
+/** Sends a new payment, or repeats the last one that was sent by hand, with its key. */
+function payByHand(ctx: ClientContext, state: OrderClientState, { operation }: SentRequest): string | null {
+  const { durable, underway } = state;
+  const repeated = operation === 'repeat' ? durable.lastManual : undefined;
+  if (repeated === null) return 'There is no payment to repeat, so send one first.';
+  if (repeated && underway.has(repeated.order))
+    return 'The payment is still pending, so wait for its result.';
+  const request = ctx.beginRequest();
+  const payment = (durable.lastManual = repeated ?? newPayment(ctx, state, request));
+  const { order, cents } = payment;
+  ctx.explain?.(
+    request,
+    repeated ? 'same key' : 'pay',
+    `It is ${euros(cents)} for order ${order}${repeated ? ' again, with the same' : ', with a new'} idempotency key.`,
+  );
+  durable.orders.set(order, { $shared: true, payment, changes: false, isManual: true });
+  begin(ctx, state, order, request);
+  return null;
 }
 
 function newKey(ctx: ClientContext, { durable }: OrderClientState): string {
@@ -128,11 +155,17 @@ function send(ctx: ClientContext, state: OrderClientState, order: number, second
   ctx.call(to, 'payment', payment, { policies: PAYMENT, request, data });
 }
 
+function describeAnswer({ code, receipt }: PaymentAnswer): string {
+  return receipt ? `a receipt for ${euros(receipt.cents)} for order ${receipt.order}` : `the status ${code}`;
+}
+
 function onOutcome(ctx: ClientContext, state: OrderClientState, end: Ended<PaymentMessages>): void {
   const { order, second } = end.data as CallData;
   const attempts = state.underway.get(order);
   if (attempts === undefined) return;
   const code = end.type === 'payment' ? (end.answer?.code ?? 504) : 504;
+  if (end.type === 'payment' && end.answer)
+    ctx.explain?.(attempts.request, String(code), `{${ctx.id}} gets ${describeAnswer(end.answer)}.`);
   if (isUnanswered(end)) ctx.count('unanswered');
   if (isGood(end.status)) finish(ctx, state, order, 'completed');
   else if (code === 400 || code === 422) finish(ctx, state, order, 'rejected');
@@ -142,6 +175,11 @@ function onOutcome(ctx: ClientContext, state: OrderClientState, end: Ended<Payme
     attempts.waitedUs = backoffUs(backoffSettings(ctx.params), attempts.made, attempts.waitedUs, () =>
       ctx.uniform('backoff'),
     );
+    ctx.explain?.(
+      attempts.request,
+      'retry',
+      `{${ctx.id}} has no receipt, so it retries in ${lasting(attempts.waitedUs)} with ${ctx.params.newKeyEachTime ? 'a new' : 'the same'} key.`,
+    );
     ctx.setTimer('again', attempts.waitedUs, order);
   }
 }
@@ -149,10 +187,12 @@ function onOutcome(ctx: ClientContext, state: OrderClientState, end: Ended<Payme
 /** The customer has a receipt, or gives up. */
 function finish(ctx: ClientContext, state: OrderClientState, order: number, status: Status): void {
   const startedAtUs = state.underway.get(order)?.startedAtUs ?? ctx.nowUs;
+  const isManual = state.durable.orders.get(order)?.isManual;
   state.underway.delete(order);
   state.durable.orders.delete(order);
   ctx.endRequest(status, startedAtUs);
   ctx.gauge('inFlight', state.underway.size);
+  if (isManual) return;
   if (state.users > ctx.params.users) state.users--;
   else think(ctx, state);
 }
@@ -189,7 +229,7 @@ export const kind = defineNode({
     retries: counter('attempts', 'payment retries', 'less'),
   },
   traits: [timeout(PAYMENT)],
-  disk: () => ({ orders: new Map(), keysDrawn: 0 }),
+  disk: () => ({ orders: new Map(), keysDrawn: 0, lastManual: null }),
   state: (_ctx: ClientContext, durable): OrderClientState => ({
     users: 0,
     heldBack: 0,
@@ -211,6 +251,7 @@ export const kind = defineNode({
   },
   onOutcome,
   onParams,
+  actions: { request: requestAction(payByHand, () => ({ operations: ['pay', 'repeat'] })) },
   summary,
   inspect: ({ underway, durable }: OrderClientState, { keyBits }: ClientContext['params']) => ({
     waitingForPayment: underway.size,

@@ -110,9 +110,24 @@ function doWork(ctx: ServiceContext, name: string, takesMs: number, data: Paymen
 
 /** Looks the key up and locks it in one step. The payment is checked after that. */
 function lookUp(ctx: ServiceContext, state: PaymentServiceState, message: PaymentRequest): void {
-  if (ctx.params.keys !== 'none' && !isNew(ctx, state, message)) return;
+  if (ctx.params.keys === 'none')
+    ctx.explain?.(
+      message.request,
+      'no keys',
+      `{${ctx.id}} ignores idempotency keys, so it treats every payment as new.`,
+    );
+  else if (!isNew(ctx, state, message)) return;
   doWork(ctx, 'checking', ctx.params.checkTimeMs, message);
 }
+
+/** The label and the explanation of each result of a key check. */
+const KEY_CHECKS = {
+  process: ['new key', 'has no record of this idempotency key, so it processes the payment'],
+  delegate: ['key passed on', 'leaves the check of the idempotency key to the ledger'],
+  conflict: ['409', 'has an unfinished payment with this key, so it responds 409: retry later'],
+  mismatch: ['422', 'knows this key from a different payment, so it responds 422'],
+  replay: ['duplicate', 'knows this idempotency key, so it does not charge again'],
+} as const;
 
 /** Tells whether a payment must be processed. Other payments are answered here. */
 function isNew(ctx: ServiceContext, state: PaymentServiceState, message: PaymentRequest): boolean {
@@ -120,6 +135,9 @@ function isNew(ctx: ServiceContext, state: PaymentServiceState, message: Payment
   const store = storeOf(ctx, state);
   const verdict = checkKey(store, rulesOf(ctx.params), payment.key, fingerprintOf(payment), ctx.clockUs());
   showKeys(ctx, state);
+  const [label, says] =
+    KEY_CHECKS[verdict.action === 'process' && ctx.params.keys === 'ledger' ? 'delegate' : verdict.action];
+  ctx.explain?.(message.request, label, `{${ctx.id}} ${says}.`);
   if (verdict.action === 'conflict') answer(ctx, state, message, 409);
   else if (verdict.action === 'mismatch') answer(ctx, state, message, 422);
   else if (verdict.action === 'replay') answerRepeat(ctx, state, message, verdict.response as Receipt | null);
@@ -153,6 +171,12 @@ function onOutcome(ctx: ServiceContext, state: PaymentServiceState, end: Ended<P
   }
   const refused = end.status === 'rejected' && end.by === '';
   const store = storeOf(ctx, state);
+  if (!refused)
+    ctx.explain?.(
+      message.request,
+      'in doubt',
+      `{${ctx.id}} does not know whether {${end.to}} has charged the payment.`,
+    );
   // When the ledger stores the keys there is no doubt, because the next attempt shows the outcome.
   if (refused || keys === 'ledger') release(store, key);
   else leaveInDoubt(store, key, doubt);

@@ -6,6 +6,8 @@ import { US_PER_MS, type CallEnd, type Message } from '../../../kernel/index';
 import { arrive, createArrivals } from '../../../patterns/partitioned-log/index';
 import { createTally, noteAllAsked, noteAsked, type QuorumResult } from '../../../patterns/quorum/index';
 import type { ClientAnswer, ClientRequest, ReplicaBody } from '../messages';
+import { counted, linked, ofNeeded } from '../../serving/phrases';
+import { describeVersions } from '../wording';
 import { writeToDisk } from './replica';
 import {
   nodesOf,
@@ -92,6 +94,17 @@ export function canReach(ctx: QuorumContext, state: QuorumNodeState, sides: Side
   return all.filter((node) => !isSuspect(ctx, state, node)).length >= needed;
 }
 
+/** Rejects a request whose quorum is out of reach. */
+export function rejectUnavailable(ctx: QuorumContext, message: ClientRequest, needed: number): void {
+  ctx.count('unavailable');
+  ctx.explain?.(
+    message.request,
+    'no quorum',
+    `{${ctx.id}} rejects the ${message.type}: it needs ${counted(needed, 'replica')}, and has marked too many as down.`,
+  );
+  ctx.reply(message, 'rejected');
+}
+
 /** Begins an operation. It is not removed before `begun` was called. */
 export function beginOperation(
   state: QuorumNodeState,
@@ -117,7 +130,14 @@ export function beginOperation(
 }
 
 /** All first requests of an operation have been sent. @returns the state of the operation */
-export function begun(operation: Operation): QuorumResult {
+export function begun(ctx: QuorumContext, operation: Operation): QuorumResult {
+  const { message, asked, tally } = operation;
+  if (asked.length > 0)
+    ctx.explain?.(
+      message.request,
+      'coordinates',
+      `{${ctx.id}} coordinates the ${message.type} on ${linked(asked)}, and needs ${counted(tally.required, message.type === 'read' ? 'response' : 'ack')}.`,
+    );
   operation.outstanding--;
   return noteAllAsked(operation.tally);
 }
@@ -213,6 +233,21 @@ export function writeOwn(
   return writeToDisk(ctx, state, job);
 }
 
+function describeResult(
+  ctx: QuorumContext,
+  { message, tally, told, answers }: Operation,
+  isReached: boolean,
+): string {
+  const isRead = message.type === 'read';
+  const noun = isRead ? 'response' : 'ack';
+  if (isReached)
+    return isRead
+      ? `has its read quorum from ${linked(answers.map(({ replica }) => replica))}, and returns ${describeVersions(ctx, told)}`
+      : `has its write quorum of ${counted(tally.required, noun)}, and acknowledges the ${message.type}`;
+  if (tally.acks >= tally.required) return 'cannot repair a stale replica, so the read fails';
+  return `gets only ${ofNeeded(tally.acks, tally.required, noun)}, so the ${message.type} fails`;
+}
+
 /** Answers the client, only once. */
 export function tell(
   ctx: QuorumContext,
@@ -222,7 +257,13 @@ export function tell(
 ): void {
   if (operation.replied) return;
   operation.replied = true;
-  if (status === 'failed') ctx.count('quorumsMissed');
+  const isReached = status === 'completed';
+  if (!isReached) ctx.count('quorumsMissed');
+  ctx.explain?.(
+    operation.message.request,
+    isReached ? 'quorum' : 'no quorum',
+    `{${ctx.id}} ${describeResult(ctx, operation, isReached)}.`,
+  );
   ctx.reply(operation.message, status, body && answerFor(operation.message, body));
 }
 

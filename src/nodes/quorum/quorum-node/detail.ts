@@ -7,7 +7,15 @@ import { NO_NUMBER, type LogRow, type LogRows, type LogStep } from '../../servin
 import { areConnected } from '../../serving/details/reach';
 import type { CardDetail, Stress } from '../../serving/details/widgets';
 import { QUORUM_NODE } from '../kinds';
-import { followedRead, newestOn, quorumsOf, wordsFor, type Answered, type SeenRead } from '../read-seen';
+import {
+  askedWrite,
+  followedRead,
+  newestOn,
+  quorumsOf,
+  wordsFor,
+  type Answered,
+  type SeenRead,
+} from '../read-seen';
 import { detectsSplits } from '../sides-seen';
 import { side } from './detail-side';
 import { storedEntries } from './detail-versions';
@@ -82,7 +90,7 @@ function copy(seen: Node): LogRows | null {
   const row: LogRow = {
     entries,
     loops: {
-      left: loopOf(seen, followed?.failedWrite ?? followed?.write, 'fresh'),
+      left: loopOf(seen, followed?.failedWrite ?? followed?.write ?? askedWrite(seen), 'fresh'),
       right: loopOf(
         seen,
         followed?.read,

@@ -24,6 +24,7 @@ import {
   isOver,
   isSuspect,
   operationOf,
+  rejectUnavailable,
   sidesOf,
   suspect,
   tell,
@@ -40,8 +41,7 @@ export function beginRead(ctx: QuorumContext, state: QuorumNodeState, message: C
   const sides = sidesOf(ctx, state, key);
   const read = quorumSize(ctx.params.readLevel, ctx.params.readCount, sides.replicas.length);
   if (!canReach(ctx, state, sides, read)) {
-    ctx.count('unavailable');
-    ctx.reply(message, 'rejected');
+    rejectUnavailable(ctx, message, read);
     return;
   }
   ctx.count('coordinated');
@@ -50,7 +50,7 @@ export function beginRead(ctx: QuorumContext, state: QuorumNodeState, message: C
     if (ctx.params.handoff === 'off' || !isSuspect(ctx, state, replica)) ask(ctx, state, operation, replica);
     else askInstead(ctx, state, operation);
   }
-  settle(ctx, state, operation, begun(operation));
+  settle(ctx, state, operation, begun(ctx, operation));
 }
 
 function askInstead(ctx: QuorumContext, state: QuorumNodeState, operation: Operation): void {
@@ -146,6 +146,11 @@ function newestIn(ctx: QuorumContext, { answers }: Operation): Version[] {
 /** The answers lack versions that the client has seen, so more replicas must be asked. */
 function goOn(ctx: QuorumContext, state: QuorumNodeState, operation: Operation): void {
   const { tally } = operation;
+  ctx.explain?.(
+    operation.message.request,
+    'too old',
+    `The responses are older than the session’s token, so {${ctx.id}} needs another replica.`,
+  );
   tally.decided = false;
   tally.required = tally.acks + 1;
   if (tally.pending === 0) askInstead(ctx, state, operation);
@@ -168,6 +173,11 @@ function repair(ctx: QuorumContext, state: QuorumNodeState, operation: Operation
     if (!replicas.includes(replica)) continue;
     answers[place].versions = operation.told.slice();
     ctx.count('repairs');
+    ctx.explain?.(
+      operation.message.request,
+      'read repair',
+      `{${replica}} is behind, so it gets a read repair.`,
+    );
     if (replica !== ctx.id) {
       askNode(ctx, operation, 'repair', replica, replica);
       waited++;

@@ -14,6 +14,7 @@ import {
 } from '../../../patterns/quorum/index';
 import { timeUs } from '../../serving/distribution-params';
 import type { ClientAnswer, CopyRequest, Entries, QuorumMessages } from '../messages';
+import { describeVersions } from '../wording';
 import { nodesOf, replicasOf, ruleOf, type DiskJob, type QuorumContext, type QuorumNodeState } from './state';
 
 /** All known versions of a key, including hints, as a new list. */
@@ -142,6 +143,7 @@ export function onGet(
 ): void {
   const { key } = message.body;
   const versions = localVersions(ctx, state, key);
+  ctx.explain?.(message.request, 'replica', `{${ctx.id}} has ${describeVersions(ctx, versions)}.`);
   ctx.reply(message, 'completed', answerWith(versions, versionsIn(state.durable.forgotten, key)));
 }
 
@@ -153,6 +155,11 @@ export function onPut(
 ): void {
   const { key, versions, owner, sentUs } = message.body;
   const purpose = message.type === 'put' ? 'put' : 'repair';
+  ctx.explain?.(
+    message.request,
+    owner === ctx.id ? 'stores' : 'hint',
+    `{${ctx.id}} writes ${describeVersions(ctx, versions)} to its disk${owner === ctx.id ? '' : `, as a hint for {${owner}}`}.`,
+  );
   store(ctx, state, message, [[key, versions]], owner === ctx.id ? '' : owner, purpose, sentUs);
 }
 

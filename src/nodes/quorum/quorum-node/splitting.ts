@@ -76,10 +76,20 @@ export function turnedAway(ctx: QuorumContext, state: QuorumNodeState, message: 
   if (taken === 'staleReads' && message.type === 'read') {
     const { key } = message.body;
     ctx.count('markedReads');
+    ctx.explain?.(
+      message.request,
+      'may be stale',
+      `{${ctx.id}} has detected a partition, and serves the read from its own replica.`,
+    );
     const versions = localVersions(ctx, state, key);
     ctx.reply(message, 'degraded', answerFor(message, { versions, maybeOld: true }));
   } else {
     ctx.count('refusedSplit');
+    ctx.explain?.(
+      message.request,
+      'rejected',
+      `{${ctx.id}} cannot reach enough of its peers, and rejects the ${message.type} to stay consistent.`,
+    );
     ctx.reply(message, 'rejected');
   }
   return true;

@@ -23,6 +23,7 @@ import {
   insteadOf,
   isSuspect,
   operationOf,
+  rejectUnavailable,
   sidesOf,
   suspect,
   tell,
@@ -39,8 +40,7 @@ export function beginWrite(ctx: QuorumContext, state: QuorumNodeState, message: 
   const sides = sidesOf(ctx, state, key);
   const write = quorumSize(ctx.params.writeLevel, ctx.params.writeCount, sides.replicas.length);
   if (!canReach(ctx, state, sides, write)) {
-    ctx.count('unavailable');
-    ctx.reply(message, 'rejected');
+    rejectUnavailable(ctx, message, write);
     return;
   }
   const operation = beginOperation(state, message, key, ctx.params.firstAckCounts ? 1 : write);
@@ -55,7 +55,7 @@ export function beginWrite(ctx: QuorumContext, state: QuorumNodeState, message: 
   operation.told = [made.version];
   ctx.count('coordinated');
   for (const replica of firstAsked(ctx, state, sides, write)) sendCopy(ctx, state, operation, replica);
-  settle(ctx, state, operation, begun(operation));
+  settle(ctx, state, operation, begun(ctx, operation));
 }
 
 /** If the store settles conflicts, a write supersedes the versions that its coordinator has. */
@@ -96,6 +96,11 @@ function keepOwnHint(ctx: QuorumContext, state: QuorumNodeState, operation: Oper
   }
   keepHint(state.durable.hints, ruleOf(ctx.params), owner, operation.key, operation.sent);
   ctx.count('hintsKept');
+  ctx.explain?.(
+    operation.message.request,
+    'hint',
+    `{${ctx.id}} keeps a hint for {${owner}}, which does not respond.`,
+  );
   showCounts(ctx, state);
 }
 

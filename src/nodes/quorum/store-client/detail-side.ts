@@ -1,10 +1,12 @@
 /** The user on one side of a store that detects partitions: one who sets the key, or else reads it. */
 import { US_PER_MS, type SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
+import { operationItem } from '../../serving/details/asked-operation';
 import type { Period, Watched } from '../../serving/details/contract';
 import { hasFaultyLink } from '../../serving/details/notes';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { isUnanswered } from '../read-seen';
+import { askedOperation } from '../asked-seen';
+import { isUnanswered, KEY, wordsFor } from '../read-seen';
 import {
   detectsSplits,
   heldBy,
@@ -95,10 +97,31 @@ function asReader(seen: Clients, own: Side, all: readonly Side[]): Pick<Screen, 
     : { items: [shown], verdict: { text: `The right ${noun}.`, stress: 'calm' } };
 }
 
+/** The phone of the client whose request the user follows. */
+export function askedScreen(seen: Clients): Pick<Screen, 'title' | 'items' | 'verdict'> | undefined {
+  const asked = askedOperation(seen);
+  if (asked?.client.id !== seen.node.id) return undefined;
+  const { operation, outcome, values, missed } = asked;
+  const title = operation.key === KEY ? titleOf(seen) : `Key ${operation.key}`;
+  const text = values.map((value) => sharedWordsFor(seen, value)).join(' or ') || wordsFor(seen.names);
+  const item = operationItem(operation.kind, outcome, operation.kind === 'delete' ? 'Deleted' : text);
+  if (missed === undefined) return { title, items: [item] };
+  return {
+    title,
+    items: [
+      { ...item, state: 'harm' },
+      { form: 'hole', text: `It was changed to ${sharedWordsFor(seen, missed)}` },
+    ],
+    verdict: { text: `You see a stale ${nounOf(seen)}.`, stress: 'hurts' },
+  };
+}
+
 export function side(seen: Clients): Screen | null {
   const [own, all] = ownSide(seen);
   if (!own) return null;
   const title = seen.names.clients?.[seen.params.script - 1] ?? 'Your app';
+  const asked = askedScreen(seen);
+  if (asked) return { is: 'screen', of: '', who: 'one user', ...asked, title };
   const shown = isWriter(own) ? asWriter(seen, own) : asReader(seen, own, all);
   return {
     is: 'screen',
@@ -125,7 +148,7 @@ function copying(seen: Clients, own: Side, all: readonly Side[]): Arrow[] {
 
 export function sideArrows(seen: Clients): Arrow[] {
   const [own, all] = ownSide(seen);
-  if (!own) return [];
+  if (!own || (seen.asked !== undefined && (own.wrote ?? own.last)?.request !== seen.asked)) return [];
   const [there, back] = [
     { from: own.client, to: own.server },
     { from: own.server, to: own.client },

@@ -6,6 +6,7 @@ import { listed } from '../../serving/phrases';
 import { STORE_CLIENT } from '../kinds';
 import { followedRead, isUnanswered, KEY, wordsFor, type Answered, type SeenRead } from '../read-seen';
 import {
+  askedScreen,
   followedWrite,
   nounOf,
   side,
@@ -44,6 +45,7 @@ function verdictOf(
 function screen(seen: Clients): Screen | null {
   if (sidedServer(seen)) return null;
   const empty = { is: 'screen', title: titleOf(seen), of: '', who: 'one user' } as const;
+  if (seen.asked !== undefined) return { ...empty, items: [], ...askedScreen(seen) };
   if (isUnanswered(seen, seen.node))
     return {
       ...empty,

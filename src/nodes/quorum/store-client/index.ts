@@ -4,7 +4,7 @@
  * because a write that is sent twice could take effect twice.
  */
 import { counter, defineNode, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended } from '../../../kernel/index';
+import type { Context, Ended, SentRequest } from '../../../kernel/index';
 import {
   contextOf,
   includes,
@@ -20,14 +20,17 @@ import {
   clientSessions,
   endBadly,
   keyNamed,
+  sessionRequestAction,
   think,
   thoseWhoAnswer,
 } from '../../serving/client-sessions';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
+import { keyChoices, serverChoices } from '../../serving/request-action';
 import { askable } from '../../serving/routing';
 import { timeout } from '../../serving/traits/timeout';
 import type { ClientAnswer, ClientBody, ClientMessages } from '../messages';
 import { STORE_CLIENT } from '../kinds';
+import { describeVersions } from '../wording';
 import { summary, inspect } from './summary';
 import { allHistories, countWrongAnswers, observedOf, storeAsked } from './observed';
 import { storeClientParams } from './params';
@@ -76,11 +79,16 @@ function kindBy(drawn: number, { writeRatio, deleteRatio }: StoreContext['params
 }
 
 /** A session starts an operation, on this key or on a random one. */
-function begin(ctx: StoreContext, state: StoreClientState, place: number, kind: Kind, arg = ''): void {
+function begin(
+  ctx: StoreContext,
+  state: StoreClientState,
+  place: number,
+  kind: Kind,
+  sent?: SentRequest,
+): void {
   const request = ctx.beginRequest();
   const key =
-    keyNamed(arg, ctx.params.keys) ??
-    (ctx.params.keys > 1 ? ctx.below(purposeIn(ctx, 'keys', place), ctx.params.keys) : 0);
+    sent?.key ?? (ctx.params.keys > 1 ? ctx.below(purposeIn(ctx, 'keys', place), ctx.params.keys) : 0);
   const operation: ClientOperation =
     kind === 'read' ? { $shared: true, kind, key } : { $shared: true, kind, key, value: request };
   beginOperation(ctx, state, place, request, operation);
@@ -93,11 +101,16 @@ function begin(ctx: StoreContext, state: StoreClientState, place: number, kind: 
     atLeast: newestKnown(state.known, key),
     confirmed: newestKnown(known, key),
   };
-  const call = ctx.call(nodeFor(ctx, state, place), kind, bodyOf(ctx, state, place, operation), {
-    policies: ASK,
-    request,
-    data,
-  });
+  const call = ctx.call(
+    sent?.server ?? nodeFor(ctx, state, place),
+    kind,
+    bodyOf(ctx, state, place, operation),
+    {
+      policies: ASK,
+      request,
+      data,
+    },
+  );
   if (ctx.params.script > 0) state.calls.set(place, call);
 }
 
@@ -137,6 +150,11 @@ function onOutcome(ctx: StoreContext, state: StoreClientState, end: Ended<Client
     const { versions, maybeOld } = answer;
     if (operation.kind === 'read') noteRead(ctx, state, operation.key, answer, pending);
     else noteWrite(ctx, state, place, end.to, versions, open.invokedUs, operation.key);
+    ctx.explain?.(
+      open.request,
+      'response',
+      `{${ctx.id}} ${operation.kind === 'read' ? 'reads' : 'has written'} ${describeVersions(ctx, versions)}${maybeOld ? ', marked as possibly stale' : ''}.`,
+    );
     const values = valuesOf(versions);
     const value = values.length > 1 ? values : (values.at(0) ?? null);
     closeOperation(state.durable, place, { ok: true, value, ...(maybeOld && { maybeOld }) }, ctx.nowUs);
@@ -204,7 +222,7 @@ function noteWrite(
 
 function asks(kind: Kind) {
   return (ctx: StoreContext, state: StoreClientState, place: number, arg: string): void => {
-    begin(ctx, state, place, kind, arg);
+    begin(ctx, state, place, kind, { key: keyNamed(arg, ctx.params.keys) });
   };
 }
 
@@ -262,6 +280,17 @@ export const kind = defineNode({
   expects: { answers: { read: 'versions', write: 'versions', delete: 'versions' } },
   onOutcome,
   actions: {
+    request: sessionRequestAction(
+      (ctx: StoreContext, state: StoreClientState, place, sent) => {
+        // The cards show the first key.
+        begin(ctx, state, place, sent.operation as Kind, { key: 0, ...sent });
+      },
+      ({ keys, to, script }, model) => ({
+        operations: script === 0 ? ['read', 'write', 'delete'] : ['read', 'write'],
+        keys: keyChoices(keys),
+        servers: serverChoices(model, to),
+      }),
+    ),
     write: { ...byHand(asks('write'), 'Write', 'Writes a key once.'), offered: freely },
     read: { ...byHand(asks('read'), 'Read', 'Reads a key once.'), offered: freely },
     delete: { ...byHand(asks('delete'), 'Delete', 'Deletes a key once.'), offered: freely },

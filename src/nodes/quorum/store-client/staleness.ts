@@ -29,8 +29,8 @@ const LOOKED_BACK = 400;
 /** Tells whether a read is stale: all its values had been acknowledged before the newest known write began. */
 export function isStale(
   histories: readonly AppendLog<OperationRecord>[],
-  versions: readonly Version[],
-  atLeast: Known | null,
+  versions: readonly Pick<Version, 'value'>[],
+  atLeast: Pick<Known, 'value' | 'begunUs'> | null,
 ): boolean {
   if (atLeast === null) return false;
   return versions.every(({ value }) => {

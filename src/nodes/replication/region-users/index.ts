@@ -12,8 +12,9 @@ import {
   US_PER_MS,
   US_PER_S,
 } from '../../../kernel/index';
-import type { Context, Ended, NodeSummary, Timer } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, SentRequest, Timer } from '../../../kernel/index';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
+import { keyChoices, requestAction, serverChoices } from '../../serving/request-action';
 import { ASKING } from '../../serving/step-words';
 import { sourceParams } from '../../serving/traffic-source/params';
 import { timeout } from '../../serving/traits/timeout';
@@ -99,6 +100,21 @@ function ask(ctx: UsersContext, state: RegionUsersState, timer: Timer): void {
   ctx.call(to, type, { key: ctx.below('keys', keys), value: request }, { policies: CALLS, request });
 }
 
+/** The request is one of the first user. */
+function send(
+  ctx: UsersContext,
+  { addresses }: RegionUsersState,
+  { operation, key = 0, server }: SentRequest,
+): string | null {
+  const to = server ?? addresses[0];
+  if (to === '') return `${ctx.id} has no DNS response yet, so wait or choose a region.`;
+  const request = ctx.beginRequest();
+  const type = operation === 'write' ? 'write' : 'read';
+  if (!server) ctx.explain?.(request, type, 'That is the region in the user’s DNS cache.');
+  ctx.call(to, type, { key, value: request }, { policies: CALLS, request });
+  return null;
+}
+
 function onOutcome(ctx: UsersContext, state: RegionUsersState, end: Ended<ReplicationMessages>): void {
   if (end.type !== 'resolve') {
     ctx.endRequest(end.status, end.startedAtUs, false, end.type === 'write');
@@ -172,6 +188,13 @@ export const kind = defineNode({
   timers: { lookup: lookUp, arrival: ask },
   onOutcome,
   onParams: planArrival,
+  actions: {
+    request: requestAction(send, ({ keys, regions }, model) => ({
+      operations: ['read', 'write'],
+      keys: keyChoices(keys),
+      servers: serverChoices(model, regions),
+    })),
+  },
   summary,
   inspect: (state) => ({ usersAt: Object.fromEntries(byRegion(state)) }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

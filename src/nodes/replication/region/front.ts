@@ -40,17 +40,29 @@ export function accept(ctx: RegionContext, state: RegionState, message: ClientRe
   });
   if (fits) return;
   ctx.count('overloaded');
+  ctx.explain?.(
+    message.request,
+    'rejected',
+    `{${ctx.id}} rejects the request: ${servers > 0 ? 'its servers are busy and its queue is full' : 'it runs no servers'}.`,
+  );
   refuse(ctx, state, message);
 }
 
 export function finish(ctx: RegionContext, state: RegionState, worker: number): void {
-  const message = release(state.front, worker, state.servers)?.message;
+  const job = release(state.front, worker, state.servers);
   goOn(ctx, state);
-  if (message === undefined) return;
+  if (!job) return;
+  const { message, startedAtUs } = job;
+  ctx.span('serving', startedAtUs, message);
   const { writesAt, group } = ctx.params;
   const writer = writesAt === 'home' ? homeOf(message.body.key, ctx.places(group)) : state.durable.primary;
   if (message.type === 'write' && writer !== undefined && othersOf(ctx).includes(writer)) {
     const { key, value } = message.body;
+    ctx.explain?.(
+      message.request,
+      'forwarded',
+      `{${ctx.id}} forwards the write to {${writer}}, ${writesAt === 'home' ? 'the home region of its key' : 'which has the primary'}.`,
+    );
     ctx.call(writer, 'write', { key, value }, { policies: FORWARD, serving: message, data: message });
   } else askDatabase(ctx, state, message);
 }

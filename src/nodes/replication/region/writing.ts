@@ -56,6 +56,11 @@ export function takeWrite(
   const write = writeHere(ctx, state, message.body.key, message.body.value);
   const safeUs = clockErrorMs > 0 ? safeAtUs(write, clockErrorMs * US_PER_MS) : Number.MIN_SAFE_INTEGER;
   ctx.count('writes');
+  ctx.explain?.(
+    message.request,
+    'stored',
+    `{${ctx.id}} stores the write with its own timestamp, and ${waitsFor === 'all' && !state.alone ? 'waits for the other regions' : 'replicates it asynchronously'}.`,
+  );
   state.held.push({ stamp: write.stamp, safeUs, message, sinceUs: ctx.nowUs });
   if (safeUs > ctx.clockUs()) ctx.setTimer(COMMIT_WAIT, safeUs - ctx.clockUs());
   if (waitsFor === 'all' || shipEveryMs === 0) sendWrites(ctx, state);

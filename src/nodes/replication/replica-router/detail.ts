@@ -1,13 +1,16 @@
 /** The detail view of a router: the phone of one user who has saved something, and what the primary has of it. */
 import { entryAt, type Entry } from '../../../patterns/replication/index';
 import type { Arrow } from '../../serving/details/arrows';
+import { operationItem } from '../../serving/details/asked-operation';
 import { defineDetail, type Watched } from '../../serving/details/contract';
+import { isGone } from '../../serving/details/items';
 import { areConnected } from '../../serving/details/reach';
 import { valueWords, type Screen, type ScreenItem } from '../../serving/details/screen';
 import { answerOf, sentOf } from '../../serving/details/sent';
 import { counted, lasting } from '../../serving/phrases';
 import { acksOf, type BlockedWrite } from '../acks';
 import { copiesOf, entriesOf, numberOf, type Copies, type Copy } from '../copies-seen';
+import type { ReplicaAnswer } from '../messages';
 import { followedWrite, SEARCHED, type Saved } from '../saved-write';
 
 type Router = Watched<{ replicas: string; readsFrom: string }>;
@@ -83,9 +86,30 @@ function contentOf(seen: Router, { copies, write, number }: Example): Pick<Scree
   };
 }
 
+/** The request that the user follows, unless it is a saved write. */
+function askedItems(seen: Router): ScreenItem[] {
+  if (seen.asked === undefined) return [];
+  const hops = sentOf(seen).filter(({ message }) => message.request === seen.asked);
+  const own = hops.findLast(({ message }) => message.to === seen.node.id && message.role === 'request');
+  if (!own) return [];
+  const { type } = own.message;
+  const response = own.reply?.arrivedUs === undefined ? undefined : own.reply.message;
+  if (!response && !isGone(own.message, seen.nowUs)) return [operationItem(type, 'pending', '')];
+  if (response?.status !== 'completed')
+    return [
+      operationItem(type, type === 'read' || response?.status === 'rejected' ? 'failed' : 'unknown', ''),
+    ];
+  const copies = copiesOf(seen.world, seen.params.replicas);
+  const copy = copies?.all.find(({ id }) => id === hops.at(-1)?.message.to);
+  const answer = response.body as ReplicaAnswer;
+  const number = copies && copy ? numberOf(copies, copy, answer) : answer.index;
+  const item = operationItem(type, 'ok', number > 0 ? valueWords(seen.names, number) : 'nothing');
+  return [{ ...item, ...(copy && { end: `from ${copy.id}` }) }];
+}
+
 function screen(seen: Router): Screen {
   const one = caseOf(seen);
-  const content = one ? contentOf(seen, one) : { items: [] };
+  const content = one ? contentOf(seen, one) : { items: askedItems(seen) };
   return { is: 'screen', title: seen.names.words?.title ?? 'Your data', of: '', who: 'one user', ...content };
 }
 
@@ -148,7 +172,7 @@ function readArrows(seen: Router): Arrow[] {
 
 function arrows(seen: Router): Arrow[] {
   const one = caseOf(seen);
-  return [...(one ? writeArrows(seen, one) : []), ...readArrows(seen)];
+  return [...(one ? writeArrows(seen, one) : []), ...(seen.asked === undefined ? readArrows(seen) : [])];
 }
 
 function follows(seen: Router): string | undefined {

@@ -86,13 +86,23 @@ function onMessage(ctx: RouterContext, state: ReplicaRouterState, message: Route
 function pass(ctx: RouterContext, state: ReplicaRouterState, sent: Sent): void {
   const { message, tries, client, key, own } = sent;
   const reads = message.type === 'read';
-  const to = reads ? readerFor(ctx, state, sent) : state.lead.primary;
+  const to = message.body?.server ?? (reads ? readerFor(ctx, state, sent) : state.lead.primary);
   if (to === '' || !ctx.places(ctx.params.replicas).includes(to)) {
     state.note = 'No primary known';
+    ctx.explain?.(
+      message.request,
+      'no primary',
+      `{${ctx.id}} knows no primary, so it rejects the ${message.type}.`,
+    );
     findPrimary(ctx, state);
     end(ctx, state, message, 'rejected', null);
     return;
   }
+  ctx.explain?.(
+    message.request,
+    `to ${to}`,
+    `{${ctx.id}} sends the ${message.type} to {${to}}${describeChoice(ctx, state, sent, to)}.`,
+  );
   const { value = 0 } = message.body ?? {};
   const data: Sent = { message, tries: tries + 1, client, key, own };
   const options = { policies: DATABASE, serving: message, data };
@@ -103,15 +113,43 @@ function pass(ctx: RouterContext, state: ReplicaRouterState, sent: Sent): void {
   notePassed(ctx, state.passed, message, call);
 }
 
+function isPinned(
+  { params, nowUs }: RouterContext,
+  { written }: ReplicaRouterState,
+  client: number,
+): boolean {
+  return (
+    params.ownWrites === 'pinned' &&
+    nowUs - (written.get(client)?.atUs ?? -Infinity) < params.pinMs * US_PER_MS
+  );
+}
+
+/** Why a request goes to this database, as the end of a sentence. */
+function describeChoice(
+  ctx: RouterContext,
+  state: ReplicaRouterState,
+  { message, tries, client }: Sent,
+  to: string,
+): string {
+  const { readsFrom } = ctx.params;
+  if (message.body?.server) return ', as you chose';
+  if (tries > 0) return ', because the last attempt failed';
+  if (message.type !== 'read') return ': writes go to the primary';
+  if (to !== state.lead.primary) return ', a replica picked at random';
+  if (isPinned(ctx, state, client)) return ': after a write, this client is pinned to the primary';
+  if (readsFrom === 'primary' || readsFrom === 'primaryFirst') return ': reads go to the primary';
+  return readsFrom === 'any'
+    ? ': any database may serve reads'
+    : ', the primary, because no replica is available';
+}
+
 /** The database for a read: the primary when the options demand it, otherwise any database that answers. */
 function readerFor(ctx: RouterContext, state: ReplicaRouterState, { client, tries, message }: Sent): string {
-  const { readsFrom, ownWrites, pinMs, replicas } = ctx.params;
+  const { readsFrom, replicas } = ctx.params;
   const { primary } = state.lead;
-  const wroteAtUs = state.written.get(client)?.atUs ?? -Infinity;
-  const isPinned = ownWrites === 'pinned' && ctx.nowUs - wroteAtUs < pinMs * US_PER_MS;
   if (readsFrom === 'primary') return primary;
   // After the first try: the replica has refused because it was too far behind. The primary never is.
-  const wantsPrimary = readsFrom === 'primaryFirst' || isPinned || tries > 0;
+  const wantsPrimary = readsFrom === 'primaryFirst' || isPinned(ctx, state, client) || tries > 0;
   if (primary !== '' && tries < TRIES - 1 && wantsPrimary && !ctx.skips(primary)) return primary;
   const answers = (id: string): boolean => !ctx.skips(id) && (state.avoided.get(id) ?? 0) <= ctx.nowUs;
   const all = ctx.members(replicas).filter((id) => readsFrom === 'any' || id !== primary);
@@ -187,7 +225,7 @@ function onOutcome(ctx: RouterContext, state: ReplicaRouterState, callEnd: Datab
   // No replica is asked for such a read, so none would name the next primary.
   if (ctx.params.readsFrom === 'primary' && isUnanswered(callEnd)) findPrimary(ctx, state);
   const mayRepeat = type === 'read' || (status === 'rejected' && state.lead.primary !== to);
-  if (mayRepeat && tries < TRIES && state.lead.primary !== '') {
+  if (mayRepeat && !message.body?.server && tries < TRIES && state.lead.primary !== '') {
     ctx.count('askedAgain');
     pass(ctx, state, sent);
     return;
@@ -276,6 +314,7 @@ export const kind = defineNode({
   title: 'Application server',
   glyph: 'service',
   takes: 'data',
+  data: { replicas: ({ replicas }) => replicas },
   params: replicaRouterParams,
   metrics: {
     inFlight: gauge('requests', 'requests that wait for a database', 'less', 'memory'),

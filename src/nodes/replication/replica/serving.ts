@@ -9,6 +9,7 @@ import {
   type Entry,
 } from '../../../patterns/replication/index';
 import type { Lead, Outage, ReplicaAnswer, ReplicationMessages } from '../messages';
+import { describeRead, describeRejection, describeWrite } from './explain';
 import { ship, showUnsent } from './shipping';
 import { countLostAtAnswer } from './losses';
 import type { ReplicaContext, ReplicaState } from './state';
@@ -47,10 +48,17 @@ export function answerRead(
   const { key, atLeast = 0 } = message.body;
   if ((entryAt(store, store.applied)?.version ?? 0) < atLeast) {
     ctx.count('tooFarBehind');
+    ctx.explain?.(
+      message.request,
+      'behind',
+      `{${ctx.id}} has not applied this client’s last write yet, so it rejects the read.`,
+    );
     refuse(ctx, state, message);
     return;
   }
-  ctx.reply(message, 'completed', answerOf(state, visibleRow(ctx, state, key)));
+  const row = visibleRow(ctx, state, key);
+  ctx.explain?.(message.request, 'read', describeRead(ctx, state, key, row));
+  ctx.reply(message, 'completed', answerOf(state, row));
 }
 
 /** [RP15] */
@@ -70,6 +78,7 @@ export function takeWrite(
   message: Asked<ReplicationMessages, 'write'>,
 ): void {
   if (!takesWrites(ctx, state)) {
+    ctx.explain?.(message.request, 'rejected', describeRejection(ctx, state));
     refuse(ctx, state, message);
     return;
   }
@@ -79,6 +88,7 @@ export function takeWrite(
   const { index } = write(store, term, key, value, ctx.nowUs);
   applyNext(store);
   ctx.count('writes');
+  ctx.explain?.(message.request, 'appended', describeWrite(ctx, state, index));
   state.waiting.push({ index, message, sinceUs: ctx.nowUs, replaced });
   if (ctx.params.shipEveryMs === 0) {
     for (const [id, progress] of state.followers) ship(ctx, state, id, progress);
@@ -114,6 +124,12 @@ function acknowledge(
   { index, message, sinceUs }: ReplicaState['waiting'][number],
 ): void {
   const { durable } = state;
+  if (sinceUs < ctx.nowUs)
+    ctx.explain?.(
+      message.request,
+      'acknowledged',
+      `{${ctx.id}} ${state.alone || ctx.params.waitsFor === 'none' ? 'stops waiting for replicas' : 'has the acks that it needs'}, and acknowledges the write.`,
+    );
   durable.acknowledged = index;
   countLostAtAnswer(ctx, durable);
   showUnsent(ctx, state);
@@ -134,7 +150,14 @@ export function giveUpWaiting(ctx: ReplicaContext, state: ReplicaState): void {
 
 /** Writes that it can no longer acknowledge: nobody can say whether they will stay. */
 export function failWaiting(ctx: ReplicaContext, state: ReplicaState): void {
-  for (const { message } of state.waiting.splice(0)) refuse(ctx, state, message, 'failed');
+  for (const { message } of state.waiting.splice(0)) {
+    ctx.explain?.(
+      message.request,
+      'in doubt',
+      `{${ctx.id}} stops being the primary before the write is replicated.`,
+    );
+    refuse(ctx, state, message, 'failed');
+  }
   ctx.gauge('waiting', 0);
 }
 

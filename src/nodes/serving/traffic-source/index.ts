@@ -33,7 +33,7 @@ import { callingGroups, callingPolicies, callingUses } from '../calling';
 import { READS_AND_WRITES } from '../reads-and-writes';
 import { ASKING } from '../step-words';
 import type { ClientMessages, RequestBody } from '../messages';
-import { counted } from '../phrases';
+import { counted, lasting } from '../phrases';
 import type { RetryPolicyState } from '../policies/retry/index';
 import { requestAction } from '../request-action';
 import { askable, living } from '../routing';
@@ -64,6 +64,9 @@ export type SourceState = {
   stores: Record<Operation, string>;
   sizes: Sizes | undefined;
 };
+
+/** The data of a call. `atLeast` is the newest version that was acknowledged before it. */
+type Pending = { request: number; user: number; key: number; atLeast: number };
 
 function shapeOf(params: SourceContext['params']): Shape {
   return { name: params.shape, peak: params.peak, periodUs: params.periodSec * US_PER_S };
@@ -164,13 +167,14 @@ function ask(ctx: SourceContext, state: SourceState, user: number, sent?: SentRe
     policies: hasPolicies(params) ? 'request' : '',
     request,
     sizes: state.sizes,
-    data: { user, key, atLeast: versionsOf(ctx.observer, state.stores.read, key).at(-1) ?? 0 },
+    data: { request, user, key, atLeast: versionsOf(ctx.observer, state.stores.read, key).at(-1) ?? 0 },
   });
   showBudget(ctx);
 }
 
 function send(ctx: SourceContext, state: SourceState, sent: SentRequest): null {
-  ask(ctx, state, -1, sent);
+  // A write at one replica and a read at another are about the same key.
+  ask(ctx, state, -1, sent.server ? { key: ctx.params.firstKey, ...sent } : sent);
   return null;
 }
 
@@ -182,7 +186,7 @@ function targetOf(ctx: SourceContext, { targets }: SourceState): string {
 }
 
 function onOutcome(ctx: SourceContext, state: SourceState, end: Ended<ClientMessages>): void {
-  const { user, key, atLeast } = end.data as { user: number; key: number; atLeast: number };
+  const { user, key } = end.data as Pending;
   // The keys of a scan lie beyond the usual ones.
   ctx.endRequest(
     end.status,
@@ -196,7 +200,7 @@ function onOutcome(ctx: SourceContext, state: SourceState, end: Ended<ClientMess
   showBudget(ctx);
   // An operation may answer with the row of any store, so its versions cannot be compared.
   if (isAnswered(end))
-    judgeAnswer(ctx, state, end, key, atLeast, ctx.params.operation === '' ? end.answer.version : undefined);
+    judgeAnswer(ctx, state, end, ctx.params.operation === '' ? end.answer.version : undefined);
   if (user >= 0) goOn(ctx, state, user);
 }
 
@@ -207,18 +211,24 @@ function onOutcome(ctx: SourceContext, state: SourceState, end: Ended<ClientMess
 function judgeAnswer(
   ctx: SourceContext,
   state: SourceState,
-  { type, startedAtUs }: Ended<ClientMessages>,
-  key: number,
-  atLeast: number,
+  { type, startedAtUs, data }: Ended<ClientMessages>,
   version: number | undefined,
 ): void {
+  const { request, key, atLeast } = data as Pending;
   if (type === 'write') {
     ctx.count('writesAcknowledged');
     if (version !== undefined) noteAcknowledged(ctx.observer, state.stores.write, key, version);
     return;
   }
   ctx.count('reads');
-  if (version === undefined || version >= atLeast) return;
+  if (version === undefined) return;
+  if (ctx.params.keys > 1 && (version > 0 || atLeast > 0))
+    ctx.explain?.(
+      request,
+      'response',
+      `{${ctx.id}} gets key ${key} as it was ${version > 0 ? `written ${lasting(Math.max(0, ctx.nowUs - version))} ago` : 'before its first write'}.`,
+    );
+  if (version >= atLeast) return;
   ctx.count('staleReads');
   // A version is the time at which the write took effect.
   const next = versionsOf(ctx.observer, state.stores.read, key).find((one) => one > version) ?? startedAtUs;

@@ -47,6 +47,9 @@ export type Users = {
   waiting: number;
 };
 
+/** The user of a request that is sent by hand, who sends no further one. Its number is above that of any other. */
+export const MANUAL_USER = 1_000_000;
+
 type Thinking = Omit<Users, 'waiting'>;
 
 export const noUsers = (): Users => ({ users: 0, heldBack: [], waiting: 0 });
@@ -106,6 +109,7 @@ export function endAsking(
 
 /** A user has finished its requests. It thinks again, or leaves when there are too many users. */
 export function goOn(ctx: UsersContext, state: Thinking, user: number): void {
+  if (user === MANUAL_USER) return;
   if (state.users > paramsOf(ctx).users) state.users--;
   else think(ctx, state, user);
 }

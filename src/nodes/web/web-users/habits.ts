@@ -8,6 +8,9 @@ const SEARCHES = ['lamp', 'boots', 'ring', 'credit union select card', 'kettle',
 const NAMES = ['Garcia', "O'Brien", 'Nguyen', 'Müller'];
 const ROUND = 10;
 
+/** The numbers of the requests that can be sent by hand. */
+export const NAMED_REQUESTS: Readonly<Record<string, number>> = { browse: 0, search: 1, login: 7, pay: 8 };
+
 /** The request with this number. */
 export function honestRequest(number: number): HttpRequest {
   const round = Math.floor(number / ROUND);

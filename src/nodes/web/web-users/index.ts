@@ -2,18 +2,28 @@
  * Honest users of a shop, with their browsers. They also visit another site. A browser runs the scripts and sends the
  * cookies that the headers of the shop allow.
  */
-import { defineNode, ref, type Context, type Ended } from '../../../kernel/index';
+import { defineNode, ref, type Context, type Ended, type SentRequest } from '../../../kernel/index';
 import { headerOf, jsonObjectOf, type HttpRequest, type HttpResponse } from '../../../patterns/edge/index';
 import { fateOf, FORGED_TARGET, FORGERIES } from '../../../patterns/web-defences/index';
 import { httpResponseIn } from '../../serving/http';
-import { beginAsking, endAsking, goOn, noUsers, userParams, users } from '../../serving/traits/users';
+import {
+  beginAsking,
+  endAsking,
+  goOn,
+  MANUAL_USER,
+  noUsers,
+  userParams,
+  users,
+} from '../../serving/traits/users';
 import { timeout } from '../../serving/traits/timeout';
+import { explainResponse } from '../../serving/exchanges';
+import { requestAction } from '../../serving/request-action';
 import { ACCOUNTS } from '../accounts';
 import { attackMetrics, countStopped, noteDamage } from '../attacks';
 import { CALL, timeoutParam } from '../calling';
 import { WEB_USERS } from '../kinds';
 import { CSRF_HEADER, formRequest, userOf, type CommentView, type WebMessages } from '../messages';
-import { honestRequest } from './habits';
+import { honestRequest, NAMED_REQUESTS } from './habits';
 import type { WebUsersState } from './state';
 
 const params = {
@@ -72,11 +82,18 @@ function ask(ctx: UsersContext, state: WebUsersState, user: number): void {
     );
 }
 
+function sendByHand(ctx: UsersContext, state: WebUsersState, { operation = 'browse' }: SentRequest): null {
+  const request = honestRequest(NAMED_REQUESTS[operation]);
+  send(ctx, state, { user: MANUAL_USER, id: beginAsking(ctx, state), sinceUs: ctx.nowUs, request });
+  return null;
+}
+
 function onOutcome(ctx: UsersContext, state: WebUsersState, end: Ended<WebMessages>): void {
   const response = httpResponseIn(end.answer);
   if (end.data === 'visit' && response) openOtherSite(ctx, state, response);
   if (typeof end.data === 'string') return;
   const asked = end.data as Asked;
+  explainResponse(ctx, asked.id, asked.request, response);
   if (response && takeCsrfToken(state, asked.request, response)) {
     send(ctx, state, asked);
     return;
@@ -137,6 +154,7 @@ export const kind = defineNode({
     durable,
   }),
   onOutcome,
+  actions: { request: requestAction(sendByHand, () => ({ operations: Object.keys(NAMED_REQUESTS) })) },
   summary: ({ waiting, durable }) => ({
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
