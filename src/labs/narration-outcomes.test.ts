@@ -149,7 +149,11 @@ it.each(everyNth(testedLabs, 4, 2).map(({ id }) => id))(
         /^“.*” on \S+ was rejected: it is down(, so restart it first)?\.(?!.*(still down|No request fails))/,
       );
       if (isLocal) continue;
-      const whileIsolated = narrationAt(await open(id, [`1s isolate ${node}`, action]), 3);
+      const isolated = await open(id, [`1s isolate ${node}`, action]);
+      const whileIsolated = narrationAt(isolated, 3);
+      // The client's own HTTP cache has served it.
+      const { kind, lastAction } = isolated.sim.node(node);
+      if (name === 'request' && kind === 'api-client' && lastAction?.calls.length === 0) continue;
       expect(whileIsolated).toMatch(
         name === 'request'
           ? / was isolated\..* You sent a request: (?!it succeeded)/

@@ -2,7 +2,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { typedInputProblem } from '../kernel/input-check';
 import type { Message } from '../kernel/message';
+import { conservationProblems } from '../kernel/testing/conservation';
 import { US_PER_S } from '../kernel/time';
+import { loadDetails } from '../nodes/details';
 import { clientFields } from '../nodes/serving/client-fields';
 import { viewOfDetails } from '../run/cards/details';
 import { narrate } from '../run/narration/index';
@@ -14,10 +16,11 @@ import { inputLabel, namingOfModel } from '../scenario/input-label';
 import { loadAllParts } from '../scenario/parts';
 import { loadLab } from './index';
 import { testedLabs } from './testing/open-lab';
-import { inputsOf, problemsOf, sessionOf } from './testing/runs';
+import { inputsOf, sessionOf } from './testing/runs';
 import { entriesOf } from './testing/traces';
 
 beforeAll(loadAllParts, 120_000);
+beforeAll(() => loadDetails(['replica-router', 'store-client', 'roaming-client', 'order-client']));
 
 async function run(id: string, sec: number, inputs: string[] = [], knobs: KnobValues = {}): Promise<Session> {
   const session = sessionOf((await loadLab(id)) ?? expect.fail(id), { inputs, knobs });
@@ -75,7 +78,7 @@ describe('other requests', () => {
     expect(streamsOf(sent)).toEqual(streamsOf(plain));
     for (const session of [plain, sent]) session.advance(2.5 * US_PER_S);
     expect(openLoopArrivals(sent)).toEqual(openLoopArrivals(plain));
-    expect(problemsOf(sent)).toEqual([]);
+    expect(conservationProblems(sent.sim)).toEqual([]);
   });
 
   it('keep their place in a loop over the keys', async () => {
@@ -166,6 +169,19 @@ describe('a repeated payment', () => {
     expect(refusals.reasonFor('i1')).toBe('There is no payment to repeat, so send one first.');
     expect(refusals.reasonFor('i3')).toBe('The payment is still pending, so wait for its result.');
   });
+});
+
+it.each([
+  ['idempotency', 'clients'],
+  ['api-design', 'clerks'],
+  ['web-attacks', 'users'],
+])('adds no user to the closed loop of %s', async (id, client) => {
+  const thinkers = async (inputs: string[]): Promise<unknown> => {
+    const { sim } = await run(id, 4, ['0s traffic off', ...inputs]);
+    const { users, heldBack } = sim.node(client).state as { users: number; heldBack: unknown };
+    return { users, heldBack };
+  };
+  expect(await thinkers([`1s do ${client} request`])).toEqual(await thinkers([]));
 });
 
 it('is not blamed for the effects of a fault', async () => {
