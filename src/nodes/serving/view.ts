@@ -47,6 +47,23 @@ export type LogEntry = {
   short: string;
 };
 
+/** The log entries of the requests that the user has sent. */
+export type UserEntries = { name: 'user-entries'; ask: null; picture: readonly UserEntryView[] };
+
+export type UserEntryView = {
+  session: string;
+  /** `your write`. */
+  label: string;
+  /** `sent`: it has reached no log. `overwritten`: it has, and no log has it now. */
+  fate: 'sent' | 'pending' | 'committed' | 'overwritten';
+  sinceUs: number;
+  /** Where it was appended last. */
+  index: number;
+  copies: readonly { server: string; index: number }[];
+  /** Its fate in a sentence. */
+  says: string;
+};
+
 /** The place at which a node's log has parted from another one, where no rule allows that. Only an observer knows it. */
 export type Clash = { name: 'clash'; ask: null; picture: ClashPicture };
 
@@ -298,6 +315,10 @@ export type BoardRow = {
   name: string;
   /** The protocol instance that this row shows, as the steps of the protocol name it: `slot 7`. */
   of?: string;
+  /** The session of the client whose request the row shows. */
+  session?: string;
+  /** Marks a request of the user: `your write`. */
+  userLabel?: string;
   /** A few words beside the name: `by s3`. */
   by?: string;
   /** What the row is about. Colours are numbered from 1, as those of terms. */

@@ -2,7 +2,7 @@
  * Implements the step buttons: moves a session from one protocol step to the next or previous one, and narrates the
  * step along with a preview of the next.
  * Where many operations run at once, stepping follows one of them. `follows` is its name, such as `trip 42`, or null
- * for none, or `TRAIL` for the events that led to a failure of the user's own code.
+ * for none, or `TRAIL` for the events that led to a failure of the user's own code, or names a request of the user.
  */
 import type { NextEvent } from '../../kernel/events';
 import type { Message } from '../../kernel/message';
@@ -16,7 +16,9 @@ import { narrateEvent, describeTrigger } from './narrate-event';
 import { describeMessage } from './describe-message';
 import { StepObserver, type ObservedEvent } from './step-observer';
 import { stopAfter, stopAtReaction, stopUpTo, type StepStop } from './stops';
-import { TRAIL, type NextStep, type StepSize, type NarratedStep } from './narrated-step';
+import { describeRequestStatus } from './request-status';
+import { requestStops, type RequestStop } from './request-stops';
+import { sentAtUsOf, TRAIL, type NextStep, type StepSize, type NarratedStep } from './narrated-step';
 
 /** A narrated protocol step, and the event count to which the session seeks to show it. */
 export interface StepPosition {
@@ -27,6 +29,8 @@ export interface StepPosition {
 /** Moves to the next protocol step. If there is none, returns null and does not move. */
 export function stepForward(session: Session, follows: string | null): NarratedStep | null {
   const { events } = session.sim.world;
+  const own = requestStep(session, follows, (stops) => stops.findIndex(({ event }) => event > events));
+  if (own) return own;
   const ahead = trailStep(session, follows, (trail) => trail.find((event) => event > events));
   if (ahead) return seekToPosition(session, ahead);
   const stop = stopAfter(session, events, operationFollowed(follows));
@@ -37,6 +41,12 @@ export function stepForward(session: Session, follows: string | null): NarratedS
 export function stepBack(session: Session, followed: string | null): NarratedStep | null {
   const { events, nowUs } = session.sim.world;
   if (events === 0) return null;
+  const own = requestStep(
+    session,
+    followed,
+    (stops) => stops.findLastIndex(({ event }) => event <= events) - 1,
+  );
+  if (own) return own;
   const behind = trailStep(session, followed, (trail) => trail.findLast((event) => event < events));
   if (behind) return seekToPosition(session, behind);
   const follows = operationFollowed(followed);
@@ -61,9 +71,12 @@ export function stepToReaction(session: Session, atUs: number): NarratedStep | n
 /** Narrates the latest step, and advances until the next step's message is in flight. It never rewinds. */
 export function settleAtCurrentStep(session: Session, follows: string | null): NarratedStep {
   const { events } = session.sim.world;
-  return seekToPosition(
-    session,
-    positionForStop(session, stopUpTo(session, events, operationFollowed(follows)), events),
+  return (
+    requestStep(session, follows) ??
+    seekToPosition(
+      session,
+      positionForStop(session, stopUpTo(session, events, operationFollowed(follows)), events),
+    )
   );
 }
 
@@ -71,6 +84,8 @@ export function settleAtCurrentStep(session: Session, follows: string | null): N
 export function narrateStep(session: Session, size: StepSize, follows: string | null): NarratedStep {
   const { model, sim } = session;
   const { events } = sim.world;
+  const own = size === 'protocol' && requestStep(session, follows);
+  if (own) return own;
   const isOnTrail = size === 'protocol' && follows === TRAIL;
   const here = isOnTrail && trailStep(session, follows, (trail) => trail.find((event) => event === events));
   if (here) return here.narration;
@@ -92,7 +107,43 @@ export function narrateStep(session: Session, size: StepSize, follows: string | 
   };
 }
 
-const operationFollowed = (follows: string | null): string | null => (follows === TRAIL ? null : follows);
+const operationFollowed = (follows: string | null): string | null =>
+  follows === TRAIL || sentAtUsOf(follows) !== null ? null : follows;
+
+/**
+ * Narrates a step of the user's request, if one is followed and has such a step.
+ * @param choose picks the stop to move to. Without it the session stays, and the latest stop is narrated
+ */
+function requestStep(
+  session: Session,
+  follows: string | null,
+  choose?: (stops: readonly RequestStop[]) => number,
+): NarratedStep | null {
+  const sentAtUs = sentAtUsOf(follows);
+  const found = sentAtUs !== null && requestStops(session, sentAtUs);
+  if (!found) return null;
+  const { model } = session;
+  const { stops, isOver } = found;
+  const index = choose?.(stops) ?? stops.findLastIndex(({ event }) => event <= session.sim.world.events);
+  if (index < 0) return null;
+  const [stop, after] = [stops[index], stops.at(index + 1)];
+  const sentEvent = after?.trigger.kind === 'deliver' ? after.trigger.cause : 0;
+  if (choose) session.seekEvent(Math.max(stop.event, sentEvent));
+  const { world } = session.sim;
+  if (isOver && !after && world.events > stop.event) return null;
+  const next = previewNextStep(model, after?.trigger ?? null);
+  const end = after ? null : { isStuck: !isOver, parts: withLinks(describeRequestStatus(world, found)) };
+  return {
+    size: 'protocol',
+    event: stop.event,
+    parts: narrationPartsOf(model, stop),
+    nodes: nodesInvolved(model, stop),
+    of: stop.of,
+    follows,
+    next: next && { ...next, of: after?.of, letter: sentEvent > world.events ? null : next.letter },
+    request: { sentAtUs, isResult: stop.isResult, end },
+  };
+}
 
 /** The step at the event that `choose` picks from the trail to a failure, if there is one. */
 function trailStep(

@@ -43,7 +43,27 @@ export interface NarratedStep {
   follows: string | null;
   /** Null when nothing more will happen. */
   next: NextStep | null;
+  /** Set while the steps follow a request that the user has sent. */
+  request?: {
+    sentAtUs: number;
+    /** The client gets its result in this step. */
+    isResult: boolean;
+    /** When there is no next step: how the request has ended, or why it is stuck. */
+    end: { isStuck: boolean; parts: readonly NarrationPart[] } | null;
+  };
 }
 
 /** The value of `follows` while stepping along the events that led to a failure. */
 export const TRAIL = 'the failure';
+
+const SENT_AT = 'the request sent at ';
+
+/** The value of `follows` while stepping along a request that the user has sent. */
+export function followsRequest(sentAtUs: number): string {
+  return `${SENT_AT}${sentAtUs}`;
+}
+
+/** The inverse of `followsRequest`; null for any other value. */
+export function sentAtUsOf(follows: string | null): number | null {
+  return follows?.startsWith(SENT_AT) ? Number(follows.slice(SENT_AT.length)) : null;
+}

@@ -27,7 +27,7 @@ export interface ObservedEvent {
 const MAX_ENTRIES = 1_024;
 
 export class StepObserver {
-  private readonly sim: Simulation;
+  readonly sim: Simulation;
   private readonly recorder = createRecorder(MAX_ENTRIES);
 
   /** Starts just after this many events. */

@@ -279,6 +279,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'run/code/listing',
     // The page joins the narration's sentences, and counts their words.
     'run/narration/parts',
+    'run/stepping/narrated-step',
     // Links and files open with the scenario of their version, as on the command line.
     'run/history/saved-moment',
     'run/history/saved-slide',
@@ -300,6 +301,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'types:nodes/own-code/view',
   ],
   'app/state': ['types:exercises/*'],
+  'app/state/actions': ['kernel/input'],
   'app/diagram/layout': ['kernel/input'],
   'app/diagram/request': ['types:nodes/caching/view'],
   'app/diagram/sketch': ['types:nodes/own-code/view'],

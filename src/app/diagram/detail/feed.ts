@@ -29,7 +29,7 @@ export function useDetailsFeed(cards: DetailsRequest['cards']): void {
   const names = useLab(({ lab }) => lab?.names);
   const labId = useLab((state) => state.labId);
   const replayedRequest = useWhy(({ request }) => request ?? undefined);
-  const operation = useLab(guidedOperation);
+  const operation = useLab((state) => (state.step?.request ? state.step.of : guidedOperation(state)));
   const withholdsCause = useIsCauseOpen();
   useWorkerFeed(
     'details',

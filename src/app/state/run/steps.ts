@@ -1,9 +1,10 @@
 /** Single-steps the run on screen. The store keeps the current step until the run plays or jumps. */
 import type { ActionRequest, Position, StepSize, NarratedStep } from '../../../protocol/messages';
+import { followsRequest, sentAtUsOf } from '../../../run/stepping/narrated-step';
 import { waitsForCause } from '../cause';
 import { controller } from './controller';
 import { labelOf } from './naming';
-import { notify, useLab, type LabState, type CurrentStep } from './store';
+import { notify, select, useLab, type LabState, type CurrentStep } from './store';
 
 /** `step` is a step of the protocol where the run has one, and else one event. */
 export type StepUnit = 'step' | 'event' | 'meaningful';
@@ -13,6 +14,7 @@ const NO_NEXT_STEP_TEXT: Readonly<Record<StepUnit, string>> = {
   event: 'There are no more events.',
   meaningful: 'There is no key event in the next ten minutes.',
 };
+const STUCK_TEXT = 'Your request is stuck. Heal the fault, play on, or press “.” for single events.';
 const AT_START_TEXT = 'This is the start.';
 /** Stepping back retraces up to this many steps exactly. Beyond them the worker searches for the previous step. */
 const MAX_RETRACED_STEPS = 200;
@@ -35,7 +37,7 @@ export function hasProtocol({ lab, opened }: LabState): boolean {
 
 /** The operation that the step on screen is about, such as `order 42`. */
 export function steppedOperation({ step }: Pick<LabState, 'step'>): string | null {
-  return step?.of ?? step?.follows ?? null;
+  return step && (step.of ?? (sentAtUsOf(step.follows) === null ? step.follows : null));
 }
 
 /** Pauses the run, and takes one step. */
@@ -46,6 +48,7 @@ export function takeStep(unit: StepUnit, back = false): Promise<void> {
     if (unit !== 'step') await stepByEvents(unit, back);
     else if (!hasProtocol(state)) await stepByEvents('event', back);
     else if (back && state.step?.before) await returnTo(state.step.before);
+    else if (!back && state.step?.request?.end?.isStuck) notify(STUCK_TEXT);
     else await stepInProtocol(back ? 'previous' : 'next', back ? AT_START_TEXT : NO_NEXT_STEP_TEXT.step);
   });
 }
@@ -54,6 +57,16 @@ export function takeStep(unit: StepUnit, back = false): Promise<void> {
 export function stepThrough(afterUs: number): Promise<void> {
   controller.pause();
   return enqueue(() => stepInProtocol({ afterUs }, 'The protocol takes no step after that.'));
+}
+
+/** Shows the first step of a request that the user has just sent. @returns false if it is no operation of a protocol */
+export async function stepAlongRequest(sentAtUs: number): Promise<boolean> {
+  if (!useLab.getState().opened?.hasProtocol) return false;
+  await showStep('protocol', followsRequest(sentAtUs));
+  const isFollowed = useLab.getState().step?.request?.sentAtUs === sentAtUs;
+  if (isFollowed) select(null);
+  else useLab.setState({ step: null });
+  return isFollowed;
 }
 
 /** Pauses the run right after an event, and shows that event as a step. @param follows as for `showStep` */

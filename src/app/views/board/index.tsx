@@ -9,6 +9,7 @@ import { selectSpot } from '../../diagram/canvas/anchor';
 import { activeClips } from '../../state/run/active-faults';
 import { playsFast } from '../../state/run/plays-fast';
 import { NONE, select, useLab } from '../../state/run/store';
+import { useUserEntries } from '../cluster/use-user-entries';
 import { useViewData } from '../cluster/use-view-data';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, KeyList, Loading } from '../frame';
@@ -32,6 +33,7 @@ import {
 } from './layout';
 import { paintBoard, paintMark } from './paint';
 import { ThemedCanvas } from './themed-canvas';
+import { withUserRows } from './user-rows';
 import { BoardLabels } from './labels';
 
 /** The polling interval. Together with the worker's response time, it gives about one update per frame. */
@@ -43,7 +45,10 @@ export function View() {
   const invariantView = useInvariantView<Board>('board');
   const snapshots = useViewData<Board>('board', null, invariantView ? [] : null, POLL_INTERVAL_MS);
   // The protocol instance being stepped through. After its last step, only the previous step still names it.
-  const followedInstance = useLab(({ step }) => step?.follows ?? step?.before?.follows ?? null);
+  const followedInstance = useLab(
+    ({ step }) => (step?.request ? step.of : (step?.follows ?? step?.before?.follows)) ?? null,
+  );
+  const userEntries = useUserEntries();
   const isFast = useLab(playsFast);
   if (!invariantView && !snapshots) return <Loading />;
   const table = buildBoardTable(
@@ -51,10 +56,14 @@ export function View() {
   );
   return table ? (
     <BoardView
-      fullTable={withInstanceRows(
-        isFast ? withSteadyEdges(table) : table,
+      fullTable={withUserRows(
+        withInstanceRows(
+          isFast ? withSteadyEdges(table) : table,
+          invariantView?.older ?? [],
+          followedInstance,
+        ),
         invariantView?.older ?? [],
-        followedInstance,
+        userEntries,
       )}
       followedInstance={followedInstance}
     />

@@ -158,7 +158,11 @@ function RowLabels({
             {text}
           </b>
         ))}
-        {remark !== undefined && hasTwoLines && <small>{remark}</small>}
+        {row.userLabel ? (
+          <small className={styles.userLabel}>{row.userLabel}</small>
+        ) : (
+          remark !== undefined && hasTwoLines && <small>{remark}</small>
+        )}
       </span>
       <span className="visually-hidden">{cells.join('; ')}</span>
       {edge && (

@@ -14,6 +14,7 @@ import { Logs, type LogRow } from './rows';
 import { NONE, useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
 import { groupOf } from '../cluster/members';
+import { FATE_TONES } from '../cluster/use-user-entries';
 import { useViewData } from '../cluster/use-view-data';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { Empty } from '../frame';
@@ -99,6 +100,17 @@ function visibleColumns(window: LogsView['window'], slots: number, isPlain: bool
   return isPlain && first && isFold(first) ? rest : columnsFor(window, slots);
 }
 
+function userMarksOf(entries: LogsView['userEntries'], id: string): LogRow['userMarks'] {
+  return entries.flatMap(({ copies, label }) =>
+    copies.flatMap(({ server, index }) => (server === id ? { at: index, label } : [])),
+  );
+}
+
+/** Only a safety violation matters more than the user's own entry. */
+function withUserEntry(verdict: LogVerdict | null, [entry]: LogsView['userEntries']): LogVerdict | null {
+  return entry && verdict?.tone !== 'bad' ? { text: entry.says, tone: FATE_TONES[entry.fate] } : verdict;
+}
+
 interface CardProps extends LogsView {
   election: ElectionPicture | null;
   size: Size;
@@ -111,6 +123,7 @@ function LogCard({
   window,
   referenced: referencedEntry,
   conflicts,
+  userEntries,
   election,
   size,
   onScroll,
@@ -154,9 +167,11 @@ function LogCard({
       isDown: !log.isUp,
       beginsSide: id === conflictCounts.at(1)?.candidate,
       mark: referencedEntry?.id === id ? referencedEntry : undefined,
+      userMarks: userMarksOf(userEntries, id),
       pins: progress && [progress.match, progress.next].map((at, i) => ({ at, isHollow: i > 0 })),
     };
   });
+  const verdict = nextNode === undefined ? logVerdict(logs, election, indices, conflicts.at(0)) : null;
   const scrollTo = (end: number): void => {
     const newest = conflicts.length > 0 ? Infinity : null;
     onScroll(end >= window.last ? newest : Math.max(end, sizes.slots - 1, 1));
@@ -188,7 +203,7 @@ function LogCard({
       onWheel={onWheel}
     >
       <Header
-        verdict={nextNode === undefined ? logVerdict(logs, election, indices, conflicts.at(0)) : null}
+        verdict={withUserEntry(verdict, userEntries)}
         title={election ? (hasVotes ? election.title : '') : 'Committed'}
       >
         {window.last === 0 ? (
@@ -208,7 +223,7 @@ function LogCard({
         rows={rows}
         columns={columns}
         sizes={sizes}
-        highlighted={conflictCounts.length > 0 ? conflicts.at(0)?.at : undefined}
+        highlighted={conflictCounts.length > 0 ? conflicts.at(0)?.at : userEntries.at(0)?.index}
         onUnfold={({ from, to }) => {
           scrollTo(from > window.end ? Infinity : to);
         }}

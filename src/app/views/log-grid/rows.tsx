@@ -23,6 +23,8 @@ export interface LogRow {
   beginsSide?: boolean;
   /** The highlighted entry, with a few short lines of text that are shown beside it if they fit. */
   mark?: { at: number; lines: readonly string[] };
+  /** The entries of the user's own requests. */
+  userMarks?: readonly { at: number; label: string }[];
   /** Small triangles below indices, for the leader's match and next index. One may point just past the last column. */
   pins?: readonly { at: number; isHollow: boolean }[];
 }
@@ -45,6 +47,8 @@ interface LogsProps {
 const SIZES = ['pitch', 'cellW', 'cellH', 'gap', 'headW', 'tailW'] as const;
 /** The number of free columns that the text beside a marked entry needs. */
 const MARK_COLUMNS = 2;
+/** The row height that the label under an entry of the user needs. */
+const LABELLED_PITCH = 32;
 
 /** Logs stacked with aligned indices. Hovering over an entry highlights its column. */
 export function Logs({ label, epochLabel, rows, columns, sizes, highlighted, onUnfold }: LogsProps) {
@@ -53,7 +57,7 @@ export function Logs({ label, epochLabel, rows, columns, sizes, highlighted, onU
   const style = Object.fromEntries(SIZES.map((name) => [`--${name}`, `${sizes[name]}px`]));
   const markedIndex = rows.find(({ mark }) => mark)?.mark?.at;
   return (
-    <div className={styles.logs} style={style}>
+    <div className={styles.logs} style={style} data-low={sizes.pitch < LABELLED_PITCH || undefined}>
       <div className={styles.indices} aria-hidden="true">
         {columns.map((column) => (
           <span
@@ -98,6 +102,7 @@ export function Logs({ label, epochLabel, rows, columns, sizes, highlighted, onU
                   <Cell
                     entry={entryAt(row, column.from)}
                     isMarked={row.mark?.at === column.from}
+                    userLabel={userLabelAt(row, column.from)}
                     isLarge={sizes.isLarge}
                     epochLabel={epochLabel}
                   />
@@ -118,13 +123,20 @@ function entryAt({ log }: LogRow, at: number): EntryView | undefined {
   return log.entries.find((entry) => entry.at === at);
 }
 
+function userLabelAt({ userMarks }: LogRow, at: number): string | undefined {
+  return userMarks?.find((mark) => mark.at === at)?.label;
+}
+
 function foldedCount({ from, to }: Column, last: number): number {
   return Math.max(0, Math.min(last, to) - from + 1);
 }
 
-type CellProps = { entry?: EntryView; isMarked: boolean; isLarge: boolean } & Pick<LogsProps, 'epochLabel'>;
+type CellProps = { entry?: EntryView; isMarked: boolean; userLabel?: string; isLarge: boolean } & Pick<
+  LogsProps,
+  'epochLabel'
+>;
 
-function Cell({ entry, isMarked, isLarge, epochLabel }: CellProps) {
+function Cell({ entry, isMarked, userLabel, isLarge, epochLabel }: CellProps) {
   if (!entry) return null;
   const { state, term, text = '', says } = entry;
   return (
@@ -135,6 +147,7 @@ function Cell({ entry, isMarked, isLarge, epochLabel }: CellProps) {
       data-state={state}
       data-plain={term === undefined || undefined}
       data-long={text.length > SHORT_TEXT || undefined}
+      data-user={userLabel}
       data-marked={isMarked || undefined}
     >
       {isLarge && text === 'no-op' ? (
@@ -243,6 +256,7 @@ function ScreenReaderTable({ label, rows, columns }: Pick<LogsProps, 'label' | '
               {columns.map((column) => (
                 <td key={column.from}>
                   {isFold(column) ? `${foldedCount(column, row.last)} more` : entryAt(row, column.from)?.says}
+                  {!isFold(column) && userLabelAt(row, column.from)?.replace(/^/, ', ')}
                 </td>
               ))}
             </tr>

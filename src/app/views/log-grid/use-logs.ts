@@ -1,8 +1,9 @@
 /** A hook that polls the servers for just the ranges of their logs that the grid can show. */
-import type { ReplicatedLog } from '../../../nodes/serving/view';
+import type { ReplicatedLog, UserEntryView } from '../../../nodes/serving/view';
 import { MAX_NEIGHBOURS, MAX_COLUMNS, type LogWindow } from '../../diagram/widgets/log/columns';
 import { NONE, useLab } from '../../state/run/store';
 import { useLogConflicts, type NodeLogConflict } from '../cluster/use-log-conflicts';
+import { useUserEntries } from '../cluster/use-user-entries';
 import { useViewData } from '../cluster/use-view-data';
 import { logsOf, findReferencedEntry, type ReferencedEntry, type NodeLog } from './logs';
 
@@ -13,6 +14,7 @@ export interface LogsView {
   referenced: ReferencedEntry | null;
   /** The servers whose logs have diverged. */
   conflicts: readonly NodeLogConflict[];
+  userEntries: readonly UserEntryView[];
 }
 
 const FETCH_COUNT = MAX_COLUMNS + MAX_NEIGHBOURS;
@@ -35,12 +37,15 @@ export function useLogs(scrolledTo: number | null): LogsView | null {
   const conflictIndex = message || scrolledTo !== null ? undefined : conflicts.at(0)?.at;
   const end = Math.min(last, scrolledTo ?? (conflictIndex ?? last) + COLUMNS_AFTER_CONFLICT);
   const shortest = Math.max(1, Math.min(last, ...lastIndices));
-  const keep =
+  const userEntries = useUserEntries();
+  const userIndices = scrolledTo === null ? userEntries.slice(0, 2).map(({ index }) => index) : [];
+  const otherIndices =
     conflictIndex !== undefined
       ? [conflictIndex]
       : end < last
         ? []
         : [...(referenced ? [referenced.at] : []), shortest];
+  const keep = [...new Set([...userIndices, ...otherIndices])].slice(0, 2);
   const extraRangeStarts = keep.map((at) =>
     at - MAX_NEIGHBOURS > last - FETCH_COUNT || last <= FETCH_COUNT ? null : at - MAX_NEIGHBOURS,
   );
@@ -50,7 +55,13 @@ export function useLogs(scrolledTo: number | null): LogsView | null {
     useLogRange(extraRangeStarts.at(1) ?? null, 2 * MAX_NEIGHBOURS + 1),
   ];
   return (
-    snapshots && { logs: logsOf(snapshots, extraRanges), window: { last, end, keep }, referenced, conflicts }
+    snapshots && {
+      logs: logsOf(snapshots, extraRanges),
+      window: { last, end, keep },
+      referenced,
+      conflicts,
+      userEntries,
+    }
   );
 }
 

@@ -5,6 +5,7 @@
 import { useEffect, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { guidedOperation } from '../../state/lesson/paced';
+import { steppedOperation } from '../../state/run/steps';
 import { useLab } from '../../state/run/store';
 
 export interface Followed {
@@ -19,7 +20,7 @@ export function useFollowed(noun: string): Followed {
   return useLab(
     useShallow((state) => {
       const { step } = state;
-      const name = step ? (step.follows ?? step.of) : guidedOperation(state);
+      const name = step ? steppedOperation(state) : guidedOperation(state);
       if (!name?.startsWith(`${noun} `)) return { id: null, nextNode: null };
       const nextNode = step?.next?.of === name ? step.next.node : null;
       return { id: Number(name.slice(noun.length)), nextNode };

@@ -1,11 +1,12 @@
 import { defineInvariant, type Picture, type SeenWorld } from '../../../kernel/index';
 import type { Vote } from '../../../patterns/paxos/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
+import { userEntriesOf } from '../../serving/user-entries';
 import type { Board } from '../../serving/view';
 import { ballotText, valueText } from '../words';
 import { createBallots, note, pinnedSlot, type Ballots } from './support/ballots';
 import { drawBoard } from './support/board';
-import { chosenIn, countVote, serversIn } from './support/tally';
+import { chosenIn, countVote, pollOf, serversIn } from './support/tally';
 
 interface Memo {
   clusters: Map<string, Ballots>;
@@ -28,6 +29,18 @@ function onChosen(memo: Memo, ballots: Ballots, vote: Vote, world: SeenWorld): v
     blame(memo.trail, world, slot);
   }
   mark(memo.trail, world, slot);
+}
+
+function keepUserPoll({ tally, userPolls }: Ballots, vote: Vote, world: SeenWorld): void {
+  const entry = userEntriesOf(world).find(({ session }) => session === vote.value.command?.session);
+  if (!entry) return;
+  const { voters, forgotten } = pollOf(tally, vote);
+  userPolls.set(entry.session, {
+    proposal: vote,
+    voters: [...voters],
+    forgotten: [...forgotten],
+    boundBy: null,
+  });
 }
 
 const picture: Picture<Board, Memo> = {
@@ -54,6 +67,7 @@ export const invariant = defineInvariant<Memo>({
         if (news.type !== 'voted') note(ballots, server.id, news);
         else if (countVote(ballots.tally, server.id, news.vote, pinnedSlot(ballots)))
           onChosen(memo, ballots, news.vote, world);
+        if (news.type === 'voted') keepUserPoll(ballots, news.vote, world);
       }
     }
   },

@@ -1,13 +1,25 @@
 /** Carries out the effects of the pattern. */
+import { logItem } from '../../../kernel/index';
 import type { Received, Sent, Timer, ReceivedNote } from '../../../kernel/index';
 import { handle, type Effect, type News, type PaxosEvent } from '../../../patterns/paxos/index';
 import { answerCommand } from '../../serving/commands';
 import { compareEntry } from '../../serving/conflicts';
 import { holdBack } from '../../serving/disk';
 import { recordGrowth } from '../../serving/replica-lag';
+import { trackUserEntries, type LogReader } from '../../serving/user-entries';
 import type { PaxosMessages } from '../messages';
+import { slotsText } from '../words';
 import type { PaxosContext, PaxosNodeState } from './state';
 import { sayAboutBallot, sayAboutSlot } from './steps';
+
+const LOG: LogReader<PaxosNodeState> = {
+  newest: ({ nextSlot }) => [nextSlot - 1],
+  sessionAt: ({ durable }, slot) =>
+    (logItem(durable.log, slot - 1) ?? durable.votes.get(slot)?.value)?.command?.session ?? '',
+  positionAt: (_state, slot) => slotsText(slot),
+  dropReason: 'gets another value for that slot',
+  hasApplied: ({ durable }, session) => durable.store.sessions.has(session),
+};
 
 /** Other protocols have notes of the same types, but without a ballot. */
 export function isFromServer(
@@ -33,6 +45,7 @@ export function happen(ctx: PaxosContext, state: PaxosNodeState, event: PaxosEve
     ctx.step(sayAboutBallot, happened);
     ctx.step(sayAboutSlot, happened);
   }
+  trackUserEntries(ctx, state, LOG);
   const { log } = state.durable;
   if (log.length > learnt) recordGrowth(state.growth, ctx.nowUs, learnt);
   for (let i = learnt; i < log.length; i++) compareEntry(ctx, i, log.items[i].name);

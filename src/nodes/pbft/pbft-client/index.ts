@@ -10,9 +10,11 @@ import type { Answers } from '../../serving/view';
 import { beginAsking, endAsking, goOn, noUsers, users } from '../../serving/traits/users';
 import { timeout } from '../../serving/traits/timeout';
 import { outcomeOfRequest } from '../../serving/outcomes';
+import { requestAction } from '../../serving/request-action';
+import { addUserEntry, userEntries } from '../../serving/user-entries';
 import { PBFT_CLIENT } from '../kinds';
 import type { PbftMessages } from '../messages';
-import { caseOf, requestText } from '../words';
+import { caseOf, quoted, requestText } from '../words';
 import { params } from './params';
 import { sayAsked, sayGaveUp, sayReply, sayRetry, steps } from './steps';
 import type { Open, ClientState } from './state';
@@ -21,6 +23,8 @@ type ClientContext = Context<typeof params, PbftMessages>;
 
 /** The user of the action. It does not think. */
 const BY_HAND = -1;
+/** The same for the action `request`. Each has a session of its own, so several can be pending. */
+const SENT = -2;
 const LARGEST_AMOUNT = 9;
 
 function ask(ctx: ClientContext, state: ClientState, user: number): void {
@@ -30,9 +34,17 @@ function ask(ctx: ClientContext, state: ClientState, user: number): void {
     $shared: true,
     id,
     client: ctx.id,
-    session: `${ctx.id}/${user}`,
+    session: `${ctx.id}/${user === SENT ? `sent ${id}` : user}`,
     amount,
   };
+  if (user === SENT)
+    addUserEntry(ctx, {
+      request: id,
+      group: ctx.params.to,
+      session: request.session,
+      label: 'your request',
+      text: quoted(request),
+    });
   const timer = ctx.setTimer('timeout', ctx.params.timeoutMs * US_PER_MS, id);
   state.open.set(id, { request, user, startedAtUs: ctx.nowUs, timer, replies: new Map() });
   const { replicas } = state.durable;
@@ -98,7 +110,7 @@ function end(ctx: ClientContext, state: ClientState, open: Open, sum: number | n
   state.last = { $shared: true, request, startedAtUs, sum, from };
   endAsking(ctx, state, { status, startedAtUs });
   ctx.stateChanged();
-  if (user !== BY_HAND) goOn(ctx, state, user);
+  if (user !== BY_HAND && user !== SENT) goOn(ctx, state, user);
 }
 
 function summary(state: ClientState, { believesFirst }: ClientContext['params']): NodeSummary {
@@ -171,7 +183,12 @@ export const kind = defineNode({
     if (isAnswered(ended)) onReply(ctx, state, ended.to, ended.answer);
   },
   actions: {
+    request: requestAction((ctx: ClientContext, state: ClientState) => {
+      ask(ctx, state, SENT);
+      return null;
+    }),
     ask: {
+      isUnlisted: true,
       title: 'Send a request',
       help: 'Asks the replicas once to add an amount to the sum.',
       refuse: ({ open }) =>
@@ -200,7 +217,7 @@ export const kind = defineNode({
         ? `clients wait for ${counted(neededOf(state, false), 'matching reply', 'matching replies')}`
         : null,
   },
-  pictures: [answers],
+  pictures: [answers, userEntries],
   steps,
   noteMeaning: () => 'news',
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

@@ -2,6 +2,7 @@
 import type { Timer } from '../../../kernel/index';
 import { handle, type Effect, type News, type PbftEvent, type Reply } from '../../../patterns/pbft/index';
 import { recordGrowth } from '../../serving/replica-lag';
+import { trackUserEntries, type LogReader } from '../../serving/user-entries';
 import { logTransition } from '../../serving/transition-log';
 import type { ReplicaContext, ReplicaState } from './state';
 import { tellSteps } from './steps';
@@ -14,12 +15,21 @@ const COUNTERS: Readonly<Partial<Record<News['type'], string>>> = {
   repliedFalsely: 'falseReplies',
 };
 
+const LOG: LogReader<ReplicaState> = {
+  newest: ({ durable }) => durable.slots.keys(),
+  sessionAt: ({ durable }, seq) => durable.slots.get(seq)?.proposal?.request.session,
+  positionAt: (_state, seq) => `number ${seq}`,
+  dropReason: null,
+  hasApplied: ({ durable }, session) => durable.store.results.has(session),
+};
+
 /** @param fired the timer that caused the event */
 export function happen(ctx: ReplicaContext, state: ReplicaState, event: PbftEvent, fired?: Timer): void {
   const executed = state.durable.store.seq;
   state.news = [];
   const facts = ctx.isStepping ? [] : null;
   for (const effect of handle(state, event, facts)) carryOut(ctx, state, effect, fired);
+  trackUserEntries(ctx, state, LOG);
   if (facts) tellSteps(ctx, { replica: state, facts, event });
   if (state.durable.store.seq !== executed) ctx.gauge('executed', state.durable.store.seq);
   if (state.durable.store.seq > executed) recordGrowth(state.growth, ctx.nowUs, executed);

@@ -3,18 +3,28 @@
  * until a leader responds. All operations are recorded as a history, which invariants check.
  */
 import { counter, defineNode, isConnectionError, US_PER_MS } from '../../../kernel/index';
-import type { Ended, NodeSummary, Picture, Plain } from '../../../kernel/index';
+import type { Ended, NodeSummary, Picture, Plain, SentRequest, Status } from '../../../kernel/index';
 import type { Operation } from '../../../patterns/raft/index';
 import { closeOperation, createClientHistory, inspectHistory } from '../../serving/client-history';
-import { commandLetter, type CommandAnswer } from '../../serving/commands';
-import { beginOperation, byHand, clientSessions, openSession, think } from '../../serving/client-sessions';
+import { commandLetter, shortCommand, type CommandAnswer } from '../../serving/commands';
+import {
+  beginOperation,
+  byHand,
+  clientSessions,
+  openSession,
+  outcomeOfOperation,
+  think,
+} from '../../serving/client-sessions';
 import { timeUs } from '../../serving/distribution-params';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
+import { keyChoices, requestAction, serverChoices } from '../../serving/request-action';
+import { addUserEntry, noteUserRequest, userEntries } from '../../serving/user-entries';
 import type { OwnServer } from '../../serving/view';
 import { timeout } from '../../serving/traits/timeout';
 import type { RaftMessages } from '../messages';
 import { RAFT_CLIENT } from '../kinds';
 import { raftClientParams } from './params';
+import { describeFailure, describeSuccess } from './sent';
 import { noteReadStart, noteResponse } from './stale-reads';
 import { createClient, type ClientContext, type ClientState } from './state';
 
@@ -30,10 +40,44 @@ function drawKind(ctx: ClientContext): Operation['kind'] {
   return ctx.uniform('kinds') < casRatio ? 'cas' : 'write';
 }
 
-function begin(ctx: ClientContext, state: ClientState, place: number, kind: Operation['kind']): void {
+const OPERATIONS = ['write', 'read', 'cas'] as const;
+
+/** Each request of the user gets a new session in a surplus place, so several can be pending. */
+function sendForUser(
+  ctx: ClientContext,
+  state: ClientState,
+  { operation, key, server }: SentRequest,
+): string | null {
+  if (server !== undefined && !ctx.members(ctx.params.to).includes(server))
+    return `${server} is not in the cluster: add it first, or choose another server.`;
+  const idle = state.heldBack.findIndex((place) => place > ctx.params.sessions);
+  const place = idle < 0 ? state.sessions.length : state.heldBack.splice(idle, 1)[0];
+  state.sessions[place] = openSession(state, ctx.id);
+  state.sent.set(place, server ?? null);
+  begin(ctx, state, place, OPERATIONS.find((kind) => kind === operation) ?? 'write', key);
+  return null;
+}
+
+/** The retries of the user's requests draw from streams of their own. */
+function streamOf({ sent }: ClientState, place: number, purpose: string): string {
+  return sent.has(place) ? `sent ${purpose}` : purpose;
+}
+
+function begin(
+  ctx: ClientContext,
+  state: ClientState,
+  place: number,
+  kind: Operation['kind'],
+  chosenKey?: number,
+): void {
   const request = ctx.beginRequest();
-  const key = ctx.params.keys > 1 ? ctx.below('keys', ctx.params.keys) : 0;
-  beginOperation(ctx, state, place, request, operationOf(kind, key, request, state.seen.get(key) ?? null));
+  const key = chosenKey ?? (ctx.params.keys > 1 ? ctx.below('keys', ctx.params.keys) : 0);
+  const operation = operationOf(kind, key, request, state.seen.get(key) ?? null);
+  beginOperation(ctx, state, place, request, operation);
+  if (state.sent.has(place)) {
+    const [label, text] = kind === 'read' ? ['your read', ''] : ['your write', shortCommand(operation)];
+    addUserEntry(ctx, { request, group: ctx.params.to, session: state.sessions[place].id, label, text });
+  }
   if (kind === 'read') noteReadStart(ctx, state, place, key);
   attempt(ctx, state, place);
 }
@@ -60,18 +104,28 @@ function attempt(ctx: ClientContext, state: ClientState, place: number, isRedire
   if (open === null) return;
   const servers = ctx.members(ctx.params.to);
   if (servers.length === 0) {
-    retry(ctx, place);
+    retry(ctx, state, place);
     return;
   }
   const session = state.sessions[place];
   if (session.attempts++ > 0) ctx.count('retries');
-  if (!servers.includes(state.leader)) state.leader = servers[ctx.below('servers', servers.length)];
+  const addressed = state.sent.get(place);
+  const stream = streamOf(state, place, 'servers');
+  if (!addressed && !servers.includes(state.leader))
+    state.leader = servers[ctx.below(stream, servers.length)];
   const { serial, request } = open;
   // `operationOf` makes these operations.
   const operation = open.operation as Operation;
   const body = { session: open.session, serial, operation };
   const isSpread = goesToAnyServer(ctx, operation) && !isRedirected;
-  const to = isSpread ? servers[ctx.below('servers', servers.length)] : state.leader;
+  const to = addressed ?? (isSpread ? servers[ctx.below(stream, servers.length)] : state.leader);
+  if (state.sent.has(place))
+    noteUserRequest(
+      ctx,
+      request,
+      (name) =>
+        `{${ctx.id}} ${session.attempts === 1 ? 'sends' : isRedirected ? 'is redirected, and sends' : 'retries, and sends'} ${name} to {${to}}.`,
+    );
   ctx.call(to, operation.kind, stays(ctx) ? { ...body, seen: state.seenIndex } : body, {
     policies: 'attempt',
     request,
@@ -89,8 +143,12 @@ function nextServer(ctx: ClientContext, after: string): string {
   return servers.at((servers.indexOf(after) + 1) % servers.length) ?? '';
 }
 
-function retry(ctx: ClientContext, place: number): void {
-  ctx.setTimer('retry', ctx.sample('retry', timeUs(ctx.params.retryAfterMs, 'uniform', 1)), place);
+function retry(ctx: ClientContext, state: ClientState, place: number): void {
+  ctx.setTimer(
+    'retry',
+    ctx.sample(streamOf(state, place, 'retry'), timeUs(ctx.params.retryAfterMs, 'uniform', 1)),
+    place,
+  );
 }
 
 function onOutcome(ctx: ClientContext, state: ClientState, end: Ended<RaftMessages>): void {
@@ -102,6 +160,15 @@ function onOutcome(ctx: ClientContext, state: ClientState, end: Ended<RaftMessag
     succeed(ctx, state, place, answer);
     return;
   }
+  if (state.sent.has(place))
+    noteUserRequest(ctx, open.request, (name) =>
+      describeFailure(ctx.id, name, end, open.operation.kind !== 'read'),
+    );
+  // A retry at another server would hide what this one did with the request.
+  if (state.sent.get(place)) {
+    giveUp(ctx, state, place, end.status);
+    return;
+  }
   const { giveUpAfterMs } = ctx.params;
   // A server that does not answer or knows no leader is useless here, so the client tries another one.
   const hint = stays(ctx) ? '' : (answer?.leader ?? '');
@@ -110,10 +177,11 @@ function onOutcome(ctx: ClientContext, state: ClientState, end: Ended<RaftMessag
     const hasWaited = ctx.nowUs - open.invokedUs >= ctx.params.attemptTimeoutMs * US_PER_MS;
     if (believed && (hasWaited || isConnectionError(end))) state.leader = nextServer(ctx, end.to);
   } else if (believed || hint !== '') state.leader = hint;
-  if (giveUpAfterMs > 0 && ctx.nowUs - open.invokedUs >= giveUpAfterMs * US_PER_MS) giveUp(ctx, state, place);
+  if (giveUpAfterMs > 0 && ctx.nowUs - open.invokedUs >= giveUpAfterMs * US_PER_MS)
+    giveUp(ctx, state, place, 'timedOut');
   else if (hint !== '' && hint !== end.to && state.sessions[place].attempts % HINTS_IN_A_ROW !== 0)
     attempt(ctx, state, place, true);
-  else retry(ctx, place);
+  else retry(ctx, state, place);
 }
 
 /**
@@ -126,8 +194,15 @@ function succeed(ctx: ClientContext, state: ClientState, place: number, answer: 
   const { ok, value } = answer;
   const open = closeOperation(state.durable, place, { ok, value }, ctx.nowUs);
   if (open === null) return;
-  if (!stays(ctx) && !goesToAnyServer(ctx, open.operation)) state.leader = answer.leader;
-  noteResponse(ctx, state, place, open.operation, answer);
+  if (!stays(ctx) && !state.sent.get(place) && !goesToAnyServer(ctx, open.operation))
+    state.leader = answer.leader;
+  const isStale = noteResponse(ctx, state, place, open.operation, answer);
+  if (state.sent.delete(place)) {
+    noteUserRequest(ctx, open.request, (name) =>
+      describeSuccess(ctx.id, name, open.operation, answer, isStale),
+    );
+    state.sessions[place] = openSession(state, ctx.id);
+  }
   if (answer.index > state.seenIndex) state.seenIndex = answer.index;
   state.seen.set(open.operation.key, value);
   ctx.count('answered');
@@ -136,12 +211,19 @@ function succeed(ctx: ClientContext, state: ClientState, place: number, answer: 
   think(ctx, state, place);
 }
 
-/** The outcome will never be known. So the session cannot continue, and a new one replaces it. */
-function giveUp(ctx: ClientContext, state: ClientState, place: number): void {
-  const open = closeOperation(state.durable, place, 'unknown', ctx.nowUs);
+/** Unless it was rejected, the outcome will never be known. So the session cannot continue, and a new one replaces it. */
+function giveUp(ctx: ClientContext, state: ClientState, place: number, status: Status): void {
+  const open = closeOperation(state.durable, place, status === 'rejected' ? 'failed' : 'unknown', ctx.nowUs);
   if (open === null) return;
-  ctx.count('unknown');
-  ctx.endRequest('timedOut', open.invokedUs, false, open.operation.kind !== 'read');
+  if (status !== 'rejected') ctx.count('unknown');
+  if (state.sent.get(place) === null)
+    noteUserRequest(
+      ctx,
+      open.request,
+      (name) => `{${ctx.id}} reaches its deadline, and gives up on ${name}. Its outcome is unknown.`,
+    );
+  state.sent.delete(place);
+  ctx.endRequest(status, open.invokedUs, false, open.operation.kind !== 'read');
   state.sessions[place] = openSession(state, ctx.id);
   think(ctx, state, place);
 }
@@ -203,6 +285,14 @@ export const kind = defineNode({
   },
   onOutcome,
   actions: {
+    request: {
+      ...requestAction(sendForUser, ({ keys, to }, model) => ({
+        operations: OPERATIONS,
+        keys: keyChoices(keys),
+        servers: serverChoices(model, to),
+      })),
+      outcome: outcomeOfOperation,
+    },
     write: byHand(asks('write'), 'Write', 'Writes a key once.'),
     read: byHand(asks('read'), 'Read', 'Reads a key once.'),
     cas: byHand(
@@ -213,7 +303,7 @@ export const kind = defineNode({
   },
   summary,
   inspect,
-  pictures: [ownServer],
+  pictures: [ownServer, userEntries],
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
     events: { think: '{me} begins its next operation', retry: '{me} retries its operation' },

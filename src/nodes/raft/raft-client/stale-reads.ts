@@ -12,17 +12,19 @@ export function noteReadStart(ctx: ClientContext, state: ClientState, place: num
   state.freshFrom.set(place, acknowledgedWrites(ctx).get(key) ?? 0);
 }
 
+/** @returns whether it is a stale read */
 export function noteResponse(
   ctx: ClientContext,
   state: ClientState,
   place: number,
   { kind, key }: ClientOperation,
   { ok, index }: CommandAnswer,
-): void {
-  if (kind === 'read') {
-    if (index < (state.freshFrom.get(place) ?? 0)) ctx.count('staleReads');
-  } else if (ok) {
+): boolean {
+  const isStale = kind === 'read' && index < (state.freshFrom.get(place) ?? 0);
+  if (isStale) ctx.count('staleReads');
+  if (kind !== 'read' && ok) {
     const writes = acknowledgedWrites(ctx);
     writes.set(key, Math.max(index, writes.get(key) ?? 0));
   }
+  return isStale;
 }

@@ -15,6 +15,8 @@ export type ClientState = Sessions & {
   seenIndex: number;
   /** By session, the log index below which its read counts as stale. No decision of the client uses it. */
   freshFrom: Map<number, number>;
+  /** The sessions that carry a request of the user, with the server that it is addressed to, if any. */
+  sent: Map<number, string | null>;
 };
 
 export function createClient({ params }: ClientContext, durable: ClientState['durable']): ClientState {
@@ -26,5 +28,6 @@ export function createClient({ params }: ClientContext, durable: ClientState['du
     seen: new Map(),
     seenIndex: 0,
     freshFrom: new Map(),
+    sent: new Map(),
   };
 }

@@ -21,6 +21,7 @@ import { compareEntry } from '../../serving/conflicts';
 import { holdBack, onWritten } from '../../serving/disk';
 import { noteReign } from '../../serving/elections';
 import { recordGrowth } from '../../serving/replica-lag';
+import { noteUserRequest, trackUserEntries, type LogReader } from '../../serving/user-entries';
 import { recordQuorums } from '../../serving/quorums';
 import type { RaftMessages } from '../messages';
 import type { Command, RaftContext, RaftNodeState } from './state';
@@ -28,6 +29,18 @@ import { sayFacts } from './steps';
 
 /** Size of an entry, or of a key in a snapshot. */
 const ENTRY_BYTES = 100;
+
+const LOG: LogReader<RaftNodeState> = {
+  newest: ({ durable }) => [lastIndex(durable)],
+  sessionAt: ({ durable }, index) => {
+    const entry = entryAt(durable, index);
+    return entry && (entry.kind === 'command' ? entry.session : '');
+  },
+  positionAt: (_state, index) => `entry ${index}`,
+  dropReason: 'takes the new leader’s log',
+  hasApplied: ({ store }, session) => store.sessions.has(session),
+  acks: ({ peers }, index) => peers.flatMap(({ id, match }) => (match >= index ? id : [])),
+};
 
 /** Sends an event to the server, and carries out the effects. `fired` is the timer that caused the event. */
 export function happen(
@@ -57,6 +70,7 @@ export function happen(
   if (conflict && termAt(durable, conflict.index) === conflict.term)
     ctx.count('overwritten', last - conflict.index + 1);
   if (lastIndex(durable) > last) recordGrowth(state.growth, ctx.nowUs, last);
+  trackUserEntries(ctx, state, LOG);
   if (state.config !== config) recordQuorum(ctx, state);
   if (durable.currentTerm !== term) ctx.gauge('term', durable.currentTerm);
   if (durable.log.length !== length) ctx.gauge('logEntries', durable.log.length);
@@ -180,4 +194,10 @@ function countChange(ctx: RaftContext, { event, from, to }: Omit<StateChange, 'a
 /** Passes a client's request to the server. The answer follows later. */
 export function askServer(ctx: RaftContext, state: RaftNodeState, message: Command): void {
   happen(ctx, state, { type: 'command', command: keepCommand(state, message, ctx.nowUs) });
+  if (state.reads.at(-1)?.token === state.askedCount)
+    noteUserRequest(
+      ctx,
+      message.request,
+      (name) => `{${ctx.id}} holds ${name} until a majority confirms that it is still the leader.`,
+    );
 }

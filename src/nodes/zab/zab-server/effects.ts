@@ -14,12 +14,21 @@ import { compareEntry } from '../../serving/conflicts';
 import { counted } from '../../serving/phrases';
 import { noteReign } from '../../serving/elections';
 import { recordGrowth } from '../../serving/replica-lag';
+import { trackUserEntries, type LogReader } from '../../serving/user-entries';
 import type { ZabContext, ZabNodeState } from './state';
-import { tellSteps } from './steps';
+import { caseOf, tellSteps } from './steps';
 import { votersOf } from './votes';
 
 /** Size of a change, or of a key in a snapshot. */
 const CHANGE_BYTES = 100;
+
+const LOG: LogReader<ZabNodeState> = {
+  newest: ({ memory }) => [lengthOf(memory)],
+  sessionAt: ({ memory }, index) => changeAt(memory, index)?.session,
+  positionAt: ({ memory }, index) => caseOf(changeAt(memory, index)?.zxid ?? 0),
+  dropReason: 'syncs its log with the new leader',
+  hasApplied: ({ store }, session) => store.sessions.has(session),
+};
 
 /** Gives an event to the server. `fired` is the timer that caused the event. */
 export function happen(
@@ -30,6 +39,7 @@ export function happen(
 ): void {
   if (ctx.isStepping) state.facts = [];
   handleWithWrites(ctx, state, event, fired);
+  trackUserEntries(ctx, state, LOG);
   const { facts } = state;
   if (!facts) return;
   state.facts = null;

@@ -113,7 +113,7 @@ function leaderStep(happened: Happened, me: string): ProtocolStep | null {
   };
 }
 
-function caseOf(zxid: number): string {
+export function caseOf(zxid: number): string {
   return `txn ${zxidText(zxid)}`;
 }
 

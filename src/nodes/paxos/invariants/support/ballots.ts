@@ -1,7 +1,7 @@
 /** The history of ballots that the board shows. */
 import { isHigher, isSame, quorumOf, type Ballot, type News } from '../../../../patterns/paxos/index';
 import type { PaxosNodeState } from '../../paxos-server/state';
-import { createTally, pollOf, type Tally } from './tally';
+import { createTally, pollOf, type Poll, type Tally } from './tally';
 
 /** Phase 1 of a ballot. */
 export type Asking = {
@@ -28,6 +28,8 @@ export type Ballots = {
   /** The first slot for which two writes were chosen, or else the first with two values; 0 for none. */
   brokenSlot: number;
   hasRivalWrites: boolean;
+  /** By session, a copy of the newest poll for each request that the user has sent. */
+  userPolls: Map<string, Poll>;
 };
 
 const ASKINGS_KEPT = 8;
@@ -42,6 +44,7 @@ export function createBallots(server: Readonly<PaxosNodeState>): Ballots {
     newestSlot: 0,
     brokenSlot: 0,
     hasRivalWrites: false,
+    userPolls: new Map(),
   };
 }
 

@@ -68,7 +68,7 @@ export function drawBoard(ballots: Ballots): BoardPicture {
       leastRows: ROWS,
     },
     rows,
-    older: olderLines(ballots, lines).map((line) => rowOf(ballots, line, [line])),
+    older: [...olderLines(ballots, lines), ...userLines(ballots)].map((line) => rowOf(ballots, line, [line])),
   };
 }
 
@@ -106,9 +106,18 @@ function verdictOf(
 
 function olderLines(ballots: Ballots, shown: readonly Line[]): Line[] {
   const slots = Array.from({ length: Math.min(OLDER, ballots.newestSlot) }, (_, i) => ballots.newestSlot - i);
-  return slots.flatMap((slot) =>
-    shown.some((line) => line.slot === slot) ? [] : linesIn(ballots, slot).slice(0, 1),
-  );
+  return slots
+    .flatMap((slot) => (shown.some((line) => line.slot === slot) ? [] : linesIn(ballots, slot).slice(0, 1)))
+    .filter(({ poll }) => !ballots.userPolls.has(poll?.proposal.value.command?.session ?? ''));
+}
+
+/** The user's own proposals, whose polls may be long gone from the tally. */
+function userLines({ userPolls }: Ballots): Line[] {
+  return [...userPolls.values()].map((poll) => ({
+    slot: poll.proposal.slot,
+    ballot: poll.proposal.ballot,
+    poll,
+  }));
 }
 
 function linesIn(ballots: Ballots, slot: number): Line[] {
@@ -207,7 +216,7 @@ function electionRow(
 
 /** Each value of a slot has a colour of its own. */
 function colourOf(polls: readonly Poll[], name: string): number {
-  return 1 + [...new Set(polls.map(({ proposal }) => proposal.value.name))].indexOf(name);
+  return 1 + [...new Set([...polls.map(({ proposal }) => proposal.value.name), name])].indexOf(name);
 }
 
 function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
@@ -227,6 +236,7 @@ function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
   return {
     name: String(ballot.round),
     of: slotsText(slot),
+    session: value?.command?.session,
     by: `by ${ballot.by}`,
     values: value
       ? [{ text: cellText(value), colour: colourOf(tally.polls.get(slot) ?? [], value.name) }]

@@ -121,6 +121,7 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
   return {
     name: String(seq),
     of: caseOf(request),
+    session: request.session,
     by: `by ${primaryOf(members, view)}`,
     values: [{ text: requestText(request), colour: 1 + rivals.indexOf(own) }],
     ...(remark !== '' && { remark }),
