@@ -109,7 +109,7 @@ it.each(['cache-eviction', 'cache-patterns', 'cache-stampede', 'cache-invalidati
     const session = runFor(lab, 3, { inputs: [`3s do ${client} request read 29`] });
     await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
     const cards =
-      id === 'cache-patterns' ? [{ id: 'app', shows: ['application:paths'] }] : (lab.opening?.opened ?? []);
+      id === 'cache-patterns' ? [{ id: 'app', shows: ['application:writer'] }] : (lab.opening?.opened ?? []);
     const view = viewOfDetails(session, { cards, names: {}, asked: session.sim.world.requests });
     expect(JSON.stringify(view.cards)).toMatch(/(Loading “|read )(key )?29/);
   },

@@ -11,9 +11,10 @@ import { lasting } from '../../serving/phrases';
 import { LOSSES, type Losses } from '../cache/state';
 import { SLOW_WRITE_SEC } from '../copies';
 import { CACHE } from '../kinds';
-import { bodyOf } from '../reader';
+import { bodyOf, isStale, phoneOf } from '../reader';
 import { isStranded } from '../stranded';
-import { writeTypesOf } from './examples';
+import { readPath } from './example-arrows';
+import { examplesOf, writeTypesOf } from './examples';
 import type { ApplicationContext } from './state';
 
 type Params = ApplicationContext['params'];
@@ -134,6 +135,15 @@ function arrowsOf(seen: Watched, write: Write): Arrow[] {
 }
 
 export function writer(seen: Watched): Lent {
+  const read = seen.asked ? examplesOf(seen as Watched<Params>).read : undefined;
+  if (read && read.request.message.request === seen.asked) {
+    const client = { ...seen, node: seen.named(read.request.message.from).at(0) ?? seen.node };
+    return {
+      said: NO_NUMBER,
+      widgets: [phoneOf(client, read.request)],
+      arrows: readPath(seen, read, isStale(client, read.request)),
+    };
+  }
   const [writes, { thing = 'value', writer: who = 'a writer' } = {}] = [writesOf(seen), seen.names.words];
   const first = writes.at(0);
   // A small phone keeps its last rows, so the followed write goes there.

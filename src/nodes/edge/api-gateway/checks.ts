@@ -1,6 +1,5 @@
 /** The stages of a gateway. Each lets a request pass, refuses it, or asks another node first. */
-import { murmur3, US_PER_S } from '../../../kernel/index';
-import { escapeBraces } from '../../../kernel/steps';
+import { escapeBraces, murmur3, US_PER_S } from '../../../kernel/index';
 import {
   bodyBytesOf,
   isOwnPath,

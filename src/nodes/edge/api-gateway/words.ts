@@ -1,7 +1,12 @@
 /** What a gateway says about its answers: on its card, in the narration, and as metrics. */
-import { counter, gauge } from '../../../kernel/index';
-import type { NodeSummary, MetricSpec, KindNarration, Tone, FaultContext } from '../../../kernel/index';
-import { escapeBraces } from '../../../kernel/steps';
+import { counter, escapeBraces, gauge } from '../../../kernel/index';
+import {
+  type NodeSummary,
+  type MetricSpec,
+  type KindNarration,
+  type Tone,
+  type FaultContext,
+} from '../../../kernel/index';
 import { CAUSES, reasonOf, type Cause } from '../../../patterns/edge/index';
 import { counted, listed, abridged, runningCount } from '../../serving/phrases';
 import type { MatrixCell, MatrixPicture } from '../../serving/view';

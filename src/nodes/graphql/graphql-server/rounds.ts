@@ -1,6 +1,5 @@
 /** The life of a query in simulated time: round after round, through a pool of connections. */
-import { isGood, US_PER_MS, US_PER_S, type Ended, type Status } from '../../../kernel/index';
-import { escapeBraces } from '../../../kernel/steps';
+import { escapeBraces, isGood, US_PER_MS, US_PER_S, type Ended, type Status } from '../../../kernel/index';
 import { giveBack, take } from '../../../patterns/bulkhead/index';
 import { counted } from '../../serving/phrases';
 import type { SqlMessages } from '../messages';

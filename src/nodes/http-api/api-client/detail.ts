@@ -6,7 +6,7 @@ import { defineDetail, type Period, type Watched } from '../../serving/details/c
 import type { LogList } from '../../serving/details/log';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
-import { answerOf, periodOf, sentOf, type Sent } from '../../serving/details/sent';
+import { answerOf, askedAmong, periodOf, sentOf, type Sent } from '../../serving/details/sent';
 import { API_CLIENT } from '../kinds';
 import { isFailure, statusWords } from '../status-words';
 import { pages, responseOf, transcriptOf } from './detail-http';
@@ -23,6 +23,7 @@ function followed(seen: Watched): Sent[] {
   const isOver = ({ message }: Sent): boolean => node.calls.at(message.callSlot)?.id !== message.call;
   const sinceUs = troubleUs !== null && troubleUs > nowUs - STAYS_SEC * secondUs ? troubleUs : Infinity;
   const chosen =
+    askedAmong(seen, sent) ??
     sent.find((one) => one.message.sentAtUs >= sinceUs && isFailure(responseOf(one))) ??
     sent.findLast(
       (one) => isOver(one) && (periodOf(seen, one).untilUs ?? Infinity) <= nowUs - (nowUs % secondUs),
@@ -107,12 +108,15 @@ function shown(tries: readonly Sent[]): Pick<Screen, 'items' | 'verdict'> {
 }
 
 function page(seen: Watched): Screen {
+  const tries = followed(seen);
+  const asked = askedAmong(seen, tries);
+  const isLoading = asked && periodOf(seen, asked).untilUs === undefined;
   return {
     is: 'screen',
     title: 'The shop',
     of: '',
     who: 'one of the users',
-    ...shown(followed(seen)),
+    ...(isLoading ? { items: [{ form: 'hole', text: 'Loading the page', state: 'waits' }] } : shown(tries)),
   };
 }
 

@@ -2,17 +2,24 @@
  * The HTTP API of a shop. It keeps the products on its own disk, but each access first waits for a call to the database
  * node, which supplies the latency and the failures.
  */
-import { counter, defineNode, histogram, isGood, murmur3, US_PER_S } from '../../../kernel/index';
-import type {
-  Asked,
-  Context,
-  Ended,
-  NodeSummary,
-  Picture,
-  Received,
-  FaultContext,
+import {
+  counter,
+  defineNode,
+  escapeBraces,
+  histogram,
+  isGood,
+  murmur3,
+  US_PER_S,
 } from '../../../kernel/index';
-import { escapeBraces } from '../../../kernel/steps';
+import {
+  type Asked,
+  type Context,
+  type Ended,
+  type NodeSummary,
+  type Picture,
+  type Received,
+  type FaultContext,
+} from '../../../kernel/index';
 import { headerOf, isSafe, reasonOf, sentFor, type HttpRequest } from '../../../patterns/edge/index';
 import {
   contentResponse,

@@ -1,5 +1,5 @@
 /** What a service says about a request that the user follows. */
-import type { Message } from '../../../kernel/message';
+import type { Message } from '../../../kernel/index';
 import { letsIn } from '../../../patterns/concurrency-limit/index';
 import { clientFields } from '../client-fields';
 import { counted, type Explanation } from '../phrases';
