@@ -1,6 +1,7 @@
 import { actionSpec, ACTIONS } from '../kernel/input';
 import type { ParamSpec, ParamSpecs } from '../kernel/params';
 import type { Model } from '../kernel/model';
+import { sentRequestUsage } from '../kernel/sent-request';
 import { loadLesson } from '../labs/lessons';
 import { outcomesFor } from '../library/search';
 import { buildModel } from '../scenario/build';
@@ -74,6 +75,7 @@ function rangeOf(spec: ParamSpec): string {
 const MEANINGS: Readonly<Partial<Record<string, string>>> = {
   crash: '. The machine powers off, and calls time out.',
   kill: '. The process ends: connections close, and new ones are refused at once.',
+  traffic: '. While it is off, clients send only the requests of your inputs.',
 };
 
 function actionLine(name: string): string {
@@ -87,6 +89,7 @@ function actionLine(name: string): string {
     param: '<node.knob>',
     message: '<a->b#17>',
     any: '[node or link]',
+    onOff: '<on or off>',
   }[spec.target];
   const arg = spec.arg ? ` [${spec.arg.title}: ${spec.arg.unit}, default ${String(spec.arg.default)}]` : '';
   return `${target}${arg}${spec.lasts ? '  lasts: give from..to, or end it' : ''}${MEANINGS[name] ?? ''}`;
@@ -98,7 +101,7 @@ function kindActionLines(model: Model): string[] {
   for (const node of model.nodes) {
     const names = Object.entries(node.kind.actions ?? {})
       .filter(([, action]) => action.offered?.(node.params) ?? true)
-      .map(([name]) => name);
+      .map(([name, { choices }]) => (choices ? sentRequestUsage(choices(node.params, model)) : name));
     if (names.length > 0) lines.push(`  do ${node.id} ${names.join(' | ')}`);
   }
   return lines;

@@ -16,6 +16,7 @@ const ids = fc.uniqueArray(id, { minLength: 1, maxLength: 3 }).map((list) => lis
 const targets: Record<ActionSpec['target'], fc.Arbitrary<string>> = {
   node: id,
   source: id,
+  onOff: fc.constantFrom('on', 'off'),
   link: fc.tuple(id, fc.constantFrom('->', '<->'), id).map((parts) => parts.join('')),
   sides: fc.tuple(ids, ids).map((parts) => parts.join(' | ')),
   param: fc.tuple(id, id).map((parts) => parts.join('.')),

@@ -1,5 +1,6 @@
 /** Collects the data for the row of charts: the standard signals, the lesson chart, and the lab's own charts. */
 import { actionSpec } from '../../kernel/input';
+import { isSentRequest } from '../../kernel/sent-request';
 import { US_PER_S } from '../../kernel/time';
 import { quorumChangesOf, type QuorumChange } from '../../nodes/serving/quorums';
 import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/signals';
@@ -127,7 +128,9 @@ function scrolledOutSignals(
   shown: readonly Span[],
 ): Signals | undefined {
   const [toUs, endUs] = [shown.at(0)?.fromUs ?? 0, shown.at(-1)?.toUs ?? 0];
-  const begun = run.sim.edges.filter(({ atUs, ends }) => !ends && atUs < endUs);
+  const begun = run.sim.edges.filter(
+    ({ atUs, ends, input }) => !ends && !isSentRequest(input) && input.action !== 'traffic' && atUs < endUs,
+  );
   // Some labs inject their fault with a setting or a node's action.
   const fault =
     begun.findLast(({ input: { action } }) => action !== 'set' && actionSpec(action)?.lasts) ?? begun.at(0);
@@ -136,7 +139,7 @@ function scrolledOutSignals(
 }
 
 function steadySignals(run: ReplayableRun, scope: SignalScope): Pick<SignalData, 'steady' | 'previous'> {
-  const inputs = run.branch.inputs.filter(({ muted }) => !muted);
+  const inputs = run.branch.inputs.filter((input) => !input.muted && !isSentRequest(input));
   const times = inputs.flatMap(({ atUs, untilUs }) => [atUs, untilUs ?? Infinity]);
   const lastBefore = (us: number): number => Math.max(WARM_UP_US, ...times.filter((one) => one < us));
   const until = (us: number): Signals | undefined => {

@@ -33,6 +33,17 @@ export function baselineBefore(us: number): Span {
   return { fromUs: Math.max(0, toUs - BASELINE_US), toUs };
 }
 
+/** A time without traffic tells nothing of what is normal, so the baseline moves to before it. */
+function baselineWithTraffic(switches: readonly Input[], us: number): Span {
+  return switches.reduceRight(
+    (span, { target, atUs }, i) =>
+      target === 'off' && atUs < span.toUs && (switches.at(i + 1)?.atUs ?? Infinity) > span.fromUs
+        ? baselineBefore(atUs)
+        : span,
+    baselineBefore(us),
+  );
+}
+
 export class NarrationContext {
   readonly session: Session;
   readonly action: UserAction;
@@ -45,6 +56,7 @@ export class NarrationContext {
   /** The time of what the first sentence tells: the action, its end, or a rejected input. */
   readonly actionUs: number;
   readonly baseline: Span;
+  readonly isTrafficOff: boolean;
   /** The time since the action, or since it was healed. */
   readonly sinceUs: number;
   /** The present nodes that can affect what is on screen. */
@@ -74,7 +86,11 @@ export class NarrationContext {
     this.nowUs = playheadUs;
     this.startUs = action.firstFaultUs;
     this.actionUs = rejection?.input.atUs ?? action.healedUs ?? action.input.atUs;
-    this.baseline = baselineBefore(this.startUs);
+    const switches = sim.edges.flatMap(({ input }) =>
+      input.action === 'traffic' && input.atUs <= playheadUs + 1 ? input : [],
+    );
+    this.baseline = baselineWithTraffic(switches, this.startUs);
+    this.isTrafficOff = switches.at(-1)?.target === 'off';
     this.sinceUs = playheadUs - (action.healedUs ?? action.input.atUs);
     this.nodes = sim.world.nodes.filter(({ id, present }) => present && visibility.isRelated(id));
     this.target = sim.world.nodes.find(({ id }) => id === action.input.target);

@@ -79,8 +79,7 @@ function describeClients(clients: Clients): Statement {
   const isRunning = sources.nodes.some(
     (i) => context.world.nodes[i].up && context.world.nodes[i].pauses === 0,
   );
-  const noneSent =
-    from.length === 0 ? say`no client sends requests now` : say`no requests are sent${from} now`;
+  const noneSent = describeIdle(clients);
   const idle: Statement = {
     rule: 'idle',
     tone: 'calm',
@@ -93,7 +92,9 @@ function describeClients(clients: Clients): Statement {
   const pending = describePending(clients);
   // Beside errors, that requests wait is no news.
   const trouble = news.length > 0 || !pending ? news : [briefPending(clients)];
-  if (isSilent(clients)) {
+  // The charts' period may still reach into the time without traffic.
+  const isResuming = context.action.input.action === 'traffic' && clients.previous.fromUs < context.actionUs;
+  if (!context.isTrafficOff && !isResuming && isSilent(clients)) {
     // The sentence names its clients once.
     const unnamed = { ...clients, from: [] };
     const size = isFailing ? describeErrors(unnamed) : describePending(unnamed);
@@ -111,7 +112,8 @@ function describeClients(clients: Clients): Statement {
     return { rule: 'errors', tone: 'bad', parts, brief: news };
   }
   if (pending) return { rule: 'pending', tone: 'warn', parts: andErrors(pending), brief: trouble };
-  const degraded = describeDegradation(clients);
+  if (context.isTrafficOff) return idle;
+  const degraded = !isResuming && describeDegradation(clients);
   if (degraded) {
     const brief = errors ? [...(isUsual ? [] : news), degraded.brief] : [degraded.brief, noErrors(clients)];
     return { rule: 'degraded', tone: 'warn', parts: andErrors(degraded.parts), brief };
@@ -119,6 +121,14 @@ function describeClients(clients: Clients): Statement {
   if (!isUsual) return describeCalm(clients, errors, quietUs);
   const brief = [claim(say`requests${from} fail about as often as before`)];
   return { rule: 'usualErrors', tone: 'calm', parts: say`${errors}, about as often as before`, brief };
+}
+
+function describeIdle({ context, from }: Clients): NarrationPart[] {
+  if (context.isTrafficOff)
+    return context.action.input.action === 'traffic'
+      ? say`clients send no requests by themselves`
+      : say`traffic is off`;
+  return from.length === 0 ? say`no client sends requests now` : say`no requests are sent${from} now`;
 }
 
 const noErrors = ({ from }: Clients): BriefSentence => claim(say`no request${from} has failed`);

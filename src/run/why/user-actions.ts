@@ -18,7 +18,11 @@ const HEALING_ACTIONS: readonly string[] = ['heal', 'restore', 'resume', 'restar
 /** The user's actions up to a time, each with its duration, except heals and sent requests. The oldest first. */
 export function actionsUntil({ branch, marks }: TraceSource, untilUs: number): Clip[] {
   return clipsOf(branch.inputs, marks).filter(
-    ({ input }) => input.atUs <= untilUs && !HEALING_ACTIONS.includes(input.action) && !isSentRequest(input),
+    ({ input }) =>
+      input.atUs <= untilUs &&
+      input.action !== 'traffic' &&
+      !HEALING_ACTIONS.includes(input.action) &&
+      !isSentRequest(input),
   );
 }
 

@@ -1,5 +1,5 @@
 /** Chooses the settings of the toolbar: the lab's main choice, and its traffic. */
-import type { NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
+import type { ActionRequest, NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
 import { mainKnobs } from '../../../scenario/main-knobs';
 import type { LabKnob } from '../../../scenario/types';
 import { openingKnobs } from '../../state/lesson/store';
@@ -14,7 +14,9 @@ import {
   withNodeInTitle,
 } from '../../state/run/knob-spec';
 import { THINK_TIME_PARAMS } from '../../state/run/naming';
-import { activeClips } from '../../state/run/active-faults';
+import { actTogether } from '../../state/run/act-together';
+import { controller } from '../../state/run/controller';
+import { activeClips, isTrafficOff } from '../../state/run/active-faults';
 import { knobValue, splitTarget, useLab, type LabState } from '../../state/run/store';
 import { switchSetting } from '../variants/switch-setting';
 import { variantSetting } from '../variants/variant-setting';
@@ -24,6 +26,8 @@ export type MainSetting = Setting & {
   target: string;
   /** The group of clients whose traffic it sets. */
   clients?: string;
+  /** Values that its slider has besides the round ones of its range. */
+  extraStops?: readonly number[];
 };
 
 const RATE_PARAM = 'ratePerSec';
@@ -93,6 +97,38 @@ function trafficFactorSetting(state: LabState, group: string): MainSetting | nul
   };
 }
 
+/** Makes 0 turn the traffic of all sources off. Their settings stay, so that the variant stays too. */
+function withTrafficOff(state: LabState, rate: MainSetting, offText: string): MainSetting {
+  const isOff = isTrafficOff(state);
+  const switchFor = (to: ParamValue): ActionRequest[] =>
+    isTrafficOff(useLab.getState()) === (to === 0)
+      ? []
+      : [{ action: 'traffic', target: to === 0 ? 'off' : 'on', args: [] }];
+  const inputFor: Setting['inputFor'] = (to) => {
+    const switches = switchFor(to);
+    if (to === 0 || (switches.length > 0 && to === rate.value)) return switches;
+    const input = rate.inputFor?.(to) ?? null;
+    return input && switches.length > 0 ? [input, switches].flat() : input;
+  };
+  return {
+    ...rate,
+    spec: { ...rate.spec, help: `${rate.spec.help} The left end turns all traffic off.` },
+    value: isOff ? 0 : rate.value,
+    // A rate of 0 from the settings panel stops only these clients.
+    zeroText: isOff || rate.value !== 0 ? offText : undefined,
+    extraStops: [0, Number(rate.value)],
+    problem: (to) => (to === 0 ? null : rate.problem(to)),
+    inputFor,
+    turn: async (to) => {
+      if (controller.leaveReplay) await controller.leaveReplay();
+      const [switches, inputs] = [switchFor(to), inputFor(to)];
+      if (switches[0]) await actTogether(`Traffic ${switches[0].target}`, [inputs ?? switches].flat());
+      // Beside a pinned run, a new rate is no input.
+      if (to !== 0 && (!switches[0] || !inputs)) await rate.turn(to);
+    },
+  };
+}
+
 /**
  * The traffic of the lab's victims, or else of the first clients on screen; null without clients.
  * @param shown the nodes and groups that have a card; null for all
@@ -114,7 +150,8 @@ export function trafficSetting(state: LabState, shown: readonly string[] | null 
       (source) => source.group !== group,
     );
     const title = hasOthers ? `Traffic from ${group}` : setting.spec.title;
-    return { ...setting, clients: group, spec: { ...setting.spec, title } };
+    const titled = { ...setting, clients: group, spec: { ...setting.spec, title } };
+    return withTrafficOff(state, titled, hasOthers ? 'all off' : 'off');
   }
   return null;
 }
@@ -140,6 +177,6 @@ export function spikeLabel(state: LabState, { clients }: MainSetting): string {
   const spike = activeClips(state).findLast(
     ({ input }) => input.action === 'spike' && isOfClients(input.target),
   );
-  if (!spike || clients === undefined) return '';
+  if (!spike || clients === undefined || isTrafficOff(state)) return '';
   return spike.input.args[0] === 0 ? 'stopped' : `spike ×${String(spike.input.args[0])}`;
 }

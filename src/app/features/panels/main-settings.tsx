@@ -8,8 +8,9 @@ import { widthOf } from '../../../ui/text-width';
 import { useIsCauseOpen } from '../../state/cause';
 import { lessonFor } from '../../state/lesson/store';
 import { currentVariant } from '../../state/lesson/variant';
-import { valueText } from '../../../scenario/wording';
 import { useShownCards } from '../../state/open-views';
+import { isTrafficOff } from '../../state/run/active-faults';
+import { settingText } from '../../state/run/forecast';
 import { knobValue, notify, useLab, type LabState } from '../../state/run/store';
 import { mainChoices, spikeLabel, trafficSetting, type MainSetting } from './choose-main-settings';
 import styles from './main-settings.module.css';
@@ -34,10 +35,12 @@ interface SettingView {
 function toSettingView(main: MainSetting): SettingView {
   const { spec, value, problem: validate } = main;
   const sliderValues =
-    spec.type === 'number' ? sliderStops(spec).filter((stop) => validate(stop) === null) : [];
+    spec.type === 'number'
+      ? [...(main.extraStops ?? []), ...sliderStops(spec)].filter((stop) => validate(stop) === null)
+      : [];
   const options = spec.type === 'choice' ? spec.options.map((option) => option.value) : [];
   const widths = [value, ...sliderValues, ...options].map((one) =>
-    widthOf(valueText(spec, one), { isBold: true }),
+    widthOf(settingText(main, one), { isBold: true }),
   );
   const valuePx = Math.min(Math.ceil(Math.max(...widths)), options.length > 0 ? MAX_VALUE_PX : Infinity);
   const controlPx =
@@ -57,7 +60,14 @@ function selectDependencies(state: LabState) {
   const inputs = log ? currentBranch(log).inputs : [];
   const targets = new Set(inputs.flatMap(({ action, target }) => (action === 'set' ? target : [])));
   const values = JSON.stringify([...targets].map((target) => [target, knobValue(state, target)]));
-  return { lab, opened, values, lesson: lessonFor(state), variant: currentVariant(state) };
+  return {
+    lab,
+    opened,
+    values,
+    isOff: isTrafficOff(state),
+    lesson: lessonFor(state),
+    variant: currentVariant(state),
+  };
 }
 
 /**
@@ -111,7 +121,7 @@ function Control({ setting, stops: sliderValues, valuePx }: SettingView) {
         <>
           <SettingSlider id={id} setting={setting} stops={sliderValues} />
           <span className={classes(styles.value, shownValue !== value && styles.changed)} aria-hidden="true">
-            {valueText(spec, shownValue)}
+            {settingText(setting, shownValue)}
           </span>
           {spike !== '' && <span className={styles.spike}>{spike}</span>}
         </>

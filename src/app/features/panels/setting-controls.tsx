@@ -14,6 +14,7 @@ import {
   holdSetting,
   moveSetting,
   releaseSetting,
+  settingText,
   TAP_MS,
   type Setting,
 } from '../../state/run/forecast';
@@ -33,7 +34,7 @@ export function SettingSlider({ id, setting, stops }: ControlProps & { stops: re
   return (
     <Slider
       label={setting.spec.title}
-      text={valueText(setting.spec, shownValue)}
+      text={settingText(setting, shownValue)}
       place={values.indexOf(shownValue)}
       from={isHeld ? values.indexOf(appliedValue) : undefined}
       most={values.length - 1}

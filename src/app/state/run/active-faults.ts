@@ -25,6 +25,13 @@ export function activeClips(state: Pick<LabState, 'clips' | 'position'>): Clip[]
   return openClips(state).filter(({ input }) => input.action !== 'set');
 }
 
+/** Whether the input `traffic off` is in force. */
+export function isTrafficOff({ clips, position: { us } }: Pick<LabState, 'clips' | 'position'>): boolean {
+  return (
+    clips.findLast(({ input }) => input.action === 'traffic' && input.atUs <= us + 1)?.input.target === 'off'
+  );
+}
+
 /** A label for the latest active fault on a node; empty for none. */
 export function faultLabelOf(state: Pick<LabState, 'clips' | 'position'>, id: string): string {
   const clips = activeClips(state).filter(({ input }) => input.target === id);

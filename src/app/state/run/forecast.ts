@@ -22,6 +22,12 @@ export interface Setting<S extends ParamSpec = ParamSpec> {
   inputFor?: (value: ParamValue) => ActionRequest | ActionRequest[] | null;
   /** For a menu that explains its options: the commands that follow them. */
   commands?: readonly MenuItem[];
+  /** For a slider whose 0 turns something off: the text of that value. */
+  zeroText?: string;
+}
+
+export function settingText({ spec, zeroText }: Setting, value: ParamValue): string {
+  return value === 0 && zeroText !== undefined ? zeroText : valueText(spec, value);
 }
 
 export interface ForecastPreview {
@@ -58,24 +64,24 @@ let pausedByHold = false;
  */
 let pendingApply: Promise<void> | null = null;
 
-function previewOf({
-  setting: { spec, value: from, problem, inputFor },
-  value,
-}: PendingValue): ForecastPreview | null {
+function previewOf({ setting, value }: PendingValue): ForecastPreview | null {
+  const { spec, value: from, problem, inputFor, zeroText } = setting;
   const act = inputFor?.(value);
   // A guide may be asking for a prediction. A replay has moved the run to another time.
   if (!act || isGuideLeading(useGuide.getState()) || controller.leaveReplay) return null;
-  const [before, after] = [valueText(spec, from), valueText(spec, value)];
+  const [before, after] = [settingText(setting, from), settingText(setting, value)];
   if (value === from || problem(value) !== null) {
     const change = value === from ? `${spec.title} stays ${before}` : `${spec.title} cannot be ${after}`;
     return { acts: [], words: 'forecast, unchanged', change };
   }
   const startText =
-    spec.type === 'number' && spec.unit !== '×' ? valueText({ ...spec, unit: '' }, from) : before;
+    spec.type === 'number' && spec.unit !== '×' && ![before, after].some((text) => text === zeroText)
+      ? valueText({ ...spec, unit: '' }, from)
+      : before;
   const gesture = spec.type === 'choice' ? 'select' : 'release';
   return {
     acts: [act].flat(),
-    words: spec.type === 'number' ? `forecast at ${after}` : `forecast: ${after}`,
+    words: spec.type === 'number' && after !== zeroText ? `forecast at ${after}` : `forecast: ${after}`,
     change: `${spec.title} ${startText} → ${after}: ${gesture} to apply, Esc to cancel`,
   };
 }

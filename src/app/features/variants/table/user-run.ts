@@ -1,4 +1,5 @@
 /** Divides what the user has done into the settings of their system, and the faults against which it is compared. */
+import { isSentRequest } from '../../../../kernel/sent-request';
 import { US_PER_S } from '../../../../kernel/time';
 import type { Clip, RunSpec } from '../../../../protocol/messages';
 import { clipsOf, currentBranch } from '../../../../run/history/log';
@@ -77,7 +78,7 @@ export function replacesTraffic(state: OpenLab, user: UserRun, knobs: RunSpec['k
 export function userRunOf(state: OpenLab): UserRun {
   const { lab, spec, log } = state;
   const all = currentBranch(log ?? spec.log)
-    .inputs.filter(({ muted }) => !muted)
+    .inputs.filter((input) => !input.muted && !isSentRequest(input) && input.action !== 'traffic')
     .sort((a, b) => a.atUs - b.atUs);
   const firstUs = all.find((input) => roleOf(state, input) === 'fault')?.atUs ?? Infinity;
   const kept = all.filter((input) => input.atUs >= firstUs && roleOf(state, input) !== 'variant');
