@@ -122,6 +122,7 @@ const runSlideForm = v.strictObject({
   withholdsCause: v.optional(truth),
   lesson: v.optional(v.strictObject({ step: ofMoment.beat.wrapped, pressUs: ofMoment.pressUs })),
   step: ofMoment.step,
+  followed: ofMoment.followed,
   zoom: ofMoment.chart,
 });
 

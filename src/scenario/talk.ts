@@ -54,6 +54,8 @@ export interface RunSlide extends Pick<Stop, 'look' | 'notes' | 'shows'> {
   /** The lesson step on screen, from 1, or 0 before the first; and the time at which its button was pressed. */
   lesson?: { step: number; pressUs?: number };
   step?: Moment['step'];
+  /** The number of a request to mark. Once it has ended, the stage shows its critical path. */
+  followed?: number;
   /** The stretch of time that the charts show. */
   zoom?: Moment['chart'];
 }
@@ -115,6 +117,7 @@ export function slideOfMoment(moment: Moment): RunSlide {
       lesson: { step: moment.beat, ...(moment.pressUs !== undefined && { pressUs: moment.pressUs }) },
     }),
     ...(moment.step && { step: moment.step }),
+    ...(moment.followed !== undefined && { followed: moment.followed }),
     ...(moment.chart && { zoom: moment.chart }),
   };
 }

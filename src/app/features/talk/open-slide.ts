@@ -40,6 +40,7 @@ export async function momentOfSlide(slide: RunSlide): Promise<Moment | null> {
     beat: slide.lesson?.step,
     pressUs: slide.lesson?.pressUs,
     step: slide.step,
+    followed: slide.followed,
     chart: slide.zoom,
   };
 }

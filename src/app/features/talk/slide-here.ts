@@ -16,8 +16,12 @@ import { isToolOpen, useSheet } from '../../state/sheet';
 import { isCodeShown } from '../../state/stage';
 import { usePrefs } from '../../state/storage/prefs';
 import { COMPARISON_VIEWS } from '../../state/view-choice';
+import { goToCaption, setPlaying, usePlayer } from '../../state/why/player';
+import { useWhy } from '../../state/why/store';
+import { withKeyNames } from '../narration/key-names';
 import { captureMoment } from '../share/take';
 import { isRegularLab } from '../share/title';
+import { fitCaption } from './caption';
 
 /** The picture that the lab, its lesson or its guide shows where the user has chosen no views. */
 function currentPicture(): Opening {
@@ -41,6 +45,17 @@ function currentPanel(): RunSlide['panel'] {
   });
 }
 
+/** Stops a followed request at the hop on screen. @returns the sentence of that hop; empty if none is followed */
+function stopAtHop(): string {
+  const [{ replay }, { index, fromUs }] = [useWhy.getState(), usePlayer.getState()];
+  const hop = replay?.result && replay.captions[index];
+  if (!hop) return '';
+  // Going back to the hop would drop an action that came after it.
+  if (fromUs === hop.atUs) goToCaption(index);
+  else setPlaying(false);
+  return fitCaption(withKeyNames(hop.says, useLab.getState().lab?.names?.keys).replace(/[{}]/g, ''));
+}
+
 /**
  * The moment on screen as a slide, or the reason why it cannot be one. Null when no run is open.
  * @param retry repeats the user's action if code fails to load
@@ -49,6 +64,7 @@ export async function slideHere(retry = (): void => undefined): Promise<Checked<
   const [picture, opened, panel] = [currentPicture(), openedCards(null), currentPanel()];
   const guided = useGuide.getState();
   const stop = guided.phase === 'standing' && !guided.act ? guided.guide?.stops[guided.index] : undefined;
+  const hopSentence = stopAtHop();
   const moment = await captureMoment(retry);
   if (!moment?.ok) return moment;
   if (moment.value.program) return { ok: false, problem: 'An exercise cannot be a slide.' };
@@ -71,7 +87,7 @@ export async function slideHere(retry = (): void => undefined): Promise<Checked<
       ...slide,
       // Without a stored pace, the way to the slide has that of its lesson step.
       ...(!currentPace(useLab.getState()) && { pace }),
-      caption: stop?.caption.slice(0, TALK_LIMITS.caption) ?? '',
+      caption: stop?.caption.slice(0, TALK_LIMITS.caption) ?? hopSentence,
       ...(stop?.notes !== undefined && { notes: stop.notes }),
       look,
       ...(views.length > 0 && opened.length > 0 && { opened }),

@@ -160,6 +160,34 @@ describe('a slide', () => {
     },
   );
 
+  it('of a followed request has the sentence of its hop, and plays there in slow motion', async () => {
+    const { controller, enter, slideHere, play, player, guide, here, state } = await openSpeaker();
+    const { useWhy } = await import('../../state/why/store');
+    const { sendRequest } = await import('../../state/why/send-request');
+    const { endReplay, goToCaption } = await import('../../state/why/player');
+    const add = async (): Promise<RunSlide> => {
+      const slide = await done(slideHere());
+      return slide?.ok ? { ...slide.value, playsOn: true } : expect.fail('No slide was made.');
+    };
+    await enter('cache-eviction');
+    await done(controller.seek(1_000_000));
+    const before = await add();
+    useWhy.setState({ canReplay: true });
+    await done(sendRequest('readers', { operation: 'read', key: '3' }));
+    const { captions, result, request } = useWhy.getState().replay ?? expect.fail();
+    const end = result?.caption ?? expect.fail();
+    goToCaption(end);
+    const after = await add();
+    expect(after).toMatchObject({ followed: request?.number, events: captions[end].event });
+    expect(after.caption.slice(0, 8)).toBe(captions[end].says.replace(/[{}]/g, '').slice(0, 8));
+    endReplay();
+    await play([before, after]);
+    await done(player.nextSlide());
+    expect(state().speed).toBeLessThan(0.2);
+    await until(() => guide().phase !== 'playing');
+    expect(await here()).toMatchObject({ hash: after.hash, events: after.events });
+  });
+
   const first: RunSlide = { lab: 'raft', atSec: 1, caption: '' };
 
   it('that cannot run gets a sentence, and the others still play', async () => {

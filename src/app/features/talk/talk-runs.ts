@@ -29,6 +29,8 @@ import type { LoadedTalk } from './slide-labs';
 
 /** The way to a slide takes at most this many real seconds, as in a guide that somebody has made. */
 const LONGEST_WAY_SEC = 12;
+/** A request takes milliseconds, so the way to a slide that follows one is slowed to this many real seconds. */
+const FOLLOWED_WAY_SEC = 3;
 /** After this time, the page says that it is still running to a slide. */
 const SLOW_CUT_MS = 1_000;
 const CANNOT_RUN = 'This slide cannot run';
@@ -98,7 +100,9 @@ export class TalkRuns implements SlideRuns {
     const pacedUs = step ? Math.min(step.toldUs, slideUs(slide)) - Math.max(step.now.atUs, position.us) : 0;
     const waySec = (slideUs(slide) - position.us - Math.max(0, pacedUs)) / US_PER_S;
     const leastPace = Number((waySec / LONGEST_WAY_SEC).toPrecision(2));
-    const pace = Math.max(slide.pace ?? lab?.scenario.pace ?? 1, leastPace);
+    const maxPace =
+      slide.followed === undefined ? Infinity : Number((waySec / FOLLOWED_WAY_SEC).toPrecision(2));
+    const pace = Math.max(Math.min(slide.pace ?? lab?.scenario.pace ?? 1, maxPace), leastPace);
     return { inputs: slideInputs(slide), pace, hasOwnPace };
   }
 

@@ -14,6 +14,7 @@ import { useHeldNarration } from '../../features/narration/held-narration';
 import { textOf } from '../../features/narration/hold';
 import { withKeyNames } from '../../features/narration/key-names';
 import { useLab } from '../../state/run/store';
+import { FollowedRequest } from './followed-request';
 import { secondPartHeading, secondPartTitle } from './script';
 import styles from './stage.module.css';
 import { beginSecondPart } from './talk';
@@ -103,6 +104,7 @@ const CaptionView = memo(
       <div className={styles.caption}>
         <h1 className={classes(size, !below && mainLength <= MAX_CHARS.short && styles.short)}>{main}</h1>
         {Boolean(below) && <p>{below}</p>}
+        <FollowedRequest />
       </div>
     );
   },
