@@ -49,3 +49,26 @@ test(
     await clock(page).toBeGreaterThan(10);
   },
 );
+
+test('the latency chart leads to the slowest request of a spike, by mouse and by keyboard', async ({
+  page,
+}) => {
+  await openAt(page, 'load-balancing', 10, [4_000_000, 'spike', 'clients', 0, [3]]);
+  const latency = chart(page, 'latency');
+  const cursor = latency.getByRole('slider');
+  const follow = async (press: () => Promise<void>): Promise<string> => {
+    await press();
+    await expect(page.getByRole('figure', { name: 'Critical path' })).toBeVisible();
+    await clock(page).toBeLessThan(10);
+    const title = await page.getByRole('heading', { name: /^Slowest request/ }).innerText();
+    await expect(cursor).toHaveAttribute('aria-valuemax', '10000');
+    await page.getByRole('button', { name: /^Back to 10/ }).click();
+    await clock(page).toBe(10);
+    await expect(latency.getByText('now', { exact: true })).toBeVisible();
+    return title;
+  };
+  const slowest = await follow(() => latency.getByRole('button', { name: /^Follow slowest/ }).click());
+  expect(await follow(() => latency.locator('[data-exemplar-us]').click())).toBe(slowest);
+  await cursor.press('Home');
+  expect(await follow(() => cursor.press('Shift+Enter'))).not.toBe(slowest);
+});

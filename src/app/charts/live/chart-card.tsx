@@ -50,16 +50,23 @@ export function ChartCard({
   const size = useSize(box);
   const { readings } = chart;
   const isLesson = chart.isLesson === true && axisPx === undefined && !isFolded;
+  // During a replay the charts end at its playhead, so their slowest request would keep changing.
+  const canFollow = useWhy(({ canReplay, replay }) => canReplay && !replay);
   const chartStyle = useMemo(
     (): ChartStyle | null =>
       size && !isFolded
-        ? { ...size, fontSize, axisPx, namesFaults: index === 0, ground: isLesson ? 'raised' : 'panel' }
+        ? {
+            ...size,
+            fontSize,
+            axisPx,
+            hasDiamond: canFollow,
+            namesFaults: index === 0,
+            ground: isLesson ? 'raised' : 'panel',
+          }
         : null,
-    [size, fontSize, axisPx, index, isLesson, isFolded],
+    [size, fontSize, axisPx, index, isLesson, isFolded, canFollow],
   );
   const laidOut = useChartLayout(chart, row.frame, chartStyle, index);
-  // During a replay the charts end at its playhead, so their slowest request would keep changing.
-  const canFollow = useWhy(({ canReplay, replay }) => canReplay && !replay);
   const exemplars = canFollow ? laidOut?.chart.exemplars : undefined;
   const fractionAbove =
     readings.length === 1 ? 1 - Math.min(1, (readings[0]?.value ?? 0) / chart.top || 0) : undefined;

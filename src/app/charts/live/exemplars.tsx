@@ -1,10 +1,9 @@
 /** The controls with which a chart leads to a request: a diamond in a window, and a button on the time axis. */
 import type { ReactNode } from 'react';
-import { followLabel, type Exemplar } from '../model/exemplars';
+import { diamondAt, followLabel, type Exemplar } from '../model/exemplars';
 import type { Box } from '../model/labels';
-import { clampTo } from '../model/ranges';
 import type { Row } from '../model/row';
-import { formatTime, pixelOf, type Range } from '../time-axis';
+import { formatTime, type Range } from '../time-axis';
 import styles from './charts.module.css';
 import { followExemplar } from './follow-exemplar';
 
@@ -15,17 +14,14 @@ interface DiamondProps {
   exemplar: Exemplar;
   plot: Box;
   range: Range;
-  /** The maximum of the y axis, which the slowest request may exceed. */
+  /** The maximum of the y axis. */
   top: number;
 }
 
 /** The chart's surface handles the pointer, since a drag may begin on a diamond. */
-export function Diamond({ exemplar: { fromUs, toUs, value }, plot, range, top }: DiamondProps): ReactNode {
-  const style = {
-    left: plot.x + pixelOf(range, plot.width, clampTo(range, (fromUs + toUs) / 2)),
-    top: plot.y + plot.height * (1 - Math.min(1, value / top)),
-  };
-  return <span className={styles.diamond} data-exemplar-us={fromUs} style={style} />;
+export function Diamond({ exemplar, plot, range, top }: DiamondProps): ReactNode {
+  const { x, y } = diamondAt(exemplar, plot, range, top);
+  return <span className={styles.diamond} data-exemplar-us={exemplar.fromUs} style={{ left: x, top: y }} />;
 }
 
 export function FollowButton({
@@ -43,6 +39,7 @@ export function FollowButton({
       type="button"
       className={styles.follow}
       style={{ left: plot.x + plot.width / 2 }}
+      data-scrolled-out={exemplar.toUs <= row.frame.range.fromUs}
       data-raised={plot.width < MIN_AXIS_PX}
       title={`Replays ${which} request of ${exemplar.fromUs / 1e6}–${formatTime(exemplar.toUs)}, and shows where it spent its time`}
       onClick={() => void followExemplar(row, exemplar)}

@@ -1,7 +1,8 @@
 /** The requests that a chart leads to, like exemplars in Grafana: one for each window that has any. */
 import type { FollowQuery, Signals } from '../../../protocol/messages';
 import { formatLatency } from '../../../scenario/signal-format';
-import type { Range } from '../time-axis';
+import { pixelOf, type Range } from '../time-axis';
+import type { Box } from './labels';
 
 export interface Exemplar extends Range {
   exemplar: Extract<FollowQuery, Range>['exemplar'];
@@ -47,6 +48,19 @@ export function exemplarsOf(
 
 export function exemplarAt(exemplars: Exemplars | undefined, us: number): Exemplar | undefined {
   return exemplars?.ofWindows.find(({ fromUs, toUs }) => fromUs <= us && us < toUs);
+}
+
+/** The centre of a diamond in pixels. @param top the maximum of the y axis, which the slowest request may exceed */
+export function diamondAt(
+  { fromUs, toUs, value }: Exemplar,
+  plot: Box,
+  range: Range,
+  top: number,
+): Pick<Box, 'x' | 'y'> {
+  return {
+    x: plot.x + Math.min(plot.width, Math.max(0, pixelOf(range, plot.width, (fromUs + toUs) / 2))),
+    y: plot.y + plot.height * (1 - Math.min(1, value / top)),
+  };
 }
 
 export function followLabel({ exemplar, value }: Exemplar): string {

@@ -3,6 +3,7 @@ import type { Ink } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import { formatTime, pixelOf } from '../time-axis';
 import type { Chart, Frame } from './chart';
+import { diamondAt } from './exemplars';
 import { placeFaultLabels } from './fault-labels';
 import { Labels, overlap, type Box, type Label } from './labels';
 
@@ -16,6 +17,8 @@ export interface ChartStyle {
   ground: Ink;
   /** The width left of the plot, where several charts share it. */
   axisPx?: number;
+  /** Labels keep clear of the diamond of the peak's exemplar. */
+  hasDiamond?: boolean;
 }
 
 /** A rectangle; lines are thin ones. */
@@ -197,7 +200,10 @@ export function layoutChart(chart: Chart, frame: Frame, style: ChartStyle): Layo
   addAxisLabels(chart, frame, plot, labels, style.fontSize);
   addNotes(chart, frame, plot, labels, style.fontSize);
   if (style.namesFaults) addFaultLabels(frame, plot, labels, style.width);
-  labels.labelSeries(chart, range, plot, lines);
+  const peak =
+    style.hasDiamond && chart.exemplars?.peak && diamondAt(chart.exemplars.peak, plot, range, chart.top);
+  const diamond = peak ? [{ x: peak.x - 7, y: peak.y - 7, width: 14, height: 14 }] : [];
+  labels.labelSeries(chart, range, plot, [...lines, ...diamond]);
   const boxes = labels.placed.map((label) => labels.boxOf(label));
   const over = [...fade, ...lines.flatMap((line) => interrupted(line, boxes))];
   return { plot, under: under.filter(hasArea), over: over.filter(hasArea), labels: labels.placed };
