@@ -6,6 +6,7 @@ import { CanScale } from '../diagram/canvas/can-scale';
 import { ChosenMessage } from '../diagram/canvas/letter';
 import { Legend } from '../diagram/canvas/legend';
 import { AggregationNotice } from '../diagram/canvas/aggregation-notice';
+import { RequestButtons } from '../diagram/request';
 import { LoadError } from '../state/loading/load-error';
 import { lazyComponent } from '../state/loading/lazy-component';
 import { useLab } from '../state/run/store';
@@ -56,6 +57,7 @@ export function ViewArea() {
           caption={open.includes('twin') ? <RunCaption side="own" /> : undefined}
         />
       </CanScale>
+      <RequestButtons />
       <AggregationNotice />
       <Legend />
       <ActionBar />

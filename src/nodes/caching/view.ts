@@ -1,5 +1,8 @@
-/** The data of shadow caches for views. Types only. */
+/** The data of caches and shadow caches for views. Types only. */
 import type { KeyPlan } from '../../patterns/key-order/index';
+
+/** The keys of a cache's entries that have not expired. */
+export type CachedKeys = { name: 'cached-keys'; ask: { below: number }; picture: number[] };
 
 export type Race = { name: 'race'; ask: null; picture: RacePicture };
 

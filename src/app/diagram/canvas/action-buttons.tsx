@@ -4,6 +4,7 @@ import { useState, type MouseEvent, type ReactNode } from 'react';
 import { Tip } from '../../../ui/tip';
 import { classes } from '../../../ui/classes';
 import { inputHandler } from '../../state/actions/action';
+import { serverRequestActions } from '../../state/actions/requests';
 import { CRASH_HELP, KILL_HELP } from '../../state/down-labels';
 import { hasIsolateFault } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
@@ -20,6 +21,7 @@ interface Choice {
   help?: string;
   /** Why the action is unavailable now. */
   refusal?: string | null;
+  isProminent?: boolean;
   run: () => void;
 }
 
@@ -77,6 +79,7 @@ export function NodeButtons({ id }: { id: string }) {
     isIsolated
       ? { title: 'Reconnect', run: inputHandler('heal', id) }
       : { title: 'Isolate', run: inputHandler('isolate', id) },
+    ...serverRequestActions(useLab.getState(), id).map((action) => ({ ...action, isProminent: true })),
     { title: 'Why?', run: () => void askWhy({ about: 'node', node: id }) },
   ];
   return (
@@ -180,7 +183,7 @@ export function ButtonBar({ about, name, choices, onMore, onBack }: ButtonBarPro
             <ChevronLeft size={16} aria-hidden="true" />
           </button>
         )}
-        {choices.map(({ title, object, help, refusal, run }, i) => {
+        {choices.map(({ title, object, help, refusal, isProminent, run }, i) => {
           const isFirst = i === 0 && !onBack;
           const tip = refusal ?? help;
           const isDisabled = typeof refusal === 'string';
@@ -189,7 +192,7 @@ export function ButtonBar({ about, name, choices, onMore, onBack }: ButtonBarPro
               // Keyed by position, so that the button keeps the focus when Crash becomes Restart.
               key={i}
               type="button"
-              className={classes(isFirst && styles.primary)}
+              className={classes(isFirst && styles.primary, isProminent && styles.prominent)}
               aria-disabled={isDisabled || undefined}
               onClick={isDisabled ? undefined : run}
             >

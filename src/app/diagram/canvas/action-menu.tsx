@@ -1,7 +1,7 @@
 /** The context menu with all actions on a node, a link or a message. */
 import { useEffect, useState } from 'react';
 import type { NodeDetails } from '../../../protocol/messages';
-import type { ActionGroup } from '../../state/actions/action';
+import type { Action, ActionGroup } from '../../state/actions/action';
 import { linkActions, messageActions, nodeActions } from '../../state/actions/actions';
 import { MenuAt } from '../../state/loading/menus';
 import { controller } from '../../state/run/controller';
@@ -33,25 +33,33 @@ export function ActionMenu() {
   );
 }
 
-/** The actions for an element. Those specific to a node's kind appear once the worker has sent the node's details. */
+/** Disabled actions go to the end of their group, and a group without any other to the end of the menu. */
+function enabledFirst(groups: readonly ActionGroup[]): ActionGroup[] {
+  const rankOf = (action?: Action): number => Number(typeof action?.refusal === 'string');
+  return groups
+    .map(({ title, actions }) => ({ title, actions: actions.toSorted((a, b) => rankOf(a) - rankOf(b)) }))
+    .sort((a, b) => rankOf(a.actions[0]) - rankOf(b.actions[0]));
+}
+
+/** The actions for an element. Those of a node wait for its details, so that they do not move under the pointer. */
 function useActionGroups(selection: Selection | null): ActionGroup[] {
-  const [details, setDetails] = useState<NodeDetails | null>(null);
+  const [details, setDetails] = useState<{ of: Selection | null; response: NodeDetails | null }>();
   const node = selection?.kind === 'node' ? selection.id : null;
   const summary = useLab((state) => (node === null ? undefined : state.summaries[node]));
   useEffect(() => {
     if (node === null) return;
     let isCancelled = false;
     void controller.tryRequest('inspect', { node }).then((response) => {
-      if (!isCancelled) setDetails(response);
+      if (!isCancelled) setDetails({ of: selection, response });
     });
     return () => {
       isCancelled = true;
     };
-  }, [node]);
+  }, [node, selection]);
   if (selection === null) return [];
   if (selection.kind === 'link') return linkActions(selection.from, selection.to);
   if (selection.kind === 'node')
-    return summary ? nodeActions(summary, details?.id === node ? details : null) : [];
+    return summary && details?.of === selection ? enabledFirst(nodeActions(summary, details.response)) : [];
   const link = useLab.getState().opened?.links[selection.link];
   return link ? messageActions(link.from, link.to, selection.number) : [];
 }

@@ -34,7 +34,7 @@ function formsOf(label: string): Omit<ScalePlace, 'x' | 'y'>[] {
   ];
 }
 
-function gapBetween(a: Box, b: Box): number {
+export function gapBetween(a: Box, b: Box): number {
   return Math.hypot(
     Math.max(0, a.x - b.x - b.width, b.x - a.x - a.width),
     Math.max(0, a.y - b.y - b.height, b.y - a.y - a.height),

@@ -1,6 +1,7 @@
 /**
  * The user's actions on nodes, links and messages, mostly fault injection. Menus, buttons, palette and keys share them.
  */
+import { SEND_REQUEST } from '../../../kernel/sent-request';
 import { labEntries } from '../../../labs/index';
 import type { ActionRequest, NodeDetails, SummaryView } from '../../../protocol/messages';
 import { CRASH_HELP, KILL_HELP } from '../down-labels';
@@ -19,6 +20,7 @@ import { actOnMessage } from '../run/steps';
 import { useLab } from '../run/store';
 import { useShare } from '../share';
 import { inputHandler, type Action, type ActionGroup } from './action';
+import { repeatRequest, serverRequestActions } from './requests';
 import { memberActions } from './scaling';
 import { scaleTraffic, spikeAction } from './spike';
 
@@ -93,17 +95,26 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
   const declaredActions = useLab.getState().opened?.nodes.find((node) => node.id === id)?.actions ?? [];
   const kindActions =
     details?.actions ?? declaredActions.map((action) => ({ ...action, refusal: downReason }));
-  const customActions = kindActions.map(({ name, title, help, refusal }): Action => ({
-    id: `do ${id} ${name}`,
-    title,
-    help,
-    refusal,
-    run: inputHandler('do', id, name),
-  }));
+  const customActions = kindActions
+    .filter(({ isUnlisted }) => !isUnlisted)
+    .map(({ name, title, help, refusal }): Action => ({
+      id: `do ${id} ${name}`,
+      title,
+      help,
+      refusal,
+      run:
+        name === SEND_REQUEST
+          ? () => {
+              repeatRequest(id);
+            }
+          : inputHandler('do', id, name),
+    }));
   customActions.push(...memberActions(useLab.getState(), id));
   const groups: ActionGroup[] = [{ title: 'Faults', actions: faults }, ...zoneActions(id)];
   if (customActions.length > 0) groups.unshift({ title: 'Actions', actions: customActions });
   if (isSource(useLab.getState(), id)) groups.unshift({ title: 'Traffic', actions: trafficActions(id) });
+  const requests = serverRequestActions(useLab.getState(), id);
+  if (requests.length > 0) groups.unshift({ title: 'Requests', actions: requests });
   const labActions = componentLabActions(id);
   return labActions.length > 0 ? [...groups, { title: 'As its own lab', actions: labActions }] : groups;
 }

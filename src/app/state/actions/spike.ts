@@ -1,8 +1,9 @@
 /** The traffic spike that the *Spike* button, its key and the menus start, with the size and length that the user chose. */
 import { create } from 'zustand';
+import { isTrafficOff } from '../run/active-faults';
 import { controller } from '../run/controller';
 import { isClosedLoop } from '../run/naming';
-import { useLab, type LabState } from '../run/store';
+import { notify, useLab, type LabState } from '../run/store';
 import type { Action } from './action';
 
 const US_PER_S = 1_000_000;
@@ -39,7 +40,8 @@ export function spikeSize(state: LabState, clients: string, factor: number): str
 
 /** Multiplies the traffic of a source or a group of them for a while. */
 export function scaleTraffic(target: string, factor: number, seconds: number): void {
-  void controller.act({ action: 'spike', target, args: [factor], lastsUs: seconds * US_PER_S });
+  if (isTrafficOff(useLab.getState())) notify('Traffic is off: turn it up with the Traffic slider first.');
+  else void controller.act({ action: 'spike', target, args: [factor], lastsUs: seconds * US_PER_S });
 }
 
 export function spikeAction(clients: string): Action {

@@ -21,7 +21,7 @@ import {
   type ViewStill,
 } from '../../diagram/still/part';
 import { activeClips } from '../../state/run/active-faults';
-import { unreachableNodes } from '../cluster/reachability';
+import { unreachableNodes } from '../../state/run/reachability';
 import { FORMULA_SIZE, formulaMarks } from './formula';
 import {
   angleOf,

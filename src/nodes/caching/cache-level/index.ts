@@ -11,6 +11,7 @@ import { probeForwarder } from '../../serving/routing';
 import { isClosing } from '../../serving/subscribing';
 import { skippingDead } from '../../serving/traits/skipping-dead';
 import { timeout } from '../../serving/traits/timeout';
+import { cachedKeys } from '../cached-keys';
 import { CACHE_LEVEL } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { LevelMessages, LevelRequest } from '../messages';
@@ -149,6 +150,7 @@ export const kind = defineNode({
   },
   scaling: { noun: 'server' },
   summary,
+  pictures: [cachedKeys(({ level }: Partial<CacheLevelState>) => level?.cache)],
   inspect: (state: CacheLevelState, _params, clockUs) => ({
     entries: countEntries(state),
     copies: [...state.level.entries]

@@ -1,0 +1,61 @@
+/** *Send a request* on the clients' cards, and *Write here* on servers. */
+import type { Locator, Page } from '@playwright/test';
+import { LAPTOP, outOfReach } from './lab-layout';
+import { action, barriers, expect, openLab, test, testedLabs } from './support';
+
+/** Their clients cannot send a single request. */
+const WITHOUT_BUTTON = [
+  'chat',
+  'cqrs',
+  'database-choice',
+  'event-sourcing',
+  'partitioned-log',
+  'scaling',
+  'sync-vs-async',
+];
+
+const sendButtons = (page: Page): Locator =>
+  page.getByRole('main').getByRole('button', { name: /^Send a request/ });
+
+test('a request for a chosen key is followed, and can be sent again at once', async ({ page }) => {
+  await openLab(page, 'cache-eviction');
+  await sendButtons(page).press('Enter');
+  const chooser = page.getByRole('dialog', { name: 'Send a request' });
+  await chooser.getByRole('textbox').fill('boats');
+  await page.keyboard.press('Enter');
+  await expect(chooser.getByRole('alert')).toContainText('There is no key “boats”');
+  expect(await barriers(page, '[role="dialog"]')).toEqual([]);
+  await chooser
+    .getByRole('radio', { name: /not cached/ })
+    .last()
+    .check();
+  const chosen = chooser.getByRole('radiogroup', { name: 'Key' }).locator('label:has(:checked)');
+  const key = (await chosen.innerText()).replace('not cached', '').trim();
+  await chooser.getByRole('button', { name: 'Send' }).click();
+  await expect(page.locator('[data-replay]')).toContainText(key);
+  await sendButtons(page).click();
+  await expect(chosen).toContainText(key);
+});
+
+test('a server offers Write here in its bar, and first in its menu @slow', async ({ page }) => {
+  await openLab(page, 'raft');
+  const server = page.locator('[data-selects="s2"]').first();
+  await server.click({ button: 'right' });
+  await expect(page.getByRole('menuitem').first()).toContainText('Write here');
+  await page.keyboard.press('Escape');
+  await server.click();
+  await action(page, 'Write here').click();
+  await expect(page.getByLabel('What happens')).toContainText(/your write/i);
+});
+
+for (const id of testedLabs) {
+  const hasButton = !WITHOUT_BUTTON.includes(id);
+  test(`${id} opens ${hasButton ? 'with' : 'without'} Send a request @slow`, async ({ page }) => {
+    await page.setViewportSize(LAPTOP);
+    await openLab(page, id);
+    await page.keyboard.press('k');
+    await expect(page.getByRole('main').locator('[data-loading]')).toHaveCount(0);
+    await expect(sendButtons(page).first()).toBeVisible({ visible: hasButton });
+    await expect.poll(() => outOfReach(sendButtons(page))).toEqual([]);
+  });
+}
