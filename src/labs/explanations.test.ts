@@ -102,15 +102,22 @@ it('a worker pool splits the time of a request into waiting and work, without ov
 });
 
 it.each(['cache-eviction', 'cache-patterns', 'cache-stampede', 'cache-invalidation', 'multi-level-cache'])(
-  'the cards of %s show the followed read while it is in flight',
+  'the cards of %s show the followed request while it is in flight',
   async (id) => {
     const { lab } = await openLab(id);
     const client = lab.scenario.nodes.find(({ kind }) => kind === 'traffic-source')?.id ?? '';
-    const session = runFor(lab, 3, { inputs: [`3s do ${client} request read 29`] });
+
     await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
     const cards =
       id === 'cache-patterns' ? [{ id: 'app', shows: ['application:writer'] }] : (lab.opening?.opened ?? []);
-    const view = viewOfDetails(session, { cards, names: {}, asked: session.sim.world.requests });
-    expect(JSON.stringify(view.cards)).toMatch(/(Loading “|read )(key )?29/);
+    const cardsAfter = (operation: string): string => {
+      const session = runFor(lab, 3, { inputs: [`3s do ${client} request ${operation} 29`] });
+      return JSON.stringify(
+        viewOfDetails(session, { cards, names: {}, asked: session.sim.world.requests }).cards,
+      );
+    };
+    expect(cardsAfter('read')).toContain('Loading “key 29”');
+    // That phone belongs to the application, which the write has not reached yet.
+    if (id !== 'cache-patterns') expect(cardsAfter('write')).toContain('"key 29","small":"saving …"');
   },
 );

@@ -4,7 +4,7 @@ import { versionsAt } from '../serving/acknowledged';
 import type { Arrow } from '../serving/details/arrows';
 import type { Watched } from '../serving/details/contract';
 import type { Screen, ScreenItem } from '../serving/details/screen';
-import { answerOf, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../serving/details/sent';
+import { answerOf, askedAmong, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../serving/details/sent';
 import { ago, keyWord, rowOf, valueWord } from '../serving/details/slots';
 import { DATABASE } from '../serving/kinds';
 
@@ -91,6 +91,28 @@ export function phoneOf(seen: Watched, read?: Sent): Screen {
   const who = read && read.message.request === seen.asked ? 'the followed reader' : 'one of the readers';
   const screen = { is: 'screen', title: 'Web shop', of: '', who } as const;
   return { ...screen, items: [], ...(read && shown(seen, read)) };
+}
+
+/** The phone while the user follows a write of these clients; else null. */
+export function writerPhoneOf(seen: Watched): Screen | null {
+  const write = askedAmong(
+    seen,
+    sentOf(seen).filter(({ message: { from, type } }) => from === seen.node.id && type === 'write'),
+  );
+  if (!write) return null;
+  const key = keyOf(write);
+  const end = seen.names.values && valueWord(seen, key, bodyOf(write.message).value ?? 0);
+  const progress: Partial<ScreenItem> = answerOf(write)
+    ? { small: 'saved', state: 'good' }
+    : { small: 'saving …', state: 'waits' };
+  const outcome: Partial<ScreenItem> = hasFailed(seen, write)
+    ? { small: 'not acked', state: 'harm' }
+    : progress;
+  return {
+    ...phoneOf(seen),
+    who: 'the followed writer',
+    items: [{ form: 'row', text: keyWord(seen, key), end, ...outcome }],
+  };
 }
 
 /** The name of a read, which is the same in two runs with the same traffic. */

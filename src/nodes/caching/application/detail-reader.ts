@@ -8,7 +8,7 @@ import { ago, keyWord } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
 import { STALE_PERIODS, type StalePeriods } from '../cache/state';
 import { CACHE } from '../kinds';
-import { bodyOf, phoneOf, readArrows, readsOf, readWords, storeOf } from '../reader';
+import { bodyOf, phoneOf, readArrows, readsOf, readWords, storeOf, writerPhoneOf } from '../reader';
 import { loadsOf } from './loads';
 
 /** By then the queue of a stampede is full, as it is for most of its readers. */
@@ -153,6 +153,8 @@ function followed(seen: Watched): Sent | undefined {
 }
 
 export function reader(seen: Watched): Lent {
+  const writer = writerPhoneOf(seen);
+  if (writer) return { widgets: [writer] };
   const read = followed(seen);
   const [phone, shared] = [phoneOf(seen, read), sharedLoadArrows(seen, read ? keyOf(read) : 0)];
   if (!read)

@@ -10,7 +10,7 @@ import { answerOf, askedAmong, hasFailed, keyOf, periodOf, type Sent } from '../
 import { keyWord, rowOf, type Slot } from '../../serving/details/slots';
 import { TRAFFIC_SOURCE } from '../../serving/kinds';
 import { CACHE_LEVEL } from '../kinds';
-import { bodyOf, isStale, phoneOf, readArrows, readsOf, sourceOf, storeOf } from '../reader';
+import { bodyOf, isStale, phoneOf, readArrows, readsOf, sourceOf, storeOf, writerPhoneOf } from '../reader';
 
 /** In real seconds: how long a read stays on the phone. */
 const STAYS_SEC = 1;
@@ -52,6 +52,8 @@ function newestOf(seen: Watched, key: number): number {
 }
 
 export function page(seen: Watched): Lent {
+  const writer = writerPhoneOf(seen);
+  if (writer) return { widgets: [writer] };
   const read = followed(seen);
   const phone = phoneOf(seen, read);
   if (!read) return { widgets: [phone] };

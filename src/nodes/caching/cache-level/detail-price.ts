@@ -6,7 +6,7 @@ import { hasFaultyLink } from '../../serving/details/notes';
 import { askedAmong, keyOf, periodOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
 import { keyWord, valueWord, type Slot } from '../../serving/details/slots';
 import { CACHE_LEVEL } from '../kinds';
-import { bodyOf, isStale, phoneOf, readArrows, readsOf, readWords, storeOf } from '../reader';
+import { bodyOf, isStale, phoneOf, readArrows, readsOf, readWords, storeOf, writerPhoneOf } from '../reader';
 import { changeLogOf, type Change } from './changes';
 
 const CHOSEN = { first: 0.6, every: 1, ago: 0.35 };
@@ -111,9 +111,10 @@ export function price(seen: Watched): Lent {
     seen,
     sentOf(seen).filter(({ message }) => message.type === 'write'),
   );
-  if (ownWrite)
+  const writer = writerPhoneOf(seen);
+  if (writer && ownWrite)
     return {
-      widgets: [phoneOf(seen)],
+      widgets: [writer],
       arrows: ownWrite.message.to === storeOf(seen)?.id ? writeArrows(seen, ownWrite) : [],
     };
   const read = followed(seen);

@@ -13,7 +13,7 @@ import {
 } from '../../serving/details/sent';
 import { keyWord, scanNumber } from '../../serving/details/slots';
 import { lasting } from '../../serving/phrases';
-import { phoneOf, readArrows, readsOf, readWords } from '../reader';
+import { phoneOf, readArrows, readsOf, readWords, writerPhoneOf } from '../reader';
 import { LOOKUPS, type Lookups } from './state';
 
 const CHOSEN = { first: 0.6, every: 1, ago: 0.35 };
@@ -49,6 +49,8 @@ function reasonForMiss({ world }: Watched, load: Sent): string | undefined {
 }
 
 export function reader(seen: Watched): Lent {
+  const writer = writerPhoneOf(seen);
+  if (writer) return { widgets: [writer] };
   const read = followed(seen);
   const phone = phoneOf(seen, read);
   if (!read) return { widgets: [phone] };

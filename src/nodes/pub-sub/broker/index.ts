@@ -137,7 +137,7 @@ function take(ctx: BrokerContext, state: BrokerState, message: Message): void {
     ctx.explain &&
     recipients.filter((one) => passes(one.filter, news.subject)).map(({ subscriber }) => subscriber);
   if (wanting)
-    ctx.explain?.(
+    ctx.explain(
       message.request,
       'published',
       `{${ctx.id}} acknowledges at once. ${wanting.length > 0 ? `The message is for ${linked(wanting)}` : 'No subscription matches the message'}.`,
