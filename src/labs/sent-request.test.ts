@@ -35,7 +35,10 @@ function phoneOf(session: Session, id: string): string {
   const { cards } = viewOfDetails(session, { cards: [{ id }], names: {}, asked: session.sim.world.requests });
   const screens = cards[id]?.widgets.filter((one) => one.is === 'screen') ?? [];
   return screens
-    .flatMap(({ items, verdict }) => [...items.map(({ text }) => text), ...(verdict ? [verdict.text] : [])])
+    .flatMap(({ items, verdict }) => [
+      ...items.flatMap(({ text, end }) => (end ? [text, end] : text)),
+      ...(verdict ? [verdict.text] : []),
+    ])
     .join(' | ');
 }
 
@@ -113,7 +116,7 @@ it.each([
 
 describe('a request to one server', () => {
   it.each([
-    ['replication', 'west', 'db1', 'db2', 'app1', {}, 'v1', /^nothing/],
+    ['replication', 'west', 'db1', 'db2', 'app1', {}, 'v1', /stale, from db2/],
     [
       'quorum-store',
       'c1',

@@ -35,5 +35,5 @@ export function describeVersions(
 ): string {
   const values = valuesOf(versions).map((value) => `value ${sharedValue(observer.nodes, value)}`);
   if (values.length > 1) return `the siblings ${listed(values)}`;
-  return values.at(0) ?? (versions.length > 0 ? 'a tombstone' : 'no written value');
+  return values.at(0) ?? (versions.length > 0 ? 'a tombstone' : 'the initial value');
 }

@@ -74,7 +74,7 @@ function begin(
   const data: Pending = { place, serial: state.sessions[place].serial };
   const replica = replicaFor(ctx, state, place, kind, sent?.server);
   const reason = ctx.explain && describeRoute(ctx, kind, replica, sent?.server);
-  if (reason) ctx.explain?.(request, kind, reason);
+  if (reason) ctx.explain(request, kind, reason);
   ctx.call(replica, kind, askOf(ctx, state, place, operation), {
     policies: ASK,
     request,

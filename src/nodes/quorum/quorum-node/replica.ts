@@ -42,13 +42,18 @@ function startNext(ctx: QuorumContext, state: QuorumNodeState): void {
   ctx.gauge('diskQueue', state.disk.queue.length);
   if (!state.disk.busy) return;
   const { writeTimeMs, writeShape } = ctx.params;
+  state.disk.startedUs = ctx.nowUs;
   ctx.work('disk', ctx.sample('disk', timeUs(writeTimeMs, writeShape, 1)));
 }
 
 /** The disk has finished a write. @returns the data that are now on it */
 export function endOfWrite(ctx: QuorumContext, state: QuorumNodeState): DiskJob | null {
   const job = state.disk.queue.shift() ?? null;
-  if (job !== null) apply(ctx, state, job);
+  if (job !== null) {
+    const message = job.message ?? state.operations.get(job.operation)?.message;
+    if (message) ctx.span('disk', state.disk.startedUs, message);
+    apply(ctx, state, job);
+  }
   startNext(ctx, state);
   return job;
 }

@@ -94,7 +94,7 @@ export type QuorumNodeState = {
   suspects: Map<string, number>;
   /** Nodes that have been silent since a time, and whether hints are still written for them. */
   silent: Map<string, { sinceUs: number; givenUp: boolean }>;
-  disk: { queue: DiskJob[]; busy: boolean };
+  disk: { queue: DiskJob[]; busy: boolean; startedUs: number };
   /** Replicas to which hints are being sent. */
   handingOver: string[];
   handOffTimer: EventHandle;
@@ -141,7 +141,7 @@ export function createNode(durable: QuorumNodeState['durable'], zones?: readonly
     operationsMade: 0,
     suspects: new Map(),
     silent: new Map(),
-    disk: { queue: [], busy: false },
+    disk: { queue: [], busy: false, startedUs: 0 },
     handingOver: [],
     handOffTimer: NO_EVENT,
     compareTimer: NO_EVENT,

@@ -6,7 +6,7 @@ import { defineDetail, type Watched } from '../../serving/details/contract';
 import { isGone } from '../../serving/details/items';
 import { areConnected } from '../../serving/details/reach';
 import { valueWords, type Screen, type ScreenItem } from '../../serving/details/screen';
-import { answerOf, sentOf } from '../../serving/details/sent';
+import { answerOf, keyOf, sentOf, type Sent } from '../../serving/details/sent';
 import { counted, lasting } from '../../serving/phrases';
 import { acksOf, type BlockedWrite } from '../acks';
 import { copiesOf, entriesOf, numberOf, type Copies, type Copy } from '../copies-seen';
@@ -86,6 +86,21 @@ function contentOf(seen: Router, { copies, write, number }: Example): Pick<Scree
   };
 }
 
+/** Tells whether a client had the ack of a newer version before a read began. */
+function isStale(seen: Router, read: Sent, { version }: ReplicaAnswer): boolean {
+  return sentOf(seen).some((write) => {
+    const { message, reply } = write;
+    return (
+      message.type === 'write' &&
+      keyOf(write) === keyOf(read) &&
+      seen.named(message.to).at(0)?.params.replicas === seen.params.replicas &&
+      reply?.message.status === 'completed' &&
+      (reply.arrivedUs ?? Infinity) <= read.message.sentAtUs &&
+      (reply.message.body as ReplicaAnswer).version > version
+    );
+  });
+}
+
 /** The request that the user follows, unless it is a saved write. */
 function askedItems(seen: Router): ScreenItem[] {
   if (seen.asked === undefined) return [];
@@ -104,7 +119,12 @@ function askedItems(seen: Router): ScreenItem[] {
   const answer = response.body as ReplicaAnswer;
   const number = copies && copy ? numberOf(copies, copy, answer) : answer.index;
   const item = operationItem(type, 'ok', number > 0 ? valueWords(seen.names, number) : 'nothing');
-  return [{ ...item, ...(copy && { end: `from ${copy.id}` }) }];
+  if (!copy || type !== 'read') return [item];
+  return [
+    isStale(seen, own, answer)
+      ? { ...item, end: `stale, from ${copy.id}`, state: 'harm' }
+      : { ...item, end: `from ${copy.id}` },
+  ];
 }
 
 function screen(seen: Router): Screen {
