@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
+import { viewOfDetails } from '../run/cards/details';
+import { viewOfSummary } from '../run/cards/summaries';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
+import { loadDetails } from '../scenario/parts';
 import { scopeOf } from '../scenario/signals';
 import { loadLab } from './index';
 import { loadLesson } from './lessons';
@@ -12,6 +15,7 @@ it.each(testedLabs.map(({ id }) => id))(
   'no client of %s begins a request while traffic is off',
   async (id) => {
     const lab = (await loadLab(id)) ?? expect.fail();
+    await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
     const knobs = (await loadLesson(id))?.opening;
     const session = runFor(lab, 3, { knobs, inputs: ['3s traffic off', '14s traffic on'] });
     const senders = new Set<string>();
@@ -36,6 +40,12 @@ it.each(testedLabs.map(({ id }) => id))(
         text: 'Traffic was turned off. Clients send no requests by themselves.',
       });
     expect([...senders]).toEqual([]);
+    const { sim, playheadUs } = session;
+    const cards = JSON.stringify([
+      sim.world.nodes.map((node) => viewOfSummary(sim, node, playheadUs)),
+      viewOfDetails(session, { cards: lab.opening?.opened ?? [], names: lab.names ?? {} }),
+    ]);
+    expect(cards).not.toMatch(/NaN|Infinity|undefined/);
     for (const sec of [14.5, 15.5, 17])
       expect(narrateAt(sec).text).toMatch(/^Traffic was turned on\.(?!.*(throughput|succeeds|No client))/);
     expect(senders.size).toBeGreaterThan(0);

@@ -9,10 +9,10 @@ import { useChartView } from './view';
 export async function followExemplar(row: Row, { exemplar, fromUs, toUs }: Exemplar): Promise<void> {
   const held = { range: row.frame.range, axes: [...row.first, ...row.more] };
   useChartView.setState({ held, cursor: null });
-  // On a phone the charts are a sheet, which would cover the request.
-  showCanvas();
   await followRequest({ exemplar, fromUs, toUs, scope: row.scope });
   useChartView.setState({ held: useWhy.getState().replay && held });
+  // On a phone the charts are a sheet, which would cover the request.
+  showCanvas();
 }
 
 useWhy.subscribe(({ replay }, before) => {

@@ -173,7 +173,7 @@ describe('a slide', () => {
     await done(controller.seek(1_000_000));
     const before = await add();
     useWhy.setState({ canReplay: true });
-    await done(sendRequest('readers', { operation: 'read', key: '3' }));
+    await done(sendRequest('readers', { operation: 'read', key: 3 }));
     const { captions, result, request } = useWhy.getState().replay ?? expect.fail();
     const end = result?.caption ?? expect.fail();
     goToCaption(end);
