@@ -64,7 +64,7 @@ describe.each(['raft', 'paxos', 'zab'])('in %s', (id) => {
       '2010ms partition s1,s2,s3 | s4,s5',
       ...[1500, 2100, 2200].map((ms) => `${ms}ms do c2 request write`),
     ];
-    const invariants = (lab.invariants ?? []).filter((one) => !one.endsWith('in-time'));
+    const invariants = lab.invariants.filter((one) => !one.endsWith('in-time'));
     // Lossy links seldom let Zab keep a leader, so every other run is rid of them.
     const runsOf = [more, ['1ms heal', ...more]].map((inputs) =>
       scheduledRuns({ lab, settings: [{}], invariants, faultsEndMs: 5000, more: inputs }),
@@ -115,6 +115,15 @@ it('a Raft follower rejects a write and names the leader, while another write is
   expect(end).toBe('No log has your write.');
   session.advance(5 * US_PER_S);
   expect(userEntriesOf(session.sim.world).map(({ fate }) => fate)).toEqual(['committed', 'sent']);
+});
+
+it('a write to a Zab leader that has already stepped down says how to be in time', async () => {
+  const { session, leader, followers } = await cluster('zab');
+  act(session, 'partition', `${leader} | ${followers.join()}`);
+  session.advance(6 * US_PER_S);
+  expect(follow(session, send(session, 'c1', `write at ${leader}`)).end).toContain(
+    'pause before you partition',
+  );
 });
 
 it.each([

@@ -56,7 +56,9 @@ export function useShownViews(): OpenViews {
   );
   const lessonLayout = useLessonLayout();
   const baseLayout = useGuide((state) => guidePictureOf(state, lessonLayout)) ?? lab?.opening;
-  const defaultLayout = (isStepping ? stepping : undefined) ?? baseLayout ?? {};
+  // Expanded cards, such as the buyer's phone, show the user's own request, so they stay.
+  const keepsCards = useLab(({ step }) => step?.request !== undefined) && baseLayout?.opened !== undefined;
+  const defaultLayout = (isStepping && !keepsCards ? stepping : undefined) ?? baseLayout ?? {};
   const isDefault = userViews.length === 0;
   // Preload the code of the default views while the run is opening.
   const defaultIds = defaultViews(defaultLayout).join(' ');

@@ -11,12 +11,15 @@ function isPartitioned({ links }: World): boolean {
   return links.some(({ rules }) => rules.some(({ kind }) => kind === 'cut'));
 }
 
-export function describeRequestStatus(world: World, { request, stops, isOver }: RequestStops): string {
+export function describeRequestStatus(
+  world: World,
+  { request, stops, isOver, isRejected }: RequestStops,
+): string {
   const entry = userEntriesOf(world).find((one) => one.request === request);
   const operation = stops.at(-1)?.of ?? 'request';
   if (isOver) {
     if (entry && entry.fate !== 'sent') return `${describeFate(entry, world)}.`;
-    const hint = entry?.label === 'your write' && isPartitioned(world) ? ` ${TOO_LATE_HINT}` : '';
+    const hint = isRejected && isPartitioned(world) ? ` ${TOO_LATE_HINT}` : '';
     return entry?.text
       ? `No log has ${entry.label}.${hint}`
       : `That was the last step of ${entry?.label ?? `your ${operation}`}.`;

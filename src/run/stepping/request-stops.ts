@@ -25,6 +25,7 @@ export interface RequestStops {
   stops: RequestStop[];
   /** False if it is stuck after the last stop. */
   isOver: boolean;
+  isRejected: boolean;
 }
 
 /** A request that takes no step for this long is stuck. */
@@ -49,7 +50,9 @@ export function requestStops(session: Session, sentAtUs: number): RequestStops |
     if (follower.isOfProtocol ? hasEnough : follower.isOver) break;
     if (observed.trigger.atUs > lastUs + STUCK_AFTER_US) break;
   }
-  return follower.isOfProtocol ? { request, stops, isOver: follower.isOver } : null;
+  return follower.isOfProtocol
+    ? { request, stops, isOver: follower.isOver, isRejected: follower.result?.status === 'rejected' }
+    : null;
 }
 
 class RequestFollower {
@@ -60,7 +63,7 @@ class RequestFollower {
   private entry: UserEntry | undefined;
   private operation: string | undefined;
   private isOperationOpen = false;
-  private result: { event: number; status: Status } | null = null;
+  result: { event: number; status: Status } | null = null;
   private hasClientCrashed = false;
   /** What has been narrated since the last input. A protocol that is stuck repeats itself forever. */
   private readonly narrated = new Set<string>();
@@ -94,6 +97,8 @@ class RequestFollower {
     if (trigger.kind === 'input') this.narrated.clear();
     const isHop = this.isHop(observed);
     const own = this.ownSteps(observed, isHop);
+    if (this.stops.length === 0 && own.length === 0)
+      own.push({ says: `{${this.client}} sends your request.` });
     const loss = this.lossIn(observed);
     if (loss && own.length > 0)
       own.push({ says: `The message to {${loss.message.to}} is lost: ${LOSS_REASON_TEXT[loss.why]}.` });

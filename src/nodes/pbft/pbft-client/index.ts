@@ -56,11 +56,6 @@ function ask(ctx: ClientContext, state: ClientState, user: number): void {
   ctx.call(primary, 'request', { type: 'request', signed: request }, options);
 }
 
-/** A user who has finished thinking asks, also when the traffic has stopped since. */
-function askAnyway(ctx: ClientContext, state: ClientState, { data }: Timer): void {
-  ask(ctx, state, Number(data));
-}
-
 function askAll(ctx: ClientContext, state: ClientState, timer: Timer): void {
   const open = state.open.get(Number(timer.data));
   if (!open) return;
@@ -171,7 +166,7 @@ export const kind = defineNode({
     sent: counter('messages', 'messages that it has sent', 'less'),
     inFlight: gauge('requests', 'pending requests', 'less', 'memory'),
   },
-  traits: [timeout('primary', 'giveUpAfterMs'), { ...users(ask), timers: { think: askAnyway } }],
+  traits: [timeout('primary', 'giveUpAfterMs'), users(ask)],
   disk: (ctx) => ({ replicas: [...ctx.members(ctx.params.to)] }),
   state: (_ctx, durable): ClientState => ({ ...noUsers(), durable, view: 0, open: new Map(), last: null }),
   timers: { timeout: askAll },
