@@ -10,6 +10,7 @@ import { viewOfDetails } from '../run/cards/details';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import type { Session } from '../run/session';
+import { followRequest } from '../run/why/follow';
 import { actionsUntil } from '../run/why/user-actions';
 import type { KnobValues } from '../scenario/build';
 import { inputLabel, namingOfModel } from '../scenario/input-label';
@@ -105,7 +106,7 @@ it.each([
   [
     'cache-patterns',
     'clients request read shoes',
-    'clients cannot send "read shoes": write "request [read|write] [key]", where the key is a number from 0 to 49.',
+    'clients cannot send "read shoes": write "request [read|write] [key]", where the key is a number from 0 to 52.',
   ],
   ['load-balancing', 'clients request 3', 'clients has no choice of keys: leave out 3.'],
 ])('%s rejects "%s", before and during the run', async (id, words, problem) => {
@@ -185,6 +186,24 @@ it.each([
     return { users, heldBack };
   };
   expect(await thinkers([`1s do ${client} request`])).toEqual(await thinkers([]));
+});
+
+it.each([
+  ['cache-eviction', 'readers'],
+  ['cache-patterns', 'clients'],
+])('misses and then hits in %s, although all usual keys are cached', async (id, client) => {
+  const times = [5, 6];
+  const session = await run(
+    id,
+    6,
+    times.map((sec) => `${sec}s do ${client} request read 6`),
+    { [`${client}.keys`]: 6 },
+  );
+  const labels = times.map((sec) =>
+    followRequest(session, { of: { sentAtUs: sec * US_PER_S } })?.captions.map(({ label }) => label),
+  );
+  expect(labels[0]).toContain('miss');
+  expect(labels[1]).toContain('hit');
 });
 
 it('is not blamed for the effects of a fault', async () => {

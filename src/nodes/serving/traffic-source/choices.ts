@@ -3,6 +3,9 @@ import { referencedPeers, type Model, type RequestChoices } from '../../../kerne
 import { keyChoices, serverChoices } from '../request-action';
 import type { SourceContext } from './index';
 
+/** In front of a cache, the user gets so many keys beyond the usual ones, so that a miss is possible. */
+const COLD_KEYS = 3;
+
 /** The nodes that requests to a node or group can reach, the nearest first. */
 function nodesBehind({ groups, nodes }: Model, to: string): Model['nodes'] {
   const reached = new Set(groups.get(to));
@@ -25,9 +28,10 @@ export function sourceChoices(params: SourceContext['params'], model: Model): Re
   const usesStore =
     target?.kind.takes === 'data' ||
     (writeRatio === 0 && keys > 1 && behind.some(({ kind }) => kind.data?.store));
+  const hasCache = behind.some(({ kind }) => kind.pictures?.some(({ name }) => name === 'cached-keys'));
   return {
     operations: isMixed || (usesStore && keysAtOnce === 1 && operation === '') ? ['read', 'write'] : [],
-    keys: keyChoices(keys, firstKey),
+    keys: keyChoices(hasCache && writeRatio < 1 ? keys + COLD_KEYS : keys, firstKey),
     servers: replicas === undefined ? [] : serverChoices(model, replicas),
   };
 }
