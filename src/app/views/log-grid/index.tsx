@@ -118,16 +118,7 @@ interface CardProps extends LogsView {
   onScroll: (end: number | null) => void;
 }
 
-function LogCard({
-  logs,
-  window,
-  referenced: referencedEntry,
-  conflicts,
-  userEntries,
-  election,
-  size,
-  onScroll,
-}: CardProps) {
+function LogCard({ logs, window, referenced, conflicts, userEntries, election, size, onScroll }: CardProps) {
   const epochLabel = useClusterLabels(logs.at(0)?.id).epoch;
   const nextNode = useLab(({ step }) => step?.next?.node);
   const narratedNode = useLab(({ step }) => step?.nodes?.at(0));
@@ -166,7 +157,7 @@ function LogCard({
       isNarrated: id === narratedNode,
       isDown: !log.isUp,
       beginsSide: id === conflictCounts.at(1)?.candidate,
-      mark: referencedEntry?.id === id ? referencedEntry : undefined,
+      mark: referenced?.id === id ? referenced : undefined,
       userMarks: userMarksOf(userEntries, id),
       pins: progress && [progress.match, progress.next].map((at, i) => ({ at, isHollow: i > 0 })),
     };
