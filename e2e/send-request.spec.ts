@@ -1,7 +1,7 @@
 /** *Send a request* on the clients' cards, and *Write here* on servers. */
 import type { Locator, Page } from '@playwright/test';
 import { LAPTOP, outOfReach } from './lab-layout';
-import { action, barriers, expect, openLab, test, testedLabs } from './support';
+import { barriers, expect, openLab, test, testedLabs } from './support';
 
 /** Their clients cannot send a single request. */
 const WITHOUT_BUTTON = [
@@ -17,8 +17,8 @@ const WITHOUT_BUTTON = [
 const sendButtons = (page: Page): Locator =>
   page.getByRole('main').getByRole('button', { name: /^Send a request/ });
 
-test('a request for a chosen key is followed, and can be sent again at once', async ({ page }) => {
-  await openLab(page, 'cache-eviction');
+test('a key that is not cached misses, and hits when it is sent again', async ({ page }) => {
+  await openLab(page, 'cache-patterns');
   await sendButtons(page).press('Enter');
   const chooser = page.getByRole('dialog', { name: 'Send a request' });
   await chooser.getByRole('textbox').fill('boats');
@@ -32,9 +32,14 @@ test('a request for a chosen key is followed, and can be sent again at once', as
   const chosen = chooser.getByRole('radiogroup', { name: 'Key' }).locator('label:has(:checked)');
   const key = (await chosen.innerText()).replace('not cached', '').trim();
   await chooser.getByRole('button', { name: 'Send' }).click();
-  await expect(page.locator('[data-replay]')).toContainText(key);
+  const result = page.getByRole('button', { name: /result$/ });
+  await result.click();
+  await expect(page.getByRole('button', { name: /miss$/ })).toBeVisible();
   await sendButtons(page).click();
-  await expect(chosen).toContainText(key);
+  await expect(chosen).toHaveText(`${key} cached`);
+  await chooser.getByRole('button', { name: 'Send' }).click();
+  await result.click();
+  await expect(page.getByRole('button', { name: /hit$/ })).toBeVisible();
 });
 
 test('a server offers Write here in its bar, and first in its menu @slow', async ({ page }) => {
@@ -44,7 +49,7 @@ test('a server offers Write here in its bar, and first in its menu @slow', async
   await expect(page.getByRole('menuitem').first()).toContainText('Write here');
   await page.keyboard.press('Escape');
   await server.click();
-  await action(page, 'Write here').click();
+  await page.getByRole('toolbar', { name: 's2' }).getByRole('button', { name: 'Write here' }).click();
   await expect(page.getByLabel('What happens')).toContainText(/your write/i);
 });
 

@@ -1,7 +1,7 @@
 /** The data of caches and shadow caches for views. Types only. */
 import type { KeyPlan } from '../../patterns/key-order/index';
 
-/** The keys of a cache's entries that have not expired. */
+/** The keys that a cache can serve now. */
 export type CachedKeys = { name: 'cached-keys'; ask: { below: number }; picture: number[] };
 
 export type Race = { name: 'race'; ask: null; picture: RacePicture };

@@ -2,7 +2,8 @@
 import { useRef, useState, type ReactNode } from 'react';
 import type { RequestChoices } from '../../../kernel/sent-request';
 import { useMedia } from '../../../ui/use-media';
-import { initialChoices, repeatRequest, requestActionOf } from '../../state/actions/requests';
+import { initialChoices, requestActionOf } from '../../state/actions/request-clients';
+import { repeatRequest } from '../../state/actions/requests';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { controller } from '../../state/run/controller';

@@ -5,7 +5,7 @@ import type { CachedKeys } from '../../../nodes/caching/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { RadioRow } from '../../../ui/radio-row';
-import { initialChoices, requestActionOf } from '../../state/actions/requests';
+import { initialChoices, requestActionOf } from '../../state/actions/request-clients';
 import {
   clientRefusal,
   fitRequest,
@@ -15,6 +15,7 @@ import {
   type RequestChoice,
 } from '../../state/actions/sending';
 import { actTogether } from '../../state/run/act-together';
+import { controller } from '../../state/run/controller';
 import { presentNodes } from '../../state/run/nodes';
 import { NONE, useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
@@ -142,7 +143,7 @@ function KeyRow({ range, isReplicated, names, children, ...choice }: KeyRowProps
   const cached = caches.length > 0 ? new Set(caches.flatMap(({ picture }) => picture ?? [])) : null;
   const { key: last } = lastChoice();
   // The diagram of a replicated store shows only the first key, unless its lab names more.
-  const keys = listKeys(range, names, cached, last).filter(
+  const keys = listKeys(range, cached, last).filter(
     (key) => !isReplicated || cached !== null || key < names.length || key === range.first || key === last,
   );
   const statusOf = (key: number): string => {
@@ -173,10 +174,16 @@ function KeyRow({ range, isReplicated, names, children, ...choice }: KeyRowProps
 function EmptyCaches({ ids }: { ids: readonly string[] }): ReactNode {
   const title = ids.length > 1 ? 'Empty the caches' : 'Empty the cache';
   const acts = ids.map((target) => ({ action: 'do', target, args: ['empty'] }));
+  const empty = async (form: HTMLFormElement | null): Promise<void> => {
+    // This button is about to disappear.
+    form?.querySelector<HTMLElement>('[type="submit"]')?.focus();
+    await controller.leaveReplay?.();
+    await actTogether(title, acts);
+  };
   return (
     <p>
       All are cached. To see a miss:{' '}
-      <Button size="small" onClick={() => void actTogether(title, acts)}>
+      <Button size="small" onClick={({ currentTarget }) => void empty(currentTarget.form)}>
         {title}
       </Button>
     </p>

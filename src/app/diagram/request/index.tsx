@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useFaultTool } from '../../state/actions/fault-tool';
-import { requestClients } from '../../state/actions/requests';
+import { requestClients } from '../../state/actions/request-clients';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';

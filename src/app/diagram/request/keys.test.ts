@@ -6,9 +6,9 @@ const RANGE = { first: 0, count: 50 };
 const NAMES = ['shoes', 'hats', 'bags', 'socks', 'belts', 'coats', 'skis', 'gloves'];
 
 it('lists a key that is not cached, and keeps it once it is', () => {
-  expect(listKeys(RANGE, NAMES, new Set([0, 1, 2, 3, 4, 5, 7]))).toEqual([0, 1, 2, 3, 4, 5, 6]);
-  expect(listKeys(RANGE, NAMES, new Set(NAMES.keys()), 6)).toEqual([0, 1, 2, 3, 4, 5, 6, 49]);
-  expect(listKeys({ first: 3, count: 2 }, NAMES, null, 9)).toEqual([3, 4]);
+  expect(listKeys(RANGE, new Set([0, 1]))).toEqual([0, 1, 2, 3, 4, 5, 49]);
+  expect(listKeys(RANGE, new Set([0, 1, 49]), 49)).toEqual([0, 1, 2, 3, 4, 5, 49, 48]);
+  expect(listKeys({ first: 3, count: 2 }, null, 9)).toEqual([3, 4]);
 });
 
 it('reads the name or the number of a key', () => {

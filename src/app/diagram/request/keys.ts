@@ -14,19 +14,13 @@ export function keyName(key: number, names: readonly string[]): string {
 }
 
 /**
- * The first keys, the one that was sent last, and one that no cache holds. That one has a name if possible, and is the
+ * The first keys, the one that was sent last, and one that no cache holds. That one is the
  * least popular, so that no other request is likely to load it first.
  * @param cached null in a system without caches
  */
-export function listKeys(
-  range: KeyRange,
-  names: readonly string[],
-  cached: ReadonlySet<number> | null,
-  last?: number,
-): number[] {
+export function listKeys(range: KeyRange, cached: ReadonlySet<number> | null, last?: number): number[] {
   const all = Array.from({ length: Math.min(range.count, CHECKED_KEYS) }, (_, i) => range.first + i);
-  const missing = cached ? all.filter((key) => key < CHECKED_KEYS && !cached.has(key)) : [];
-  const miss = missing.findLast((key) => key < names.length) ?? missing.at(-1);
+  const miss = cached ? all.findLast((key) => key < CHECKED_KEYS && !cached.has(key)) : undefined;
   return [...new Set([...all.slice(0, LISTED_KEYS), last, miss])].flatMap((key) =>
     key !== undefined && hasKey(range, key) ? key : [],
   );

@@ -1,30 +1,8 @@
-/** *Send a request*, *Write here* and *Read here*: which nodes offer them. */
-import { SEND_REQUEST, type RequestChoices } from '../../../kernel/sent-request';
-import type { NodeDescription } from '../../../protocol/messages';
+/** The actions *Send a request*, *Write here* and *Read here*. */
 import { loadAndRun } from '../loading/on-demand';
-import { isNodePresent } from '../run/nodes';
 import type { LabState } from '../run/store';
 import type { Action } from './action';
-
-export function requestActionOf<A extends NodeDescription['actions'][number]>(
-  node: { actions: readonly A[] } | null | undefined,
-): A | undefined {
-  return node?.actions.find(({ name }) => name === SEND_REQUEST);
-}
-
-/** What a client offers at the start of the run. Settings can change it later. */
-export function initialChoices({ opened }: LabState, client: string): RequestChoices | undefined {
-  return requestActionOf(opened?.nodes.find(({ id }) => id === client))?.choices;
-}
-
-/** The present clients that can send a request; with a server, those that can address it. */
-export function requestClients(state: LabState, server?: string): string[] {
-  return (state.opened?.nodes ?? []).flatMap((node) => {
-    const action = requestActionOf(node);
-    const canSend = server === undefined ? action !== undefined : action?.choices?.servers.includes(server);
-    return canSend && isNodePresent(state, node.id) ? node.id : [];
-  });
-}
+import { initialChoices, requestClients } from './request-clients';
 
 function withSending(run: (code: typeof import('./sending')) => Promise<void>): void {
   void loadAndRun('The request', () => import('./sending'), run, 'The request could not be sent.');

@@ -6,7 +6,7 @@ import { unreachableNodes } from '../run/reachability';
 import { notify, useLab, type LabState } from '../run/store';
 import { sendRequest } from '../why/send-request';
 import { bringClientTo } from './reach-server';
-import { requestActionOf, requestClients } from './requests';
+import { requestActionOf, requestClients } from './request-clients';
 
 export type RequestChoice = SentRequest & { client?: string };
 

@@ -150,7 +150,7 @@ export const kind = defineNode({
   },
   scaling: { noun: 'server' },
   summary,
-  pictures: [cachedKeys(({ level }: Partial<CacheLevelState>) => level?.cache)],
+  pictures: [cachedKeys(({ level }: Partial<CacheLevelState>) => level ?? {})],
   inspect: (state: CacheLevelState, _params, clockUs) => ({
     entries: countEntries(state),
     copies: [...state.level.entries]

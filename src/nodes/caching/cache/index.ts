@@ -225,7 +225,7 @@ export const kind = defineNode({
   },
   scaling: { noun: 'cache node' },
   summary,
-  pictures: [cachedKeys(({ cache }: Partial<CacheNodeState>) => cache)],
+  pictures: [cachedKeys((state: CacheNodeState) => state)],
   inspect,
   narration: {
     replication: standbyReplication,
