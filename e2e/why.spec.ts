@@ -1,5 +1,6 @@
 /** *Why?* replays one request, and returns to the moment that was left. */
 import { barriers, clock, expect, node, openAt, test } from './support';
+import { workbench } from './workbench';
 
 test('Why? tells a lost request in four captions, and Esc returns', async ({ page }) => {
   await openAt(page, 'load-balancing', 5, [1_500_000, 'crash', 's1']);
@@ -37,4 +38,29 @@ test('Details lists the events, and an act during a replay is done at the moment
   await expect(replay).toBeHidden();
   await expect(page.getByRole('status', { name: 'Simulated time' })).toHaveText('5.000 s');
   await expect(page.getByText('You changed the past.')).toBeHidden();
+});
+
+test('a followed request goes on after a crash on its way, and its link opens at the same hop', async ({
+  page,
+}) => {
+  await openAt(page, 'load-balancing', 5);
+  await page.getByRole('button', { name: /^Send a request/ }).click();
+  const panel = page.getByRole('region', { name: 'Followed request' });
+  await panel.getByRole('button', { name: /^2/ }).click();
+  await expect(panel).toContainText(/lb picks s\d/);
+  await panel.getByRole('button', { name: /^Crash s/ }).click();
+  await expect(panel).toContainText(/never reaches s\d: it is down/);
+  await panel.getByRole('button', { name: /result|timed out/ }).click();
+  await expect(panel.getByRole('figure')).toContainText('waiting for timeouts and retries 1.78 s');
+  expect(await barriers(page, '[aria-label="Followed request"]')).toEqual([]);
+  await workbench(page).share();
+  const link = await page.getByLabel('Link to this moment').inputValue();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(panel).toBeVisible();
+  await page.keyboard.press('Control+z');
+  await expect(panel).toBeHidden();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(panel).toContainText('The read times out after 2.0 s');
 });

@@ -182,7 +182,7 @@ export interface Requests extends RowRequests {
   shiviz: { ask: { fromUs: number; toUs: number }; answer: ShivizLog };
   /** The latest event, up to `upTo` or the playhead, that called one of these shown functions, and what they did. */
   codeEvent: {
-    ask: { keys: readonly string[]; upTo?: number; of?: string };
+    ask: { keys: readonly string[]; upTo?: number; of?: string; among?: readonly number[] };
     answer: { latest: CodeEvent | null };
   };
   /** How often their branches were taken since the first request of this `round`, or since the last jump. */

@@ -13,7 +13,7 @@ export function handleCodeQuery(
 ): ResponseOf<CodeRequestType> {
   switch (message.type) {
     case 'codeEvent':
-      return { latest: explainLatest(session, message.keys, message.upTo, message.of) };
+      return { latest: explainLatest(session, message.keys, message.upTo, message.of, message.among) };
     case 'codeCounts':
       return countBranches(session, session.playheadUs, message.keys, message.round);
     case 'codeNext':

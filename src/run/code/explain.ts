@@ -19,6 +19,7 @@ interface Sought {
   keys: ReadonlySet<string>;
   upTo: number;
   operation: string | undefined;
+  among: readonly number[] | undefined;
 }
 
 /** The events of an operation from where the run is up to `last`, and whether it began in one of them. */
@@ -33,13 +34,17 @@ function eventsOf(operation: string, run: SideRun, last: number): { own: Set<num
 }
 
 /** The last event up to `upTo` that called one of the functions; null when none of the recent ones did. */
-function lastCall(source: TraceSource, run: SideRun, { keys, upTo, operation }: Sought): number | null {
+function lastCall(
+  source: TraceSource,
+  run: SideRun,
+  { keys, upTo, operation, among }: Sought,
+): number | null {
   const unread = new Counter();
-  for (let last = upTo; last > 0 && upTo - last < MAX_EVENTS_BACK;) {
+  for (let last = upTo; last >= (among?.[0] ?? 1) && upTo - last < MAX_EVENTS_BACK;) {
     const checkpoint = checkpointAtEvent(source.kept, last - 1);
     const calling: number[] = [];
     const tracer: Tracer = (key, twin, args) => {
-      if (keys.has(key)) calling.push(run.events);
+      if (keys.has(key) && (among?.includes(run.events) ?? true)) calling.push(run.events);
       return twin(unread, ...args);
     };
     run.restart(checkpoint.world);
@@ -97,12 +102,14 @@ function record(source: TraceSource, run: SideRun, keys: ReadonlySet<string>, ev
  * Explains the latest event that called one of the functions.
  * @param upTo the event on screen; by default the last one before the playhead
  * @param operation an event before `upTo` must belong to it, such as `order 42`
+ * @param among only these events count, such as the hops of one request
  */
 export function explainLatest(
   source: TraceSource,
   keys: readonly string[],
   upTo = source.sim.world.events,
   operation?: string,
+  among?: readonly number[],
 ): CodeEvent | null {
   const wanted = new Set(keys);
   const run = new SideRun(source, source.sim.world);
@@ -110,6 +117,7 @@ export function explainLatest(
     keys: wanted,
     upTo: Math.min(upTo, source.sim.world.events),
     operation,
+    among,
   });
   return event === null ? null : record(source, run, wanted, event);
 }

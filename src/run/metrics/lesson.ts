@@ -2,6 +2,7 @@
  * Computes the time series of the lesson chart, which plots the figure that a lab is about: a running total, a gauge,
  * or a statistic of a histogram.
  */
+import { isSentRequest } from '../../kernel/sent-request';
 import { valueAt } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
 import type { Figure } from '../../scenario/lesson';
@@ -36,7 +37,9 @@ const MAX_HISTOGRAM_POINTS = 40;
 
 /** The time of the first input that is not muted; Infinity when there is none. */
 export function firstInputUs({ branch }: ReplayableRun): number {
-  return branch.inputs.reduce((first, { atUs, muted }) => (muted ? first : Math.min(first, atUs)), Infinity);
+  return branch.inputs
+    .filter((input) => !input.muted && !isSentRequest(input))
+    .reduce((first, { atUs }) => Math.min(first, atUs), Infinity);
 }
 
 /**

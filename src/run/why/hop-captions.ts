@@ -47,8 +47,8 @@ export function hopCaptions(followed: FollowedRequest): Caption[] {
   return eventsOf(followed).flatMap((at) => {
     const sentences = isSideBranch(followed, at) ? [] : sentencesOf(followed, at);
     if (sentences.length === 0) return [];
-    const { node, atUs, event, calls, response, entries } = at;
-    const holder = (calls.at(0) ?? response)?.to ?? node;
+    const { node, atUs, event, calls, entries } = at;
+    const holder = calls.at(0)?.to ?? node;
     const isHeld = holder !== start.node && entries.every(({ kind }) => kind !== 'drop');
     const says = sentences.map((one) => one.says).join(' ');
     return {
@@ -193,7 +193,8 @@ function describeResponse(
     return { label: connection, says: `The connection from {${to}} to {${node}} is ${connection}.` };
   const { title, arrives } = REPLIES[status ?? 'completed'];
   const label = title.toLowerCase();
-  if (received?.status === status) return { label, says: `{${node}} passes ${arrives} on to {${to}}.` };
+  if (received?.status === status)
+    return { label: 'passed on', says: `{${node}} passes ${arrives} on to {${to}}.` };
   const heldUs = atUs - (hopOf(followed, response)?.arrivedUs ?? atUs);
   if (status === 'timedOut') return { label, says: `{${node}} reports the timeout to {${to}}.` };
   const when = heldUs === 0 ? ' at once' : `, ${formatLatency(heldUs)} after the request arrived`;

@@ -26,7 +26,7 @@ export function resultCaption(followed: FollowedRequest): Omit<Caption, 'atUs'> 
   const { start, end, notes, refusals, unpaid } = request;
   if (!end) {
     const { node, where } = whereItWaits(followed);
-    const says = `The request is stuck ${where}. It is still pending after ${formatLatency(scan.untilUs - start.atUs)}.`;
+    const says = `The request is stuck ${where}. Left alone, it is still pending ${formatLatency(scan.untilUs - start.atUs)} after it was sent.`;
     return { label: 'stuck', node, says };
   }
   const wrong = request.wrong && request.wrong.event <= end.event ? request.wrong : null;
@@ -40,7 +40,8 @@ export function resultCaption(followed: FollowedRequest): Omit<Caption, 'atUs'> 
     ...notes.flatMap(({ event, says }) => (event === end.event ? says : [])),
   ];
   if (unpaid?.event === end.event) sentences.push('The retry budget is empty, so it is not retried.');
-  if (isStale(wrong?.name)) sentences.push('The value is stale: a newer write was acknowledged before.');
+  if (isStale(wrong?.name))
+    sentences.push('The value is stale: a newer write was acknowledged before this read began.');
   else if (wrong) sentences.push(ANOMALIES[wrong.name].ends.replace('{me}', describeSender(wrong.node)));
   else if (isJudgedRead(followed)) sentences.push('The value is not stale.');
   return { label: wrong ? ANOMALIES[wrong.name].label : label, node: start.node, says: sentences.join(' ') };
@@ -72,7 +73,7 @@ function whereItWaits({ request, scan, path }: FollowedRequest): { node: string;
   } = path.findLast((part) => !reportsTimeout(part, request.end?.atUs ?? 0)) ?? {};
   const me = `{${node}}`;
   if (kind === 'network') return { node, where: `on its way to ${me}` };
-  if (hop?.from === node) return { node, where: `with no response from {${hop.to}} to ${me}` };
+  if (hop?.from === node) return { node, where: `at ${me}, with no response from {${hop.to}}` };
   const lastChange = scan.lifecycle.findLast((one) => one.node === node && one.atUs <= toUs);
   if (lastChange?.change === 'pauses') return { node, where: `at ${me}, which is paused` };
   const isStillQueued = hop?.spans.length === 0 && arrivalOf(request, hop)?.isQueued === true;

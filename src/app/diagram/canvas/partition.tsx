@@ -5,8 +5,12 @@ import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { usePreviewedTarget } from './previewed-target';
 import styles from './canvas.module.css';
-import type { Box } from './geometry';
+import { boxesOverlap, type Box } from './geometry';
 import { partitionLineOf } from './partition-line';
+
+const LABEL: Box = { x: -66, y: -13, width: 132, height: 26 };
+/** Along the line. On a ring, the label takes the first that covers no node. */
+const LABEL_PLACES = [0.5, 0.55, 0.45, 0.6, 0.4, 0.65, 0.35, 0.7, 0.3];
 
 /** Shows the active partitions, and previews that of a suggested action as a dotted line. A click heals one. */
 export function PartitionLines({ boxes, isNamed }: Omit<PartitionLineProps, 'target'>) {
@@ -52,6 +56,13 @@ function PartitionLine({ target, boxes, isNamed }: PartitionLineProps) {
   const betweenCards = {
     clipPath: `path(evenodd, 'M-9999,-9999H9999V9999H-9999z${cardCutouts.join('')}') view-box`,
   };
+  const label = (isHorizontal || isNamed ? LABEL_PLACES : [])
+    .map((share) => ({ x: line.x1 + share * (line.x2 - line.x1), y: line.y1 + share * (line.y2 - line.y1) }))
+    .find(
+      ({ x, y }) =>
+        !isNamed ||
+        ![...boxes.values()].some((box) => boxesOverlap(box, { ...LABEL, x: x + LABEL.x, y: y + LABEL.y })),
+    );
   const heal = (): void => void controller.act({ action: 'heal', target, args: [] });
   return (
     <>
@@ -65,12 +76,9 @@ function PartitionLine({ target, boxes, isNamed }: PartitionLineProps) {
         />
       ))}
       <line className={styles.partitionLine} {...line} style={betweenCards} />
-      {(isHorizontal || isNamed) && (
-        <g
-          className={styles.partitionName}
-          transform={`translate(${(line.x1 + line.x2) / 2} ${(line.y1 + line.y2) / 2})`}
-        >
-          <rect x="-66" y="-13" width="132" height="26" rx="13" />
+      {label && (
+        <g className={styles.partitionName} transform={`translate(${label.x} ${label.y})`}>
+          <rect {...LABEL} rx="13" />
           <text y="4.5">network partition</text>
         </g>
       )}

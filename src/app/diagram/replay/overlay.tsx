@@ -13,6 +13,8 @@ import { usePlayer } from '../../state/why/player';
 import styles from './replay.module.css';
 import { CaptionText } from './caption-text';
 
+/** Keeps the request's label inside the diagram. */
+const LABEL_TOP_PX = 12;
 const SEGMENTS = 40;
 const IDENTITY_TRANSFORM = [0, 0, 1] as const;
 
@@ -139,7 +141,10 @@ function Request({
     : index === captions.length - 1 && request?.fate !== 'open';
   const isOnWire = currentLeg !== undefined && !isAtNode && (atUs < currentLeg.toUs || currentLeg.isLost);
   const card = boxes.get((isAtNode ? captions[index]?.node : currentLeg?.to) ?? captions[0]?.node ?? '');
-  const at = isOnWire ? travelled(currentLeg).at(-1) : card && { x: card.x + card.width / 2, y: card.y - 3 };
+  const at = isOnWire
+    ? travelled(currentLeg).at(-1)
+    : card && { x: card.x + card.width / 2, y: Math.max(LABEL_TOP_PX, card.y - 3) };
+  const isOnSendButton = result && !isOnWire && card === boxes.get(captions[0]?.node ?? '');
   const lossPoints = startedLegs.flatMap(({ isLost, toUs, points }) =>
     isLost && toUs <= atUs ? points.slice(-1) : [],
   );
@@ -154,7 +159,7 @@ function Request({
           d={lossPoints.map((point) => `${pathOf([point])}m-7,-7l14,14m0,-14l-14,14`).join('')}
         />
       </svg>
-      {at && (
+      {at && !isOnSendButton && (
         <span
           className={classes(styles.request, isOnWire && styles.onWire)}
           style={{ left: at.x, top: at.y }}

@@ -5,6 +5,7 @@ import type { CodeCounts, CodeEvent } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { steppedOperation } from '../../state/run/steps';
 import { useLab, type LabState } from '../../state/run/store';
+import { useWhy } from '../../state/why/store';
 import { describeIdleCounts, describeLastCall } from './words';
 
 /**
@@ -31,9 +32,13 @@ function placeOf({ life, position, step }: LabState): string | null {
 async function askForEvent(keys: readonly string[]): Promise<CodeView> {
   const { position, step } = useLab.getState();
   const [upTo, of] = [step?.event ?? position.events, steppedOperation({ step }) ?? undefined];
-  const answer = await controller.tryRequest('codeEvent', { keys, upTo, of });
+  const { replay } = useWhy.getState();
+  const among = replay?.result && replay.captions.flatMap((caption) => caption.event ?? []);
+  const answer = await controller.tryRequest('codeEvent', { keys, upTo, of, among });
   if (!answer) return FAILED;
   const { latest: event } = answer;
+  if (among && !event)
+    return { ...NO_EVENT, aside: 'None of these functions has run for this request so far.' };
   const isEarlier = event !== null && step !== null && event.event !== step.event;
   return { kind: 'event', event, aside: describeLastCall(event, position, step), isEarlier };
 }

@@ -44,8 +44,11 @@ function letterOf(said: RaftMessage, from: string, to: string): MessageDescripti
     case 'appendReply':
       return {
         title: 'Response',
-        says: `${from} tells ${to} that its log ${said.ok ? 'matches' : 'does not match'}`,
-        arrives: reaches(`the response that the log ${said.ok ? 'matches' : 'does not match'}`, from, to),
+        // The response does not say whether the term was old or the logs differ.
+        says: said.ok
+          ? `${from} tells ${to} that its log matches`
+          : `${from} rejects the AppendEntries of ${to}`,
+        arrives: reaches(said.ok ? 'the response that the log matches' : 'the rejection', from, to),
         fields: [term, ['success', said.ok ? 'yes' : 'no'], ['index', said.index]],
       };
     case 'snapshot':

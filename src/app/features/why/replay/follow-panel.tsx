@@ -77,7 +77,7 @@ function HopActions({ holder }: { holder: string | undefined }): ReactNode {
   );
 }
 
-/** Hops that are still to come show only their number, since an action can change them. */
+/** The coming hops of the user's own request show only their number, since an action can change them. */
 function Hops({ replay: { captions }, result }: FollowProps): ReactNode {
   const index = usePlayer((state) => state.index);
   const list = useRef<HTMLOListElement>(null);
@@ -87,7 +87,7 @@ function Hops({ replay: { captions }, result }: FollowProps): ReactNode {
       list.current?.scrollTo({ left: item.offsetLeft + 2 * item.offsetWidth - list.current.clientWidth });
   }, [index]);
   const labelAt = (i: number): string => {
-    if (i <= index) return captions[i]?.label ?? '';
+    if (i <= index || !result.isOwn) return captions[i]?.label ?? '';
     return ['result', 'afterwards'][i - result.caption] ?? '';
   };
   return (
