@@ -11,6 +11,16 @@ export function nodesNamedBy({ says, node }: Caption): string[] {
   return [node, ...says.split(/[{}]/).filter((_, i) => i % 2 === 1)];
 }
 
+/** The space between two cards that face each other. */
+export function gapBetween(a: Box | undefined, b: Box | undefined): Box | null {
+  if (!a || !b) return null;
+  const start = { x: Math.max(a.x, b.x), y: Math.max(a.y, b.y) };
+  const width = Math.min(a.x + a.width, b.x + b.width) - start.x;
+  const height = Math.min(a.y + a.height, b.y + b.height) - start.y;
+  if (width < 0 && height > 0) return { x: start.x + width, y: start.y, width: -width, height };
+  return height < 0 && width > 0 ? { x: start.x, y: start.y + height, width, height: -height } : null;
+}
+
 interface CaptionSpace {
   room: Size;
   boxes: ReadonlyMap<string, Box>;

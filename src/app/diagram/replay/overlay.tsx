@@ -8,7 +8,8 @@ import { centreOf, nearestPointIn } from '../canvas/place-card';
 import { useSize } from '../../../ui/use-size';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
-import { CAPTION_PX, nodesNamedBy, placeCaptions } from './layout';
+import { useDetails } from '../detail/feed';
+import { CAPTION_PX, gapBetween, nodesNamedBy, placeCaptions } from './layout';
 import { usePlayer } from '../../state/why/player';
 import styles from './replay.module.css';
 import { CaptionText } from './caption-text';
@@ -71,7 +72,11 @@ export function Overlay({
     };
   }, [isOnDiagram]);
   const shownCaptions = captions.slice(0, index + 1);
-  const lit = [...new Set(shownCaptions.flatMap(nodesNamedBy))].flatMap((id) => boxes.get(id) ?? []);
+  const named = [...new Set(shownCaptions.flatMap(nodesNamedBy))].flatMap((id) => boxes.get(id) ?? []);
+  // Expanded cards draw a followed request as labelled arrows, which must stay readable.
+  const arrows = useDetails(({ details }) => result && details?.arrows) ?? [];
+  const gaps = arrows.flatMap(({ from, to }) => gapBetween(boxes.get(from), boxes.get(to)) ?? []);
+  const lit = [...named, ...gaps];
   return (
     <div ref={layer} className={classes(styles.layer, result && styles.live)} aria-hidden="true" data-replay>
       <svg>
@@ -96,7 +101,9 @@ export function Overlay({
           );
         })}
       </svg>
-      {replay.request && <Request replay={replay} legPaths={legPaths} boxes={boxes} />}
+      {replay.request && (
+        <Request replay={replay} legPaths={legPaths} boxes={boxes} hasTrail={gaps.length === 0} />
+      )}
       {!result &&
         captions.map(({ says }, i) => (
           <p
@@ -122,7 +129,9 @@ function Request({
   replay,
   legPaths,
   boxes,
+  hasTrail,
 }: {
+  hasTrail: boolean;
   replay: Replay;
   legPaths: LegPath[];
   boxes: ReadonlyMap<string, Box>;
@@ -153,7 +162,7 @@ function Request({
   return (
     <>
       <svg>
-        <path className={styles.trail} d={[...trail.values()].map(pathOf).join('')} />
+        {hasTrail && <path className={styles.trail} d={[...trail.values()].map(pathOf).join('')} />}
         <path
           className={styles.lost}
           d={lossPoints.map((point) => `${pathOf([point])}m-7,-7l14,14m0,-14l-14,14`).join('')}

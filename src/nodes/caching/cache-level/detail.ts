@@ -4,7 +4,7 @@ import { nextDeadline, peek, type CacheEntry } from '../../../patterns/cache/ind
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
-import { firstKeys, keysAsked, keyWord, type Slot, type Slots } from '../../serving/details/slots';
+import { firstKeys, keyWord, type Slot, type Slots } from '../../serving/details/slots';
 import { counted, lasting } from '../../serving/phrases';
 import { copySlot, databaseOf, KEYS_SHOWN, MOST_KEYS, secondsLeft } from '../copies';
 import { CACHE_LEVEL } from '../kinds';
@@ -79,7 +79,7 @@ function head(seen: Level): Pick<CardDetail, 'setting' | 'said'> {
 function copies(seen: Level): Slots {
   if (!seen.params.on) return { is: 'slots', slots: [OFF], more: 0 };
   const held = copiesOf(seen);
-  const keys = firstKeys([...held.keys(), ...keysAsked(seen)], seen.params.tells === '' ? KEYS_SHOWN : 3);
+  const keys = firstKeys(seen, [...held.keys()], seen.params.tells === '' ? KEYS_SHOWN : 3);
   const { onNews, tags, ttlMode, ttlMs } = seen.params;
   const deadlineUs = ttlMode === 'deadline' && ttlMs > 0 ? nextDeadline(seen.nowUs, ttlMs * US_PER_MS) : null;
   if (onNews === 'tag') keys.sort((a, b) => (a % tags) - (b % tags));

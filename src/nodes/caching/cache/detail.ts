@@ -7,15 +7,7 @@ import { clientFields } from '../../serving/client-fields';
 import { defineDetail, type KindDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
-import {
-  ago,
-  firstKeys,
-  keysAsked,
-  keyWord,
-  rowOf,
-  scanNumber,
-  valueWord,
-} from '../../serving/details/slots';
+import { ago, firstKeys, keyWord, rowOf, scanNumber, valueWord } from '../../serving/details/slots';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { counted, lasting } from '../../serving/phrases';
 import { copySlot, databaseOf, KEYS_SHOWN, LONG_LIFE_US, MOST_KEYS, slowWrites, usersOf } from '../copies';
@@ -105,7 +97,7 @@ function copies(seen: Cache): Slots {
   const stampede = stampedeSlots(seen, (key) => slotOf(seen, database, key));
   if (stampede) return stampede;
   const held = state.cache.keys.slice(1, MOST_KEYS).filter((key) => state.cache.slotOf.has(key));
-  const keys = firstKeys([...held.map(Number), ...keysAsked(seen)], KEYS_SHOWN);
+  const keys = firstKeys(seen, held.map(Number), KEYS_SHOWN);
   const more = countEntries(state) - keys.filter((key) => state.cache.slotOf.has(key)).length;
   const slots = keys.map((key) => withLastWrite(seen, key, slotOf(seen, database, key)));
   return { is: 'slots', slots, more, caption: captionOf(seen, database) };
@@ -115,30 +107,32 @@ function copies(seen: Cache): Slots {
 function losses(seen: Watched<Params>): Slots {
   const { count = 0, writes = [] } =
     (seen.world.notes.get(LOSSES) as Losses | undefined)?.get(seen.node.id) ?? {};
-  const slots = firstKeys([...writes.map(({ key }) => key), ...keysAsked(seen)], KEYS_SHOWN).map(
-    (key): Slot => {
-      const [title, lost] = [keyWord(seen, key), writes.findLast((one) => one.key === key)];
-      if (!lost && isStranded(seen.world, databaseOf(seen), key))
-        return { id: key, title, state: 'warns', note: ['flush did not arrive', 'not stored'] };
-      if (!lost)
-        return {
-          id: key,
-          title,
-          state: 'absent',
-          note:
-            count > 0 && !databaseOf(seen)
-              ? ['not stored']
-              : [`safe in ${databaseOf(seen)?.id ?? 'the database'}`, 'not cached'],
-        };
+  const slots = firstKeys(
+    seen,
+    writes.map(({ key }) => key),
+    KEYS_SHOWN,
+  ).map((key): Slot => {
+    const [title, lost] = [keyWord(seen, key), writes.findLast((one) => one.key === key)];
+    if (!lost && isStranded(seen.world, databaseOf(seen), key))
+      return { id: key, title, state: 'warns', note: ['flush did not arrive', 'not stored'] };
+    if (!lost)
       return {
         id: key,
         title,
-        state: 'stale',
-        value: valueWord(seen, key, lost.value),
-        note: [seen.params.database === '' ? 'no other copy' : 'never flushed', 'lost'],
+        state: 'absent',
+        note:
+          count > 0 && !databaseOf(seen)
+            ? ['not stored']
+            : [`safe in ${databaseOf(seen)?.id ?? 'the database'}`, 'not cached'],
       };
-    },
-  );
+    return {
+      id: key,
+      title,
+      state: 'stale',
+      value: valueWord(seen, key, lost.value),
+      note: [seen.params.database === '' ? 'no other copy' : 'never flushed', 'lost'],
+    };
+  });
   if (slots.some(({ state }) => state === 'warns'))
     return {
       is: 'slots',

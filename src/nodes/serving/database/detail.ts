@@ -6,7 +6,7 @@ import { defineDetail, type KindDetail, type Seen, type Watched } from '../detai
 import type { CardDetail, Wire } from '../details/widgets';
 import { NO_NUMBER } from '../details/notes';
 import { seatsOf, type Seats } from '../details/seats';
-import { firstKeys, keysAsked, keyWord, rowOf, valueWord, type Slot, type Slots } from '../details/slots';
+import { firstKeys, keyWord, rowOf, valueWord, type Slot, type Slots } from '../details/slots';
 import { DATABASE } from '../kinds';
 import { grouped, lasting } from '../phrases';
 import { logins } from './detail-logins';
@@ -111,7 +111,7 @@ function values(seen: Watched<Params>): Slots {
   const { node } = seen;
   const table = diskOf(node, DATABASE)?.table ?? new Map<number, never>();
   const written = Array.from({ length: ROWS_SHOWN }, (_, key) => key).filter((key) => table.has(key));
-  const keys = firstKeys([...written, ...keysAsked(seen)], ROWS_SHOWN);
+  const keys = firstKeys(seen, written, ROWS_SHOWN);
   const slots = keys.map((key): Slot => {
     const { value, version } = rowOf(node, key);
     const isOld = versionsAt(seen.world, node.id, key).some((one) => one > version);

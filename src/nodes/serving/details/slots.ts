@@ -3,6 +3,7 @@ import { diskOf, US_PER_S, type Message, type SeenNode } from '../../../kernel/i
 import { clientFields } from '../client-fields';
 import { DATABASE, TRAFFIC_SOURCE } from '../kinds';
 import type { Watched } from './contract';
+import { sentOf } from './sent';
 import type { Item, Stress } from './widgets';
 
 export type Slot = {
@@ -145,9 +146,16 @@ export function keysAsked({ recent, members }: Watched): number[] {
   return [...keys];
 }
 
-/** The lowest of some keys, which are the most popular. They keep their places. */
-export function firstKeys(keys: readonly number[], most: number): number[] {
-  return [...new Set(keys.filter(Number.isFinite))].sort((a, b) => a - b).slice(0, most);
+/**
+ * The lowest of the held and the requested keys, which are the most popular. They keep their places, except that the
+ * key of a followed request takes the last one.
+ */
+export function firstKeys(seen: Watched, held: readonly number[], most: number): number[] {
+  const keys = [...held, ...keysAsked(seen)].filter(Number.isFinite);
+  const lowest = [...new Set(keys)].sort((a, b) => a - b).slice(0, most);
+  const followed = seen.asked && sentOf(seen).find(({ message }) => message.request === seen.asked);
+  const key = followed ? clientFields(followed.message).key : undefined;
+  return typeof key === 'number' && !lowest.includes(key) ? [...lowest.slice(0, most - 1), key] : lowest;
 }
 
 /** The row of a key, as a database has it on its disk. */
