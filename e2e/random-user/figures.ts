@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { ScenarioNode } from '../../src/scenario/types';
+import type { ScenarioNode } from '../../src/scenario/system/types';
 import { labOf, LABS } from '../support';
 import type { SignalTexts } from './screen';
 

@@ -1,5 +1,5 @@
 /** A system that fills the canvas: 50 nodes, and about 500 messages in flight at any time. */
-import type { Scenario, ScenarioLink, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioLink, ScenarioNode } from '../scenario/system/types';
 
 const GROUPS = 5;
 const SERVERS = 7;

@@ -18,7 +18,7 @@ import { Simulation } from '../kernel/simulation';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { check, increments, rateOf, sized } from './measure';
 
 const SERVICE_US = 1000;

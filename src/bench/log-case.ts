@@ -7,7 +7,7 @@ import { snapshotNode } from '../run/cards/summaries';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { check } from './measure';
 
 const RECORDS_PER_SEC = 50_000;

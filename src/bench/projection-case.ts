@@ -4,7 +4,7 @@ import type { ReadModelState } from '../nodes/events/read-model/state';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { check } from './measure';
 
 const STREAMS = 1_000;

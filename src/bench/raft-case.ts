@@ -9,7 +9,7 @@ import { lab } from '../labs/raft/lab';
 import type { Durable } from '../patterns/raft/index';
 import { buildModel } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { rateOf, sized } from './measure';
 
 const SERVERS = ['s1', 's2', 's3', 's4', 's5'];

@@ -16,7 +16,7 @@ import { createJobRunner } from '../report/runs/runner';
 import { cardOf } from '../scenario/cards/cards';
 import { PALETTE } from '../scenario/cards/palette';
 import { builtIn, loadParts } from '../scenario/parts';
-import { emptyScenario, type Scenario } from '../scenario/types';
+import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { check, size } from './measure';
 import { processorMs } from './processor';
 

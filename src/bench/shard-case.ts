@@ -7,7 +7,7 @@ import type { PlannerState } from '../nodes/sharding/shard-planner/index';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { check } from './measure';
 
 const WRITES_PER_SEC = 10_000;

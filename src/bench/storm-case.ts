@@ -3,7 +3,7 @@ import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { runViewOf } from '../run/metrics/view';
 import { builtIn } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { check, sized } from './measure';
 
 const ASKED_PER_SEC = 50_000;

@@ -1,7 +1,7 @@
 /** The way back from a run that parts have joined to its drawing, for somebody who has only the run. */
 import type { Input } from '../kernel/input';
-import { withoutGuess } from '../scenario/guessed';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import { withoutGuess } from '../scenario/system/guessed';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { defined, withParams } from './kinds';
 
 function after(node: ScenarioNode, { action, target, args }: Input): ScenarioNode {

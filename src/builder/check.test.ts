@@ -3,7 +3,7 @@ import { runSystem } from '../labs/testing/own-system';
 import { buildModel } from '../scenario/build';
 import { lacksOf } from '../scenario/lacks';
 import { builtIn as kinds } from '../scenario/parts';
-import { emptyScenario, type Scenario } from '../scenario/types';
+import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { check } from './check';
 import { connect } from './connect';
 import { setParam } from './edits';

@@ -1,5 +1,5 @@
 /** The one thing to say of a drawing: what it lacks, a trap, or who would be full first. */
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { add } from './add';
 import { cardsOf, type DrawnCard } from '../scenario/cards/cards';
 import { connect, hostFor, linkProblem, portFor } from './connect';

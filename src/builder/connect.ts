@@ -2,7 +2,7 @@
 import { ref, type RefSpec } from '../kernel/params';
 import type { LinkSettings } from '../nodes/serving/operations';
 import { NEEDS } from '../scenario/needs';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { cardOf, changed, namesOf, type DrawnCard } from '../scenario/cards/cards';
 import { defined, namedIn, refsOf, specOf, withParams, type Kinds } from './kinds';
 import { byFlow, flowing } from './lanes';

@@ -1,6 +1,6 @@
 /** Copy and paste. What is copied is a scenario of some cards, so it can be pasted into another system. */
 import { coerceValue, paramProblem } from '../kernel/params';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { cardOf, cardsOf, namesOf } from '../scenario/cards/cards';
 import { namesAfter } from './edits';
 import type { Kinds } from './kinds';

@@ -1,5 +1,5 @@
 /** What a system costs, in € a month. */
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { partOf } from '../scenario/cards/palette';
 
 /** The price of a service is that of so many cores. */

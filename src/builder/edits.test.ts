@@ -3,7 +3,7 @@ import { runSystem } from '../labs/testing/own-system';
 import { inputsOf } from '../labs/testing/runs';
 import { builtIn as kinds } from '../scenario/parts';
 import { shortenScenario } from '../scenario/shorten';
-import { emptyScenario, type Scenario } from '../scenario/types';
+import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { add } from './add';
 import { afterJoins } from './after-joins';
 import { cardOf, cardsOf, changed } from '../scenario/cards/cards';

@@ -1,7 +1,7 @@
 /** Edits of whole cards: their names, notes and parameters, and their removal. */
 import { combinationProblem, namesIn, paramProblem, type ParamValue } from '../kernel/params';
-import { withGuesses, withoutGuess } from '../scenario/guessed';
-import { COUNT, type Scenario } from '../scenario/types';
+import { withGuesses, withoutGuess } from '../scenario/system/guessed';
+import { COUNT, type Scenario } from '../scenario/system/types';
 import { nodesOfPart } from './add';
 import { cardOf, changed, namesOf, nodesCalled } from '../scenario/cards/cards';
 import { disconnect } from './connect';

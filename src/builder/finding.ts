@@ -1,4 +1,4 @@
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import type { Kinds } from './kinds';
 import type { Edit } from './settle';
 

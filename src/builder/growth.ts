@@ -1,5 +1,5 @@
 /** The parts of a drawing at which one more server makes more work for others. */
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { cardOf, cardsOf, type DrawnCard } from '../scenario/cards/cards';
 import { namedIn, valuesOf, type Kinds } from './kinds';
 import { drawnLinks, isCall } from './links';

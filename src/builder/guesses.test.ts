@@ -3,7 +3,7 @@ import { runSystem } from '../labs/testing/own-system';
 import { applyKnobs } from '../scenario/build';
 import { builtIn as kinds } from '../scenario/parts';
 import { checkScenario } from '../scenario/schema';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { add } from './add';
 import { copy, paste } from './copying';
 import { convert, rename, setParam } from './edits';

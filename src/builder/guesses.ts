@@ -1,7 +1,7 @@
 /** The values of a drawing that are guesses. */
 import { isRelevant, type ParamSpec, type ParamValue } from '../kernel/params';
-import { withGuesses, withoutGuess } from '../scenario/guessed';
-import { COUNT, type Scenario, type ScenarioNode } from '../scenario/types';
+import { withGuesses, withoutGuess } from '../scenario/system/guessed';
+import { COUNT, type Scenario, type ScenarioNode } from '../scenario/system/types';
 import {
   cardOf,
   cardsOf,

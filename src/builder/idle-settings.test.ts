@@ -10,7 +10,7 @@ import { inputsOf } from '../labs/testing/runs';
 import { buildModel } from '../scenario/build';
 import { lacksOf } from '../scenario/lacks';
 import { builtIn as kinds } from '../scenario/parts';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { cardOf, cardsOf, groupOf, nodesCalled } from '../scenario/cards/cards';
 import { setParam } from './edits';
 import { remembered, specOf, valuesOf } from './kinds';

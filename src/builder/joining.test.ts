@@ -5,7 +5,7 @@ import { part, runSystem, systemOf, team } from '../labs/testing/own-system';
 import { openSystem, systemIds } from '../labs/testing/recovery';
 import { cardsOf } from '../scenario/cards/cards';
 import { builtIn as kinds } from '../scenario/parts';
-import { emptyScenario, type Scenario } from '../scenario/types';
+import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { add } from './add';
 import { joined } from './joining';
 import { withParams } from './kinds';

@@ -1,7 +1,7 @@
 /** Where cards stand. There is no free placing: a card is in a lane, and only the order of places counts. */
-import { GRID } from '../scenario/drawn-grid';
-import { lanesAlong } from '../scenario/flow';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import { GRID } from '../scenario/system/drawn-grid';
+import { lanesAlong } from '../scenario/system/flow';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { cardOf, cardsOf, type DrawnCard } from '../scenario/cards/cards';
 import { reached, type DrawnLink } from './links';
 

@@ -1,6 +1,6 @@
 /** What a challenge allows while its design is drawn. */
 import { entryOf } from '../nodes/serving/operations';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { cardOf, cardsOf, groupOf, nodesCalled } from '../scenario/cards/cards';
 import { specOf, valuesOf, type Kinds } from './kinds';
 import { drawnLinks, isCall, keyOf } from './links';

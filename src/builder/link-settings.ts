@@ -1,6 +1,6 @@
 /** What the bar of a link shows and changes. */
 import { calleesOf, type LinkSettings } from '../nodes/serving/operations';
-import type { Scenario, ScenarioLink, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioLink, ScenarioNode } from '../scenario/system/types';
 import { cardOf, changed } from '../scenario/cards/cards';
 import { withSettings } from './connect';
 import { namedIn, remembered, specOf, withParams, type Kinds } from './kinds';

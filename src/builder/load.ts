@@ -10,7 +10,7 @@ import {
   type OperationStep,
   type Way,
 } from '../nodes/serving/operations';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { cardOf, cardsOf, hasStandby, hasHelpers, type DrawnCard } from '../scenario/cards/cards';
 import { busiestMemberShare, busiestShare, hitShare } from './hits';
 import { namedIn, remembered, specOf, valuesOf, type Kinds } from './kinds';

@@ -4,7 +4,7 @@ import { cardOf, cardsOf, isManaged } from '../scenario/cards/cards';
 import { MANAGEABLE } from '../scenario/cards/palette';
 import { builtIn as kinds } from '../scenario/parts';
 import { labRevision } from '../scenario/revision';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { readScenario } from '../scenario/written/read';
 import { NOWHERE } from '../scenario/checking';
 import { setCount, setManaged, setZones } from './members';

@@ -1,6 +1,6 @@
 /** The members of a card: their number, their zones, and two cards that become one group. */
-import { withoutGuess } from '../scenario/guessed';
-import { COUNT, type Scenario, type ScenarioLink, type ScenarioNode } from '../scenario/types';
+import { withoutGuess } from '../scenario/system/guessed';
+import { COUNT, type Scenario, type ScenarioLink, type ScenarioNode } from '../scenario/system/types';
 import { countProblem } from './add';
 import {
   cardOf,

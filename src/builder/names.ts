@@ -1,5 +1,5 @@
 /** Names of parts: which are allowed, which are free, and how all that mentions one follows it. */
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { namesOf } from '../scenario/cards/cards';
 import { defined, namedIn, refsOf, withParams, type Kinds } from './kinds';
 import { withCalls } from './operations';

@@ -1,5 +1,5 @@
 /** Settings that the palette has and an older drawing lacks. The drawing runs as before until its owner agrees. */
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { cardOf, cardsOf, changed, nodesCalled, type DrawnCard } from '../scenario/cards/cards';
 import { forMe, type Finding } from './finding';
 import { namedIn, specOf, valuesOf, withParams, type Kinds } from './kinds';

@@ -1,6 +1,6 @@
 /** The operations of a service: their calls, and their words. */
 import type { OperationCall, OperationStep, Time, Way } from '../nodes/serving/operations';
-import type { ScenarioNode } from '../scenario/types';
+import type { ScenarioNode } from '../scenario/system/types';
 import { defined } from './kinds';
 
 /** Ways that are rarer than this get no sentence. */

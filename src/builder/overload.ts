@@ -1,6 +1,6 @@
 /** What the narration says of the load of a drawing: who would be full first, and what would leave room. */
-import { withoutGuess } from '../scenario/guessed';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import { withoutGuess } from '../scenario/system/guessed';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { counted } from '../scenario/wording';
 import { cardOf, cardsOf, changed, type DrawnCard } from '../scenario/cards/cards';
 import { setParam } from './edits';

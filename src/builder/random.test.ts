@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { builtIn as kinds } from '../scenario/parts';
 import { checkScenario } from '../scenario/schema';
-import { emptyScenario, type Scenario } from '../scenario/types';
+import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { add } from './add';
 import { cardsOf } from '../scenario/cards/cards';
 import { check } from './check';

@@ -5,7 +5,7 @@ import { part, runSystem, systemOf, team } from '../labs/testing/own-system';
 import { buildModel, type KnobValues } from '../scenario/build';
 import { lacksOf } from '../scenario/lacks';
 import { builtIn } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { check } from './check';
 import { draw, made } from './testing/draw';
 

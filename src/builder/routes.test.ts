@@ -6,7 +6,7 @@ import { buildModel } from '../scenario/build';
 import { lacksOf } from '../scenario/lacks';
 import { builtIn as kinds } from '../scenario/parts';
 import { checkScenario } from '../scenario/schema';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { check } from './check';
 import { connect, disconnect } from './connect';
 import { remove, rename } from './edits';

@@ -1,6 +1,6 @@
 /** The routes of a balancer or an API gateway, as links with settings. */
 import type { Route } from '../nodes/serving/operations';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { cardOf, changed } from '../scenario/cards/cards';
 import { defined } from './kinds';
 import { ROUTE_PORT, type DrawnLink } from './links';

@@ -2,7 +2,7 @@
 import { communicatingPairs } from '../kernel/required-links';
 import { LIMITS } from '../scenario/schema';
 import { calleesOf } from '../nodes/serving/operations';
-import type { Scenario, ScenarioLink } from '../scenario/types';
+import type { Scenario, ScenarioLink } from '../scenario/system/types';
 import { groupOf, nodesCalled } from '../scenario/cards/cards';
 import { refsOf, remembered, specOf, valuesOf, type Kinds } from './kinds';
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import type { DatabaseState } from '../nodes/serving/database/index';
 import { builtIn as kinds } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { cardsOf, hasStandby } from '../scenario/cards/cards';
 import { check } from './check';
 import { costOf } from './cost';

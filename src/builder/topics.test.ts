@@ -5,7 +5,7 @@ import { runSystem } from '../labs/testing/own-system';
 import { textOf } from '../run/narration/parts';
 import { describeOngoingFailures } from '../run/why/without-fault/index';
 import { builtIn as kinds } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { check } from './check';
 import { loadsOf } from './load';
 import { draw, tuned } from './testing/draw';

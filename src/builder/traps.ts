@@ -1,5 +1,5 @@
 /** Drawings that run without an error, and do not do what they seem to. */
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { counted } from '../scenario/wording';
 import { cardOf, cardsOf, nodesCalled, type DrawnCard } from '../scenario/cards/cards';
 import { disconnect } from './connect';

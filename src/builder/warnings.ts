@@ -1,6 +1,6 @@
 /** What the builder would warn of, as plain text for a system that is run from a file. */
 import { cardsOf, groupOf } from '../scenario/cards/cards';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import type { Finding } from './finding';
 import type { Kinds } from './kinds';
 import { overloadFindings } from './overload';

@@ -4,7 +4,7 @@ import { runSystem } from '../labs/testing/own-system';
 import { createPreference, preferenceOf } from '../patterns/quorum/index';
 import { toChallengeNode } from '../scenario/cards/in-challenge';
 import { builtIn } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { made, spreadStore } from './testing/draw';
 import { trapOf } from './traps';
 

@@ -4,7 +4,7 @@ import { runSystem } from '../labs/testing/own-system';
 import { cardsOf, changed, type DrawnCard } from '../scenario/cards/cards';
 import { builtIn as kinds } from '../scenario/parts';
 import { checkScenario } from '../scenario/schema';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { paste } from './copying';
 import { parseZones, setCount, setZones, spreadOf } from './members';
 import { draw, made, tuned } from './testing/draw';

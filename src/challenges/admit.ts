@@ -7,7 +7,7 @@ import type { Model } from '../kernel/model';
 import { DERIVED_METRICS } from '../run/metrics/metrics-of';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { allNodes, designOf, onNetwork } from './design';
 import { checkParts } from './fairness';
 import { subjectsOf } from './handled';

@@ -3,7 +3,7 @@ import { cardsOf } from '../scenario/cards/cards';
 import type { CollectedResults } from '../run/grading/class-results';
 import { tableBy, type ClassTable, type Sender } from '../scenario/class-table';
 import { oneLine } from '../scenario/guide-result';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { readChallenge } from './file';
 import { CHALLENGES } from './list/index';
 import { markOf, readChallengeLink, readDesignResult, resultPath, type DesignResult } from './result';

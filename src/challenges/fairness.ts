@@ -4,7 +4,7 @@ import { specOf, valuesOf, type Kinds } from '../builder/kinds';
 import { challengeParamsOf, isEitherWay, toChallengeNode } from '../scenario/cards/in-challenge';
 import { isListed, PALETTE, partById, type Part } from '../scenario/cards/palette';
 import { coerceValue } from '../kernel/params';
-import type { ScenarioNode } from '../scenario/types';
+import type { ScenarioNode } from '../scenario/system/types';
 import { counted } from '../scenario/wording';
 import { allNodes, nodesOf } from './design';
 import type { Challenge } from './types';

@@ -7,7 +7,7 @@ import { isListed, PALETTE, partOf } from '../scenario/cards/palette';
 import { actionSpec, type Input } from '../kernel/input';
 import { US_PER_S } from '../kernel/time';
 import { calleesOf } from '../nodes/serving/operations';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { formatInput } from '../scenario/words';
 import { sketchOf } from './design';
 import { offPalette, truePart } from './fairness';

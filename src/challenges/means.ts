@@ -5,7 +5,7 @@ import { drawnLinks, usedCards } from '../builder/links';
 import { challengeParamsOf } from '../scenario/cards/in-challenge';
 import { isListed, partOf } from '../scenario/cards/palette';
 import { isRelevant } from '../kernel/params';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { counted } from '../scenario/wording';
 import { allNodes, designOf } from './design';
 import type { Challenge } from './types';

@@ -7,7 +7,7 @@ import type { Packed } from '../scenario/result-links';
 import { digitsOf } from '../scenario/revision';
 import { checkScenario } from '../scenario/schema';
 import { DAMAGED, seal, unseal } from '../scenario/seal';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { canonical } from './fairness';
 import { checkChallenge, writeChallenge } from './file';
 import { CHALLENGES } from './list/index';

@@ -5,7 +5,7 @@ import { between, idText, listOf, paramValue, textOf, wholeBetween } from '../sc
 import { oneLine } from '../scenario/guide-result';
 import { serviceTables } from '../scenario/operations-schema';
 import { LIMITS, nodeForm } from '../scenario/schema';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import {
   CHALLENGE_VERSION,
   RULES,

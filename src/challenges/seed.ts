@@ -12,7 +12,7 @@ import type { Resumable } from '../run/grading/run-guide';
 import { runViewOf } from '../run/metrics/view';
 import { buildModel } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { formatInput } from '../scenario/words';
 import { missOf } from './cause';
 import { meets, spanOf, unstored, valueOf, wrongAtSec } from './figures';

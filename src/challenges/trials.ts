@@ -7,7 +7,7 @@ import { namesIn } from '../kernel/params';
 import { US_PER_MS } from '../kernel/time';
 import { ScenarioProblem } from '../scenario/build';
 import { readInput, readValue } from '../scenario/typed-input';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { onNodes } from '../scenario/targets';
 import { canonical } from './fairness';
 import type { Challenge, TrialRun } from './types';

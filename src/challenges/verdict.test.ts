@@ -8,7 +8,7 @@ import { fitToChallenge } from '../builder/limits';
 import { lab } from '../labs/load-balancing/lab';
 import { collectResults } from '../run/grading/class-results';
 import { builtIn } from '../scenario/parts';
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { parseInput } from '../scenario/read-input';
 import { admit, challengeProblem } from './admit';
 import { challengeTables } from './class';

@@ -21,7 +21,7 @@ import { unpack } from '../scenario/pack';
 import { isRecording, readRecording } from '../scenario/recording';
 import { labRevision } from '../scenario/revision';
 import { isRunSlide, type Talk } from '../scenario/talk';
-import { CODE_LAB, type Program } from '../scenario/types';
+import { CODE_LAB, type Program } from '../scenario/system/types';
 import { counted } from '../scenario/wording';
 import { readJson } from '../patterns/reading/json';
 import { readWithKinds } from '../scenario/written/file';

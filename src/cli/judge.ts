@@ -17,7 +17,7 @@ import { readWorkers } from '../library/options';
 import { UsageError } from '../library/usage-error';
 import { applyKnobs } from '../scenario/build';
 import { builtIn, loadParts } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { quoted } from '../scenario/words';
 import { COMMAND } from './command';
 import { isFile, openFile } from './file';

@@ -3,7 +3,7 @@ import { parseDurationUs, US_PER_MS } from '../kernel/time';
 import { UsageError } from '../library/usage-error';
 import { LIMIT_MS } from '../report/report';
 import { readTypedSlo } from '../report/typed-slo';
-import type { Slo } from '../scenario/slo';
+import type { Slo } from '../scenario/system/slo';
 import type { LinkWords } from './links';
 
 export interface ReportWords extends LinkWords {

@@ -2,7 +2,7 @@
 import { isLongerThan, MOST_CODE_BYTES } from '../nodes/own-code/guest/program';
 import type { Checked } from '../patterns/reading/checked';
 import { placeIn, readText } from '../patterns/reading/text';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 
 /** Tells whether a file is JavaScript or TypeScript by its name. */
 export function isCodeFile(name: string): boolean {

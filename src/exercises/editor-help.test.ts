@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import { loadLanguages } from '../nodes/languages';
 import { tried, twoNodes } from '../nodes/own-code/testing/programs';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import { membersOf, syntaxMarkOf } from './editor-help';
 import { STARTERS } from './starters';
 import { STORES } from './stores';

@@ -5,7 +5,7 @@ import { GuestStopped, reasonOf } from '../nodes/own-code/guest/limits';
 import { begin, tell } from '../nodes/own-code/guest/past';
 import { stoppedAt, syntaxProblemOf } from '../nodes/own-code/guest/syntax/problem';
 import { ASYNC, startOfLine, tokenAt } from '../nodes/own-code/guest/syntax/text';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 
 export interface SyntaxMark {
   /** Code stands between backticks. */

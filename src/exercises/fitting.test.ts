@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { labRevision } from '../scenario/revision';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import { labOf } from './lab';
 import { programAsMade } from './moment';
 import { INVARIANTS, scenarioOf } from './scenario';

@@ -3,7 +3,7 @@ import type { Input } from '../kernel/input';
 import { US_PER_S } from '../kernel/time';
 import { furtherRequestsEndUs } from '../nodes/own-code/own-clients/extension';
 import { ASK_UNTIL_US, RECOVERY_US, UNTIL_US } from '../nodes/own-code/rules';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import { challengeOf } from './glomers';
 import type { Exercise } from './list';
 import { STORES, STORES_OF } from './stores';

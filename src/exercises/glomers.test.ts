@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import { fitted } from './fitting';
 import { termsOf, withTerms, type LimitsName } from './terms';
 import { checked, exerciseNamed, runnerFor } from './testing/checks';

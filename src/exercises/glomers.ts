@@ -1,5 +1,5 @@
 /** The limits of the challenges of Gossip Glomers (https://fly.io/dist-sys/), which a check can use in place of ours. */
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import type { Exercise } from './list';
 import { termsOf, type LimitsName } from './terms';
 import type { ExerciseId } from './titles';

@@ -27,7 +27,7 @@ import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { explainWhy } from '../run/trace/why';
 import { builtIn, loadParts } from '../scenario/parts';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import { messageDetails } from '../worker/message-details';
 import { labOf } from './lab';
 import { exercises } from './list';

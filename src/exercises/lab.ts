@@ -2,7 +2,7 @@
 import { FAULT_SETS } from '../nodes/own-code/rules';
 import type { Outcome } from '../scenario/outcome';
 import { ownLab } from '../scenario/own-lab';
-import type { Lab, Program } from '../scenario/types';
+import type { Lab, Program } from '../scenario/system/types';
 import { aimOf } from './faults';
 import { endUsOf, fitted, lastQuestionUs } from './fitting';
 import type { Exercise } from './list';

@@ -2,7 +2,7 @@
 import { changeBranch, createLog } from '../run/history/log';
 import type { Moment } from '../scenario/moment';
 import { ENGINE_REVISION, labRevision } from '../scenario/revision';
-import { CODE_LAB, type Program } from '../scenario/types';
+import { CODE_LAB, type Program } from '../scenario/system/types';
 import type { FittedProgram } from './fitting';
 import type { Exercise } from './list';
 import { INVARIANTS, scenarioOf } from './scenario';

@@ -5,7 +5,7 @@ import { isRunaway } from '../nodes/own-code/guest/limits';
 import { OWN_NODE } from '../nodes/own-code/own-node/state';
 import { buildModel } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import { fitted } from './fitting';
 import type { Exercise } from './list';
 import { nodeIdsOf, INVARIANTS, scenarioOf } from './scenario';

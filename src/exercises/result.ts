@@ -6,7 +6,7 @@ import { NAME_LENGTH, oneLine, RESULT_VERSION } from '../scenario/guide-result';
 import type { Packed } from '../scenario/result-links';
 import { programForm } from '../scenario/schema';
 import { DAMAGED, seal, unseal } from '../scenario/seal';
-import { CODE_LAB } from '../scenario/types';
+import { CODE_LAB } from '../scenario/system/types';
 import type { CheckPlan } from './types';
 
 export interface CodeResult extends CheckPlan {

@@ -19,7 +19,7 @@ import { drawMoves } from '../run/search/moves';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
 import type { Aim } from '../scenario/outcome';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import { unmetDemand } from './every-run';
 import { unavailableText } from './availability';
 import { extend, isExtendedSeed } from './extension';

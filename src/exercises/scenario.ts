@@ -6,7 +6,7 @@ import {
   type Scenario,
   type ScenarioLink,
   type ScenarioNode,
-} from '../scenario/types';
+} from '../scenario/system/types';
 import { fitOf, fitted, type FittedProgram } from './fitting';
 import type { Exercise } from './list';
 import { STORES, STORES_OF } from './stores';

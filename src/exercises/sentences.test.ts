@@ -16,7 +16,7 @@ import { Session } from '../run/session';
 import { explainWhy } from '../run/trace/why';
 import { buildModel } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import { INVARIANTS, scenarioOf } from './scenario';
 import { checked, exerciseNamed, runnerFor } from './testing/checks';
 import { js, temptingSolution } from './testing/solutions';

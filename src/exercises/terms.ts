@@ -4,7 +4,7 @@
  */
 import { US_PER_S } from '../kernel/time';
 import { RECOVERY_US } from '../nodes/own-code/rules';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 
 /** With `thrift`, `glomers` is challenge 3e. */
 export const LIMITS_NAMES = ['glomers', 'glomers-3d'] as const;

@@ -3,7 +3,7 @@ import type { Input } from '../kernel/input';
 import type { Sketch } from '../nodes/own-code/view';
 import type { CodeWarning } from '../nodes/own-code/warnings';
 import type { Move } from '../run/search/move-generator';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 
 export type FaultKind = 'crash' | 'pause' | 'partition' | 'loss' | 'duplicate' | 'delay' | 'clock';
 

@@ -7,7 +7,7 @@ import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { explainWhy } from '../run/trace/why';
 import { builtIn } from '../scenario/parts';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import { INVARIANTS, scenarioOf } from './scenario';
 import { exerciseNamed, firstFailure, runnerFor } from './testing/checks';
 import { js, rightSolution, temptingSolution } from './testing/solutions';

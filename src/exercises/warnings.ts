@@ -4,7 +4,7 @@ import type { Simulation } from '../kernel/simulation';
 import { joinedLinesWarnings } from '../nodes/own-code/guest/joined-lines';
 import { OWN_NODE } from '../nodes/own-code/own-node/state';
 import type { CodeWarning } from '../nodes/own-code/warnings';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 
 /** @param isBaseline one run of a check also tries a chunk of input with two lines */
 export function warningsOf({ world }: Simulation, { source }: Program, isBaseline: boolean): CodeWarning[] {

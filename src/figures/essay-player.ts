@@ -2,7 +2,7 @@
 import type { Input } from '../kernel/input';
 import { changeBranch } from '../run/history/log';
 import type { StoryFigure } from '../scenario/story-figure';
-import { OWN_LAB } from '../scenario/types';
+import { OWN_LAB } from '../scenario/system/types';
 import { countersOf, drawFrame, surveyOf, type Survey } from './frame';
 import { linkTo } from './link';
 import type { Control, Width } from './messages';

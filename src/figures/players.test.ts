@@ -11,7 +11,7 @@ import { everyNth } from '../labs/testing/sample';
 import { labNamedIn } from '../run/history/saved-moment';
 import { Session } from '../run/session';
 import { builtIn, loadParts } from '../scenario/parts';
-import { OUTAGE_LAB } from '../scenario/types';
+import { OUTAGE_LAB } from '../scenario/system/types';
 import { EssayPlayer } from './essay-player';
 import type { Picture } from './messages';
 import { drawRun } from './picture';

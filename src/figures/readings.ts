@@ -9,7 +9,7 @@ import { measure } from '../run/metrics/measure';
 import { requireMetrics } from '../run/metrics/metrics-of';
 import type { Session } from '../run/session';
 import type { Amount, Colour, FigureView, NodeReading } from '../scenario/story-figure';
-import type { Lab } from '../scenario/types';
+import type { Lab } from '../scenario/system/types';
 import { formatNumber } from '../ui/format';
 
 interface Read {

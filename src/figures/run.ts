@@ -7,7 +7,7 @@ import { Session } from '../run/session';
 import { experimentSetup } from '../scenario/experiment';
 import { builtIn, loadDetails, loadParts } from '../scenario/parts';
 import type { Amount, ChartPart, FigurePart, Shown, StoryFigure } from '../scenario/story-figure';
-import type { Lab } from '../scenario/types';
+import type { Lab } from '../scenario/system/types';
 import { amountOf, viewOf } from './readings';
 
 export const usOf = (sec: number): number => Math.round(sec * US_PER_S);

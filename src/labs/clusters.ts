@@ -1,6 +1,6 @@
 /** Parts of the labs in which a fully linked cluster serves two clients. */
 import type { ParamValue } from '../kernel/params';
-import type { ScenarioLink, ScenarioNode } from '../scenario/types';
+import type { ScenarioLink, ScenarioNode } from '../scenario/system/types';
 
 interface Part {
   kind: string;

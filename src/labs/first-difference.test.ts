@@ -7,7 +7,7 @@ import type { Session } from '../run/session';
 import { compareRuns, type Divergence } from '../run/steering/divergence';
 import type { KnobValues } from '../scenario/build';
 import type { Lesson } from '../scenario/lesson';
-import type { Lab } from '../scenario/types';
+import type { Lab } from '../scenario/system/types';
 import { loadLesson } from './lessons';
 import { freePlays } from './testing/free-play';
 import { openLab, testedLabs } from './testing/open-lab';

@@ -11,7 +11,7 @@ import { textOf } from '../run/narration/parts';
 import type { Narration } from '../run/narration/narration';
 import { breaksOf, firstBreak } from '../scenario/first-break';
 import { loadAllParts } from '../scenario/parts';
-import type { Lab } from '../scenario/types';
+import type { Lab } from '../scenario/system/types';
 import { explainWhy } from '../run/trace/why';
 import { formatInput } from '../scenario/words';
 import { loadLab } from './index';

@@ -11,7 +11,7 @@ import { RAFT_CLIENT, RAFT_SERVER } from '../nodes/raft/kinds';
 import { ZAB_SERVER } from '../nodes/zab/kinds';
 import { Sweeper } from '../run/sweep/sweep';
 import { builtIn } from '../scenario/parts';
-import type { SideBySide, Trial } from '../scenario/types';
+import type { SideBySide, Trial } from '../scenario/system/types';
 import { Rig } from '../worker/testing/rig';
 import { sideBySide } from './side-by-side';
 

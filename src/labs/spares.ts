@@ -1,4 +1,4 @@
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 
 /**
  * Adds spares to a group: absent copies of its last member, with the same links, in the row that its last two members

@@ -16,7 +16,7 @@ import { textOf } from '../run/narration/parts';
 import { experimentSetup } from '../scenario/experiment';
 import { breaksOf } from '../scenario/first-break';
 import { builtIn } from '../scenario/parts';
-import type { Lab } from '../scenario/types';
+import type { Lab } from '../scenario/system/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
 import { isPlain, pressNext, saysOf } from './testing/steps';

@@ -3,7 +3,7 @@
  * then read, and refused, by the same code.
  */
 import { fileURLToPath } from 'node:url';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { readScenario } from '../scenario/written/read';
 import { labCalled, invariantsOfCopy, wholeCatalogue } from './at-hand';
 import { ownSubject, type Subject } from './subject';

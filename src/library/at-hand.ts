@@ -11,7 +11,7 @@ import { loadTools } from '../nodes/own-code/guest/tools-in-node';
 import type { Catalogue } from '../scenario/catalogue';
 import type { Lesson } from '../scenario/lesson';
 import { ownLab } from '../scenario/own-lab';
-import type { Lab, Scenario } from '../scenario/types';
+import type { Lab, Scenario } from '../scenario/system/types';
 import { labSubject, noSuchLab, splitName, type Subject } from './subject';
 import { withVariant } from './variant';
 

@@ -2,7 +2,7 @@
 import { admit } from '../challenges/admit';
 import { SPARED_SEEDS, type Challenge, type ChallengeVerdict } from '../challenges/types';
 import { Jury } from '../challenges/verdict';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import type { Host } from './host';
 import { inThreads } from './threads';
 

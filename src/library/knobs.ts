@@ -4,7 +4,7 @@ import type { ValueOf } from '../scenario/axis';
 import { buildModel, type KnobValues } from '../scenario/build';
 import { readingOf } from '../scenario/typed';
 import { readValue } from '../scenario/typed-input';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import type { Host } from './host';
 import { UsageError } from './usage-error';
 

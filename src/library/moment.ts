@@ -5,7 +5,7 @@ import { labIdOf } from '../labs/outages/index';
 import { changeBranch, createLog } from '../run/history/log';
 import type { Moment } from '../scenario/moment';
 import { ENGINE_REVISION, labRevision } from '../scenario/revision';
-import { OWN_LAB } from '../scenario/types';
+import { OWN_LAB } from '../scenario/system/types';
 import { splitName, type Subject } from './subject';
 
 interface RunEnd extends Pick<Moment, 'seed' | 'knobs' | 'events'> {

@@ -5,7 +5,7 @@ import { programOf, readCodeFile } from '../exercises/code-file';
 import { isModuleOfGuest } from '../nodes/own-code/guest/link';
 import { isLongerThan, MOST_CODE_BYTES } from '../nodes/own-code/guest/program';
 import { oneLine } from '../scenario/guide-result';
-import type { Program } from '../scenario/types';
+import type { Program } from '../scenario/system/types';
 import { bytesOf } from './bytes';
 import type { Linked } from './linking/link';
 import { UsageError } from './usage-error';

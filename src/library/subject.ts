@@ -9,7 +9,7 @@ import type { Moment } from '../scenario/moment';
 import type { Outcome } from '../scenario/outcome';
 import { labRevision } from '../scenario/revision';
 import { scopeOf, type SignalScope } from '../scenario/signals';
-import type { ChartSpec, Lab, Scenario } from '../scenario/types';
+import type { ChartSpec, Lab, Scenario } from '../scenario/system/types';
 import { UsageError } from './usage-error';
 
 export interface Subject {

@@ -14,7 +14,7 @@ import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { Catalogue } from '../scenario/catalogue';
 import { invariantsOf } from '../scenario/outcome';
 import type { loadParts } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import type { Host } from './host';
 import { givePulse, newPulse, unlessKeptBusy, watchPulse, type Pulse } from './watchdog';
 

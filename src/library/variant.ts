@@ -4,7 +4,7 @@ import { buildModel } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
 import type { Lesson } from '../scenario/lesson';
 import { scopeOf, type SignalScope } from '../scenario/signals';
-import type { Lab } from '../scenario/types';
+import type { Lab } from '../scenario/system/types';
 import { findVariant } from '../scenario/variant-id';
 import {
   diagramOf,

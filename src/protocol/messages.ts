@@ -33,7 +33,7 @@ import type { TraceQuery, TraceRow } from '../run/trace/rows';
 import type { SuggestedQuestion } from '../run/grading/questions';
 import type { Fact, Guide } from '../scenario/guide';
 import type { GuideLab, Judged, Rights } from '../scenario/guide-goal';
-import type { ChartSpec, Scenario } from '../scenario/types';
+import type { ChartSpec, Scenario } from '../scenario/system/types';
 import type { readWithKinds } from '../scenario/written/file';
 import type { ChartRange, RowRequests, Signals } from './charts';
 import type { Frame, Position, RunId, Still } from './frame';

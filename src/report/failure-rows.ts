@@ -1,5 +1,5 @@
 /** What the page, the terminal and the Markdown say alike about the rows of a report. */
-import { DEFAULT_RECOVERY_SEC, type Slo } from '../scenario/slo';
+import { DEFAULT_RECOVERY_SEC, type Slo } from '../scenario/system/slo';
 import type { Failure, Report, Scale } from './findings';
 import { describeBaselineDoubt, UNSURE_NOTE } from './incidents/slo';
 import {

@@ -12,7 +12,7 @@ import { textOf } from '../run/narration/parts';
 import { Session } from '../run/session';
 import { buildModel } from '../scenario/build';
 import { builtIn, loadAllParts } from '../scenario/parts';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { faultsToInject } from './failures';
 import { describeIncident, keepsGrowing } from './incidents/words';
 import { contradictions, type AllClear } from './testing/future';

@@ -15,7 +15,7 @@ import { cohortsBetween } from '../kernel/request-cohorts';
 import { runSystem } from '../labs/testing/own-system';
 import { builtIn as kinds } from '../scenario/parts';
 import { checkScenario } from '../scenario/schema';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { findFixes } from './fixes/find-fixes';
 import type { FixSearch } from './fixes/types';
 import { fixesText } from './fixes/words';

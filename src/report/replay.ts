@@ -5,7 +5,7 @@ import { changeBranch, createLog } from '../run/history/log';
 import type { Moment } from '../scenario/moment';
 import { parseInput } from '../scenario/read-input';
 import { ENGINE_REVISION, labRevision } from '../scenario/revision';
-import { OWN_LAB, type Scenario } from '../scenario/types';
+import { OWN_LAB, type Scenario } from '../scenario/system/types';
 import { quoted } from '../scenario/words';
 import { MOST_EVENTS } from '../scenario/write-moment';
 import type { Sample } from './findings';

@@ -3,7 +3,7 @@ import { cohortsBetween } from '../kernel/request-cohorts';
 import { openLab, testedLabs } from '../labs/testing/open-lab';
 import { part, runSystem, systemOf, team } from '../labs/testing/own-system';
 import type { KnobValues } from '../scenario/build';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { inThreadRunner, planOf, resultOf } from './testing/breaking';
 import type { Failure, Report } from './findings';
 import type { RunJob } from './runs/jobs';

@@ -1,7 +1,7 @@
 /** Reads an SLO as people type it, on the page and on the command line. */
-import { DEFAULT_RECOVERY_SEC, SLO_RANGES, type Slo } from '../scenario/slo';
+import { DEFAULT_RECOVERY_SEC, SLO_RANGES, type Slo } from '../scenario/system/slo';
 import { typedAmount, type DecimalSign } from '../scenario/typed';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 
 export type SloField = keyof Slo;
 export type TypedSlo = Record<SloField, string>;

@@ -7,7 +7,7 @@ import { runViewOf } from '../run/metrics/view';
 import { Session } from '../run/session';
 import type { Catalogue } from './catalogue';
 import { builtIn } from './parts';
-import type { Scenario } from './types';
+import type { Scenario } from './system/types';
 
 const echo = tinyKind({
   kind: 'echo',

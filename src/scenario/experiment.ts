@@ -1,7 +1,7 @@
 /** Converts an experiment to the start of a run, in the same way for the page, the command line and the tests. */
 import type { Input } from '../kernel/input';
 import type { KnobValues } from './build';
-import type { Experiment, Lab, Scenario } from './types';
+import type { Experiment, Lab, Scenario } from './system/types';
 import { parseInput } from './read-input';
 
 export interface ExperimentSetup {

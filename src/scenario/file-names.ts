@@ -1,5 +1,5 @@
 /** The names of saved files. Pure. */
-import { OWN_LAB, type Scenario } from './types';
+import { OWN_LAB, type Scenario } from './system/types';
 
 /** A title as the start of a file name, in any script: `homework-3-größe`. Empty when it has no letter or digit. */
 export function nameFor(title: string): string {

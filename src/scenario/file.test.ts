@@ -4,7 +4,7 @@ import { placedInFile, readFile, sizeProblem } from './file';
 import { builtIn } from './parts';
 import { recordingText } from './write-moment';
 import { smallMoment } from './testing/moments';
-import type { Scenario } from './types';
+import type { Scenario } from './system/types';
 
 const scenario: Scenario = {
   version: 1,

@@ -9,7 +9,7 @@ import { checkScenario, LIMITS } from './schema';
 import { placeIn, readText } from '../patterns/reading/text';
 import type { Talk } from './talk';
 import { checkTalk } from './talk-file';
-import type { Scenario } from './types';
+import type { Scenario } from './system/types';
 
 const BYTES_PER_MB = 1_000_000;
 

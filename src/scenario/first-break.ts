@@ -1,6 +1,6 @@
 /** The faults behind the buttons of the narration. */
 import { ACTIONS, type Input } from '../kernel/input';
-import type { Lab, ScenarioNode } from './types';
+import type { Lab, ScenarioNode } from './system/types';
 import { parseInput } from './read-input';
 
 /** A fault that is done now and lasts until it is healed; a spike lasts as long as it says. */

@@ -2,7 +2,7 @@
 import type { Input } from '../kernel/input';
 import type { KnobValues } from './build';
 import type { Aim, Goal } from './guide';
-import type { Lab, LabKnob, ScenarioNode } from './types';
+import type { Lab, LabKnob, ScenarioNode } from './system/types';
 import { counted } from './wording';
 
 /** What the runs of a guide need of its lab. */

@@ -4,7 +4,7 @@ import { US_PER_S } from '../kernel/time';
 import { experimentSetup, type ExperimentSetup } from './experiment';
 import type { Measure } from './measure';
 import type { TalkSlide } from './talk';
-import type { Experiment, Lab, Opening } from './types';
+import type { Experiment, Lab, Opening } from './system/types';
 import { parseInput } from './read-input';
 
 interface Bounds {

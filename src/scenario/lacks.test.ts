@@ -8,7 +8,7 @@ import { buildModel, type KnobValues } from './build';
 import { lacksOf } from './lacks';
 import { NEEDS } from './needs';
 import { builtIn, loadAllParts } from './parts';
-import type { Scenario, ScenarioNode } from './types';
+import type { Scenario, ScenarioNode } from './system/types';
 
 beforeAll(loadAllParts);
 

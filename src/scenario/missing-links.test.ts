@@ -7,7 +7,7 @@ import { labEntries, loadLab } from '../labs/index';
 import { lab as tailLatency } from '../labs/tail-latency/lab';
 import { applyKnobs, buildModel, type KnobValues } from './build';
 import { builtIn } from './parts';
-import type { Scenario, ScenarioLink } from './types';
+import type { Scenario, ScenarioLink } from './system/types';
 
 const clients = { id: 'clients', kind: 'traffic-source', at: [0, 0] } as const;
 const api = { id: 'api', kind: 'service', at: [9, 0] } as const;

@@ -22,7 +22,7 @@ import {
 } from './checking';
 import { migrate, type Migrations } from './migrate';
 import { checkScenario, LIMITS, programForm } from './schema';
-import { CODE_LAB, OWN_LAB, type Program, type Scenario } from './types';
+import { CODE_LAB, OWN_LAB, type Program, type Scenario } from './system/types';
 import { MOMENT_VERSION, MOST_EVENTS, optional } from './write-moment';
 import { NOTE_LENGTH } from './text-lengths';
 

@@ -3,7 +3,7 @@ import { invariantIds, invariants } from '../nodes/invariants';
 import { kindNames, nodeKinds } from '../nodes/index';
 import { buildModel } from './build';
 import { builtIn } from './parts';
-import type { Scenario } from './types';
+import type { Scenario } from './system/types';
 
 const scenario: Scenario = {
   version: 1,

@@ -4,7 +4,7 @@ import { invariantIds, invariants, loadInvariants } from '../nodes/invariants';
 import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 import { loadLanguages } from '../nodes/languages';
 import type { Catalogue } from './catalogue';
-import type { Scenario } from './types';
+import type { Scenario } from './system/types';
 
 export { hasDetail, loadDetails } from '../nodes/details';
 

@@ -6,7 +6,7 @@ import type { Checked } from '../patterns/reading/checked';
 import { outlawProblem } from './checking';
 import { checkMoment, MOMENT_LIMITS, type Moment } from './moment';
 import { branchId, FIRST_TITLE, inputId } from './moment-link';
-import { CODE_LAB } from './types';
+import { CODE_LAB } from './system/types';
 
 /** Reads the moment of a link to a lab. The result is the moment, or one sentence with the problem and its place. */
 export function readShortMoment(lab: string, version: number, content: unknown): Checked<Moment> {

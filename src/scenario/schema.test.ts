@@ -4,7 +4,7 @@ import { lab } from '../labs/load-balancing/lab';
 import { buildModel, ScenarioProblem } from './build';
 import { builtIn } from './parts';
 import { checkScenario, LIMITS } from './schema';
-import type { Scenario } from './types';
+import type { Scenario } from './system/types';
 
 const base = JSON.parse(JSON.stringify(lab.scenario)) as Record<string, unknown> & {
   nodes: Record<string, unknown>[];

@@ -20,8 +20,8 @@ import { migrate, type Migrations } from './migrate';
 import { serviceTables } from './operations-schema';
 import { expandLinks, expandNode, groupMistakes, type ShortScenario } from './short-form';
 import { MOST_NAMES_AT_END } from './shorten';
-import { SLO_RANGES } from './slo';
-import { SCENARIO_VERSION, type Scenario } from './types';
+import { SLO_RANGES } from './system/slo';
+import { SCENARIO_VERSION, type Scenario } from './system/types';
 import { TITLE_LENGTH } from './text-lengths';
 
 const MOST_NODES = 200;

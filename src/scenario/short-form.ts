@@ -2,7 +2,7 @@
  * The short form of a scenario: one entry for the equal members of a group, and one link for all pairs of two groups.
  * This file expands it, and `shorten.ts` writes it. Neither needs the node kinds.
  */
-import type { Scenario, ScenarioLink, ScenarioNode } from './types';
+import type { Scenario, ScenarioLink, ScenarioNode } from './system/types';
 
 export interface ShortNode extends Omit<ScenarioNode, 'zone'> {
   count?: number;

@@ -5,7 +5,7 @@ import { pack } from './pack';
 import { builtIn } from './parts';
 import { checkScenario } from './schema';
 import { shortenIfLarge, shortenScenario } from './shorten';
-import { emptyScenario, type Scenario, type ScenarioNode } from './types';
+import { emptyScenario, type Scenario, type ScenarioNode } from './system/types';
 import { readScenario } from './written/read';
 
 function read(content: unknown): Scenario {

@@ -11,7 +11,7 @@ import {
   type ShortNode,
   type ShortScenario,
 } from './short-form';
-import type { Scenario, ScenarioLink, ScenarioNode } from './types';
+import type { Scenario, ScenarioLink, ScenarioNode } from './system/types';
 
 /** The most names at the second end of one link. */
 export const MOST_NAMES_AT_END = 8;

@@ -9,7 +9,7 @@ import type { Widget } from '../nodes/serving/details/widgets';
 import type { KnobValues } from './build';
 import type { Fact } from './guide';
 import type { Measure, Stat } from './measure';
-import type { Opening, Scenario } from './types';
+import type { Opening, Scenario } from './system/types';
 
 /** A meaning, or a number from 0 that tells apart things such as keys, versions and terms. */
 export type Colour = Tone | number;

@@ -21,7 +21,7 @@ import { parseInput } from './read-input';
 import { checkScenario, LIMITS } from './schema';
 import { shortenIfLarge } from './shorten';
 import type { RunSlide, Talk, TalkSlide } from './talk';
-import { CODE_LAB, OWN_LAB, type Scenario } from './types';
+import { CODE_LAB, OWN_LAB, type Scenario } from './system/types';
 
 export const TALK_VERSION = 2;
 

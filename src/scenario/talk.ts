@@ -9,7 +9,7 @@ import type { Guide, Stop } from './guide';
 import type { Moment, MomentSelection } from './moment';
 import { parseInput } from './read-input';
 import type { SlidePanel } from './talk-file';
-import type { Lab, OpenedCard, Scenario } from './types';
+import type { Lab, OpenedCard, Scenario } from './system/types';
 
 export { checkTalk, TALK_LIMITS, writeTalk } from './talk-file';
 

@@ -4,7 +4,7 @@ import { entryAt, entryCount, type TraceEntry } from '../kernel/trace';
 import { LINK_FRAME_STRIDE, MESSAGE_STYLE, MESSAGE_STRIDE, type Flash } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { balancing, chain, openSession } from '../run/testing/sessions';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { collectFlashes, packLinks, packMessages } from './frame';
 import { chainSpec, rigWithRun } from './testing/rig';
 

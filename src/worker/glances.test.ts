@@ -3,7 +3,7 @@ import type { Input } from '../kernel/input';
 import type { NodeView } from '../kernel/contract';
 import type { EventStream } from '../nodes/events/view';
 import type { ReplicatedLog } from '../nodes/serving/view';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import { DIAL_STRIDE } from '../protocol/messages';
 import { logOf } from '../run/testing/sessions';
 import { chainSpec, rigWithRun, type Rig } from './testing/rig';

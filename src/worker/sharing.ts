@@ -1,7 +1,7 @@
 /** Exports the data for sharing a run: its current position with its inputs, and its scenario. */
 import type { MomentFacts } from '../protocol/messages';
 import { applyKnobs, type KnobValues } from '../scenario/build';
-import type { Scenario } from '../scenario/types';
+import type { Scenario } from '../scenario/system/types';
 import type { HostedRun } from './hosted-run';
 
 /** Log, position and trace hash of the same moment. */

@@ -3,7 +3,7 @@
  * symptoms and evidence, and no explanation. This outlasts the guide, so that leaving it gives nothing away.
  */
 import { create } from 'zustand';
-import { OUTAGE_LAB } from '../../scenario/types';
+import { OUTAGE_LAB } from '../../scenario/system/types';
 import { isInTalk, runSlideOf, useGuide, type GuideState } from './guide';
 import { notify, useLab } from './run/store';
 import { useShare } from './share';

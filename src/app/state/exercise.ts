@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { Exercise } from '../../exercises/list';
 import type { Checking, Failure, Trial } from '../../exercises/types';
-import type { Program } from '../../scenario/types';
+import type { Program } from '../../scenario/system/types';
 
 /** A test of the learner's code over many seeds. */
 export interface Check {

@@ -7,7 +7,7 @@ import type { Guide, Stop } from '../../scenario/guide';
 import type { Judged, Rights } from '../../scenario/guide-goal';
 import type { Result, Work } from '../../scenario/guide-result';
 import type { RunSlide } from '../../scenario/talk';
-import type { Opening } from '../../scenario/types';
+import type { Opening } from '../../scenario/system/types';
 
 export type Knobs = Work['tries'][number];
 

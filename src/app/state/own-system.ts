@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { Limits } from '../../builder/limits';
 import type { InputLog, RunSpec } from '../../protocol/messages';
 import type { Moment } from '../../scenario/moment';
-import { emptyScenario, OWN_LAB, type Scenario } from '../../scenario/types';
+import { emptyScenario, OWN_LAB, type Scenario } from '../../scenario/system/types';
 import { requestPersistence } from './storage/persistence';
 import { controller } from './run/controller';
 import { notify, type ResumePoint } from './run/store';

@@ -5,7 +5,7 @@
 import { useState } from 'react';
 import type { ShortScenario } from '../../scenario/short-form';
 import { shortenIfLarge } from '../../scenario/shorten';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { fieldsOf, serializeVersioned, writeText, loadFields, type StorageFormat } from './storage/storage';
 import { parseStoredScenario } from './storage/systems';
 

@@ -4,7 +4,7 @@ import type { Outage } from '../../labs/outages/index';
 import type { Guide } from '../../scenario/guide';
 import type { ShownFunction } from '../../scenario/shown-code';
 import type { Story } from '../../scenario/story';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import type { Variants } from '../../scenario/variants';
 import type { Illustrated } from './steps';
 

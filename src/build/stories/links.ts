@@ -1,7 +1,7 @@
 /** Links to stories, from a page with this way back to the root. */
 import type { LabEntry } from '../../labs/index';
 import type { Outage } from '../../labs/outages/index';
-import { OUTAGE_LAB } from '../../scenario/types';
+import { OUTAGE_LAB } from '../../scenario/system/types';
 import { storyPath } from './content';
 import type { Link } from './parts';
 

@@ -1,7 +1,7 @@
 /** An outage as a page: all that its player tells, stop by stop. */
 import { A_MODEL, NOT_IN_REPORT, STOP_NAMES } from '../../labs/outages/words';
 import type { OnCall, Stop } from '../../scenario/guide';
-import { OUTAGE_LAB } from '../../scenario/types';
+import { OUTAGE_LAB } from '../../scenario/system/types';
 import { LIST, rootFrom, storyPath, type Content, type OutageContent } from './content';
 import { Figure } from './figure';
 import { Frame } from './frame';

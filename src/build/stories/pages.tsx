@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { termFinder } from '../../scenario/glossary';
-import { OUTAGE_LAB } from '../../scenario/types';
+import { OUTAGE_LAB } from '../../scenario/system/types';
 import {
   GLOSSARY,
   LIST,

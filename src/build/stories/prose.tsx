@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode } from 'react';
 import type { FindTerms } from '../../scenario/glossary';
 import { wordsOf, type StoryNode, type StoryTarget } from '../../scenario/story';
-import type { Experiment } from '../../scenario/types';
+import type { Experiment } from '../../scenario/system/types';
 import { GLOSSARY, storyPath } from './content';
 import { anchorOf } from './parts';
 

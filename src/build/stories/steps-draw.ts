@@ -10,7 +10,7 @@ import { controlOfStep } from '../../figures/steps/takes';
 import { loadFigures } from '../../labs/figures';
 import { labEntries } from '../../labs/index';
 import { outageCards } from '../../labs/outages/cards';
-import { OUTAGE_LAB } from '../../scenario/types';
+import { OUTAGE_LAB } from '../../scenario/system/types';
 import { previewOf } from './steps-preview';
 import { themedSvg } from './steps-svg';
 import type { DrawnFigure, Illustrated, StepPicture, StoryStep } from './steps-types';

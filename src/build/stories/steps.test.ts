@@ -15,7 +15,7 @@ import type { FixLesson } from '../../scenario/lesson';
 import type { Guide } from '../../scenario/guide';
 import { builtIn, loadParts } from '../../scenario/parts';
 import { labRevision } from '../../scenario/revision';
-import { OUTAGE_LAB, type Lab } from '../../scenario/types';
+import { OUTAGE_LAB, type Lab } from '../../scenario/system/types';
 import { ROOMS } from '../../figures/picture';
 import { placeRow, rowOfStep } from '../../figures/steps/charts';
 import { bundleSteps, keysOf } from './steps-code';

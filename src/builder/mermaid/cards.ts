@@ -1,6 +1,6 @@
 /** Draws the parts and links that were guessed, with the edits of the builder. */
 import type { Checked } from '../../patterns/reading/checked';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { add } from '../add';
 import { cardOf, changed } from '../../scenario/cards/cards';
 import { connectAll, linkProblem, portFor } from '../connect';

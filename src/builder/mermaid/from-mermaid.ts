@@ -4,7 +4,7 @@
  */
 import type { Checked } from '../../patterns/reading/checked';
 import { checkScenario, LIMITS } from '../../scenario/schema';
-import { emptyScenario, type Scenario } from '../../scenario/types';
+import { emptyScenario, type Scenario } from '../../scenario/system/types';
 import type { Kinds } from '../kinds';
 import { linksOf, straighten } from './arrows';
 import { drawCards } from './cards';

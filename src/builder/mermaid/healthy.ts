@@ -1,5 +1,5 @@
 /** Chooses rate, workers and timeouts with which a drawing answers its requests. It is arithmetic, and runs nothing. */
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { cardOf, cardsOf, changed, type DrawnCard } from '../../scenario/cards/cards';
 import { setParam } from '../edits';
 import { specOf, valuesOf, withParams, type Kinds } from '../kinds';

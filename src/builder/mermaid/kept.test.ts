@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { runSystem } from '../../labs/testing/own-system';
 import { builtIn as kinds } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { cardOf, cardsOf } from '../../scenario/cards/cards';
 import { drawnLinks } from '../links';
 import { partOf } from '../../scenario/cards/palette';

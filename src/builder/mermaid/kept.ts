@@ -1,5 +1,5 @@
 /** A system that the palette cannot draw keeps its nodes in comments. Its boxes and arrows can still be edited. */
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { cardsOf, hasStandby, namesOf } from '../../scenario/cards/cards';
 import { disconnect } from '../connect';
 import { rename } from '../edits';

@@ -1,7 +1,7 @@
 /** Marks the numbers of an import that the flowchart does not give. */
 import { isRelevant } from '../../kernel/params';
-import { withGuesses } from '../../scenario/guessed';
-import { COUNT, type Scenario, type ScenarioNode } from '../../scenario/types';
+import { withGuesses } from '../../scenario/system/guessed';
+import { COUNT, type Scenario, type ScenarioNode } from '../../scenario/system/types';
 import { cardOf, changed } from '../../scenario/cards/cards';
 import { specOf, valuesOf, type Kinds } from '../kinds';
 import { partOf } from '../../scenario/cards/palette';

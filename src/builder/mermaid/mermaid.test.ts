@@ -7,7 +7,7 @@ import { runViewOf } from '../../run/metrics/view';
 import { Session } from '../../run/session';
 import { builtIn } from '../../scenario/parts';
 import { checkScenario } from '../../scenario/schema';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { cardsOf } from '../../scenario/cards/cards';
 import { drawnLinks, keyOf } from '../links';
 import { draw } from '../testing/draw';

@@ -1,5 +1,5 @@
 /** The table of an import: what became of each box, and of each arrow that is not as it was drawn. */
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { cardOf } from '../../scenario/cards/cards';
 import type { Kinds } from '../kinds';
 import type { Link } from './arrows';

@@ -1,7 +1,7 @@
 /** A component that passes each request to one of several others. */
 import type { Route } from '../../nodes/serving/operations';
 import { cardOf, changed } from '../../scenario/cards/cards';
-import type { Scenario, ScenarioNode } from '../../scenario/types';
+import type { Scenario, ScenarioNode } from '../../scenario/system/types';
 import type { Kinds } from '../kinds';
 import { drawnLinks } from '../links';
 import { settle, type Edit } from '../settle';

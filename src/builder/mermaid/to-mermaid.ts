@@ -1,5 +1,5 @@
 /** Writes the cards and links of a system as a flowchart. */
-import { COUNT, type Scenario } from '../../scenario/types';
+import { COUNT, type Scenario } from '../../scenario/system/types';
 import { cardOf, cardsOf, isManaged, type DrawnCard } from '../../scenario/cards/cards';
 import { isGuessed } from '../guesses';
 import { specOf, valuesOf, type Kinds } from '../kinds';

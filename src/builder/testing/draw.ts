@@ -1,7 +1,7 @@
 /** Drawings for tests. */
 import type { ParamValues } from '../../kernel/params';
 import { builtIn } from '../../scenario/parts';
-import { emptyScenario, type Scenario } from '../../scenario/types';
+import { emptyScenario, type Scenario } from '../../scenario/system/types';
 import { add } from '../add';
 import { connect } from '../connect';
 import { setParam } from '../edits';

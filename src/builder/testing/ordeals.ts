@@ -7,7 +7,7 @@ import { viewOfSummary } from '../../run/cards/summaries';
 import { buildModel } from '../../scenario/build';
 import { builtIn as kinds } from '../../scenario/parts';
 import { onNodes } from '../../scenario/targets';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { cardOf, cardsOf, type DrawnCard } from '../../scenario/cards/cards';
 import { specOf } from '../kinds';
 import { drawnLinks, reached } from '../links';

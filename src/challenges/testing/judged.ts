@@ -1,7 +1,7 @@
 import type { Edit } from '../../builder/settle';
 import { runToCompletion } from '../../run/grading/run-guide';
 import { builtIn } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { admit } from '../admit';
 import { designOf } from '../design';
 import { CHALLENGES } from '../list/index';

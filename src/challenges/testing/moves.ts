@@ -11,7 +11,7 @@ import { setCount } from '../../builder/members';
 import { andThen, refused, type Edit } from '../../builder/settle';
 import { isRelevant, type ParamSpec, type ParamValue } from '../../kernel/params';
 import { builtIn as kinds } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import type { Challenge } from '../types';
 
 export type Choose = <T>(all: readonly T[]) => T;

@@ -5,7 +5,7 @@ import { breachOf } from '../../builder/limits';
 import { finished, pick } from '../../builder/testing/random';
 import { runToCompletion } from '../../run/grading/run-guide';
 import { builtIn as kinds } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { admit } from '../admit';
 import { canonical } from '../fairness';
 import { trierOf } from '../seed';

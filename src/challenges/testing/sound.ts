@@ -4,7 +4,7 @@ import { valuesOf } from '../../builder/kinds';
 import { drawnLinks, isCall, reached } from '../../builder/links';
 import type { ParamValues } from '../../kernel/params';
 import { builtIn as kinds } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import type { Challenge } from '../types';
 
 function factsOf(design: Scenario) {

@@ -13,7 +13,7 @@ import type { OwnGuide } from '../../scenario/guide-file';
 import { builtIn, loadParts } from '../../scenario/parts';
 import { slideSetup, slideUs, type RunSlide } from '../../scenario/talk';
 import { onNodes } from '../../scenario/targets';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import { savedVariantProblem } from '../../scenario/variant-id';
 import { diagramOf } from '../../scenario/variants';
 import { formatInput } from '../../scenario/words';

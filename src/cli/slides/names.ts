@@ -5,7 +5,7 @@ import { labIdOf, outages } from '../../labs/outages/index';
 import { cardsNeededBy } from '../../run/history/saved-slide';
 import { currentChartId, SIGNAL_CHART_IDS } from '../../scenario/signals';
 import type { RunSlide } from '../../scenario/talk';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import { meant, rightName } from '../../scenario/written/meant';
 
 export function describeUnknownLab(id: string): string {

@@ -1,7 +1,7 @@
 /** Checks in the thread of a test. */
 import { installFailureHelpers } from '../../run/failure-helpers';
 import { builtIn, loadParts } from '../../scenario/parts';
-import type { Program } from '../../scenario/types';
+import type { Program } from '../../scenario/system/types';
 import { check } from '../check';
 import { exerciseOf, type Exercise } from '../list';
 import { runnerOf } from '../runner';

@@ -1,5 +1,5 @@
 /** Subtle bugs, each a small change of the right Raft. */
-import type { Program } from '../../scenario/types';
+import type { Program } from '../../scenario/system/types';
 import { js, rightSolution } from './solutions';
 
 export const PLANTED = {

@@ -1,6 +1,6 @@
 /** A right and a tempting solution of each exercise. */
 import { readFileSync } from 'node:fs';
-import type { Program } from '../../scenario/types';
+import type { Program } from '../../scenario/system/types';
 
 /** From the root of the project. */
 export const solutionPath = (name: string): string => `src/exercises/testing/solutions/${name}.js`;

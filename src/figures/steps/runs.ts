@@ -15,7 +15,7 @@ import { lessonStepsOf, ownPress, type Lesson } from '../../scenario/lesson';
 import type { KnobValues } from '../../scenario/build';
 import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
 import { builtIn, loadParts } from '../../scenario/parts';
-import { OUTAGE_LAB, type Lab } from '../../scenario/types';
+import { OUTAGE_LAB, type Lab } from '../../scenario/system/types';
 import { linkTo } from '../link';
 
 export interface StepRun {

@@ -1,4 +1,4 @@
-import type { ChartSeries, Lab, ScenarioNode } from '../../scenario/types';
+import type { ChartSeries, Lab, ScenarioNode } from '../../scenario/system/types';
 import { withSpares } from '../spares';
 import { experiments } from './experiments';
 

@@ -1,4 +1,4 @@
-import type { ChartSeries, ChartSpec, Lab } from '../../scenario/types';
+import type { ChartSeries, ChartSpec, Lab } from '../../scenario/system/types';
 import { PAGES } from '../shop-names';
 import { experiments } from './experiments';
 

@@ -1,5 +1,5 @@
 import type { Counted } from '../../scenario/lesson';
-import type { Opening } from '../../scenario/types';
+import type { Opening } from '../../scenario/system/types';
 import type { Variant, Variants } from '../../scenario/variants';
 
 /** Every link is drawn. */

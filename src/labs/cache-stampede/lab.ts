@@ -1,4 +1,4 @@
-import type { Lab, ScenarioNode } from '../../scenario/types';
+import type { Lab, ScenarioNode } from '../../scenario/system/types';
 import { overview } from './overview';
 import { PAGES } from '../shop-names';
 import { experiments } from './experiments';

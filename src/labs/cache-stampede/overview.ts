@@ -1,4 +1,4 @@
-import type { Opening } from '../../scenario/types';
+import type { Opening } from '../../scenario/system/types';
 
 /** Apart from the lab, so that a talk can load the lesson and its variants without it. */
 export const overview: Opening = {

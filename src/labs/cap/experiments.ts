@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/types';
+import type { Experiment } from '../../scenario/system/types';
 
 const STORES = ['cp', 'ap', 'ca'] as const;
 

@@ -10,7 +10,7 @@ import type {
   Shown,
   StoryFigure,
 } from '../../scenario/story-figure';
-import type { ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 
 export type Line = ReturnType<NonNullable<Place['lines']>[number]>;
 

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/types';
+import type { Claims, RunView } from '../../scenario/system/types';
 import { percent } from '../claim-words';
 
 /** The interval in which reviews are slow and all threads behind them are already in use. */

@@ -1,4 +1,4 @@
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import { experiments } from './experiments';
 import { shopDiagram } from './variants';
 

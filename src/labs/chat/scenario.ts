@@ -1,4 +1,4 @@
-import type { Scenario, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Scenario, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 
 /** Members of a group, one below the other: `gateway1` and `gateway2` of `gateways`. */
 function group(

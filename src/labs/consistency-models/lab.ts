@@ -1,4 +1,4 @@
-import type { ChartSeries, Lab, LabKnob, ScenarioNode } from '../../scenario/types';
+import type { ChartSeries, Lab, LabKnob, ScenarioNode } from '../../scenario/system/types';
 import { overview } from './diagram';
 import { experiments } from './experiments';
 import { presets } from './presets';

@@ -1,4 +1,4 @@
-import type { Lab, ScenarioNode } from '../../scenario/types';
+import type { Lab, ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 
 /** Eleven caches, of which five are present at the start. */

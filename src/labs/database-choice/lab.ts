@@ -1,4 +1,4 @@
-import type { ChartSeries, Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { ChartSeries, Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 
 const DATABASES = [

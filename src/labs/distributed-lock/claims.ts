@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/types';
+import type { Claims, RunView } from '../../scenario/system/types';
 import { counted } from '../claim-words';
 
 function lost(run: RunView): number {

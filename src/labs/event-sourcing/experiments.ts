@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/types';
+import type { Experiment } from '../../scenario/system/types';
 
 export const experiments: readonly Experiment[] = [
   {

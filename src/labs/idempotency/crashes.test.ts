@@ -13,7 +13,7 @@ import { nodeOf } from '../../kernel/world';
 import type { AccountLedgerState } from '../../nodes/payments/account-ledger/state';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { entriesOf } from '../testing/traces';
 import { lab } from './lab';
 

@@ -1,4 +1,4 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 
 function payments(id: string, at: ScenarioNode['at'], present: boolean): ScenarioNode {

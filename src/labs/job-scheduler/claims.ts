@@ -1,5 +1,5 @@
 import type { Schedule, Totals } from '../../nodes/scheduling/view';
-import type { Claims, RunView } from '../../scenario/types';
+import type { Claims, RunView } from '../../scenario/system/types';
 
 const ONCE = 'one-effect-per-due-time';
 const ACCOUNTED = 'due-times-accounted';

@@ -1,4 +1,4 @@
-import type { Lab, ScenarioNode } from '../../scenario/types';
+import type { Lab, ScenarioNode } from '../../scenario/system/types';
 import { withSpares } from '../spares';
 import { capacity } from './capacity';
 import { experiments } from './experiments';

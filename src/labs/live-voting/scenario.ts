@@ -1,4 +1,4 @@
-import type { Scenario, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Scenario, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 
 export const VOTERS = 100_000;
 const CHEATS = ['cheat1', 'cheat2'];

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/types';
+import type { Claims, RunView } from '../../scenario/system/types';
 import { percent, seconds } from '../claim-words';
 
 const CRASH_SEC = 6;

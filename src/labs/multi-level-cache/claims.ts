@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/types';
+import type { Claims, RunView } from '../../scenario/system/types';
 import { smallPercent } from '../claim-words';
 
 const SETTLED_SEC = 10;

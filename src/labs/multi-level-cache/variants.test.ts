@@ -5,7 +5,7 @@ import { loadDetails } from '../../scenario/parts';
 import { runFor } from '../testing/runs';
 import { lab } from './lab';
 import type { Records } from '../../nodes/serving/details/records';
-import type { RunView } from '../../scenario/types';
+import type { RunView } from '../../scenario/system/types';
 import { knobsOfVariant } from '../../scenario/variants';
 import { lesson } from './lesson';
 import { threeLevels, twoLevels, variants } from './variants';

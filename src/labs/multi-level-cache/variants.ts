@@ -1,5 +1,5 @@
 import type { KnobValues } from '../../scenario/build';
-import type { OpenedCard, Opening } from '../../scenario/types';
+import type { OpenedCard, Opening } from '../../scenario/system/types';
 import type { SettingDiagram, Variant, Variants } from '../../scenario/variants';
 
 const LEVELS = ['browser', 'cdn', 'proxy', 'apps', 'shared', 'buffer'];

@@ -1,4 +1,4 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { capacity } from './capacity';
 import { experiments } from './experiments';
 

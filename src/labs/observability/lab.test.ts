@@ -6,7 +6,7 @@ import type { Monitoring, Trace, Traces } from '../../nodes/telemetry/view';
 import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { Lab, ScenarioNode } from '../../scenario/types';
+import type { Lab, ScenarioNode } from '../../scenario/system/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

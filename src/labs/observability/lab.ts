@@ -1,4 +1,4 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 
 const service = (id: string, at: ScenarioNode['at'], params: ScenarioNode['params']): ScenarioNode => ({

@@ -1,5 +1,5 @@
 /** The outages in a few bytes, for the map. */
-import type { OutageCard } from '../../scenario/types';
+import type { OutageCard } from '../../scenario/system/types';
 
 const cards = import.meta.glob<OutageCard>('./*/card.ts', { eager: true, import: 'card' });
 

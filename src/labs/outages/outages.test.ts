@@ -4,7 +4,7 @@ import { isLong } from '../../kernel/testing/effort';
 import { judgeOutage, OUTAGE_SEEDS } from '../../run/grading/outage';
 import { markOf } from '../../scenario/guide-result';
 import { builtIn, loadParts } from '../../scenario/parts';
-import { OUTAGE_LAB } from '../../scenario/types';
+import { OUTAGE_LAB } from '../../scenario/system/types';
 import { loadGuide } from '../guides';
 import { labEntries, loadLab } from '../index';
 import { outages } from './index';

@@ -1,4 +1,4 @@
-import type { ChartSpec } from '../../scenario/types';
+import type { ChartSpec } from '../../scenario/system/types';
 
 export const charts: readonly ChartSpec[] = [
   {

@@ -1,6 +1,6 @@
 /** The small systems that the figures of the essay run. */
 import type { StoryFigure } from '../../scenario/story-figure';
-import type { ScenarioNode } from '../../scenario/types';
+import type { ScenarioNode } from '../../scenario/system/types';
 
 /** Of the links that are drawn. The others are quick, so that nothing waits for a message out of sight. */
 const LATENCY_MS = 450;

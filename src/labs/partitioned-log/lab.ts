@@ -1,4 +1,4 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { charts } from './charts';
 import { experiments } from './experiments';
 import { knobs, presets } from './knobs';

@@ -1,4 +1,4 @@
-import type { Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 import { openingOf } from './picture';
 

@@ -10,7 +10,7 @@ import type {
   Place,
   StoryFigure,
 } from '../../scenario/story-figure';
-import type { ScenarioNode } from '../../scenario/types';
+import type { ScenarioNode } from '../../scenario/system/types';
 
 const LATENCY_MS = 50;
 const LONGEST_TIMEOUT_MS = 600;

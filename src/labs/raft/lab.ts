@@ -1,4 +1,4 @@
-import type { Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { sideBySide } from '../side-by-side';
 import { experiments } from './experiments';
 import { SAFETY } from './invariants';

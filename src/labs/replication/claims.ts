@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/types';
+import type { Claims, RunView } from '../../scenario/system/types';
 import { msAsSeconds } from '../claim-words';
 
 const ONE = 'one-primary-acknowledges';

@@ -11,7 +11,7 @@ import type {
   Shown,
   StoryFigure,
 } from '../../scenario/story-figure';
-import type { ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 
 interface Entry {
   index: number;

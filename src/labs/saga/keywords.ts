@@ -1,4 +1,4 @@
-import type { LabWords } from '../../scenario/types';
+import type { LabWords } from '../../scenario/system/types';
 
 export const words: LabWords = {
   keywords: [

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/types';
+import type { Claims, RunView } from '../../scenario/system/types';
 import { percent } from '../claim-words';
 
 /** The time of the fault in most experiments. */

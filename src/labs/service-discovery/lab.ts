@@ -1,4 +1,4 @@
-import type { Lab, ScenarioNode } from '../../scenario/types';
+import type { Lab, ScenarioNode } from '../../scenario/system/types';
 
 const instances: ScenarioNode[] = [0, 1, 2, 3].map((i) => ({
   id: `s${i + 1}`,

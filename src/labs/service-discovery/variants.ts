@@ -1,4 +1,4 @@
-import type { OpenedCard, Opening } from '../../scenario/types';
+import type { OpenedCard, Opening } from '../../scenario/system/types';
 import type { Variant, Variants } from '../../scenario/variants';
 
 function pathThrough(caller: OpenedCard): Opening {

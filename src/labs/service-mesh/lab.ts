@@ -1,4 +1,4 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { retries, retryBudget } from './variants';
 
 /** The instances of one service, as a column. */

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/types';
+import type { Claims, RunView } from '../../scenario/system/types';
 import { msAsSeconds, whole } from '../claim-words';
 
 /** The work that the run has really done. */

@@ -1,4 +1,4 @@
-import type { Scenario, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Scenario, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 
 type Params = ScenarioNode['params'];
 

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/types';
+import type { Experiment } from '../../scenario/system/types';
 
 /** Stock takes 2 s. Everybody waits long enough for it. */
 const SLOW_STOCK = {

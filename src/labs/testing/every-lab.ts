@@ -22,7 +22,7 @@ import { outcomesOf } from '../../scenario/outcome';
 import { builtIn } from '../../scenario/parts';
 import { checkScenario } from '../../scenario/schema';
 import { CHOICE_SECTION, type CodeFile } from '../../scenario/story';
-import { FAMILIES, type ChartSeries, type Lab } from '../../scenario/types';
+import { FAMILIES, type ChartSeries, type Lab } from '../../scenario/system/types';
 import { wordsOf } from '../keywords';
 import { loadLesson } from '../lessons';
 import {

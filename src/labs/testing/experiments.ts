@@ -7,7 +7,7 @@ import { runExperiment } from '../../run/grading/experiment';
 import type { Session } from '../../run/session';
 import { experimentSetup } from '../../scenario/experiment';
 import { builtIn } from '../../scenario/parts';
-import type { Experiment, Lab } from '../../scenario/types';
+import type { Experiment, Lab } from '../../scenario/system/types';
 
 let tested: Lab | null = null;
 const runs = new Map<string, Session>();

@@ -10,7 +10,7 @@ import { createRecorder, entryAt } from '../../kernel/trace';
 import type { World } from '../../kernel/world';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import { inputsOf } from './runs';
 
 export type Pick = <T>(options: readonly T[]) => T;

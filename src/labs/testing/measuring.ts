@@ -3,7 +3,7 @@ import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import { inputsOf } from './runs';
 
 const LOOK_US = 5 * US_PER_MS;

@@ -5,7 +5,7 @@ import { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { RunView, Scenario, ScenarioNode } from '../../scenario/types';
+import type { RunView, Scenario, ScenarioNode } from '../../scenario/system/types';
 import { inputsOf } from './runs';
 
 export function part(id: string, kind: string, params: KnobValues = {}): ScenarioNode {

@@ -8,7 +8,7 @@ import { drawSchedule, faultMenu } from '../../run/search/schedule';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { experimentSetup } from '../../scenario/experiment';
 import { builtIn } from '../../scenario/parts';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 
 export const SCHEDULES = process.env.FAULTLINE_LONG === undefined ? 250 : 20_000;
 

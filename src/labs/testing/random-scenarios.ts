@@ -2,7 +2,7 @@
 import type { ParamSpec, ParamValue } from '../../kernel/params';
 import { createStreams, nextUniform, streamOffset } from '../../kernel/random';
 import { kindNames, nodeKinds } from '../../nodes/index';
-import type { Lab, Scenario, ScenarioLink, ScenarioNode } from '../../scenario/types';
+import type { Lab, Scenario, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 
 export interface RandomCase {
   scenario: Scenario;

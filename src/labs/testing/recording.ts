@@ -8,7 +8,7 @@ import { createRecorder, entryAt, entryCount } from '../../kernel/trace';
 import { describeEntry } from '../../run/describe-trace';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import { inputsOf } from './runs';
 
 /** Number of events per check. A check is eight bits of the hash of all events up to that point. */

@@ -9,7 +9,7 @@ import { faultMenu } from '../../run/search/schedule';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
 import { readFile } from '../../scenario/file';
 import { builtIn } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { labEntries, loadLab } from '../index';
 import { extremesOf } from './knobs';
 import { inputsOf } from './runs';

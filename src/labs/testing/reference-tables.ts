@@ -15,7 +15,7 @@ const fields = (): string[] => [
   ...fieldTable(
     writtenScenario,
     ['Scenario', 'scenarioForm', 'writtenScenario'],
-    ['scenario/types', 'scenario/schema', 'scenario/written/form', 'nodes/serving/operations'],
+    ['scenario/system/types', 'scenario/schema', 'scenario/written/form', 'nodes/serving/operations'],
   ),
   '## Recording',
   ...fieldTable(momentForm, ['momentForm', 'Moment'], ['scenario/moment']),

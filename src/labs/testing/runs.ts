@@ -14,7 +14,7 @@ import { Session } from '../../run/session';
 import { messageName } from '../../run/describe-trace';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Experiment, Lab } from '../../scenario/types';
+import type { Experiment, Lab } from '../../scenario/system/types';
 import { parseInput } from '../../scenario/read-input';
 import type { Usage } from './user-actions';
 

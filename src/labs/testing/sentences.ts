@@ -9,7 +9,7 @@ import { US_PER_MS } from '../../kernel/time';
 import { stepToReaction } from '../../run/stepping/index';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import { sessionOf } from './runs';
 import { pressNext, saysOf } from './steps';
 

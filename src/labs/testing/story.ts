@@ -1,5 +1,5 @@
 /** The parts and links of a story, read from its Markdown. */
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 /** The headings of a story, in this order. */
 export const STORY_PARTS = [

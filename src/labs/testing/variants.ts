@@ -4,7 +4,7 @@ import type { Session } from '../../run/session';
 import type { KnobValues } from '../../scenario/build';
 import { ownPress, type Figure, type Lesson, type Trouble } from '../../scenario/lesson';
 import { builtIn } from '../../scenario/parts';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import {
   faultOf,
   knobsOfVariant,

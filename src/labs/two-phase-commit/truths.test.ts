@@ -10,7 +10,7 @@ import type { CoordinatorState } from '../../nodes/commit/commit-coordinator/sta
 import type { ParticipantState } from '../../nodes/commit/commit-participant/state';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { problemsOf, runFor } from '../testing/runs';
 import { lab } from './lab';
 

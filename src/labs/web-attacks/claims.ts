@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/types';
+import type { Claims, RunView } from '../../scenario/system/types';
 
 const ATTACKS = ['injection', 'script', 'forgery', 'guessing', 'object'];
 

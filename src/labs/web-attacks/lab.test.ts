@@ -10,7 +10,7 @@ import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { breaksOf } from '../../scenario/first-break';
 import { builtIn } from '../../scenario/parts';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';
 import { lab } from './lab';

@@ -1,4 +1,4 @@
-import type { ChartSeries, Lab, LabKnob } from '../../scenario/types';
+import type { ChartSeries, Lab, LabKnob } from '../../scenario/system/types';
 import { ALL_DEFENCES, experiments } from './experiments';
 import { matrix } from './matrix';
 

@@ -1,4 +1,4 @@
-import type { LabMatrix } from '../../scenario/types';
+import type { LabMatrix } from '../../scenario/system/types';
 
 const ATTACKS = [
   { id: 'injection', title: 'SQL injection', help: 'reads others’ orders' },

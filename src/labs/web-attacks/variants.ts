@@ -1,5 +1,5 @@
 import type { KnobValues } from '../../scenario/build';
-import type { Opening } from '../../scenario/types';
+import type { Opening } from '../../scenario/system/types';
 import type { Variant, VariantFault, Variants } from '../../scenario/variants';
 
 export const NO_DEFENCES: KnobValues = {

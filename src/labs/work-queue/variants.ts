@@ -1,4 +1,4 @@
-import type { Opening } from '../../scenario/types';
+import type { Opening } from '../../scenario/system/types';
 import type { Variant, VariantFault, Variants } from '../../scenario/variants';
 
 export function diagramWith(part: 'messages' | 'attempts' | 'groups'): Opening {

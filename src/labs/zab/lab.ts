@@ -1,4 +1,4 @@
-import type { ChartSeries, Lab, LabKnob } from '../../scenario/types';
+import type { ChartSeries, Lab, LabKnob } from '../../scenario/system/types';
 import { clusterOf } from '../clusters';
 import { sideBySide } from '../side-by-side';
 import { experiments } from './experiments';

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, relative } from 'node:path';
 import { languageOf, normalized } from '../../exercises/code-file';
 import { readText } from '../../patterns/reading/text';
-import type { Program } from '../../scenario/types';
+import type { Program } from '../../scenario/system/types';
 import { moduleOf, Unreadable, type Module } from './module';
 import { adviceOn, isLibrary, mappedId, targetOf } from './target';
 

@@ -3,7 +3,7 @@ import { transform } from 'sucrase';
 import { parse } from 'sucrase/dist/parser/index.js';
 import { GuestStopped } from '../../nodes/own-code/guest/limits';
 import { withoutTypes } from '../../nodes/own-code/guest/typescript';
-import type { Program } from '../../scenario/types';
+import type { Program } from '../../scenario/system/types';
 
 export interface Module {
   code: string;

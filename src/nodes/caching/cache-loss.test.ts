@@ -11,7 +11,7 @@ import { at, nodeIn, SEC } from '../../kernel/testing/tiny';
 import { store } from '../../patterns/cache/index';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import type { CacheNodeState } from './cache/index';
 
 type Params = Readonly<Record<string, ParamValue>>;

@@ -7,7 +7,7 @@ import { conservationProblems, counted } from '../../kernel/testing/conservation
 import { at, SEC } from '../../kernel/testing/tiny';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 type Params = Readonly<Record<string, ParamValue>>;
 

@@ -10,7 +10,7 @@ import { conservationProblems } from '../../kernel/testing/conservation';
 import { createRecorder, ENTRY, type Recorder } from '../../kernel/trace';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 export const UNIT_MS = 10;
 const UNIT_US = UNIT_MS * 1_000;

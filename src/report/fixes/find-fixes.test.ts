@@ -3,7 +3,7 @@ import { cardOf } from '../../scenario/cards/cards';
 import { draw } from '../../builder/testing/draw';
 import { part, systemOf } from '../../labs/testing/own-system';
 import { builtIn } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import type { ResiliencePlan } from '../runs/jobs';
 import { makeReport } from '../report';
 import { inThreadRunner, buildScenario, planOf, resultOf } from '../testing/breaking';

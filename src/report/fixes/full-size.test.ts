@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { tuned } from '../../builder/testing/draw';
 import { cardOf } from '../../scenario/cards/cards';
 import { builtIn as kinds } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { makeReport } from '../report';
 import { findSizeEffect } from '../scaling/size-effects';
 import { buildScenario, inThreadRunner, planOf, resultOf } from '../testing/breaking';

@@ -5,7 +5,7 @@ import { drawnLinks, type DrawnLink } from '../../builder/links';
 import { andThen, type Edit } from '../../builder/settle';
 import type { ParamValue, ParamValues } from '../../kernel/params';
 import { cardOf, hasHelpers, type DrawnCard } from '../../scenario/cards/cards';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 export interface Candidate {
   /** An order without its full stop. */

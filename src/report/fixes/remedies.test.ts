@@ -10,7 +10,7 @@ import { draw, made, SHOP, tuned } from '../../builder/testing/draw';
 import { drawings, sketch } from '../../builder/testing/random';
 import { cardOf, cardsOf } from '../../scenario/cards/cards';
 import { builtIn as kinds } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { resultOf } from '../testing/breaking';
 import { runFault } from '../testing/incidents';
 import type { Candidate, Case } from './ideas';

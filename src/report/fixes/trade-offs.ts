@@ -3,7 +3,7 @@ import { specOf, valuesOf } from '../../builder/kinds';
 import { drawnLinks } from '../../builder/links';
 import { US_PER_MS } from '../../kernel/time';
 import { cardOf, cardsOf } from '../../scenario/cards/cards';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { counted } from '../../scenario/wording';
 import { describeSideEffect, impactShare, type TrialComparison } from '../comparing';
 import { faultOf } from '../failures';

@@ -1,5 +1,5 @@
 /** The result types of the search for fixes. `faultline report --json` prints them as they are. */
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import type { Range, Sample } from '../findings';
 import type { FailureIncident, SloVerdict } from '../incidents/types';
 

@@ -6,7 +6,7 @@ import { loadsOf } from '../../builder/load';
 import { setCount } from '../../builder/members';
 import { unitOf } from '../../scenario/cards/palette';
 import { LIMITS } from '../../scenario/schema';
-import { COUNT, type Scenario } from '../../scenario/types';
+import { COUNT, type Scenario } from '../../scenario/system/types';
 import type { Report } from '../findings';
 import type { Guess } from './types';
 

@@ -4,7 +4,7 @@ import { tuned } from '../../builder/testing/draw';
 import { part, runSystem, systemOf } from '../../labs/testing/own-system';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { describeRowDetails } from '../failure-rows';
 import { outcomeOf } from '../fixes/outcome';
 import { buildScenario } from '../testing/breaking';

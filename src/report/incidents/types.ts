@@ -1,5 +1,5 @@
 /** The result types of incidents and of the SLO. `faultline report --json` prints them as they are. */
-import type { Slo } from '../../scenario/slo';
+import type { Slo } from '../../scenario/system/slo';
 import type { Range } from '../findings';
 
 /** What a failure does over time, beyond the baseline. The fault lasts for the whole run. Counts are of the full system. */

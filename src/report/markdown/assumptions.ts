@@ -6,7 +6,7 @@ import type { ParamSpec, ParamValue } from '../../kernel/params';
 import { cardOf, cardsOf, isManaged, type DrawnCard } from '../../scenario/cards/cards';
 import { partOf } from '../../scenario/cards/palette';
 import { findDisablingParam } from '../../scenario/needs';
-import { COUNT, type Scenario, type ScenarioNode } from '../../scenario/types';
+import { COUNT, type Scenario, type ScenarioNode } from '../../scenario/system/types';
 import { counted, valueText } from '../../scenario/wording';
 import { formatGuessValue } from '../guesses/words';
 import { escapeText, formatTable } from './syntax';

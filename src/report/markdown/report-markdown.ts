@@ -2,7 +2,7 @@
 import { costOf } from '../../builder/cost';
 import type { Kinds } from '../../builder/kinds';
 import { toMermaid } from '../../builder/mermaid/to-mermaid';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { describeColumns, describeSloTarget, isNotable, listCaveats } from '../failure-rows';
 import type { Report } from '../findings';
 import type { FixSearch } from '../fixes/types';

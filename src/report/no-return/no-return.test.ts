@@ -4,7 +4,7 @@ import { lab as raft } from '../../labs/raft/lab';
 import { lab as replication } from '../../labs/replication/lab';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
 import { experimentOf, inputsOf, runFor, type RunParts } from '../../labs/testing/runs';
-import type { Lab, Scenario } from '../../scenario/types';
+import type { Lab, Scenario } from '../../scenario/system/types';
 import { inThreadRunner, planOf, resultOf } from '../testing/breaking';
 import { findNoReturn, type NoReturnAnalysis } from './no-return';
 import { describeNoReturn } from './no-return-words';

@@ -2,7 +2,7 @@
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { cardOf } from '../../scenario/cards/cards';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 function describeBlockedWrites(sim: Simulation, gone: SimNode): string | null {
   const kind = sim.kindOf(gone);

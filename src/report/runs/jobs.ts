@@ -3,9 +3,9 @@
  * are plain data, so that any thread can run them.
  */
 import type { Input } from '../../kernel/input';
-import type { Slo } from '../../scenario/slo';
+import type { Slo } from '../../scenario/system/slo';
 import type { UnbrokenComponent } from '../findings';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import type { RunSpec } from '../../run/session';
 
 /** The system under test. */

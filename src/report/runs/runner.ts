@@ -1,7 +1,7 @@
 /** Executes the jobs of one plan. It runs in a worker thread or in the main thread. */
 import { applyKnobs, ScenarioProblem } from '../../scenario/build';
 import type { Catalogue } from '../../scenario/catalogue';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { findIncident, runFutures } from '../no-return/futures';
 import { chooseFactor } from '../scaling/scale-down';
 import { runScaledTrial } from '../scaling/scaled-trial';

@@ -5,7 +5,7 @@ import { Simulation } from '../../kernel/simulation';
 import { copyWorld, type World } from '../../kernel/world';
 import { applyKnobs, buildModel } from '../../scenario/build';
 import type { Catalogue } from '../../scenario/catalogue';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { scaleDown } from '../scaling/scale-down';
 import type { ResiliencePlan, Sliced } from './jobs';
 

@@ -4,7 +4,7 @@ import { callFacts } from '../../builder/link-settings';
 import { drawnLinks, reached, type DrawnLink } from '../../builder/links';
 import { cardOf } from '../../scenario/cards/cards';
 import type { Part } from '../../scenario/cards/palette';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 /** The calls that a write takes from this one on, and the palette entries of the components that it reaches. */
 function writePathOf(kinds: Kinds, scenario: Scenario, link: DrawnLink) {

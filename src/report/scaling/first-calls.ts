@@ -3,7 +3,7 @@ import type { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { cardOf } from '../../scenario/cards/cards';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 /** A first call this long after a crash prolongs the incident by several points of impact. */
 const LATE_US = 2 * US_PER_S;

@@ -6,7 +6,7 @@ import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { callsOf, type ServiceTables } from '../../nodes/serving/operations';
 import { cardOf } from '../../scenario/cards/cards';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import type { PoolLoad } from '../runs/jobs';
 import { readMetric, type SimulationFactory } from '../runs/simulation-factory';
 

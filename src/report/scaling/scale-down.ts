@@ -6,7 +6,7 @@ import type { Model, ModelNode } from '../../kernel/model';
 import { isRelevant, type NumberSpec, type ParamValues } from '../../kernel/params';
 import { MOST_LISTED_KEYS } from '../../nodes/caching/warm';
 import type { CallSettings } from '../../nodes/serving/operations';
-import type { Scenario, ScenarioNode } from '../../scenario/types';
+import type { Scenario, ScenarioNode } from '../../scenario/system/types';
 import { MIN_POOL, SCALABLE_KINDS, scalePool, sizeClassOf, type SizeClass } from './sizes';
 
 /** What a copy keeps at least, so that chance plays about the same part in it as in the full system. */

@@ -3,7 +3,7 @@ import { SHOP } from '../../builder/testing/draw';
 import { part, systemOf, team } from '../../labs/testing/own-system';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import type { Report } from '../findings';
 import { makeReport } from '../report';
 import { NO_REPORT } from '../report-words';

@@ -2,7 +2,7 @@
 import { draw, tuned } from '../../builder/testing/draw';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { dispatchTo, type RunJob, type ResiliencePlan } from '../runs/jobs';
 import { createJobRunner } from '../runs/runner';
 

@@ -6,7 +6,7 @@ import { cardOf, cardsOf, type DrawnCard } from '../../scenario/cards/cards';
 import { valuesOf } from '../../builder/kinds';
 import { drawnLinks } from '../../builder/links';
 import { builtIn as kinds } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 /** The round-trip time of a link inside the system. */
 const ROUND_TRIP_MS = 2;

@@ -18,7 +18,7 @@ import { unpack } from '../../scenario/pack';
 import { findLinks, type FoundLink, type Packed } from '../../scenario/result-links';
 import { ENGINE_REVISION } from '../../scenario/revision';
 import { readText } from '../../patterns/reading/text';
-import { CODE_LAB, OUTAGE_LAB } from '../../scenario/types';
+import { CODE_LAB, OUTAGE_LAB } from '../../scenario/system/types';
 import { counted } from '../../scenario/wording';
 import { labNamedIn, labAtRevision, OTHER_VERSION } from '../history/saved-moment';
 

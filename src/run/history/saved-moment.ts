@@ -6,7 +6,7 @@ import { loadLab, loadReleased } from '../../labs/index';
 import { labWith, labWithReleased } from '../../scenario/fitted';
 import type { Moment } from '../../scenario/moment';
 import { labRevision } from '../../scenario/revision';
-import { OWN_LAB, type Scenario, type Lab } from '../../scenario/types';
+import { OWN_LAB, type Scenario, type Lab } from '../../scenario/system/types';
 import { MOST_EVENTS } from '../../scenario/write-moment';
 
 /**

@@ -3,7 +3,7 @@ import { loadLesson } from '../../labs/lessons';
 import type { Lesson } from '../../scenario/lesson';
 import { ENGINE_REVISION, labRevision } from '../../scenario/revision';
 import { slideSetup, slideUs, type RunSlide } from '../../scenario/talk';
-import type { Lab, Opening } from '../../scenario/types';
+import type { Lab, Opening } from '../../scenario/system/types';
 import type { RunSpec } from '../session';
 import { createLog } from './log';
 import { isSameRun, labAtRevision, labNamedIn } from './saved-moment';

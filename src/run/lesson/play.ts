@@ -8,7 +8,7 @@ import { copyWorld, type SimNode } from '../../kernel/world';
 import { WATCHED_SEC, type Play } from '../../scenario/lesson';
 import type { Catalogue } from '../../scenario/catalogue';
 import { experimentSetup } from '../../scenario/experiment';
-import type { Lab } from '../../scenario/types';
+import type { Lab } from '../../scenario/system/types';
 import { checkpointAtTime } from '../history/checkpoints';
 import { createLog, EditProblem } from '../history/log';
 import { Session } from '../session';

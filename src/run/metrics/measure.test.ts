@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
-import type { ScenarioNode } from '../../scenario/types';
+import type { ScenarioNode } from '../../scenario/system/types';
 import { startMeasuringFigure } from '../lesson/figure';
 import { factHolds } from '../grading/facts';
 import { openSession, quiet } from '../testing/sessions';

@@ -6,7 +6,7 @@ import { inputsOf } from '../../labs/testing/runs';
 import { buildModel } from '../../scenario/build';
 import { onNodes } from '../../scenario/targets';
 import { builtIn, loadAllParts } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { createLog } from '../history/log';
 import { Session } from '../session';
 import { narrate } from './index';

@@ -14,7 +14,7 @@ import { inputsOf } from '../../labs/testing/runs';
 import { buildModel } from '../../scenario/build';
 import { builtIn as kinds } from '../../scenario/parts';
 import { onNodes } from '../../scenario/targets';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { createLog } from '../history/log';
 import { runViewOf } from '../metrics/view';
 import { Session } from '../session';

@@ -14,7 +14,7 @@ import { adviceOn } from '../../kernel/params';
 import { buildModel } from '../../scenario/build';
 import { lacksOf } from '../../scenario/lacks';
 import { builtIn as kinds } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { warningsOf } from './warnings';
 
 const numRuns = process.env.FAULTLINE_LONG ? 2000 : 100;

@@ -4,7 +4,7 @@
 import { withCardNames } from '../../scenario/cards/card-names';
 import type { Model } from '../../kernel/model';
 import { lacksOf } from '../../scenario/lacks';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 export function warningsOf(
   scenario: Scenario,

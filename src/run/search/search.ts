@@ -8,7 +8,7 @@ import { Simulation, type SimulationOptions } from '../../kernel/simulation';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
 import type { Catalogue } from '../../scenario/catalogue';
 import { invariantsOf, type Outcome } from '../../scenario/outcome';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { playMoves } from './play-moves';
 import { drawMoves } from './moves';
 import { detectorOf, runUntilOutcome, outcomeProblem } from './outcome';

@@ -4,7 +4,7 @@
  */
 import { parseParamTarget, type Input } from '../../kernel/input';
 import type { KnobValues } from '../../scenario/build';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 /** The same setting on each node that it applies to. */
 function nodeTargetsOf({ nodes }: Scenario, target: string): string[] {

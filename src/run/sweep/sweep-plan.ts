@@ -7,7 +7,7 @@ import type { Input } from '../../kernel/input';
 import type { Axis } from '../../scenario/axis';
 import type { KnobValues } from '../../scenario/build';
 import type { SignalScope } from '../../scenario/signals';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 
 /** The runs to make. It is data, so that it can be sent to a worker. */
 export interface SweepPlan {

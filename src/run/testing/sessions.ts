@@ -4,7 +4,7 @@ import { lab } from '../../labs/load-balancing/lab';
 import type { Input } from '../../kernel/input';
 import { canonicalWorld } from '../../kernel/testing/canonical';
 import { builtIn } from '../../scenario/parts';
-import type { Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/system/types';
 import { createLog, type InputLog } from '../history/log';
 import { Session, type ActionRequest, type RunSpec, type SessionOptions } from '../session';
 

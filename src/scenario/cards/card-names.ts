@@ -1,4 +1,4 @@
-import type { Scenario } from '../types';
+import type { Scenario } from '../system/types';
 import { cardsOf, groupOf, type DrawnCard } from './cards';
 import { unitOf } from './palette';
 

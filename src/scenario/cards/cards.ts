@@ -2,7 +2,7 @@
  * The cards that the builder shows for a scenario. A group of nodes is one card, and so is a component that consists of
  * three node kinds.
  */
-import type { Scenario, ScenarioNode } from '../types';
+import type { Scenario, ScenarioNode } from '../system/types';
 import { partOf, type Part } from './palette';
 
 export interface DrawnCard {

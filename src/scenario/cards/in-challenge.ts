@@ -1,6 +1,6 @@
 /** How a component in a challenge differs from a new one in the builder. */
 import type { ParamValues } from '../../kernel/params';
-import type { ScenarioNode } from '../types';
+import type { ScenarioNode } from '../system/types';
 import { toSelfHosted } from './cards';
 import { NEWER } from './newer';
 import { partOf, type Part } from './palette';

@@ -1,6 +1,6 @@
 /** The components that the builder offers. Prices are round numbers for teaching, in € a month for each instance. */
 import type { ParamValues } from '../../kernel/params';
-import type { ScenarioNode } from '../types';
+import type { ScenarioNode } from '../system/types';
 import { NEWER } from './newer';
 import { standsFor } from './stands-for';
 

@@ -1,5 +1,5 @@
 /** The nodes that are no machines of the user. The page of a lab needs this without the palette. */
-import type { ScenarioNode } from '../types';
+import type { ScenarioNode } from '../system/types';
 
 type Role = 'driver' | 'managed service';
 

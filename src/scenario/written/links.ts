@@ -3,7 +3,7 @@ import { applyKnobs } from '../build';
 import type { Catalogue } from '../catalogue';
 import { LIMITS, linkForm } from '../schema';
 import { membersByName, pairsOf, type Pair } from '../short-form';
-import type { Scenario, ScenarioLink, ScenarioNode } from '../types';
+import type { Scenario, ScenarioLink, ScenarioNode } from '../system/types';
 import { soundFields } from './form';
 import { rightName } from './meant';
 import type { Mistake } from './mistakes';

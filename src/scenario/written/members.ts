@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { ID_LENGTH, idText, paramValue, shorten } from '../checking';
 import { expandNode, groupMistakes } from '../short-form';
-import type { ScenarioNode } from '../types';
+import type { ScenarioNode } from '../system/types';
 import { fieldsIn, soundFields, writtenNode, type WrittenNode } from './form';
 import type { Mistake } from './mistakes';
 

@@ -5,7 +5,7 @@ import { MANAGEABLE, partOf } from '../cards/palette';
 import type { Catalogue } from '../catalogue';
 import { NEEDS } from '../needs';
 import { tableMistakes } from '../table-checks';
-import { COUNT, type ScenarioNode } from '../types';
+import { COUNT, type ScenarioNode } from '../system/types';
 import { writtenNode, type WrittenNode } from './form';
 import { FOR_FIELDS, FOR_KINDS, FOR_PARAMS, meant, rightName } from './meant';
 import type { Entry } from './members';

@@ -2,8 +2,8 @@
 import { namesIn } from '../../kernel/params';
 import { calleesOf } from '../../nodes/serving/operations';
 import type { Catalogue } from '../catalogue';
-import { lanesAlong } from '../flow';
-import type { ScenarioNode } from '../types';
+import { lanesAlong } from '../system/flow';
+import type { ScenarioNode } from '../system/types';
 import type { Entry } from './members';
 
 const STEP = { lane: 330, row: 150 };

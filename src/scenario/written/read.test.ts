@@ -6,7 +6,7 @@ import { buildModel } from '../build';
 import { lacksOf } from '../lacks';
 import { builtIn, loadParts } from '../parts';
 import { labRevision } from '../revision';
-import type { Scenario } from '../types';
+import type { Scenario } from '../system/types';
 import { readWithKinds } from './file';
 import { scenarioSchema } from './json-schema';
 import { readScenario } from './read';

@@ -6,7 +6,7 @@ import { buildModel, ScenarioProblem } from '../build';
 import type { Catalogue } from '../catalogue';
 import { NOWHERE, outlawProblem } from '../checking';
 import { checkScenario, describeTooManyNodes, LIMITS, REPEATED_LINKS } from '../schema';
-import { emptyScenario, type Scenario } from '../types';
+import { emptyScenario, type Scenario } from '../system/types';
 import { fieldsIn, itemsIn, soundFields, writtenScenario } from './form';
 import { formMistakes } from './form-mistakes';
 import { linksOf, withDefaultDelays } from './links';

@@ -12,7 +12,7 @@ import { narrate } from '../../../run/narration/index';
 import { textOf } from '../../../run/narration/parts';
 import { Session } from '../../../run/session';
 import type { SignalScope } from '../../../scenario/signals';
-import type { Lab } from '../../../scenario/types';
+import type { Lab } from '../../../scenario/system/types';
 import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal-format';
 import { lessonStepSentence } from '../../state/lesson/narration';
 import { pixelOf } from '../time-axis';

@@ -9,7 +9,7 @@ import {
   type Counted,
 } from '../../../scenario/lesson';
 import type { StepGrid } from '../../../scenario/signals';
-import type { Lab } from '../../../scenario/types';
+import type { Lab } from '../../../scenario/system/types';
 import { variantFigure, type ChartedChoice } from '../../../scenario/variants';
 import { runLabelsOf, faultLabelOfStep } from '../../state/lesson/narration';
 

@@ -1,6 +1,6 @@
 /** Persists the positions to which the user has dragged the nodes of a lab. */
 import { create } from 'zustand';
-import { OWN_LAB } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import { fieldsOf, loadFields, saveFields, type StorageFormat } from '../../state/storage/storage';
 import type { Point } from './geometry';
 

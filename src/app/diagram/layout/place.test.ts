@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../../labs/index';
 import { loadKinds, nodeKinds } from '../../../nodes/index';
-import type { Lab, Scenario } from '../../../scenario/types';
+import type { Lab, Scenario } from '../../../scenario/system/types';
 import { placeDiagram } from './place';
 import { drawSheet, type SheetEntry } from './testing/draw';
 import { flawsOf } from './testing/flaws';

@@ -14,7 +14,7 @@ import { Session } from '../../../run/session';
 import { countedOf, lessonStepsOf } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
 import { scopeOf } from '../../../scenario/signals';
-import type { Lab, Opening } from '../../../scenario/types';
+import type { Lab, Opening } from '../../../scenario/system/types';
 import {
   changesToVariant,
   comparedFaultOf,

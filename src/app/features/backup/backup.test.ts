@@ -7,7 +7,7 @@ import { writeResult } from '../../../scenario/guide-result';
 import { checkMoment, type Moment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
 import { checkScenario } from '../../../scenario/schema';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { read as readAsWorker } from '../../../worker/reading';
 import { Database, fakeStorage } from '../share/testing/database';
 import { sampleText } from '../share/testing/samples';

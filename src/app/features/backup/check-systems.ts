@@ -1,6 +1,6 @@
 /** Checks the systems of a backup against the node kinds, as if each were a scenario file. */
 import { shortenIfLarge } from '../../../scenario/shorten';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { fieldsOf } from '../../state/storage/storage';
 import { parseStoredScenario } from '../../state/storage/systems';
 import { withFileReader } from '../open-system/file-reader';

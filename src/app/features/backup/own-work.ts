@@ -1,6 +1,6 @@
 /** Lists the work that this browser holds, for the front page. The kinds of entries are those of a backup. */
 import { checkMoment, type Moment } from '../../../scenario/moment';
-import { CODE_LAB, OWN_LAB } from '../../../scenario/types';
+import { CODE_LAB, OWN_LAB } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/wording';
 import { openGuideMaker } from '../../state/dialogs';
 import { setHasRuns } from '../../state/storage/has-work';

@@ -2,7 +2,7 @@
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../../labs/index';
 import type { NodeDetails } from '../../../protocol/messages';
-import { OWN_LAB } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import { requestFit } from '../../diagram/canvas/fit';
 import { compareCommands, compareEntries } from '../compare/compare-commands';
 import { armTool, disarmTool, useFaultTool } from '../../state/actions/fault-tool';

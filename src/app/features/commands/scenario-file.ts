@@ -17,7 +17,7 @@ import { PACKED_CHARS } from '../../../scenario/pack';
 import { isRecording } from '../../../scenario/recording';
 import { LIMITS } from '../../../scenario/schema';
 import { readText } from '../../../patterns/reading/text';
-import { OWN_LAB, type Scenario } from '../../../scenario/types';
+import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { isBackup, MARK_BYTES } from '../../../scenario/backup-mark';
 import { loadBackup } from '../backup/actions';
 import { addFiles } from '../../state/class';

@@ -6,7 +6,7 @@ import { useMemo, useState } from 'react';
 import type { ParamValue } from '../../../protocol/messages';
 import { stopSetup, type Goal, type Guide } from '../../../scenario/guide';
 import { allowedKnobs, allowedWords, knobsProblem } from '../../../scenario/guide-goal';
-import type { Lab } from '../../../scenario/types';
+import type { Lab } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';

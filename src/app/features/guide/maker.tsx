@@ -5,7 +5,7 @@ import { Link } from 'wouter';
 import type { SuggestedQuestion, InputLog, RunSpec } from '../../../protocol/messages';
 import type { Guide } from '../../../scenario/guide';
 import { checkGuide, GUIDE_LIMITS, writeGuide } from '../../../scenario/guide-file';
-import type { Lab } from '../../../scenario/types';
+import type { Lab } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs } from '../../state/dialogs';

@@ -9,7 +9,7 @@ import type { OwnGuide } from '../../../scenario/guide-file';
 import type { Judged } from '../../../scenario/guide-goal';
 import { markOf, readResult, readWork, type Result, type Work } from '../../../scenario/guide-result';
 import { ENGINE_REVISION } from '../../../scenario/revision';
-import { OWN_LAB, type Scenario, type Lab } from '../../../scenario/types';
+import { OWN_LAB, type Scenario, type Lab } from '../../../scenario/system/types';
 import { loadOrNotify } from '../../state/loading/on-demand';
 import { notify, useLab } from '../../state/run/store';
 import { goToLab } from '../share/go-to-lab';

@@ -5,7 +5,7 @@
 import type { StagedLessonStep } from '../../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
 import { lessonStepsOf, formerLesson, ownPress } from '../../../scenario/lesson';
-import type { Lab } from '../../../scenario/types';
+import type { Lab } from '../../../scenario/system/types';
 import { prefersReducedMotion } from '../../diagram/canvas/reduced-motion';
 import { stepRequestOf } from '../../state/lesson/layout';
 import { controller } from '../../state/run/controller';

@@ -2,7 +2,7 @@
 import { createRoot } from 'react-dom/client';
 import { fromMermaid } from '../../../builder/mermaid/from-mermaid';
 import { toMermaid } from '../../../builder/mermaid/to-mermaid';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { kinds } from '../../state/kinds';
 import { saveBlob } from '../../../ui/save-file';
 import { notify } from '../../state/run/store';
@@ -10,7 +10,7 @@ import { afterRunCloses } from '../../state/run/after-run';
 import { Guesses } from './guesses';
 import { openSystem } from '../../state/own-system';
 import { fileStem } from '../../../scenario/file-names';
-import { OWN_LAB } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 
 let closeGuesses: (() => void) | undefined;
 

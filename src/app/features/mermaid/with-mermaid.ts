@@ -1,5 +1,5 @@
 /** Loads the code for Mermaid flowcharts on first use. */
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { notify } from '../../state/run/store';
 

@@ -5,7 +5,7 @@ import { currentBranch } from '../../../run/history/log';
 import { hasNodesOf } from '../../../scenario/fitted';
 import type { Moment } from '../../../scenario/moment';
 import { LIMITS } from '../../../scenario/schema';
-import { OWN_LAB, type Scenario } from '../../../scenario/types';
+import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { controller } from '../../state/run/controller';
 import { currentKnobs, useLab } from '../../state/run/store';
 import { labTitle } from '../share/title';

@@ -1,7 +1,7 @@
 /** The banner on an outage's page while its walkthrough is not leading. */
 import type { Outage } from '../../../labs/outages/index';
 import { A_MODEL } from '../../../labs/outages/words';
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { tellCause, useIsCauseOpen } from '../../state/cause';
 import { useGuide } from '../../state/guide';

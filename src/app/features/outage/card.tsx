@@ -3,7 +3,7 @@ import { ArrowLeft, ArrowRight, Pencil } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { navigate } from 'wouter/use-hash-location';
 import { outages } from '../../../labs/outages/index';
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { useGuide, type AtStop, type GuideState } from '../../state/guide';
 import { useLab } from '../../state/run/store';

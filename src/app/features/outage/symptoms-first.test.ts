@@ -6,7 +6,7 @@ import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { stopSetup, stopUs } from '../../../scenario/guide';
 import { builtIn, loadParts } from '../../../scenario/parts';
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { loadGuide } from '../../../labs/guides';
 import { loadLab } from '../../../labs/index';
 import { GIVEAWAYS } from '../../../labs/testing/giveaways';

@@ -12,7 +12,7 @@ import { cardsOf } from '../../../scenario/cards/cards';
 import { PALETTE } from '../../../scenario/cards/palette';
 import { currentBranch } from '../../../run/history/log';
 import { nameFor } from '../../../scenario/file-names';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { Dialog } from '../../../ui/dialog';

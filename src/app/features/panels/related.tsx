@@ -2,7 +2,7 @@
 import { Fragment } from 'react';
 import { TITLES } from '../../../exercises/titles';
 import { outages } from '../../../labs/outages/index';
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { useLab } from '../../state/run/store';
 
 export function Related() {

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { releasedRevision } from '../../../labs/index';
 import type { Position, RunSummary } from '../../../protocol/messages';
 import { fileStem } from '../../../scenario/file-names';
-import { OWN_LAB } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import { IconButton } from '../../../ui/button';
 import { formatMoment, formatNumber } from '../../../ui/format';
 import { controller } from '../../state/run/controller';

@@ -7,7 +7,7 @@ import { reportMarkdown } from '../../../report/markdown/report-markdown';
 import { ownReplaySource, type ReplaySource } from '../../../report/replay';
 import { fileStem } from '../../../scenario/file-names';
 import { labRevision } from '../../../scenario/revision';
-import { OWN_LAB, type Scenario } from '../../../scenario/types';
+import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { quoted } from '../../../scenario/words';
 import { Button } from '../../../ui/button';
 import { saveBlob } from '../../../ui/save-file';

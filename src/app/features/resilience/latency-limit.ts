@@ -5,7 +5,7 @@
  */
 import { LIMIT_MS } from '../../../report/report';
 import { readTypedSlo } from '../../../report/typed-slo';
-import type { Slo } from '../../../scenario/slo';
+import type { Slo } from '../../../scenario/system/slo';
 import {
   fieldsOf,
   serializeVersioned,

@@ -6,7 +6,7 @@ import type { Report, Sample } from '../../../report/findings';
 import { makeReport } from '../../../report/report';
 import { describeReportMethod, describeSample, NO_REPORT } from '../../../report/report-words';
 import type { ResiliencePlan } from '../../../report/runs/jobs';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs, openResilienceDialog, useDialogs } from '../../state/dialogs';

@@ -4,7 +4,7 @@ import { describeSloTarget } from '../../../report/failure-rows';
 import type { Report } from '../../../report/findings';
 import { defaultLimitMs } from '../../../report/report-words';
 import { readTypedSlo, SLO_FIELDS, type SloField, type TypedSlo } from '../../../report/typed-slo';
-import { DEFAULT_RECOVERY_SEC, type Slo } from '../../../scenario/slo';
+import { DEFAULT_RECOVERY_SEC, type Slo } from '../../../scenario/system/slo';
 import { Button } from '../../../ui/button';
 import { decimalSign } from '../../../ui/decimal-sign';
 import type { ReportSubject } from '../../state/resilience/report-run';

@@ -5,7 +5,7 @@ import { parseSampleInputs, replayStartUs } from '../../../report/replay';
 import { withSlo } from '../../../report/typed-slo';
 import { createLog } from '../../../run/history/log';
 import { labForOwnSystem } from '../../../run/history/saved-moment';
-import { OWN_LAB, type Scenario } from '../../../scenario/types';
+import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { prefersReducedMotion } from '../../diagram/canvas/reduced-motion';
 import { runSystem, useOwnSystem } from '../../state/own-system';
 import { controller } from '../../state/run/controller';

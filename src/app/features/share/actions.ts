@@ -4,7 +4,7 @@ import { fileStem } from '../../../scenario/file-names';
 import { describeLongLink, LONG_LINK_CHARS } from '../../../scenario/moment-link';
 import { PACKED_CHARS } from '../../../scenario/pack';
 import { shortenScenario } from '../../../scenario/shorten';
-import { OWN_LAB, type Scenario } from '../../../scenario/types';
+import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import type { Command } from '../../state/actions/action';
 import { closeDialogs, openSavedRuns, openShareDialog } from '../../state/dialogs';
 import { recordingName, recordingText } from '../../../scenario/write-moment';

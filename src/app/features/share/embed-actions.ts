@@ -1,6 +1,6 @@
 /** Lists the actions, such as crashing the leader, that a link in a host page can send to an embedded lab. Pure. */
 import { breaksOf, firstBreak, type Break } from '../../../scenario/first-break';
-import type { Lab } from '../../../scenario/types';
+import type { Lab } from '../../../scenario/system/types';
 import { formatInput } from '../../../scenario/words';
 import { faultTitleOf } from '../narration/breaks';
 import type { LabState } from '../../state/run/store';

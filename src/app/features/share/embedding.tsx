@@ -1,7 +1,7 @@
 /** The section of the share dialog that generates the HTML for embedding a lab in another page. */
 import { useEffect, useId, useState } from 'react';
 import { guideIds } from '../../../labs/guides';
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { Switch } from '../../../ui/switch';
 import { systemLink } from './system-link';
 import { controller } from '../../state/run/controller';

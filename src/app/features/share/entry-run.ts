@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { Lesson } from '../../../scenario/lesson';
 import { checkMoment } from '../../../scenario/moment';
 import { labRevision } from '../../../scenario/revision';
-import { OWN_LAB } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import { useCause } from '../../state/cause';
 import { openSavedRuns } from '../../state/dialogs';
 import { useGuide } from '../../state/guide';

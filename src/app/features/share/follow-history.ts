@@ -1,6 +1,6 @@
 /** Ties the run on screen to its history entry, so that a reload, Back and Forward return to it. */
 import type { WrittenMoment } from '../../../scenario/moment';
-import { OWN_LAB } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import { writeMoment } from '../../../scenario/write-moment';
 import { rangeForLink } from '../../charts/live/link-zoom';
 import { pathOf } from '../../state/address';

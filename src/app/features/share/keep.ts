@@ -3,7 +3,7 @@ import type { Frame, RunSpec } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
 import type { Moment, WrittenMoment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
-import { OWN_LAB } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import { currentLessonStep, isHealthy } from '../../state/lesson/store';
 import { isGuideLeading, useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';

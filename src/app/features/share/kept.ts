@@ -3,7 +3,7 @@
  * version cannot read can be downloaded as a file.
  */
 import type { Checked } from '../../../patterns/reading/checked';
-import { OWN_LAB } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import { saveBlob } from '../../../ui/save-file';
 import { useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';

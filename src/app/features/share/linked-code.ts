@@ -2,7 +2,7 @@
 import { readCodeResult } from '../../../exercises/result';
 import type { Checked } from '../../../patterns/reading/checked';
 import type { Moment } from '../../../scenario/moment';
-import { CODE_LAB, type Program } from '../../../scenario/types';
+import { CODE_LAB, type Program } from '../../../scenario/system/types';
 import { pathOf } from '../../state/address';
 import { encodedMomentIn } from './link';
 import { readLink } from './read-link';

@@ -7,7 +7,7 @@ import { isSameRun, OTHER_VERSION } from '../../../run/history/saved-moment';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Moment } from '../../../scenario/moment';
 import { labRevision } from '../../../scenario/revision';
-import { CODE_LAB, OUTAGE_LAB, OWN_LAB, type Lab } from '../../../scenario/types';
+import { CODE_LAB, OUTAGE_LAB, OWN_LAB, type Lab } from '../../../scenario/system/types';
 import { savedVariantProblem } from '../../../scenario/variant-id';
 import { useSelectedMessage } from '../../diagram/canvas/letter/select-message';
 import { restoreLessonStep } from '../lesson/player';

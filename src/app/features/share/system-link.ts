@@ -4,7 +4,7 @@ import { END } from '../../../scenario/moment-link';
 import { pack } from '../../../scenario/pack';
 import { checkScenario } from '../../../scenario/schema';
 import { shortenScenario } from '../../../scenario/shorten';
-import { OWN_LAB, type Scenario } from '../../../scenario/types';
+import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { unpackCode } from './read-link';
 
 export const SYSTEM_PATH = `/${OWN_LAB}/s/`;

@@ -4,7 +4,7 @@ import type { Checked } from '../../../patterns/reading/checked';
 import type { Moment } from '../../../scenario/moment';
 import { MOST_EVENTS, writeMoment } from '../../../scenario/write-moment';
 import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
-import { CODE_LAB, OWN_LAB } from '../../../scenario/types';
+import { CODE_LAB, OWN_LAB } from '../../../scenario/system/types';
 import { lessonStepNumber, lessonStartUs } from '../../state/lesson/store';
 import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';

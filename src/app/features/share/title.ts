@@ -2,7 +2,7 @@
 import { TITLES } from '../../../exercises/titles';
 import { guideIds } from '../../../labs/guides';
 import { labEntries } from '../../../labs/index';
-import { CODE_LAB, OWN_LAB, type Scenario } from '../../../scenario/types';
+import { CODE_LAB, OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { useShare } from '../../state/share';
 
 /** False for a user-built system, an exercise and an outage, which have no story, presentation or source to read. */

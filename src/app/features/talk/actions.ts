@@ -1,5 +1,5 @@
 /** The speaker's actions that every lab offers. The code behind them is loaded on demand. */
-import { CODE_LAB } from '../../../scenario/types';
+import { CODE_LAB } from '../../../scenario/system/types';
 import type { Command } from '../../state/actions/action';
 import { shortcutOf } from '../../state/actions/keys';
 import { openSlideList } from '../../state/dialogs';

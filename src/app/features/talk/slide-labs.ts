@@ -3,7 +3,7 @@ import type { Checked } from '../../../patterns/reading/checked';
 import { cardsNeededBy, findSlideLab, type SlideLab } from '../../../run/history/saved-slide';
 import type { Guide } from '../../../scenario/guide';
 import { guideOfTalk, isRunSlide, type RunSlide, type Talk } from '../../../scenario/talk';
-import type { Lab, Opening } from '../../../scenario/types';
+import type { Lab, Opening } from '../../../scenario/system/types';
 import { needsId } from '../../../scenario/variants';
 import { lessonLayout } from '../../state/lesson/layout';
 import { defaultViews, TOPOLOGY } from '../../state/view-choice';

@@ -1,5 +1,5 @@
 /** The *Reset* action: it restores the lab as it opens, in one undo step. */
-import { CODE_LAB, OUTAGE_LAB } from '../../../scenario/types';
+import { CODE_LAB, OUTAGE_LAB } from '../../../scenario/system/types';
 import { isGuideLeading, isInTalk, useGuide } from '../../state/guide';
 import { updateEntry } from '../../state/history-entry';
 import { enterLesson, useLesson } from '../../state/lesson/store';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ChartSpec } from '../../../scenario/types';
+import type { ChartSpec } from '../../../scenario/system/types';
 import { machineStateKey, toStopCondition, watchedLines, type UntilFormValues } from './until-form';
 
 const charts: ChartSpec[] = [

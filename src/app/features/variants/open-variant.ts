@@ -1,7 +1,7 @@
 /** Opens a lab at the start of one of its variants. */
 import type { Checked } from '../../../patterns/reading/checked';
 import type { Lesson } from '../../../scenario/lesson';
-import type { Lab } from '../../../scenario/types';
+import type { Lab } from '../../../scenario/system/types';
 import { findVariant } from '../../../scenario/variant-id';
 import { knobsOfVariant, needsId, type Variant } from '../../../scenario/variants';
 import { lessonFor, sameKnobs, useLesson } from '../../state/lesson/store';

@@ -8,7 +8,7 @@ import { withPaletteGuesses } from '../../../builder/guesses';
 import { arranged, lanesOf, placed, type Spot } from '../../../builder/lanes';
 import { drawnLinks, type DrawnLink } from '../../../builder/links';
 import type { Edit } from '../../../builder/settle';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import type { Point } from '../../diagram/canvas/geometry';
 import {
   withCardButton,

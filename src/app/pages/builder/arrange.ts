@@ -3,8 +3,8 @@ import { specOf, type Kinds } from '../../../builder/kinds';
 import { arranged, byFlow, isArranged, lanesOf } from '../../../builder/lanes';
 import { drawnLinks } from '../../../builder/links';
 import { cardsOf } from '../../../scenario/cards/cards';
-import { drawingOf } from '../../../scenario/drawn-grid';
-import type { Lab, Scenario } from '../../../scenario/types';
+import { drawingOf } from '../../../scenario/system/drawn-grid';
+import type { Lab, Scenario } from '../../../scenario/system/types';
 import { findGroups, neighboursOf } from '../../diagram/layout/groups';
 import { findLanes } from '../../diagram/layout/lanes';
 

@@ -3,7 +3,7 @@ import { useEffect, useMemo, type ReactNode } from 'react';
 import { cardOf } from '../../../scenario/cards/cards';
 import { breachOf, fitToChallenge, type Limits } from '../../../builder/limits';
 import type { Edit } from '../../../builder/settle';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import styles from './builder.module.css';

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { Limits } from '../../../builder/limits';
 import type { DrawnLink } from '../../../builder/links';
 import type { Edit } from '../../../builder/settle';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import type { Layout } from './layout';
 
 export interface BuilderApi {

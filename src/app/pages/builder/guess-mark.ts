@@ -1,7 +1,7 @@
 /** Connects the guess mark of a field to the scenario. */
 import { confirmGuess, isGuessed, markGuess } from '../../../builder/guesses';
 import { cardOf, nodesCalled } from '../../../scenario/cards/cards';
-import { COUNT } from '../../../scenario/types';
+import { COUNT } from '../../../scenario/system/types';
 import type { BuilderApi } from './context';
 import type { GuessMark } from './fields';
 

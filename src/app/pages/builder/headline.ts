@@ -2,7 +2,7 @@
 import { specOf, valuesOf, type Kinds } from '../../../builder/kinds';
 import { hasStandby, isManaged, type DrawnCard } from '../../../scenario/cards/cards';
 import { unitOf } from '../../../scenario/cards/palette';
-import { COUNT } from '../../../scenario/types';
+import { COUNT } from '../../../scenario/system/types';
 
 export interface Headline {
   /** Empty for a managed service, which has no count. */

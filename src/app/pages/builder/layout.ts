@@ -9,7 +9,7 @@ import { specOf, type Kinds } from '../../../builder/kinds';
 import { lanesOf, type Spot } from '../../../builder/lanes';
 import { drawnLinks, portsOf, type DrawnLink, type DrawnPort } from '../../../builder/links';
 import { zonesOf } from '../../../builder/members';
-import { COUNT, type Scenario } from '../../../scenario/types';
+import { COUNT, type Scenario } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/wording';
 import type { Box, Point } from '../../diagram/canvas/geometry';
 import { nameWidth } from '../../diagram/layout/sizes';

@@ -3,7 +3,7 @@ import type { Kinds } from '../../../builder/kinds';
 import { callFacts } from '../../../builder/link-settings';
 import type { DrawnLink } from '../../../builder/links';
 import { routeWords } from '../../../builder/routes';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { formatPercent } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
 import type { Size } from '../../../ui/use-size';

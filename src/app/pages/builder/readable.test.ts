@@ -14,7 +14,7 @@ import { OFFERED, pick, sketch } from '../../../builder/testing/random';
 import { cardOf, cardsOf, type DrawnCard } from '../../../scenario/cards/cards';
 import { ownLab } from '../../../scenario/own-lab';
 import { builtIn as kinds } from '../../../scenario/parts';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { boxesOverlap, type Box, type Point } from '../../diagram/canvas/geometry';
 import { drawnPositionsAfterDrop } from '../../diagram/layout/drawn';
 import { diagramNodes, layOutDiagram } from '../../diagram/layout/lay-out-diagram';

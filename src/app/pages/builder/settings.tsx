@@ -11,7 +11,7 @@ import { unitOf } from '../../../scenario/cards/palette';
 import { trapOf } from '../../../builder/traps';
 import { onOff } from '../../../kernel/params';
 import { LIMITS } from '../../../scenario/schema';
-import { COUNT } from '../../../scenario/types';
+import { COUNT } from '../../../scenario/system/types';
 import { IconButton } from '../../../ui/button';
 import { pasteComponents, removeSelected } from './actions';
 import { select, useBuilder } from './context';

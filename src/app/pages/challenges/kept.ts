@@ -5,7 +5,7 @@
 import { markOf } from '../../../challenges/result';
 import type { Challenge } from '../../../challenges/types';
 import { checkScenario } from '../../../scenario/schema';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import {
   watchStorage,
   parseVersioned,

@@ -8,7 +8,7 @@ import { CHALLENGES } from '../../../challenges/list/index';
 import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/types';
 import { euros, reasonsOf, verdictWords } from '../../../challenges/words';
 import { costOf } from '../../../builder/cost';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { kinds } from '../../state/kinds';
 import { Scroller } from '../builder/scroller';

@@ -7,7 +7,7 @@ import { markOf } from '../../../challenges/result';
 import { SEEDS, type TrialRun } from '../../../challenges/types';
 import { costOf } from '../../../builder/cost';
 import { US_PER_S } from '../../../kernel/time';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/read-input';
 import { Button } from '../../../ui/button';
 import { requestPersistence } from '../../state/storage/persistence';

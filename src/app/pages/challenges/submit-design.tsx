@@ -2,7 +2,7 @@
 import { useCallback } from 'react';
 import { resultPath } from '../../../challenges/result';
 import type { Challenge } from '../../../challenges/types';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { SubmitWork } from '../../features/guide/hand-in';
 import { saveAsFile } from '../../features/share/actions';
 

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { labEntries } from '../../../labs/index';
 import { outages } from '../../../labs/outages/index';
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
 import { FileDrop } from '../../features/commands/file-drop';

@@ -1,7 +1,7 @@
 /** Browser storage for an exercise: the draft, the code that was last replaced, and the runs that failed. */
 import { starterOf, type Exercise } from '../../../exercises/list';
 import type { Trial } from '../../../exercises/types';
-import type { Program } from '../../../scenario/types';
+import type { Program } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/read-input';
 import { formatInput } from '../../../scenario/words';
 import { otherDraftKeys } from '../../features/backup/other-drafts';

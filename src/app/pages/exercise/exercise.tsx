@@ -2,7 +2,7 @@
 import { Tabs } from 'radix-ui';
 import { useEffect } from 'react';
 import type { Exercise } from '../../../exercises/list';
-import { CODE_LAB } from '../../../scenario/types';
+import { CODE_LAB } from '../../../scenario/system/types';
 import { Group, Panel, Separator } from '../../../ui/panels';
 import { FileDrop } from '../../features/commands/file-drop';
 import { ErrorGuard } from '../../state/loading/guard';

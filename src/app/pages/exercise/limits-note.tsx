@@ -1,7 +1,7 @@
 import { isForMaelstrom } from '../../../exercises/fitting';
 import { limitsNamesOf, limitsText } from '../../../exercises/glomers';
 import type { Exercise } from '../../../exercises/list';
-import type { Program } from '../../../scenario/types';
+import type { Program } from '../../../scenario/system/types';
 import type { Finding } from '../../state/exercise';
 
 /** At a failure: the limits that were used if they are not ours, or how a program for Maelstrom gets its own. */

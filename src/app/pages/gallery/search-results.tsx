@@ -1,5 +1,5 @@
 /** The search results on the front page: labs, variants, outages and exercises. */
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { bestExercise, searchExercises } from '../../features/search/exercises';
 import { bestOutage, searchOutages } from '../../features/search/outages';
 import type { Hit } from '../../features/search/search';

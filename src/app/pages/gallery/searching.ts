@@ -1,5 +1,5 @@
 /** The search code of the front page, which is loaded on demand. */
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { bestExercise } from '../../features/search/exercises';
 import { bestOutage } from '../../features/search/outages';
 import { searchLabs } from '../../features/search/search';

@@ -1,7 +1,7 @@
 /** The page of an outage: a lab that opens with its guide. */
 import { useLocation } from 'wouter';
 import { outages } from '../../../labs/outages/index';
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 // Imported as a string, because all CSS modules are bundled into one file that every lab loads.
 import css from '../../features/outage/outage.css?inline';
 import { OutageBanner } from '../../features/outage/banner';

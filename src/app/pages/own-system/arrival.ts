@@ -1,5 +1,5 @@
 /** Decides which user-built system to open: the one in the URL, the one that this tab had open, or the newest. */
-import { OWN_LAB } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import type { RenderIframe } from '../../features/film/film-spec';
 import { displayModeOf, pathOf } from '../../state/address';
 import { encodedMomentIn } from '../../features/share/link';

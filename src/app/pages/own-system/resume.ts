@@ -3,7 +3,7 @@ import { changesSystem } from '../../../builder/after-joins';
 import { joined } from '../../../builder/joining';
 import { US_PER_S } from '../../../kernel/time';
 import { changeBranch, currentBranch, freshInputId } from '../../../run/history/log';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { kinds } from '../../state/kinds';
 import type { ResumePoint } from '../../state/run/store';
 import type { RunOptions } from '../../state/own-system';

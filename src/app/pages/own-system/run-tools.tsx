@@ -1,7 +1,7 @@
 /** The top bar's buttons while a user-built system runs: the resilience report, and *Edit* or a way back. */
 import { ArrowLeft, Pencil } from 'lucide-react';
 import { navigate } from 'wouter/use-hash-location';
-import { withoutGuess } from '../../../scenario/guessed';
+import { withoutGuess } from '../../../scenario/system/guessed';
 import { Button } from '../../../ui/button';
 import { ReportButton } from '../../features/resilience/report-button';
 import { currentKnobs, notify, splitTarget, useLab } from '../../state/run/store';

@@ -1,7 +1,7 @@
 /** The builder's *Share* button. It copies a link to the system and opens the share dialog. */
 import { Share2 } from 'lucide-react';
 import { useState } from 'react';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { linkIfItFits, withLinkCopied, type LinkResult } from '../../features/share/actions';
 import { systemLink } from '../../features/share/system-link';

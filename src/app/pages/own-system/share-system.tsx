@@ -1,6 +1,6 @@
 /** The dialog that shares a user-built system as a link, as an iframe or as a file. */
 import { FileDown } from 'lucide-react';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { frameCode } from '../../features/share/embed-code';

@@ -4,7 +4,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import { cardsOf } from '../../../scenario/cards/cards';
-import { emptyScenario } from '../../../scenario/types';
+import { emptyScenario } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/wording';
 import { Dialog } from '../../../ui/dialog';
 import type { MenuGroup, MenuItem } from '../../../ui/menu';

@@ -1,7 +1,7 @@
 /** The buttons at the right end of a run's top bar. */
 import { ChevronDown, Code, Plus, Share2 } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { CODE_LAB } from '../../../scenario/types';
+import { CODE_LAB } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/wording';
 import { Button, IconButton } from '../../../ui/button';
 import { isRegularLab } from '../../features/share/title';

@@ -1,5 +1,5 @@
 /** The entries of the top bar's menus. Each function is called while its menu is open. */
-import { CODE_LAB } from '../../../scenario/types';
+import { CODE_LAB } from '../../../scenario/system/types';
 import type { MenuGroup, MenuItem } from '../../../ui/menu';
 import { compareCommands } from '../../features/compare/compare-commands';
 import { EXPORTS, isOffered } from '../../features/export/export-list';

@@ -1,6 +1,6 @@
 /** Status banners above the diagram: why the run has stopped or is waiting, and what the last failure search found. */
 import type { ReactNode } from 'react';
-import { CODE_LAB, OWN_LAB } from '../../../scenario/types';
+import { CODE_LAB, OWN_LAB } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
 import { useMedia } from '../../../ui/use-media';

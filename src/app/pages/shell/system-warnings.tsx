@@ -1,7 +1,7 @@
 /** Warns about what the components of a user-built or modified system are missing. */
 import { useEffect, useState } from 'react';
 import { releasedRevision } from '../../../labs/index';
-import { OWN_LAB } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { DismissButton } from '../../../ui/dismiss-button';

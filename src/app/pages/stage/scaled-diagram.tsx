@@ -3,7 +3,7 @@
  */
 import { useMemo, useRef, type ReactNode } from 'react';
 import type { Stop } from '../../../scenario/guide';
-import { OWN_LAB, type Scenario, type Opening } from '../../../scenario/types';
+import { OWN_LAB, type Scenario, type Opening } from '../../../scenario/system/types';
 import { ActionBar } from '../../diagram/canvas/action-bar';
 import { ActionMenu } from '../../diagram/canvas/action-menu';
 import { Canvas } from '../../diagram/canvas/canvas';

@@ -4,7 +4,7 @@
  */
 import type { NodeDescription } from '../../../protocol/messages';
 import type { Stop } from '../../../scenario/guide';
-import type { Opening } from '../../../scenario/types';
+import type { Opening } from '../../../scenario/system/types';
 
 type Nodes = readonly Pick<NodeDescription, 'id' | 'group' | 'isSource'>[];
 

@@ -4,7 +4,7 @@
  */
 import { Fragment, useEffect, useRef, type ReactNode } from 'react';
 import { isOutage } from '../../../scenario/guide';
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { classes } from '../../../ui/classes';
 import { useMedia } from '../../../ui/use-media';
 import { SingleChart } from '../../charts/live/single-chart';

@@ -1,7 +1,7 @@
 /** The actions that add a spare to a group, or remove a member, while the run goes on. */
 import { removalProblem, type RemovalFacts } from '../../../kernel/removal';
 import type { NodeDescription } from '../../../protocol/messages';
-import { OUTAGE_LAB } from '../../../scenario/types';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/wording';
 import { declaredMembers, isNodePresent, presentMembers } from '../run/nodes';
 import type { LabState } from '../run/store';

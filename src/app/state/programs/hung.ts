@@ -1,7 +1,7 @@
 /** Remembers user code that the watchdog has stopped, even across reloads. It runs again only when the user asks. */
 import { isAlarm, KEPT_BUSY } from '../../../nodes/own-code/guest/watchdog';
 import { labRevision } from '../../../scenario/revision';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { writeText, readText, removeText } from '../storage/storage';
 
 const storageKeyOf = (scenario: Scenario): string =>

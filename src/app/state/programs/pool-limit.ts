@@ -1,5 +1,5 @@
 /** Limits the size of a worker pool for scenarios with user code. */
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 
 /** A browser allows about 100 WebAssembly memories, and each worker needs one for each node that runs user code. */
 const MAX_WASM_MEMORIES = 56;

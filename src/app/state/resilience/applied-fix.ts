@@ -1,6 +1,6 @@
 /** The fixes that were applied from the resilience report, for the report's list and the builder's status line. */
 import { create } from 'zustand';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 
 export type Design = Pick<Scenario, 'nodes' | 'links'>;
 

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { RunSpec } from '../../../protocol/messages';
 import type { ResiliencePlan } from '../../../report/runs/jobs';
-import type { Slo } from '../../../scenario/slo';
+import type { Slo } from '../../../scenario/system/slo';
 import type { RunOptions } from '../own-system';
 
 /** The system that a report is about. */

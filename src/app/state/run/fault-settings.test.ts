@@ -9,7 +9,7 @@ import type { ActionRequest, RunDescription } from '../../../protocol/messages';
 import { clipsOf, createLog } from '../../../run/history/log';
 import { buildModel, type KnobValues } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { healingInputs } from './active-faults';
 import { START_POSITION } from './store';
 import { installFakeBrowser, openPage, settle } from './testing/page';

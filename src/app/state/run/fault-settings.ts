@@ -1,6 +1,6 @@
 /** Finds the settings that inject a fault, such as a rate of hanging requests, and the inputs that end them. */
 import type { ActionRequest, Clip, ParamValue } from '../../../protocol/messages';
-import type { ScenarioNode } from '../../../scenario/types';
+import type { ScenarioNode } from '../../../scenario/system/types';
 import { splitTarget, type LabState } from './store';
 
 type Run = Pick<LabState, 'spec' | 'opened'>;

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/types';
 import { Jury } from '../../../challenges/verdict';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { jobRunnerOf, WorkerPool } from './worker-pool';
 
 /** It needs no error handler: the requests of a broken worker fail with the reason. */

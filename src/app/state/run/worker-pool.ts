@@ -1,6 +1,6 @@
 /** A pool of Web Workers for background jobs that simulate many runs. The run on screen keeps its own worker. */
 import type { JobRequest, JobKind, Jobs } from '../../../protocol/messages';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { forPrograms } from '../programs/load';
 import { RequestProblem, WorkerClient } from './client';
 

@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import { checkScenario, sloForm } from '../../../scenario/schema';
 import { shortenIfLarge } from '../../../scenario/shorten';
-import { emptyScenario, type Scenario } from '../../../scenario/types';
+import { emptyScenario, type Scenario } from '../../../scenario/system/types';
 import { randomId } from './drafts';
 import {
   fieldsOf,

@@ -1,7 +1,7 @@
 /** The matrix that a lab declares: each column turns on one setting, and each row is an input to try under it. */
 import { Zap } from 'lucide-react';
 import { useId } from 'react';
-import type { Lab, LabMatrix } from '../../../scenario/types';
+import type { Lab, LabMatrix } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/read-input';
 import { Switch } from '../../../ui/switch';
 import { knobSpec, setKnob } from '../../state/run/knob-spec';

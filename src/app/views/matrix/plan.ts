@@ -2,7 +2,7 @@
 import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { RunSpec, SweepPlan } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/experiment';
-import type { ChartSpec, Lab, LabMatrix } from '../../../scenario/types';
+import type { ChartSpec, Lab, LabMatrix } from '../../../scenario/system/types';
 
 const US_PER_S = 1_000_000;
 

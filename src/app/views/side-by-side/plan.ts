@@ -2,7 +2,7 @@
 import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { SweptRun } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/experiment';
-import type { SideBySide, Trial } from '../../../scenario/types';
+import type { SideBySide, Trial } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/wording';
 import type { SweepJob } from '../../state/run/sweeps';
 import { countsChart, PENDING_CELL } from '../matrix/plan';

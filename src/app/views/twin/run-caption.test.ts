@@ -8,7 +8,7 @@ import { Sweeper } from '../../../run/sweep/sweep';
 import { summarise } from '../../../run/metrics/view';
 import { wholeRunSignals } from '../../../run/metrics/whole-run';
 import { signalFiguresOf } from '../../../scenario/signal-figures';
-import type { ChartSpec, Lab } from '../../../scenario/types';
+import type { ChartSpec, Lab } from '../../../scenario/system/types';
 import { HostWorker } from '../../state/run/testing/host-worker';
 
 const charts: ChartSpec[] = [

@@ -1,4 +1,4 @@
-import type { Lab, ScenarioNode } from '../../../scenario/types';
+import type { Lab, ScenarioNode } from '../../../scenario/system/types';
 import { card } from './card';
 
 /** They ask 6 times a second while all is well, and 24 times while all retry. */

@@ -1,4 +1,4 @@
-import type { Lab, ScenarioNode } from '../../../scenario/types';
+import type { Lab, ScenarioNode } from '../../../scenario/system/types';
 import { card } from './card';
 
 const servers = [0, 1, 2, 3].map((i): ScenarioNode => ({

@@ -1,4 +1,4 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../../scenario/types';
+import type { Lab, ScenarioLink, ScenarioNode } from '../../../scenario/system/types';
 
 /** One way, in ms. */
 const [NEAR, FAR] = [1, 80];

@@ -1,4 +1,4 @@
-import type { Lab, ScenarioNode } from '../../../scenario/types';
+import type { Lab, ScenarioNode } from '../../../scenario/system/types';
 import { card } from './card';
 
 const CACHES = ['cache1', 'cache2', 'cache3', 'cache4'];

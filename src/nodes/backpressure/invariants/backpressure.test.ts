@@ -5,7 +5,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { ScenarioNode } from '../../../scenario/types';
+import type { ScenarioNode } from '../../../scenario/system/types';
 
 type Values = Readonly<Record<string, ParamValue>>;
 

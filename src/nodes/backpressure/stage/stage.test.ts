@@ -15,7 +15,7 @@ import { createRecorder } from '../../../kernel/trace';
 import { buffered } from '../../../patterns/backpressure/index';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import type { StageState } from './state';
 
 type Values = Readonly<Record<string, ParamValue>>;

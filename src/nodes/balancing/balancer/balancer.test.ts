@@ -8,7 +8,7 @@ import { Session } from '../../../run/session';
 import { runViewOf } from '../../../run/metrics/view';
 import type { KnobValues } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import type { BalancerNodeState } from './state';
 
 const servers = ['s1', 's2', 's3'];

@@ -8,7 +8,7 @@ import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { runViewOf } from '../../../run/metrics/view';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import type { CacheLevelState } from './index';
 
 const store = (id: string, y: number): Scenario['nodes'][number] => ({

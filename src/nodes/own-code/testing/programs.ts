@@ -4,7 +4,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { inputsOf } from '../../../labs/testing/runs';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import { emptyScenario, type Program, type Scenario } from '../../../scenario/types';
+import { emptyScenario, type Program, type Scenario } from '../../../scenario/system/types';
 import { OWN_NODE, type OwnState } from '../own-node/state';
 
 export function twoNodes(source: string, language: Program['language'] = 'js'): Scenario {

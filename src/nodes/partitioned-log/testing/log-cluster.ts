@@ -6,7 +6,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { nodeOf } from '../../../kernel/world';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario, ScenarioNode } from '../../../scenario/types';
+import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
 import type { BrokerState } from '../log-broker/index';
 import type { LogConsumerState } from '../log-consumer/index';
 

@@ -13,7 +13,7 @@ import { createPlacement, holdersOf } from '../../../patterns/consistent-hashing
 import { snapshotNode, viewOfSummary } from '../../../run/cards/summaries';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/read-input';
 import { defaultParams } from '../../../kernel/params';
 import type { HashRing, RingPicture } from '../view';

@@ -4,7 +4,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { at, SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { ScenarioNode } from '../../../scenario/types';
+import type { ScenarioNode } from '../../../scenario/system/types';
 import { invariants } from '../../invariants';
 
 function run(ignoresVersions: boolean, inputs: readonly ReturnType<typeof at>[] = [], seed = 7) {

@@ -8,7 +8,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario, ScenarioNode } from '../../../scenario/types';
+import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
 
 /** Every message takes 10 ms, with a standard deviation of 2 ms, and may overtake others. */
 const HOP = { latencyMs: 10, latencyShape: 'normal', latencyCv: 0.2, unordered: true } as const;

@@ -5,7 +5,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { inputsOf } from '../../../labs/testing/runs';
 import { buildModel, type KnobValues } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 
 type Run = {
   seconds: number;

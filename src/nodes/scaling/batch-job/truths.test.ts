@@ -9,7 +9,7 @@ import { nodeOf } from '../../../kernel/world';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import { parseInput } from '../../../scenario/read-input';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import type { BatchJobState } from './state';
 
 const BUSY = { timeout: 60_000 };

@@ -4,7 +4,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { ScenarioNode } from '../../../scenario/types';
+import type { ScenarioNode } from '../../../scenario/system/types';
 
 /** Clients with one second per call, and a service that never answers in time. */
 function run(deadlineRestarts: boolean): { brokenAtUs: number; says: string } {

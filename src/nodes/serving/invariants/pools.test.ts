@@ -6,7 +6,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/read-input';
 
 const source = { to: 'front', arrivals: 'even', timeoutMs: 0 };

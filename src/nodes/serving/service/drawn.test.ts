@@ -11,7 +11,7 @@ import { Session } from '../../../run/session';
 import { lacksOf } from '../../../scenario/lacks';
 import { builtIn } from '../../../scenario/parts';
 import { checkScenario } from '../../../scenario/schema';
-import type { Scenario, ScenarioNode } from '../../../scenario/types';
+import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
 import { buildModel } from '../../../scenario/build';
 import { onNodes } from '../../../scenario/targets';
 import { SERVICE } from '../kinds';

@@ -9,7 +9,7 @@ import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { runViewOf } from '../../../run/metrics/view';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 
 const scenario: Scenario = {
   version: 1,

@@ -9,7 +9,7 @@ import { builtIn } from '../../../scenario/parts';
 import { policyKinds } from '../../index';
 import type { BreakerPolicyState } from '../policies/circuit-breaker/index';
 import { buildModel } from '../../../scenario/build';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/read-input';
 
 /** One request every 120 ms; a call takes 310 ms. The breaker opens at the second failure in a row, for a second. */

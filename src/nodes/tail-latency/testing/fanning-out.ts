@@ -8,7 +8,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario, ScenarioNode } from '../../../scenario/types';
+import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
 import { gaugeArea, placeIn, type Estimate } from '../../testing/queueing';
 
 /** As good as unlimited: no run comes near. */

@@ -11,7 +11,7 @@ import { Session } from '../../../run/session';
 import type { KnobValues } from '../../../scenario/build';
 import type { Catalogue } from '../../../scenario/catalogue';
 import { builtIn } from '../../../scenario/parts';
-import type { Scenario } from '../../../scenario/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { detail } from '../../serving/traits/details/worker-pool';
 import { kind } from './example';
 import { invariant } from './never-oversold';

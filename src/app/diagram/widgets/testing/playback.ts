@@ -10,7 +10,7 @@ import { stageLessonStep } from '../../../../run/lesson/stage';
 import { Session } from '../../../../run/session';
 import { lessonStepsOf, ownPress, type Lesson } from '../../../../scenario/lesson';
 import { builtIn } from '../../../../scenario/parts';
-import type { Lab } from '../../../../scenario/types';
+import type { Lab } from '../../../../scenario/system/types';
 import { diagramOf, switchOf } from '../../../../scenario/variants';
 import { describeRun } from '../../../../worker/opened';
 import { lessonLayout, stepRequestOf } from '../../../state/lesson/layout';

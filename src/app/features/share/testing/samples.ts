@@ -8,7 +8,7 @@ import { nodeKinds } from '../../../../nodes/index';
 import type { Moment } from '../../../../scenario/moment';
 import { builtIn } from '../../../../scenario/parts';
 import { ENGINE_REVISION, labRevision } from '../../../../scenario/revision';
-import type { Lab, Scenario } from '../../../../scenario/types';
+import type { Lab, Scenario } from '../../../../scenario/system/types';
 import { momentLink } from '../link';
 import { startOfMoment, type OriginalLab } from '../../../state/run/start';
 

@@ -6,7 +6,7 @@ import { clipsOf, currentBranch } from '../../../../run/history/log';
 import { changesAnyOf, knobsWithout } from '../../../../run/sweep/held-knobs';
 import { experimentSetup } from '../../../../scenario/experiment';
 import { lessonStepsOf, ownPress, type Lesson } from '../../../../scenario/lesson';
-import type { Lab } from '../../../../scenario/types';
+import type { Lab } from '../../../../scenario/system/types';
 import { conditionsOf, faultOf } from '../../../../scenario/variants';
 import { initialKnobValue } from '../../../state/lesson/store';
 import { faultSettingResets } from '../../../state/run/fault-settings';

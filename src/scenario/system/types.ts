@@ -1,17 +1,17 @@
 /** The types of a scenario (the system that a run starts from) and of a lab (a scenario with its presentation). */
-import type { NodeView } from '../kernel/contract';
-import type { DistributionName } from '../kernel/distributions';
-import type { ParamValue } from '../kernel/params';
-import type { Program } from '../nodes/own-code/guest/program';
-import type { Names } from '../nodes/serving/details/contract';
-import type { ServiceTables } from '../nodes/serving/operations';
-import type { Capacity } from './capacity';
-import type { Outcome } from './outcome';
+import type { NodeView } from '../../kernel/contract';
+import type { DistributionName } from '../../kernel/distributions';
+import type { ParamValue } from '../../kernel/params';
+import type { Program } from '../../nodes/own-code/guest/program';
+import type { Names } from '../../nodes/serving/details/contract';
+import type { ServiceTables } from '../../nodes/serving/operations';
+import type { Capacity } from '../capacity';
+import type { Outcome } from '../outcome';
 import type { Slo } from './slo';
-import type { ChartSpec, LabSignals } from './chart-spec';
-import type { LabMatrix, LabStateMachine } from './view-specs';
+import type { ChartSpec, LabSignals } from '../chart-spec';
+import type { LabMatrix, LabStateMachine } from '../view-specs';
 
-export * from './chart-spec';
+export * from '../chart-spec';
 
 export type { LabMatrix, Program };
 
