@@ -1,5 +1,5 @@
 /** Runs one case by its name, after all its code has been loaded. */
-import { loadAllParts } from '../scenario/parts';
+import { loadAllParts } from '../scenario/model/parts';
 import { cases } from './cases';
 
 type Cases = typeof cases;

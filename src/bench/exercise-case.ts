@@ -6,7 +6,7 @@ import { rightSolution, temptingSolution } from '../exercises/testing/solutions'
 import { UNTIL_US } from '../nodes/own-code/rules';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { check, sized } from './measure';
 import { processorMs } from './processor';
 import { slowestJump } from './seek-case';

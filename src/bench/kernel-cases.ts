@@ -17,7 +17,7 @@ import { createStreams, nextExponential, streamOffset } from '../kernel/random';
 import { Simulation } from '../kernel/simulation';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { check, increments, rateOf, sized } from './measure';
 

@@ -5,8 +5,8 @@ import type { ModelNode } from '../kernel/model';
 import { US_PER_S } from '../kernel/time';
 import { loadLab } from '../labs/index';
 import { Sweeper } from '../run/sweep/sweep';
-import { buildModel } from '../scenario/build';
-import { builtIn, loadAllParts } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { builtIn, loadAllParts } from '../scenario/model/parts';
 import { processorMs } from './processor';
 import { sized } from './measure';
 

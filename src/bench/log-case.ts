@@ -6,7 +6,7 @@ import { arrivedCount } from '../patterns/partitioned-log/index';
 import { snapshotNode } from '../run/cards/summaries';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { check } from './measure';
 

@@ -4,7 +4,7 @@
  */
 import { isMainThread } from 'node:worker_threads';
 import { serveThread } from '../library/threads';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import { runCase } from './case';
 import { labPace } from './lab-case';
 import { nodeCases } from './node-cases';

@@ -2,7 +2,7 @@
 import { US_PER_S } from '../kernel/time';
 import { RequestTracker } from '../report/runs/request-tracker';
 import { SimulationFactory } from '../report/runs/simulation-factory';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { readScenario } from '../scenario/written/read';
 import { check, rateOf, sized } from './measure';
 import { processorMs } from './processor';

@@ -2,8 +2,8 @@
 import { Simulation } from '../kernel/simulation';
 import { US_PER_MS } from '../kernel/time';
 import { lab } from '../labs/paxos/lab';
-import { buildModel } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { builtIn } from '../scenario/model/parts';
 import { rateOf, sized } from './measure';
 
 const RUNS = 10_000;

@@ -3,7 +3,7 @@ import { nodeOf } from '../kernel/world';
 import type { ReadModelState } from '../nodes/events/read-model/state';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { check } from './measure';
 

@@ -7,8 +7,8 @@ import { Simulation, type SimulationOptions } from '../kernel/simulation';
 import { clearRecorder, createRecorder } from '../kernel/trace';
 import { lab } from '../labs/raft/lab';
 import type { Durable } from '../patterns/raft/index';
-import { buildModel } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { rateOf, sized } from './measure';
 

@@ -15,7 +15,7 @@ import { dispatchTo, type ResiliencePlan } from '../report/runs/jobs';
 import { createJobRunner } from '../report/runs/runner';
 import { cardOf } from '../scenario/cards/cards';
 import { PALETTE } from '../scenario/cards/palette';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { check, size } from './measure';
 import { processorMs } from './processor';

@@ -5,7 +5,7 @@ import { createJobRunner } from '../report/runs/runner';
 import { BUDGET_EVENTS } from '../report/sizing';
 import { FIX_KINDS } from '../report/fixes/kinds';
 import { findFixes } from '../report/fixes/find-fixes';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { check, sized } from './measure';
 import { processorMs } from './processor';

@@ -2,7 +2,7 @@
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { loadLab } from '../labs/index';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { check, sized } from './measure';
 
 const EVENTS = 1_000_000;

@@ -6,7 +6,7 @@ import { nodeOf } from '../kernel/world';
 import type { PlannerState } from '../nodes/sharding/shard-planner/index';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { check } from './measure';
 

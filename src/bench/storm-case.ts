@@ -2,7 +2,7 @@
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { runViewOf } from '../run/metrics/view';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { check, sized } from './measure';
 

@@ -2,7 +2,7 @@
 import { lab } from '../labs/load-balancing/lab';
 import { Sweeper } from '../run/sweep/sweep';
 import { runCount, type SweepPlan } from '../run/sweep/sweep-plan';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { check, sized } from './measure';
 
 const plan: SweepPlan = {

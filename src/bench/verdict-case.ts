@@ -6,7 +6,7 @@ import { trierOf } from '../challenges/seed';
 import { SEEDS } from '../challenges/types';
 import { Jury } from '../challenges/verdict';
 import { runToCompletion } from '../run/grading/run-guide';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { check, sized } from './measure';
 import { processorMs } from './processor';
 

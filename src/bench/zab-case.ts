@@ -1,8 +1,8 @@
 /** The cost of a search: a Zab cluster elects a leader, which crashes at once, and then the next one. */
 import { Simulation } from '../kernel/simulation';
 import { lab } from '../labs/zab/lab';
-import { buildModel } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { builtIn } from '../scenario/model/parts';
 import { rateOf, sized } from './measure';
 
 const RUNS = 2_000;

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { writeSkill } from '../builder/skill';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 
 const ROOT = join(import.meta.dirname, '..', '..');
 /** What `configure-pages` tells for a repository: its address without a last slash. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
-import { buildModel } from '../scenario/build';
-import { lacksOf } from '../scenario/lacks';
-import { builtIn as kinds } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { lacksOf } from '../scenario/model/warnings/lacks';
+import { builtIn as kinds } from '../scenario/model/parts';
 import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { check } from './check';
 import { connect } from './connect';

@@ -1,7 +1,7 @@
 /** Draws and removes links. */
 import { ref, type RefSpec } from '../kernel/params';
 import type { LinkSettings } from '../nodes/serving/operations';
-import { NEEDS } from '../scenario/needs';
+import { NEEDS } from '../scenario/model/warnings/needs';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { cardOf, changed, namesOf, type DrawnCard } from '../scenario/cards/cards';
 import { defined, namedIn, refsOf, specOf, withParams, type Kinds } from './kinds';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
-import { applyKnobs } from '../scenario/build';
-import { builtIn as kinds } from '../scenario/parts';
+import { applyKnobs } from '../scenario/model/build';
+import { builtIn as kinds } from '../scenario/model/parts';
 import { checkScenario } from '../scenario/schema';
 import type { Scenario } from '../scenario/system/types';
 import { add } from './add';

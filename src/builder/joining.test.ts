@@ -4,7 +4,7 @@ import { outages } from '../labs/outages/index';
 import { part, runSystem, systemOf, team } from '../labs/testing/own-system';
 import { openSystem, systemIds } from '../labs/testing/recovery';
 import { cardsOf } from '../scenario/cards/cards';
-import { builtIn as kinds } from '../scenario/parts';
+import { builtIn as kinds } from '../scenario/model/parts';
 import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { add } from './add';
 import { joined } from './joining';

@@ -3,7 +3,7 @@ import type { Input } from '../kernel/input';
 import { combinationProblem, namesIn } from '../kernel/params';
 import type { Checked } from '../patterns/reading/checked';
 import { withGuesses } from '../scenario/system/guessed';
-import { missingLinks } from '../scenario/missing-links';
+import { missingLinks } from '../scenario/model/missing-links';
 import type { Scenario, ScenarioLink, ScenarioNode } from '../scenario/system/types';
 import { cardOf, groupOf, namesOf, nodesCalled, toSelfHosted } from '../scenario/cards/cards';
 import { namedIn, refsOf, specOf, valuesOf, type Kinds } from './kinds';

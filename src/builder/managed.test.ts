@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cardOf, cardsOf, isManaged } from '../scenario/cards/cards';
 import { MANAGEABLE } from '../scenario/cards/palette';
-import { builtIn as kinds } from '../scenario/parts';
+import { builtIn as kinds } from '../scenario/model/parts';
 import { labRevision } from '../scenario/revision';
 import type { Scenario } from '../scenario/system/types';
 import { readScenario } from '../scenario/written/read';

@@ -1,7 +1,7 @@
 /** Every parameter that the palette or the skill names exists. */
 import { expect, it } from 'vitest';
 import { isListed, PALETTE } from '../scenario/cards/palette';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { writeSkill } from './skill';
 
 const paramsOf = (kind: string): string[] => Object.keys(builtIn.kind(kind)?.params ?? {});

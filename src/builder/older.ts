@@ -6,7 +6,7 @@ import { namedIn, specOf, valuesOf, withParams, type Kinds } from './kinds';
 import { drawnLinks } from './links';
 import { NEWER, type Newer } from '../scenario/cards/newer';
 import { isEitherWay } from '../scenario/cards/in-challenge';
-import { CAPS, describeZoneBlindness } from '../scenario/caps';
+import { CAPS, describeZoneBlindness } from '../scenario/model/warnings/caps';
 import { settle } from './settle';
 
 /** What would go wrong at a card without the setting; nothing where the setting would not matter. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
-import { builtIn as kinds } from '../scenario/parts';
+import { builtIn as kinds } from '../scenario/model/parts';
 import { checkScenario } from '../scenario/schema';
 import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { add } from './add';

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { createStreams, sampleZipf, streamOffset, zipfTable } from '../kernel/index';
 import { part, runSystem, systemOf, team } from '../labs/testing/own-system';
-import { buildModel, type KnobValues } from '../scenario/build';
-import { lacksOf } from '../scenario/lacks';
-import { builtIn } from '../scenario/parts';
+import { buildModel, type KnobValues } from '../scenario/model/build';
+import { lacksOf } from '../scenario/model/warnings/lacks';
+import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { check } from './check';
 import { draw, made } from './testing/draw';

@@ -1,7 +1,7 @@
 /** Settings that ordinary designs need, as the builder sets them. */
 import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
-import { builtIn as kinds } from '../scenario/parts';
+import { builtIn as kinds } from '../scenario/model/parts';
 import { setParam } from './edits';
 import { loadsOf } from './load';
 import { draw, made } from './testing/draw';

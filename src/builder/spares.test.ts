@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { part, runSystem, systemOf, team } from '../labs/testing/own-system';
-import { buildModel } from '../scenario/build';
-import { lacksOf } from '../scenario/lacks';
-import { builtIn as kinds } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { lacksOf } from '../scenario/model/warnings/lacks';
+import { builtIn as kinds } from '../scenario/model/parts';
 import { checkScenario } from '../scenario/schema';
 import type { Scenario } from '../scenario/system/types';
 import { check } from './check';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import type { DatabaseState } from '../nodes/serving/database/index';
-import { builtIn as kinds } from '../scenario/parts';
+import { builtIn as kinds } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { cardsOf, hasStandby } from '../scenario/cards/cards';
 import { check } from './check';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { textOf } from '../run/narration/parts';
 import { describeOngoingFailures } from '../run/why/without-fault/index';
-import { builtIn as kinds } from '../scenario/parts';
+import { builtIn as kinds } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { check } from './check';
 import { loadsOf } from './load';

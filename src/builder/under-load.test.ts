@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import type { ParamValues } from '../kernel/params';
 import { part, runSystem, systemOf, team } from '../labs/testing/own-system';
-import { buildModel } from '../scenario/build';
-import { lacksOf } from '../scenario/lacks';
-import { builtIn as kinds } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { lacksOf } from '../scenario/model/warnings/lacks';
+import { builtIn as kinds } from '../scenario/model/parts';
 import { draw, tuned } from './testing/draw';
 
 const of = (name: string, values: ParamValues): ParamValues =>

@@ -1,7 +1,7 @@
 /** The command line warns of what the builder would, but not in the labs and examples. */
 import { beforeAll, expect, it } from 'vitest';
 import { openSystem, systemIds } from '../labs/testing/recovery';
-import { builtIn, loadAllParts } from '../scenario/parts';
+import { builtIn, loadAllParts } from '../scenario/model/parts';
 import { draw } from './testing/draw';
 import { drawingWarnings } from './warnings';
 

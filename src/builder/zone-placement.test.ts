@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { createPreference, preferenceOf } from '../patterns/quorum/index';
 import { toChallengeNode } from '../scenario/cards/in-challenge';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import { made, spreadStore } from './testing/draw';
 import { trapOf } from './traps';

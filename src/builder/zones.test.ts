@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { cardsOf, changed, type DrawnCard } from '../scenario/cards/cards';
-import { builtIn as kinds } from '../scenario/parts';
+import { builtIn as kinds } from '../scenario/model/parts';
 import { checkScenario } from '../scenario/schema';
 import type { Scenario } from '../scenario/system/types';
 import { paste } from './copying';

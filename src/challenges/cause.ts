@@ -6,7 +6,7 @@ import { US_PER_S } from '../kernel/time';
 import { describeFailureCause } from '../run/why/without-fault/index';
 import { hasMetric } from '../run/metrics/metrics-of';
 import type { Scenario } from '../scenario/system/types';
-import { wiresOf } from '../scenario/wiring';
+import { wiresOf } from '../scenario/model/warnings/wiring';
 import { whyLost, whyRepeated, whyStale, whyUndone } from './data-cause';
 import { BAD_ENDS, countIn, meets, sourcesOf, spanOf, valueOf, type Finished, type Span } from './figures';
 import type { Target } from './types';

@@ -3,7 +3,7 @@ import { groupOf } from '../scenario/cards/cards';
 import { partOf } from '../scenario/cards/palette';
 import type { Model, ModelNode } from '../kernel/model';
 import type { ScenarioNode } from '../scenario/system/types';
-import { wiresOf, type Wire } from '../scenario/wiring';
+import { wiresOf, type Wire } from '../scenario/model/warnings/wiring';
 import { unlike } from './trials';
 import type { Challenge, Rule } from './types';
 

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { cardsOf } from '../scenario/cards/cards';
 import { PALETTE } from '../scenario/cards/palette';
 import { isLong } from '../kernel/testing/effort';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { CHALLENGES } from './list/index';
 import { closingWords } from './means';
 import { drawn, judged } from './testing/judged';

@@ -5,10 +5,10 @@ import type { Input } from '../kernel/input';
 import type { Model } from '../kernel/model';
 import { namesIn } from '../kernel/params';
 import { US_PER_MS } from '../kernel/time';
-import { ScenarioProblem } from '../scenario/build';
-import { readInput, readValue } from '../scenario/typed-input';
+import { ScenarioProblem } from '../scenario/model/build';
+import { readInput, readValue } from '../scenario/model/typed-input';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
-import { onNodes } from '../scenario/targets';
+import { onNodes } from '../scenario/model/targets';
 import { canonical } from './fairness';
 import type { Challenge, TrialRun } from './types';
 

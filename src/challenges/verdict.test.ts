@@ -7,7 +7,7 @@ import { valuesOf } from '../builder/kinds';
 import { fitToChallenge } from '../builder/limits';
 import { lab } from '../labs/load-balancing/lab';
 import { collectResults } from '../run/grading/class-results';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { parseInput } from '../scenario/read-input';
 import { admit, challengeProblem } from './admit';

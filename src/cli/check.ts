@@ -7,7 +7,7 @@ import { noSuchLab } from '../library/subject';
 import { judgeLesson } from '../run/lesson/judge';
 import { judgeExperiment } from '../run/grading/experiment';
 import { judgeOutage } from '../run/grading/outage';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import { isFile } from './file';
 import { checkSlides } from './slides/check';
 

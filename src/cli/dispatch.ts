@@ -7,7 +7,7 @@ import { loadLesson } from '../labs/lessons';
 import { listLabs } from '../library/labs';
 import { UsageError } from '../library/usage-error';
 import { alarmIn, guardThisThread } from '../library/watchdog';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import { FAMILIES } from '../scenario/system/types';
 import { checkLab } from './check';
 import { isPackage, VERSION } from './command';

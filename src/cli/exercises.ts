@@ -7,7 +7,7 @@ import { exerciseCalled, simulateSolution } from '../library/simulate';
 import { simulatedText } from '../library/simulated-text';
 import { solutionAt } from '../library/solution';
 import { UsageError } from '../library/usage-error';
-import { loadParts } from '../scenario/parts';
+import { loadParts } from '../scenario/model/parts';
 import { COMMAND, isPackage, PLAYGROUND_COMMAND } from './command';
 import { write } from './note';
 

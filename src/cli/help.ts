@@ -4,8 +4,8 @@ import type { Model } from '../kernel/model';
 import { sentRequestUsage } from '../kernel/sent-request';
 import { loadLesson } from '../labs/lessons';
 import { outcomesFor } from '../library/search';
-import { buildModel } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { builtIn } from '../scenario/model/parts';
 import { findScenario } from './subject';
 
 /** All settings and actions of a lab, as text. */

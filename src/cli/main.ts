@@ -1,7 +1,7 @@
 /** The command line: the same runs as in the page, without a page. The threads of a command also run this file. */
 import { isMainThread } from 'node:worker_threads';
 import { serveThread } from '../library/threads';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import { printError, runCommand } from './dispatch';
 
 // The reader of the output may close it early, as `head` does.

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { writeSkill } from '../builder/skill';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { tryTroublesIn } from './testing/troubled';
 
 // The package is built, packed and installed.

@@ -11,7 +11,7 @@ import { labForOwnSystem } from '../run/history/saved-moment';
 import type { Fix } from '../report/fixes/types';
 import type { Report, Sample } from '../report/findings';
 import { ownReplaySource, replayMoment, type ReplaySource } from '../report/replay';
-import type { KnobValues } from '../scenario/build';
+import type { KnobValues } from '../scenario/model/build';
 import { nameFor } from '../scenario/file-names';
 import type { Links } from './links';
 

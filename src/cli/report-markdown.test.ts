@@ -13,7 +13,7 @@ import { ownReplaySource } from '../report/replay';
 import { makeReport } from '../report/report';
 import { buildScenario, inThreadRunner, planOf, resultOf } from '../report/testing/breaking';
 import { currentBranch } from '../run/history/log';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { formatInput } from '../scenario/words';
 import { openLink } from './file';
 

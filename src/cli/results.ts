@@ -14,12 +14,12 @@ import {
 } from '../run/grading/class-results';
 import { createSyncJudge } from '../run/grading/sync-judge';
 import { A_BACKUP, isBackup } from '../scenario/backup-mark';
-import type { KnobValues } from '../scenario/build';
+import type { KnobValues } from '../scenario/model/build';
 import { csvOfTables, tableOf, type ClassTable } from '../scenario/class-table';
 import type { Guide } from '../scenario/guide';
 import { allowedWords, verdictWords, type GuideLab } from '../scenario/guide-goal';
 import { dateWords, oneLine } from '../scenario/guide-result';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import { counted } from '../scenario/wording';
 import { verdictOn } from './judge';
 import { note } from './note';

@@ -1,6 +1,6 @@
 import { challengeForm } from '../challenges/schema';
 import { UsageError } from '../library/usage-error';
-import { builtIn, loadAllParts } from '../scenario/parts';
+import { builtIn, loadAllParts } from '../scenario/model/parts';
 import { fileSchema, scenarioSchema } from '../scenario/written/json-schema';
 
 /** Prints the JSON schema of scenarios or challenges. */

@@ -5,7 +5,7 @@ import { labIdOf } from '../labs/outages/index';
 import { labSubject, noSuchLab, splitName, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
 import { VARIANT_NEEDS_LAB, withVariant } from '../library/variant';
-import { loadParts } from '../scenario/parts';
+import { loadParts } from '../scenario/model/parts';
 import { isFile, openFile, openLink } from './file';
 
 /**

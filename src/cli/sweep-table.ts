@@ -5,7 +5,7 @@
 import type { SweepFigure } from '../run/sweep/figures';
 import type { SampleStatistics } from '../run/sweep/statistics';
 import { seedCount, type SweepPlan } from '../run/sweep/sweep-plan';
-import type { KnobValues } from '../scenario/build';
+import type { KnobValues } from '../scenario/model/build';
 
 const GAP = '  ';
 /** Width of a mean and its interval, such as `1234 ±56`. */

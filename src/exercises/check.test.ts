@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ASK_UNTIL_US, UNTIL_US } from '../nodes/own-code/rules';
 import { drawMoves } from '../run/search/moves';
 import { Searcher } from '../run/search/search';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { check } from './check';
 import { aimOf, triedText } from './faults';
 import { runnerOf } from './runner';

@@ -4,7 +4,7 @@ import { inputsOf } from '../labs/testing/runs';
 import type { Memo } from '../nodes/own-code/invariants/support/memo';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { INVARIANTS, scenarioOf } from './scenario';
 import { exerciseNamed, runnerFor } from './testing/checks';
 import { FAULTY_LINES } from './testing/faulty-lines';

@@ -26,7 +26,7 @@ import type { NarratedStep } from '../run/stepping/narrated-step';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { explainWhy } from '../run/trace/why';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import type { Program } from '../scenario/system/types';
 import { messageDetails } from '../worker/message-details';
 import { labOf } from './lab';

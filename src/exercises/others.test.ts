@@ -5,8 +5,8 @@
 import { expect, it } from 'vitest';
 import { Simulation } from '../kernel/simulation';
 import { ClusterObserver } from '../run/search/cluster-observer';
-import { buildModel } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { builtIn } from '../scenario/model/parts';
 import { aimOf } from './faults';
 import { INVARIANTS, scenarioOf } from './scenario';
 import { checked, exerciseNamed, firstFailure, runnerFor } from './testing/checks';

@@ -6,7 +6,7 @@ import { inputsOf } from '../labs/testing/runs';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { explainWhy } from '../run/trace/why';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Program } from '../scenario/system/types';
 import { INVARIANTS, scenarioOf } from './scenario';
 import { exerciseNamed, firstFailure, runnerFor } from './testing/checks';

@@ -10,7 +10,7 @@ import { testedLabs } from '../labs/testing/open-lab';
 import { everyNth } from '../labs/testing/sample';
 import { labNamedIn } from '../run/history/saved-moment';
 import { Session } from '../run/session';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import { OUTAGE_LAB } from '../scenario/system/types';
 import { EssayPlayer } from './essay-player';
 import type { Picture } from './messages';

@@ -5,7 +5,7 @@ import { loadLab } from '../labs/index';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { experimentSetup } from '../scenario/experiment';
-import { builtIn, loadDetails, loadParts } from '../scenario/parts';
+import { builtIn, loadDetails, loadParts } from '../scenario/model/parts';
 import type { Amount, ChartPart, FigurePart, Shown, StoryFigure } from '../scenario/story-figure';
 import type { Lab } from '../scenario/system/types';
 import { amountOf, viewOf } from './readings';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
-import { buildModel } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { builtIn } from '../scenario/model/parts';
 import { appendToLog, createLog, findNonPlainData, logItem, type AppendLog } from './plain';
 import type { ParamSpecs } from './params';
 import { Simulation } from './simulation';

@@ -5,7 +5,7 @@ import { sumOfGauges } from '../run/lesson/figure';
 import { viewOfDetails, type Widget } from '../run/cards/details';
 import { runViewOf } from '../run/metrics/view';
 import { lessonStepsOf } from '../scenario/lesson';
-import { builtIn, loadDetails } from '../scenario/parts';
+import { builtIn, loadDetails } from '../scenario/model/parts';
 import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';
 

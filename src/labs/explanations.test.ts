@@ -8,7 +8,7 @@ import { viewOfDetails } from '../run/cards/details';
 import { runViewOf } from '../run/metrics/view';
 import type { Session } from '../run/session';
 import { hopsOf } from '../run/trace/hops';
-import { loadDetails } from '../scenario/parts';
+import { loadDetails } from '../scenario/model/parts';
 import { faultOf, knobsOfVariant } from '../scenario/variants';
 import { openLab } from './testing/open-lab';
 import { runFor, sessionOf, worldOf } from './testing/runs';

@@ -5,7 +5,7 @@ import { entryAt, entryCount } from '../kernel/trace';
 import { describeEntry } from '../run/describe-trace';
 import type { Session } from '../run/session';
 import { compareRuns, type Divergence } from '../run/steering/divergence';
-import type { KnobValues } from '../scenario/build';
+import type { KnobValues } from '../scenario/model/build';
 import type { Lesson } from '../scenario/lesson';
 import type { Lab } from '../scenario/system/types';
 import { loadLesson } from './lessons';

@@ -6,7 +6,7 @@ import type { SimNode } from '../kernel/world';
 import { viewOfSummary } from '../run/cards/summaries';
 import type { Session } from '../run/session';
 import { summarise, runViewOf } from '../run/metrics/view';
-import { loadAllParts } from '../scenario/parts';
+import { loadAllParts } from '../scenario/model/parts';
 import type { Lab } from '../scenario/system/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor, sessionOf, type RunParts } from './testing/runs';

@@ -15,7 +15,7 @@ import { Session } from '../run/session';
 import { narrateStep } from '../run/stepping/index';
 import { runViewOf } from '../run/metrics/view';
 import { runStartOf, stopSetup, stopUs, type Guide, type Stop } from '../scenario/guide';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Lab } from '../scenario/system/types';
 import { guideIds, loadGuide } from './guides';
 import { labEntries, loadLab } from './index';

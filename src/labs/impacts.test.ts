@@ -7,8 +7,8 @@ import { countTold, createScores } from '../nodes/quorum/invariants/support/scor
 import { entriesOf } from '../patterns/cache/index';
 import type { Session } from '../run/session';
 import { runViewOf } from '../run/metrics/view';
-import { applyKnobs, type KnobValues } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
+import { applyKnobs, type KnobValues } from '../scenario/model/build';
+import { builtIn } from '../scenario/model/parts';
 import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';
 import { runFor } from './testing/runs';

@@ -4,7 +4,7 @@ import { playLessonRun } from '../run/lesson/play';
 import { viewOfDetails } from '../run/cards/details';
 import { countOf } from '../run/metrics/metrics-of';
 import { lessonStepsOf } from '../scenario/lesson';
-import { builtIn, loadDetails } from '../scenario/parts';
+import { builtIn, loadDetails } from '../scenario/model/parts';
 import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';
 

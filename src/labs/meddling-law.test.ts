@@ -8,7 +8,7 @@ import { stepForward, narrateStep } from '../run/stepping/index';
 import { actOnMessage } from '../run/stepping/message-actions';
 import type { MessageLabel, NarratedStep } from '../run/stepping/narrated-step';
 import { openSession, quiet } from '../run/testing/sessions';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
 import { saysOf } from './testing/steps';

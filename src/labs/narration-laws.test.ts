@@ -12,7 +12,7 @@ import { textOf } from '../run/narration/parts';
 import { countWords } from '../run/narration/quantities';
 import { chartedErrors } from '../run/narration/testing/figures';
 import type { Session } from '../run/session';
-import { loadAllParts } from '../scenario/parts';
+import { loadAllParts } from '../scenario/model/parts';
 import { PLAIN_GRID, scopeOf, type SignalScope } from '../scenario/signals';
 import { loadLab } from './index';
 import { loadLesson } from './lessons';

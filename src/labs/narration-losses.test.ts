@@ -6,7 +6,7 @@ import { runViewOf } from '../run/metrics/view';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import type { Session } from '../run/session';
-import { loadAllParts } from '../scenario/parts';
+import { loadAllParts } from '../scenario/model/parts';
 import { loadLesson } from './lessons';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';

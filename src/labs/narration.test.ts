@@ -10,7 +10,7 @@ import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import type { Narration } from '../run/narration/narration';
 import { breaksOf, firstBreak } from '../scenario/first-break';
-import { loadAllParts } from '../scenario/parts';
+import { loadAllParts } from '../scenario/model/parts';
 import type { Lab } from '../scenario/system/types';
 import { explainWhy } from '../run/trace/why';
 import { formatInput } from '../scenario/words';

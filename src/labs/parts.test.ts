@@ -1,7 +1,7 @@
 /** Whole systems: their folded groups, and the parts that open as labs of their own. */
 import { describe, expect, it } from 'vitest';
-import { buildModel } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { builtIn } from '../scenario/model/parts';
 import { labEntries } from './index';
 import { openLab } from './testing/open-lab';
 

@@ -10,7 +10,7 @@ import type { ReplicaState } from '../nodes/replication/replica/state';
 import { drawKeyList } from '../nodes/caching/key-lists/key-list';
 import { KeyRace } from '../nodes/caching/key-lists/key-race';
 import { runViewOf } from '../run/metrics/view';
-import type { KnobValues } from '../scenario/build';
+import type { KnobValues } from '../scenario/model/build';
 import { lab as gossip } from './gossip/lab';
 import { lab as balancing } from './load-balancing/lab';
 import { lab as raft } from './raft/lab';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { makeReport } from '../report/report';
 import { inThreadRunner, planOf, resultOf } from '../report/testing/breaking';
-import type { KnobValues } from '../scenario/build';
+import type { KnobValues } from '../scenario/model/build';
 import { part, runSystem, systemOf, team } from './testing/own-system';
 
 const EVEN = { arrivals: 'even', keys: 1000 };

@@ -3,7 +3,7 @@
  * them, the members of its groups share the work as there, and its rate of messages has levelled off.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadAllParts } from '../scenario/parts';
+import { loadAllParts } from '../scenario/model/parts';
 import { LASTING, type Lasting } from './testing/lasting';
 import { part, systemOf } from './testing/own-system';
 import {

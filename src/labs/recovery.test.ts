@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Recovery } from '../nodes/replication/view';
 import { runViewOf } from '../run/metrics/view';
-import { loadAllParts } from '../scenario/parts';
+import { loadAllParts } from '../scenario/model/parts';
 import { lab as chat } from './chat/lab';
 import { lab as consistentHashing } from './consistent-hashing/lab';
 import { lab as eventSourcing } from './event-sourcing/lab';

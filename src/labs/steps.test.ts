@@ -15,7 +15,7 @@ import { StepObserver } from '../run/stepping/step-observer';
 import { textOf } from '../run/narration/parts';
 import { experimentSetup } from '../scenario/experiment';
 import { breaksOf } from '../scenario/first-break';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Lab } from '../scenario/system/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';

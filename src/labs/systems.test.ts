@@ -7,7 +7,7 @@ import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { runViewOf } from '../run/metrics/view';
 import { readFile } from '../scenario/file';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { problemsOf } from './testing/runs';
 
 const FOLDER = join(import.meta.dirname, '../../docs/systems');

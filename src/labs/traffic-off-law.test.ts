@@ -4,7 +4,7 @@ import { viewOfDetails } from '../run/cards/details';
 import { viewOfSummary } from '../run/cards/summaries';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
-import { loadDetails } from '../scenario/parts';
+import { loadDetails } from '../scenario/model/parts';
 import { scopeOf } from '../scenario/signals';
 import { loadLab } from './index';
 import { loadLesson } from './lessons';

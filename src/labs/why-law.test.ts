@@ -12,7 +12,7 @@ import { Session } from '../run/session';
 import { lessonStepsOf } from '../scenario/lesson';
 import { experimentSetup } from '../scenario/experiment';
 import { firstBreak } from '../scenario/first-break';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { loadLesson } from './lessons';
 import { labEntries } from './index';
 import { openLab, testedLabs } from './testing/open-lab';

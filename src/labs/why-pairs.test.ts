@@ -7,7 +7,7 @@ import { cohortsBetween } from '../kernel/request-cohorts';
 import { US_PER_S } from '../kernel/time';
 import type { Session } from '../run/session';
 import { buildReplay } from '../run/why/index';
-import { loadAllParts } from '../scenario/parts';
+import { loadAllParts } from '../scenario/model/parts';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
 

@@ -8,7 +8,7 @@ import { asReleased, revisionName } from '../labs/index';
 import { labIdOf } from '../labs/outages/index';
 import type { ReleasedLab } from '../labs/released';
 import { loadTools } from '../nodes/own-code/guest/tools-in-node';
-import type { Catalogue } from '../scenario/catalogue';
+import type { Catalogue } from '../scenario/model/catalogue';
 import type { Lesson } from '../scenario/lesson';
 import { ownLab } from '../scenario/own-lab';
 import type { Lab, Scenario } from '../scenario/system/types';

@@ -5,7 +5,7 @@ import { MIN_GROWTH } from '../run/why/without-fault/backlog';
 import type { RunSummary } from '../run/metrics/view';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { textOf } from '../run/narration/parts';
-import type { Catalogue } from '../scenario/catalogue';
+import type { Catalogue } from '../scenario/model/catalogue';
 import { advanceLightly, lightSession } from './narrated-run';
 
 /** The run is made a second time. After this time it ends as soon as there is something to explain. */

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../scenario/catalogue';
+import type { Catalogue } from '../scenario/model/catalogue';
 
 /** What the command line and a program each bring to their runs. */
 export interface Host {

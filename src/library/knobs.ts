@@ -1,9 +1,9 @@
 /** The values of knobs in a command: after `--set` and `--vary`, and in the input `set`. */
 import type { Model } from '../kernel/model';
 import type { ValueOf } from '../scenario/axis';
-import { buildModel, type KnobValues } from '../scenario/build';
+import { buildModel, type KnobValues } from '../scenario/model/build';
 import { readingOf } from '../scenario/typed';
-import { readValue } from '../scenario/typed-input';
+import { readValue } from '../scenario/model/typed-input';
 import type { Scenario } from '../scenario/system/types';
 import type { Host } from './host';
 import { UsageError } from './usage-error';

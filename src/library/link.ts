@@ -1,7 +1,7 @@
 /** The link to the end of a run. For a lab it is made of the summary alone, so that a stored one will do. */
 import { deflateRawSync } from 'node:zlib';
 import * as v from 'valibot';
-import { buildModel } from '../scenario/build';
+import { buildModel } from '../scenario/model/build';
 import { paramValue } from '../scenario/checking';
 import { checkMoment, MOMENT_LIMITS, type Moment } from '../scenario/moment';
 import { writeMoment } from '../scenario/write-moment';

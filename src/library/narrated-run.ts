@@ -7,7 +7,7 @@ import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { summarise } from '../run/metrics/view';
-import type { Catalogue } from '../scenario/catalogue';
+import type { Catalogue } from '../scenario/model/catalogue';
 import type { SignalScope } from '../scenario/signals';
 
 /** The narration replays the moment of the first fault. A few checkpoints shorten that way. */

@@ -3,7 +3,7 @@ import { encodedMomentIn } from '../app/features/share/link';
 import { readLink } from '../app/features/share/read-link';
 import { labEntries, loadLab } from '../labs/index';
 import { hasMetric } from '../run/metrics/metrics-of';
-import { applyKnobs, buildModel } from '../scenario/build';
+import { applyKnobs, buildModel } from '../scenario/model/build';
 import { ownLab } from '../scenario/own-lab';
 import { wholeCatalogue } from './at-hand';
 import { linkTo, run, type ScenarioNode } from './main';

@@ -6,8 +6,8 @@ import { currentBranch } from '../run/history/log';
 import { changesAnyOf, inputsWithout } from '../run/sweep/held-knobs';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { Axis } from '../scenario/axis';
-import { buildModel, type KnobValues } from '../scenario/build';
-import { readInput } from '../scenario/typed-input';
+import { buildModel, type KnobValues } from '../scenario/model/build';
+import { readInput } from '../scenario/model/typed-input';
 import { formatInput } from '../scenario/words';
 import type { Host } from './host';
 import { readKnobs, valueIn } from './knobs';
@@ -15,7 +15,7 @@ import { lacksIn, notesOn } from './notes';
 import { DEFAULT_UNTIL_US, readUntil } from './options';
 import type { Subject } from './subject';
 import { UsageError } from './usage-error';
-import { onNodes } from '../scenario/targets';
+import { onNodes } from '../scenario/model/targets';
 
 export interface PlanWords {
   variant?: string;

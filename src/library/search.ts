@@ -2,8 +2,8 @@
 import { Searcher, type SearchHit, type SearchPlan } from '../run/search/search';
 import { SeedScheduler, shardOf } from '../run/search/seeds';
 import { shrinkFully } from '../run/search/shrink';
-import { buildModel } from '../scenario/build';
-import type { Catalogue } from '../scenario/catalogue';
+import { buildModel } from '../scenario/model/build';
+import type { Catalogue } from '../scenario/model/catalogue';
 import { outcomesOf, untilUsOf, type Outcome } from '../scenario/outcome';
 import { formatInput } from '../scenario/words';
 import type { Host } from './host';

@@ -4,7 +4,7 @@ import { US_PER_S } from '../kernel/time';
 import { allWindows } from '../run/metrics/whole-run';
 import { modelAt } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
-import type { Catalogue } from '../scenario/catalogue';
+import type { Catalogue } from '../scenario/model/catalogue';
 import type { SignalScope } from '../scenario/signals';
 import type { SignalSeries } from './types';
 

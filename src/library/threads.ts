@@ -11,9 +11,9 @@ import { Searcher, type SearchHit, type SearchPlan } from '../run/search/search'
 import type { SeedBlockResult, Seeds } from '../run/search/seeds';
 import { Sweeper, type SkippedFeatures, type SweepRunResult } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
-import type { Catalogue } from '../scenario/catalogue';
+import type { Catalogue } from '../scenario/model/catalogue';
 import { invariantsOf } from '../scenario/outcome';
-import type { loadParts } from '../scenario/parts';
+import type { loadParts } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import type { Host } from './host';
 import { givePulse, newPulse, unlessKeptBusy, watchPulse, type Pulse } from './watchdog';

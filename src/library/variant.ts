@@ -1,7 +1,7 @@
 /** Runs a lab as the page does at the address of a variant. */
 import type { SweepPlan } from '../run/sweep/sweep-plan';
-import { buildModel } from '../scenario/build';
-import type { Catalogue } from '../scenario/catalogue';
+import { buildModel } from '../scenario/model/build';
+import type { Catalogue } from '../scenario/model/catalogue';
 import type { Lesson } from '../scenario/lesson';
 import { scopeOf, type SignalScope } from '../scenario/signals';
 import type { Lab } from '../scenario/system/types';

@@ -10,7 +10,7 @@ import { reasonsOf } from '../run/trace/reasons';
 import { Session } from '../run/session';
 import { explainWhy } from '../run/trace/why';
 import { experimentSetup } from '../scenario/experiment';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { BreakingExperiment, Breaks } from './testing/breaks';
 
 const tables = new Map(

@@ -5,8 +5,8 @@ import { defaultParams } from '../kernel/params';
 import { Simulation } from '../kernel/simulation';
 import { mesh, plannedKind, tinyRun, type PlannedAction } from '../kernel/testing/tiny';
 import { labEntries, loadLab } from '../labs/index';
-import { buildModel } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
+import { buildModel } from '../scenario/model/build';
+import { builtIn } from '../scenario/model/parts';
 import { kindNames, nodeKinds, policyKinds } from './index';
 
 const KINDS = [

@@ -13,7 +13,7 @@ import { draw, made, SHOP } from '../builder/testing/draw';
 import { drawings, pick, sketch } from '../builder/testing/random';
 import { cohortsBetween } from '../kernel/request-cohorts';
 import { runSystem } from '../labs/testing/own-system';
-import { builtIn as kinds } from '../scenario/parts';
+import { builtIn as kinds } from '../scenario/model/parts';
 import { checkScenario } from '../scenario/schema';
 import type { Scenario } from '../scenario/system/types';
 import { findFixes } from './fixes/find-fixes';

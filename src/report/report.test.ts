@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { cohortsBetween } from '../kernel/request-cohorts';
 import { openLab, testedLabs } from '../labs/testing/open-lab';
 import { part, runSystem, systemOf, team } from '../labs/testing/own-system';
-import type { KnobValues } from '../scenario/build';
+import type { KnobValues } from '../scenario/model/build';
 import type { Scenario } from '../scenario/system/types';
 import { inThreadRunner, planOf, resultOf } from './testing/breaking';
 import type { Failure, Report } from './findings';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { drawings } from '../builder/testing/random';
 import { part, systemOf } from '../labs/testing/own-system';
 import { cardsOf } from '../scenario/cards/cards';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { Report } from './findings';
 import { reportMarkdown } from './markdown/report-markdown';
 import { ownReplaySource } from './replay';

@@ -1,7 +1,7 @@
 /** A report says which settings hold its system back and what its names mean, and lists no idle setting. */
 import { expect, it } from 'vitest';
 import { part, systemOf, team } from '../labs/testing/own-system';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { formatComponentTable } from './markdown/assumptions';
 import { reportMarkdown } from './markdown/report-markdown';
 import { ownReplaySource } from './replay';

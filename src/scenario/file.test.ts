@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { buildModel, ScenarioProblem } from './build';
+import { buildModel, ScenarioProblem } from './model/build';
 import { placedInFile, readFile, sizeProblem } from './file';
-import { builtIn } from './parts';
+import { builtIn } from './model/parts';
 import { recordingText } from './write-moment';
 import { smallMoment } from './testing/moments';
 import type { Scenario } from './system/types';

@@ -1,6 +1,6 @@
 /** Goals of guides: which knobs a visitor may turn, and the verdict in words. Pure. */
 import type { Input } from '../kernel/input';
-import type { KnobValues } from './build';
+import type { KnobValues } from './model/build';
 import type { Aim, Goal } from './guide';
 import type { Lab, LabKnob, ScenarioNode } from './system/types';
 import { counted } from './wording';

@@ -1,7 +1,7 @@
 /** What a visitor has answered in a guide, as the end of a link. It holds no verdict: the run gives that. */
 import * as v from 'valibot';
 import type { Checked } from '../patterns/reading/checked';
-import type { KnobValues } from './build';
+import type { KnobValues } from './model/build';
 import { describeIssue, listOf, outlawProblem, textOf, wholeBetween } from './checking';
 import { isOutage, type Guide } from './guide';
 import { GUIDE_LIMITS, type OwnGuide } from './guide-file';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
-import { buildModel, ScenarioProblem } from './build';
-import { builtIn } from './parts';
+import { buildModel, ScenarioProblem } from './model/build';
+import { builtIn } from './model/parts';
 import { checkScenario, LIMITS } from './schema';
 import type { Scenario } from './system/types';
 

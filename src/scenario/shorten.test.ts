@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../labs/index';
 import { pack } from './pack';
-import { builtIn } from './parts';
+import { builtIn } from './model/parts';
 import { checkScenario } from './schema';
 import { shortenIfLarge, shortenScenario } from './shorten';
 import { emptyScenario, type Scenario, type ScenarioNode } from './system/types';

@@ -6,7 +6,7 @@ import type { NodeView } from '../kernel/contract';
 import type { Message } from '../kernel/message';
 import type { Tone } from '../kernel/summary';
 import type { Widget } from '../nodes/serving/details/widgets';
-import type { KnobValues } from './build';
+import type { KnobValues } from './model/build';
 import type { Fact } from './guide';
 import type { Measure, Stat } from './measure';
 import type { Opening, Scenario } from './system/types';

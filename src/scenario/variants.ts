@@ -3,7 +3,7 @@
  * from the settings, however they were reached. `labs/rate-limiting/variants.ts` is an example.
  */
 import type { ParamValue } from '../kernel/params';
-import type { KnobValues } from './build';
+import type { KnobValues } from './model/build';
 import { countedOf, lessonStepsOf, type Counted, type Lesson, type Trouble } from './lesson';
 import type { Lab, Opening } from './system/types';
 

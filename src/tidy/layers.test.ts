@@ -138,9 +138,11 @@ describe('layers', () => {
   });
 
   it('models and runs know no list of kinds, invariants or details: their host hands in a catalogue', () => {
-    const lists = ['nodes', 'nodes/index', 'nodes/invariants', 'nodes/details', 'scenario/parts'];
+    const lists = ['nodes', 'nodes/index', 'nodes/invariants', 'nodes/details', 'scenario/model/parts'];
     const wrong = sources
-      .filter(({ isTest, layer, path }) => !isTest && PURE.includes(layer) && path !== 'scenario/parts.ts')
+      .filter(
+        ({ isTest, layer, path }) => !isTest && PURE.includes(layer) && path !== 'scenario/model/parts.ts',
+      )
       .filter(({ path }) => !lists.includes(path.replace(/\.ts$/, '')))
       .filter((source) => importsOf(source).some(({ target }) => lists.includes(target)));
     expect(wrong.map(({ path }) => path)).toEqual([]);

@@ -4,7 +4,7 @@
 import { exerciseOf } from '../exercises/list';
 import { runnerOf } from '../exercises/runner';
 import { INVARIANTS, scenarioOf } from '../exercises/scenario';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import type { JobFactory } from './jobs';
 import { awaitCode } from './loading';
 

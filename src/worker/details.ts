@@ -6,7 +6,7 @@ import {
   type DetailsView,
 } from '../run/cards/details';
 import type { Session } from '../run/session';
-import { loadDetails } from '../scenario/parts';
+import { loadDetails } from '../scenario/model/parts';
 import { awaitCode } from './loading';
 
 export async function detailsOf(

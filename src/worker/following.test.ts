@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { FollowMessage } from '../protocol/messages';
 import { checkSweep, Sweeper } from '../run/sweep/sweep';
 import { chain } from '../run/testing/sessions';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { chainSpec, Rig } from './testing/rig';
 
 const PINNED = 2;

@@ -18,7 +18,7 @@ import type {
 import { machinesOf } from '../run/cards/summaries';
 import { EditProblem } from '../run/history/log';
 import { allWindows, wholeRunSignals } from '../run/metrics/whole-run';
-import { ScenarioProblem } from '../scenario/build';
+import { ScenarioProblem } from '../scenario/model/build';
 import { formatInput } from '../scenario/words';
 import { buffersOf } from './frame';
 import { handleForecast } from './forecast';

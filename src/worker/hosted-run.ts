@@ -10,7 +10,7 @@ import { BUDGET_BYTES } from '../run/history/checkpoints';
 import type { Branch } from '../run/history/log';
 import { Session, type RunSpec } from '../run/session';
 import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../protocol/messages';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { ALL_CLIENTS, type ChartContext } from '../scenario/signals';
 import { AdaptivePace } from './adaptive';
 import { collectFlashes, packDials, packLinks, packMessages } from './frame';

@@ -5,7 +5,7 @@
 import { GoalJudge } from '../run/grading/goal';
 import { suggestQuestions } from '../run/grading/questions';
 import { findCorrectAnswers } from '../run/grading/run-guide';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { runInSlices } from './in-slices';
 import type { JobFactory } from './jobs';
 

@@ -69,7 +69,7 @@ describe('the line', () => {
   it('comes as soon as its words have been loaded, without holding up the run', async () => {
     vi.resetModules();
     const { HostedRun: ShownRun } = await import('./hosted-run');
-    const { loadAllParts } = await import('../scenario/parts');
+    const { loadAllParts } = await import('../scenario/model/parts');
     await loadAllParts();
     const show = vi.fn();
     const { scenario, seed, knobs, invariants } = chainSpec();

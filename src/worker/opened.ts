@@ -3,7 +3,7 @@ import type { Model } from '../kernel/model';
 import type { RunDescription } from '../protocol/messages';
 import { offeredActions } from '../run/cards/summaries';
 import { DERIVED_METRICS } from '../run/metrics/metrics-of';
-import { hasDetail } from '../scenario/parts';
+import { hasDetail } from '../scenario/model/parts';
 
 /**
  * The static description of a run: its nodes, links, parameters, invariants and metrics.

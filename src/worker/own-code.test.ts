@@ -3,7 +3,7 @@ import { exercises } from '../exercises/list';
 import { INVARIANTS, scenarioOf } from '../exercises/scenario';
 import { rightSolution } from '../exercises/testing/solutions';
 import type { FromWorker } from '../protocol/messages';
-import { loadParts } from '../scenario/parts';
+import { loadParts } from '../scenario/model/parts';
 import { createHeartbeatGuard } from './heartbeats';
 import { chainSpec, rigWithRun } from './testing/rig';
 

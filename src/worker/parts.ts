@@ -4,7 +4,7 @@
  */
 import type { JobRequest, JobKind, RequestMessage, SystemToLoad } from '../protocol/messages';
 import { invariantsOf } from '../scenario/outcome';
-import { loadParts, together } from '../scenario/parts';
+import { loadParts, together } from '../scenario/model/parts';
 import type { JobFactory } from './jobs';
 import { awaitCode } from './loading';
 

@@ -1,7 +1,7 @@
 /** The background job for a resilience report, or for a search for actions that would have saved a failed run. */
 import { SimulationFactory } from '../report/runs/simulation-factory';
 import { beginJob } from '../report/runs/runner';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { runInSlices } from './in-slices';
 import type { JobFactory } from './jobs';
 import { LONG_SLICE_MS } from './slices';

@@ -4,7 +4,7 @@ import { Searcher, type SearchHit, type SearchPlan } from '../run/search/search'
 import { shardOf } from '../run/search/seeds';
 import { shrinkFully } from '../run/search/shrink';
 import { chain } from '../run/testing/sessions';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { Rig } from './testing/rig';
 
 // Hundreds of runs take long on a busy machine.

@@ -4,7 +4,7 @@
  */
 import { Searcher } from '../run/search/search';
 import { shrink as shrinkHit } from '../run/search/shrink';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import { runInSlices } from './in-slices';
 import type { JobFactory } from './jobs';
 import { LONG_SLICE_MS } from './slices';

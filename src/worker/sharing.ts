@@ -1,6 +1,6 @@
 /** Exports the data for sharing a run: its current position with its inputs, and its scenario. */
 import type { MomentFacts } from '../protocol/messages';
-import { applyKnobs, type KnobValues } from '../scenario/build';
+import { applyKnobs, type KnobValues } from '../scenario/model/build';
 import type { Scenario } from '../scenario/system/types';
 import type { HostedRun } from './hosted-run';
 

@@ -7,7 +7,7 @@ import type { MeasuredRun } from '../run/metrics/signals';
 import { allWindows } from '../run/metrics/whole-run';
 import { figureValue, figuresOf } from '../run/sweep/figures';
 import { checkSweep, SLICE_EVENTS, Sweeper } from '../run/sweep/sweep';
-import { builtIn } from '../scenario/parts';
+import { builtIn } from '../scenario/model/parts';
 import type { SignalScope } from '../scenario/signals';
 import { runInSlices } from './in-slices';
 import type { JobFactory } from './jobs';

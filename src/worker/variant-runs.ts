@@ -2,8 +2,8 @@
 import { RunStopped } from '../kernel/stopped';
 import { playLessonRun } from '../run/lesson/play';
 import { measureVariant } from '../run/sweep/variant-run';
-import { ScenarioProblem } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
+import { ScenarioProblem } from '../scenario/model/build';
+import { builtIn } from '../scenario/model/parts';
 import { runInSlices } from './in-slices';
 import type { JobFactory } from './jobs';
 import { LONG_SLICE_MS } from './slices';

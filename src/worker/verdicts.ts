@@ -4,8 +4,8 @@
 import { admit as admitDesign, challengeProblem } from '../challenges/admit';
 import { allNodes } from '../challenges/design';
 import { trierOf } from '../challenges/seed';
-import { ScenarioProblem } from '../scenario/build';
-import { builtIn, loadParts } from '../scenario/parts';
+import { ScenarioProblem } from '../scenario/model/build';
+import { builtIn, loadParts } from '../scenario/model/parts';
 import { runInSlices } from './in-slices';
 import type { JobFactory } from './jobs';
 

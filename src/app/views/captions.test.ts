@@ -10,7 +10,7 @@ import { viewOfDetails } from '../../run/cards/details';
 import { runViewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
 import { lessonStepsOf } from '../../scenario/lesson';
-import { builtIn, loadDetails } from '../../scenario/parts';
+import { builtIn, loadDetails } from '../../scenario/model/parts';
 import { boardOf, outcomeOf, lockQueueAt } from './transactions/board';
 
 const PRESSES = [10.39, 11.72, 12.7, 14.05, 16.31].map((atSec, i) => ({ seed: 5 + i, atSec }));

@@ -13,7 +13,7 @@ import { encodedMomentIn } from '../../app/features/share/link';
 import { Session } from '../../run/session';
 import type { FixLesson } from '../../scenario/lesson';
 import type { Guide } from '../../scenario/guide';
-import { builtIn, loadParts } from '../../scenario/parts';
+import { builtIn, loadParts } from '../../scenario/model/parts';
 import { labRevision } from '../../scenario/revision';
 import { OUTAGE_LAB, type Lab } from '../../scenario/system/types';
 import { ROOMS } from '../../figures/picture';

@@ -1,6 +1,6 @@
 /** Kinds of boxes and arrows that public diagrams often have: networks, unknown boxes, loops of events, fallbacks. */
 import { describe, expect, it } from 'vitest';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import { drawnLinks } from '../links';
 import { fromMermaid } from './from-mermaid';
 

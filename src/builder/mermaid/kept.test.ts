@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { runSystem } from '../../labs/testing/own-system';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { cardOf, cardsOf } from '../../scenario/cards/cards';
 import { drawnLinks } from '../links';

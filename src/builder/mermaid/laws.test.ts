@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runSystem } from '../../labs/testing/own-system';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { cardsOf, isManaged } from '../../scenario/cards/cards';
 import { drawnLinks, keyOf } from '../links';

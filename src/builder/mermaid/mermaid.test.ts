@@ -5,7 +5,7 @@ import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
 import { createLog } from '../../run/history/log';
 import { runViewOf } from '../../run/metrics/view';
 import { Session } from '../../run/session';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import { checkScenario } from '../../scenario/schema';
 import type { Scenario } from '../../scenario/system/types';
 import { cardsOf } from '../../scenario/cards/cards';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runSystem } from '../../labs/testing/own-system';
 import { cardsOf, isManaged } from '../../scenario/cards/cards';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import { fromMermaid, type Imported } from './from-mermaid';
 import { DISTRIBUTED, MANAGED_PRODUCTS } from './vocabulary';
 import { phrasesIn } from './words';

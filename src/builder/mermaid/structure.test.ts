@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { runSystem } from '../../labs/testing/own-system';
 import { cardsOf, isManaged } from '../../scenario/cards/cards';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { drawnLinks } from '../links';
 import { throughMermaid } from '../testing/draw';

@@ -1,6 +1,6 @@
 /** Drawings for tests. */
 import type { ParamValues } from '../../kernel/params';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import { emptyScenario, type Scenario } from '../../scenario/system/types';
 import { add } from '../add';
 import { connect } from '../connect';

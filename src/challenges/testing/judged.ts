@@ -1,6 +1,6 @@
 import type { Edit } from '../../builder/settle';
 import { runToCompletion } from '../../run/grading/run-guide';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { admit } from '../admit';
 import { designOf } from '../design';

@@ -4,7 +4,7 @@ import { costOf } from '../../builder/cost';
 import { breachOf } from '../../builder/limits';
 import { finished, pick } from '../../builder/testing/random';
 import { runToCompletion } from '../../run/grading/run-guide';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { admit } from '../admit';
 import { canonical } from '../fairness';

@@ -2,7 +2,7 @@
 import { setParam } from '../../builder/edits';
 import { setCarried } from '../../builder/link-settings';
 import { draw, linkTo, made } from '../../builder/testing/draw';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import type { Challenge } from '../types';
 import { drawn } from './judged';

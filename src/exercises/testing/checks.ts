@@ -1,6 +1,6 @@
 /** Checks in the thread of a test. */
 import { installFailureHelpers } from '../../run/failure-helpers';
-import { builtIn, loadParts } from '../../scenario/parts';
+import { builtIn, loadParts } from '../../scenario/model/parts';
 import type { Program } from '../../scenario/system/types';
 import { check } from '../check';
 import { exerciseOf, type Exercise } from '../list';

@@ -12,9 +12,9 @@ import { createLog } from '../../run/history/log';
 import { textOf } from '../../run/narration/parts';
 import { Session, type RunSpec } from '../../run/session';
 import { lessonStepsOf, ownPress, type Lesson } from '../../scenario/lesson';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
-import { builtIn, loadParts } from '../../scenario/parts';
+import { builtIn, loadParts } from '../../scenario/model/parts';
 import { OUTAGE_LAB, type Lab } from '../../scenario/system/types';
 import { linkTo } from '../link';
 

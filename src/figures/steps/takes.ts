@@ -3,7 +3,7 @@ import { runLabelsOf } from '../../app/state/lesson/narration';
 import type { Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
 import { stageLessonStep, type StagedLessonStep } from '../../run/lesson/stage';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { stopUs } from '../../scenario/guide';
 import { lessonStepsOf, type Lesson } from '../../scenario/lesson';
 import type { Control } from '../messages';

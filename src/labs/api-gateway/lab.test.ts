@@ -8,7 +8,7 @@ import type { Matrix } from '../../nodes/serving/view';
 import { ORDERS, type Order } from '../../patterns/edge/index';
 import { snapshotNode } from '../../run/cards/summaries';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

@@ -1,4 +1,4 @@
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { Variant, Variants } from '../../scenario/variants';
 
 const inAllStages = (policy: string): KnobValues => ({ 'reader.policy': policy, 'inner.policy': policy });

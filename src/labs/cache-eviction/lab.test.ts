@@ -6,7 +6,7 @@ import { drawKeyList } from '../../nodes/caching/key-lists/key-list';
 import { KeyRace } from '../../nodes/caching/key-lists/key-race';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { testLab } from '../testing/every-lab';
 import { problemsOf, runFor } from '../testing/runs';
 import { lab } from './lab';

@@ -5,7 +5,7 @@ import { CACHE_LEVEL } from '../../nodes/caching/kinds';
 import type { Slot, Slots } from '../../nodes/serving/details/slots';
 import { viewOfDetails, type DetailsView } from '../../run/cards/details';
 import type { Session } from '../../run/session';
-import { loadDetails } from '../../scenario/parts';
+import { loadDetails } from '../../scenario/model/parts';
 import { openLab } from '../testing/open-lab';
 import { runFor } from '../testing/runs';
 import { playVariant } from '../testing/variants';

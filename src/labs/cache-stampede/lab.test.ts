@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import { judgeExperiment } from '../../run/grading/experiment';
 import { runViewOf } from '../../run/metrics/view';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import type { Experiment } from '../../scenario/system/types';
 import { testLab } from '../testing/every-lab';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';

@@ -6,7 +6,7 @@ import { nodeOf } from '../../kernel/world';
 import { viewOfSummary, type SummaryView } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { Experiment } from '../../scenario/system/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

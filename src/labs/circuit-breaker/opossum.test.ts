@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { StateChange } from '../../kernel/contract';
 import { US_PER_S } from '../../kernel/time';
 import { entryAt, entryCount } from '../../kernel/trace';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { runFor } from '../testing/runs';
 import { lab } from './lab';
 

@@ -5,7 +5,7 @@ import type { Vessel } from '../../nodes/serving/details/vessel';
 import { CIRCUIT_BREAKER } from '../../nodes/serving/kinds';
 import { policyKey } from '../../nodes/serving/service/dependencies';
 import { viewOfDetails } from '../../run/cards/details';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { openLab } from '../testing/open-lab';
 import { playVariant } from '../testing/variants';
 import { lesson } from './lesson';

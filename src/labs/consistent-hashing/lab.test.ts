@@ -7,7 +7,7 @@ import { countsOf } from '../../patterns/consistent-hashing/index';
 import type { Session } from '../../run/session';
 import { signalsNow } from '../../run/metrics/signals';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { PLAIN_GRID } from '../../scenario/signals';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

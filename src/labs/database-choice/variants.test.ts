@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { viewOfDetails } from '../../run/cards/details';
 import { labAtRevision } from '../../run/history/saved-moment';
 import { runViewOf } from '../../run/metrics/view';
-import { loadDetails } from '../../scenario/parts';
+import { loadDetails } from '../../scenario/model/parts';
 import { runFor } from '../testing/runs';
 import { lab } from './lab';
 import { diskOf } from '../../kernel/index';

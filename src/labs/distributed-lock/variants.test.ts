@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { viewOfDetails } from '../../run/cards/details';
-import { loadDetails } from '../../scenario/parts';
+import { loadDetails } from '../../scenario/model/parts';
 import { playVariant } from '../testing/variants';
 import { lab } from './lab';
 import { lesson } from './lesson';

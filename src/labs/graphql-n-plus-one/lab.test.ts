@@ -7,7 +7,7 @@ import type { QueryLog, QueryRounds } from '../../nodes/graphql/view';
 import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

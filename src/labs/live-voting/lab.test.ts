@@ -11,7 +11,7 @@ import { total } from '../../nodes/voting/reports';
 import { shownVotes, statusOf } from '../../nodes/voting/vote-display/status';
 import { addUp } from '../../patterns/tally/index';
 import { viewOfDetails } from '../../run/cards/details';
-import { loadDetails } from '../../scenario/parts';
+import { loadDetails } from '../../scenario/model/parts';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';

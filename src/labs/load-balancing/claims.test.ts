@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { runExperiment } from '../../run/grading/experiment';
 import { runViewOf } from '../../run/metrics/view';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import { claims } from './claims';
 import { lab } from './lab';
 

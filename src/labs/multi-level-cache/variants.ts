@@ -1,4 +1,4 @@
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { OpenedCard, Opening } from '../../scenario/system/types';
 import type { SettingDiagram, Variant, Variants } from '../../scenario/variants';
 

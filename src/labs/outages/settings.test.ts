@@ -1,6 +1,6 @@
 /** Settings and actions of kinds that only outages use: poison in a service, a purge, and provisioning. */
 import { expect, it } from 'vitest';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { part, runSystem, systemOf, team } from '../testing/own-system';
 
 const worker = (poisonDoes: string) =>

@@ -8,8 +8,8 @@ import { createRecorder, type Recorder } from '../../kernel/trace';
 import { nodeOf } from '../../kernel/world';
 import type { LedgerState } from '../../nodes/work-queue/ledger/state';
 import type { OutboxDatabaseState } from '../../nodes/outbox/outbox-database/state';
-import { buildModel, type KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import { entriesOf } from '../testing/traces';
 import { lab } from './lab';
 

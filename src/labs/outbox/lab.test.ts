@@ -9,7 +9,7 @@ import { booksOf, type QueueState } from '../../nodes/work-queue/queue/state';
 import { tally } from '../../patterns/work-queue/index';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';

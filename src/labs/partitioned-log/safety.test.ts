@@ -16,8 +16,8 @@ import type { ControllerState } from '../../nodes/partitioned-log/log-controller
 import type { ProducerState } from '../../nodes/partitioned-log/log-producer/index';
 import { readLog } from '../../patterns/partitioned-log/index';
 import { drawSchedule, faultMenu, type FaultMenu } from '../../run/search/schedule';
-import { buildModel, type KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 

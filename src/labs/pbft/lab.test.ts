@@ -15,7 +15,7 @@ import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { Lab } from '../../scenario/system/types';
 import { clusterOf } from '../clusters';
 import { testLab } from '../testing/every-lab';

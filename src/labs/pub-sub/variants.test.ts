@@ -6,7 +6,7 @@ import { SUBSCRIBER } from '../../nodes/pub-sub/kinds';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOfDetails } from '../../run/cards/details';
-import { loadDetails } from '../../scenario/parts';
+import { loadDetails } from '../../scenario/model/parts';
 import { openLab } from '../testing/open-lab';
 import { playVariant } from '../testing/variants';
 import { lesson } from './lesson';

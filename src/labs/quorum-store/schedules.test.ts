@@ -8,8 +8,8 @@ import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import { historyOf } from '../../nodes/quorum/invariants/support/quorum';
-import { buildModel, type KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 

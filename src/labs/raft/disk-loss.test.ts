@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { runViewOf } from '../../run/metrics/view';
-import { loadAllParts } from '../../scenario/parts';
+import { loadAllParts } from '../../scenario/model/parts';
 import { runFor } from '../testing/runs';
 import { lab } from './lab';
 

@@ -14,7 +14,7 @@ import { Searcher } from '../../run/search/search';
 import { shardOf } from '../../run/search/seeds';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import type { Experiment } from '../../scenario/system/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

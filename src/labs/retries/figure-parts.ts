@@ -1,5 +1,5 @@
 /** The small system, settings, counters and drawings that the figures of the essay on retries share. */
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { ChartPart, Counter, FlowPart, NodeReading } from '../../scenario/story-figure';
 import type { Place, Shown, StoryFigure } from '../../scenario/story-figure';
 

@@ -9,8 +9,8 @@ import { US_PER_S } from '../../kernel/time';
 import { nodeOf, type World } from '../../kernel/world';
 import type { OrchestratorState } from '../../nodes/saga/saga-orchestrator/state';
 import type { ParticipantState } from '../../nodes/saga/saga-participant/state';
-import { buildModel, type KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 

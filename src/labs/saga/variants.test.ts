@@ -3,7 +3,7 @@ import { choreographedOrders } from '../../nodes/saga/choreographed-orders';
 import { viewOfDetails } from '../../run/cards/details';
 import type { LessonRunResult } from '../../run/lesson/play';
 import type { Figure } from '../../scenario/lesson';
-import { loadDetails } from '../../scenario/parts';
+import { loadDetails } from '../../scenario/model/parts';
 import { changesToVariant, variantOf } from '../../scenario/variants';
 import { openLab } from '../testing/open-lab';
 import { knobReaderOf, playVariant } from '../testing/variants';

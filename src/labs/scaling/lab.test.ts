@@ -5,7 +5,7 @@ import type { Message, Named } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import type { EntryKind } from '../../kernel/trace';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { RunView } from '../../scenario/system/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -8,8 +8,8 @@ import { US_PER_S } from '../../kernel/time';
 import { nodeOf, type World } from '../../kernel/world';
 import type { PlannerState } from '../../nodes/sharding/shard-planner/index';
 import type { MoveStateName } from '../../patterns/sharding/index';
-import { buildModel, type KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 

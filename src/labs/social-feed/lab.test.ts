@@ -13,7 +13,7 @@ import type { PostContext, PostStoreState } from '../../nodes/social/post-store/
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { RunView } from '../../scenario/system/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { factHolds } from '../../run/grading/facts';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import { SIGNAL_CHART_IDS } from '../../scenario/signals';
 import { canPlayOn, checkTalk, isRunSlide, slideSetup, slideUs, writeTalk } from '../../scenario/talk';
 import { loadLab } from '../index';

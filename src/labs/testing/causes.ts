@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { judgeExperiment } from '../../run/grading/experiment';
 import { runViewOf } from '../../run/metrics/view';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import type { Experiment, Lab } from '../../scenario/system/types';
 import { sharedRun } from './experiments';
 import { placesOfKnob } from './knobs';

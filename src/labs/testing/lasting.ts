@@ -1,5 +1,5 @@
 /** What is meant not to come back. An entry must still be needed: its example has to fall short. */
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { Trial } from './recovery';
 
 export type Lasting = {

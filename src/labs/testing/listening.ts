@@ -8,8 +8,8 @@ import { eventsWithSteps } from '../../kernel/testing/stepping';
 import { US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt } from '../../kernel/trace';
 import type { World } from '../../kernel/world';
-import { buildModel, type KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/system/types';
 import { inputsOf } from './runs';
 

@@ -3,8 +3,8 @@ import { US_PER_S } from '../../kernel/time';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import type { KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { RunView, Scenario, ScenarioNode } from '../../scenario/system/types';
 import { inputsOf } from './runs';
 

@@ -5,9 +5,9 @@ import { Simulation } from '../../kernel/simulation';
 import { at, during } from '../../kernel/testing/tiny';
 import { US_PER_MS } from '../../kernel/time';
 import { drawSchedule, faultMenu } from '../../run/search/schedule';
-import { buildModel, type KnobValues } from '../../scenario/build';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { experimentSetup } from '../../scenario/experiment';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/system/types';
 
 export const SCHEDULES = process.env.FAULTLINE_LONG === undefined ? 250 : 20_000;

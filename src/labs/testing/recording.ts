@@ -6,8 +6,8 @@ import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt, entryCount } from '../../kernel/trace';
 import { describeEntry } from '../../run/describe-trace';
-import { buildModel } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/system/types';
 import { inputsOf } from './runs';
 

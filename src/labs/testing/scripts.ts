@@ -6,7 +6,7 @@
 import { parseDurationUs, US_PER_S } from '../../kernel/time';
 import { entryAt, entryCount } from '../../kernel/trace';
 import { rowOf } from '../../run/trace/rows';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { Lab } from '../../scenario/system/types';
 import { parseValue } from '../../scenario/read-input';
 import { traced } from './traces';

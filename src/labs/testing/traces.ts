@@ -3,8 +3,8 @@ import type { StateChange } from '../../kernel/contract';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt, entryCount, type EntryKind, type TraceEntry } from '../../kernel/trace';
-import { buildModel, type KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/system/types';
 import { inputsOf } from './runs';
 

@@ -1,9 +1,9 @@
 /** Plays the variants of one lab, and reads their counters and the cards of their diagrams. */
 import { viewOfDetails, type DetailsRequest, type Widget } from '../../run/cards/details';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { ownPress, type Figure, type Lesson } from '../../scenario/lesson';
-import { loadDetails } from '../../scenario/parts';
+import { loadDetails } from '../../scenario/model/parts';
 import { diagramOf } from '../../scenario/variants';
 import { openLab } from './open-lab';
 import { knobReaderOf, playVariant } from './variants';

@@ -1,9 +1,9 @@
 /** Runs of a lab's variants, for tests. */
 import { playLessonRun, type LessonRunResult } from '../../run/lesson/play';
 import type { Session } from '../../run/session';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { ownPress, type Figure, type Lesson, type Trouble } from '../../scenario/lesson';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/system/types';
 import {
   faultOf,

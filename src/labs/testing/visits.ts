@@ -2,7 +2,7 @@
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { US_PER_MS } from '../../kernel/time';
 import type { Session } from '../../run/session';
-import { LATENCY_KNOB, LOSS_KNOB, type KnobValues } from '../../scenario/build';
+import { LATENCY_KNOB, LOSS_KNOB, type KnobValues } from '../../scenario/model/build';
 import { scopeOf, type SignalScope } from '../../scenario/signals';
 import type { Lab } from '../../scenario/system/types';
 import { loadLab } from '../index';

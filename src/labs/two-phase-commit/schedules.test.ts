@@ -9,8 +9,8 @@ import type { CoordinatorState } from '../../nodes/commit/commit-coordinator/sta
 import { crashPoints as coordinatorPoints } from '../../nodes/commit/commit-coordinator/params';
 import { crashPoints as participantPoints } from '../../nodes/commit/commit-participant/params';
 import type { ParticipantState } from '../../nodes/commit/commit-participant/state';
-import { buildModel, type KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 import { isLong } from '../../kernel/testing/effort';

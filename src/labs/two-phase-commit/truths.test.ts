@@ -9,7 +9,7 @@ import { nodeOf } from '../../kernel/world';
 import type { CoordinatorState } from '../../nodes/commit/commit-coordinator/state';
 import type { ParticipantState } from '../../nodes/commit/commit-participant/state';
 import { runViewOf } from '../../run/metrics/view';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { Scenario } from '../../scenario/system/types';
 import { problemsOf, runFor } from '../testing/runs';
 import { lab } from './lab';

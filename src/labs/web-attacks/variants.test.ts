@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { viewOfDetails } from '../../run/cards/details';
 import { runViewOf } from '../../run/metrics/view';
-import { loadDetails } from '../../scenario/parts';
+import { loadDetails } from '../../scenario/model/parts';
 import type { RunView } from '../../scenario/system/types';
 import { openLab } from '../testing/open-lab';
 import { playVariant } from '../testing/variants';

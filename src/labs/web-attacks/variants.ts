@@ -1,4 +1,4 @@
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { Opening } from '../../scenario/system/types';
 import type { Variant, VariantFault, Variants } from '../../scenario/variants';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { runViewOf } from '../../run/metrics/view';
 import { viewOfDetails } from '../../run/cards/details';
-import { loadDetails } from '../../scenario/parts';
+import { loadDetails } from '../../scenario/model/parts';
 import { openLab } from '../testing/open-lab';
 import { playVariant } from '../testing/variants';
 import { lesson } from './lesson';

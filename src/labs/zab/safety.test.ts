@@ -8,8 +8,8 @@ import { randomOf, scheduleOf } from '../../nodes/raft/raft-server/testing/sched
 import { ZAB_SERVER } from '../../nodes/zab/kinds';
 import { electionOf } from '../../nodes/zab/zab-server/votes';
 import { isServing, lastZxid } from '../../patterns/zab/index';
-import { buildModel, type KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import { SCHEDULES } from '../testing/random-faults';
 import { lab } from './lab';
 

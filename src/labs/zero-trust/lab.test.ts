@@ -10,7 +10,7 @@ import { permissionOf } from '../../patterns/access/index';
 import { CAUSES } from '../../patterns/edge/index';
 import { readToken } from '../../patterns/tokens/index';
 import { snapshotNode } from '../../run/cards/summaries';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { testLab } from '../testing/every-lab';
 import { traced } from '../testing/traces';
 import { lab } from './lab';

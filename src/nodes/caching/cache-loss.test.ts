@@ -9,8 +9,8 @@ import { Simulation } from '../../kernel/simulation';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';
 import { at, nodeIn, SEC } from '../../kernel/testing/tiny';
 import { store } from '../../patterns/cache/index';
-import { buildModel } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import type { CacheNodeState } from './cache/index';
 

@@ -11,8 +11,8 @@ import type { ParamValue } from '../../kernel/params';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';
 import { during, SEC } from '../../kernel/testing/tiny';
-import { buildModel } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 
 type Params = Readonly<Record<string, ParamValue>>;

@@ -5,8 +5,8 @@ import { findNonPlainData } from '../../kernel/plain';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';
 import { at, SEC } from '../../kernel/testing/tiny';
-import { buildModel } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 
 type Params = Readonly<Record<string, ParamValue>>;

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadAllParts } from '../../scenario/parts';
+import { loadAllParts } from '../../scenario/model/parts';
 import { runSketch, type Part } from '../testing/sketch';
 
 const source = (to: string, writeRatio: number): Part => [

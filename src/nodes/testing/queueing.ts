@@ -8,8 +8,8 @@ import type { ParamValues } from '../../kernel/params';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems } from '../../kernel/testing/conservation';
 import { createRecorder, ENTRY, type Recorder } from '../../kernel/trace';
-import { buildModel } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 
 export const UNIT_MS = 10;

@@ -5,8 +5,8 @@ import { inputsOf, problemsOf } from '../../labs/testing/runs';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import { LATENCY_KNOB } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { LATENCY_KNOB } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { RunView, Scenario, ScenarioNode } from '../../scenario/system/types';
 
 /** A kind, its parameters, and for a group the number of its members and of those that are present. */

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { part, systemOf, team } from '../../labs/testing/own-system';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { Scenario } from '../../scenario/system/types';
 import { inThreadRunner, buildScenario, planOf, resultOf } from '../testing/breaking';
 import type { Load, Report } from '../findings';

@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { cardOf } from '../../scenario/cards/cards';
 import { draw } from '../../builder/testing/draw';
 import { part, systemOf } from '../../labs/testing/own-system';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import type { ResiliencePlan } from '../runs/jobs';
 import { makeReport } from '../report';

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { tuned } from '../../builder/testing/draw';
 import { cardOf } from '../../scenario/cards/cards';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { makeReport } from '../report';
 import { findSizeEffect } from '../scaling/size-effects';

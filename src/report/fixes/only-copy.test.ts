@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
 import { cardOf } from '../../scenario/cards/cards';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { makeReport } from '../report';
 import { buildScenario, inThreadRunner, planOf, resultOf } from '../testing/breaking';

@@ -9,7 +9,7 @@ import { setManaged, setZones } from '../../builder/members';
 import { draw, made, SHOP, tuned } from '../../builder/testing/draw';
 import { drawings, sketch } from '../../builder/testing/random';
 import { cardOf, cardsOf } from '../../scenario/cards/cards';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { resultOf } from '../testing/breaking';
 import { runFault } from '../testing/incidents';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { convert } from '../../builder/edits';
 import { made } from '../../builder/testing/draw';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import type { FailureIncident, SloVerdict } from '../incidents/types';
 import { buildScenario } from '../testing/breaking';
 import { describeDroppedSettings } from './trade-offs';

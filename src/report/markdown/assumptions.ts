@@ -5,7 +5,7 @@ import { zonesOf } from '../../builder/members';
 import type { ParamSpec, ParamValue } from '../../kernel/params';
 import { cardOf, cardsOf, isManaged, type DrawnCard } from '../../scenario/cards/cards';
 import { partOf } from '../../scenario/cards/palette';
-import { findDisablingParam } from '../../scenario/needs';
+import { findDisablingParam } from '../../scenario/model/warnings/needs';
 import { COUNT, type Scenario, type ScenarioNode } from '../../scenario/system/types';
 import { counted, valueText } from '../../scenario/wording';
 import { formatGuessValue } from '../guesses/words';

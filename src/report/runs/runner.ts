@@ -1,6 +1,6 @@
 /** Executes the jobs of one plan. It runs in a worker thread or in the main thread. */
-import { applyKnobs, ScenarioProblem } from '../../scenario/build';
-import type { Catalogue } from '../../scenario/catalogue';
+import { applyKnobs, ScenarioProblem } from '../../scenario/model/build';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import type { Scenario } from '../../scenario/system/types';
 import { findIncident, runFutures } from '../no-return/futures';
 import { chooseFactor } from '../scaling/scale-down';

@@ -1,6 +1,6 @@
 /** Profiles a system in one run without faults: its components, which requests reach them, and the cost of a run. */
 import { cardOf, hasStandby, hasHelpers, isManaged } from '../../scenario/cards/cards';
-import { listCapWarnings } from '../../scenario/lacks';
+import { listCapWarnings } from '../../scenario/model/warnings/lacks';
 import { growthWords } from '../../builder/growth';
 import { drawnLinks, isCall, reached } from '../../builder/links';
 import { unaffectedBy } from '../../kernel/contract';

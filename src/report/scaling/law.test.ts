@@ -11,7 +11,7 @@ import { isLong } from '../../kernel/testing/effort';
 import { runSystem } from '../../labs/testing/own-system';
 import { inputsOf } from '../../labs/testing/runs';
 import { cardOf, cardsOf, isManaged } from '../../scenario/cards/cards';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import type { Failure, Range, Report, Sample, SizeEffect } from '../findings';
 import { weakestComponents } from '../guesses/weakest';

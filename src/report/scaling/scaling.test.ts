@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { SHOP } from '../../builder/testing/draw';
 import { part, systemOf, team } from '../../labs/testing/own-system';
-import { buildModel, type KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel, type KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import type { Report } from '../findings';
 import { makeReport } from '../report';

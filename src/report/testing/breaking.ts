@@ -1,7 +1,7 @@
 /** Test helpers for resilience reports: they build scenarios and plans, and run the jobs in the test's own thread. */
 import { draw, tuned } from '../../builder/testing/draw';
-import type { KnobValues } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import type { KnobValues } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { dispatchTo, type RunJob, type ResiliencePlan } from '../runs/jobs';
 import { createJobRunner } from '../runs/runner';

@@ -5,7 +5,7 @@
 import { cardOf, cardsOf, type DrawnCard } from '../../scenario/cards/cards';
 import { valuesOf } from '../../builder/kinds';
 import { drawnLinks } from '../../builder/links';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 
 /** The round-trip time of a link inside the system. */

@@ -5,7 +5,7 @@
 import { setParam } from '../../builder/edits';
 import { setCount } from '../../builder/members';
 import { made } from '../../builder/testing/draw';
-import { builtIn as kinds } from '../../scenario/parts';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import { COUNT, type Scenario } from '../../scenario/system/types';
 import { analyzeSensitivity, type GuessOptions } from '../guesses/guesswork';
 import type { Guesswork, TriedGuess, Variation } from '../guesses/types';

@@ -1,6 +1,6 @@
 /** Test helper: runs one fault as a report does, without the rest of the report. */
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { compare, type TrialComparison } from '../comparing';
 import { summarizeFailure } from '../failures';

@@ -6,7 +6,7 @@ import { policyKind } from '../../kernel/policies';
 import { Simulation } from '../../kernel/simulation';
 import { valueAt } from '../../kernel/sparse';
 import type { SimNode } from '../../kernel/world';
-import { buildModel } from '../../scenario/build';
+import { buildModel } from '../../scenario/model/build';
 import type { Session } from '../session';
 import { machinesOf, offeredActions, viewOfSummary, type NodeDetails } from './summaries';
 import { lookUpMetric } from '../metrics/metrics-of';

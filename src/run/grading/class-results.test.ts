@@ -4,7 +4,7 @@ import { csvOfTables, tableOf } from '../../scenario/class-table';
 import { writeGuide, type OwnGuide } from '../../scenario/guide-file';
 import { markOf, resultCode, type Work } from '../../scenario/guide-result';
 import { pack } from '../../scenario/pack';
-import { builtIn, loadParts } from '../../scenario/parts';
+import { builtIn, loadParts } from '../../scenario/model/parts';
 import { ENGINE_REVISION, labRevision } from '../../scenario/revision';
 import { collectResults, gradeSubmissions, type ResultSource } from './class-results';
 import { createSyncJudge } from './sync-judge';

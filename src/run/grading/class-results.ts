@@ -7,7 +7,7 @@ import { FIRST_REVISIONS } from '../../labs/first-revisions';
 import { loadGuide } from '../../labs/guides';
 import { labEntries, loadLab } from '../../labs/index';
 import type { Checked } from '../../patterns/reading/checked';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { ClassResults, Handed, Marked } from '../../scenario/class-table';
 import { isChallenge, readFile } from '../../scenario/file';
 import type { Guide } from '../../scenario/guide';

@@ -7,8 +7,8 @@ import type { Input } from '../../kernel/input';
 import { RunStopped } from '../../kernel/stopped';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
-import { ScenarioProblem, type KnobValues } from '../../scenario/build';
-import type { Catalogue } from '../../scenario/catalogue';
+import { ScenarioProblem, type KnobValues } from '../../scenario/model/build';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import { stopUs, type Aim, type Goal, type Guide } from '../../scenario/guide';
 import {
   isWithin,

@@ -3,7 +3,7 @@
  * for each on-call action.
  */
 import { US_PER_S } from '../../kernel/time';
-import type { Catalogue } from '../../scenario/catalogue';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import { stopSetup, type Act, type Fact, type Guide } from '../../scenario/guide';
 import type { GuideLab } from '../../scenario/guide-goal';
 import { createLog } from '../history/log';

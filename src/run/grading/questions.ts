@@ -3,7 +3,7 @@
  * next slide (`Stop`), and is offered only if exactly one of its answers is correct there.
  */
 import type { MachineView } from '../../kernel/contract';
-import type { Catalogue } from '../../scenario/catalogue';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import type { Guide, GuideAnswer, Stop } from '../../scenario/guide';
 import { GUIDE_LIMITS } from '../../scenario/guide-file';
 import type { GuideLab } from '../../scenario/guide-goal';

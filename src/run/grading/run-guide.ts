@@ -2,10 +2,10 @@
  * Runs a guide headlessly, slide by slide (`stops`), and finds the correct answers to its questions. The work is
  * written as generators, so that a worker can handle messages between slices.
  */
-import type { Catalogue } from '../../scenario/catalogue';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import { US_PER_S } from '../../kernel/time';
 import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import { ENDING, type GuideLab, type Rights } from '../../scenario/guide-goal';
 import { factHolds } from './facts';
 import { createLog } from '../history/log';

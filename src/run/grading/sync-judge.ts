@@ -1,5 +1,5 @@
 /** Grades a guide synchronously, for hosts that do not need to yield between slices of a run. */
-import type { Catalogue } from '../../scenario/catalogue';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import type { Guide } from '../../scenario/guide';
 import type { GuideLab } from '../../scenario/guide-goal';
 import type { Judge } from './class-results';

@@ -2,7 +2,7 @@
 import type { Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
 import type { ParamValue } from '../../kernel/params';
-import { onNodes } from '../../scenario/targets';
+import { onNodes } from '../../scenario/model/targets';
 import { addInput, freshInputId, type InputLog } from './log';
 
 /** A user action, such as crashing a node. It becomes an input once it has a time and an id. */

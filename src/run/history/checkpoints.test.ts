@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';
-import { buildModel } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import {
   bytesOf,
   checkpointAtEvent,

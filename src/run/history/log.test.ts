@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { actionSpec, type Input } from '../../kernel/input';
 import { Simulation } from '../../kernel/simulation';
-import { buildModel } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import { parseInput } from '../../scenario/read-input';
 import { formatInput } from '../../scenario/words';
 import { addInput, changeBranch, clipsOf, createLog, currentBranch, freshInputId, type Clip } from './log';

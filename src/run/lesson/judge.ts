@@ -4,7 +4,7 @@
  */
 import { US_PER_S } from '../../kernel/time';
 import { lessonStepsOf, type LessonStep, type Lesson, type Play } from '../../scenario/lesson';
-import type { Catalogue } from '../../scenario/catalogue';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import type { Lab } from '../../scenario/system/types';
 import type { Session } from '../session';
 import { startMeasuringFigure } from './figure';

@@ -6,7 +6,7 @@ import type { Input } from '../../kernel/input';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { copyWorld, type SimNode } from '../../kernel/world';
 import { WATCHED_SEC, type Play } from '../../scenario/lesson';
-import type { Catalogue } from '../../scenario/catalogue';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import { experimentSetup } from '../../scenario/experiment';
 import type { Lab } from '../../scenario/system/types';
 import { checkpointAtTime } from '../history/checkpoints';

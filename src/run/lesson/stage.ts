@@ -12,7 +12,7 @@ import {
   type Figure,
   type Play,
 } from '../../scenario/lesson';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { Session } from '../session';
 import { describeInput } from '../narration/action-words';
 import { textOf } from '../narration/parts';

@@ -1,7 +1,7 @@
 /** The input log stores a fault of a group or zone as one input for each node or link. This merges them again. */
 import { parseLinkTarget, type Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
-import { onNodes } from '../../scenario/targets';
+import { onNodes } from '../../scenario/model/targets';
 import type { Clip } from '../history/log';
 
 export interface MergedFault extends Input {

@@ -4,7 +4,7 @@ import { unitOf } from '../../scenario/cards/palette';
 import type { ModelNode } from '../../kernel/model';
 import { US_PER_S } from '../../kernel/time';
 import { grouped } from '../../nodes/serving/phrases';
-import { wiresOf } from '../../scenario/wiring';
+import { wiresOf } from '../../scenario/model/warnings/wiring';
 import type { NarrationContext } from './context';
 import { claim, event, node, say } from './parts';
 import type { NarrationPart, Statement } from './narration';

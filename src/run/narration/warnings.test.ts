@@ -11,9 +11,9 @@ import { draw, tuned } from '../../builder/testing/draw';
 import { drawings, pick, sketch } from '../../builder/testing/random';
 import { trapOf } from '../../builder/traps';
 import { adviceOn } from '../../kernel/params';
-import { buildModel } from '../../scenario/build';
-import { lacksOf } from '../../scenario/lacks';
-import { builtIn as kinds } from '../../scenario/parts';
+import { buildModel } from '../../scenario/model/build';
+import { lacksOf } from '../../scenario/model/warnings/lacks';
+import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { warningsOf } from './warnings';
 

@@ -3,7 +3,7 @@
  */
 import { withCardNames } from '../../scenario/cards/card-names';
 import type { Model } from '../../kernel/model';
-import { lacksOf } from '../../scenario/lacks';
+import { lacksOf } from '../../scenario/model/warnings/lacks';
 import type { Scenario } from '../../scenario/system/types';
 
 export function warningsOf(

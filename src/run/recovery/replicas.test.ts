@@ -4,7 +4,7 @@ import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { inputsOf } from '../../labs/testing/runs';
 import { runPlan, type Ask, type Nodes } from '../../nodes/testing/plan';
-import { loadAllParts } from '../../scenario/parts';
+import { loadAllParts } from '../../scenario/model/parts';
 import { laggingReplicas } from './replicas';
 
 /** Four replicas, `s1` to `s4`, of which `s1` gets the writes. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { unaffectedBy } from '../../kernel/contract';
 import { Simulation } from '../../kernel/simulation';
-import { buildModel } from '../../scenario/build';
-import { builtIn } from '../../scenario/parts';
+import { buildModel } from '../../scenario/model/build';
+import { builtIn } from '../../scenario/model/parts';
 import { parseInput } from '../../scenario/read-input';
 import { formatInput } from '../../scenario/words';
 import { drawSchedule, faultMenu, gridUs, healedAtUs, faultArgsOf } from './schedule';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { lab as cachePatterns } from '../../labs/cache-patterns/lab';
 import type { Outcome, OutcomeCondition } from '../../scenario/outcome';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import { formatInput } from '../../scenario/words';
 import { createLog } from '../history/log';
 import { Searcher, type SearchPlan } from './search';

@@ -5,8 +5,8 @@
 import type { Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
 import { Simulation, type SimulationOptions } from '../../kernel/simulation';
-import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
-import type { Catalogue } from '../../scenario/catalogue';
+import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/model/build';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import { invariantsOf, type Outcome } from '../../scenario/outcome';
 import type { Scenario } from '../../scenario/system/types';
 import { playMoves } from './play-moves';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadLab } from '../../labs/index';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import { machinesOf } from '../cards/summaries';
 import { createLog } from '../history/log';
 import { Session } from '../session';

@@ -3,7 +3,7 @@
  * be used in place of a node id.
  */
 import type { SimNode } from '../../kernel/world';
-import { readInput, readValue } from '../../scenario/typed-input';
+import { readInput, readValue } from '../../scenario/model/typed-input';
 import { viewOfSummary } from '../cards/summaries';
 import type { ActionRequest, Session } from '../session';
 

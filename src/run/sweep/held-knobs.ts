@@ -3,7 +3,7 @@
  * This file does not depend on the simulation.
  */
 import { parseParamTarget, type Input } from '../../kernel/input';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { Scenario } from '../../scenario/system/types';
 
 /** The same setting on each node that it applies to. */

@@ -5,7 +5,7 @@
  */
 import type { Input } from '../../kernel/input';
 import type { Axis } from '../../scenario/axis';
-import type { KnobValues } from '../../scenario/build';
+import type { KnobValues } from '../../scenario/model/build';
 import type { SignalScope } from '../../scenario/signals';
 import type { Scenario } from '../../scenario/system/types';
 

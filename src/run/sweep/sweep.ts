@@ -1,8 +1,8 @@
 /** Validates and executes the runs of a parameter sweep: each combination of knob values with each seed. */
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
-import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
-import type { Catalogue } from '../../scenario/catalogue';
+import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/model/build';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import { pointCount, runAt, runCount, variedKnobsAt, type SweepPlan } from './sweep-plan';
 import type { Signals } from '../metrics/signals';
 import { wholeRunSignals } from '../metrics/whole-run';

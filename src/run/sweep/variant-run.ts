@@ -1,8 +1,8 @@
 /** One run in the comparison of a lab's variants: a run of a sweep that is measured from its first fault on. */
 import type { Input } from '../../kernel/input';
 import type { ModelLink } from '../../kernel/model';
-import type { KnobValues } from '../../scenario/build';
-import type { Catalogue } from '../../scenario/catalogue';
+import type { KnobValues } from '../../scenario/model/build';
+import type { Catalogue } from '../../scenario/model/catalogue';
 import type { Figure } from '../../scenario/lesson';
 import type { SignalScope } from '../../scenario/signals';
 import { startMeasuringFigure } from '../lesson/figure';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { lab } from '../../labs/load-balancing/lab';
 import type { Input } from '../../kernel/input';
 import { canonicalWorld } from '../../kernel/testing/canonical';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { createLog, type InputLog } from '../history/log';
 import { Session, type ActionRequest, type RunSpec, type SessionOptions } from '../session';

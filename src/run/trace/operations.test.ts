@@ -3,7 +3,7 @@ import { US_PER_S } from '../../kernel/time';
 import { lab as quorum } from '../../labs/quorum-store/lab';
 import { lab as raft } from '../../labs/raft/lab';
 import { runFor, sessionOf } from '../../labs/testing/runs';
-import { builtIn } from '../../scenario/parts';
+import { builtIn } from '../../scenario/model/parts';
 import { runExperiment } from '../grading/experiment';
 import { showHistory } from './operations';
 

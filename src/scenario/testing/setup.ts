@@ -9,4 +9,4 @@ const REGISTRIES = ['src/nodes/index.ts', 'src/nodes/invariants.ts', 'src/nodes/
 
 const { testPath } = expect.getState();
 if (testPath === undefined || dependsOn(testPath, REGISTRIES))
-  await (await import('../parts')).loadAllParts();
+  await (await import('../model/parts')).loadAllParts();

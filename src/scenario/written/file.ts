@@ -2,8 +2,8 @@
  * Reads a file and validates it against the node kinds. A scenario may use shorthands; one that is accepted can run.
  */
 import type { Checked } from '../../patterns/reading/checked';
-import { buildModel, ScenarioProblem } from '../build';
-import type { Catalogue } from '../catalogue';
+import { buildModel, ScenarioProblem } from '../model/build';
+import type { Catalogue } from '../model/catalogue';
 import { notOpened, placedInFile, readFile, readJsonFile, type FileContent } from '../file';
 import { isRecording } from '../recording';
 import { LIMITS } from '../schema';

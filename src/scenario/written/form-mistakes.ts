@@ -1,7 +1,7 @@
 /** The mistakes in the form of a written scenario: unknown fields, missing ones, and values of a wrong type. */
 import * as v from 'valibot';
 import type { Path } from '../../patterns/reading/json';
-import type { Catalogue } from '../catalogue';
+import type { Catalogue } from '../model/catalogue';
 import { describeIssue, shorten } from '../checking';
 import { fieldsIn, writtenScenario, type Shape } from './form';
 import { FOR_FIELDS, FOR_PARAMS, meant, rightName } from './meant';

@@ -1,6 +1,6 @@
 /** The links of a written scenario: those that name groups, and those that it leaves out. */
-import { applyKnobs } from '../build';
-import type { Catalogue } from '../catalogue';
+import { applyKnobs } from '../model/build';
+import type { Catalogue } from '../model/catalogue';
 import { LIMITS, linkForm } from '../schema';
 import { membersByName, pairsOf, type Pair } from '../short-form';
 import type { Scenario, ScenarioLink, ScenarioNode } from '../system/types';

@@ -2,9 +2,9 @@
 import type { AnyNodeKind } from '../../kernel/contract';
 import { combinationProblem, defaultParams, coerceValue, namesIn, paramProblem } from '../../kernel/params';
 import { MANAGEABLE, partOf } from '../cards/palette';
-import type { Catalogue } from '../catalogue';
-import { NEEDS } from '../needs';
-import { tableMistakes } from '../table-checks';
+import type { Catalogue } from '../model/catalogue';
+import { NEEDS } from '../model/warnings/needs';
+import { tableMistakes } from '../model/table-checks';
 import { COUNT, type ScenarioNode } from '../system/types';
 import { writtenNode, type WrittenNode } from './form';
 import { FOR_FIELDS, FOR_KINDS, FOR_PARAMS, meant, rightName } from './meant';

@@ -1,7 +1,7 @@
 /** Places the nodes that have no `at`, so that requests go from left to right. */
 import { namesIn } from '../../kernel/params';
 import { calleesOf } from '../../nodes/serving/operations';
-import type { Catalogue } from '../catalogue';
+import type { Catalogue } from '../model/catalogue';
 import { lanesAlong } from '../system/flow';
 import type { ScenarioNode } from '../system/types';
 import type { Entry } from './members';

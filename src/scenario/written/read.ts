@@ -2,8 +2,8 @@
  * Reads a hand-written scenario file, which may use shorthands. Returns a complete, runnable scenario, or all errors.
  */
 import type { Checked } from '../../patterns/reading/checked';
-import { buildModel, ScenarioProblem } from '../build';
-import type { Catalogue } from '../catalogue';
+import { buildModel, ScenarioProblem } from '../model/build';
+import type { Catalogue } from '../model/catalogue';
 import { NOWHERE, outlawProblem } from '../checking';
 import { checkScenario, describeTooManyNodes, LIMITS, REPEATED_LINKS } from '../schema';
 import { emptyScenario, type Scenario } from '../system/types';

@@ -5,7 +5,7 @@ import { drawnLinks } from '../../../builder/links';
 import { draw, tuned } from '../../../builder/testing/draw';
 import { OFFERED } from '../../../builder/testing/random';
 import { runSystem } from '../../../labs/testing/own-system';
-import { builtIn as kinds } from '../../../scenario/parts';
+import { builtIn as kinds } from '../../../scenario/model/parts';
 import { packLinks } from '../../../worker/frame';
 import { measureLinks, sentCounters } from './link-rates';
 import { labelOf, linkStateOf } from './link-state';

@@ -12,7 +12,7 @@ import { playLessonRun } from '../../../run/lesson/play';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { Session } from '../../../run/session';
 import { lessonStepsOf } from '../../../scenario/lesson';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import type { Lab } from '../../../scenario/system/types';
 import { SPACES } from '../layout/testing/spaces';
 import type { LayoutSpace } from '../layout/types';

@@ -12,7 +12,7 @@ import { metricsMatching } from '../../../run/metrics/metrics-of';
 import { signalSourcesOf } from '../../../run/metrics/scope';
 import { Session } from '../../../run/session';
 import { countedOf, lessonStepsOf } from '../../../scenario/lesson';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import { scopeOf } from '../../../scenario/signals';
 import type { Lab, Opening } from '../../../scenario/system/types';
 import {

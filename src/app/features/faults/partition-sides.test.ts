@@ -2,8 +2,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadLab } from '../../../labs/index';
 import { testedLabs } from '../../../labs/testing/open-lab';
-import { buildModel } from '../../../scenario/build';
-import { builtIn, loadAllParts } from '../../../scenario/parts';
+import { buildModel } from '../../../scenario/model/build';
+import { builtIn, loadAllParts } from '../../../scenario/model/parts';
 import { describeRun } from '../../../worker/opened';
 import { diagramNodes } from '../../diagram/layout/lay-out-diagram';
 import { assignHiddenNodes, withCounterparts } from './partition-sides';

@@ -3,7 +3,7 @@ import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { stopSetup, type Act, type Guide } from '../../../scenario/guide';
 import { readWork, workCode } from '../../../scenario/guide-result';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import { animate, lab, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
 import { resultText, verdictsOf } from './result';
 

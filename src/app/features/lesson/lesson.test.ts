@@ -7,7 +7,7 @@ import { COURSE, nextLab, ROUTES } from '../../../labs/routes';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { playLessonRun } from '../../../run/lesson/play';
 import { lessonStepsOf, formerLesson } from '../../../scenario/lesson';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import { textOf } from '../narration/hold';
 import { durationOf, paceOf } from '../../state/lesson/pace';
 import { animate, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
@@ -22,7 +22,7 @@ async function openLesson() {
   const { lessonStepNarration } = await import('../../state/lesson/paced');
   const { playLessonStep, restoreLessonStep: takeUpLessonStep } = await import('./player');
   const { undo, redo } = await import('../../state/run/log-changes');
-  const { loadParts } = await import('../../../scenario/parts');
+  const { loadParts } = await import('../../../scenario/model/parts');
   const { MODULES: PARTS } = await import('../../../worker/parts');
   await Promise.all(
     [PARTS.lesson, PARTS.longTasks, PARTS.narrator, PARTS.view].flatMap((one) => one.load() ?? []),

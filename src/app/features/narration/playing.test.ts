@@ -11,7 +11,7 @@ import { everyNth } from '../../../labs/testing/sample';
 import { snapshotsOf, visitsOf, type Visit } from '../../../labs/testing/visits';
 import type { Narration } from '../../../protocol/messages';
 import { narrate } from '../../../run/narration/index';
-import { loadAllParts } from '../../../scenario/parts';
+import { loadAllParts } from '../../../scenario/model/parts';
 import { holdNarration, textOf, type HeldNarration } from './hold';
 
 const MOST_WORDS = 22;

@@ -5,7 +5,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { stopSetup, stopUs } from '../../../scenario/guide';
-import { builtIn, loadParts } from '../../../scenario/parts';
+import { builtIn, loadParts } from '../../../scenario/model/parts';
 import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { loadGuide } from '../../../labs/guides';
 import { loadLab } from '../../../labs/index';

@@ -33,7 +33,7 @@ async function openLab(id: string) {
   await Promise.all(
     [MODULES.longTasks, MODULES.narrator, MODULES.view, MODULES.typedAct].flatMap((one) => one.load() ?? []),
   );
-  await (await import('../../../scenario/parts')).loadParts(lab.scenario, lab.invariants);
+  await (await import('../../../scenario/model/parts')).loadParts(lab.scenario, lab.invariants);
   app.enterLesson(lab, lesson, true);
   await page.done(page.controller.openLab(id, lab, null, lesson.opening));
   page.controller.pause();

@@ -11,8 +11,8 @@ import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { part, runSystem, systemOf } from '../../../labs/testing/own-system';
 import { everyNth } from '../../../labs/testing/sample';
 import { kindNames } from '../../../nodes/index';
-import { buildModel } from '../../../scenario/build';
-import { builtIn as kinds } from '../../../scenario/parts';
+import { buildModel } from '../../../scenario/model/build';
+import { builtIn as kinds } from '../../../scenario/model/parts';
 import { arrangeInLanes } from './arrange';
 import { updateLayoutInPlace, layOut, spotAt, type Layout } from './layout';
 

@@ -13,7 +13,7 @@ import { draw } from '../../../builder/testing/draw';
 import { OFFERED, pick, sketch } from '../../../builder/testing/random';
 import { cardOf, cardsOf, type DrawnCard } from '../../../scenario/cards/cards';
 import { ownLab } from '../../../scenario/own-lab';
-import { builtIn as kinds } from '../../../scenario/parts';
+import { builtIn as kinds } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
 import { boxesOverlap, type Box, type Point } from '../../diagram/canvas/geometry';
 import { drawnPositionsAfterDrop } from '../../diagram/layout/drawn';

@@ -10,7 +10,7 @@ import { stageLessonStep } from '../../../run/lesson/stage';
 import { textOf } from '../../../run/narration/parts';
 import { Session } from '../../../run/session';
 import { countedOf, lessonStepsOf } from '../../../scenario/lesson';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import { stepRequestOf } from './layout';
 import { numberAt } from './narration';
 import { durationOf, elapsedMsAt, paceOf, sentenceOf, speedOf } from './pace';

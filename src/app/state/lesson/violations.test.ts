@@ -8,7 +8,7 @@ import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { playLessonRun } from '../../../run/lesson/play';
 import { lessonStepsOf } from '../../../scenario/lesson';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import { violationsToShow } from './violations';
 
 it.each(testedLabs)(

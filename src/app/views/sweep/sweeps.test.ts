@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { lab } from '../../../labs/load-balancing/lab';
 import { sessionOf } from '../../../labs/testing/runs';
 import { Sweeper } from '../../../run/sweep/sweep';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import { signalFiguresOf } from '../../../scenario/signal-figures';
 import { sweepPlanFor } from '../comparison/plan';
 import { defaultFigure, pointsOf } from './sweeps';

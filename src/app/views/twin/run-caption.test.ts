@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import { formatReading } from '../../charts/ticks';
 import { chain } from '../../../run/testing/sessions';
 import { Session } from '../../../run/session';

@@ -3,8 +3,8 @@ import { invariantStatuses, type InvariantStatus } from '../../../kernel/invaria
 import type { ParamValue } from '../../../kernel/params';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
-import { buildModel } from '../../../scenario/build';
-import { builtIn } from '../../../scenario/parts';
+import { buildModel } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import type { ScenarioNode } from '../../../scenario/system/types';
 
 type Values = Readonly<Record<string, ParamValue>>;

@@ -13,8 +13,8 @@ import { conservationProblems, counted } from '../../../kernel/testing/conservat
 import { at, during, entriesOf, nodeIn, SEC } from '../../../kernel/testing/tiny';
 import { createRecorder } from '../../../kernel/trace';
 import { buffered } from '../../../patterns/backpressure/index';
-import { buildModel } from '../../../scenario/build';
-import { builtIn } from '../../../scenario/parts';
+import { buildModel } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
 import type { StageState } from './state';
 

@@ -10,8 +10,8 @@ import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { runViewOf } from '../../../run/metrics/view';
-import type { KnobValues } from '../../../scenario/build';
-import { builtIn } from '../../../scenario/parts';
+import type { KnobValues } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
 import type { BalancerNodeState } from './state';
 

@@ -5,7 +5,7 @@ import type { TraceEntry } from '../../../kernel/trace';
 import { nodeOf, type World } from '../../../kernel/world';
 import { lab } from '../../../labs/load-balancing/lab';
 import { runFor } from '../../../labs/testing/runs';
-import type { KnobValues } from '../../../scenario/build';
+import type { KnobValues } from '../../../scenario/model/build';
 import type { BalancerNodeState } from '../balancer/state';
 
 /** The load balancing lab after this many seconds. */

@@ -7,7 +7,7 @@ import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { runViewOf } from '../../../run/metrics/view';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
 import type { CacheLevelState } from './index';
 

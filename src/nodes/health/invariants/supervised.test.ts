@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../../kernel/invariant';
 import { lab } from '../../../labs/health-checks/lab';
 import { runFor } from '../../../labs/testing/runs';
-import type { KnobValues } from '../../../scenario/build';
+import type { KnobValues } from '../../../scenario/model/build';
 
 /** The invariants that are broken after some seconds, with their explanations. */
 function broken(inputs: readonly string[], knobs: KnobValues = {}): Record<string, string> {

@@ -4,7 +4,7 @@ import { inputsOf } from '../../../labs/testing/runs';
 import { bytesOf } from '../../../run/history/checkpoints';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import { statesOf, tried, twoNodes } from '../testing/programs';
 import { shownBy } from './past';
 

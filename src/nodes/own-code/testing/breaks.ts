@@ -1,7 +1,7 @@
 /** Runs in which the invariants of this module break. */
 import { Simulation } from '../../../kernel/simulation';
-import { buildModel } from '../../../scenario/build';
-import { builtIn } from '../../../scenario/parts';
+import { buildModel } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import type { Breaks } from '../../testing/breaks';
 import { twoNodes } from './programs';
 

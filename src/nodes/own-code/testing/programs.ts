@@ -2,8 +2,8 @@
 import { stateOf } from '../../../kernel/kinds';
 import { Simulation } from '../../../kernel/simulation';
 import { inputsOf } from '../../../labs/testing/runs';
-import { buildModel } from '../../../scenario/build';
-import { builtIn } from '../../../scenario/parts';
+import { buildModel } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import { emptyScenario, type Program, type Scenario } from '../../../scenario/system/types';
 import { OWN_NODE, type OwnState } from '../own-node/state';
 

@@ -5,7 +5,7 @@ import { nodeOf, type World } from '../../../kernel/world';
 import { lab } from '../../../labs/consistent-hashing/lab';
 import { runFor } from '../../../labs/testing/runs';
 import type { HashRouterState } from '../hash-router/index';
-import type { KnobValues } from '../../../scenario/build';
+import type { KnobValues } from '../../../scenario/model/build';
 
 /** The lab after so many seconds. */
 export function placedWorld(seconds: number, knobs: KnobValues = {}, inputs: readonly string[] = []): World {

@@ -6,8 +6,8 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems } from '../../../kernel/testing/conservation';
-import { buildModel } from '../../../scenario/build';
-import { builtIn } from '../../../scenario/parts';
+import { buildModel } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
 
 /** Every message takes 10 ms, with a standard deviation of 2 ms, and may overtake others. */

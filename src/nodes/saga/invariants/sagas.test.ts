@@ -12,7 +12,7 @@ import { invariant as moneyAndStock } from './money-and-stock';
 import { invariant as noDirtyRead } from './no-dirty-read';
 import { invariant as noSagaForgotten } from './no-saga-forgotten';
 import { invariant as sagasEndWhole } from './sagas-end-whole';
-import type { KnobValues } from '../../../scenario/build';
+import type { KnobValues } from '../../../scenario/model/build';
 import { diskOf, orchestratorOf as orchestratorIn } from './support/saga';
 import { watchTogether } from '../testing/side-by-side';
 import { invariant as undoneInReverse } from './undone-in-reverse';

@@ -3,8 +3,8 @@ import { subscribersByTrigger, type AnyInvariant } from '../../../kernel/invaria
 import { Simulation } from '../../../kernel/simulation';
 import { US_PER_S } from '../../../kernel/time';
 import { inputsOf } from '../../../labs/testing/runs';
-import { buildModel, type KnobValues } from '../../../scenario/build';
-import { builtIn } from '../../../scenario/parts';
+import { buildModel, type KnobValues } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
 
 type Run = {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { createRecorder, ENTRY } from '../../../kernel/trace';
 import { part, runSystem, systemOf, team } from '../../../labs/testing/own-system';
-import type { KnobValues } from '../../../scenario/build';
+import type { KnobValues } from '../../../scenario/model/build';
 
 const SERVER = { workers: 1, serviceTimeMs: 50 };
 

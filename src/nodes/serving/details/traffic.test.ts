@@ -7,7 +7,7 @@ import { viewOfSummary } from '../../../run/cards/summaries';
 import { viewOfDetails, type Widget } from '../../../run/cards/details';
 import { countOf } from '../../../run/metrics/metrics-of';
 import { lessonStepsOf } from '../../../scenario/lesson';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import { loadDetails } from '../../details';
 
 const PRESS_SEC = 5;

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../../kernel/invariant';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
-import { buildModel } from '../../../scenario/build';
-import { builtIn } from '../../../scenario/parts';
+import { buildModel } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import type { ScenarioNode } from '../../../scenario/system/types';
 
 /** Clients with one second per call, and a service that never answers in time. */

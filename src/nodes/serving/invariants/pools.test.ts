@@ -4,8 +4,8 @@ import { invariantStatuses } from '../../../kernel/invariant';
 import type { ParamValues } from '../../../kernel/params';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
-import { buildModel } from '../../../scenario/build';
-import { builtIn } from '../../../scenario/parts';
+import { buildModel } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/read-input';
 

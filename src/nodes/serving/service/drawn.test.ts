@@ -8,12 +8,12 @@ import { inputsOf, problemsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { runViewOf } from '../../../run/metrics/view';
 import { Session } from '../../../run/session';
-import { lacksOf } from '../../../scenario/lacks';
-import { builtIn } from '../../../scenario/parts';
+import { lacksOf } from '../../../scenario/model/warnings/lacks';
+import { builtIn } from '../../../scenario/model/parts';
 import { checkScenario } from '../../../scenario/schema';
 import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
-import { buildModel } from '../../../scenario/build';
-import { onNodes } from '../../../scenario/targets';
+import { buildModel } from '../../../scenario/model/build';
+import { onNodes } from '../../../scenario/model/targets';
 import { SERVICE } from '../kinds';
 import type { OperationStep } from '../operations';
 

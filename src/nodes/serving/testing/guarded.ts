@@ -5,10 +5,10 @@ import { US_PER_S } from '../../../kernel/time';
 import { createRecorder, entryAt, entryCount } from '../../../kernel/trace';
 import type { Message } from '../../../kernel/message';
 import { Simulation } from '../../../kernel/simulation';
-import { builtIn } from '../../../scenario/parts';
+import { builtIn } from '../../../scenario/model/parts';
 import { policyKinds } from '../../index';
 import type { BreakerPolicyState } from '../policies/circuit-breaker/index';
-import { buildModel } from '../../../scenario/build';
+import { buildModel } from '../../../scenario/model/build';
 import type { Scenario } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/read-input';
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { loadLab } from '../../../labs/index';
 import { runFor } from '../../../labs/testing/runs';
 import { runViewOf } from '../../../run/metrics/view';
-import { loadAllParts } from '../../../scenario/parts';
+import { loadAllParts } from '../../../scenario/model/parts';
 
 await loadAllParts();
 

@@ -6,8 +6,8 @@ import { bucketMiddle, copyHistogram, quantile, type Histogram } from '../../../
 import type { ParamValues } from '../../../kernel/params';
 import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems } from '../../../kernel/testing/conservation';
-import { buildModel } from '../../../scenario/build';
-import { builtIn } from '../../../scenario/parts';
+import { buildModel } from '../../../scenario/model/build';
+import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
 import { gaugeArea, placeIn, type Estimate } from '../../testing/queueing';
 

@@ -26,8 +26,8 @@ await inspector.post('Profiler.startPreciseCoverage', { callCount: true, detaile
 const { Simulation } = await import('../../../kernel/simulation');
 const { loadLab } = await import('../../../labs/index');
 const { inputsOf } = await import('../../../labs/testing/runs');
-const { buildModel } = await import('../../../scenario/build');
-const { builtIn, loadParts } = await import('../../../scenario/parts');
+const { buildModel } = await import('../../../scenario/model/build');
+const { builtIn, loadParts } = await import('../../../scenario/model/parts');
 
 async function takeCoverage(keys: readonly string[]): Promise<Coverage[number][number]> {
   const { result } = await inspector.post('Profiler.takePreciseCoverage');

@@ -4,7 +4,7 @@ import { gaugeMean } from '../../../kernel/readings';
 import { US_PER_S } from '../../../kernel/time';
 import { abridged } from '../../../nodes/serving/phrases';
 import { counted } from '../../../scenario/wording';
-import { wiresOf } from '../../../scenario/wiring';
+import { wiresOf } from '../../../scenario/model/warnings/wiring';
 import type { TraceSource } from '../../history/past';
 import { countOf } from '../../metrics/metrics-of';
 

@@ -1,7 +1,7 @@
 /** Queries on the wiring, counters and states of a run's nodes, for diagnosing its failed requests. */
 import type { ModelNode } from '../../../kernel/model';
 import { gaugeMean } from '../../../kernel/readings';
-import { isCall, wiresOf, type Wire } from '../../../scenario/wiring';
+import { isCall, wiresOf, type Wire } from '../../../scenario/model/warnings/wiring';
 import { machinesOf } from '../../cards/summaries';
 import { countOf, hasMetric } from '../../metrics/metrics-of';
 import { nodeOf } from '../user-actions';

@@ -5,7 +5,7 @@ import { lesson } from '../../../../labs/load-balancing/lesson';
 import { sessionOf } from '../../../../labs/testing/runs';
 import { STRATEGIES, type Strategy } from '../../../../patterns/balancing/index';
 import { sumOfGauges } from '../../../../run/lesson/figure';
-import type { KnobValues } from '../../../../scenario/build';
+import type { KnobValues } from '../../../../scenario/model/build';
 import { describeRun } from '../../../../worker/opened';
 import { diagramNodes, layOutDiagram } from '../../layout/lay-out-diagram';
 import { SPACES } from '../../layout/testing/spaces';

@@ -4,7 +4,7 @@ import { loadLesson } from '../../../../labs/lessons';
 import { openLab } from '../../../../labs/testing/open-lab';
 import { playLessonRun } from '../../../../run/lesson/play';
 import { lessonStepsOf } from '../../../../scenario/lesson';
-import { builtIn } from '../../../../scenario/parts';
+import { builtIn } from '../../../../scenario/model/parts';
 import type { WidgetData } from '../renderers';
 import { detailsRequestOf, detailsAt } from '../testing/look';
 

@@ -9,7 +9,7 @@ import { playLessonRun, type LessonRunResult } from '../../../../run/lesson/play
 import { stageLessonStep } from '../../../../run/lesson/stage';
 import { Session } from '../../../../run/session';
 import { lessonStepsOf, ownPress, type Lesson } from '../../../../scenario/lesson';
-import { builtIn } from '../../../../scenario/parts';
+import { builtIn } from '../../../../scenario/model/parts';
 import type { Lab } from '../../../../scenario/system/types';
 import { diagramOf, switchOf } from '../../../../scenario/variants';
 import { describeRun } from '../../../../worker/opened';

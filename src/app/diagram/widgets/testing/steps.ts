@@ -3,7 +3,7 @@ import { loadLesson } from '../../../../labs/lessons';
 import { openLab } from '../../../../labs/testing/open-lab';
 import { playLessonRun, type LessonStepStart } from '../../../../run/lesson/play';
 import { lessonStepsOf } from '../../../../scenario/lesson';
-import { builtIn } from '../../../../scenario/parts';
+import { builtIn } from '../../../../scenario/model/parts';
 import { detailsRequestOf, detailsAt } from './look';
 
 /** Three ways to start a step: the lab's seed at two different times, and another seed. */

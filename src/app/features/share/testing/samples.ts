@@ -6,7 +6,7 @@ import { createLog } from '../../../../run/history/log';
 import { Session } from '../../../../run/session';
 import { nodeKinds } from '../../../../nodes/index';
 import type { Moment } from '../../../../scenario/moment';
-import { builtIn } from '../../../../scenario/parts';
+import { builtIn } from '../../../../scenario/model/parts';
 import { ENGINE_REVISION, labRevision } from '../../../../scenario/revision';
 import type { Lab, Scenario } from '../../../../scenario/system/types';
 import { momentLink } from '../link';

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { draw } from '../builder/testing/draw';
+import { draw } from '../../builder/testing/draw';
 import { buildModel } from './build';
 import { builtIn, loadAllParts } from './parts';
 import { onNodes } from './targets';

@@ -1,5 +1,11 @@
 /** What the general node kinds need from each other. `lacks.ts` holds a scenario against this table. */
-import { conditionsOf, isRelevant, type Condition, type ParamSpec, type ParamValues } from '../kernel/params';
+import {
+  conditionsOf,
+  isRelevant,
+  type Condition,
+  type ParamSpec,
+  type ParamValues,
+} from '../../../kernel/params';
 
 /** What a reference needs in order to work. */
 export interface Need {

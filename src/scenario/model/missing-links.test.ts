@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { Simulation } from '../kernel/simulation';
-import { counted } from '../kernel/testing/conservation';
-import { at } from '../kernel/testing/tiny';
-import { US_PER_S } from '../kernel/time';
-import { labEntries, loadLab } from '../labs/index';
-import { lab as tailLatency } from '../labs/tail-latency/lab';
+import { Simulation } from '../../kernel/simulation';
+import { counted } from '../../kernel/testing/conservation';
+import { at } from '../../kernel/testing/tiny';
+import { US_PER_S } from '../../kernel/time';
+import { labEntries, loadLab } from '../../labs/index';
+import { lab as tailLatency } from '../../labs/tail-latency/lab';
 import { applyKnobs, buildModel, type KnobValues } from './build';
 import { builtIn } from './parts';
-import type { Scenario, ScenarioLink } from './system/types';
+import type { Scenario, ScenarioLink } from '../system/types';
 
 const clients = { id: 'clients', kind: 'traffic-source', at: [0, 0] } as const;
 const api = { id: 'api', kind: 'service', at: [9, 0] } as const;

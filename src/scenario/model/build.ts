@@ -2,9 +2,9 @@
  * Converts a scenario to a model: finds the kinds, checks and completes the parameters, and creates both directions
  * of links.
  */
-import type { AnyInvariant } from '../kernel/invariant';
-import { createModel, ModelProblem, type Model, type ModelLink, type ModelNode } from '../kernel/model';
-import { parseParamTarget, type Input } from '../kernel/input';
+import type { AnyInvariant } from '../../kernel/invariant';
+import { createModel, ModelProblem, type Model, type ModelLink, type ModelNode } from '../../kernel/model';
+import { parseParamTarget, type Input } from '../../kernel/input';
 import {
   isRelevant,
   combinationProblem,
@@ -13,14 +13,14 @@ import {
   namesIn,
   paramProblem,
   type ParamValue,
-} from '../kernel/params';
-import { US_PER_MS, US_PER_S } from '../kernel/time';
-import type { Path } from '../patterns/reading/json';
+} from '../../kernel/params';
+import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import type { Path } from '../../patterns/reading/json';
 import type { Catalogue } from './catalogue';
-import { withoutGuess } from './system/guessed';
+import { withoutGuess } from '../system/guessed';
 import { missingLinks } from './missing-links';
 import { programMistake, programOf } from './programs';
-import { COUNT, type Program, type Scenario, type ScenarioLink, type ScenarioNode } from './system/types';
+import { COUNT, type Program, type Scenario, type ScenarioLink, type ScenarioNode } from '../system/types';
 import { tableMistakes } from './table-checks';
 import { acrossZones } from './zones';
 

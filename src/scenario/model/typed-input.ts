@@ -1,13 +1,13 @@
 /** Inputs and values of knobs as people type them, checked against a system: on the command line, and in a page. */
-import { parseParamTarget, type Input } from '../kernel/input';
-import { typedInputProblem } from '../kernel/input-check';
-import type { Model } from '../kernel/model';
-import { coerceValue, paramProblem, real, type ParamSpec, type ParamValue } from '../kernel/params';
-import type { Checked } from '../patterns/reading/checked';
-import type { ValueOf } from './axis';
+import { parseParamTarget, type Input } from '../../kernel/input';
+import { typedInputProblem } from '../../kernel/input-check';
+import type { Model } from '../../kernel/model';
+import { coerceValue, paramProblem, real, type ParamSpec, type ParamValue } from '../../kernel/params';
+import type { Checked } from '../../patterns/reading/checked';
+import type { ValueOf } from '../axis';
 import { LATENCY_KNOB, LOSS_KNOB } from './build';
-import { typedValue } from './typed';
-import { parseInput, parseValue } from './read-input';
+import { typedValue } from '../typed';
+import { parseInput, parseValue } from '../read-input';
 import { onNodes } from './targets';
 
 /** Of the latency of all links only the unit is needed here: the scenario checks its range. */

@@ -1,12 +1,12 @@
 /** The built-in catalogue, for the hosts of runs. Its code is loaded when a scenario names it. */
-import { kindDetails } from '../nodes/details';
-import { invariantIds, invariants, loadInvariants } from '../nodes/invariants';
-import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
-import { loadLanguages } from '../nodes/languages';
+import { kindDetails } from '../../nodes/details';
+import { invariantIds, invariants, loadInvariants } from '../../nodes/invariants';
+import { kindNames, loadKinds, nodeKinds } from '../../nodes/index';
+import { loadLanguages } from '../../nodes/languages';
 import type { Catalogue } from './catalogue';
-import type { Scenario } from './system/types';
+import type { Scenario } from '../system/types';
 
-export { hasDetail, loadDetails } from '../nodes/details';
+export { hasDetail, loadDetails } from '../../nodes/details';
 
 /** It throws for a kind or an invariant that `loadParts` has not loaded. */
 export const builtIn: Catalogue = {

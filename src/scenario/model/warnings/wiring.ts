@@ -1,8 +1,8 @@
 /** Who names whom in a model. */
-import type { Model, ModelNode } from '../kernel/model';
-import { isRelevant, namesIn } from '../kernel/params';
+import type { Model, ModelNode } from '../../../kernel/model';
+import { isRelevant, namesIn } from '../../../kernel/params';
 import { NEEDS, type Need } from './needs';
-import { calleesOf } from '../nodes/serving/operations';
+import { calleesOf } from '../../../nodes/serving/operations';
 
 /** One name in a reference of a node, and the nodes that it stands for. */
 export interface Wire {

@@ -1,14 +1,14 @@
 /** A part of an own system works, or a sentence names it and what it lacks. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { part, runSystem, systemOf, team } from '../labs/testing/own-system';
-import { openSystem, systemIds } from '../labs/testing/recovery';
-import { inputsOf } from '../labs/testing/runs';
-import { nodeKinds } from '../nodes/index';
-import { buildModel, type KnobValues } from './build';
+import { part, runSystem, systemOf, team } from '../../../labs/testing/own-system';
+import { openSystem, systemIds } from '../../../labs/testing/recovery';
+import { inputsOf } from '../../../labs/testing/runs';
+import { nodeKinds } from '../../../nodes/index';
+import { buildModel, type KnobValues } from '../build';
 import { lacksOf } from './lacks';
 import { NEEDS } from './needs';
-import { builtIn, loadAllParts } from './parts';
-import type { Scenario, ScenarioNode } from './system/types';
+import { builtIn, loadAllParts } from '../parts';
+import type { Scenario, ScenarioNode } from '../../system/types';
 
 beforeAll(loadAllParts);
 

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { tinyKind } from '../kernel/testing/tiny';
-import { US_PER_S } from '../kernel/time';
-import { inputsOf } from '../labs/testing/runs';
-import { createLog } from '../run/history/log';
-import { runViewOf } from '../run/metrics/view';
-import { Session } from '../run/session';
+import { tinyKind } from '../../kernel/testing/tiny';
+import { US_PER_S } from '../../kernel/time';
+import { inputsOf } from '../../labs/testing/runs';
+import { createLog } from '../../run/history/log';
+import { runViewOf } from '../../run/metrics/view';
+import { Session } from '../../run/session';
 import type { Catalogue } from './catalogue';
 import { builtIn } from './parts';
-import type { Scenario } from './system/types';
+import type { Scenario } from '../system/types';
 
 const echo = tinyKind({
   kind: 'echo',

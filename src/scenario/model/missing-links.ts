@@ -1,10 +1,10 @@
 /** Adds the links that a scenario leaves out although its nodes need them. */
-import type { AnyNodeKind } from '../kernel/contract';
-import { parseParamTarget, type Input } from '../kernel/input';
-import { defaultParams } from '../kernel/params';
-import { communicatingPairs } from '../kernel/required-links';
-import type { ScenarioLink, ScenarioNode } from './system/types';
-import { calleesOf } from '../nodes/serving/operations';
+import type { AnyNodeKind } from '../../kernel/contract';
+import { parseParamTarget, type Input } from '../../kernel/input';
+import { defaultParams } from '../../kernel/params';
+import { communicatingPairs } from '../../kernel/required-links';
+import type { ScenarioLink, ScenarioNode } from '../system/types';
+import { calleesOf } from '../../nodes/serving/operations';
 
 /** The builder knows the parameters of the kinds, but not their code. */
 interface ParamCatalogue {

@@ -1,8 +1,8 @@
 /** Checks the names in zones, settings of calls and operations. */
-import { callsOf } from '../nodes/serving/operations';
-import type { Path } from '../patterns/reading/json';
+import { callsOf } from '../../nodes/serving/operations';
+import type { Path } from '../../patterns/reading/json';
 import type { Catalogue } from './catalogue';
-import type { ScenarioNode } from './system/types';
+import type { ScenarioNode } from '../system/types';
 
 /** The mistakes of a node that keep a scenario from running, each with its path in the node. */
 export function tableMistakes(

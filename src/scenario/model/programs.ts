@@ -1,8 +1,8 @@
 /** The programs of a scenario, and the nodes that run them. */
-import { isLongerThan, MAIN, MOST_CODE_BYTES, MOST_GUESTS } from '../nodes/own-code/guest/program';
-import type { Path } from '../patterns/reading/json';
+import { isLongerThan, MAIN, MOST_CODE_BYTES, MOST_GUESTS } from '../../nodes/own-code/guest/program';
+import type { Path } from '../../patterns/reading/json';
 import type { Catalogue } from './catalogue';
-import type { Program, Scenario, ScenarioNode } from './system/types';
+import type { Program, Scenario, ScenarioNode } from '../system/types';
 
 export function programOf(
   { programs = {} }: Scenario,

@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
-import { invariantIds, invariants } from '../nodes/invariants';
-import { kindNames, nodeKinds } from '../nodes/index';
+import { invariantIds, invariants } from '../../nodes/invariants';
+import { kindNames, nodeKinds } from '../../nodes/index';
 import { buildModel } from './build';
 import { builtIn } from './parts';
-import type { Scenario } from './system/types';
+import type { Scenario } from '../system/types';
 
 const scenario: Scenario = {
   version: 1,
@@ -21,7 +21,7 @@ const scenario: Scenario = {
 async function fresh() {
   vi.resetModules();
   const { builtIn, loadParts } = await import('./parts');
-  return { catalogue: builtIn, loadParts, nodes: await import('../nodes/index') };
+  return { catalogue: builtIn, loadParts, nodes: await import('../../nodes/index') };
 }
 
 describe('the parts of a model', () => {

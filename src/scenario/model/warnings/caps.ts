@@ -1,6 +1,6 @@
 /** Settings that can hold a large system back without any error, each with its warning. */
-import type { ParamValues } from '../kernel/params';
-import { MOST_LISTED_KEYS } from '../nodes/caching/warm';
+import type { ParamValues } from '../../../kernel/params';
+import { MOST_LISTED_KEYS } from '../../../nodes/caching/warm';
 
 /** The settings of the node in question, and those of all sources of requests. @returns the end of a sentence */
 type Cap = (own: ParamValues, sources: readonly ParamValues[]) => string | false;

@@ -1,5 +1,5 @@
 /** Zones are places of nodes. Links between them are longer. */
-import type { Scenario, ScenarioLink } from './system/types';
+import type { Scenario, ScenarioLink } from '../system/types';
 
 /** The links of a scenario, with the delay between zones. A node without a zone is near to all. */
 export function acrossZones({ nodes, links, zoneLatencyMs }: Scenario): readonly ScenarioLink[] {

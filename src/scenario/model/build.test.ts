@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { lab } from '../labs/load-balancing/lab';
+import { lab } from '../../labs/load-balancing/lab';
 import { applyKnobs, buildModel, ScenarioProblem } from './build';
 import { builtIn } from './parts';
-import type { Scenario, ScenarioLink, ScenarioNode } from './system/types';
+import type { Scenario, ScenarioLink, ScenarioNode } from '../system/types';
 
 const base: Scenario = {
   version: 1,
