@@ -1,7 +1,7 @@
 /** What the narration says of the load of a drawing: who would be full first, and what would leave room. */
 import { withoutGuess } from '../scenario/system/guessed';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { cardOf, cardsOf, changed, type DrawnCard } from '../scenario/cards/cards';
 import { setParam } from './edits';
 import { forMe, type Finding, type Rule } from './finding';

@@ -1,6 +1,6 @@
 /** Drawings that run without an error, and do not do what they seem to. */
 import type { Scenario } from '../scenario/system/types';
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { cardOf, cardsOf, nodesCalled, type DrawnCard } from '../scenario/cards/cards';
 import { disconnect } from './connect';
 import { convert, setParam } from './edits';

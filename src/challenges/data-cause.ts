@@ -1,7 +1,7 @@
 /** Why a target about data was missed: stale reads, lost writes, and work that was done never or too often. */
 import { takesDown, type Input } from '../kernel/input';
 import type { ModelNode } from '../kernel/model';
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { countIn, type Finished } from './figures';
 import type { Target } from './types';
 

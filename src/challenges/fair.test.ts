@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { draw } from '../builder/testing/draw';
 import { runToCompletion } from '../run/grading/run-guide';
 import { builtIn } from '../scenario/model/parts';
-import { parseInput } from '../scenario/read-input';
+import { parseInput } from '../scenario/text/read-input';
 import { CHALLENGES } from './list/index';
 import { closingWords } from './means';
 import { trierOf } from './seed';

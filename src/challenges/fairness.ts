@@ -5,7 +5,7 @@ import { challengeParamsOf, isEitherWay, toChallengeNode } from '../scenario/car
 import { isListed, PALETTE, partById, type Part } from '../scenario/cards/palette';
 import { coerceValue } from '../kernel/params';
 import type { ScenarioNode } from '../scenario/system/types';
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { allNodes, nodesOf } from './design';
 import type { Challenge } from './types';
 

@@ -7,7 +7,7 @@ import type { Checked } from '../patterns/reading/checked';
 import { describeIssue, NOWHERE, outlawProblem } from '../scenario/checking';
 import { notOpened, readJsonFile } from '../scenario/file';
 import { LIMITS } from '../scenario/schema';
-import { parseInput } from '../scenario/read-input';
+import { parseInput } from '../scenario/text/read-input';
 import { allNodes, nodesOf, sketchOf, withGiven } from './design';
 import { challengeForm } from './schema';
 import { CHALLENGE_VERSION, type Challenge, type Sketch } from './types';

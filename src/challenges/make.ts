@@ -8,7 +8,7 @@ import { actionSpec, type Input } from '../kernel/input';
 import { US_PER_S } from '../kernel/time';
 import { calleesOf } from '../nodes/serving/operations';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
-import { formatInput } from '../scenario/words';
+import { formatInput } from '../scenario/text/words';
 import { sketchOf } from './design';
 import { offPalette, truePart } from './fairness';
 import { COMMON } from './list/offers';

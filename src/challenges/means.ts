@@ -6,7 +6,7 @@ import { challengeParamsOf } from '../scenario/cards/in-challenge';
 import { isListed, partOf } from '../scenario/cards/palette';
 import { isRelevant } from '../kernel/params';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { allNodes, designOf } from './design';
 import type { Challenge } from './types';
 

@@ -13,7 +13,7 @@ import { runViewOf } from '../run/metrics/view';
 import { buildModel } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';
 import type { Scenario } from '../scenario/system/types';
-import { formatInput } from '../scenario/words';
+import { formatInput } from '../scenario/text/words';
 import { missOf } from './cause';
 import { meets, spanOf, unstored, valueOf, wrongAtSec } from './figures';
 import { Handled, subjectsOf } from './handled';

@@ -9,7 +9,7 @@ import { lab } from '../labs/load-balancing/lab';
 import { collectResults } from '../run/grading/class-results';
 import { builtIn } from '../scenario/model/parts';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
-import { parseInput } from '../scenario/read-input';
+import { parseInput } from '../scenario/text/read-input';
 import { admit, challengeProblem } from './admit';
 import { challengeTables } from './class';
 import { checkChallenge, readChallenge, writeChallenge } from './file';

@@ -22,7 +22,7 @@ import { isRecording, readRecording } from '../scenario/recording';
 import { labRevision } from '../scenario/revision';
 import { isRunSlide, type Talk } from '../scenario/talk';
 import { CODE_LAB, type Program } from '../scenario/system/types';
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { readJson } from '../patterns/reading/json';
 import { readWithKinds } from '../scenario/written/file';
 import { fromMermaid } from '../builder/mermaid/from-mermaid';

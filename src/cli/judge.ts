@@ -18,7 +18,7 @@ import { UsageError } from '../library/usage-error';
 import { applyKnobs } from '../scenario/model/build';
 import { builtIn, loadParts } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
-import { quoted } from '../scenario/words';
+import { quoted } from '../scenario/text/words';
 import { COMMAND } from './command';
 import { isFile, openFile } from './file';
 import { note } from './note';

@@ -14,7 +14,7 @@ import { makeReport } from '../report/report';
 import { buildScenario, inThreadRunner, planOf, resultOf } from '../report/testing/breaking';
 import { currentBranch } from '../run/history/log';
 import { builtIn } from '../scenario/model/parts';
-import { formatInput } from '../scenario/words';
+import { formatInput } from '../scenario/text/words';
 import { openLink } from './file';
 
 const render = (children: string): string => renderToStaticMarkup(Markdown({ children }));

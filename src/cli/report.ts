@@ -25,7 +25,7 @@ import { withSlo } from '../report/typed-slo';
 import { currentBranch } from '../run/history/log';
 import { applyKnobs } from '../scenario/model/build';
 import { loadParts } from '../scenario/model/parts';
-import { quoted } from '../scenario/words';
+import { quoted } from '../scenario/text/words';
 import { COMMAND } from './command';
 import { Links } from './links';
 import { write } from './note';

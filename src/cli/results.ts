@@ -20,7 +20,7 @@ import type { Guide } from '../scenario/guide';
 import { allowedWords, verdictWords, type GuideLab } from '../scenario/guide-goal';
 import { dateWords, oneLine } from '../scenario/guide-result';
 import { builtIn, loadParts } from '../scenario/model/parts';
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { verdictOn } from './judge';
 import { note } from './note';
 

@@ -5,7 +5,7 @@ import { searchSubject, type SearchWords } from '../library/search';
 import { NO_WAY } from '../library/way-to';
 import type { SearchHit, SearchPlan } from '../run/search/search';
 import { foundSentence, notFoundSentence } from '../scenario/outcome';
-import { formatInput, quoted } from '../scenario/words';
+import { formatInput, quoted } from '../scenario/text/words';
 import { COMMAND } from './command';
 import { Links, type LinkWords } from './links';
 import { findScenario } from './subject';

@@ -1,7 +1,7 @@
 /** How long and how much the runs of a check have tried. */
 import { US_PER_S } from '../kernel/time';
 import type { Op } from '../nodes/own-code/workloads/operation';
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import type { Extent } from './types';
 
 export const NO_EXTENT: Extent = {

@@ -13,7 +13,7 @@ import { breaksOf, firstBreak } from '../scenario/first-break';
 import { loadAllParts } from '../scenario/model/parts';
 import type { Lab } from '../scenario/system/types';
 import { explainWhy } from '../run/trace/why';
-import { formatInput } from '../scenario/words';
+import { formatInput } from '../scenario/text/words';
 import { loadLab } from './index';
 import { testedLabs } from './testing/open-lab';
 import { inputsOf, sessionOf } from './testing/runs';

@@ -13,7 +13,7 @@ import type { Session } from '../run/session';
 import { followRequest } from '../run/why/follow';
 import { actionsUntil } from '../run/why/user-actions';
 import type { KnobValues } from '../scenario/model/build';
-import { inputLabel, namingOfModel } from '../scenario/input-label';
+import { inputLabel, namingOfModel } from '../scenario/text/input-label';
 import { loadAllParts } from '../scenario/model/parts';
 import { loadLab } from './index';
 import { testedLabs } from './testing/open-lab';

@@ -1,8 +1,8 @@
 /** The values of knobs in a command: after `--set` and `--vary`, and in the input `set`. */
 import type { Model } from '../kernel/model';
-import type { ValueOf } from '../scenario/axis';
+import type { ValueOf } from '../scenario/text/axis';
 import { buildModel, type KnobValues } from '../scenario/model/build';
-import { readingOf } from '../scenario/typed';
+import { readingOf } from '../scenario/text/typed';
 import { readValue } from '../scenario/model/typed-input';
 import type { Scenario } from '../scenario/system/types';
 import type { Host } from './host';

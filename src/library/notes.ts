@@ -9,7 +9,7 @@ import type { Catalogue } from '../scenario/model/catalogue';
 import { lacksOf } from '../scenario/model/warnings/lacks';
 import { MOMENT_LIMITS } from '../scenario/moment';
 import type { Subject } from './subject';
-import { parseInput } from '../scenario/read-input';
+import { parseInput } from '../scenario/text/read-input';
 
 /** The parts of a plan that have no effect. @param typed the knobs in the command, and its inputs */
 export function notesOn(

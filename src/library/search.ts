@@ -5,7 +5,7 @@ import { shrinkFully } from '../run/search/shrink';
 import { buildModel } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';
 import { outcomesOf, untilUsOf, type Outcome } from '../scenario/outcome';
-import { formatInput } from '../scenario/words';
+import { formatInput } from '../scenario/text/words';
 import type { Host } from './host';
 import { readKnobs } from './knobs';
 import { lacksIn } from './notes';

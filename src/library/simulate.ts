@@ -22,7 +22,7 @@ import type {
 import { parseDurationUs, US_PER_S } from '../kernel/time';
 import { KeptBusy } from '../nodes/own-code/guest/watchdog';
 import { oneLine } from '../scenario/guide-result';
-import { formatInput } from '../scenario/words';
+import { formatInput } from '../scenario/text/words';
 import { hintsOn } from './hints';
 import type { Host } from './host';
 import { readBase, readCount, readSeeds, readWorkers } from './options';

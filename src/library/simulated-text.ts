@@ -1,7 +1,7 @@
 import { WAIT_SEC } from '../exercises/terms';
 import { extentText } from '../exercises/extent';
 import { triedText } from '../exercises/faults';
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import type { SimulateResult } from './types';
 import { wayLines } from './way-to';
 

@@ -5,7 +5,7 @@ import { shardOf, type Seeds } from '../run/search/seeds';
 import { createShardTagger, type ShardTag, type Shard } from '../run/sweep/shards';
 import { ReorderBuffer, type SkippedFeatures, type SweepRunResult } from '../run/sweep/sweep';
 import { runCount, type SweepPlan } from '../run/sweep/sweep-plan';
-import { axisOf, parseAxis } from '../scenario/axis';
+import { axisOf, parseAxis } from '../scenario/text/axis';
 import type { Host } from './host';
 import { valueIn } from './knobs';
 import { readSeeds, readShard, readWorkers } from './options';

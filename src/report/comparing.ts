@@ -2,8 +2,8 @@
  * Compares a run that has a fault or extra load with the baseline: the run of the same seed without either.
  * The impact of a fault is the share of requests that fail or exceed the latency limit (`harmed` in the results).
  */
-import { counted } from '../scenario/wording';
-import { formatInput } from '../scenario/words';
+import { counted } from '../scenario/text/wording';
+import { formatInput } from '../scenario/text/words';
 import type { Failure, Range, Sample } from './findings';
 import type { Part, RequestCounts, Trial, TrialResult } from './runs/jobs';
 

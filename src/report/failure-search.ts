@@ -1,5 +1,5 @@
 /** Tries every fault of every component once, and then spends what the budget allows on more certainty. */
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { IMPACT_THRESHOLD, type RunTrial, type TrialComparison } from './comparing';
 import {
   faultsToInject,

@@ -3,10 +3,10 @@ import type { Input } from '../kernel/input';
 import { US_PER_S } from '../kernel/time';
 import { changeBranch, createLog } from '../run/history/log';
 import type { Moment } from '../scenario/moment';
-import { parseInput } from '../scenario/read-input';
+import { parseInput } from '../scenario/text/read-input';
 import { ENGINE_REVISION, labRevision } from '../scenario/revision';
 import { OWN_LAB, type Scenario } from '../scenario/system/types';
-import { quoted } from '../scenario/words';
+import { quoted } from '../scenario/text/words';
 import { MOST_EVENTS } from '../scenario/write-moment';
 import type { Sample } from './findings';
 

@@ -5,7 +5,7 @@
 import { cardsOf, groupOf, hasHelpers } from '../scenario/cards/cards';
 import { US_PER_S } from '../kernel/time';
 import type { Scenario } from '../scenario/system/types';
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { MIN_DEFAULT_LIMIT_MS, IMPACT_THRESHOLD } from './comparing';
 import type { Failure, Load, Range, Report, Sample } from './findings';
 import type { Fault, Part } from './runs/jobs';

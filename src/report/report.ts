@@ -2,7 +2,7 @@
  * Produces a resilience report (*Break it for me*): measures a baseline, injects faults into each component, and
  * raises the load until the system saturates. This file orders the work, which is submitted as jobs.
  */
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { findCapacity, findCapacityNear, requestRate, type Capacities } from './capacity/capacity';
 import { impactShare, rangeOf, type RunTrial } from './comparing';
 import { FailureSearch } from './failure-search';

@@ -1,6 +1,6 @@
 /** Reads an SLO as people type it, on the page and on the command line. */
 import { DEFAULT_RECOVERY_SEC, SLO_RANGES, type Slo } from '../scenario/system/slo';
-import { typedAmount, type DecimalSign } from '../scenario/typed';
+import { typedAmount, type DecimalSign } from '../scenario/text/typed';
 import type { Scenario } from '../scenario/system/types';
 
 export type SloField = keyof Slo;

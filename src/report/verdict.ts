@@ -1,5 +1,5 @@
 /** Writes the conclusion of a resilience report: the weakest components, and the single points of failure. */
-import { counted } from '../scenario/wording';
+import { counted } from '../scenario/text/wording';
 import { rangeOf, IMPACT_THRESHOLD } from './comparing';
 import { clearlyMissesSlo, isSlight, rankByEvidence } from './failures';
 import { isBaselineTight } from './incidents/slo';

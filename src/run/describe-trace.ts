@@ -8,8 +8,8 @@ import type { LossReason, LostMessage, Message, Named } from '../kernel/message'
 import type { Model } from '../kernel/model';
 import { SCALING_TIMER } from '../kernel/scaling';
 import type { Note, TraceEntry } from '../kernel/trace';
-import { moveWords, spell, withArticle } from '../scenario/wording';
-import { inputLabel, namingOfModel } from '../scenario/input-label';
+import { moveWords, spell, withArticle } from '../scenario/text/wording';
+import { inputLabel, namingOfModel } from '../scenario/text/input-label';
 
 /** The policy key of a node's calls to its default dependency. Unlike other keys, it is not the name of a node. */
 export const DEFAULT_CALL_KEY = 'downstream';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { parseInput } from '../scenario/read-input';
+import { parseInput } from '../scenario/text/read-input';
 import { US_PER_S } from '../kernel/time';
 import { createLog } from './history/log';
 import type { ActionRequest, Session } from './session';

@@ -2,7 +2,7 @@
 import { triedWords, type Guide, type OnCall, type Stop } from './guide';
 import { ENDING, judgedWords, knobWords, type Judged, type Rights } from './guide-goal';
 import { dateWords, oneLine, type Work } from './guide-result';
-import { counted } from './wording';
+import { counted } from './text/wording';
 
 /** A result as it was found. Those of version 1 have no name and no date. */
 export interface Handed {

@@ -2,7 +2,7 @@
 import type { Input } from '../kernel/input';
 import type { KnobValues } from './model/build';
 import type { Experiment, Lab, Scenario } from './system/types';
-import { parseInput } from './read-input';
+import { parseInput } from './text/read-input';
 
 export interface ExperimentSetup {
   scenario: Scenario;

@@ -18,7 +18,7 @@ import { migrate } from './migrate';
 import { knobs, MOMENT_LIMITS, revisionText, type Moment } from './moment';
 import { checkScenario } from './schema';
 import { shortenIfLarge } from './shorten';
-import { parseInput } from './read-input';
+import { parseInput } from './text/read-input';
 
 export const GUIDE_VERSION = 1;
 

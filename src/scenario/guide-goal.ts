@@ -3,7 +3,7 @@ import type { Input } from '../kernel/input';
 import type { KnobValues } from './model/build';
 import type { Aim, Goal } from './guide';
 import type { Lab, LabKnob, ScenarioNode } from './system/types';
-import { counted } from './wording';
+import { counted } from './text/wording';
 
 /** What the runs of a guide need of its lab. */
 export type GuideLab = Pick<Lab, 'scenario' | 'invariants' | 'knobs'>;

@@ -5,7 +5,7 @@ import { experimentSetup, type ExperimentSetup } from './experiment';
 import type { Measure } from './measure';
 import type { TalkSlide } from './talk';
 import type { Experiment, Lab, Opening } from './system/types';
-import { parseInput } from './read-input';
+import { parseInput } from './text/read-input';
 
 interface Bounds {
   atLeast?: number;

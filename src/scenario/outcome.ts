@@ -3,7 +3,7 @@
  * results.
  */
 import { US_PER_S } from '../kernel/time';
-import { counted } from './wording';
+import { counted } from './text/wording';
 
 /** A metric of the run passes a threshold. Exactly one of `above` and `below` is given. */
 export interface MetricCondition {

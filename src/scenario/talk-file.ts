@@ -17,7 +17,7 @@ import {
 } from './checking';
 import { migrate } from './migrate';
 import { inputForm, inputProblem, MOMENT_LIMITS, momentForm } from './moment';
-import { parseInput } from './read-input';
+import { parseInput } from './text/read-input';
 import { checkScenario, LIMITS } from './schema';
 import { shortenIfLarge } from './shorten';
 import type { RunSlide, Talk, TalkSlide } from './talk';

@@ -7,7 +7,7 @@ import { US_PER_S } from '../kernel/time';
 import { experimentSetup, type ExperimentSetup } from './experiment';
 import type { Guide, Stop } from './guide';
 import type { Moment, MomentSelection } from './moment';
-import { parseInput } from './read-input';
+import { parseInput } from './text/read-input';
 import type { SlidePanel } from './talk-file';
 import type { Lab, OpenedCard, Scenario } from './system/types';
 

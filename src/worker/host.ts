@@ -19,7 +19,7 @@ import { machinesOf } from '../run/cards/summaries';
 import { EditProblem } from '../run/history/log';
 import { allWindows, wholeRunSignals } from '../run/metrics/whole-run';
 import { ScenarioProblem } from '../scenario/model/build';
-import { formatInput } from '../scenario/words';
+import { formatInput } from '../scenario/text/words';
 import { buffersOf } from './frame';
 import { handleForecast } from './forecast';
 import { handleChartQuery } from './glances';

@@ -1,7 +1,7 @@
 /** Selects the inputs that the charts mark, and labels them. A clip is an input together with its duration. */
 import { isSentRequest } from '../../kernel/sent-request';
 import type { Clip } from '../../protocol/messages';
-import { faultTag, inputLabel, type Naming } from '../../scenario/input-label';
+import { faultTag, inputLabel, type Naming } from '../../scenario/text/input-label';
 import { isMoment } from './slider/range';
 
 /** Each action in a paused run comes a microsecond after the one before. */

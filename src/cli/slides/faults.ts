@@ -16,7 +16,7 @@ import { onNodes } from '../../scenario/model/targets';
 import type { Lab } from '../../scenario/system/types';
 import { savedVariantProblem } from '../../scenario/variant-id';
 import { diagramOf } from '../../scenario/variants';
-import { formatInput } from '../../scenario/words';
+import { formatInput } from '../../scenario/text/words';
 import { describeUnknownLab, findLookFaults, findUnknownNames } from './names';
 
 /** The faults that `find` returns, or the error that it throws. */

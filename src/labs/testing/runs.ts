@@ -15,7 +15,7 @@ import { messageName } from '../../run/describe-trace';
 import type { KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
 import type { Experiment, Lab } from '../../scenario/system/types';
-import { parseInput } from '../../scenario/read-input';
+import { parseInput } from '../../scenario/text/read-input';
 import type { Usage } from './user-actions';
 
 /** Inputs in the words of the command line. @throws Error when one is invalid */

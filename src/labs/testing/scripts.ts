@@ -8,7 +8,7 @@ import { entryAt, entryCount } from '../../kernel/trace';
 import { rowOf } from '../../run/trace/rows';
 import type { KnobValues } from '../../scenario/model/build';
 import type { Lab } from '../../scenario/system/types';
-import { parseValue } from '../../scenario/read-input';
+import { parseValue } from '../../scenario/text/read-input';
 import { traced } from './traces';
 
 const DASHES = '----';

@@ -1,5 +1,5 @@
 /** Finds the bottleneck of a run under load, and explains why it may saturate below its theoretical capacity. */
-import { counted } from '../../scenario/wording';
+import { counted } from '../../scenario/text/wording';
 import { IMPACT_THRESHOLD, type TrialComparison } from '../comparing';
 import type { Backlog, Part, NodeLoad, TrialResult } from '../runs/jobs';
 import { formatPercentRange } from '../report-words';

@@ -7,7 +7,7 @@ import { drawnLinks, isCall, reached, type DrawnLink } from '../../builder/links
 import { andThen, type Edit } from '../../builder/settle';
 import type { LinkSettings } from '../../nodes/serving/operations';
 import { cardOf, cardsOf } from '../../scenario/cards/cards';
-import { counted } from '../../scenario/wording';
+import { counted } from '../../scenario/text/wording';
 import { deliversWrites } from '../runs/write-paths';
 import { holdsOnlyCopyInMemory, keepingWrites, redelivering, usingManagedStore } from './durability';
 import { enlarging, growing, neededInstances, partitioning, sized } from './growing';

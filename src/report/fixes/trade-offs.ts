@@ -4,7 +4,7 @@ import { drawnLinks } from '../../builder/links';
 import { US_PER_MS } from '../../kernel/time';
 import { cardOf, cardsOf } from '../../scenario/cards/cards';
 import type { Scenario } from '../../scenario/system/types';
-import { counted } from '../../scenario/wording';
+import { counted } from '../../scenario/text/wording';
 import { describeSideEffect, impactShare, type TrialComparison } from '../comparing';
 import { faultOf } from '../failures';
 import type { Failure, Report } from '../findings';

@@ -2,7 +2,7 @@
  * Formats the sensitivity analysis for the page, the command line and the clipboard. No conclusion is drawn about a
  * guess that was not tested.
  */
-import { counted } from '../../scenario/wording';
+import { counted } from '../../scenario/text/wording';
 import { isSlight } from '../failures';
 import { groupBy } from '../fault-lists';
 import type { Report } from '../findings';

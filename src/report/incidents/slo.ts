@@ -1,7 +1,7 @@
 /** Checks the runs of a report against the system's SLO. */
 import { US_PER_S } from '../../kernel/time';
 import { DEFAULT_RECOVERY_SEC, type Slo } from '../../scenario/system/slo';
-import { counted } from '../../scenario/wording';
+import { counted } from '../../scenario/text/wording';
 import type { TrialComparison } from '../comparing';
 import type { Coverage, Failure } from '../findings';
 import type { TrialResult } from '../runs/jobs';

@@ -7,7 +7,7 @@ import { cardOf, cardsOf, isManaged, type DrawnCard } from '../../scenario/cards
 import { partOf } from '../../scenario/cards/palette';
 import { findDisablingParam } from '../../scenario/model/warnings/needs';
 import { COUNT, type Scenario, type ScenarioNode } from '../../scenario/system/types';
-import { counted, valueText } from '../../scenario/wording';
+import { counted, valueText } from '../../scenario/text/wording';
 import { formatGuessValue } from '../guesses/words';
 import { escapeText, formatTable } from './syntax';
 

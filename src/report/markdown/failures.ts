@@ -1,5 +1,5 @@
 /** The table of failures in a report's Markdown. Faults whose figures and notes read the same share a row. */
-import { counted } from '../../scenario/wording';
+import { counted } from '../../scenario/text/wording';
 import { describeRowDetails, FAILURE_HEADINGS, formatFailureCells, isNotable } from '../failure-rows';
 import { groupBy, mergeFaultTitles } from '../fault-lists';
 import type { Failure, Report } from '../findings';

@@ -1,6 +1,6 @@
 /** Formats the result of a search for the point of no return as sentences. */
 import { US_PER_S } from '../../kernel/time';
-import { counted } from '../../scenario/wording';
+import { counted } from '../../scenario/text/wording';
 import type { Futures } from '../runs/jobs';
 import {
   floorToGrid,

@@ -10,7 +10,7 @@ import {
   tinyRun,
   type PlannedAction,
 } from '../../kernel/testing/tiny';
-import { parseInput } from '../../scenario/read-input';
+import { parseInput } from '../../scenario/text/read-input';
 import { machinesOf, viewOfSummary } from './summaries';
 import { inspectNode } from './inspecting';
 import { chain, logOf, openSession } from '../testing/sessions';

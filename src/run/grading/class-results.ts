@@ -19,7 +19,7 @@ import { findLinks, type FoundLink, type Packed } from '../../scenario/result-li
 import { ENGINE_REVISION } from '../../scenario/revision';
 import { readText } from '../../patterns/reading/text';
 import { CODE_LAB, OUTAGE_LAB } from '../../scenario/system/types';
-import { counted } from '../../scenario/wording';
+import { counted } from '../../scenario/text/wording';
 import { labNamedIn, labAtRevision, OTHER_VERSION } from '../history/saved-moment';
 
 export const CLASS_LIMITS = { bytes: 20_000_000, links: 3_000 };

@@ -18,7 +18,7 @@ import {
   type Judged,
   type Trouble,
 } from '../../scenario/guide-goal';
-import { inputWords } from '../../scenario/words';
+import { inputWords } from '../../scenario/text/words';
 import { startMeasuringFigure } from '../lesson/figure';
 import { machinesOf, viewOfSummary } from '../cards/summaries';
 import type { Session } from '../session';

@@ -4,7 +4,7 @@
  * inputs on the timeline. It does not depend on the simulation.
  */
 import { actionSpec, type Input } from '../../kernel/input';
-import { inputLabel } from '../../scenario/input-label';
+import { inputLabel } from '../../scenario/text/input-label';
 import type { LifecycleEffect, Mark } from './marks';
 
 export interface Branch {

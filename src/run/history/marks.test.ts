@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createRecorder, ENTRY, writeEntry, type Recorder } from '../../kernel/trace';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import { parseInput } from '../../scenario/read-input';
+import { parseInput } from '../../scenario/text/read-input';
 import { collectMarks, createMarks, limitMarks, forkMarks, type Mark } from './marks';
 import { chain, logOf, openSession } from '../testing/sessions';
 

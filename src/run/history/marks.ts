@@ -6,7 +6,7 @@ import type { StateChange } from '../../kernel/contract';
 import type { LifecycleChange, LifecycleEntry } from '../../kernel/lifecycle';
 import { ENTRY, type Note, type Recorder } from '../../kernel/trace';
 import type { Model } from '../../kernel/model';
-import { moveWords } from '../../scenario/wording';
+import { moveWords } from '../../scenario/text/wording';
 
 /** A lifecycle change, reduced to its effect on whether the node is running. */
 export type LifecycleEffect = 'begins' | 'ends' | 'pauses' | 'resumes';

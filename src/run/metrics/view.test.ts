@@ -3,7 +3,7 @@ import { meanOf, quantile } from '../../kernel/histogram';
 import { countBetween, histogramBetween, totalsOf } from '../../kernel/readings';
 import { conservationProblems } from '../../kernel/testing/conservation';
 import { US_PER_S } from '../../kernel/time';
-import { parseInput } from '../../scenario/read-input';
+import { parseInput } from '../../scenario/text/read-input';
 import { hasMetric, lookUpMetric } from './metrics-of';
 import { chain, logOf, openSession } from '../testing/sessions';
 import { summarise, runViewOf } from './view';

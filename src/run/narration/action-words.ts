@@ -8,7 +8,7 @@ import {
 } from '../../kernel/input';
 import { formatDuration } from '../../kernel/time';
 import type { Model } from '../../kernel/model';
-import { ratioText } from '../../scenario/wording';
+import { ratioText } from '../../scenario/text/wording';
 import type { AnyNodeKind } from '../../kernel/contract';
 import type { RejectedAction, UserAction } from './user-action';
 import { fillTemplate, node, say } from './parts';

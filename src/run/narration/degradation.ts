@@ -1,5 +1,5 @@
 /** Describes service that is worse than before the faults, although requests do not fail. */
-import { formatLatency, formatRate } from '../../scenario/signal-format';
+import { formatLatency, formatRate } from '../../scenario/text/signal-format';
 import { countIn, endCounters, storedWindows, type Signals } from '../metrics/signals';
 import type { Clients } from './clients';
 import type { BriefSentence, NarrationPart } from './narration';

@@ -1,7 +1,7 @@
 /** The sentence about a request that the user has sent. It is no fault, so no effect is attributed to it. */
 import type { Input } from '../../kernel/input';
 import { parseSentRequest } from '../../kernel/sent-request';
-import { describeSentRequest } from '../../scenario/input-label';
+import { describeSentRequest } from '../../scenario/text/input-label';
 import type { ChartContext } from '../../scenario/signals';
 import type { Session } from '../session';
 import { findOutcome } from './action-outcome';

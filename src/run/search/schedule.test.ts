@@ -3,8 +3,8 @@ import { unaffectedBy } from '../../kernel/contract';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import { parseInput } from '../../scenario/read-input';
-import { formatInput } from '../../scenario/words';
+import { parseInput } from '../../scenario/text/read-input';
+import { formatInput } from '../../scenario/text/words';
 import { drawSchedule, faultMenu, gridUs, healedAtUs, faultArgsOf } from './schedule';
 import { balancing, chain } from '../testing/sessions';
 

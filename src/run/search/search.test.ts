@@ -3,7 +3,7 @@ import { US_PER_S } from '../../kernel/time';
 import { lab as cachePatterns } from '../../labs/cache-patterns/lab';
 import type { Outcome, OutcomeCondition } from '../../scenario/outcome';
 import { builtIn } from '../../scenario/model/parts';
-import { formatInput } from '../../scenario/words';
+import { formatInput } from '../../scenario/text/words';
 import { createLog } from '../history/log';
 import { Searcher, type SearchPlan } from './search';
 import { shardOf } from './seeds';

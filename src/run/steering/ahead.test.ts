@@ -6,7 +6,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { signalFiguresOf } from '../../scenario/signal-figures';
 import type { Input } from '../../kernel/input';
-import { parseInput } from '../../scenario/read-input';
+import { parseInput } from '../../scenario/text/read-input';
 import { compareRuns, type Divergence } from './divergence';
 import type { Session } from '../session';
 import { chain, logOf, openSession } from '../testing/sessions';

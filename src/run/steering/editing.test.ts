@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
-import { parseInput } from '../../scenario/read-input';
+import { parseInput } from '../../scenario/text/read-input';
 import { firstDifferenceUs } from '../history/difference';
 import { editLog, type LogEdit } from './edits';
 import { clipsOf, createLog, mutedClipsOf, sharedUntilUs, type InputLog } from '../history/log';

@@ -4,7 +4,7 @@ import type { Message } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { Plain } from '../../kernel/plain';
 import type { TraceEntry } from '../../kernel/trace';
-import { spell } from '../../scenario/wording';
+import { spell } from '../../scenario/text/wording';
 import { describeEntry } from '../describe-trace';
 
 /** One thing that happens in an event. */

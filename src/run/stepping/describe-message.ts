@@ -6,7 +6,7 @@ import { CANCEL, type Message, type Status } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { MessageDescription } from '../../kernel/steps';
 import { MESSAGE_NAMES, reaches } from '../../nodes/serving/step-words';
-import { withArticle, spell } from '../../scenario/wording';
+import { withArticle, spell } from '../../scenario/text/wording';
 
 const MAX_FIELDS = 4;
 /** Longer values do not fit on a link. The message bar shows them in full. */

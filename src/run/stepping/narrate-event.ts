@@ -11,7 +11,7 @@ import type { Model } from '../../kernel/model';
 import { escapeBraces } from '../../kernel/steps';
 import type { TraceEntry } from '../../kernel/trace';
 import { describeInput, describeHealing } from '../narration/action-words';
-import { spell } from '../../scenario/wording';
+import { spell } from '../../scenario/text/wording';
 import { describeEntry, LOSS_REASON_TEXT, describeLocalEvent } from '../describe-trace';
 import { describeArrival, describeMessage } from './describe-message';
 import type { ObservedEvent } from './step-observer';

@@ -4,7 +4,7 @@
  * This file does not depend on the simulation.
  */
 import type { Input } from '../../kernel/input';
-import type { Axis } from '../../scenario/axis';
+import type { Axis } from '../../scenario/text/axis';
 import type { KnobValues } from '../../scenario/model/build';
 import type { SignalScope } from '../../scenario/signals';
 import type { Scenario } from '../../scenario/system/types';

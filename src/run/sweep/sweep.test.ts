@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { builtIn } from '../../scenario/model/parts';
-import { parseInput } from '../../scenario/read-input';
+import { parseInput } from '../../scenario/text/read-input';
 import { createLog } from '../history/log';
 import { Session } from '../session';
 import { checkSweep, ReorderBuffer, Sweeper } from './sweep';

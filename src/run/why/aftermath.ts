@@ -7,7 +7,7 @@ import type { Model } from '../../kernel/model';
 import type { Clip } from '../history/log';
 import type { Mark } from '../history/marks';
 import { countWords } from '../narration/quantities';
-import { spell } from '../../scenario/wording';
+import { spell } from '../../scenario/text/wording';
 import { describeAction } from './user-actions';
 import type { Scan } from './scan';
 import type { Caption, ReplayQuery } from './types';

@@ -1,6 +1,6 @@
 /** Writes the captions for one request: how it started, where it waited or went wrong, the cause, and how it ended. */
 import type { Model } from '../../kernel/model';
-import { withArticle, spell } from '../../scenario/wording';
+import { withArticle, spell } from '../../scenario/text/wording';
 import type { Hop } from '../trace/hop';
 import { countWords } from '../narration/quantities';
 import { nodeOf } from './user-actions';

@@ -6,7 +6,7 @@ import type { LifecycleChange } from '../../kernel/lifecycle';
 import { isGood, type LostMessage, type Message } from '../../kernel/message';
 import type { TraceEntry } from '../../kernel/trace';
 import { linked } from '../../nodes/serving/phrases';
-import { counted, withArticle } from '../../scenario/wording';
+import { counted, withArticle } from '../../scenario/text/wording';
 import { LOSS_REASON_TEXT } from '../describe-trace';
 import { nameOf, REPLIES } from '../stepping/describe-message';
 import { isQueueSpan } from '../trace/critical-path';

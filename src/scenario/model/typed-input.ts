@@ -4,10 +4,10 @@ import { typedInputProblem } from '../../kernel/input-check';
 import type { Model } from '../../kernel/model';
 import { coerceValue, paramProblem, real, type ParamSpec, type ParamValue } from '../../kernel/params';
 import type { Checked } from '../../patterns/reading/checked';
-import type { ValueOf } from '../axis';
+import type { ValueOf } from '../text/axis';
 import { LATENCY_KNOB, LOSS_KNOB } from './build';
-import { typedValue } from '../typed';
-import { parseInput, parseValue } from '../read-input';
+import { typedValue } from '../text/typed';
+import { parseInput, parseValue } from '../text/read-input';
 import { onNodes } from './targets';
 
 /** Of the latency of all links only the unit is needed here: the scenario checks its range. */

@@ -160,7 +160,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   // The service worker.
   offline: [],
-  ui: ['types:protocol', 'types:scenario/typed'],
+  ui: ['types:protocol', 'types:scenario/text/typed'],
   // The page never runs a simulation. Besides types it only imports pure functions of the lower layers.
   app: [
     'ui',
@@ -174,11 +174,11 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     '../docs/glossary.md',
     'scenario/glossary',
     'scenario/story',
-    'scenario/words',
-    'scenario/input-label',
-    'scenario/read-input',
-    'scenario/wording',
-    'scenario/typed',
+    'scenario/text/words',
+    'scenario/text/input-label',
+    'scenario/text/read-input',
+    'scenario/text/wording',
+    'scenario/text/typed',
     'scenario/schema',
     'scenario/shorten',
     // The page writes and reads links, recordings and drafts.
@@ -228,7 +228,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/variant-id',
     'scenario/main-knobs',
     'scenario/signal-figures',
-    'scenario/signal-format',
+    'scenario/text/signal-format',
     'scenario/signals',
     // A part that somebody opens, and a lab around it.
     'scenario/file',
@@ -246,7 +246,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'run/sweep/held-knobs',
     'run/sweep/figures',
     'run/sweep/statistics',
-    'scenario/axis',
+    'scenario/text/axis',
     // Which runs a report and a search for rescues need, and their words. Workers make the runs.
     'report/runs/jobs',
     'report/report',

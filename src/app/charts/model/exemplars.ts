@@ -1,6 +1,6 @@
 /** The requests that a chart leads to, like exemplars in Grafana: one for each window that has any. */
 import type { FollowQuery, Signals } from '../../../protocol/messages';
-import { formatLatency } from '../../../scenario/signal-format';
+import { formatLatency } from '../../../scenario/text/signal-format';
 import { pixelOf, type Range } from '../time-axis';
 import type { Box } from './labels';
 

@@ -3,7 +3,7 @@ import type { ChartData } from '../../../protocol/messages';
 import { isLevel, type ChartSeries, type ChartSpec } from '../../../scenario/system/types';
 import type { Ink } from '../../../ui/colours';
 import { epochInk } from '../../../ui/epochs';
-import { formatLatency } from '../../../scenario/signal-format';
+import { formatLatency } from '../../../scenario/text/signal-format';
 import { formatReading } from '../ticks';
 import { formatTime } from '../time-axis';
 import { isFractionChart, displayUnit } from '../units';

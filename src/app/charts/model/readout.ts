@@ -2,7 +2,7 @@
 import type { ErrorReason } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
 import { SIGNAL_CHART_IDS } from '../../../scenario/signals';
-import { formatRate, formatRatio } from '../../../scenario/signal-format';
+import { formatRate, formatRatio } from '../../../scenario/text/signal-format';
 import { formatReading } from '../ticks';
 import { formatTime, type Range } from '../time-axis';
 import type { Chart, Frame } from './chart';

@@ -13,7 +13,7 @@ import { textOf } from '../../../run/narration/parts';
 import { Session } from '../../../run/session';
 import type { SignalScope } from '../../../scenario/signals';
 import type { Lab } from '../../../scenario/system/types';
-import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal-format';
+import { formatLatency, formatRate, formatRatio } from '../../../scenario/text/signal-format';
 import { lessonStepSentence } from '../../state/lesson/narration';
 import { pixelOf } from '../time-axis';
 import { chartScope } from './request';

@@ -2,7 +2,7 @@
 import type { SignalData, Signals } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
 import type { Ink } from '../../../ui/colours';
-import { formatRate, formatRatio, throughputUnit } from '../../../scenario/signal-format';
+import { formatRate, formatRatio, throughputUnit } from '../../../scenario/text/signal-format';
 import { formatTime } from '../time-axis';
 import { fitAxis } from './axes';
 import type { Chart, EarlierChart, Frame, Reading, Series } from './chart';

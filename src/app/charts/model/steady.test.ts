@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { freePlays } from '../../../labs/testing/free-play';
 import { everyNth } from '../../../labs/testing/sample';
-import { formatRate, formatRatio } from '../../../scenario/signal-format';
+import { formatRate, formatRatio } from '../../../scenario/text/signal-format';
 import type { Chart } from './chart';
 import { latencyFormat } from './latency-chart';
 import { SteadyCharts } from './steady';

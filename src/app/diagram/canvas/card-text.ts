@@ -3,7 +3,7 @@
  * has it. Pure.
  */
 import type { SummaryView, Tone } from '../../../protocol/messages';
-import { formatRate, formatRatio } from '../../../scenario/signal-format';
+import { formatRate, formatRatio } from '../../../scenario/text/signal-format';
 import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
 import { nameWidth } from '../layout/sizes';

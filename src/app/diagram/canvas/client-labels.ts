@@ -7,7 +7,7 @@ import {
   STUCK_MS,
   throughputUnit,
   formatFallbacks,
-} from '../../../scenario/signal-format';
+} from '../../../scenario/text/signal-format';
 
 /** A younger request is in flight too briefly to change the label of an idle client. */
 const PENDING_MS = 500;

@@ -1,6 +1,6 @@
 /** The metrics on the card of a client node. */
 import type { ClientSignals as Signals } from '../../../protocol/messages';
-import { formatRate, throughputUnit } from '../../../scenario/signal-format';
+import { formatRate, throughputUnit } from '../../../scenario/text/signal-format';
 import styles from './client-signals.module.css';
 import { errorRateLabel } from './client-labels';
 

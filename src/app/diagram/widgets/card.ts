@@ -1,5 +1,5 @@
 /** Draws the detail of an expanded card: its header, and its widgets side by side. Pure. */
-import { formatRate, throughputUnit } from '../../../scenario/signal-format';
+import { formatRate, throughputUnit } from '../../../scenario/text/signal-format';
 import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from '../../../protocol/messages';
 import { formatReading, statusOf } from '../canvas/card-text';
 import type { Box } from '../canvas/geometry';

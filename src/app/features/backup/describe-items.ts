@@ -1,5 +1,5 @@
 /** Summarises the contents of a backup for a notification. */
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import type { WorkCategory } from './entries';
 
 export const NOTICE_TOPIC = 'backup';

@@ -1,7 +1,7 @@
 /** Lists the work that this browser holds, for the front page. The kinds of entries are those of a backup. */
 import { checkMoment, type Moment } from '../../../scenario/moment';
 import { CODE_LAB, OWN_LAB } from '../../../scenario/system/types';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { openGuideMaker } from '../../state/dialogs';
 import { setHasRuns } from '../../state/storage/has-work';
 import { keysWithPrefix, loadFields, type Fields } from '../../state/storage/storage';

@@ -1,6 +1,6 @@
 /** Restores a backup into this browser atomically: either all of it is stored, or none. */
 import type { Checked } from '../../../patterns/reading/checked';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { openNewest, useOwnSystem } from '../../state/own-system';
 import { mergedProgress } from '../progress/file';
 import { notify } from '../../state/run/store';

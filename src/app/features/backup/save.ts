@@ -1,5 +1,5 @@
 /** Saves all of the user's stored work as one backup file. */
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { saveBlob } from '../../../ui/save-file';
 import { currentProgress } from '../progress/file';
 import { notify } from '../../state/run/store';

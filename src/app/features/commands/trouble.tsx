@@ -1,7 +1,7 @@
 /** The dialog that searches runs with random faults for a chosen failure. */
 import { useEffect, useId, useState } from 'react';
 import { outcomesOf } from '../../../scenario/outcome';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { Switch } from '../../../ui/switch';

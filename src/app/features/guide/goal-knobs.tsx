@@ -7,7 +7,7 @@ import type { ParamValue } from '../../../protocol/messages';
 import { stopSetup, type Goal, type Guide } from '../../../scenario/guide';
 import { allowedKnobs, allowedWords, knobsProblem } from '../../../scenario/guide-goal';
 import type { Lab } from '../../../scenario/system/types';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { KnobControl } from '../panels/knob';

@@ -1,6 +1,6 @@
 /** Compares the user's inputs with those that a guide expects. Pure. */
 import type { Clip } from '../../../protocol/messages';
-import { formatInput } from '../../../scenario/words';
+import { formatInput } from '../../../scenario/text/words';
 
 type Input = Clip['input'];
 

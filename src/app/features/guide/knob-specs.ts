@@ -3,7 +3,7 @@ import { US_PER_S } from '../../../kernel/time';
 import type { Clip, ParamSpec } from '../../../protocol/messages';
 import { knobWords, type Trouble } from '../../../scenario/guide-goal';
 import type { Lab, LabKnob } from '../../../scenario/system/types';
-import { valueText } from '../../../scenario/wording';
+import { valueText } from '../../../scenario/text/wording';
 import { knobSpec } from '../../state/run/knob-spec';
 import { useLab, type LabState } from '../../state/run/store';
 import type { Knobs } from '../../state/guide';

@@ -5,7 +5,7 @@ import { experimentSetup } from '../../../scenario/experiment';
 import { readFile } from '../../../scenario/file';
 import { stopSetup } from '../../../scenario/guide';
 import { writeGuide, type OwnGuide } from '../../../scenario/guide-file';
-import { formatInput } from '../../../scenario/words';
+import { formatInput } from '../../../scenario/text/words';
 import { ownGuidePath, readGuideLink } from './link';
 import { slideCandidatesOf, slideProblem, slidesOf, withTask } from './make';
 

@@ -4,8 +4,8 @@ import type { SuggestedQuestion, Bookmark, Clip, InputLog } from '../../../proto
 import { currentBranch, sharedUntilUs } from '../../../run/history/log';
 import type { Fact, Goal, Stop } from '../../../scenario/guide';
 import type { Moment } from '../../../scenario/moment';
-import { inputLabel } from '../../../scenario/input-label';
-import { formatInput } from '../../../scenario/words';
+import { inputLabel } from '../../../scenario/text/input-label';
+import { formatInput } from '../../../scenario/text/words';
 import { formatSince } from '../../../ui/format';
 import { describeGoal } from './goals';
 

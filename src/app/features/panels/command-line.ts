@@ -1,7 +1,7 @@
 /** Builds the shell command that reproduces the run on screen. */
 import type { RunSummary } from '../../../protocol/messages';
 import { recordingName } from '../../../scenario/write-moment';
-import { quoted } from '../../../scenario/words';
+import { quoted } from '../../../scenario/text/words';
 
 /** The command that starts the simulator. The installed package has its own command. */
 const COMMAND = import.meta.env.MODE === 'package' ? 'npx --no-install faultline' : 'node src/tools/sim.mjs';

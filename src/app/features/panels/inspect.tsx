@@ -1,7 +1,7 @@
 /** The inspector panel: the description, state and available actions of the selected node, link or message. */
 import type { ReactNode } from 'react';
 import type { MessageDetails, NodeDetails } from '../../../protocol/messages';
-import { valueText } from '../../../scenario/wording';
+import { valueText } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { Chip } from '../../../ui/chip';
 import { GlyphMark } from '../../../ui/glyph';

@@ -1,7 +1,7 @@
 /** The form control for a knob (an adjustable parameter): a slider with a text field, a switch or a menu. */
 import { useId, useMemo, useState } from 'react';
 import type { NumberSpec, ParamValue } from '../../../protocol/messages';
-import { readingOf, typedValue } from '../../../scenario/typed';
+import { readingOf, typedValue } from '../../../scenario/text/typed';
 import type { LabKnob } from '../../../scenario/system/types';
 import { Chip } from '../../../ui/chip';
 import { decimalSign } from '../../../ui/decimal-sign';

@@ -18,7 +18,7 @@ import {
   TAP_MS,
   type Setting,
 } from '../../state/run/forecast';
-import { valueText } from '../../../scenario/wording';
+import { valueText } from '../../../scenario/text/wording';
 import { useHold, useShownValue } from './use-hold';
 
 interface ControlProps {

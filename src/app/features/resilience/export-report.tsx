@@ -8,7 +8,7 @@ import { ownReplaySource, type ReplaySource } from '../../../report/replay';
 import { fileStem } from '../../../scenario/file-names';
 import { labRevision } from '../../../scenario/revision';
 import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
-import { quoted } from '../../../scenario/words';
+import { quoted } from '../../../scenario/text/words';
 import { Button } from '../../../ui/button';
 import { saveBlob } from '../../../ui/save-file';
 import { kinds } from '../../state/kinds';

@@ -1,7 +1,7 @@
 /** Lists the actions, such as crashing the leader, that a link in a host page can send to an embedded lab. Pure. */
 import { breaksOf, firstBreak, type Break } from '../../../scenario/first-break';
 import type { Lab } from '../../../scenario/system/types';
-import { formatInput } from '../../../scenario/words';
+import { formatInput } from '../../../scenario/text/words';
 import { faultTitleOf } from '../narration/breaks';
 import type { LabState } from '../../state/run/store';
 

@@ -1,6 +1,6 @@
 /** The share dialog: a description of the moment, the link to it, the embed code, and file downloads. */
 import { FileDown, FolderOpen } from 'lucide-react';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { openChallengeMaker, openGuideMaker, useDialogs } from '../../state/dialogs';

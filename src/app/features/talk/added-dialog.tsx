@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { navigate } from 'wouter/use-hash-location';
 import { isRunSlide } from '../../../scenario/talk';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs, useDialogs } from '../../state/dialogs';

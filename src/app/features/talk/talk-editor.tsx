@@ -1,7 +1,7 @@
 /** The editor of the user's talks: the choice of a talk, its slides, and the ways to present and share it. */
 import { FolderOpen, Heading, Plus, Trash2, Undo2 } from 'lucide-react';
 import { TALK_LIMITS } from '../../../scenario/talk';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { closeDialogs } from '../../state/dialogs';
 import { randomId } from '../../state/storage/drafts';

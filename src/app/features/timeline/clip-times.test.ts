@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clipsOf, mutedClipsOf } from '../../../run/history/log';
-import { parseInput } from '../../../scenario/read-input';
+import { parseInput } from '../../../scenario/text/read-input';
 import type { Clip } from '../../../protocol/messages';
 import { movedSpan, type ClipPart } from './clip-times';
 import { isMoment } from '../../charts/slider/range';

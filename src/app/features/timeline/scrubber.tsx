@@ -1,7 +1,7 @@
 /** The timeline's seek bar, with marks for important events. Clicking or dragging moves the playhead. */
 import { useRef, useState, type PointerEvent } from 'react';
 import type { Mark } from '../../../protocol/messages';
-import { drawnName } from '../../../scenario/input-label';
+import { drawnName } from '../../../scenario/text/input-label';
 import { classes } from '../../../ui/classes';
 import { cssPercent, formatMoment } from '../../../ui/format';
 import { useLab } from '../../state/run/store';

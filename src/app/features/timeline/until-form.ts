@@ -1,6 +1,6 @@
 /** The values of the *Run until* form, and their conversion to a stop condition. Pure. */
 import type { AwaitedEvent, StopCondition } from '../../../protocol/messages';
-import { typedAmount } from '../../../scenario/typed';
+import { typedAmount } from '../../../scenario/text/typed';
 import type { ChartSpec } from '../../../scenario/system/types';
 import type { SignalsView } from '../../charts/live/signal-figures';
 import { linesOf } from '../../charts/model/lab-chart';

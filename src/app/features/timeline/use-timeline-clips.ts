@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import type { Clip } from '../../../protocol/messages';
 import { mutedClipsOf } from '../../../run/history/log';
-import { inputLabel, type Naming } from '../../../scenario/input-label';
+import { inputLabel, type Naming } from '../../../scenario/text/input-label';
 import { groupClips, type ClipGroup } from '../../charts/bands';
 import { useIsCauseOpen } from '../../state/cause';
 import { useShownCards } from '../../state/open-views';

@@ -1,7 +1,7 @@
 /** The toolbar's menu of a lab's variants. */
 import type { ParamValue } from '../../../protocol/messages';
 import { conditionsOf, meetsCondition, type Variant, type Variants } from '../../../scenario/variants';
-import { valueText } from '../../../scenario/wording';
+import { valueText } from '../../../scenario/text/wording';
 import { lessonFor } from '../../state/lesson/store';
 import { chooseVariant, currentVariant, inputsFor, needsReplay } from '../../state/lesson/variant';
 import type { Setting } from '../../state/run/forecast';

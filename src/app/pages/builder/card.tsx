@@ -4,7 +4,7 @@ import { guessesOfCard } from '../../../builder/guesses';
 import { specOf } from '../../../builder/kinds';
 import { isGiven } from '../../../builder/limits';
 import { setCount } from '../../../builder/members';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { trapOf } from '../../../builder/traps';
 import { cardAt, completeLink, canLinkTo, mergeWarning, moveCard, scrollToCard, dropSpotAt } from './actions';
 import styles from './canvas.module.css';

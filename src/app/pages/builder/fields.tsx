@@ -1,7 +1,7 @@
 /** Form fields of the builder. Each passes its value to `set`, and shows the error message if `set` rejects it. */
 import { useId, useState, type MouseEvent, type ReactNode } from 'react';
 import { paramProblem, type NumberSpec, type ParamSpec, type ParamValue } from '../../../kernel/params';
-import { readingOf, typedValue } from '../../../scenario/typed';
+import { readingOf, typedValue } from '../../../scenario/text/typed';
 import { Switch } from '../../../ui/switch';
 import { decimalSign } from '../../../ui/decimal-sign';
 import styles from './settings.module.css';

@@ -10,7 +10,7 @@ import { lanesOf, type Spot } from '../../../builder/lanes';
 import { drawnLinks, portsOf, type DrawnLink, type DrawnPort } from '../../../builder/links';
 import { zonesOf } from '../../../builder/members';
 import { COUNT, type Scenario } from '../../../scenario/system/types';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import type { Box, Point } from '../../diagram/canvas/geometry';
 import { nameWidth } from '../../diagram/layout/sizes';
 import { headlineOf } from './headline';

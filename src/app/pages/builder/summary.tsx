@@ -6,7 +6,7 @@ import { guessesOf } from '../../../builder/guesses';
 import { loadsOf } from '../../../builder/load';
 import { zonesOf } from '../../../builder/members';
 import { PALETTE } from '../../../scenario/cards/palette';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { cssPercent, formatPercent } from '../../../ui/format';
 import { select, useBuilder } from './context';
 import { NumberField } from './fields';

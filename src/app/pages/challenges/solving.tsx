@@ -8,7 +8,7 @@ import { SEEDS, type TrialRun } from '../../../challenges/types';
 import { costOf } from '../../../builder/cost';
 import { US_PER_S } from '../../../kernel/time';
 import type { Scenario } from '../../../scenario/system/types';
-import { parseInput } from '../../../scenario/read-input';
+import { parseInput } from '../../../scenario/text/read-input';
 import { Button } from '../../../ui/button';
 import { requestPersistence } from '../../state/storage/persistence';
 import { Builder } from '../builder/builder';

@@ -5,7 +5,7 @@ import { Link } from 'wouter';
 import { labEntries } from '../../../labs/index';
 import { outages } from '../../../labs/outages/index';
 import { OUTAGE_LAB } from '../../../scenario/system/types';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { FileDrop } from '../../features/commands/file-drop';
 import { openOnClassPage } from '../../features/commands/scenario-file';

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { csvOfTables, type Cell, type ClassTable, type Row } from '../../../scenario/class-table';
 import { nameFor } from '../../../scenario/file-names';
 import { dateWords } from '../../../scenario/guide-result';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { saveBlob } from '../../../ui/save-file';

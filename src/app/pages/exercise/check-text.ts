@@ -4,7 +4,7 @@ import type { Checking, Trial } from '../../../exercises/types';
 import { FAULT_SETS } from '../../../nodes/own-code/rules';
 import type { NarrationPart } from '../../../protocol/messages';
 import { faultsAmong } from '../../../exercises/faults';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { isBaseline, type Check, type Finding, type WatchedRun } from '../../state/exercise';
 
 export const countFinishedRuns = (progress: Checking | null): number =>

@@ -2,8 +2,8 @@
 import { starterOf, type Exercise } from '../../../exercises/list';
 import type { Trial } from '../../../exercises/types';
 import type { Program } from '../../../scenario/system/types';
-import { parseInput } from '../../../scenario/read-input';
-import { formatInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/text/read-input';
+import { formatInput } from '../../../scenario/text/words';
 import { otherDraftKeys } from '../../features/backup/other-drafts';
 import {
   fieldsOf,

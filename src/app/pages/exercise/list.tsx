@@ -1,7 +1,7 @@
 /** The list of coding exercises, with the user's progress in each. */
 import { Link } from 'wouter';
 import { exercises } from '../../../exercises/list';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { CoursePage } from '../challenges/course-page';
 import { loadCode } from './drafts';
 import { usePassed } from './use-passed';

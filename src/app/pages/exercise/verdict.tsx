@@ -8,7 +8,7 @@ import { extentText } from '../../../exercises/extent';
 import { triedText } from '../../../exercises/faults';
 import { exercises, type Exercise } from '../../../exercises/list';
 import type { Checking } from '../../../exercises/types';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { formatWithUnit } from '../../../ui/format';
 import { NarrationBar } from '../../features/narration/narration-bar';

@@ -5,7 +5,7 @@ import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import { cardsOf } from '../../../scenario/cards/cards';
 import { emptyScenario } from '../../../scenario/system/types';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Dialog } from '../../../ui/dialog';
 import type { MenuGroup, MenuItem } from '../../../ui/menu';
 import { backupMenuItem } from '../../features/backup/actions';

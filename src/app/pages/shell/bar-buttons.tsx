@@ -2,7 +2,7 @@
 import { ChevronDown, Code, Plus, Share2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { CODE_LAB } from '../../../scenario/system/types';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Button, IconButton } from '../../../ui/button';
 import { isRegularLab } from '../../features/share/title';
 import { addToTalk } from '../../features/talk/actions';

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { navigate } from 'wouter/use-hash-location';
 import { isRunSlide, type Talk } from '../../../scenario/talk';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { slideTitle } from '../../features/talk/slide-title';
 import { keepTalk } from '../../features/talk/store';

@@ -2,7 +2,7 @@
 import { removalProblem, type RemovalFacts } from '../../../kernel/removal';
 import type { NodeDescription } from '../../../protocol/messages';
 import { OUTAGE_LAB } from '../../../scenario/system/types';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { declaredMembers, isNodePresent, presentMembers } from '../run/nodes';
 import type { LabState } from '../run/store';
 import { inputHandler, type Action, type Command } from './action';

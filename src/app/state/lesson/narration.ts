@@ -12,7 +12,7 @@ import {
   type Lesson,
   type Figure,
 } from '../../../scenario/lesson';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { formatSince } from '../../../ui/format';
 
 /** The labels of a step's two runs, worded to follow a number. */

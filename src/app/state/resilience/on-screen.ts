@@ -1,6 +1,6 @@
 /** Ties a caption from a resilience report to the run on screen. Another input or another run invalidates it. */
 import { currentBranch } from '../../../run/history/log';
-import { formatInput } from '../../../scenario/words';
+import { formatInput } from '../../../scenario/text/words';
 import { runIdentity } from '../run/same-run';
 import { useLab, type LabState } from '../run/store';
 import { useReportRun, type WatchedFix } from './report-run';

@@ -2,7 +2,7 @@
  * Finds the injected faults that are active at the playhead. A `Clip` is an input with its interval on the timeline.
  */
 import type { ActionRequest, Clip } from '../../../protocol/messages';
-import { faultTag } from '../../../scenario/input-label';
+import { faultTag } from '../../../scenario/text/input-label';
 import { faultSettingResets } from './fault-settings';
 import type { LabState } from './store';
 

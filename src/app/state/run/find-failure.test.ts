@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { lab } from '../../../labs/cache-patterns/lab';
 import { outcomesOf, type Outcome } from '../../../scenario/outcome';
-import { formatInput } from '../../../scenario/words';
+import { formatInput } from '../../../scenario/text/words';
 import { HostWorker } from './testing/host-worker';
 
 const BROKEN = { 'app.updatesInsteadOfDeleting': true };

@@ -7,7 +7,7 @@ import type { ActionRequest, ParamSpec, ParamValue } from '../../../protocol/mes
 import type { MenuItem } from '../../../ui/menu';
 import { isGuideLeading, useGuide } from '../guide';
 import { controller } from './controller';
-import { valueText } from '../../../scenario/wording';
+import { valueText } from '../../../scenario/text/wording';
 import { useLab } from './store';
 
 /** What a control shows and changes. */

@@ -1,7 +1,7 @@
 /** The names that labels of inputs use for the run on screen. */
 import { isRelevant } from '../../../kernel/params';
 import type { ActionRequest } from '../../../protocol/messages';
-import { inputLabel, type Naming } from '../../../scenario/input-label';
+import { inputLabel, type Naming } from '../../../scenario/text/input-label';
 import { useShownCards } from '../open-views';
 import { siblingValues, useLab, type LabState } from './store';
 

@@ -1,7 +1,7 @@
 /** The arithmetic of a capacity estimate, and the measurements of the run to compare it with. */
 import type { ResponseOf, Requests } from '../../../protocol/messages';
 import { US_PER_S } from '../../../kernel/time';
-import { typedNumber } from '../../../scenario/typed';
+import { typedNumber } from '../../../scenario/text/typed';
 import type { Capacity, CapacityRow } from '../../../scenario/capacity';
 
 /** Numbers by the ids of their rows. */

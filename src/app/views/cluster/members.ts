@@ -1,7 +1,7 @@
 /** Helpers that describe the members of a cluster: their roles, leaders and votes. Pure. */
 import type { Membership, MemberVote } from '../../../nodes/serving/view';
 import type { ClusterLabels, NodeSnapshot, NodeDescription } from '../../../protocol/messages';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 
 /** A node of a cluster at the current time. */
 export interface Member {

@@ -11,7 +11,7 @@ import { summary } from '../../../nodes/pbft/pbft-replica/summary';
 import { randomOf } from '../../../nodes/raft/raft-server/testing/schedules';
 import type { Election, ReplicatedLog } from '../../../nodes/serving/view';
 import { snapshotNode } from '../../../run/cards/summaries';
-import { valueText } from '../../../scenario/wording';
+import { valueText } from '../../../scenario/text/wording';
 import { isElecting, leaderOf, logsOf } from '../log-grid/logs';
 
 async function forEachMoment(

@@ -2,7 +2,7 @@
 import type { RunSpec, SweepPlan } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import { inputsWithout, knobsWithout } from '../../../run/sweep/held-knobs';
-import type { Axis } from '../../../scenario/axis';
+import type { Axis } from '../../../scenario/text/axis';
 
 /** A sweep that repeats a run with its inputs, except those that change a varied setting. */
 export function sweepPlanFor(

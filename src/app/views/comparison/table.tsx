@@ -1,5 +1,5 @@
 /** The table of the comparison view. */
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { classes } from '../../../ui/classes';
 import { formatReading } from '../../charts/ticks';
 import { changeOf, evidenceOf, type Change, type ComparisonRow } from './differences';

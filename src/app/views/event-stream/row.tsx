@@ -1,7 +1,7 @@
 /** One row of the event list. */
 import { memo, type CSSProperties } from 'react';
 import type { EventView } from '../../../nodes/events/view';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { epochColour } from '../../../ui/epochs';
 import styles from './event-stream.module.css';
 import { rowId, topOf } from './window';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseRequest } from '../../../patterns/edge/index';
 import { readToken, signToken } from '../../../patterns/tokens/index';
-import { parseInput } from '../../../scenario/read-input';
+import { parseInput } from '../../../scenario/text/read-input';
 import { toInputLine, findBearerToken, withToken } from './draft';
 
 it('a draft reaches a node as the request that it shows, also through the command line', () => {

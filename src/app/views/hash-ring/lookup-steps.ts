@@ -3,7 +3,7 @@
  */
 import type { RingPicture } from '../../../nodes/placement/view';
 import { searchSteps } from '../../../patterns/consistent-hashing/search';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { hashTitle, hex, ownerOf } from './model';
 
 export interface LookupStep {

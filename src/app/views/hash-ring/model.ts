@@ -1,6 +1,6 @@
 /** Derives key owners, node styles and the text of the hash ring view from a router's view data. Pure. */
 import type { RingPicture } from '../../../nodes/placement/view';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { formatNumber, formatPercent } from '../../../ui/format';
 
 /** The owner of a drawn key; empty when it has none. */

@@ -1,7 +1,7 @@
 /** The SVG drawing of the hash ring. */
 import { memo, useMemo } from 'react';
 import type { RingPicture } from '../../../nodes/placement/view';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { selectSpot } from '../../diagram/canvas/anchor';
 import { arcPath, arcsOf, INNER_RADIUS, keyCoordinates, OUTER_RADIUS, coordinatesAt } from './geometry';
 import styles from './hash-ring.module.css';

@@ -8,7 +8,7 @@ import type {
   LogView,
 } from '../../../nodes/serving/view';
 import type { NodeSnapshot, MessageLabel } from '../../../protocol/messages';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 
 /** A node's copy of the log. */
 export type NodeLog = LogPicture & { id: string; isUp: boolean };

@@ -1,5 +1,5 @@
 /** Summarises a cluster's logs in one sentence: a safety violation, a lost quorum or a successful failover. Pure. */
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import type { ElectionPicture } from '../../../nodes/serving/view';
 import type { NodeLogConflict } from '../cluster/use-log-conflicts';
 import { entryOf, leaderOf, findConflictingLog, type NodeLog } from './logs';

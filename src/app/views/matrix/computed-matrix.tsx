@@ -2,7 +2,7 @@
 import { Zap } from 'lucide-react';
 import { useId } from 'react';
 import type { Lab, LabMatrix } from '../../../scenario/system/types';
-import { parseInput } from '../../../scenario/read-input';
+import { parseInput } from '../../../scenario/text/read-input';
 import { Switch } from '../../../ui/switch';
 import { knobSpec, setKnob } from '../../state/run/knob-spec';
 import { controller } from '../../state/run/controller';

@@ -1,7 +1,7 @@
 /** Text, line styles and label placement for the race view, which compares algorithms on one input stream. Pure. */
 import type { KeyColumns, Race, RaceRow, RacePicture } from '../../../nodes/caching/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { formatNumber } from '../../../ui/format';
 
 /** A race in a node of the current run. */

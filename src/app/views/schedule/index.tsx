@@ -3,7 +3,7 @@
  */
 import type { CSSProperties } from 'react';
 import type { Schedule, ScheduleRow } from '../../../nodes/scheduling/view';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';

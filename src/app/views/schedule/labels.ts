@@ -1,6 +1,6 @@
 /** The labels and summaries of the schedule view, shared by the live view and its static image. Pure. */
 import type { Fate, PolicyEffect, Schedule } from '../../../nodes/scheduling/view';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 
 /** Labels for each outcome of a job run: `says` in full, `word` in the cell, and `sign` in a narrow cell. */
 export const OUTCOME_LABELS: Readonly<

@@ -1,7 +1,7 @@
 /** Derives key ranges, load per shard and migration progress from snapshots of the planner and its shards. Pure. */
 import type { ShardMap, ShardMapPicture, ShardPicture, MoveView } from '../../../nodes/sharding/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { formatNumber } from '../../../ui/format';
 
 type ShardMapSnapshot = NodeSnapshot<ShardMap>;

@@ -3,7 +3,7 @@ import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { SweptRun } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/experiment';
 import type { SideBySide, Trial } from '../../../scenario/system/types';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import type { SweepJob } from '../../state/run/sweeps';
 import { countsChart, PENDING_CELL } from '../matrix/plan';
 

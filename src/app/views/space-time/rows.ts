@@ -2,7 +2,7 @@
  * Reads the trace data of the sequence diagram, which the worker packs into flat arrays with a row for each *flight* (a
  * message between two nodes) and each *point* (an event on one node). Pure.
  */
-import { withArticle } from '../../../scenario/wording';
+import { withArticle } from '../../../scenario/text/wording';
 import { MESSAGE_STYLE } from '../../../protocol/messages';
 import {
   FATE,

@@ -4,7 +4,7 @@
  */
 import type { SqlJsStatic, SqlValue } from 'sql.js';
 import { ATTACKER, BOUND_QUERY, ORDERS, concatenateSql } from '../../../patterns/web-defences/index';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 
 export type Result = { rows: string[][]; isTruncated: boolean } | { error: string };
 export type Results = { pasted: Result; bound: Result };

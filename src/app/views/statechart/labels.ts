@@ -1,5 +1,5 @@
 /** Builds the label of an arrow in several forms of different widths, from which the layout picks one that fits. */
-import { spell } from '../../../scenario/wording';
+import { spell } from '../../../scenario/text/wording';
 import type { ChartArrow } from './arrows';
 import { edgeKey } from './arrows';
 

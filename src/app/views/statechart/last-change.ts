@@ -1,6 +1,6 @@
 /** Finds the edges that a machine's last event highlights, and describes that event and edges in words. Pure. */
 import type { ChartEdge, MachineView, StateChange, StateChart } from '../../../protocol/messages';
-import { spell } from '../../../scenario/wording';
+import { spell } from '../../../scenario/text/wording';
 import { formatMoment } from '../../../ui/format';
 import { edgeKey } from './arrows';
 import { triggerText } from './labels';

@@ -1,7 +1,7 @@
 /** The form that configures, starts and stops a parameter sweep. */
 import { useEffect, useId, useState } from 'react';
-import { counted } from '../../../scenario/wording';
-import type { Axis } from '../../../scenario/axis';
+import { counted } from '../../../scenario/text/wording';
+import type { Axis } from '../../../scenario/text/axis';
 import { Button } from '../../../ui/button';
 import { suggestedValues, parseAxisField, sizeErrorOf, startSweep, stopSweep, useSweep } from './sweeps';
 import { knobSpec } from '../../state/run/knob-spec';

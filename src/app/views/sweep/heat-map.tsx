@@ -1,5 +1,5 @@
 /** The heat map for a sweep over two knobs. */
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { formatReading } from '../../charts/ticks';
 import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { openPoint } from './sweeps';

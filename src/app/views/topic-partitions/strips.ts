@@ -3,7 +3,7 @@
  */
 import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { formatNumber } from '../../../ui/format';
 
 /** A follower replica and its log end offset. */

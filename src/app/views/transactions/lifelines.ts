@@ -3,7 +3,7 @@
  */
 import type { Hop } from '../../../nodes/commit/view';
 import type { Arrow } from '../../../protocol/messages';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import type { Size } from '../../../ui/use-size';
 import { arrowMarks } from '../../diagram/widgets/arrows';
 import { box, group, line, type Ink, type Mark } from '../../diagram/widgets/marks';

@@ -14,7 +14,7 @@ import { snapshotNode, viewOfSummary } from '../../../run/cards/summaries';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
-import { parseInput } from '../../../scenario/read-input';
+import { parseInput } from '../../../scenario/text/read-input';
 import { defaultParams } from '../../../kernel/params';
 import type { HashRing, RingPicture } from '../view';
 import type { HashRouterState } from './index';

@@ -8,7 +8,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { nodeOf } from '../../../kernel/world';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';
-import { parseInput } from '../../../scenario/read-input';
+import { parseInput } from '../../../scenario/text/read-input';
 import type { Scenario } from '../../../scenario/system/types';
 import type { BatchJobState } from './state';
 

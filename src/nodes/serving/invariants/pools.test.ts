@@ -7,7 +7,7 @@ import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
-import { parseInput } from '../../../scenario/read-input';
+import { parseInput } from '../../../scenario/text/read-input';
 
 const source = { to: 'front', arrivals: 'even', timeoutMs: 0 };
 const steady = { serviceShape: 'constant' };

@@ -10,7 +10,7 @@ import { policyKinds } from '../../index';
 import type { BreakerPolicyState } from '../policies/circuit-breaker/index';
 import { buildModel } from '../../../scenario/model/build';
 import type { Scenario } from '../../../scenario/system/types';
-import { parseInput } from '../../../scenario/read-input';
+import { parseInput } from '../../../scenario/text/read-input';
 
 /** One request every 120 ms; a call takes 310 ms. The breaker opens at the second failure in a row, for a second. */
 const scenario: Scenario = {

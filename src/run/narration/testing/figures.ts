@@ -4,7 +4,7 @@
  */
 import { cohortsBetween } from '../../../kernel/request-cohorts';
 import { US_PER_S } from '../../../kernel/time';
-import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal-format';
+import { formatLatency, formatRate, formatRatio } from '../../../scenario/text/signal-format';
 import { PLAIN_GRID } from '../../../scenario/signals';
 import { totalsSince } from '../../metrics/exact-count';
 import { signalSourcesOf } from '../../metrics/scope';

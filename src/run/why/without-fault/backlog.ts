@@ -3,7 +3,7 @@ import type { ModelNode } from '../../../kernel/model';
 import { gaugeMean } from '../../../kernel/readings';
 import { US_PER_S } from '../../../kernel/time';
 import { abridged } from '../../../nodes/serving/phrases';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import { wiresOf } from '../../../scenario/model/warnings/wiring';
 import type { TraceSource } from '../../history/past';
 import { countOf } from '../../metrics/metrics-of';

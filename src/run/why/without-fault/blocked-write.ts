@@ -1,6 +1,6 @@
 /** Finds what holds up a write inside a replicated store. From outside it looks like a missed quorum or a slow server. */
 import type { ModelNode } from '../../../kernel/model';
-import { counted } from '../../../scenario/wording';
+import { counted } from '../../../scenario/text/wording';
 import type { FailureCause } from '../cause';
 import type { Evidence } from './evidence';
 

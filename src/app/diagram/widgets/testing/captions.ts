@@ -1,5 +1,5 @@
 /** Test helpers that find captions which change too often to be read. */
-import { throughputUnit } from '../../../../scenario/signal-format';
+import { throughputUnit } from '../../../../scenario/text/signal-format';
 import { formatHeadline, statusOf } from '../../canvas/card-text';
 import { errorRateLabel } from '../../canvas/client-labels';
 import { flattenMarks, type Mark } from '../marks';

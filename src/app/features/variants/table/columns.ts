@@ -1,7 +1,7 @@
 /** The numeric columns of the table of variants, and the rule for the best value of a column. */
 import type { VariantResult } from '../../../../protocol/messages';
 import { sampleRange } from '../../../../run/sweep/statistics';
-import { formatRate, formatRatio } from '../../../../scenario/signal-format';
+import { formatRate, formatRatio } from '../../../../scenario/text/signal-format';
 import { labFigureOf } from '../../../../scenario/variants';
 import { formatNumber } from '../../../../ui/format';
 import { latencyFormat } from '../../../charts/model/latency-chart';

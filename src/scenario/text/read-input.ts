@@ -1,8 +1,8 @@
 /** Reads inputs in the words that `words.ts` writes. */
-import { actionSpec, ACTIONS, argProblem, type ActionSpec, type Input } from '../kernel/input';
-import type { ParamValue } from '../kernel/params';
-import { parseDurationUs } from '../kernel/time';
-import type { Checked } from '../patterns/reading/checked';
+import { actionSpec, ACTIONS, argProblem, type ActionSpec, type Input } from '../../kernel/input';
+import type { ParamValue } from '../../kernel/params';
+import { parseDurationUs } from '../../kernel/time';
+import type { Checked } from '../../patterns/reading/checked';
 
 const actionNames = Object.keys(ACTIONS).join(', ');
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { choice, onOff, real } from '../kernel/params';
-import { nodeKinds } from '../nodes/index';
+import { choice, onOff, real } from '../../kernel/params';
+import { nodeKinds } from '../../nodes/index';
 import { readingOf, typedNumber, typedValue } from './typed';
 
 const words = { title: '', help: '' };

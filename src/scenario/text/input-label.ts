@@ -8,13 +8,13 @@ import {
   parseMessageTarget,
   parseParamTarget,
   parseSides,
-} from '../kernel/input';
-import { isSentRequest, parseSentRequest, type SentRequest } from '../kernel/sent-request';
-import type { Input } from '../kernel/input';
-import type { Model } from '../kernel/model';
-import type { ParamSpec, ParamValue } from '../kernel/params';
-import { formatDuration } from '../kernel/time';
-import type { LabKnob } from './system/types';
+} from '../../kernel/input';
+import { isSentRequest, parseSentRequest, type SentRequest } from '../../kernel/sent-request';
+import type { Input } from '../../kernel/input';
+import type { Model } from '../../kernel/model';
+import type { ParamSpec, ParamValue } from '../../kernel/params';
+import { formatDuration } from '../../kernel/time';
+import type { LabKnob } from '../system/types';
 import { ratioText, spell, valueText } from './wording';
 
 type LabelledInput = Pick<Input, 'action' | 'target' | 'args'>;
