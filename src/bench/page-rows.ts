@@ -3,7 +3,7 @@ import type { Page } from 'playwright';
 import { loadLesson } from '../labs/lessons';
 import { labEntries } from '../labs/index';
 import { MESSAGE_STRIDE } from '../protocol/messages';
-import { lessonStepsOf } from '../scenario/lesson';
+import { lessonStepsOf } from '../scenario/lab/lesson';
 import { crowd, hundredParts } from './crowd';
 import { pasteText, takeDoings, timeForecast, timeFrames, watch } from './in-page';
 import { median } from './measure';

@@ -2,7 +2,7 @@
 import { createCssVariablesTheme, createHighlighterCore } from 'shiki/core';
 import { createJavaScriptRegexEngine } from 'shiki/engine/javascript';
 import typescript from 'shiki/langs/typescript.mjs';
-import type { CodeLine } from '../scenario/story';
+import type { CodeLine } from '../scenario/lab/story';
 
 const THEME = 'kinds';
 const highlighter = createHighlighterCore({

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { CodeLine } from '../scenario/story';
+import type { CodeLine } from '../scenario/lab/story';
 import { bundle, cachePath, writeWhole } from './bundled.ts';
 
 type Colour = (source: string) => Promise<string>;

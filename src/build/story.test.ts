@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { StoryNode } from '../scenario/story';
+import type { StoryNode } from '../scenario/lab/story';
 import { storyOf, storyTarget } from './story';
 
 const p = (...inner: StoryNode[]): StoryNode => ({ tag: 'p', inner });

@@ -8,7 +8,7 @@ import {
   type StoryNode,
   type StorySection,
   type StoryTarget,
-} from '../scenario/story';
+} from '../scenario/lab/story';
 
 /** The output of the parser: text, and elements with their own content. */
 type Piece = string | { type: string; props: Readonly<Record<string, unknown>> };

@@ -27,7 +27,7 @@ import { readJson } from '../patterns/reading/json';
 import { readWithKinds } from '../scenario/written/file';
 import { fromMermaid } from '../builder/mermaid/from-mermaid';
 import { mermaidIn } from '../builder/mermaid/sign';
-import { savedVariantProblem } from '../scenario/variant-id';
+import { savedVariantProblem } from '../scenario/lab/variant-id';
 import { guessesText } from './guesses';
 import { note } from './note';
 import { describeUnknownLab } from './slides/names';

@@ -4,7 +4,7 @@ import { nameOf } from '../library/plan';
 import { searchSubject, type SearchWords } from '../library/search';
 import { NO_WAY } from '../library/way-to';
 import type { SearchHit, SearchPlan } from '../run/search/search';
-import { foundSentence, notFoundSentence } from '../scenario/outcome';
+import { foundSentence, notFoundSentence } from '../scenario/lab/outcome';
 import { formatInput, quoted } from '../scenario/text/words';
 import { COMMAND } from './command';
 import { Links, type LinkWords } from './links';

@@ -9,7 +9,7 @@ import { checkSweep, modelAt } from '../run/sweep/sweep';
 import { runAt, seedCount, variedKnobsAt } from '../run/sweep/sweep-plan';
 import { sampleStatistics } from '../run/sweep/statistics';
 import { signalSourcesOf } from '../run/metrics/scope';
-import { signalFiguresOf } from '../scenario/signal-figures';
+import { signalFiguresOf } from '../scenario/lab/signal-figures';
 import { write } from './note';
 import { findScenario } from './subject';
 import { SweepTable } from './sweep-table';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { labsWithVariants } from '../labs/testing/variants';
 import { labs, linkTo, run, type RunResult } from '../library/main';
-import { knobsOfVariant } from '../scenario/variants';
+import { knobsOfVariant } from '../scenario/lab/variants';
 import { fileOf, sim } from './testing/sim';
 
 async function printed(...words: string[]): Promise<RunResult & { link: string }> {

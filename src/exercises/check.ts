@@ -4,7 +4,7 @@
  */
 import { distinctWarnings } from '../nodes/own-code/warnings';
 import { drawMoves } from '../run/search/moves';
-import type { Aim } from '../scenario/outcome';
+import type { Aim } from '../scenario/lab/outcome';
 import { counted } from '../scenario/text/wording';
 import { joinedExtent, NO_EXTENT } from './extent';
 import { aimOf, faultsAmong, leftOutText, outagesOf, withTried } from './faults';

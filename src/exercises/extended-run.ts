@@ -13,7 +13,7 @@ import {
 import { itemsOf, OWN_CLIENTS } from '../nodes/own-code/own-clients/state';
 import { ClusterObserver } from '../run/search/cluster-observer';
 import { MoveGenerator, type Cue } from '../run/search/move-generator';
-import type { Aim } from '../scenario/outcome';
+import type { Aim } from '../scenario/lab/outcome';
 import type { Exercise } from './list';
 
 export const STEP_US = 100 * US_PER_MS;

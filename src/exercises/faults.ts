@@ -3,7 +3,7 @@ import { CLIENTS } from '../nodes/own-code/messages';
 import { isClientAction } from '../nodes/own-code/own-clients/extension';
 import { ASK_FROM_US, ASK_UNTIL_US, FAULT_SETS } from '../nodes/own-code/rules';
 import { SHARED_BURSTS_AT_US } from '../nodes/own-code/workloads/rate-limit';
-import type { Aim } from '../scenario/outcome';
+import type { Aim } from '../scenario/lab/outcome';
 import { counted } from '../scenario/text/wording';
 import { fitOf } from './fitting';
 import type { Exercise } from './list';

@@ -1,7 +1,7 @@
 /** An exercise with a learner's code, as a lab for the page. */
 import { FAULT_SETS } from '../nodes/own-code/rules';
-import type { Outcome } from '../scenario/outcome';
-import { ownLab } from '../scenario/own-lab';
+import type { Outcome } from '../scenario/lab/outcome';
+import { ownLab } from '../scenario/lab/own-lab';
 import type { Lab, Program } from '../scenario/system/types';
 import { aimOf } from './faults';
 import { endUsOf, fitted, lastQuestionUs } from './fitting';

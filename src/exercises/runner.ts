@@ -18,7 +18,7 @@ import { playMoves } from '../run/search/play-moves';
 import { drawMoves } from '../run/search/moves';
 import { buildModel, ScenarioProblem } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';
-import type { Aim } from '../scenario/outcome';
+import type { Aim } from '../scenario/lab/outcome';
 import type { Program } from '../scenario/system/types';
 import { unmetDemand } from './every-run';
 import { unavailableText } from './availability';

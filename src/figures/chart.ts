@@ -2,7 +2,7 @@
 import { box, line, outline, text, type Mark, type PathSegment } from '../app/diagram/widgets/marks';
 import { US_PER_S } from '../kernel/time';
 import { clipsOf } from '../run/history/log';
-import type { ChartPart } from '../scenario/story-figure';
+import type { ChartPart } from '../scenario/lab/story-figure';
 import { formatNumber } from '../ui/format';
 import { widthOf } from '../ui/text-width';
 import { wordOfInput } from './faults';

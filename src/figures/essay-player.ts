@@ -1,7 +1,7 @@
 /** Plays a figure of an essay, and applies what the reader does with its control. */
 import type { Input } from '../kernel/input';
 import { changeBranch } from '../run/history/log';
-import type { StoryFigure } from '../scenario/story-figure';
+import type { StoryFigure } from '../scenario/lab/story-figure';
 import { OWN_LAB } from '../scenario/system/types';
 import { countersOf, drawFrame, surveyOf, type Survey } from './frame';
 import { linkTo } from './link';

@@ -3,7 +3,7 @@ import { around, box, group, text, type Mark } from '../app/diagram/widgets/mark
 import { loadRenderers } from '../app/diagram/widgets/renderers';
 import { drawStill, type StillLayout } from '../app/features/export/still';
 import { isCut } from '../kernel/network';
-import type { ChartPart, ColourKey, FigurePart, Look, StoryFigure } from '../scenario/story-figure';
+import type { ChartPart, ColourKey, FigurePart, Look, StoryFigure } from '../scenario/lab/story-figure';
 import { widthOf } from '../ui/text-width';
 import { brightened } from './bright';
 import { drawChart, peakOf } from './chart';

@@ -4,7 +4,7 @@ import { invariantStatuses } from '../kernel/invariant';
 import { providesView, snapshotNode, viewOfSummary } from '../run/cards/summaries';
 import { clipsOf } from '../run/history/log';
 import type { Session } from '../run/session';
-import type { StepGrid } from '../scenario/signals';
+import type { StepGrid } from '../scenario/lab/signals';
 import type { Lab } from '../scenario/system/types';
 import { packLinks, packMessages } from '../worker/frame';
 import { detailsOf } from '../worker/details';

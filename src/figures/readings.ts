@@ -8,7 +8,7 @@ import { snapshotNode, viewOfSummary } from '../run/cards/summaries';
 import { measure } from '../run/metrics/measure';
 import { requireMetrics } from '../run/metrics/metrics-of';
 import type { Session } from '../run/session';
-import type { Amount, Colour, FigureView, NodeReading } from '../scenario/story-figure';
+import type { Amount, Colour, FigureView, NodeReading } from '../scenario/lab/story-figure';
 import type { Lab } from '../scenario/system/types';
 import { formatNumber } from '../ui/format';
 

@@ -4,9 +4,9 @@ import { US_PER_S } from '../kernel/time';
 import { loadLab } from '../labs/index';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { experimentSetup } from '../scenario/experiment';
+import { experimentSetup } from '../scenario/lab/experiment';
 import { builtIn, loadDetails, loadParts } from '../scenario/model/parts';
-import type { Amount, ChartPart, FigurePart, Shown, StoryFigure } from '../scenario/story-figure';
+import type { Amount, ChartPart, FigurePart, Shown, StoryFigure } from '../scenario/lab/story-figure';
 import type { Lab } from '../scenario/system/types';
 import { amountOf, viewOf } from './readings';
 

@@ -2,7 +2,7 @@
 import type { Mark } from '../app/diagram/widgets/marks';
 import { rendererOf } from '../app/diagram/widgets/renderers';
 import { US_PER_S } from '../kernel/time';
-import type { FigureView, NodeReading } from '../scenario/story-figure';
+import type { FigureView, NodeReading } from '../scenario/lab/story-figure';
 
 /** The renderers must have been loaded. */
 export function widgetMarks(

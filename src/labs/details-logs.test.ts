@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { playLessonRun } from '../run/lesson/play';
 import { viewOfDetails } from '../run/cards/details';
 import { runViewOf } from '../run/metrics/view';
-import { lessonStepsOf } from '../scenario/lesson';
+import { lessonStepsOf } from '../scenario/lab/lesson';
 import { builtIn, loadDetails } from '../scenario/model/parts';
 import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';

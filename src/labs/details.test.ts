@@ -4,7 +4,7 @@ import { playLessonRun } from '../run/lesson/play';
 import { sumOfGauges } from '../run/lesson/figure';
 import { viewOfDetails, type Widget } from '../run/cards/details';
 import { runViewOf } from '../run/metrics/view';
-import { lessonStepsOf } from '../scenario/lesson';
+import { lessonStepsOf } from '../scenario/lab/lesson';
 import { builtIn, loadDetails } from '../scenario/model/parts';
 import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';

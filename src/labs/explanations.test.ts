@@ -9,7 +9,7 @@ import { runViewOf } from '../run/metrics/view';
 import type { Session } from '../run/session';
 import { hopsOf } from '../run/trace/hops';
 import { loadDetails } from '../scenario/model/parts';
-import { faultOf, knobsOfVariant } from '../scenario/variants';
+import { faultOf, knobsOfVariant } from '../scenario/lab/variants';
 import { openLab } from './testing/open-lab';
 import { runFor, sessionOf, worldOf } from './testing/runs';
 import { labsWithChoices } from './testing/variants';

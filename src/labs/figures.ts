@@ -1,5 +1,5 @@
 /** The figures of the labs' essays, found by their files. */
-import type { StoryFigure } from '../scenario/story-figure';
+import type { StoryFigure } from '../scenario/lab/story-figure';
 
 const files = import.meta.glob<readonly StoryFigure[]>('./*/figures.ts', { import: 'figures' });
 

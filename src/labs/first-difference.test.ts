@@ -6,7 +6,7 @@ import { describeEntry } from '../run/describe-trace';
 import type { Session } from '../run/session';
 import { compareRuns, type Divergence } from '../run/steering/divergence';
 import type { KnobValues } from '../scenario/model/build';
-import type { Lesson } from '../scenario/lesson';
+import type { Lesson } from '../scenario/lab/lesson';
 import type { Lab } from '../scenario/system/types';
 import { loadLesson } from './lessons';
 import { freePlays } from './testing/free-play';

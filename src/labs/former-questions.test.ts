@@ -1,7 +1,7 @@
 /** An answer that is stored under former words must find its question. */
 import { expect, it } from 'vitest';
 import { storyOf } from '../build/story';
-import type { StoryNode } from '../scenario/story';
+import type { StoryNode } from '../scenario/lab/story';
 import { FORMER_QUESTIONS } from './former-questions';
 
 const stories = import.meta.glob<string>('./*/story.md', { query: '?raw', import: 'default', eager: true });

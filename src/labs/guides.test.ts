@@ -7,7 +7,7 @@
  * - A tour has five to seven stops, and takes one to two minutes. A talk has notes, and takes 4 to 11 minutes.
  */
 import { describe, expect, it } from 'vitest';
-import { SIGNAL_CHART_IDS } from '../scenario/signals';
+import { SIGNAL_CHART_IDS } from '../scenario/lab/signals';
 import type { Scoreboard } from '../nodes/quorum/view';
 import { factHolds } from '../run/grading/facts';
 import { createLog } from '../run/history/log';

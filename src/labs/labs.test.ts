@@ -8,7 +8,7 @@ import { nodeOf } from '../kernel/world';
 import type { RaftNodeState } from '../nodes/raft/raft-server/index';
 import { chartData } from '../run/metrics/charts';
 import { signalsNow } from '../run/metrics/signals';
-import { PLAIN_GRID, scopeOf } from '../scenario/signals';
+import { PLAIN_GRID, scopeOf } from '../scenario/lab/signals';
 import { labEntries, loadLab } from './index';
 import { openLab } from './testing/open-lab';
 import { runFor, sessionOf } from './testing/runs';

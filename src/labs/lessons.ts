@@ -1,5 +1,5 @@
 /** The lesson steps of all labs, found by their folders and loaded when they are played. */
-import type { Lesson } from '../scenario/lesson';
+import type { Lesson } from '../scenario/lab/lesson';
 
 const files = import.meta.glob<Lesson>('./*/lesson.ts', { import: 'lesson' });
 

@@ -13,7 +13,7 @@ import { countWords } from '../run/narration/quantities';
 import { chartedErrors } from '../run/narration/testing/figures';
 import type { Session } from '../run/session';
 import { loadAllParts } from '../scenario/model/parts';
-import { PLAIN_GRID, scopeOf, type SignalScope } from '../scenario/signals';
+import { PLAIN_GRID, scopeOf, type SignalScope } from '../scenario/lab/signals';
 import { loadLab } from './index';
 import { loadLesson } from './lessons';
 import { falsehoodsOf } from './testing/narration';

@@ -9,7 +9,7 @@ import type { Session } from '../run/session';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import type { Narration } from '../run/narration/narration';
-import { breaksOf, firstBreak } from '../scenario/first-break';
+import { breaksOf, firstBreak } from '../scenario/lab/first-break';
 import { loadAllParts } from '../scenario/model/parts';
 import type { Lab } from '../scenario/system/types';
 import { explainWhy } from '../run/trace/why';

@@ -10,7 +10,7 @@ import { labRevision } from '../scenario/revision';
 import { OUTAGE_LAB } from '../scenario/system/types';
 import { labEntries, loadLab, loadReleased, releasedRevision } from './index';
 import { outages } from './outages/index';
-import { currentChartId, SIGNAL_CHART_IDS } from '../scenario/signals';
+import { currentChartId, SIGNAL_CHART_IDS } from '../scenario/lab/signals';
 import { namesOfLab, namesOfParts, releasedLab } from './testing/released';
 
 const releasing = process.env.RELEASE === '1';

@@ -5,7 +5,7 @@ import { viewOfSummary } from '../run/cards/summaries';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { loadDetails } from '../scenario/model/parts';
-import { scopeOf } from '../scenario/signals';
+import { scopeOf } from '../scenario/lab/signals';
 import { loadLab } from './index';
 import { loadLesson } from './lessons';
 import { testedLabs } from './testing/open-lab';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
-import { conditionsOf, faultOf } from '../scenario/variants';
+import { conditionsOf, faultOf } from '../scenario/lab/variants';
 import { inputsOf } from './testing/runs';
 import { linksOf, partsOf } from './testing/story';
 import { labsWithVariants, playVariant } from './testing/variants';

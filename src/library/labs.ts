@@ -1,6 +1,6 @@
 import { labEntries } from '../labs/index';
 import { wordsOf } from '../labs/keywords';
-import type { Lesson } from '../scenario/lesson';
+import type { Lesson } from '../scenario/lab/lesson';
 import type { LabInfo } from './types';
 
 /** Every lab, with its variants and the words by which a search finds it. */

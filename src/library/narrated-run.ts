@@ -8,7 +8,7 @@ import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { summarise } from '../run/metrics/view';
 import type { Catalogue } from '../scenario/model/catalogue';
-import type { SignalScope } from '../scenario/signals';
+import type { SignalScope } from '../scenario/lab/signals';
 
 /** The narration replays the moment of the first fault. A few checkpoints shorten that way. */
 const CHECKPOINT_BYTES = 4 * 2 ** 20;

@@ -4,7 +4,7 @@ import { readLink } from '../app/features/share/read-link';
 import { labEntries, loadLab } from '../labs/index';
 import { hasMetric } from '../run/metrics/metrics-of';
 import { applyKnobs, buildModel } from '../scenario/model/build';
-import { ownLab } from '../scenario/own-lab';
+import { ownLab } from '../scenario/lab/own-lab';
 import { wholeCatalogue } from './at-hand';
 import { linkTo, run, type ScenarioNode } from './main';
 

@@ -4,7 +4,7 @@ import { SeedScheduler, shardOf } from '../run/search/seeds';
 import { shrinkFully } from '../run/search/shrink';
 import { buildModel } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';
-import { outcomesOf, untilUsOf, type Outcome } from '../scenario/outcome';
+import { outcomesOf, untilUsOf, type Outcome } from '../scenario/lab/outcome';
 import { formatInput } from '../scenario/text/words';
 import type { Host } from './host';
 import { readKnobs } from './knobs';

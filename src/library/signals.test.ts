@@ -4,7 +4,7 @@ import { US_PER_S } from '../kernel/time';
 import { lab as rateLimiting } from '../labs/rate-limiting/lab';
 import { sessionOf } from '../labs/testing/runs';
 import { lastWindow, signalsIn } from '../run/metrics/signals';
-import { PLAIN_GRID, scopeOf } from '../scenario/signals';
+import { PLAIN_GRID, scopeOf } from '../scenario/lab/signals';
 import { run } from './main';
 
 it('gives each whole second as the charts had it, also where the run has merged its windows since', () => {

@@ -5,7 +5,7 @@ import { allWindows } from '../run/metrics/whole-run';
 import { modelAt } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { Catalogue } from '../scenario/model/catalogue';
-import type { SignalScope } from '../scenario/signals';
+import type { SignalScope } from '../scenario/lab/signals';
 import type { SignalSeries } from './types';
 
 /** The metrics keep windows of a second for a little longer than this, and then merge them. */

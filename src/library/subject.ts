@@ -4,11 +4,11 @@ import { outages } from '../labs/outages/index';
 import type { ReleasedLab } from '../labs/released';
 import type { Guide } from '../scenario/guide';
 import type { GuideLab } from '../scenario/guide-goal';
-import type { Lesson } from '../scenario/lesson';
+import type { Lesson } from '../scenario/lab/lesson';
 import type { Moment } from '../scenario/moment';
-import type { Outcome } from '../scenario/outcome';
+import type { Outcome } from '../scenario/lab/outcome';
 import { labRevision } from '../scenario/revision';
-import { scopeOf, type SignalScope } from '../scenario/signals';
+import { scopeOf, type SignalScope } from '../scenario/lab/signals';
 import type { ChartSpec, Lab, Scenario } from '../scenario/system/types';
 import { UsageError } from './usage-error';
 

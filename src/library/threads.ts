@@ -12,7 +12,7 @@ import type { SeedBlockResult, Seeds } from '../run/search/seeds';
 import { Sweeper, type SkippedFeatures, type SweepRunResult } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { Catalogue } from '../scenario/model/catalogue';
-import { invariantsOf } from '../scenario/outcome';
+import { invariantsOf } from '../scenario/lab/outcome';
 import type { loadParts } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
 import type { Host } from './host';

@@ -2,10 +2,10 @@
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { buildModel } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';
-import type { Lesson } from '../scenario/lesson';
-import { scopeOf, type SignalScope } from '../scenario/signals';
+import type { Lesson } from '../scenario/lab/lesson';
+import { scopeOf, type SignalScope } from '../scenario/lab/signals';
 import type { Lab } from '../scenario/system/types';
-import { findVariant } from '../scenario/variant-id';
+import { findVariant } from '../scenario/lab/variant-id';
 import {
   diagramOf,
   knobsOfVariant,
@@ -13,7 +13,7 @@ import {
   variantFigure,
   variantOf,
   type KnobReader,
-} from '../scenario/variants';
+} from '../scenario/lab/variants';
 import { splitName, type Subject } from './subject';
 import { UsageError } from './usage-error';
 

@@ -9,7 +9,7 @@ import { PastTrace } from '../run/history/past';
 import { reasonsOf } from '../run/trace/reasons';
 import { Session } from '../run/session';
 import { explainWhy } from '../run/trace/why';
-import { experimentSetup } from '../scenario/experiment';
+import { experimentSetup } from '../scenario/lab/experiment';
 import { builtIn } from '../scenario/model/parts';
 import type { BreakingExperiment, Breaks } from './testing/breaks';
 

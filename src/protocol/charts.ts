@@ -3,7 +3,7 @@ import type { LessonStepRequest, StagedLessonStep } from '../run/lesson/stage';
 import type { ChartRowRequest, ChartRowData } from '../run/metrics/row';
 import type { Signals } from '../run/metrics/signals';
 import type { ActionRequest, RunSpec } from '../run/session';
-import type { ChartContext, SignalScope } from '../scenario/signals';
+import type { ChartContext, SignalScope } from '../scenario/lab/signals';
 
 export type { LessonStepRequest, StagedLessonStep, LessonRunSeries } from '../run/lesson/stage';
 export type { KeyEvent } from '../run/lesson/key-events';

@@ -2,7 +2,7 @@
 import type { Input } from '../kernel/input';
 import type { LessonStepStart } from '../run/lesson/play';
 import type { ComparedSystem, VariantResult, VariantRun } from '../run/sweep/variant-run';
-import type { Play } from '../scenario/lesson';
+import type { Play } from '../scenario/lab/lesson';
 
 export interface VariantJobs {
   /** The inputs that a lesson step injects, with their times and nodes resolved. */

@@ -1,8 +1,8 @@
 /** Guides as data: prepared runs with stops, for a newcomer, a talk or a class. */
 import type { Input } from '../kernel/input';
 import { US_PER_S } from '../kernel/time';
-import { experimentSetup, type ExperimentSetup } from './experiment';
-import type { Measure } from './measure';
+import { experimentSetup, type ExperimentSetup } from './lab/experiment';
+import type { Measure } from './lab/measure';
 import type { TalkSlide } from './talk';
 import type { Experiment, Lab, Opening } from './system/types';
 import { parseInput } from './text/read-input';

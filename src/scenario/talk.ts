@@ -4,7 +4,7 @@
  */
 import type { Input } from '../kernel/input';
 import { US_PER_S } from '../kernel/time';
-import { experimentSetup, type ExperimentSetup } from './experiment';
+import { experimentSetup, type ExperimentSetup } from './lab/experiment';
 import type { Guide, Stop } from './guide';
 import type { Moment, MomentSelection } from './moment';
 import { parseInput } from './text/read-input';

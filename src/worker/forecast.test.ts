@@ -9,7 +9,7 @@ import { sessionOf } from '../labs/testing/runs';
 import { chartRowData, type ChartRowRequest, type ChartRowData } from '../run/metrics/row';
 import type { ActionRequest, Session } from '../run/session';
 import { momentOf } from '../run/testing/sessions';
-import { PLAIN_GRID, scopeOf } from '../scenario/signals';
+import { PLAIN_GRID, scopeOf } from '../scenario/lab/signals';
 import type { Lab } from '../scenario/system/types';
 import { handleForecast } from './forecast';
 

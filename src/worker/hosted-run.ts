@@ -11,7 +11,7 @@ import type { Branch } from '../run/history/log';
 import { Session, type RunSpec } from '../run/session';
 import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../protocol/messages';
 import { builtIn } from '../scenario/model/parts';
-import { ALL_CLIENTS, type ChartContext } from '../scenario/signals';
+import { ALL_CLIENTS, type ChartContext } from '../scenario/lab/signals';
 import { AdaptivePace } from './adaptive';
 import { collectFlashes, packDials, packLinks, packMessages } from './frame';
 import { SLICE_MS } from './slices';

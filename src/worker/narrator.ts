@@ -2,7 +2,7 @@
 import type { Narration } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { narrate } from '../run/narration/index';
-import type { ChartContext } from '../scenario/signals';
+import type { ChartContext } from '../scenario/lab/signals';
 
 export class Narrator {
   /** The narration that the page has, as JSON. The page begins with none. */

@@ -3,7 +3,7 @@
  * faster. `RequestQueue` keeps requests in order while they wait for code.
  */
 import type { JobRequest, JobKind, RequestMessage, SystemToLoad } from '../protocol/messages';
-import { invariantsOf } from '../scenario/outcome';
+import { invariantsOf } from '../scenario/lab/outcome';
 import { loadParts, together } from '../scenario/model/parts';
 import type { JobFactory } from './jobs';
 import { awaitCode } from './loading';

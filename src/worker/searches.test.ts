@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Outcome } from '../scenario/outcome';
+import type { Outcome } from '../scenario/lab/outcome';
 import { Searcher, type SearchHit, type SearchPlan } from '../run/search/search';
 import { shardOf } from '../run/search/seeds';
 import { shrinkFully } from '../run/search/shrink';

@@ -5,7 +5,7 @@ import { freePlays, labsForLaws } from '../labs/testing/free-play';
 import { sessionOf } from '../labs/testing/runs';
 import type { SummaryView } from '../run/cards/summaries';
 import { signalsNow } from '../run/metrics/signals';
-import { errorRateOf, gridAt, type StepGrid } from '../scenario/signals';
+import { errorRateOf, gridAt, type StepGrid } from '../scenario/lab/signals';
 import { HostedRun } from './hosted-run';
 
 const END_US = 5_350_000;

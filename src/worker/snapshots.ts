@@ -7,7 +7,7 @@ import { viewOfSummary, type SummaryView } from '../run/cards/summaries';
 import { clipsOf, type Branch } from '../run/history/log';
 import type { Mark } from '../run/history/marks';
 import type { Session } from '../run/session';
-import type { ChartContext } from '../scenario/signals';
+import type { ChartContext } from '../scenario/lab/signals';
 import type { Narrator } from './narrator';
 import { MODULES } from './parts';
 

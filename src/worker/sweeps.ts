@@ -8,7 +8,7 @@ import { allWindows } from '../run/metrics/whole-run';
 import { figureValue, figuresOf } from '../run/sweep/figures';
 import { checkSweep, SLICE_EVENTS, Sweeper } from '../run/sweep/sweep';
 import { builtIn } from '../scenario/model/parts';
-import type { SignalScope } from '../scenario/signals';
+import type { SignalScope } from '../scenario/lab/signals';
 import { runInSlices } from './in-slices';
 import type { JobFactory } from './jobs';
 import { LONG_SLICE_MS } from './slices';

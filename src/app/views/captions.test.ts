@@ -9,7 +9,7 @@ import { snapshotNode } from '../../run/cards/summaries';
 import { viewOfDetails } from '../../run/cards/details';
 import { runViewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
-import { lessonStepsOf } from '../../scenario/lesson';
+import { lessonStepsOf } from '../../scenario/lab/lesson';
 import { builtIn, loadDetails } from '../../scenario/model/parts';
 import { boardOf, outcomeOf, lockQueueAt } from './transactions/board';
 

@@ -1,7 +1,7 @@
 /** The shown functions of a lab, with colours and probes, for the Code panel and the story pages. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { functionKey, type ShownFunction } from '../../scenario/shown-code.ts';
+import { functionKey, type ShownFunction } from '../../scenario/lab/shown-code.ts';
 import type { Lab } from '../../scenario/system/types';
 import { coloured } from '../coloured.ts';
 import { taggedFunctions } from './parse.ts';

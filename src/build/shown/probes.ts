@@ -1,6 +1,6 @@
 /** Decides where a shown function gets probes, and writes its body with them. */
 import type { ESTree } from 'vite';
-import type { Probe } from '../../scenario/shown-code';
+import type { Probe } from '../../scenario/lab/shown-code';
 import type { TaggedFunction } from './parse.ts';
 
 type Node = ESTree.Node;

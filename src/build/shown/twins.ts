@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path/posix';
 import { normalizePath, type Plugin } from 'vite';
-import { functionKey } from '../../scenario/shown-code.ts';
+import { functionKey } from '../../scenario/lab/shown-code.ts';
 import { taggedFunctions, type TaggedFunction } from './parse.ts';
 import { withProbes } from './probes.ts';
 

@@ -2,10 +2,10 @@
 import type { LabEntry } from '../../labs/index';
 import type { Outage } from '../../labs/outages/index';
 import type { Guide } from '../../scenario/guide';
-import type { ShownFunction } from '../../scenario/shown-code';
-import type { Story } from '../../scenario/story';
+import type { ShownFunction } from '../../scenario/lab/shown-code';
+import type { Story } from '../../scenario/lab/story';
 import type { Lab } from '../../scenario/system/types';
-import type { Variants } from '../../scenario/variants';
+import type { Variants } from '../../scenario/lab/variants';
 import type { Illustrated } from './steps';
 
 export interface LabContent extends Illustrated {

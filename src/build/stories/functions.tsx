@@ -1,7 +1,7 @@
 /** The functions that a lab shows in its Code panel, as a section of its story. */
 import { lineText } from '../../run/code/listing';
-import type { ShownFunction } from '../../scenario/shown-code';
-import type { CodeLine } from '../../scenario/story';
+import type { ShownFunction } from '../../scenario/lab/shown-code';
+import type { CodeLine } from '../../scenario/lab/story';
 import { Tokens } from '../../ui/tokens';
 import { Section } from './parts';
 

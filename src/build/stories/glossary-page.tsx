@@ -1,8 +1,8 @@
 /** `docs/glossary.md` as a page. Each term of the field leads to the stories that use it. */
 import { Fragment } from 'react';
 import type { LabEntry } from '../../labs/index';
-import { entryOf } from '../../scenario/glossary';
-import type { StoryNode } from '../../scenario/story';
+import { entryOf } from '../../scenario/lab/glossary';
+import type { StoryNode } from '../../scenario/lab/story';
 import { GLOSSARY, rootFrom, storyPath, type Content } from './content';
 import { Frame } from './frame';
 import { anchorOf, Contents, Section } from './parts';

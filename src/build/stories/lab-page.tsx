@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { TITLES } from '../../exercises/titles';
 import { COURSE } from '../../labs/routes';
-import { wordsOf } from '../../scenario/story';
+import { wordsOf } from '../../scenario/lab/story';
 import { CODE_LAB, FAMILIES } from '../../scenario/system/types';
 import { LIST, rootFrom, storyPath, type Content, type LabContent } from './content';
 import { EssayFigure } from './figure';

@@ -1,6 +1,6 @@
 /** The body of a lab's page: its essay, or else its story with the figures of its lesson. */
 import { Fragment, type ReactNode } from 'react';
-import { CHOICE_SECTION, type StorySection } from '../../scenario/story';
+import { CHOICE_SECTION, type StorySection } from '../../scenario/lab/story';
 import type { LabContent } from './content';
 import { Figure } from './figure';
 import { Functions, THE_CODE } from './functions';

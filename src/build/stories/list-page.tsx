@@ -1,6 +1,6 @@
 /** The essays, and all stories by family. */
 import { COURSE } from '../../labs/routes';
-import { wordsOf } from '../../scenario/story';
+import { wordsOf } from '../../scenario/lab/story';
 import { FAMILIES } from '../../scenario/system/types';
 import { LIST, rootFrom, type Content } from './content';
 import { Frame } from './frame';

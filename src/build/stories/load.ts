@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runnerImport } from 'vite';
-import type { Story } from '../../scenario/story';
+import type { Story } from '../../scenario/lab/story';
 import type { Catalogue } from '../load-catalogue.ts';
 import { functionsOf } from '../shown/functions.ts';
 import type { Content } from './content';

@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { TITLES } from '../../exercises/titles';
 import { controlOf } from '../../figures/essay-player';
 import { loadFigures } from '../../labs/figures';
-import { termFinder } from '../../scenario/glossary';
+import { termFinder } from '../../scenario/lab/glossary';
 import { catalogue } from '../catalogue';
 import { storyOf } from '../story';
 import type { Content, LabContent } from './content';

@@ -1,7 +1,7 @@
 /** All files of the story pages. Pure. */
 import type { ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { termFinder } from '../../scenario/glossary';
+import { termFinder } from '../../scenario/lab/glossary';
 import { OUTAGE_LAB } from '../../scenario/system/types';
 import {
   GLOSSARY,

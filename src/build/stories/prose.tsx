@@ -1,7 +1,7 @@
 /** The nodes of a story as plain HTML. */
 import { Fragment, type ReactNode } from 'react';
-import type { FindTerms } from '../../scenario/glossary';
-import { wordsOf, type StoryNode, type StoryTarget } from '../../scenario/story';
+import type { FindTerms } from '../../scenario/lab/glossary';
+import { wordsOf, type StoryNode, type StoryTarget } from '../../scenario/lab/story';
 import type { Experiment } from '../../scenario/system/types';
 import { GLOSSARY, storyPath } from './content';
 import { anchorOf } from './parts';

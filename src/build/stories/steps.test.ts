@@ -11,7 +11,7 @@ import { flawsOfMarks } from '../../app/diagram/widgets/testing/flaws';
 import { readLink } from '../../app/features/share/read-link';
 import { encodedMomentIn } from '../../app/features/share/link';
 import { Session } from '../../run/session';
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import type { Guide } from '../../scenario/guide';
 import { builtIn, loadParts } from '../../scenario/model/parts';
 import { labRevision } from '../../scenario/revision';

@@ -14,8 +14,8 @@ import { builtIn, loadParts } from '../../scenario/model/parts';
 import { slideSetup, slideUs, type RunSlide } from '../../scenario/talk';
 import { onNodes } from '../../scenario/model/targets';
 import type { Lab } from '../../scenario/system/types';
-import { savedVariantProblem } from '../../scenario/variant-id';
-import { diagramOf } from '../../scenario/variants';
+import { savedVariantProblem } from '../../scenario/lab/variant-id';
+import { diagramOf } from '../../scenario/lab/variants';
 import { formatInput } from '../../scenario/text/words';
 import { describeUnknownLab, findLookFaults, findUnknownNames } from './names';
 

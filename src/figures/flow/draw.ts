@@ -3,7 +3,7 @@ import type { Box } from '../../app/diagram/canvas/geometry';
 import { box, line, ORIGIN, text, type Mark, type Paint } from '../../app/diagram/widgets/marks';
 import { boxOf } from '../../app/diagram/widgets/text';
 import { isCut } from '../../kernel/network';
-import type { FlowPart } from '../../scenario/story-figure';
+import type { FlowPart } from '../../scenario/lab/story-figure';
 import { brightened } from '../bright';
 import { inkOf, viewOf } from '../readings';
 import type { FigureRun } from '../run';

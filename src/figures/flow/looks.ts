@@ -2,7 +2,7 @@
 import type { Box } from '../../app/diagram/canvas/geometry';
 import { arcSegments } from '../../app/diagram/still/marks-pen';
 import { around, box, line, outline, text, type Ink, type Mark } from '../../app/diagram/widgets/marks';
-import type { Look } from '../../scenario/story-figure';
+import type { Look } from '../../scenario/lab/story-figure';
 import { widthOf } from '../../ui/text-width';
 
 export interface Point {

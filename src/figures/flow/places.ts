@@ -5,7 +5,7 @@ import { dimmed } from '../../app/diagram/widgets/dim';
 import type { Input } from '../../kernel/input';
 import type { SimNode } from '../../kernel/world';
 import { dialOf } from '../../run/cards/summaries';
-import type { FlowPart, Place } from '../../scenario/story-figure';
+import type { FlowPart, Place } from '../../scenario/lab/story-figure';
 import { widthOf } from '../../ui/text-width';
 import { wordOfInput, wordOfSlow } from '../faults';
 import { inkOf, viewOf } from '../readings';

@@ -10,7 +10,7 @@ import type { SimNode } from '../../kernel/world';
 import type { Job, Station } from '../../nodes/serving/station';
 import { MESSAGE_STYLE } from '../../protocol/messages';
 import type { Session } from '../../run/session';
-import type { Colour, FlowPart, Look, Place } from '../../scenario/story-figure';
+import type { Colour, FlowPart, Look, Place } from '../../scenario/lab/story-figure';
 import { messageStyleOf } from '../../worker/frame';
 import { nodesNamed, viewOf } from '../readings';
 import type { FigureRun } from '../run';

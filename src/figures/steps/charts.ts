@@ -22,7 +22,7 @@ import { viewOfSummary } from '../../run/cards/summaries';
 import { clipsOf } from '../../run/history/log';
 import { createStepRunner } from '../../run/lesson/stage';
 import { chartRowData } from '../../run/metrics/row';
-import type { StepGrid } from '../../scenario/signals';
+import type { StepGrid } from '../../scenario/lab/signals';
 import { describeRun } from '../../worker/opened';
 import type { StepRun } from './runs';
 

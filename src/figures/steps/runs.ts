@@ -11,7 +11,7 @@ import { factHolds } from '../../run/grading/facts';
 import { createLog } from '../../run/history/log';
 import { textOf } from '../../run/narration/parts';
 import { Session, type RunSpec } from '../../run/session';
-import { lessonStepsOf, ownPress, type Lesson } from '../../scenario/lesson';
+import { lessonStepsOf, ownPress, type Lesson } from '../../scenario/lab/lesson';
 import type { KnobValues } from '../../scenario/model/build';
 import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
 import { builtIn, loadParts } from '../../scenario/model/parts';

@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { AUTH_FIRST, diagram, ipFirst, userFirst, variants } from './variants';
 
 const FAILED = {

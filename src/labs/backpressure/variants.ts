@@ -1,5 +1,5 @@
 import type { KnobValues } from '../../scenario/model/build';
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 
 const inAllStages = (policy: string): KnobValues => ({ 'reader.policy': policy, 'inner.policy': policy });
 

@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { diagram, eventBased, variants } from './variants';
 
 /** The changes end before the step pauses, so that none is under way in its picture. */

@@ -1,5 +1,5 @@
 import type { Opening } from '../../scenario/system/types';
-import type { KnobConditions, Variant, Variants } from '../../scenario/variants';
+import type { KnobConditions, Variant, Variants } from '../../scenario/lab/variants';
 
 export const overview: Opening = {
   cards: ['clients', 'lb', 'apps', 'db', 'bus'],

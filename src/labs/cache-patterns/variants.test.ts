@@ -4,7 +4,7 @@ import type { Slots } from '../../nodes/serving/details/slots';
 import { viewOfDetails, type DetailsView } from '../../run/cards/details';
 import type { Session } from '../../run/session';
 import type { KnobValues } from '../../scenario/model/build';
-import type { Figure } from '../../scenario/lesson';
+import type { Figure } from '../../scenario/lab/lesson';
 import { loadDetails } from '../../scenario/model/parts';
 import { openLab } from '../testing/open-lab';
 import { runFor } from '../testing/runs';

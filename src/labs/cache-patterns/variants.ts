@@ -1,6 +1,6 @@
-import type { Counted } from '../../scenario/lesson';
+import type { Counted } from '../../scenario/lab/lesson';
 import type { Opening } from '../../scenario/system/types';
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 
 /** Every link is drawn. */
 export const overview: Opening = {

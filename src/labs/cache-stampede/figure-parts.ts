@@ -7,7 +7,7 @@ import type {
   NodeReading,
   Place,
   StoryFigure,
-} from '../../scenario/story-figure';
+} from '../../scenario/lab/story-figure';
 
 /** Four hops and a query take just under 3 s, so that a whole number of evenly spaced reads falls into a miss. */
 const LATENCY_MS = 490;

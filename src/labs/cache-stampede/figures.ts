@@ -1,4 +1,4 @@
-import type { ChartPart, Counter, Shown, StoryFigure } from '../../scenario/story-figure';
+import type { ChartPart, Counter, Shown, StoryFigure } from '../../scenario/lab/story-figure';
 import { flowOf, namedMessages, refillFlow, systemOf, waitingIn } from './figure-parts';
 
 /** One expiry of the page, from shortly before it. */

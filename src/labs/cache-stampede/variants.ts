@@ -1,5 +1,5 @@
 import type { Opening } from '../../scenario/system/types';
-import type { KnobConditions, Variant, VariantFault, Variants } from '../../scenario/variants';
+import type { KnobConditions, Variant, VariantFault, Variants } from '../../scenario/lab/variants';
 import { overview } from './overview';
 
 /** The lesson preloads its hot key, so only more keys than that count as warming. */

@@ -1,5 +1,5 @@
 /** The figures in which both users write: each reads a guest list, adds a name, and saves the whole list. */
-import type { Counter, FigureView, FlowPart, NodeReading, Place } from '../../scenario/story-figure';
+import type { Counter, FigureView, FlowPart, NodeReading, Place } from '../../scenario/lab/story-figure';
 import { flowOf, heldBy, historyOf, messagesOf, type Client, type Line } from './figure-parts';
 
 const GUESTS: Readonly<Record<string, string>> = { nora: 'Ann', sam: 'Bob' };

@@ -9,7 +9,7 @@ import type {
   Place,
   Shown,
   StoryFigure,
-} from '../../scenario/story-figure';
+} from '../../scenario/lab/story-figure';
 import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 
 export type Line = ReturnType<NonNullable<Place['lines']>[number]>;

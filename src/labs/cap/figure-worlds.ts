@@ -1,5 +1,5 @@
 /** The figure of the proof: the same system twice, and Sam writes in only one of them. */
-import type { FlowPart, Place, StoryFigure } from '../../scenario/story-figure';
+import type { FlowPart, Place, StoryFigure } from '../../scenario/lab/story-figure';
 import { flowOf, systemOf } from './figure-parts';
 
 const REPLICAS = ['north', 'south'];

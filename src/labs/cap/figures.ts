@@ -1,4 +1,4 @@
-import type { Counter, Shown, StoryFigure } from '../../scenario/story-figure';
+import type { Counter, Shown, StoryFigure } from '../../scenario/lab/story-figure';
 import { GUEST_FLOW, GUESTS_LOST } from './figure-guests';
 import { count, errorsOf, flowOf, STALE, systemOf } from './figure-parts';
 import { inBoth, TWO_WORLDS, WORLD_FLOWS } from './figure-worlds';

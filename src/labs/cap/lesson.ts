@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { ap, cp, ofClients, variants } from './variants';
 
 const SPLIT =

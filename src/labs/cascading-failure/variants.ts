@@ -1,6 +1,6 @@
-import type { Counted } from '../../scenario/lesson';
+import type { Counted } from '../../scenario/lab/lesson';
 import type { Opening } from '../../scenario/system/types';
-import type { KnobConditions, SettingDiagram, Variant, Variants } from '../../scenario/variants';
+import type { KnobConditions, SettingDiagram, Variant, Variants } from '../../scenario/lab/variants';
 
 const ALL_OFF: KnobConditions = {
   'shop.bulkhead': false,

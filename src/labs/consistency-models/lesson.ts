@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { overview } from './diagram';
 import { ownWritesMissed, readYourWrites, diagrams, variants } from './variants';
 

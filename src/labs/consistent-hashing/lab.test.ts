@@ -8,7 +8,7 @@ import type { Session } from '../../run/session';
 import { signalsNow } from '../../run/metrics/signals';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
-import { PLAIN_GRID } from '../../scenario/signals';
+import { PLAIN_GRID } from '../../scenario/lab/signals';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { runFor, sessionOf, type RunParts } from '../testing/runs';

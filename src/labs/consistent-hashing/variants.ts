@@ -1,5 +1,5 @@
 /** All variants restart: a switch during a run would itself move most keys, and count against the new scheme. */
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 
 /** With bounded loads a key may go to another node than the scheme picks. */
 const UNBOUNDED = { 'router.bound': 'none' };

@@ -1,5 +1,5 @@
 import type { Opening } from '../../scenario/system/types';
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 
 /** The arguments are the shares of the height that these two cards get. */
 function diagramWith(writer: number, models: number): Opening {

@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { appendsDiagram, snapshots, variants } from './variants';
 
 const RESTART = ['0s..0.1s crash service-1', '0s..0.1s crash service-2'];

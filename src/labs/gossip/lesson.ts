@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 
 /** Both runs are told while m7 still pauses. */
 const TOLD_SEC = 4.9;

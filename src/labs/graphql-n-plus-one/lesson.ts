@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 
 export const lesson: FixLesson = {
   opening: { 'profile.ratePerSec': 0 },

@@ -9,7 +9,7 @@ import type {
   Place,
   Shown,
   StoryFigure,
-} from '../../scenario/story-figure';
+} from '../../scenario/lab/story-figure';
 
 const LATENCY_MS = 70;
 

@@ -1,4 +1,4 @@
-import type { Variant, VariantFault, Variants } from '../../scenario/variants';
+import type { Variant, VariantFault, Variants } from '../../scenario/lab/variants';
 
 export const NO_KEYS: Variant['knobs'] = { 'payments.keys': 'none' };
 

@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { runAll, variants } from './variants';
 
 const DONE = { says: 'runs done', metric: 'results.effects' };

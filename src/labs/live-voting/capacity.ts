@@ -1,4 +1,4 @@
-import type { Capacity } from '../../scenario/capacity';
+import type { Capacity } from '../../scenario/lab/capacity';
 import { BROKERS, GATEWAYS, TALLIES, VOTERS } from './scenario';
 
 const HOUR_SEC = 3600;

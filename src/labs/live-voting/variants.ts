@@ -1,5 +1,5 @@
 import type { Opening } from '../../scenario/system/types';
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 
 const split: Opening = {
   cards: ['voters', 'gateways', 'intake', 'log', 'tallies', 'display'],

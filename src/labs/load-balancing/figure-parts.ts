@@ -1,6 +1,6 @@
 /** The small system, settings, counters and drawings that the figures of the essay on load balancing share. */
-import type { ChartPart, Counter, FigureView, FlowPart, NodeReading } from '../../scenario/story-figure';
-import type { Place, Shown, StoryFigure } from '../../scenario/story-figure';
+import type { ChartPart, Counter, FigureView, FlowPart, NodeReading } from '../../scenario/lab/story-figure';
+import type { Place, Shown, StoryFigure } from '../../scenario/lab/story-figure';
 import type { ScenarioNode } from '../../scenario/system/types';
 
 export const SERVERS = ['s1', 's2', 's3', 's4'];

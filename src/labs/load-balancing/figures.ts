@@ -1,4 +1,4 @@
-import type { Shown, StoryFigure } from '../../scenario/story-figure';
+import type { Shown, StoryFigure } from '../../scenario/lab/story-figure';
 import {
   SERVERS,
   clientsOf,

@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import type { Opening } from '../../scenario/system/types';
 import { lab } from './lab';
 import { allLevels, BYPASS, diagrams, switches, variants } from './variants';

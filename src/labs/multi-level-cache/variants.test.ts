@@ -6,7 +6,7 @@ import { runFor } from '../testing/runs';
 import { lab } from './lab';
 import type { Records } from '../../nodes/serving/details/records';
 import type { RunView } from '../../scenario/system/types';
-import { knobsOfVariant } from '../../scenario/variants';
+import { knobsOfVariant } from '../../scenario/lab/variants';
 import { lesson } from './lesson';
 import { threeLevels, twoLevels, variants } from './variants';
 

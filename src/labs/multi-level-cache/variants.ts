@@ -1,6 +1,6 @@
 import type { KnobValues } from '../../scenario/model/build';
 import type { OpenedCard, Opening } from '../../scenario/system/types';
-import type { SettingDiagram, Variant, Variants } from '../../scenario/variants';
+import type { SettingDiagram, Variant, Variants } from '../../scenario/lab/variants';
 
 const LEVELS = ['browser', 'cdn', 'proxy', 'apps', 'shared', 'buffer'];
 

@@ -1,4 +1,4 @@
-import type { Capacity } from '../../scenario/capacity';
+import type { Capacity } from '../../scenario/lab/capacity';
 
 const YEAR_SEC = 365 * 86_400;
 

@@ -1,5 +1,5 @@
 import type { Opening } from '../../scenario/system/types';
-import type { KnobConditions, SettingDiagram, Variant, Variants } from '../../scenario/variants';
+import type { KnobConditions, SettingDiagram, Variant, Variants } from '../../scenario/lab/variants';
 
 const ONE_PRIMARY: KnobConditions = { 'regions.writesAt': 'primary' };
 const code = ['resolveRegion'];

@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { lessonDiagram, tailSampling, variants } from './variants';
 
 export const lesson: FixLesson = {

@@ -1,5 +1,5 @@
 import type { Opening } from '../../scenario/system/types';
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 
 export const lessonDiagram: Opening = {
   cards: ['clients', 'auth', 'stock', 'catalog', 'front', 'orders', 'pay', 'collector'],

@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { withOutbox, withoutOutbox } from './picture';
 import { polledOutbox, variants } from './variants';
 

@@ -1,5 +1,5 @@
-import type { Counted } from '../../scenario/lesson';
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Counted } from '../../scenario/lab/lesson';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 import { withOutbox } from './picture';
 
 const PENDING: Counted = { says: 'events pending', metric: 'database.outbox', stat: 'last', isCost: true };

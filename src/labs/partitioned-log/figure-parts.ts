@@ -1,7 +1,14 @@
 /** How the figures of the essay draw logs, consumers and emails. */
 import type { Message } from '../../kernel/message';
 import type { TopicPartitions } from '../../nodes/partitioned-log/view';
-import type { Cell, Counter, FigureView, FlowPart, NodeReading, Place } from '../../scenario/story-figure';
+import type {
+  Cell,
+  Counter,
+  FigureView,
+  FlowPart,
+  NodeReading,
+  Place,
+} from '../../scenario/lab/story-figure';
 import { named } from './figure-system';
 
 interface Batch {

@@ -1,5 +1,5 @@
 /** The small systems that the figures of the essay run. */
-import type { StoryFigure } from '../../scenario/story-figure';
+import type { StoryFigure } from '../../scenario/lab/story-figure';
 import type { ScenarioNode } from '../../scenario/system/types';
 
 /** Of the links that are drawn. The others are quick, so that nothing waits for a message out of sight. */

@@ -1,4 +1,4 @@
-import type { Counter, FigureOption, Shown, StoryFigure } from '../../scenario/story-figure';
+import type { Counter, FigureOption, Shown, StoryFigure } from '../../scenario/lab/story-figure';
 import { consumers, emails, flow, LAG, LOST_ACK, partitions, PRODUCER, WITH_IDS } from './figure-parts';
 import { topic } from './figure-system';
 

@@ -1,4 +1,4 @@
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 
 const code = ['countPromise', 'countVote'];
 

@@ -1,4 +1,4 @@
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 
 /** A strict quorum: hints may be stored, but only replicas count. */
 function strict(read: string, write: string): Pick<Variant, 'knobs' | 'when' | 'code'> {

@@ -9,7 +9,7 @@ import type {
   NodeReading,
   Place,
   StoryFigure,
-} from '../../scenario/story-figure';
+} from '../../scenario/lab/story-figure';
 import type { ScenarioNode } from '../../scenario/system/types';
 
 const LATENCY_MS = 50;

@@ -1,4 +1,4 @@
-import type { ProtocolLesson } from '../../scenario/lesson';
+import type { ProtocolLesson } from '../../scenario/lab/lesson';
 import { quorumOfTwo, variants } from './variants';
 
 export const lesson: ProtocolLesson = {

@@ -1,6 +1,6 @@
-import type { Counted } from '../../scenario/lesson';
+import type { Counted } from '../../scenario/lab/lesson';
 import type { Opening } from '../../scenario/system/types';
-import type { SettingDiagram, Variant, Variants } from '../../scenario/variants';
+import type { SettingDiagram, Variant, Variants } from '../../scenario/lab/variants';
 
 export const sharedCounters: Opening = {
   cards: ['clients', 'bot', 'lb', 'gateways', 'store', 'api'],

@@ -10,7 +10,7 @@ import type {
   Place,
   Shown,
   StoryFigure,
-} from '../../scenario/story-figure';
+} from '../../scenario/lab/story-figure';
 import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 
 interface Entry {

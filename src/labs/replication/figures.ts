@@ -1,4 +1,4 @@
-import type { Counter, FlowPart, Shown, StoryFigure } from '../../scenario/story-figure';
+import type { Counter, FlowPart, Shown, StoryFigure } from '../../scenario/lab/story-figure';
 import {
   appPlace,
   AT_RISK,

@@ -1,7 +1,7 @@
 /** The small system, settings, counters and drawings that the figures of the essay on retries share. */
 import type { KnobValues } from '../../scenario/model/build';
-import type { ChartPart, Counter, FlowPart, NodeReading } from '../../scenario/story-figure';
-import type { Place, Shown, StoryFigure } from '../../scenario/story-figure';
+import type { ChartPart, Counter, FlowPart, NodeReading } from '../../scenario/lab/story-figure';
+import type { Place, Shown, StoryFigure } from '../../scenario/lab/story-figure';
 
 /** Three calls a second for a server that can serve five, with up to three attempts each. */
 export const system: StoryFigure['system'] = {

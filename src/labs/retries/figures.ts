@@ -1,4 +1,4 @@
-import type { StoryFigure } from '../../scenario/story-figure';
+import type { StoryFigure } from '../../scenario/lab/story-figure';
 import {
   system,
   SUCCEEDED,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { loadDetails } from '../../nodes/details';
 import type { Waits } from '../../nodes/serving/details/tries';
 import { viewOfDetails } from '../../run/cards/details';
-import type { Figure } from '../../scenario/lesson';
+import type { Figure } from '../../scenario/lab/lesson';
 import { openLab } from '../testing/open-lab';
 import { playVariant } from '../testing/variants';
 import { lesson } from './lesson';

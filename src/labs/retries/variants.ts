@@ -5,7 +5,7 @@ import type {
   Variant,
   VariantFault,
   Variants,
-} from '../../scenario/variants';
+} from '../../scenario/lab/variants';
 
 export const FAILED = 'clients.requests.{failed,rejected,timedOut,dropped}';
 

@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { orchestratedDiagram, orchestration, diagrams, variants } from './variants';
 
 const REFUSES = '0s..4s set shipping.refusalRatio 1';

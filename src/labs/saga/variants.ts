@@ -1,6 +1,6 @@
-import type { Counted } from '../../scenario/lesson';
+import type { Counted } from '../../scenario/lab/lesson';
 import type { Opening } from '../../scenario/system/types';
-import type { KnobConditions, SettingDiagram, Variant, Variants } from '../../scenario/variants';
+import type { KnobConditions, SettingDiagram, Variant, Variants } from '../../scenario/lab/variants';
 
 /** With the traffic at 0 both rates are 0, and only `app.writeRatio` tells the styles apart. */
 const ONLY_ORCHESTRATED: KnobConditions = { 'app.ratePerSec': 0, 'app.writeRatio': 0.3 };

@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { stateless, diagrams, variants } from './variants';
 
 const STICKY_SESSIONS = {

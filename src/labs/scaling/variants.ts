@@ -5,7 +5,7 @@ import type {
   Variant,
   VariantFault,
   Variants,
-} from '../../scenario/variants';
+} from '../../scenario/lab/variants';
 
 const ONLY_SMALL_SERVERS: KnobConditions = { 'clients.to': 'lb', 'clients.mirrors': false };
 

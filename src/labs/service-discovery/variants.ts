@@ -1,5 +1,5 @@
 import type { OpenedCard, Opening } from '../../scenario/system/types';
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 
 function pathThrough(caller: OpenedCard): Opening {
   return {

@@ -1,5 +1,5 @@
-import type { Counted } from '../../scenario/lesson';
-import type { Variant, VariantFault, Variants } from '../../scenario/variants';
+import type { Counted } from '../../scenario/lab/lesson';
+import type { Variant, VariantFault, Variants } from '../../scenario/lab/variants';
 
 export const bankOutage: VariantFault = {
   button: 'Let the whole bank fail',

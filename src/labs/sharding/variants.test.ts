@@ -1,6 +1,6 @@
 /** What the story says of each variant. `widgets/claims/placement.test.ts` checks their drawings. */
 import { describe, expect, it } from 'vitest';
-import type { Figure, Trouble } from '../../scenario/lesson';
+import type { Figure, Trouble } from '../../scenario/lab/lesson';
 import { playVariant } from '../testing/variants';
 import { lab } from './lab';
 import { lesson } from './lesson';

@@ -1,4 +1,4 @@
-import type { Capacity } from '../../scenario/capacity';
+import type { Capacity } from '../../scenario/lab/capacity';
 
 const DAY_SEC = 86_400;
 

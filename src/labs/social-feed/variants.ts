@@ -1,5 +1,5 @@
 import type { Opening } from '../../scenario/system/types';
-import type { Variant, Variants } from '../../scenario/variants';
+import type { Variant, Variants } from '../../scenario/lab/variants';
 
 export const diagram: Opening = {
   cards: ['readers', 'gateway', 'users', 'cache', 'accounts', 'feeds', 'w4', 'posts'],

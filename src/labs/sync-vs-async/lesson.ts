@@ -1,4 +1,4 @@
-import type { FixLesson } from '../../scenario/lesson';
+import type { FixLesson } from '../../scenario/lab/lesson';
 import { diagrams, direct, messageQueue, queued, variants } from './variants';
 
 export const lesson: FixLesson = {

@@ -1,5 +1,5 @@
 import type { Opening } from '../../scenario/system/types';
-import type { SettingDiagram, Variant, Variants } from '../../scenario/variants';
+import type { SettingDiagram, Variant, Variants } from '../../scenario/lab/variants';
 
 const STEPS = ['pay', 'stock', 'ship', 'mail'];
 

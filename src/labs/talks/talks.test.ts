@@ -3,7 +3,7 @@ import { factHolds } from '../../run/grading/facts';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { builtIn } from '../../scenario/model/parts';
-import { SIGNAL_CHART_IDS } from '../../scenario/signals';
+import { SIGNAL_CHART_IDS } from '../../scenario/lab/signals';
 import { canPlayOn, checkTalk, isRunSlide, slideSetup, slideUs, writeTalk } from '../../scenario/talk';
 import { loadLab } from '../index';
 import { talk } from './how-systems-fail';

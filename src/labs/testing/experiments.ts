@@ -5,7 +5,7 @@
 import { US_PER_S } from '../../kernel/time';
 import { runExperiment } from '../../run/grading/experiment';
 import type { Session } from '../../run/session';
-import { experimentSetup } from '../../scenario/experiment';
+import { experimentSetup } from '../../scenario/lab/experiment';
 import { builtIn } from '../../scenario/model/parts';
 import type { Experiment, Lab } from '../../scenario/system/types';
 

@@ -4,7 +4,7 @@ import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { countOf } from '../../run/metrics/metrics-of';
 import { signalsIn, signalsNow } from '../../run/metrics/signals';
 import type { Session } from '../../run/session';
-import { PLAIN_GRID, type SignalScope } from '../../scenario/signals';
+import { PLAIN_GRID, type SignalScope } from '../../scenario/lab/signals';
 
 /** The run now, and the time of the action, or of the end of a fault, with which the text begins. */
 export interface Observation {

@@ -6,7 +6,7 @@ import { at, during } from '../../kernel/testing/tiny';
 import { US_PER_MS } from '../../kernel/time';
 import { drawSchedule, faultMenu } from '../../run/search/schedule';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
-import { experimentSetup } from '../../scenario/experiment';
+import { experimentSetup } from '../../scenario/lab/experiment';
 import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/system/types';
 

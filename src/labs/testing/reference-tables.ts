@@ -20,7 +20,7 @@ const fields = (): string[] => [
   '## Recording',
   ...fieldTable(momentForm, ['momentForm', 'Moment'], ['scenario/moment']),
   '## Guide',
-  ...fieldTable(guideForm, ['Guide'], ['scenario/guide', 'scenario/measure']),
+  ...fieldTable(guideForm, ['Guide'], ['scenario/guide', 'scenario/lab/measure']),
   '## Challenge',
   ...fieldTable(challengeForm, ['Challenge', 'challengeForm'], ['challenges/types', 'challenges/schema']),
 ];

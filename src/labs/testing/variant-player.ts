@@ -2,9 +2,9 @@
 import { viewOfDetails, type DetailsRequest, type Widget } from '../../run/cards/details';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
-import { ownPress, type Figure, type Lesson } from '../../scenario/lesson';
+import { ownPress, type Figure, type Lesson } from '../../scenario/lab/lesson';
 import { loadDetails } from '../../scenario/model/parts';
-import { diagramOf } from '../../scenario/variants';
+import { diagramOf } from '../../scenario/lab/variants';
 import { openLab } from './open-lab';
 import { knobReaderOf, playVariant } from './variants';
 

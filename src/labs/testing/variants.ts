@@ -2,7 +2,7 @@
 import { playLessonRun, type LessonRunResult } from '../../run/lesson/play';
 import type { Session } from '../../run/session';
 import type { KnobValues } from '../../scenario/model/build';
-import { ownPress, type Figure, type Lesson, type Trouble } from '../../scenario/lesson';
+import { ownPress, type Figure, type Lesson, type Trouble } from '../../scenario/lab/lesson';
 import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/system/types';
 import {
@@ -12,7 +12,7 @@ import {
   switchOf,
   type KnobReader,
   type Variant,
-} from '../../scenario/variants';
+} from '../../scenario/lab/variants';
 import { loadLesson } from '../lessons';
 import { openLab, testedLabs } from './open-lab';
 import { sessionOf } from './runs';

@@ -3,7 +3,7 @@ import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { US_PER_MS } from '../../kernel/time';
 import type { Session } from '../../run/session';
 import { LATENCY_KNOB, LOSS_KNOB, type KnobValues } from '../../scenario/model/build';
-import { scopeOf, type SignalScope } from '../../scenario/signals';
+import { scopeOf, type SignalScope } from '../../scenario/lab/signals';
 import type { Lab } from '../../scenario/system/types';
 import { loadLab } from '../index';
 import { loadLesson } from '../lessons';

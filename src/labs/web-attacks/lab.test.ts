@@ -8,7 +8,7 @@ import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
-import { breaksOf } from '../../scenario/first-break';
+import { breaksOf } from '../../scenario/lab/first-break';
 import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/system/types';
 import { testLab } from '../testing/every-lab';

@@ -1,6 +1,6 @@
 import type { KnobValues } from '../../scenario/model/build';
 import type { Opening } from '../../scenario/system/types';
-import type { Variant, VariantFault, Variants } from '../../scenario/variants';
+import type { Variant, VariantFault, Variants } from '../../scenario/lab/variants';
 
 export const NO_DEFENCES: KnobValues = {
   'shop.binds': false,

@@ -1,5 +1,5 @@
 import type { Opening } from '../../scenario/system/types';
-import type { Variant, VariantFault, Variants } from '../../scenario/variants';
+import type { Variant, VariantFault, Variants } from '../../scenario/lab/variants';
 
 export function diagramWith(part: 'messages' | 'attempts' | 'groups'): Opening {
   return {

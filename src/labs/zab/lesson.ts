@@ -1,4 +1,4 @@
-import type { ProtocolLesson } from '../../scenario/lesson';
+import type { ProtocolLesson } from '../../scenario/lab/lesson';
 
 export const lesson: ProtocolLesson = {
   invitation: {

@@ -15,7 +15,7 @@ import { localTimeUs } from '../../kernel/lifecycle';
 import type { ScalingPhase } from '../../kernel/removal';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
-import { gridAt, type StepGrid } from '../../scenario/signals';
+import { gridAt, type StepGrid } from '../../scenario/lab/signals';
 import { measure } from '../metrics/measure';
 import { lookUpMetric } from '../metrics/metrics-of';
 import { signalSourcesOf } from '../metrics/scope';

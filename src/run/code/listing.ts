@@ -1,6 +1,6 @@
 /** Lays a call over the text of its function, line by line. The page draws the result, and imports this file. */
-import type { Probe, ShownFunction } from '../../scenario/shown-code';
-import type { CodeLine } from '../../scenario/story';
+import type { Probe, ShownFunction } from '../../scenario/lab/shown-code';
+import type { CodeLine } from '../../scenario/lab/story';
 import type { CodeCall } from './types';
 
 /** A value, with the earlier ones of a loop before it. */

@@ -1,7 +1,7 @@
 /** Runs one of a lab's experiments headlessly, and checks the claim that the lab makes about it. */
 import { US_PER_S } from '../../kernel/time';
 import type { Catalogue } from '../../scenario/model/catalogue';
-import { experimentSetup } from '../../scenario/experiment';
+import { experimentSetup } from '../../scenario/lab/experiment';
 import type { Claims, Experiment, Lab } from '../../scenario/system/types';
 import { createLog } from '../history/log';
 import { Session } from '../session';

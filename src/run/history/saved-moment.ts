@@ -3,7 +3,7 @@
  * the moment was saved, and checks that the replay has reached the same state.
  */
 import { loadLab, loadReleased } from '../../labs/index';
-import { labWith, labWithReleased } from '../../scenario/fitted';
+import { labWith, labWithReleased } from '../../scenario/lab/fitted';
 import type { Moment } from '../../scenario/moment';
 import { labRevision } from '../../scenario/revision';
 import { OWN_LAB, type Scenario, type Lab } from '../../scenario/system/types';
@@ -25,7 +25,7 @@ export async function labAtRevision(
 
 /** Wraps a user-built scenario in a lab. */
 export async function labForOwnSystem(scenario: Scenario): Promise<Lab> {
-  const { ownLab } = await import('../../scenario/own-lab');
+  const { ownLab } = await import('../../scenario/lab/own-lab');
   return ownLab(scenario, await loadLab(scenario.copyOf ?? ''));
 }
 

@@ -1,5 +1,5 @@
 /** Measures the figure of a lesson step: the one number, such as failed requests, by which its claim is checked. */
-import type { Figure } from '../../scenario/lesson';
+import type { Figure } from '../../scenario/lab/lesson';
 import { isHistogram, measure } from '../metrics/measure';
 import { requireMetrics } from '../metrics/metrics-of';
 import type { Session } from '../session';

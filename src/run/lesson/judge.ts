@@ -3,7 +3,7 @@
  * (`before`), and a claim about how one figure differs between them.
  */
 import { US_PER_S } from '../../kernel/time';
-import { lessonStepsOf, type LessonStep, type Lesson, type Play } from '../../scenario/lesson';
+import { lessonStepsOf, type LessonStep, type Lesson, type Play } from '../../scenario/lab/lesson';
 import type { Catalogue } from '../../scenario/model/catalogue';
 import type { Lab } from '../../scenario/system/types';
 import type { Session } from '../session';

@@ -5,9 +5,9 @@
 import type { Input } from '../../kernel/input';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { copyWorld, type SimNode } from '../../kernel/world';
-import { WATCHED_SEC, type Play } from '../../scenario/lesson';
+import { WATCHED_SEC, type Play } from '../../scenario/lab/lesson';
 import type { Catalogue } from '../../scenario/model/catalogue';
-import { experimentSetup } from '../../scenario/experiment';
+import { experimentSetup } from '../../scenario/lab/experiment';
 import type { Lab } from '../../scenario/system/types';
 import { checkpointAtTime } from '../history/checkpoints';
 import { createLog, EditProblem } from '../history/log';

@@ -3,7 +3,7 @@ import type { Model } from '../../kernel/model';
 import type { ProtocolStep } from '../../kernel/steps';
 import { US_PER_S } from '../../kernel/time';
 import { ENTRY, type Recorder } from '../../kernel/trace';
-import type { Figure } from '../../scenario/lesson';
+import type { Figure } from '../../scenario/lab/lesson';
 import { measure } from '../metrics/measure';
 import { requireMetrics } from '../metrics/metrics-of';
 import type { Session } from '../session';

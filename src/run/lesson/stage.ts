@@ -11,7 +11,7 @@ import {
   type Lesson,
   type Figure,
   type Play,
-} from '../../scenario/lesson';
+} from '../../scenario/lab/lesson';
 import type { KnobValues } from '../../scenario/model/build';
 import type { Session } from '../session';
 import { describeInput } from '../narration/action-words';

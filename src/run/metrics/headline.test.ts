@@ -4,7 +4,7 @@ import { US_PER_S } from '../../kernel/time';
 import { freePlays, labsForLaws } from '../../labs/testing/free-play';
 import { sessionOf } from '../../labs/testing/runs';
 import { everyNth } from '../../labs/testing/sample';
-import { PLAIN_GRID, scopeOf } from '../../scenario/signals';
+import { PLAIN_GRID, scopeOf } from '../../scenario/lab/signals';
 import { balancing, openSession } from '../testing/sessions';
 import { lastWindow, signalsIn, signalsNow, type MeasuredRun } from './signals';
 

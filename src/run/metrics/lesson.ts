@@ -5,8 +5,8 @@
 import { isSentRequest } from '../../kernel/sent-request';
 import { valueAt } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
-import type { Figure } from '../../scenario/lesson';
-import { victimOf, type SignalScope } from '../../scenario/signals';
+import type { Figure } from '../../scenario/lab/lesson';
+import { victimOf, type SignalScope } from '../../scenario/lab/signals';
 import { totalsSince, type ReplayableRun } from './exact-count';
 import { isHistogram, measure } from './measure';
 import { requireMetrics, lookUpMetric } from './metrics-of';

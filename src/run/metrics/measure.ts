@@ -2,7 +2,7 @@
 import { addHistogram, createHistogram, quantile } from '../../kernel/histogram';
 import { windowsBetween } from '../../kernel/readings';
 import { valueAt } from '../../kernel/sparse';
-import type { Stat } from '../../scenario/measure';
+import type { Stat } from '../../scenario/lab/measure';
 import type { Session } from '../session';
 import { countOf, histogramOf, meanOf, lookUpMetric, rateOf } from './metrics-of';
 

@@ -3,7 +3,7 @@ import { actionSpec } from '../../kernel/input';
 import { isSentRequest } from '../../kernel/sent-request';
 import { US_PER_S } from '../../kernel/time';
 import { quorumChangesOf, type QuorumChange } from '../../nodes/serving/quorums';
-import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/signals';
+import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/lab/signals';
 import type { ChartSpec } from '../../scenario/system/types';
 import { chartData, type ChartData } from './charts';
 import type { ReplayableRun } from './exact-count';

@@ -1,7 +1,7 @@
 /** Resolves a signal scope, which says whose requests a chart counts, to indices of counters and histograms. */
 import { LATENCY_OF, latencyIndex } from '../../kernel/latencies';
 import type { Model } from '../../kernel/model';
-import { hasHitRatio, type SignalScope } from '../../scenario/signals';
+import { hasHitRatio, type SignalScope } from '../../scenario/lab/signals';
 import { metricsMatching, lookUpMetric } from './metrics-of';
 
 export interface SignalSources {

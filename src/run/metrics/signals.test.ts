@@ -5,7 +5,7 @@ import { totalsOf } from '../../kernel/readings';
 import { isLong } from '../../kernel/testing/effort';
 import { freePlays, labsForLaws } from '../../labs/testing/free-play';
 import { sessionOf } from '../../labs/testing/runs';
-import { PLAIN_GRID, scopeOf, type Grid } from '../../scenario/signals';
+import { PLAIN_GRID, scopeOf, type Grid } from '../../scenario/lab/signals';
 import type { Lab } from '../../scenario/system/types';
 import type { Session } from '../session';
 import { balancing, openSession } from '../testing/sessions';

@@ -11,7 +11,13 @@ import { histogramBetween, openWindow } from '../../kernel/readings';
 import { valueAt } from '../../kernel/sparse';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import type { World } from '../../kernel/world';
-import { COUNTED_US, errorRateOf, windowStart, type Grid, type SignalScope } from '../../scenario/signals';
+import {
+  COUNTED_US,
+  errorRateOf,
+  windowStart,
+  type Grid,
+  type SignalScope,
+} from '../../scenario/lab/signals';
 import type { Session } from '../session';
 import { signalSourcesOf, type SignalSources } from './scope';
 

@@ -1,5 +1,5 @@
 /** The signals of a whole run, for comparisons, sweeps and exports. */
-import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/signals';
+import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/lab/signals';
 import { signalsIn, storedWindows, windowsOf, type MeasuredRun, type Signals, type Span } from './signals';
 
 /** The run after its warm-up, as one window. */

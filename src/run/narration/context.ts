@@ -5,7 +5,7 @@ import { countBetween, gaugeMean } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode, World } from '../../kernel/world';
 import { grouped } from '../../nodes/serving/phrases';
-import { PLAIN_GRID, windowStart, type ChartContext } from '../../scenario/signals';
+import { PLAIN_GRID, windowStart, type ChartContext } from '../../scenario/lab/signals';
 import type { Mark } from '../history/marks';
 import { totalsSince } from '../metrics/exact-count';
 import { firstInputUs } from '../metrics/lesson';

@@ -4,7 +4,7 @@
  * same however the run got there.
  */
 import { actionSpec, takesDown, type Input } from '../../kernel/input';
-import { ALL_CLIENTS, type ChartContext } from '../../scenario/signals';
+import { ALL_CLIENTS, type ChartContext } from '../../scenario/lab/signals';
 import type { Session } from '../session';
 import { describeInput, describeLatestAction, describeOpenFaults, describeRejection } from './action-words';
 import { withDiagramNames } from './as-drawn';

@@ -2,7 +2,7 @@
 import type { Input } from '../../kernel/input';
 import { parseSentRequest } from '../../kernel/sent-request';
 import { describeSentRequest } from '../../scenario/text/input-label';
-import type { ChartContext } from '../../scenario/signals';
+import type { ChartContext } from '../../scenario/lab/signals';
 import type { Session } from '../session';
 import { findOutcome } from './action-outcome';
 import { NarrationContext } from './context';

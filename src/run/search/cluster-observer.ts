@@ -6,7 +6,7 @@ import { localTimeUs } from '../../kernel/lifecycle';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS } from '../../kernel/time';
-import type { Aim } from '../../scenario/outcome';
+import type { Aim } from '../../scenario/lab/outcome';
 import type { Cue } from './move-generator';
 
 /** How long a move waits for its cue. */

@@ -3,7 +3,7 @@
  * lists the nodes and fault actions that it may use.
  */
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
-import type { Aim } from '../../scenario/outcome';
+import type { Aim } from '../../scenario/lab/outcome';
 
 /**
  * An observation that a move can wait for:

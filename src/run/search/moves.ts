@@ -3,7 +3,7 @@
  * that attack leader election are in `storms.ts`.
  */
 import { US_PER_MS } from '../../kernel/time';
-import type { Aim } from '../../scenario/outcome';
+import type { Aim } from '../../scenario/lab/outcome';
 import { lostWrites } from './lost-writes';
 import {
   LINK_FAULT_ARGS,

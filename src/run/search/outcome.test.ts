@@ -11,7 +11,7 @@ import {
   type PlannedAction,
   type TinyParts,
 } from '../../kernel/testing/tiny';
-import type { Outcome, OutcomeCondition } from '../../scenario/outcome';
+import type { Outcome, OutcomeCondition } from '../../scenario/lab/outcome';
 import { detectorOf, runUntilOutcome, outcomeProblem } from './outcome';
 import { healedAtUs } from './schedule';
 

@@ -5,7 +5,7 @@
 import type { Model } from '../../kernel/model';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
-import type { MetricCondition, Outcome } from '../../scenario/outcome';
+import type { MetricCondition, Outcome } from '../../scenario/lab/outcome';
 import { DERIVED_METRICS } from '../metrics/metrics-of';
 
 /** Observes one run. Both functions return the time at which the outcome first occurred, or −1. */

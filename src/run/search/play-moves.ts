@@ -6,7 +6,7 @@
 import type { Input } from '../../kernel/input';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS } from '../../kernel/time';
-import type { Aim } from '../../scenario/outcome';
+import type { Aim } from '../../scenario/lab/outcome';
 import type { Move } from './move-generator';
 import { ClusterObserver } from './cluster-observer';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { lab as cachePatterns } from '../../labs/cache-patterns/lab';
-import type { Outcome, OutcomeCondition } from '../../scenario/outcome';
+import type { Outcome, OutcomeCondition } from '../../scenario/lab/outcome';
 import { builtIn } from '../../scenario/model/parts';
 import { formatInput } from '../../scenario/text/words';
 import { createLog } from '../history/log';

@@ -7,7 +7,7 @@ import type { Model } from '../../kernel/model';
 import { Simulation, type SimulationOptions } from '../../kernel/simulation';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import type { Catalogue } from '../../scenario/model/catalogue';
-import { invariantsOf, type Outcome } from '../../scenario/outcome';
+import { invariantsOf, type Outcome } from '../../scenario/lab/outcome';
 import type { Scenario } from '../../scenario/system/types';
 import { playMoves } from './play-moves';
 import { drawMoves } from './moves';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it, vi } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
-import { signalFiguresOf } from '../../scenario/signal-figures';
+import { signalFiguresOf } from '../../scenario/lab/signal-figures';
 import type { Input } from '../../kernel/input';
 import { parseInput } from '../../scenario/text/read-input';
 import { compareRuns, type Divergence } from './divergence';

@@ -1,7 +1,7 @@
 /**
  * The numbers by which a sweep compares runs: the standard signals, and one value for each line of the lab's charts.
  */
-import type { SignalFigure } from '../../scenario/signal-figures';
+import type { SignalFigure } from '../../scenario/lab/signal-figures';
 import { isLevel, type ChartSeries, type ChartSpec } from '../../scenario/system/types';
 import type { Signals } from '../metrics/signals';
 import type { RunSummary } from '../metrics/view';

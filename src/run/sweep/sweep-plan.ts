@@ -6,7 +6,7 @@
 import type { Input } from '../../kernel/input';
 import type { Axis } from '../../scenario/text/axis';
 import type { KnobValues } from '../../scenario/model/build';
-import type { SignalScope } from '../../scenario/signals';
+import type { SignalScope } from '../../scenario/lab/signals';
 import type { Scenario } from '../../scenario/system/types';
 
 /** The runs to make. It is data, so that it can be sent to a worker. */

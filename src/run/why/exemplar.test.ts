@@ -4,7 +4,7 @@ import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { freePlays, labsForLaws } from '../../labs/testing/free-play';
 import { sessionOf } from '../../labs/testing/runs';
 import { loadLab } from '../../labs/index';
-import { PLAIN_GRID, scopeOf } from '../../scenario/signals';
+import { PLAIN_GRID, scopeOf } from '../../scenario/lab/signals';
 import { signalSourcesOf } from '../metrics/scope';
 import { signalsIn, windowsOf } from '../metrics/signals';
 import type { Session } from '../session';

@@ -1,6 +1,6 @@
 /** Classifies the outcomes of the scanned requests, and selects the one that *Why?* explains. */
 import { US_PER_MS } from '../../kernel/time';
-import { victimOf } from '../../scenario/signals';
+import { victimOf } from '../../scenario/lab/signals';
 import type { Clip } from '../history/log';
 import { messageOf, type ScannedRequest, type Scan } from './scan';
 import type { RequestOutcome, ReplayQuery } from './types';

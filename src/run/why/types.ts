@@ -1,7 +1,7 @@
 /** The query and the result of a *Why?* replay: a few captions, and the path of one request. Types only. */
 import type { Names } from '../../nodes/serving/details/contract';
 import type { LatencyPart } from '../trace/hop';
-import type { SignalScope } from '../../scenario/signals';
+import type { SignalScope } from '../../scenario/lab/signals';
 import type { WhyQuery } from '../trace/why';
 
 export interface ReplayQuery {

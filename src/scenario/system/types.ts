@@ -5,13 +5,13 @@ import type { ParamValue } from '../../kernel/params';
 import type { Program } from '../../nodes/own-code/guest/program';
 import type { Names } from '../../nodes/serving/details/contract';
 import type { ServiceTables } from '../../nodes/serving/operations';
-import type { Capacity } from '../capacity';
-import type { Outcome } from '../outcome';
+import type { Capacity } from '../lab/capacity';
+import type { Outcome } from '../lab/outcome';
 import type { Slo } from './slo';
-import type { ChartSpec, LabSignals } from '../chart-spec';
-import type { LabMatrix, LabStateMachine } from '../view-specs';
+import type { ChartSpec, LabSignals } from '../lab/chart-spec';
+import type { LabMatrix, LabStateMachine } from '../lab/view-specs';
 
-export * from '../chart-spec';
+export * from '../lab/chart-spec';
 
 export type { LabMatrix, Program };
 

@@ -110,9 +110,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/outages/index',
     'types:builder',
     'types:offline',
-    'scenario/story',
-    'scenario/shown-code',
-    'scenario/glossary',
+    'scenario/lab/story',
+    'scenario/lab/shown-code',
+    'scenario/lab/glossary',
     'types:scenario',
   ],
   // The figures of the stories are drawn from runs, by the pure drawing code of the page.
@@ -172,8 +172,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/system/drawn-grid',
     'scenario/cards/*',
     '../docs/glossary.md',
-    'scenario/glossary',
-    'scenario/story',
+    'scenario/lab/glossary',
+    'scenario/lab/story',
     'scenario/text/words',
     'scenario/text/input-label',
     'scenario/text/read-input',
@@ -189,7 +189,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/revision',
     // Newer pages read the data that the browser has stored.
     'scenario/migrate',
-    'scenario/experiment',
+    'scenario/lab/experiment',
     // Guides as data, those of the labs and own ones.
     'labs/guides',
     'labs/outages/cards',
@@ -207,7 +207,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/result-links',
     'labs/first-revisions',
     'run/grading/class-results',
-    'scenario/first-break',
+    'scenario/lab/first-break',
     'kernel/removal',
     'kernel/sent-request',
     // All of a challenge but its checks and runs, which the worker makes.
@@ -223,13 +223,13 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     // The words of the search, and the former words of questions.
     'labs/keywords',
     'labs/former-questions',
-    'scenario/lesson',
-    'scenario/variants',
-    'scenario/variant-id',
-    'scenario/main-knobs',
-    'scenario/signal-figures',
+    'scenario/lab/lesson',
+    'scenario/lab/variants',
+    'scenario/lab/variant-id',
+    'scenario/lab/main-knobs',
+    'scenario/lab/signal-figures',
     'scenario/text/signal-format',
-    'scenario/signals',
+    'scenario/lab/signals',
     // A part that somebody opens, and a lab around it.
     'scenario/file',
     'scenario/backup-mark',
@@ -237,9 +237,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/recording',
     'scenario/checking',
     'patterns/reading/*',
-    'scenario/fitted',
+    'scenario/lab/fitted',
     // Outcomes as data and words, and the distribution of seeds, which needs no simulation.
-    'scenario/outcome',
+    'scenario/lab/outcome',
     'run/search/seeds',
     // The plan of a sweep, and the meaning of its numbers.
     'run/sweep/sweep-plan',

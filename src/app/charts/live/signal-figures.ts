@@ -1,7 +1,7 @@
 /** Lists the signals (request metrics such as throughput and latency) that the current run offers. */
 import { currentBranch } from '../../../run/history/log';
-import { signalFiguresOf, type SignalFigure } from '../../../scenario/signal-figures';
-import { hasHitRatio, type SignalScope } from '../../../scenario/signals';
+import { signalFiguresOf, type SignalFigure } from '../../../scenario/lab/signal-figures';
+import { hasHitRatio, type SignalScope } from '../../../scenario/lab/signals';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';
 import { chartedChoice } from '../../state/lesson/variant';
 import { useShownCards } from '../../state/open-views';

@@ -2,7 +2,7 @@
  * Chooses the top of each y axis. A chart is built with the axis that fits its data. While a run plays, refitting would
  * make a rising curve drop back again and again, so an axis is kept from row to row.
  */
-import { PLAIN_GRID } from '../../../scenario/signals';
+import { PLAIN_GRID } from '../../../scenario/lab/signals';
 import type { Range } from '../time-axis';
 import type { Chart, Frame, Series } from './chart';
 

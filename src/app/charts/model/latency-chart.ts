@@ -1,6 +1,6 @@
 /** The chart of latency: p99 and p50, and the longest wait while requests are stuck. */
 import type { SignalData, Signals } from '../../../protocol/messages';
-import type { LabSignals } from '../../../scenario/chart-spec';
+import type { LabSignals } from '../../../scenario/lab/chart-spec';
 import { formatLatency, formatRate } from '../../../scenario/text/signal-format';
 import { fitAxis } from './axes';
 import type { Chart, Point, Reading, Series } from './chart';

@@ -3,7 +3,7 @@
  * the narration quotes.
  */
 import type { LessonChartData, StagedLessonStep, LessonRunSeries } from '../../../protocol/messages';
-import type { Counted } from '../../../scenario/lesson';
+import type { Counted } from '../../../scenario/lab/lesson';
 import type { Ink } from '../../../ui/colours';
 import { afterNumber, formatNumber } from '../../../ui/format';
 import { formatLessonNumber, numberAt } from '../../state/lesson/narration';

@@ -3,7 +3,7 @@
  * of what the figure covers. Then the chart counts the requests that fail, or else those that pile up.
  */
 import type { ChartRowData } from '../../../protocol/messages';
-import { victimOf } from '../../../scenario/signals';
+import { victimOf } from '../../../scenario/lab/signals';
 import type { EarlierChart } from './chart';
 import { hasStalled } from './latency-chart';
 import { addedClients, type RowConfig } from './request';

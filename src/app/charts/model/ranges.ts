@@ -1,5 +1,5 @@
 /** The time range that the charts show. Times are microseconds of simulated time. */
-import { gridAt, PLAIN_GRID, windowStart } from '../../../scenario/signals';
+import { gridAt, PLAIN_GRID, windowStart } from '../../../scenario/lab/signals';
 import { stepOf, type Range } from '../time-axis';
 import { stepAt, type Subject } from './subject';
 

@@ -1,7 +1,7 @@
 /** The exact values of one window, for the tooltip and for screen readers. */
 import type { ErrorReason } from '../../../protocol/messages';
-import type { LabSignals } from '../../../scenario/chart-spec';
-import { SIGNAL_CHART_IDS } from '../../../scenario/signals';
+import type { LabSignals } from '../../../scenario/lab/chart-spec';
+import { SIGNAL_CHART_IDS } from '../../../scenario/lab/signals';
 import { formatRate, formatRatio } from '../../../scenario/text/signal-format';
 import { formatReading } from '../ticks';
 import { formatTime, type Range } from '../time-axis';

@@ -11,7 +11,7 @@ import { runViewOf } from '../../../run/metrics/view';
 import { narrate } from '../../../run/narration/index';
 import { textOf } from '../../../run/narration/parts';
 import { Session } from '../../../run/session';
-import type { SignalScope } from '../../../scenario/signals';
+import type { SignalScope } from '../../../scenario/lab/signals';
 import type { Lab } from '../../../scenario/system/types';
 import { formatLatency, formatRate, formatRatio } from '../../../scenario/text/signal-format';
 import { lessonStepSentence } from '../../state/lesson/narration';

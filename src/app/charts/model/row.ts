@@ -1,6 +1,6 @@
 /** Builds the row of charts for one point in time. Pure: the page, exported videos and story pages all use it. */
 import type { Clip, Mark, ChartRowData, LessonChartData, SignalData } from '../../../protocol/messages';
-import { currentChartId, type SignalScope } from '../../../scenario/signals';
+import { currentChartId, type SignalScope } from '../../../scenario/lab/signals';
 import { bandsFor, briefLabelOf } from '../bands';
 import { isMoment } from '../slider/range';
 import type { Range } from '../time-axis';

@@ -7,10 +7,10 @@ import {
   stepGridOf,
   type Lesson,
   type Counted,
-} from '../../../scenario/lesson';
-import type { StepGrid } from '../../../scenario/signals';
+} from '../../../scenario/lab/lesson';
+import type { StepGrid } from '../../../scenario/lab/signals';
 import type { Lab } from '../../../scenario/system/types';
-import { variantFigure, type ChartedChoice } from '../../../scenario/variants';
+import { variantFigure, type ChartedChoice } from '../../../scenario/lab/variants';
 import { runLabelsOf, faultLabelOfStep } from '../../state/lesson/narration';
 
 /** What the lesson chart plots. */

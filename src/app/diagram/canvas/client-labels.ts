@@ -1,6 +1,6 @@
 /** Aggregates and formats client metrics (throughput, error rate, requests in flight) for cards. Pure. */
 import type { ClientSignals, SummaryView } from '../../../protocol/messages';
-import { errorRateOf } from '../../../scenario/signals';
+import { errorRateOf } from '../../../scenario/lab/signals';
 import {
   formatRate,
   formatRatio,

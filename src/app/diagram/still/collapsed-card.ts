@@ -1,6 +1,6 @@
 /** Draws a collapsed node card for a static image, with the same text as on the page. Pure. */
 import type { Glyph, SummaryView } from '../../../protocol/messages';
-import { errorRateOf } from '../../../scenario/signals';
+import { errorRateOf } from '../../../scenario/lab/signals';
 import { formatRate, formatRatio, throughputUnit } from '../../../scenario/text/signal-format';
 import { afterNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';

@@ -11,7 +11,7 @@ import { checksLayoutOf, everyNth } from '../../../labs/testing/sample';
 import { playLessonRun } from '../../../run/lesson/play';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { Session } from '../../../run/session';
-import { lessonStepsOf } from '../../../scenario/lesson';
+import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { builtIn } from '../../../scenario/model/parts';
 import type { Lab } from '../../../scenario/system/types';
 import { SPACES } from '../layout/testing/spaces';

@@ -11,9 +11,9 @@ import { knobReaderOf, labsWithChoices, playVariant } from '../../../labs/testin
 import { metricsMatching } from '../../../run/metrics/metrics-of';
 import { signalSourcesOf } from '../../../run/metrics/scope';
 import { Session } from '../../../run/session';
-import { countedOf, lessonStepsOf } from '../../../scenario/lesson';
+import { countedOf, lessonStepsOf } from '../../../scenario/lab/lesson';
 import { builtIn } from '../../../scenario/model/parts';
-import { scopeOf } from '../../../scenario/signals';
+import { scopeOf } from '../../../scenario/lab/signals';
 import type { Lab, Opening } from '../../../scenario/system/types';
 import {
   changesToVariant,
@@ -24,7 +24,7 @@ import {
   switchOf,
   variantFigure,
   variantOf,
-} from '../../../scenario/variants';
+} from '../../../scenario/lab/variants';
 import { describeRun } from '../../../worker/opened';
 import { lessonLayout } from '../../state/lesson/layout';
 import type { Mark } from './marks';

@@ -2,7 +2,7 @@
 import { Check, ChevronLeft, Copy, WrapText } from 'lucide-react';
 import { useState } from 'react';
 import { lineText } from '../../../run/code/listing';
-import type { CodeFile } from '../../../scenario/story';
+import type { CodeFile } from '../../../scenario/lab/story';
 import { IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { Tokens } from '../../../ui/tokens';

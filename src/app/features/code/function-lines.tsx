@@ -1,6 +1,6 @@
 /** The lines of one function. They are a single tab stop: the arrow keys choose a line, and Enter does what a click does. */
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
-import type { ShownFunction } from '../../../scenario/shown-code';
+import type { ShownFunction } from '../../../scenario/lab/shown-code';
 import { NONE } from '../../state/run/store';
 import { Line } from './line';
 import type { PanelLine } from './lines';

@@ -1,6 +1,6 @@
 /** One line of the listing, with its values and the state that it changed. */
 import { Fragment, memo } from 'react';
-import type { CodeLine } from '../../../scenario/story';
+import type { CodeLine } from '../../../scenario/lab/story';
 import { classes } from '../../../ui/classes';
 import { cssPercent } from '../../../ui/format';
 import { spokenLine, type PanelLine, type Remark } from './lines';

@@ -5,7 +5,7 @@ import { examplesOf, shownFunctionsOf } from '../../../labs/testing/lit-code';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import type { FunctionCounts } from '../../../protocol/messages';
 import { lineText } from '../../../run/code/listing';
-import type { ShownFunction } from '../../../scenario/shown-code';
+import type { ShownFunction } from '../../../scenario/lab/shown-code';
 import { formatCount } from '../../../ui/format';
 import { countedLines, inCallOrder, litLines, probeOfLine, spokenLine, type PanelLine } from './lines';
 import { measureRemark, piecesOf, rowsOf, valueLabel } from './rows';

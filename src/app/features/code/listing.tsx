@@ -2,7 +2,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { CodeCall } from '../../../protocol/messages';
-import type { ShownFunction } from '../../../scenario/shown-code';
+import type { ShownFunction } from '../../../scenario/lab/shown-code';
 import { IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { formatNumber } from '../../../ui/format';

@@ -2,8 +2,8 @@
 import { useContext, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { CodeCall, CodeEvent } from '../../../protocol/messages';
-import type { ShownFunction } from '../../../scenario/shown-code';
-import { functionsOf } from '../../../scenario/variants';
+import type { ShownFunction } from '../../../scenario/lab/shown-code';
+import { functionsOf } from '../../../scenario/lab/variants';
 import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../ui/format';
 import { useMedia } from '../../../ui/use-media';

@@ -1,6 +1,6 @@
 /** Lays a line out in rows of a monospaced grid: its code, wrapped if need be, and the values below their operands. */
 import type { Values } from '../../../run/code/listing';
-import type { CodeLine } from '../../../scenario/story';
+import type { CodeLine } from '../../../scenario/lab/story';
 import type { PanelLine, Remark } from './lines';
 
 /** The last value, and before it those of a loop's earlier rounds that there is room for. */

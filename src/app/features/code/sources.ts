@@ -1,6 +1,6 @@
 /** Loads what the build has prepared of a lab's source code. */
-import type { ShownFunction } from '../../../scenario/shown-code';
-import type { CodeFile } from '../../../scenario/story';
+import type { ShownFunction } from '../../../scenario/lab/shown-code';
+import type { CodeFile } from '../../../scenario/lab/story';
 import { NONE } from '../../state/run/store';
 
 const files = import.meta.glob<readonly CodeFile[]>('../../../labs/*/lab.ts', {

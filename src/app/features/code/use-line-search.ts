@@ -1,7 +1,7 @@
 /** Goes to the next event that runs a line or calls any function, and remembers how the latest search ended. */
 import { useEffect, useState } from 'react';
 import type { CodePlace, CodeTarget } from '../../../protocol/messages';
-import type { ShownFunction } from '../../../scenario/shown-code';
+import type { ShownFunction } from '../../../scenario/lab/shown-code';
 import { controller } from '../../state/run/controller';
 import { stepToEvent } from '../../state/run/steps';
 import { useLab } from '../../state/run/store';

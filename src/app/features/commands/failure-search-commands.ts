@@ -1,5 +1,5 @@
 /** Palette commands for the failure search (*Find a failure*) and the resilience dialogs. */
-import { outcomesOf } from '../../../scenario/outcome';
+import { outcomesOf } from '../../../scenario/lab/outcome';
 import { NONE, type LabState } from '../../state/run/store';
 import type { Command } from '../../state/actions/action';
 import { openResilienceDialog, openFailureSearch } from '../../state/dialogs';

@@ -1,8 +1,8 @@
 /** The dialog that explains the terms of the field, from `docs/glossary.md`. */
 import { useState, type ReactNode } from 'react';
 import glossary from '../../../../docs/glossary.md?story';
-import { entriesOf } from '../../../scenario/glossary';
-import { wordsOf } from '../../../scenario/story';
+import { entriesOf } from '../../../scenario/lab/glossary';
+import { wordsOf } from '../../../scenario/lab/story';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs } from '../../state/dialogs';
 import panelStyles from '../panels/panels.module.css';

@@ -1,6 +1,6 @@
 /** The dialog that searches runs with random faults for a chosen failure. */
 import { useEffect, useId, useState } from 'react';
-import { outcomesOf } from '../../../scenario/outcome';
+import { outcomesOf } from '../../../scenario/lab/outcome';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';

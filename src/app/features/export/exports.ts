@@ -4,7 +4,7 @@ import { fileStem } from '../../../scenario/file-names';
 import { availableSignals } from '../../charts/live/signal-figures';
 import { csvOf } from '../../charts/csv';
 import { pointsFromPairs } from '../../charts/model/shapes';
-import { COUNTED_US } from '../../../scenario/signals';
+import { COUNTED_US } from '../../../scenario/lab/signals';
 import { readTokens } from '../../../ui/colours';
 import { useOverlay } from '../../diagram/canvas/overlay';
 import { shownTopology } from '../../diagram/canvas/shown-topology';

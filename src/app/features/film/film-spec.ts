@@ -1,6 +1,6 @@
 /** The types shared by the page and the hidden iframe that renders its film. */
 import type { RunSpec, Narration, StagedLessonStep } from '../../../protocol/messages';
-import type { Lesson } from '../../../scenario/lesson';
+import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/system/types';
 import type { Subject } from '../../charts/model/subject';
 import type { DiagramContent } from '../../views/view-layout';

@@ -1,6 +1,6 @@
 /** The guide editor's shortcut to a goal: adds one slide before the fault, and one at which its impact is visible. */
 import { US_PER_S } from '../../../kernel/time';
-import { lessonStepsOf } from '../../../scenario/lesson';
+import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { playLessonStep } from '../lesson/player';
 import { lessonFor } from '../../state/lesson/store';
 import { controller } from '../../state/run/controller';

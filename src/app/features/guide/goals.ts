@@ -3,7 +3,7 @@
  * a bound on a metric. Pure.
  */
 import type { RunDescription, ParamSpec, ParamValue } from '../../../protocol/messages';
-import type { Lesson } from '../../../scenario/lesson';
+import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Aim } from '../../../scenario/guide';
 import { figureWords, type Judged } from '../../../scenario/guide-goal';
 import type { Knobs } from '../../state/guide';

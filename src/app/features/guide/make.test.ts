@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lab } from '../../../labs/load-balancing/lab';
 import { createLog } from '../../../run/history/log';
-import { experimentSetup } from '../../../scenario/experiment';
+import { experimentSetup } from '../../../scenario/lab/experiment';
 import { readFile } from '../../../scenario/file';
 import { stopSetup } from '../../../scenario/guide';
 import { writeGuide, type OwnGuide } from '../../../scenario/guide-file';

@@ -1,7 +1,7 @@
 /** Loads the interview questions from the labs' stories, and lists the topics from which a round can be drawn. */
 import { labEntries, loadLab } from '../../../labs/index';
 import { COURSE, ROUTES } from '../../../labs/routes';
-import type { StoryNode } from '../../../scenario/story';
+import type { StoryNode } from '../../../scenario/lab/story';
 import { loadStory } from '../panels/stories';
 
 export interface Question {

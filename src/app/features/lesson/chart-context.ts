@@ -1,5 +1,5 @@
 /** Keeps the worker informed of what the charts measure. */
-import { stepGridOf } from '../../../scenario/lesson';
+import { stepGridOf } from '../../../scenario/lab/lesson';
 import { availableSignals, isAfterOutage } from '../../charts/live/signal-figures';
 import { currentLessonStep, lessonFor, useLesson } from '../../state/lesson/store';
 import { currentVariant } from '../../state/lesson/variant';

@@ -4,7 +4,7 @@ import { useState, type CSSProperties } from 'react';
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../../labs/index';
 import { nextLab } from '../../../labs/routes';
-import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
+import { lessonStepsOf, type LessonStep } from '../../../scenario/lab/lesson';
 import { Button } from '../../../ui/button';
 import { usePreviewTarget } from '../../diagram/canvas/previewed-target';
 import narrationStyles from '../narration/narration-bar.module.css';

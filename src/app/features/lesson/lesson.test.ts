@@ -6,7 +6,7 @@ import { labEntries } from '../../../labs/index';
 import { COURSE, nextLab, ROUTES } from '../../../labs/routes';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { playLessonRun } from '../../../run/lesson/play';
-import { lessonStepsOf, formerLesson } from '../../../scenario/lesson';
+import { lessonStepsOf, formerLesson } from '../../../scenario/lab/lesson';
 import { builtIn } from '../../../scenario/model/parts';
 import { textOf } from '../narration/hold';
 import { durationOf, paceOf } from '../../state/lesson/pace';

@@ -1,7 +1,7 @@
 /** The button that injects the next of a lab's suggested faults (its `faults`). */
 import { Zap } from 'lucide-react';
 import { useMemo } from 'react';
-import { breaksOf, nameOf, type Break } from '../../../scenario/first-break';
+import { breaksOf, nameOf, type Break } from '../../../scenario/lab/first-break';
 import { isSentRequest } from '../../../kernel/sent-request';
 import type { Lab } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';

@@ -1,5 +1,5 @@
 /** Helpers for a lab's suggested faults (its `breaks`): their button titles and their timing. */
-import type { Break } from '../../../scenario/first-break';
+import type { Break } from '../../../scenario/lab/first-break';
 import type { Lab } from '../../../scenario/system/types';
 import { controller } from '../../state/run/controller';
 

@@ -1,8 +1,8 @@
 /** Explains the terms of the field on hover, with the definitions of `docs/glossary.md`. */
 import type { ReactNode } from 'react';
 import glossary from '../../../../docs/glossary.md?story';
-import { termFinder } from '../../../scenario/glossary';
-import { wordsOf } from '../../../scenario/story';
+import { termFinder } from '../../../scenario/lab/glossary';
+import { wordsOf } from '../../../scenario/lab/story';
 import styles from './narration-bar.module.css';
 
 const findTerms = termFinder(glossary);

@@ -2,7 +2,7 @@
 import { afterJoins } from '../../../builder/after-joins';
 import { loadLab } from '../../../labs/index';
 import { currentBranch } from '../../../run/history/log';
-import { hasNodesOf } from '../../../scenario/fitted';
+import { hasNodesOf } from '../../../scenario/lab/fitted';
 import type { Moment } from '../../../scenario/moment';
 import { LIMITS } from '../../../scenario/schema';
 import { OWN_LAB, type Scenario } from '../../../scenario/system/types';

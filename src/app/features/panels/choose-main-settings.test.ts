@@ -8,7 +8,7 @@ import { inputsOf } from '../../../labs/testing/runs';
 import { clipsOf, createLog } from '../../../run/history/log';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';
-import { switchOf } from '../../../scenario/variants';
+import { switchOf } from '../../../scenario/lab/variants';
 import { describeRun } from '../../../worker/opened';
 import { enterLesson, lessonFor } from '../../state/lesson/store';
 import { knobSpec } from '../../state/run/knob-spec';

@@ -1,6 +1,6 @@
 /** Chooses the settings of the toolbar: the lab's main choice, and its traffic. */
 import type { ActionRequest, NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
-import { mainKnobs } from '../../../scenario/main-knobs';
+import { mainKnobs } from '../../../scenario/lab/main-knobs';
 import type { LabKnob } from '../../../scenario/system/types';
 import { openingKnobs } from '../../state/lesson/store';
 import { unusedNodes } from '../../state/lesson/unused';

@@ -4,8 +4,8 @@ import { unusedNodes } from '../../state/lesson/unused';
 import { isNodePresent } from '../../state/run/nodes';
 import { select, notify, splitTarget, useLab } from '../../state/run/store';
 import { showCanvas, showPanel } from '../../state/sheet';
-import { mainKnobs } from '../../../scenario/main-knobs';
-import { currentChartId } from '../../../scenario/signals';
+import { mainKnobs } from '../../../scenario/lab/main-knobs';
+import { currentChartId } from '../../../scenario/lab/signals';
 import { useKnobList } from './knob-list';
 import { LATENCY_KNOB } from '../../state/run/knob-spec';
 

@@ -1,5 +1,5 @@
 /** Lazily loads a lab's story: the article in its `story.md`, which is parsed at build time. */
-import type { Story } from '../../../scenario/story';
+import type { Story } from '../../../scenario/lab/story';
 
 const stories = import.meta.glob<Story>('../../../labs/*/story.md', { query: '?story', import: 'default' });
 

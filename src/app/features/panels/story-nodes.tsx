@@ -2,7 +2,7 @@
 import { Check, Play, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { StoryNode, StoryTarget } from '../../../scenario/story';
+import type { StoryNode, StoryTarget } from '../../../scenario/lab/story';
 import { GlyphMark } from '../../../ui/glyph';
 import { MessageMark } from '../../../ui/message-mark';
 import { lessonFor } from '../../state/lesson/store';

@@ -1,6 +1,6 @@
 /** The Story panel: an article that explains the lab's pattern, links to the running system, and offers experiments. */
 import { useRef } from 'react';
-import type { Story as StoryData, StorySection } from '../../../scenario/story';
+import type { Story as StoryData, StorySection } from '../../../scenario/lab/story';
 import { Button } from '../../../ui/button';
 import { LoadError } from '../../state/loading/load-error';
 import { useLab } from '../../state/run/store';

@@ -1,5 +1,5 @@
 /** Lists the actions, such as crashing the leader, that a link in a host page can send to an embedded lab. Pure. */
-import { breaksOf, firstBreak, type Break } from '../../../scenario/first-break';
+import { breaksOf, firstBreak, type Break } from '../../../scenario/lab/first-break';
 import type { Lab } from '../../../scenario/system/types';
 import { formatInput } from '../../../scenario/text/words';
 import { faultTitleOf } from '../narration/breaks';

@@ -1,6 +1,6 @@
 /** Reads and restores the run of the current history entry. Loaded only after a reload, Back or Forward. */
 import * as v from 'valibot';
-import type { Lesson } from '../../../scenario/lesson';
+import type { Lesson } from '../../../scenario/lab/lesson';
 import { checkMoment } from '../../../scenario/moment';
 import { labRevision } from '../../../scenario/revision';
 import { OWN_LAB } from '../../../scenario/system/types';

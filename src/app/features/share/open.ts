@@ -4,11 +4,11 @@
  */
 import { navigate } from 'wouter/use-hash-location';
 import { isSameRun, OTHER_VERSION } from '../../../run/history/saved-moment';
-import type { Lesson } from '../../../scenario/lesson';
+import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Moment } from '../../../scenario/moment';
 import { labRevision } from '../../../scenario/revision';
 import { CODE_LAB, OUTAGE_LAB, OWN_LAB, type Lab } from '../../../scenario/system/types';
-import { savedVariantProblem } from '../../../scenario/variant-id';
+import { savedVariantProblem } from '../../../scenario/lab/variant-id';
 import { useSelectedMessage } from '../../diagram/canvas/letter/select-message';
 import { restoreLessonStep } from '../lesson/player';
 import { enterLesson, useLesson } from '../../state/lesson/store';

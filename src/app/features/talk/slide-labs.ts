@@ -4,7 +4,7 @@ import { cardsNeededBy, findSlideLab, type SlideLab } from '../../../run/history
 import type { Guide } from '../../../scenario/guide';
 import { guideOfTalk, isRunSlide, type RunSlide, type Talk } from '../../../scenario/talk';
 import type { Lab, Opening } from '../../../scenario/system/types';
-import { needsId } from '../../../scenario/variants';
+import { needsId } from '../../../scenario/lab/variants';
 import { lessonLayout } from '../../state/lesson/layout';
 import { defaultViews, TOPOLOGY } from '../../state/view-choice';
 

@@ -7,7 +7,7 @@ import type { StagedLessonStep } from '../../../protocol/messages';
 import { OTHER_VERSION } from '../../../run/history/saved-moment';
 import type { SlideLab } from '../../../run/history/saved-slide';
 import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/talk';
-import { savedVariantProblem } from '../../../scenario/variant-id';
+import { savedVariantProblem } from '../../../scenario/lab/variant-id';
 import { restoreLinkZoom } from '../../charts/live/link-zoom';
 import { forgetCustomPositions } from '../../diagram/canvas/stored-positions';
 import { showOpenedCards } from '../../diagram/detail/open-cards';

@@ -8,7 +8,7 @@ import { forecastRange } from '../../charts/model/ranges';
 import { useTimelineFocus } from '../../charts/slider/timeline-range';
 import { runLabelsOf } from '../../state/lesson/narration';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';
-import { lessonStepsOf } from '../../../scenario/lesson';
+import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { useForecast } from '../../state/run/forecast';
 import { useLab, type LabState } from '../../state/run/store';
 import styles from './timeline.module.css';

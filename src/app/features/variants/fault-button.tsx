@@ -1,7 +1,7 @@
 /** The button that injects the fault which tests the current variant. */
 import { Zap } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { VariantFault } from '../../../scenario/variants';
+import type { VariantFault } from '../../../scenario/lab/variants';
 import { Button } from '../../../ui/button';
 import styles from '../narration/narration-bar.module.css';
 import { injectFault } from './fault';

@@ -1,6 +1,6 @@
 /** Decides when the fault that tests the current variant is offered, and injects it. */
 import type { ActionRequest } from '../../../protocol/messages';
-import { faultOf, type VariantFault } from '../../../scenario/variants';
+import { faultOf, type VariantFault } from '../../../scenario/lab/variants';
 import { lessonFor } from '../../state/lesson/store';
 import { currentVariant, hasJustChosen } from '../../state/lesson/variant';
 import { describesInput } from '../../state/lesson/variant-inputs';

@@ -1,5 +1,5 @@
 /** The toolbar's switch for a lesson's fix, or for the rule of a protocol. */
-import { switchOf } from '../../../scenario/variants';
+import { switchOf } from '../../../scenario/lab/variants';
 import { initialKnobValue, lessonFor } from '../../state/lesson/store';
 import { applySettings, inputsOf, replaysFor } from '../../state/run/apply-settings';
 import type { Setting } from '../../state/run/forecast';

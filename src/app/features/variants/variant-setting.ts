@@ -1,6 +1,6 @@
 /** The toolbar's menu of a lab's variants. */
 import type { ParamValue } from '../../../protocol/messages';
-import { conditionsOf, meetsCondition, type Variant, type Variants } from '../../../scenario/variants';
+import { conditionsOf, meetsCondition, type Variant, type Variants } from '../../../scenario/lab/variants';
 import { valueText } from '../../../scenario/text/wording';
 import { lessonFor } from '../../state/lesson/store';
 import { chooseVariant, currentVariant, inputsFor, needsReplay } from '../../state/lesson/variant';

@@ -4,7 +4,7 @@ import { loadLesson } from '../../../labs/lessons';
 import { openLab as loadLab } from '../../../labs/testing/open-lab';
 import { everyNth } from '../../../labs/testing/sample';
 import { labsWithVariants } from '../../../labs/testing/variants';
-import { faultOf } from '../../../scenario/variants';
+import { faultOf } from '../../../scenario/lab/variants';
 import { installFakeBrowser, openPage } from '../../state/run/testing/page';
 import { textOf } from '../narration/hold';
 

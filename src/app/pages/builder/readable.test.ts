@@ -12,7 +12,7 @@ import type { Edit } from '../../../builder/settle';
 import { draw } from '../../../builder/testing/draw';
 import { OFFERED, pick, sketch } from '../../../builder/testing/random';
 import { cardOf, cardsOf, type DrawnCard } from '../../../scenario/cards/cards';
-import { ownLab } from '../../../scenario/own-lab';
+import { ownLab } from '../../../scenario/lab/own-lab';
 import { builtIn as kinds } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
 import { boxesOverlap, type Box, type Point } from '../../diagram/canvas/geometry';

@@ -1,12 +1,12 @@
 /** Applies an input, such as "crash s1", that the host page has sent to an embedded lab as text. */
-import { firstBreak } from '../../../scenario/first-break';
+import { firstBreak } from '../../../scenario/lab/first-break';
 import type { Lab } from '../../../scenario/system/types';
 import { runUntilFaultCondition } from '../../features/narration/breaks';
 import { controller } from '../../state/run/controller';
 import { resolveInput } from '../../state/run/resolve-input';
 import { useLab } from '../../state/run/store';
 import { formatFault } from '../../features/share/embed-actions';
-import { faultOf } from '../../../scenario/variants';
+import { faultOf } from '../../../scenario/lab/variants';
 import { variantIdInUrl } from '../../features/variants/address';
 import { injectFault } from '../../features/variants/fault';
 import { lessonFor } from '../../state/lesson/store';

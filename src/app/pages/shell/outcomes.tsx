@@ -1,5 +1,5 @@
 /** The sidebar section that lists the notable outcomes of the open lab. Each starts a search for a run that has it. */
-import { outcomesOf } from '../../../scenario/outcome';
+import { outcomesOf } from '../../../scenario/lab/outcome';
 import { Button } from '../../../ui/button';
 import { Tip } from '../../../ui/tip';
 import { openFailureSearch } from '../../state/dialogs';

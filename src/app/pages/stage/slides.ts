@@ -1,7 +1,7 @@
 /**
  * Pure functions that list the slides of a talk: the lab's opening, its lesson steps, and the slides of a guide.
  */
-import { lessonStepsOf, type Lesson } from '../../../scenario/lesson';
+import { lessonStepsOf, type Lesson } from '../../../scenario/lab/lesson';
 import type { Guide } from '../../../scenario/guide';
 
 export interface TalkSlide {

@@ -1,6 +1,6 @@
 /** Chooses the diagram layout for a lesson. */
 import type { LessonStepRequest } from '../../../protocol/messages';
-import { lessonStepsOf, type Lesson } from '../../../scenario/lesson';
+import { lessonStepsOf, type Lesson } from '../../../scenario/lab/lesson';
 import type { Lab, Opening } from '../../../scenario/system/types';
 import { useLab } from '../run/store';
 import { useLessonProgress } from './store';

@@ -11,7 +11,7 @@ import {
   type LessonStep,
   type Lesson,
   type Figure,
-} from '../../../scenario/lesson';
+} from '../../../scenario/lab/lesson';
 import { counted } from '../../../scenario/text/wording';
 import { formatSince } from '../../../ui/format';
 

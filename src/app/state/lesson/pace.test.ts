@@ -9,7 +9,7 @@ import { startMeasuringFigure } from '../../../run/lesson/figure';
 import { stageLessonStep } from '../../../run/lesson/stage';
 import { textOf } from '../../../run/narration/parts';
 import { Session } from '../../../run/session';
-import { countedOf, lessonStepsOf } from '../../../scenario/lesson';
+import { countedOf, lessonStepsOf } from '../../../scenario/lab/lesson';
 import { builtIn } from '../../../scenario/model/parts';
 import { stepRequestOf } from './layout';
 import { numberAt } from './narration';

@@ -3,7 +3,7 @@
  * long enough to be read. Pure.
  */
 import type { KeyEvent, Narration, StagedLessonStep } from '../../../protocol/messages';
-import type { Lesson } from '../../../scenario/lesson';
+import type { Lesson } from '../../../scenario/lab/lesson';
 import { readingMs } from '../reading-time';
 import { countSentence, lessonStepSentence } from './narration';
 

@@ -1,5 +1,5 @@
 /** Hooks that tell the diagram which nodes the current lesson step concerns. */
-import { lessonStepsOf } from '../../../scenario/lesson';
+import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { NONE, useLab } from '../run/store';
 import { faultLabelOfStep } from './narration';
 import { currentLessonStep, lessonFor } from './store';

@@ -1,6 +1,6 @@
 /** Leaves out the nodes and views that the settings at the playhead do not use. */
 import type { Opening } from '../../../scenario/system/types';
-import type { Variant } from '../../../scenario/variants';
+import type { Variant } from '../../../scenario/lab/variants';
 import { NONE, type LabState } from '../run/store';
 import { lessonFor } from './store';
 import { variantDiagram } from './variant';

@@ -1,7 +1,7 @@
 /** Recognises the inputs that one click has made together: a switch of variant, or the fault that tests a variant. */
 import type { Clip } from '../../../protocol/messages';
 import type { Naming } from '../../../scenario/text/input-label';
-import { faultOf, type Variant } from '../../../scenario/variants';
+import { faultOf, type Variant } from '../../../scenario/lab/variants';
 import { currentNaming } from '../run/naming';
 import { useLab, type LabState } from '../run/store';
 import { lessonFor } from './store';

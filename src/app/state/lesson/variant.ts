@@ -11,7 +11,7 @@ import {
   type ChartedChoice,
   type KnobReader,
   type Variant,
-} from '../../../scenario/variants';
+} from '../../../scenario/lab/variants';
 import { actTogether } from '../run/act-together';
 import { inputsOf, replaysFor } from '../run/apply-settings';
 import { replayWithSettings } from '../run/baseline';

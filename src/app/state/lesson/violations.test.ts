@@ -7,7 +7,7 @@ import { invariantStatuses } from '../../../kernel/invariant';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { playLessonRun } from '../../../run/lesson/play';
-import { lessonStepsOf } from '../../../scenario/lesson';
+import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { builtIn } from '../../../scenario/model/parts';
 import { violationsToShow } from './violations';
 

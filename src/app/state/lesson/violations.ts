@@ -1,5 +1,5 @@
 /** Chooses the invariant violations that the top bar shows. */
-import { lessonStepsOf, type Lesson } from '../../../scenario/lesson';
+import { lessonStepsOf, type Lesson } from '../../../scenario/lab/lesson';
 
 interface InvariantStatus {
   id: string;

@@ -19,7 +19,7 @@ describe('an experiment that is started while an older moment is on screen', () 
     const { state, done } = await openPage();
     const { loadLab, loadReleased } = await import('../../../labs/index');
     const { labRevision } = await import('../../../scenario/revision');
-    const { labWith } = await import('../../../scenario/fitted');
+    const { labWith } = await import('../../../scenario/lab/fitted');
     const { useLab } = await import('./store');
     const { useShare } = await import('../share');
     const { controller } = await import('./controller');

@@ -2,7 +2,7 @@
 import type { InputLog, RunSpec } from '../../../protocol/messages';
 import { releasedRevision } from '../../../labs/index';
 import { createLog, currentBranch } from '../../../run/history/log';
-import { experimentSetup } from '../../../scenario/experiment';
+import { experimentSetup } from '../../../scenario/lab/experiment';
 import type { Experiment, Lab } from '../../../scenario/system/types';
 import { useShare } from '../share';
 import { controller } from './controller';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { lab } from '../../../labs/cache-patterns/lab';
-import { outcomesOf, type Outcome } from '../../../scenario/outcome';
+import { outcomesOf, type Outcome } from '../../../scenario/lab/outcome';
 import { formatInput } from '../../../scenario/text/words';
 import { HostWorker } from './testing/host-worker';
 

@@ -6,7 +6,7 @@ import { create } from 'zustand';
 import type { SearchHit, SearchPlan } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
 import { SeedScheduler, shardOf } from '../../../run/search/seeds';
-import { foundSentence, notFoundSentence, untilUsOf, type Outcome } from '../../../scenario/outcome';
+import { foundSentence, notFoundSentence, untilUsOf, type Outcome } from '../../../scenario/lab/outcome';
 import { maxWorkers, WorkerPool, poolSize, jobRunnerOf } from './worker-pool';
 import { controller } from './controller';
 import { currentKnobs, notify, useLab, type ResumePoint } from './store';

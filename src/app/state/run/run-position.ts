@@ -1,7 +1,7 @@
 /** Helpers of the controller: they copy frames into the store, and describe where a run starts or can be resumed. */
 import type { Frame, InputLog, Position, RunDescription, RunId, RunSpec } from '../../../protocol/messages';
 import { changeBranch, createLog } from '../../../run/history/log';
-import { OPENS_AT_SEC } from '../../../scenario/lesson';
+import { OPENS_AT_SEC } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/system/types';
 import { markSameRun } from './same-run';
 import { notify, useLab, type LabState, type ResumePoint } from './store';

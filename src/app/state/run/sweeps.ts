@@ -1,7 +1,7 @@
 /** Runs parameter sweeps on a pool of background workers. Starting a sweep cancels the previous one. */
 import type { ChartRange, SweepPlan, SweptRun } from '../../../protocol/messages';
 import { runCount } from '../../../run/sweep/sweep-plan';
-import type { SignalFigure } from '../../../scenario/signal-figures';
+import type { SignalFigure } from '../../../scenario/lab/signal-figures';
 import type { ChartSpec } from '../../../scenario/system/types';
 import { maxWorkers, WorkerPool, poolSize } from './worker-pool';
 import { notify } from './store';

@@ -10,7 +10,7 @@ import { useReportRun } from '../resilience/report-run';
 import { controller } from '../run/controller';
 import { notify, select, useLab, type LabState, type Selection } from '../run/store';
 import { currentLessonStep, useLesson } from '../lesson/store';
-import { lessonStepsOf, countedOf } from '../../../scenario/lesson';
+import { lessonStepsOf, countedOf } from '../../../scenario/lab/lesson';
 import { closeChain, showChain, useWhy } from './store';
 import { holdMs, moveMs, nextStop, timeAt } from './pace';
 

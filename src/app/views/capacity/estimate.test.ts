@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Capacity } from '../../../scenario/capacity';
+import type { Capacity } from '../../../scenario/lab/capacity';
 import { computeEstimate, formulaOf, parseEstimate } from './estimate';
 
 it('a typed number replaces its row, and the rows below follow', () => {

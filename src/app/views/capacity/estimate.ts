@@ -2,7 +2,7 @@
 import type { ResponseOf, Requests } from '../../../protocol/messages';
 import { US_PER_S } from '../../../kernel/time';
 import { typedNumber } from '../../../scenario/text/typed';
-import type { Capacity, CapacityRow } from '../../../scenario/capacity';
+import type { Capacity, CapacityRow } from '../../../scenario/lab/capacity';
 
 /** Numbers by the ids of their rows. */
 export type Values = Readonly<Record<string, number>>;

@@ -1,7 +1,7 @@
 /** Plans the background runs for a lab's matrix, and builds the table from their results. Pure. */
 import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { RunSpec, SweepPlan } from '../../../protocol/messages';
-import { experimentSetup } from '../../../scenario/experiment';
+import { experimentSetup } from '../../../scenario/lab/experiment';
 import type { ChartSpec, Lab, LabMatrix } from '../../../scenario/system/types';
 
 const US_PER_S = 1_000_000;

@@ -1,7 +1,7 @@
 /** Plans the background runs that compare several systems, and reduces their metrics to a table. Pure. */
 import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { SweptRun } from '../../../protocol/messages';
-import { experimentSetup } from '../../../scenario/experiment';
+import { experimentSetup } from '../../../scenario/lab/experiment';
 import type { SideBySide, Trial } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/text/wording';
 import type { SweepJob } from '../../state/run/sweeps';

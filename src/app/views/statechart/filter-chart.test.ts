@@ -6,7 +6,7 @@ import { runFor } from '../../../labs/testing/runs';
 import { roleChart } from '../../../patterns/raft/index';
 import { machinesOf } from '../../../run/cards/summaries';
 import { inspectNode } from '../../../run/cards/inspecting';
-import { breaksOf } from '../../../scenario/first-break';
+import { breaksOf } from '../../../scenario/lab/first-break';
 import { overlapArea } from './geometry';
 import { takenEdge } from './last-change';
 import { layoutChart } from './layout';

@@ -3,7 +3,7 @@ import { lab } from '../../../labs/load-balancing/lab';
 import { sessionOf } from '../../../labs/testing/runs';
 import { Sweeper } from '../../../run/sweep/sweep';
 import { builtIn } from '../../../scenario/model/parts';
-import { signalFiguresOf } from '../../../scenario/signal-figures';
+import { signalFiguresOf } from '../../../scenario/lab/signal-figures';
 import { sweepPlanFor } from '../comparison/plan';
 import { defaultFigure, pointsOf } from './sweeps';
 

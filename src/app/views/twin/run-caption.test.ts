@@ -7,7 +7,7 @@ import { figureValue, figuresOf } from '../../../run/sweep/figures';
 import { Sweeper } from '../../../run/sweep/sweep';
 import { summarise } from '../../../run/metrics/view';
 import { wholeRunSignals } from '../../../run/metrics/whole-run';
-import { signalFiguresOf } from '../../../scenario/signal-figures';
+import { signalFiguresOf } from '../../../scenario/lab/signal-figures';
 import type { ChartSpec, Lab } from '../../../scenario/system/types';
 import { HostWorker } from '../../state/run/testing/host-worker';
 

@@ -1,5 +1,5 @@
 /** The three steps behind the main button: a fault, its fix (`cure`), and the trade-off of the fix (`price`). */
-import type { FixLesson } from '../../../scenario/lesson';
+import type { FixLesson } from '../../../scenario/lab/lesson';
 
 export const lesson: FixLesson = {
   invitation: {

@@ -6,7 +6,7 @@ import { playLessonRun } from '../../../run/lesson/play';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { viewOfDetails, type Widget } from '../../../run/cards/details';
 import { countOf } from '../../../run/metrics/metrics-of';
-import { lessonStepsOf } from '../../../scenario/lesson';
+import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { builtIn } from '../../../scenario/model/parts';
 import { loadDetails } from '../../details';
 

@@ -5,7 +5,7 @@
 import { cohortsBetween } from '../../../kernel/request-cohorts';
 import { US_PER_S } from '../../../kernel/time';
 import { formatLatency, formatRate, formatRatio } from '../../../scenario/text/signal-format';
-import { PLAIN_GRID } from '../../../scenario/signals';
+import { PLAIN_GRID } from '../../../scenario/lab/signals';
 import { totalsSince } from '../../metrics/exact-count';
 import { signalSourcesOf } from '../../metrics/scope';
 import { endCounters, ERROR_REASONS, signalsIn, signalsNow } from '../../metrics/signals';

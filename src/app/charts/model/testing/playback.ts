@@ -7,7 +7,7 @@ import { clipsOf, createLog } from '../../../../run/history/log';
 import { createStepRunner, stageLessonStep } from '../../../../run/lesson/stage';
 import { chartRowData } from '../../../../run/metrics/row';
 import { Session } from '../../../../run/session';
-import type { Lesson } from '../../../../scenario/lesson';
+import type { Lesson } from '../../../../scenario/lab/lesson';
 import type { Lab } from '../../../../scenario/system/types';
 import { describeRun } from '../../../../worker/opened';
 import { titledClips } from '../../bands';

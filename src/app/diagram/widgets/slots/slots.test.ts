@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { loadLesson } from '../../../../labs/lessons';
 import { openLab } from '../../../../labs/testing/open-lab';
 import { playLessonRun } from '../../../../run/lesson/play';
-import { lessonStepsOf } from '../../../../scenario/lesson';
+import { lessonStepsOf } from '../../../../scenario/lab/lesson';
 import { builtIn } from '../../../../scenario/model/parts';
 import type { WidgetData } from '../renderers';
 import { detailsRequestOf, detailsAt } from '../testing/look';

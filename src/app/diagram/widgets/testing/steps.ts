@@ -2,7 +2,7 @@
 import { loadLesson } from '../../../../labs/lessons';
 import { openLab } from '../../../../labs/testing/open-lab';
 import { playLessonRun, type LessonStepStart } from '../../../../run/lesson/play';
-import { lessonStepsOf } from '../../../../scenario/lesson';
+import { lessonStepsOf } from '../../../../scenario/lab/lesson';
 import { builtIn } from '../../../../scenario/model/parts';
 import { detailsRequestOf, detailsAt } from './look';
 

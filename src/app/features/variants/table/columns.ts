@@ -2,7 +2,7 @@
 import type { VariantResult } from '../../../../protocol/messages';
 import { sampleRange } from '../../../../run/sweep/statistics';
 import { formatRate, formatRatio } from '../../../../scenario/text/signal-format';
-import { labFigureOf } from '../../../../scenario/variants';
+import { labFigureOf } from '../../../../scenario/lab/variants';
 import { formatNumber } from '../../../../ui/format';
 import { latencyFormat } from '../../../charts/model/latency-chart';
 import { hasRequests } from '../../../charts/model/request';

@@ -1,6 +1,6 @@
 /** The sentences above the table of variants: which faults were injected, and what was measured. */
 import { clipsOf } from '../../../../run/history/log';
-import { faultOf } from '../../../../scenario/variants';
+import { faultOf } from '../../../../scenario/lab/variants';
 import { counted } from '../../../../scenario/text/wording';
 import { formatSpan } from '../../../../ui/format';
 import { titledClips } from '../../../charts/bands';

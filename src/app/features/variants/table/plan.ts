@@ -2,15 +2,15 @@
 import { US_PER_S } from '../../../../kernel/time';
 import type { Jobs, RunSpec, VariantRun } from '../../../../protocol/messages';
 import { createLog } from '../../../../run/history/log';
-import { ownPress, WATCHED_SEC } from '../../../../scenario/lesson';
-import { COUNTED_US } from '../../../../scenario/signals';
+import { ownPress, WATCHED_SEC } from '../../../../scenario/lab/lesson';
+import { COUNTED_US } from '../../../../scenario/lab/signals';
 import {
   comparedFaultOf,
   diagramOf,
   labFigureOf,
   needsId,
   type Variant,
-} from '../../../../scenario/variants';
+} from '../../../../scenario/lab/variants';
 import { chartScope, hasOutage } from '../../../charts/model/request';
 import { subjectOf } from '../../../charts/model/subject';
 import { changesFor } from '../../../state/lesson/variant';

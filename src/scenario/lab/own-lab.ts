@@ -1,7 +1,7 @@
 /** Makes a lab of an own system: its knobs, charts and first break follow from its nodes. Pure. */
 import { withOwnCode } from './code-lab';
-import { drawingOf } from './system/drawn-grid';
-import type { ChartSeries, ChartSpec, Lab, LabKnob, Scenario, ScenarioNode } from './system/types';
+import { drawingOf } from '../system/drawn-grid';
+import type { ChartSeries, ChartSpec, Lab, LabKnob, Scenario, ScenarioNode } from '../system/types';
 
 const POOL = ['workers', 'serviceTimeMs', 'queueCapacity'];
 const CACHE = ['capacity', 'ttlMs'];

@@ -1,7 +1,7 @@
 /** The faults behind the buttons of the narration. */
-import { ACTIONS, type Input } from '../kernel/input';
-import type { Lab, ScenarioNode } from './system/types';
-import { parseInput } from './text/read-input';
+import { ACTIONS, type Input } from '../../kernel/input';
+import type { Lab, ScenarioNode } from '../system/types';
+import { parseInput } from '../text/read-input';
 
 /** A fault that is done now and lasts until it is healed; a spike lasts as long as it says. */
 export type Break = Pick<Input, 'action' | 'target' | 'args'>;

@@ -2,8 +2,8 @@
  * Outcomes that can be searched: those that a lab declares, those that follow from its invariants, and sentences about
  * results.
  */
-import { US_PER_S } from '../kernel/time';
-import { counted } from './text/wording';
+import { US_PER_S } from '../../kernel/time';
+import { counted } from '../text/wording';
 
 /** A metric of the run passes a threshold. Exactly one of `above` and `below` is given. */
 export interface MetricCondition {

@@ -6,10 +6,10 @@
  * The user starts each step with a button. That instant is the *press*: the times of a step are simulated seconds after
  * it. Each step compares one number, its *figure*, between two runs. `run/lesson/judge.ts` checks the result.
  */
-import type { KnobValues } from './model/build';
+import type { KnobValues } from '../model/build';
 import type { Measure } from './measure';
 import { COUNTED_US, PLAIN_GRID, type StepGrid } from './signals';
-import type { Invitation, Lab } from './system/types';
+import type { Invitation, Lab } from '../system/types';
 import type { SettingDiagram, Variants } from './variants';
 
 /** The default length of a figure's window, in wall-clock seconds at the lab's pace. */

@@ -1,5 +1,5 @@
 /** Reads the id of a variant that comes from outside: an address, a command or a file. */
-import type { Checked } from '../patterns/reading/checked';
+import type { Checked } from '../../patterns/reading/checked';
 import type { Lesson } from './lesson';
 import { needsId, type Variant } from './variants';
 

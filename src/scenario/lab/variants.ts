@@ -2,10 +2,10 @@
  * The variants of a lab's pattern, such as its rate-limiting algorithms. The variant of a run is not stored: it follows
  * from the settings, however they were reached. `labs/rate-limiting/variants.ts` is an example.
  */
-import type { ParamValue } from '../kernel/params';
-import type { KnobValues } from './model/build';
+import type { ParamValue } from '../../kernel/params';
+import type { KnobValues } from '../model/build';
 import { countedOf, lessonStepsOf, type Counted, type Lesson, type Trouble } from './lesson';
-import type { Lab, Opening } from './system/types';
+import type { Lab, Opening } from '../system/types';
 
 /** By knob: its one value, a list of allowed values, or a lower bound. All must hold. */
 export type KnobConditions = Readonly<Record<string, ParamValue | readonly ParamValue[] | { above: number }>>;
