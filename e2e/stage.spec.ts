@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { guide as gossip } from '../src/labs/gossip/guide';
 import { guide as raft } from '../src/labs/raft/talk';
 import { guide as retries } from '../src/labs/retries/talk';
-import type { Guide, Stop } from '../src/scenario/guide';
+import type { Guide, Stop } from '../src/scenario/formats/guides/guide';
 import type { Lab } from '../src/scenario/system/types';
 import { checksLayoutOf, slowTagOf } from '../src/labs/testing/sample';
 import { flawsOf, notePaintedWords, type Wanted } from './stage-flaws';

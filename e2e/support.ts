@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import axe from 'axe-core';
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { Guide } from '../src/scenario/guide';
+import type { Guide } from '../src/scenario/formats/guides/guide';
 import type { Lab } from '../src/scenario/system/types';
 import { workbench } from './workbench';
 

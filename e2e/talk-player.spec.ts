@@ -2,8 +2,8 @@
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { lab as balancing } from '../src/labs/load-balancing/lab';
-import { ENGINE_REVISION } from '../src/scenario/revision';
-import { writeTalk, type RunSlide, type Talk } from '../src/scenario/talk';
+import { ENGINE_REVISION } from '../src/scenario/formats/revision';
+import { writeTalk, type RunSlide, type Talk } from '../src/scenario/formats/talks/talk';
 import { emptyScenario, type Scenario } from '../src/scenario/system/types';
 import { drop, expect, goTo, node, openAt, openTool, press, test, testedLabs, labOf } from './support';
 

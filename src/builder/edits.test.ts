@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { inputsOf } from '../labs/testing/runs';
 import { builtIn as kinds } from '../scenario/model/parts';
-import { shortenScenario } from '../scenario/shorten';
+import { shortenScenario } from '../scenario/formats/scenarios/shorten';
 import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { add } from './add';
 import { afterJoins } from './after-joins';

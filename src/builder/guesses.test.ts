@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { applyKnobs } from '../scenario/model/build';
 import { builtIn as kinds } from '../scenario/model/parts';
-import { checkScenario } from '../scenario/schema';
+import { checkScenario } from '../scenario/formats/scenarios/schema';
 import type { Scenario } from '../scenario/system/types';
 import { add } from './add';
 import { copy, paste } from './copying';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { builtIn as kinds } from '../scenario/model/parts';
-import { checkScenario } from '../scenario/schema';
+import { checkScenario } from '../scenario/formats/scenarios/schema';
 import { emptyScenario, type Scenario } from '../scenario/system/types';
 import { add } from './add';
 import { cardsOf } from '../scenario/cards/cards';

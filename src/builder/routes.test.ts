@@ -5,7 +5,7 @@ import { routeShares, type Route } from '../nodes/serving/operations';
 import { buildModel } from '../scenario/model/build';
 import { lacksOf } from '../scenario/model/warnings/lacks';
 import { builtIn as kinds } from '../scenario/model/parts';
-import { checkScenario } from '../scenario/schema';
+import { checkScenario } from '../scenario/formats/scenarios/schema';
 import type { Scenario } from '../scenario/system/types';
 import { check } from './check';
 import { connect, disconnect } from './connect';

@@ -3,7 +3,7 @@
  * shipped as `SKILL.md`. Parts and settings come from the palette.
  */
 import type { ParamValues } from '../kernel/params';
-import { LIMITS } from '../scenario/schema';
+import { LIMITS } from '../scenario/formats/scenarios/schema';
 import { MANAGEABLE, PALETTE, partById, type Part } from '../scenario/cards/palette';
 import type { Kinds } from './kinds';
 import { describeModel } from './skill-model';

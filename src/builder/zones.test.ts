@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
 import { cardsOf, changed, type DrawnCard } from '../scenario/cards/cards';
 import { builtIn as kinds } from '../scenario/model/parts';
-import { checkScenario } from '../scenario/schema';
+import { checkScenario } from '../scenario/formats/scenarios/schema';
 import type { Scenario } from '../scenario/system/types';
 import { paste } from './copying';
 import { parseZones, setCount, setZones, spreadOf } from './members';

@@ -4,8 +4,8 @@ import { labEntries } from '../labs/index';
 import { wordsOf } from '../labs/keywords';
 import { lab } from '../labs/load-balancing/lab';
 import type { RunSummary } from '../run/metrics/view';
-import { recordingText } from '../scenario/write-moment';
-import { ENGINE_REVISION, labRevision } from '../scenario/revision';
+import { recordingText } from '../scenario/formats/links/write-moment';
+import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';
 import { smallMoment } from '../scenario/testing/moments';
 import { fileOf, sim } from './testing/sim';
 

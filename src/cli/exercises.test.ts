@@ -9,7 +9,7 @@ import { js, rightSolution, solutionPath, temptingSolution } from '../exercises/
 import { STUCK, SULKS, TANGLED } from '../exercises/testing/troubles';
 import type { SimulateResult } from '../library/types';
 import { KEPT_BUSY, PROCESSOR_MS } from '../nodes/own-code/guest/watchdog';
-import type { ClassTable } from '../scenario/class-table';
+import type { ClassTable } from '../scenario/formats/results/class-table';
 import { fileOf, folder, sim, simApart } from './testing/sim';
 
 vi.setConfig({ testTimeout: 120_000 });

@@ -12,7 +12,7 @@ import type { Fix } from '../report/fixes/types';
 import type { Report, Sample } from '../report/findings';
 import { ownReplaySource, replayMoment, type ReplaySource } from '../report/replay';
 import type { KnobValues } from '../scenario/model/build';
-import { nameFor } from '../scenario/file-names';
+import { nameFor } from '../scenario/formats/file-names';
 import type { Links } from './links';
 
 export interface ReportLinks {

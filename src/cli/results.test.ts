@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
-import { writeGuide, type OwnGuide } from '../scenario/guide-file';
-import { markOf, resultCode } from '../scenario/guide-result';
-import { ENGINE_REVISION, labRevision } from '../scenario/revision';
+import { writeGuide, type OwnGuide } from '../scenario/formats/guides/guide-file';
+import { markOf, resultCode } from '../scenario/formats/results/guide-result';
+import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';
 import { fileOf, sim } from './testing/sim';
 
 const aims = [{ says: 'requests failed', metric: '*', stat: 'failed', atMost: 0 }] as const;

@@ -13,12 +13,12 @@ import {
   type ResultSource,
 } from '../run/grading/class-results';
 import { createSyncJudge } from '../run/grading/sync-judge';
-import { A_BACKUP, isBackup } from '../scenario/backup-mark';
+import { A_BACKUP, isBackup } from '../scenario/formats/backup-mark';
 import type { KnobValues } from '../scenario/model/build';
-import { csvOfTables, tableOf, type ClassTable } from '../scenario/class-table';
-import type { Guide } from '../scenario/guide';
-import { allowedWords, verdictWords, type GuideLab } from '../scenario/guide-goal';
-import { dateWords, oneLine } from '../scenario/guide-result';
+import { csvOfTables, tableOf, type ClassTable } from '../scenario/formats/results/class-table';
+import type { Guide } from '../scenario/formats/guides/guide';
+import { allowedWords, verdictWords, type GuideLab } from '../scenario/formats/guides/guide-goal';
+import { dateWords, oneLine } from '../scenario/formats/results/guide-result';
 import { builtIn, loadParts } from '../scenario/model/parts';
 import { counted } from '../scenario/text/wording';
 import { verdictOn } from './judge';

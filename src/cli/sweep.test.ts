@@ -8,7 +8,7 @@ import { createLog } from '../run/history/log';
 import { sampleStatistics } from '../run/sweep/statistics';
 import type { RunSummary } from '../run/metrics/view';
 import { smallMoment } from '../scenario/testing/moments';
-import { recordingText } from '../scenario/write-moment';
+import { recordingText } from '../scenario/formats/links/write-moment';
 import { fileOf, folder, sim } from './testing/sim';
 
 vi.setConfig({ testTimeout: 60_000 });

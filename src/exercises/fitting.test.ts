@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { labRevision } from '../scenario/revision';
+import { labRevision } from '../scenario/formats/revision';
 import type { Program } from '../scenario/system/types';
 import { labOf } from './lab';
 import { programAsMade } from './moment';

@@ -1,7 +1,7 @@
 /** Runs of an exercise as moments, for links and recordings. */
 import { changeBranch, createLog } from '../run/history/log';
-import type { Moment } from '../scenario/moment';
-import { ENGINE_REVISION, labRevision } from '../scenario/revision';
+import type { Moment } from '../scenario/formats/links/moment';
+import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';
 import { CODE_LAB, type Program } from '../scenario/system/types';
 import type { FittedProgram } from './fitting';
 import type { Exercise } from './list';

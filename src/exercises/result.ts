@@ -1,11 +1,11 @@
 /** The result of an exercise. It holds the code and no verdict: whoever reads it checks it again. */
 import * as v from 'valibot';
 import type { Checked } from '../patterns/reading/checked';
-import { textOf, wholeBetween } from '../scenario/checking';
-import { NAME_LENGTH, oneLine, RESULT_VERSION } from '../scenario/guide-result';
-import type { Packed } from '../scenario/result-links';
-import { programForm } from '../scenario/schema';
-import { DAMAGED, seal, unseal } from '../scenario/seal';
+import { textOf, wholeBetween } from '../scenario/formats/checking';
+import { NAME_LENGTH, oneLine, RESULT_VERSION } from '../scenario/formats/results/guide-result';
+import type { Packed } from '../scenario/formats/results/result-links';
+import { programForm } from '../scenario/formats/scenarios/schema';
+import { DAMAGED, seal, unseal } from '../scenario/formats/seal';
 import { CODE_LAB } from '../scenario/system/types';
 import type { CheckPlan } from './types';
 

@@ -1,9 +1,9 @@
 /** The link that opens a run in the playground, at its playhead. */
 import type { Session } from '../run/session';
-import type { Moment } from '../scenario/moment';
-import { addressOf, shortMoment } from '../scenario/moment-link';
-import { pack } from '../scenario/pack';
-import { ENGINE_REVISION, labRevision } from '../scenario/revision';
+import type { Moment } from '../scenario/formats/links/moment';
+import { addressOf, shortMoment } from '../scenario/formats/links/moment-link';
+import { pack } from '../scenario/formats/pack';
+import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';
 
 /** @returns a fragment: `#/retries/m/…` */
 export async function linkTo(

@@ -14,7 +14,7 @@ import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { narrateStep } from '../run/stepping/index';
 import { runViewOf } from '../run/metrics/view';
-import { runStartOf, stopSetup, stopUs, type Guide, type Stop } from '../scenario/guide';
+import { runStartOf, stopSetup, stopUs, type Guide, type Stop } from '../scenario/formats/guides/guide';
 import { builtIn } from '../scenario/model/parts';
 import type { Lab } from '../scenario/system/types';
 import { guideIds, loadGuide } from './guides';

@@ -1,6 +1,6 @@
 /** The guides of all labs, found by their files. Each is loaded when it is opened. */
-import type { Guide } from '../scenario/guide';
-import type { Talk } from '../scenario/talk';
+import type { Guide } from '../scenario/formats/guides/guide';
+import type { Talk } from '../scenario/formats/talks/talk';
 
 const files = import.meta.glob<Guide>(['./*/guide.ts', './*/talk.ts', './outages/*/guide.ts'], {
   import: 'guide',

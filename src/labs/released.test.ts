@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { labRevision } from '../scenario/revision';
+import { labRevision } from '../scenario/formats/revision';
 import { OUTAGE_LAB } from '../scenario/system/types';
 import { labEntries, loadLab, loadReleased, releasedRevision } from './index';
 import { outages } from './outages/index';

@@ -6,7 +6,7 @@ import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { runViewOf } from '../run/metrics/view';
-import { readFile } from '../scenario/file';
+import { readFile } from '../scenario/formats/file';
 import { builtIn } from '../scenario/model/parts';
 import { problemsOf } from './testing/runs';
 

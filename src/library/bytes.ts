@@ -1,6 +1,6 @@
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
-import { A_BACKUP, isBackup, MARK_BYTES } from '../scenario/backup-mark';
-import { sizeProblem } from '../scenario/file';
+import { A_BACKUP, isBackup, MARK_BYTES } from '../scenario/formats/backup-mark';
+import { sizeProblem } from '../scenario/formats/file';
 import { UsageError } from './usage-error';
 
 export function bytesOf(path: string): Uint8Array {

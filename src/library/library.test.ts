@@ -9,7 +9,7 @@ import { findScenario } from '../cli/subject';
 import { fileOf, sim } from '../cli/testing/sim';
 import { lab as caches } from '../labs/cache-patterns/lab';
 import { releasedRevision } from '../labs/index';
-import { labRevision } from '../scenario/revision';
+import { labRevision } from '../scenario/formats/revision';
 import { labCalled } from './at-hand';
 import * as library from './main';
 

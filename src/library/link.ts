@@ -2,11 +2,11 @@
 import { deflateRawSync } from 'node:zlib';
 import * as v from 'valibot';
 import { buildModel } from '../scenario/model/build';
-import { paramValue } from '../scenario/checking';
-import { checkMoment, MOMENT_LIMITS, type Moment } from '../scenario/moment';
-import { writeMoment } from '../scenario/write-moment';
-import { addressOf, shortMoment } from '../scenario/moment-link';
-import { PACKED_CHARS, UNPACKED_BYTES } from '../scenario/pack';
+import { paramValue } from '../scenario/formats/checking';
+import { checkMoment, MOMENT_LIMITS, type Moment } from '../scenario/formats/links/moment';
+import { writeMoment } from '../scenario/formats/links/write-moment';
+import { addressOf, shortMoment } from '../scenario/formats/links/moment-link';
+import { PACKED_CHARS, UNPACKED_BYTES } from '../scenario/formats/pack';
 import { OWN_NAME, readSystem } from './arguments';
 import { labCalled } from './at-hand';
 import type { Host } from './host';

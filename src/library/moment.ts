@@ -3,8 +3,8 @@ import type { Input } from '../kernel/input';
 import { releasedRevision } from '../labs/index';
 import { labIdOf } from '../labs/outages/index';
 import { changeBranch, createLog } from '../run/history/log';
-import type { Moment } from '../scenario/moment';
-import { ENGINE_REVISION, labRevision } from '../scenario/revision';
+import type { Moment } from '../scenario/formats/links/moment';
+import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';
 import { OWN_LAB } from '../scenario/system/types';
 import { splitName, type Subject } from './subject';
 

@@ -7,7 +7,7 @@ import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { applyKnobs, buildModel } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';
 import { lacksOf } from '../scenario/model/warnings/lacks';
-import { MOMENT_LIMITS } from '../scenario/moment';
+import { MOMENT_LIMITS } from '../scenario/formats/links/moment';
 import type { Subject } from './subject';
 import { parseInput } from '../scenario/text/read-input';
 

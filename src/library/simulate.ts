@@ -21,7 +21,7 @@ import type {
 } from '../exercises/types';
 import { parseDurationUs, US_PER_S } from '../kernel/time';
 import { KeptBusy } from '../nodes/own-code/guest/watchdog';
-import { oneLine } from '../scenario/guide-result';
+import { oneLine } from '../scenario/formats/results/guide-result';
 import { formatInput } from '../scenario/text/words';
 import { hintsOn } from './hints';
 import type { Host } from './host';

@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { programOf, readCodeFile } from '../exercises/code-file';
 import { isModuleOfGuest } from '../nodes/own-code/guest/link';
 import { isLongerThan, MOST_CODE_BYTES } from '../nodes/own-code/guest/program';
-import { oneLine } from '../scenario/guide-result';
+import { oneLine } from '../scenario/formats/results/guide-result';
 import type { Program } from '../scenario/system/types';
 import { bytesOf } from './bytes';
 import type { Linked } from './linking/link';

@@ -2,12 +2,12 @@
 import { labEntries } from '../labs/index';
 import { outages } from '../labs/outages/index';
 import type { ReleasedLab } from '../labs/released';
-import type { Guide } from '../scenario/guide';
-import type { GuideLab } from '../scenario/guide-goal';
+import type { Guide } from '../scenario/formats/guides/guide';
+import type { GuideLab } from '../scenario/formats/guides/guide-goal';
 import type { Lesson } from '../scenario/lab/lesson';
-import type { Moment } from '../scenario/moment';
+import type { Moment } from '../scenario/formats/links/moment';
 import type { Outcome } from '../scenario/lab/outcome';
-import { labRevision } from '../scenario/revision';
+import { labRevision } from '../scenario/formats/revision';
 import { scopeOf, type SignalScope } from '../scenario/lab/signals';
 import type { ChartSpec, Lab, Scenario } from '../scenario/system/types';
 import { UsageError } from './usage-error';

@@ -1,6 +1,6 @@
 /** The public types are written by hand. The type checker runs these assertions. */
 import { expectTypeOf, it } from 'vitest';
-import type { linkForm } from '../scenario/schema';
+import type { linkForm } from '../scenario/formats/scenarios/schema';
 import type { writtenNode, writtenScenario } from '../scenario/written/form';
 import type { Scenario, ScenarioLink, ScenarioNode } from './types';
 

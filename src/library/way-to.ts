@@ -2,10 +2,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Moment } from '../scenario/moment';
-import { addressOf, describeLongLink, LONG_LINK_CHARS, shortMoment } from '../scenario/moment-link';
-import { pack, UNPACKED_BYTES } from '../scenario/pack';
-import { recordingName, recordingText } from '../scenario/write-moment';
+import type { Moment } from '../scenario/formats/links/moment';
+import {
+  addressOf,
+  describeLongLink,
+  LONG_LINK_CHARS,
+  shortMoment,
+} from '../scenario/formats/links/moment-link';
+import { pack, UNPACKED_BYTES } from '../scenario/formats/pack';
+import { recordingName, recordingText } from '../scenario/formats/links/write-moment';
 
 export interface Way {
   /** Opens the run in the playground. Null without a run, and when it would have over 8,000 characters. */

@@ -14,7 +14,7 @@ import { drawings, pick, sketch } from '../builder/testing/random';
 import { cohortsBetween } from '../kernel/request-cohorts';
 import { runSystem } from '../labs/testing/own-system';
 import { builtIn as kinds } from '../scenario/model/parts';
-import { checkScenario } from '../scenario/schema';
+import { checkScenario } from '../scenario/formats/scenarios/schema';
 import type { Scenario } from '../scenario/system/types';
 import { findFixes } from './fixes/find-fixes';
 import type { FixSearch } from './fixes/types';

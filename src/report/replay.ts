@@ -2,12 +2,12 @@
 import type { Input } from '../kernel/input';
 import { US_PER_S } from '../kernel/time';
 import { changeBranch, createLog } from '../run/history/log';
-import type { Moment } from '../scenario/moment';
+import type { Moment } from '../scenario/formats/links/moment';
 import { parseInput } from '../scenario/text/read-input';
-import { ENGINE_REVISION, labRevision } from '../scenario/revision';
+import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';
 import { OWN_LAB, type Scenario } from '../scenario/system/types';
 import { quoted } from '../scenario/text/words';
-import { MOST_EVENTS } from '../scenario/write-moment';
+import { MOST_EVENTS } from '../scenario/formats/links/write-moment';
 import type { Sample } from './findings';
 
 /** What a link needs to name a system: a lab in some revision or an own scenario, with its settings. */

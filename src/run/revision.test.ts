@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
-import { ENGINE_REVISION, labRevision } from '../scenario/revision';
+import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';
 import { chain, openSession } from './testing/sessions';
 
 describe('revisions', () => {

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MomentFacts } from '../protocol/messages';
 import { chain, chainActs } from '../run/testing/sessions';
-import type { Moment } from '../scenario/moment';
-import { MOMENT_VERSION } from '../scenario/write-moment';
-import { shortMoment } from '../scenario/moment-link';
-import { readShortMoment } from '../scenario/read-moment-link';
+import type { Moment } from '../scenario/formats/links/moment';
+import { MOMENT_VERSION } from '../scenario/formats/links/write-moment';
+import { shortMoment } from '../scenario/formats/links/moment-link';
+import { readShortMoment } from '../scenario/formats/links/read-moment-link';
 import { moments, smallMoment } from '../scenario/testing/moments';
 import { chainSpec, Rig, rigWithRun } from './testing/rig';
 

@@ -3,10 +3,10 @@
  * stops (slides). A stop can ask a question, set a goal, or offer responses to an outage (`acts`).
  */
 import { create } from 'zustand';
-import type { Guide, Stop } from '../../scenario/guide';
-import type { Judged, Rights } from '../../scenario/guide-goal';
-import type { Result, Work } from '../../scenario/guide-result';
-import type { RunSlide } from '../../scenario/talk';
+import type { Guide, Stop } from '../../scenario/formats/guides/guide';
+import type { Judged, Rights } from '../../scenario/formats/guides/guide-goal';
+import type { Result, Work } from '../../scenario/formats/results/guide-result';
+import type { RunSlide } from '../../scenario/formats/talks/talk';
 import type { Opening } from '../../scenario/system/types';
 
 export type Knobs = Work['tries'][number];

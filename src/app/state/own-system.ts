@@ -3,7 +3,7 @@ import { navigate } from 'wouter/use-hash-location';
 import { create } from 'zustand';
 import type { Limits } from '../../builder/limits';
 import type { InputLog, RunSpec } from '../../protocol/messages';
-import type { Moment } from '../../scenario/moment';
+import type { Moment } from '../../scenario/formats/links/moment';
 import { emptyScenario, OWN_LAB, type Scenario } from '../../scenario/system/types';
 import { requestPersistence } from './storage/persistence';
 import { controller } from './run/controller';

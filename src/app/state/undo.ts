@@ -3,8 +3,8 @@
  * last also survives a reload. Undo for inputs to a run is in `run/history.ts`.
  */
 import { useState } from 'react';
-import type { ShortScenario } from '../../scenario/short-form';
-import { shortenIfLarge } from '../../scenario/shorten';
+import type { ShortScenario } from '../../scenario/formats/scenarios/short-form';
+import { shortenIfLarge } from '../../scenario/formats/scenarios/shorten';
 import type { Scenario } from '../../scenario/system/types';
 import { fieldsOf, serializeVersioned, writeText, loadFields, type StorageFormat } from './storage/storage';
 import { parseStoredScenario } from './storage/systems';

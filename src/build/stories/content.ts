@@ -1,7 +1,7 @@
 /** What the story pages are made of, and where they are. */
 import type { LabEntry } from '../../labs/index';
 import type { Outage } from '../../labs/outages/index';
-import type { Guide } from '../../scenario/guide';
+import type { Guide } from '../../scenario/formats/guides/guide';
 import type { ShownFunction } from '../../scenario/lab/shown-code';
 import type { Story } from '../../scenario/lab/story';
 import type { Lab } from '../../scenario/system/types';

@@ -1,6 +1,6 @@
 /** An outage as a page: all that its player tells, stop by stop. */
 import { A_MODEL, NOT_IN_REPORT, STOP_NAMES } from '../../labs/outages/words';
-import type { OnCall, Stop } from '../../scenario/guide';
+import type { OnCall, Stop } from '../../scenario/formats/guides/guide';
 import { OUTAGE_LAB } from '../../scenario/system/types';
 import { LIST, rootFrom, storyPath, type Content, type OutageContent } from './content';
 import { Figure } from './figure';

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Checked } from '../../patterns/reading/checked';
 import { readJson } from '../../patterns/reading/json';
-import { nodeForm } from '../../scenario/schema';
+import { nodeForm } from '../../scenario/formats/scenarios/schema';
 import type { ScenarioNode } from '../../scenario/system/types';
 import type { Kinds } from '../kinds';
 import { MANAGEABLE, PALETTE, partById } from '../../scenario/cards/palette';

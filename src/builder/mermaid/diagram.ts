@@ -1,5 +1,5 @@
 /** What the readers of Mermaid's two notations return, and what they share. */
-import { LIMITS } from '../../scenario/schema';
+import { LIMITS } from '../../scenario/formats/scenarios/schema';
 import { ARCHITECTURE_HEAD } from './sign';
 
 export interface Box {

@@ -1,5 +1,5 @@
 /** Replaces the arrows that end at subgraphs and at junctions by arrows between boxes. */
-import { LIMITS } from '../../scenario/schema';
+import { LIMITS } from '../../scenario/formats/scenarios/schema';
 import type { Arrow, Diagram } from './diagram';
 import { tierOf } from './roles';
 

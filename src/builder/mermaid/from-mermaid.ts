@@ -3,7 +3,7 @@
  * override it.
  */
 import type { Checked } from '../../patterns/reading/checked';
-import { checkScenario, LIMITS } from '../../scenario/schema';
+import { checkScenario, LIMITS } from '../../scenario/formats/scenarios/schema';
 import { emptyScenario, type Scenario } from '../../scenario/system/types';
 import type { Kinds } from '../kinds';
 import { linksOf, straighten } from './arrows';

@@ -6,7 +6,7 @@ import { createLog } from '../../run/history/log';
 import { runViewOf } from '../../run/metrics/view';
 import { Session } from '../../run/session';
 import { builtIn } from '../../scenario/model/parts';
-import { checkScenario } from '../../scenario/schema';
+import { checkScenario } from '../../scenario/formats/scenarios/schema';
 import type { Scenario } from '../../scenario/system/types';
 import { cardsOf } from '../../scenario/cards/cards';
 import { drawnLinks, keyOf } from '../links';

@@ -1,5 +1,5 @@
 /** Boxes that only say where requests go, such as subnets and task definitions, and the arrows that pass through them. */
-import { LIMITS } from '../../scenario/schema';
+import { LIMITS } from '../../scenario/formats/scenarios/schema';
 import type { Arrow } from './diagram';
 import type { RoleOf } from './ends';
 import type { Controls } from './kubernetes';

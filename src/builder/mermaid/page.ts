@@ -1,7 +1,7 @@
 /** Finds the diagrams of a text, which may be a whole page of Markdown, and picks the one that shows a system. */
 import type { Checked } from '../../patterns/reading/checked';
 import { placeIn } from '../../patterns/reading/text';
-import { LIMITS } from '../../scenario/schema';
+import { LIMITS } from '../../scenario/formats/scenarios/schema';
 import { readArchitecture } from './architecture';
 import { Mistake, titleOf, type Diagram } from './diagram';
 import { isNamedComponent } from './evidence';

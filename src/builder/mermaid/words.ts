@@ -1,6 +1,6 @@
 /** What the words of one box say: the known terms in its label, and its count. */
 import { PALETTE } from '../../scenario/cards/palette';
-import { LIMITS } from '../../scenario/schema';
+import { LIMITS } from '../../scenario/formats/scenarios/schema';
 import type { Box } from './diagram';
 import { OTHER_LANGUAGES } from './languages';
 import { PRODUCTS } from './products';

@@ -2,9 +2,9 @@
 import { mermaidIn } from '../../builder/mermaid/sign';
 import { bytesOf } from '../../library/bytes';
 import { UsageError } from '../../library/usage-error';
-import { isChallenge } from '../../scenario/file';
-import type { OwnGuide } from '../../scenario/guide-file';
-import { guideOfTalk, isRunSlide, type Talk } from '../../scenario/talk';
+import { isChallenge } from '../../scenario/formats/file';
+import type { OwnGuide } from '../../scenario/formats/guides/guide-file';
+import { guideOfTalk, isRunSlide, type Talk } from '../../scenario/formats/talks/talk';
 import { readContent } from '../file';
 import { note, write } from '../note';
 import { findGuideSlideFaults, findSlideFaults } from './faults';

@@ -8,10 +8,10 @@ import { createSessionFor, HEADLESS, runToCompletion } from '../../run/grading/r
 import { findSlideLab, isAsSaved, slideStart, type SlideLab } from '../../run/history/saved-slide';
 import { Session } from '../../run/session';
 import { applyKnobs, buildModel } from '../../scenario/model/build';
-import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
-import type { OwnGuide } from '../../scenario/guide-file';
+import { stopSetup, stopUs, type Guide } from '../../scenario/formats/guides/guide';
+import type { OwnGuide } from '../../scenario/formats/guides/guide-file';
 import { builtIn, loadParts } from '../../scenario/model/parts';
-import { slideSetup, slideUs, type RunSlide } from '../../scenario/talk';
+import { slideSetup, slideUs, type RunSlide } from '../../scenario/formats/talks/talk';
 import { onNodes } from '../../scenario/model/targets';
 import type { Lab } from '../../scenario/system/types';
 import { savedVariantProblem } from '../../scenario/lab/variant-id';

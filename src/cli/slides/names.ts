@@ -4,7 +4,7 @@ import { labEntries } from '../../labs/index';
 import { labIdOf, outages } from '../../labs/outages/index';
 import { cardsNeededBy } from '../../run/history/saved-slide';
 import { currentChartId, SIGNAL_CHART_IDS } from '../../scenario/lab/signals';
-import type { RunSlide } from '../../scenario/talk';
+import type { RunSlide } from '../../scenario/formats/talks/talk';
 import type { Lab } from '../../scenario/system/types';
 import { meant, rightName } from '../../scenario/written/meant';
 

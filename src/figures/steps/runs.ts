@@ -13,7 +13,7 @@ import { textOf } from '../../run/narration/parts';
 import { Session, type RunSpec } from '../../run/session';
 import { lessonStepsOf, ownPress, type Lesson } from '../../scenario/lab/lesson';
 import type { KnobValues } from '../../scenario/model/build';
-import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
+import { stopSetup, stopUs, type Guide } from '../../scenario/formats/guides/guide';
 import { builtIn, loadParts } from '../../scenario/model/parts';
 import { OUTAGE_LAB, type Lab } from '../../scenario/system/types';
 import { linkTo } from '../link';

@@ -4,7 +4,7 @@ import type { Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
 import { stageLessonStep, type StagedLessonStep } from '../../run/lesson/stage';
 import type { KnobValues } from '../../scenario/model/build';
-import { stopUs } from '../../scenario/guide';
+import { stopUs } from '../../scenario/formats/guides/guide';
 import { lessonStepsOf, type Lesson } from '../../scenario/lab/lesson';
 import type { Control } from '../messages';
 import type { StepRun } from './runs';

@@ -1,4 +1,4 @@
-import type { Guide } from '../../scenario/guide';
+import type { Guide } from '../../scenario/formats/guides/guide';
 import { problemDetails } from './variants';
 
 const ERRORS = { metric: 'errorsPerSec', stat: 'count' } as const;

@@ -1,4 +1,4 @@
-import type { Fact, Guide } from '../../scenario/guide';
+import type { Fact, Guide } from '../../scenario/formats/guides/guide';
 import { AUTH_FIRST } from './variants';
 
 function answersToUsers(bounds: { atLeast?: number; atMost?: number }): Fact {

@@ -1,4 +1,4 @@
-import type { Guide } from '../../scenario/guide';
+import type { Guide } from '../../scenario/formats/guides/guide';
 
 const FEED_FAILS = { metric: 'feed.requests.failed', stat: 'count' } as const;
 

@@ -1,4 +1,4 @@
-import type { Guide } from '../../scenario/guide';
+import type { Guide } from '../../scenario/formats/guides/guide';
 import { NO_KEYS } from './variants';
 
 export const guide: Guide = {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { judgeOutage, OUTAGE_SEEDS } from '../../run/grading/outage';
-import { markOf } from '../../scenario/guide-result';
+import { markOf } from '../../scenario/formats/results/guide-result';
 import { builtIn, loadParts } from '../../scenario/model/parts';
 import { OUTAGE_LAB } from '../../scenario/system/types';
 import { loadGuide } from '../guides';

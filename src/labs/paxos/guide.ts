@@ -1,4 +1,4 @@
-import type { Fact, Guide } from '../../scenario/guide';
+import type { Fact, Guide } from '../../scenario/formats/guides/guide';
 import { BY_HAND, DUEL, RIVALS } from './experiments';
 
 const exactly = (metric: string, count: number): Fact => ({

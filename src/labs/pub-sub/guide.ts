@@ -1,4 +1,4 @@
-import type { Fact, Guide } from '../../scenario/guide';
+import type { Fact, Guide } from '../../scenario/formats/guides/guide';
 
 const missed = (id: string, has: boolean): Fact => ({
   metric: `${id}.missed`,

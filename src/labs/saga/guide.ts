@@ -1,4 +1,4 @@
-import type { Guide } from '../../scenario/guide';
+import type { Guide } from '../../scenario/formats/guides/guide';
 
 export const guide: Guide = {
   id: 'tour',

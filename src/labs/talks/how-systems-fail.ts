@@ -1,6 +1,6 @@
 /** The example of a talk across labs. Each failure is a healthy system that plays on into its fault, and then the fix. */
-import type { Fact } from '../../scenario/guide';
-import type { RunSlide, Talk } from '../../scenario/talk';
+import type { Fact } from '../../scenario/formats/guides/guide';
+import type { RunSlide, Talk } from '../../scenario/formats/talks/talk';
 import { lesson as stampedeLesson } from '../cache-stampede/lesson';
 import { lesson as paymentLesson } from '../idempotency/lesson';
 import { lesson as balancerLesson } from '../load-balancing/lesson';

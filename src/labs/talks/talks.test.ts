@@ -4,7 +4,14 @@ import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { builtIn } from '../../scenario/model/parts';
 import { SIGNAL_CHART_IDS } from '../../scenario/lab/signals';
-import { canPlayOn, checkTalk, isRunSlide, slideSetup, slideUs, writeTalk } from '../../scenario/talk';
+import {
+  canPlayOn,
+  checkTalk,
+  isRunSlide,
+  slideSetup,
+  slideUs,
+  writeTalk,
+} from '../../scenario/formats/talks/talk';
 import { loadLab } from '../index';
 import { talk } from './how-systems-fail';
 

@@ -20,7 +20,7 @@ import type { Session } from '../../run/session';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import { outcomesOf } from '../../scenario/lab/outcome';
 import { builtIn } from '../../scenario/model/parts';
-import { checkScenario } from '../../scenario/schema';
+import { checkScenario } from '../../scenario/formats/scenarios/schema';
 import { CHOICE_SECTION, type CodeFile } from '../../scenario/lab/story';
 import { FAMILIES, type ChartSeries, type Lab } from '../../scenario/system/types';
 import { wordsOf } from '../keywords';

@@ -7,7 +7,7 @@ import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import { faultMenu } from '../../run/search/schedule';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/model/build';
-import { readFile } from '../../scenario/file';
+import { readFile } from '../../scenario/formats/file';
 import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { labEntries, loadLab } from '../index';

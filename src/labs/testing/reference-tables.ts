@@ -4,8 +4,8 @@ import { challengeForm } from '../../challenges/schema';
 import { fitOf } from '../../exercises/fitting';
 import { exercises, type Exercise } from '../../exercises/list';
 import { FAULT_SETS } from '../../nodes/own-code/rules';
-import { guideForm } from '../../scenario/guide-file';
-import { momentForm } from '../../scenario/moment';
+import { guideForm } from '../../scenario/formats/guides/guide-file';
+import { momentForm } from '../../scenario/formats/links/moment';
 import { writtenScenario } from '../../scenario/written/form';
 import { code, table, type Page } from './reference';
 import { fieldTable, typeListing } from './reference-fields';
@@ -15,12 +15,17 @@ const fields = (): string[] => [
   ...fieldTable(
     writtenScenario,
     ['Scenario', 'scenarioForm', 'writtenScenario'],
-    ['scenario/system/types', 'scenario/schema', 'scenario/written/form', 'nodes/serving/operations'],
+    [
+      'scenario/system/types',
+      'scenario/formats/scenarios/schema',
+      'scenario/written/form',
+      'nodes/serving/operations',
+    ],
   ),
   '## Recording',
-  ...fieldTable(momentForm, ['momentForm', 'Moment'], ['scenario/moment']),
+  ...fieldTable(momentForm, ['momentForm', 'Moment'], ['scenario/formats/links/moment']),
   '## Guide',
-  ...fieldTable(guideForm, ['Guide'], ['scenario/guide', 'scenario/lab/measure']),
+  ...fieldTable(guideForm, ['Guide'], ['scenario/formats/guides/guide', 'scenario/lab/measure']),
   '## Challenge',
   ...fieldTable(challengeForm, ['Challenge', 'challengeForm'], ['challenges/types', 'challenges/schema']),
 ];

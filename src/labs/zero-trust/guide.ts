@@ -1,4 +1,4 @@
-import type { Fact, Guide } from '../../scenario/guide';
+import type { Fact, Guide } from '../../scenario/formats/guides/guide';
 
 function toThief(fromSec: number, bounds: { atLeast?: number; atMost?: number }): Fact {
   return { metric: 'ann.stolenAnswers', stat: 'count', fromSec, ...bounds };

@@ -5,7 +5,7 @@ import type { Kinds } from '../../builder/kinds';
 import { loadsOf } from '../../builder/load';
 import { setCount } from '../../builder/members';
 import { unitOf } from '../../scenario/cards/palette';
-import { LIMITS } from '../../scenario/schema';
+import { LIMITS } from '../../scenario/formats/scenarios/schema';
 import { COUNT, type Scenario } from '../../scenario/system/types';
 import type { Report } from '../findings';
 import type { Guess } from './types';

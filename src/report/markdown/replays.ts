@@ -1,8 +1,8 @@
 /** The ways from the rows of a report's Markdown to their runs: numbered links, or commands without a playground. */
-import type { Moment } from '../../scenario/moment';
-import { addressOf, LONG_LINK_CHARS, shortMoment } from '../../scenario/moment-link';
-import { pack } from '../../scenario/pack';
-import { digitsOf } from '../../scenario/revision';
+import type { Moment } from '../../scenario/formats/links/moment';
+import { addressOf, LONG_LINK_CHARS, shortMoment } from '../../scenario/formats/links/moment-link';
+import { pack } from '../../scenario/formats/pack';
+import { digitsOf } from '../../scenario/formats/revision';
 import type { Sample } from '../findings';
 import type { Fix } from '../fixes/types';
 import { formatReplayCommand, ownReplaySource, replayMoment, type ReplaySource } from '../replay';

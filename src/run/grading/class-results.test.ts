@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { lab } from '../../labs/load-balancing/lab';
-import { csvOfTables, tableOf } from '../../scenario/class-table';
-import { writeGuide, type OwnGuide } from '../../scenario/guide-file';
-import { markOf, resultCode, type Work } from '../../scenario/guide-result';
-import { pack } from '../../scenario/pack';
+import { csvOfTables, tableOf } from '../../scenario/formats/results/class-table';
+import { writeGuide, type OwnGuide } from '../../scenario/formats/guides/guide-file';
+import { markOf, resultCode, type Work } from '../../scenario/formats/results/guide-result';
+import { pack } from '../../scenario/formats/pack';
 import { builtIn, loadParts } from '../../scenario/model/parts';
-import { ENGINE_REVISION, labRevision } from '../../scenario/revision';
+import { ENGINE_REVISION, labRevision } from '../../scenario/formats/revision';
 import { collectResults, gradeSubmissions, type ResultSource } from './class-results';
 import { createSyncJudge } from './sync-judge';
 

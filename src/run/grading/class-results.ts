@@ -8,15 +8,21 @@ import { loadGuide } from '../../labs/guides';
 import { labEntries, loadLab } from '../../labs/index';
 import type { Checked } from '../../patterns/reading/checked';
 import type { KnobValues } from '../../scenario/model/build';
-import type { ClassResults, Handed, Marked } from '../../scenario/class-table';
-import { isChallenge, readFile } from '../../scenario/file';
-import type { Guide } from '../../scenario/guide';
-import { checkGuide, type OwnGuide } from '../../scenario/guide-file';
-import type { GuideLab, Judged, Rights } from '../../scenario/guide-goal';
-import { markOf, oneLine, readResult, readWork, type Result } from '../../scenario/guide-result';
-import { unpack } from '../../scenario/pack';
-import { findLinks, type FoundLink, type Packed } from '../../scenario/result-links';
-import { ENGINE_REVISION } from '../../scenario/revision';
+import type { ClassResults, Handed, Marked } from '../../scenario/formats/results/class-table';
+import { isChallenge, readFile } from '../../scenario/formats/file';
+import type { Guide } from '../../scenario/formats/guides/guide';
+import { checkGuide, type OwnGuide } from '../../scenario/formats/guides/guide-file';
+import type { GuideLab, Judged, Rights } from '../../scenario/formats/guides/guide-goal';
+import {
+  markOf,
+  oneLine,
+  readResult,
+  readWork,
+  type Result,
+} from '../../scenario/formats/results/guide-result';
+import { unpack } from '../../scenario/formats/pack';
+import { findLinks, type FoundLink, type Packed } from '../../scenario/formats/results/result-links';
+import { ENGINE_REVISION } from '../../scenario/formats/revision';
 import { readText } from '../../patterns/reading/text';
 import { CODE_LAB, OUTAGE_LAB } from '../../scenario/system/types';
 import { counted } from '../../scenario/text/wording';

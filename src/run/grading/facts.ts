@@ -1,7 +1,7 @@
 /** Evaluates a guide's facts, which are assertions about metrics, invariants and nodes, against a run. */
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
-import type { Fact } from '../../scenario/guide';
+import type { Fact } from '../../scenario/formats/guides/guide';
 import { machinesOf } from '../cards/summaries';
 import { measure } from '../metrics/measure';
 import type { Session } from '../session';

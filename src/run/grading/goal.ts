@@ -9,7 +9,7 @@ import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import { ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import type { Catalogue } from '../../scenario/model/catalogue';
-import { stopUs, type Aim, type Goal, type Guide } from '../../scenario/guide';
+import { stopUs, type Aim, type Goal, type Guide } from '../../scenario/formats/guides/guide';
 import {
   isWithin,
   knobsProblem,
@@ -17,7 +17,7 @@ import {
   type GuideLab,
   type Judged,
   type Trouble,
-} from '../../scenario/guide-goal';
+} from '../../scenario/formats/guides/guide-goal';
 import { inputWords } from '../../scenario/text/words';
 import { startMeasuringFigure } from '../lesson/figure';
 import { machinesOf, viewOfSummary } from '../cards/summaries';

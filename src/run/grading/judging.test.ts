@@ -3,7 +3,7 @@ import { loadLesson } from '../../labs/lessons';
 import { loadLab } from '../../labs/index';
 import { lab } from '../../labs/load-balancing/lab';
 import type { KnobValues } from '../../scenario/model/build';
-import type { Goal, Guide } from '../../scenario/guide';
+import type { Goal, Guide } from '../../scenario/formats/guides/guide';
 import { builtIn, loadParts } from '../../scenario/model/parts';
 import { machinesOf } from '../cards/summaries';
 import { GoalJudge } from './goal';

@@ -4,8 +4,8 @@
  */
 import { US_PER_S } from '../../kernel/time';
 import type { Catalogue } from '../../scenario/model/catalogue';
-import { stopSetup, type Act, type Fact, type Guide } from '../../scenario/guide';
-import type { GuideLab } from '../../scenario/guide-goal';
+import { stopSetup, type Act, type Fact, type Guide } from '../../scenario/formats/guides/guide';
+import type { GuideLab } from '../../scenario/formats/guides/guide-goal';
 import { createLog } from '../history/log';
 import { Session } from '../session';
 import { measureFact, factHolds } from './facts';

@@ -4,9 +4,9 @@
  */
 import type { MachineView } from '../../kernel/contract';
 import type { Catalogue } from '../../scenario/model/catalogue';
-import type { Guide, GuideAnswer, Stop } from '../../scenario/guide';
-import { GUIDE_LIMITS } from '../../scenario/guide-file';
-import type { GuideLab } from '../../scenario/guide-goal';
+import type { Guide, GuideAnswer, Stop } from '../../scenario/formats/guides/guide';
+import { GUIDE_LIMITS } from '../../scenario/formats/guides/guide-file';
+import type { GuideLab } from '../../scenario/formats/guides/guide-goal';
 import { machinesOf } from '../cards/summaries';
 import { factHolds } from './facts';
 import type { Session } from '../session';

@@ -4,9 +4,9 @@
  */
 import type { Catalogue } from '../../scenario/model/catalogue';
 import { US_PER_S } from '../../kernel/time';
-import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
+import { stopSetup, stopUs, type Guide } from '../../scenario/formats/guides/guide';
 import type { KnobValues } from '../../scenario/model/build';
-import { ENDING, type GuideLab, type Rights } from '../../scenario/guide-goal';
+import { ENDING, type GuideLab, type Rights } from '../../scenario/formats/guides/guide-goal';
 import { factHolds } from './facts';
 import { createLog } from '../history/log';
 import { Session } from '../session';

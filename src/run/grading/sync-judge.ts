@@ -1,7 +1,7 @@
 /** Grades a guide synchronously, for hosts that do not need to yield between slices of a run. */
 import type { Catalogue } from '../../scenario/model/catalogue';
-import type { Guide } from '../../scenario/guide';
-import type { GuideLab } from '../../scenario/guide-goal';
+import type { Guide } from '../../scenario/formats/guides/guide';
+import type { GuideLab } from '../../scenario/formats/guides/guide-goal';
 import type { Judge } from './class-results';
 import { GoalJudge } from './goal';
 import { runToCompletion, findCorrectAnswers } from './run-guide';

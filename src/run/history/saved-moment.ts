@@ -4,10 +4,10 @@
  */
 import { loadLab, loadReleased } from '../../labs/index';
 import { labWith, labWithReleased } from '../../scenario/lab/fitted';
-import type { Moment } from '../../scenario/moment';
-import { labRevision } from '../../scenario/revision';
+import type { Moment } from '../../scenario/formats/links/moment';
+import { labRevision } from '../../scenario/formats/revision';
 import { OWN_LAB, type Scenario, type Lab } from '../../scenario/system/types';
-import { MOST_EVENTS } from '../../scenario/write-moment';
+import { MOST_EVENTS } from '../../scenario/formats/links/write-moment';
 
 /**
  * The lab with the scenario that was used for a moment; null when that scenario no longer exists.

@@ -1,8 +1,8 @@
 /** Opens a slide, for the page and for `check`: its lab, the start of its run, and whether both are as they were saved. */
 import { loadLesson } from '../../labs/lessons';
 import type { Lesson } from '../../scenario/lab/lesson';
-import { ENGINE_REVISION, labRevision } from '../../scenario/revision';
-import { slideSetup, slideUs, type RunSlide } from '../../scenario/talk';
+import { ENGINE_REVISION, labRevision } from '../../scenario/formats/revision';
+import { slideSetup, slideUs, type RunSlide } from '../../scenario/formats/talks/talk';
 import type { Lab, Opening } from '../../scenario/system/types';
 import type { RunSpec } from '../session';
 import { createLog } from './log';

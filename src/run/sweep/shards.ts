@@ -3,7 +3,7 @@
  * run's number, so that foreign, duplicate and missing lines can be detected.
  */
 import { murmur3 } from '../../kernel/hash';
-import { ENGINE_REVISION } from '../../scenario/revision';
+import { ENGINE_REVISION } from '../../scenario/formats/revision';
 import { runCount, type SweepPlan } from './sweep-plan';
 import type { RunSummary } from '../metrics/view';
 

@@ -7,7 +7,7 @@ import type { Message } from '../../kernel/message';
 import type { Tone } from '../../kernel/summary';
 import type { Widget } from '../../nodes/serving/details/widgets';
 import type { KnobValues } from '../model/build';
-import type { Fact } from '../guide';
+import type { Fact } from '../formats/guides/guide';
 import type { Measure, Stat } from './measure';
 import type { Opening, Scenario } from '../system/types';
 

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { loadLesson } from '../../labs/lessons';
 import { labsWithVariants } from '../../labs/testing/variants';
-import { checkMoment } from '../moment';
-import { shortMoment } from '../moment-link';
-import { readShortMoment } from '../read-moment-link';
-import { canPlayOn, checkTalk, slideOfMoment, writeTalk } from '../talk';
+import { checkMoment } from '../formats/links/moment';
+import { shortMoment } from '../formats/links/moment-link';
+import { readShortMoment } from '../formats/links/read-moment-link';
+import { canPlayOn, checkTalk, slideOfMoment, writeTalk } from '../formats/talks/talk';
 import { smallMoment } from '../testing/moments';
 import { savedVariantProblem } from './variant-id';
-import { writeMoment } from '../write-moment';
+import { writeMoment } from '../formats/links/write-moment';
 
 it('recordings, links and slides carry the id of a variant', () => {
   const moment = { ...smallMoment, variant: 'cp' };

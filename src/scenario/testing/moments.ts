@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { ACTIONS, type ActionName, type Input } from '../../kernel/input';
 import type { ParamValue } from '../../kernel/params';
-import { MOMENT_LIMITS, type Moment, type MomentBranch } from '../moment';
+import { MOMENT_LIMITS, type Moment, type MomentBranch } from '../formats/links/moment';
 
 const crash: Input = {
   id: 'i1',

@@ -4,9 +4,9 @@
 import type { Checked } from '../../patterns/reading/checked';
 import { buildModel, ScenarioProblem } from '../model/build';
 import type { Catalogue } from '../model/catalogue';
-import { notOpened, placedInFile, readFile, readJsonFile, type FileContent } from '../file';
-import { isRecording } from '../recording';
-import { LIMITS } from '../schema';
+import { notOpened, placedInFile, readFile, readJsonFile, type FileContent } from '../formats/file';
+import { isRecording } from '../formats/recording';
+import { LIMITS } from '../formats/scenarios/schema';
 import { kindsIn, readScenario } from './read';
 
 type Load = (named: { nodes: readonly { kind: string }[] }, invariants: []) => Promise<unknown> | null;

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Path } from '../../patterns/reading/json';
 import type { Catalogue } from '../model/catalogue';
-import { describeIssue, shorten } from '../checking';
+import { describeIssue, shorten } from '../formats/checking';
 import { fieldsIn, writtenScenario, type Shape } from './form';
 import { FOR_FIELDS, FOR_PARAMS, meant, rightName } from './meant';
 import type { Mistake } from './mistakes';

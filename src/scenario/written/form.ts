@@ -1,6 +1,13 @@
 /** The form of a scenario as people write it: that of a whole scenario, with less that is needed and some short cuts. */
 import * as v from 'valibot';
-import { LIMITS, linkForm, nodeForm, scenarioForm, shortNodeForm, zoneList } from '../schema';
+import {
+  LIMITS,
+  linkForm,
+  nodeForm,
+  scenarioForm,
+  shortNodeForm,
+  zoneList,
+} from '../formats/scenarios/schema';
 
 export const writtenNode = v.strictObject({
   ...shortNodeForm.entries,

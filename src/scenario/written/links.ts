@@ -1,8 +1,8 @@
 /** The links of a written scenario: those that name groups, and those that it leaves out. */
 import { applyKnobs } from '../model/build';
 import type { Catalogue } from '../model/catalogue';
-import { LIMITS, linkForm } from '../schema';
-import { membersByName, pairsOf, type Pair } from '../short-form';
+import { LIMITS, linkForm } from '../formats/scenarios/schema';
+import { membersByName, pairsOf, type Pair } from '../formats/scenarios/short-form';
 import type { Scenario, ScenarioLink, ScenarioNode } from '../system/types';
 import { soundFields } from './form';
 import { rightName } from './meant';

@@ -1,6 +1,6 @@
 /** The mistakes of a scenario, and the text that tells them all. */
 import type { Path } from '../../patterns/reading/json';
-import { withPlace, type Whereabouts } from '../checking';
+import { withPlace, type Whereabouts } from '../formats/checking';
 
 export interface Mistake {
   says: string;

@@ -5,7 +5,7 @@ import { labEntries, loadLab } from '../../labs/index';
 import { buildModel } from '../model/build';
 import { lacksOf } from '../model/warnings/lacks';
 import { builtIn, loadParts } from '../model/parts';
-import { labRevision } from '../revision';
+import { labRevision } from '../formats/revision';
 import type { Scenario } from '../system/types';
 import { readWithKinds } from './file';
 import { scenarioSchema } from './json-schema';

@@ -4,8 +4,8 @@
 import type { Checked } from '../../patterns/reading/checked';
 import { buildModel, ScenarioProblem } from '../model/build';
 import type { Catalogue } from '../model/catalogue';
-import { NOWHERE, outlawProblem } from '../checking';
-import { checkScenario, describeTooManyNodes, LIMITS, REPEATED_LINKS } from '../schema';
+import { NOWHERE, outlawProblem } from '../formats/checking';
+import { checkScenario, describeTooManyNodes, LIMITS, REPEATED_LINKS } from '../formats/scenarios/schema';
 import { emptyScenario, type Scenario } from '../system/types';
 import { fieldsIn, itemsIn, soundFields, writtenScenario } from './form';
 import { formMistakes } from './form-mistakes';

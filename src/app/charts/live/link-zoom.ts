@@ -1,5 +1,5 @@
 /** Restores the chart zoom from a shared link, and provides it for new links. A moment is the decoded link. */
-import type { Moment } from '../../../scenario/moment';
+import type { Moment } from '../../../scenario/formats/links/moment';
 import { create } from 'zustand';
 import type { RunDescription } from '../../../protocol/messages';
 import { useLab } from '../../state/run/store';

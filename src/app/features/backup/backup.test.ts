@@ -2,11 +2,11 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { CHALLENGES } from '../../../challenges/list/index';
-import type { Guide } from '../../../scenario/guide';
-import { writeResult } from '../../../scenario/guide-result';
-import { checkMoment, type Moment } from '../../../scenario/moment';
-import { writeMoment } from '../../../scenario/write-moment';
-import { checkScenario } from '../../../scenario/schema';
+import type { Guide } from '../../../scenario/formats/guides/guide';
+import { writeResult } from '../../../scenario/formats/results/guide-result';
+import { checkMoment, type Moment } from '../../../scenario/formats/links/moment';
+import { writeMoment } from '../../../scenario/formats/links/write-moment';
+import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import type { Scenario } from '../../../scenario/system/types';
 import { read as readAsWorker } from '../../../worker/reading';
 import { Database, fakeStorage } from '../share/testing/database';

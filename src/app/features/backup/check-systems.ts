@@ -1,5 +1,5 @@
 /** Checks the systems of a backup against the node kinds, as if each were a scenario file. */
-import { shortenIfLarge } from '../../../scenario/shorten';
+import { shortenIfLarge } from '../../../scenario/formats/scenarios/shorten';
 import type { Scenario } from '../../../scenario/system/types';
 import { fieldsOf } from '../../state/storage/storage';
 import { parseStoredScenario } from '../../state/storage/systems';

@@ -3,9 +3,9 @@
  * A test fails for a key that is not listed here.
  */
 import * as v from 'valibot';
-import { between, outlawProblem } from '../../../scenario/checking';
-import { checkResult } from '../../../scenario/guide-result';
-import { checkScenario } from '../../../scenario/schema';
+import { between, outlawProblem } from '../../../scenario/formats/checking';
+import { checkResult } from '../../../scenario/formats/results/guide-result';
+import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import { parseGuideDraft } from '../guide/draft';
 import { parseStoredScenario } from '../../state/storage/systems';
 import { parseKeptTalk } from '../talk/stored';

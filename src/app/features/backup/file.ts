@@ -1,9 +1,9 @@
 /** The format of a backup file, and a parser that validates the whole file. */
 import * as v from 'valibot';
 import type { Checked } from '../../../patterns/reading/checked';
-import { describeIssue, outlawProblem, shorten, type Whereabouts } from '../../../scenario/checking';
-import { jsonOf } from '../../../scenario/file';
-import { checkMoment } from '../../../scenario/moment';
+import { describeIssue, outlawProblem, shorten, type Whereabouts } from '../../../scenario/formats/checking';
+import { jsonOf } from '../../../scenario/formats/file';
+import { checkMoment } from '../../../scenario/formats/links/moment';
 import { timeSchema } from '../progress/answers';
 import { progressSchema } from '../progress/file';
 import { fieldsOf, type Fields } from '../../state/storage/storage';

@@ -2,9 +2,9 @@
  * Merges each kind of backup entry (`theirs`) with the browser's entry (`ours`). Nothing in the browser is overwritten.
  */
 import { canonical } from '../../../challenges/fairness';
-import { checkResult, writeResult, type Result } from '../../../scenario/guide-result';
-import { LIMITS } from '../../../scenario/schema';
-import { TALK_LIMITS } from '../../../scenario/talk-file';
+import { checkResult, writeResult, type Result } from '../../../scenario/formats/results/guide-result';
+import { LIMITS } from '../../../scenario/formats/scenarios/schema';
+import { TALK_LIMITS } from '../../../scenario/formats/talks/talk-file';
 import { TALK_PREFIX } from '../../state/talks';
 import { parseGuideDraft } from '../guide/draft';
 import { parseStoredScenario } from '../../state/storage/systems';

@@ -1,5 +1,5 @@
 /** Lists the work that this browser holds, for the front page. The kinds of entries are those of a backup. */
-import { checkMoment, type Moment } from '../../../scenario/moment';
+import { checkMoment, type Moment } from '../../../scenario/formats/links/moment';
 import { CODE_LAB, OWN_LAB } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/text/wording';
 import { openGuideMaker } from '../../state/dialogs';

@@ -2,8 +2,8 @@
  * Collects and deduplicates the saved runs of a backup. The browser stores runs in its database, and the latest ones
  * also in `localStorage`.
  */
-import { checkMoment } from '../../../scenario/moment';
-import { writeMoment } from '../../../scenario/write-moment';
+import { checkMoment } from '../../../scenario/formats/links/moment';
+import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { randomId, toStoredDraft, workFingerprint, type StoredDraft } from '../../state/storage/drafts';
 import { parseStoredDraft, readDraft } from '../../state/storage/read-draft';
 import { allLocalDrafts } from '../share/left';

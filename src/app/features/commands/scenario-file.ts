@@ -12,13 +12,13 @@ import {
   readJsonFile,
   sizeProblem,
   type FileContent,
-} from '../../../scenario/file';
-import { PACKED_CHARS } from '../../../scenario/pack';
-import { isRecording } from '../../../scenario/recording';
-import { LIMITS } from '../../../scenario/schema';
+} from '../../../scenario/formats/file';
+import { PACKED_CHARS } from '../../../scenario/formats/pack';
+import { isRecording } from '../../../scenario/formats/recording';
+import { LIMITS } from '../../../scenario/formats/scenarios/schema';
 import { readText } from '../../../patterns/reading/text';
 import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
-import { isBackup, MARK_BYTES } from '../../../scenario/backup-mark';
+import { isBackup, MARK_BYTES } from '../../../scenario/formats/backup-mark';
 import { loadBackup } from '../backup/actions';
 import { addFiles } from '../../state/class';
 import { withGuides } from '../guide/with-guides';

@@ -1,6 +1,6 @@
 /** Exports the current run as files: images of the views, the trace as a log, the metrics as a table. */
 import type { ChartData, ShivizLog } from '../../../protocol/messages';
-import { fileStem } from '../../../scenario/file-names';
+import { fileStem } from '../../../scenario/formats/file-names';
 import { availableSignals } from '../../charts/live/signal-figures';
 import { csvOf } from '../../charts/csv';
 import { pointsFromPairs } from '../../charts/model/shapes';

@@ -2,7 +2,7 @@
  * Exports part of a run as a GIF or video (a *film*). It is rendered in a hidden iframe with its own run, so the run on
  * screen is not affected.
  */
-import { fileStem } from '../../../scenario/file-names';
+import { fileStem } from '../../../scenario/formats/file-names';
 import { invitationOf } from '../../state/lesson/invitation';
 import { lessonStepNarration, withDefaultSpeed } from '../../state/lesson/paced';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';

@@ -2,7 +2,7 @@
  * The order in which the answers of an outage stand on screen. It is random, and stays until the page is loaded again.
  * Results and progress hold the index in the guide, so they do not depend on it.
  */
-import type { Stop } from '../../../scenario/guide';
+import type { Stop } from '../../../scenario/formats/guides/guide';
 
 const ranks = new Map<string, number>();
 

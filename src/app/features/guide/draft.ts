@@ -1,9 +1,9 @@
 /** The draft of a guide: what the author has typed and chosen. The browser keeps one for each lab, with its run. */
 import * as v from 'valibot';
 import type { InputLog } from '../../../protocol/messages';
-import type { Fact } from '../../../scenario/guide';
-import { checkMoment, type Moment } from '../../../scenario/moment';
-import { writeMoment } from '../../../scenario/write-moment';
+import type { Fact } from '../../../scenario/formats/guides/guide';
+import { checkMoment, type Moment } from '../../../scenario/formats/links/moment';
+import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { otherDraftKeys } from '../backup/other-drafts';
 import { requestPersistence } from '../../state/storage/persistence';
 import { watchStorage, loadFields, saveFields, type StorageFormat } from '../../state/storage/storage';

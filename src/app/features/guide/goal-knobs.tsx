@@ -4,8 +4,8 @@
 import { Play, Undo2 } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { ParamValue } from '../../../protocol/messages';
-import { stopSetup, type Goal, type Guide } from '../../../scenario/guide';
-import { allowedKnobs, allowedWords, knobsProblem } from '../../../scenario/guide-goal';
+import { stopSetup, type Goal, type Guide } from '../../../scenario/formats/guides/guide';
+import { allowedKnobs, allowedWords, knobsProblem } from '../../../scenario/formats/guides/guide-goal';
 import type { Lab } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';

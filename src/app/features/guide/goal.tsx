@@ -2,8 +2,13 @@
 import { SlidersHorizontal } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { US_PER_S } from '../../../kernel/time';
-import type { Goal } from '../../../scenario/guide';
-import { allowedWords, judgedWords, verdictWords, type Judged } from '../../../scenario/guide-goal';
+import type { Goal } from '../../../scenario/formats/guides/guide';
+import {
+  allowedWords,
+  judgedWords,
+  verdictWords,
+  type Judged,
+} from '../../../scenario/formats/guides/guide-goal';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { useLab } from '../../state/run/store';

@@ -4,8 +4,8 @@
  */
 import type { RunDescription, ParamSpec, ParamValue } from '../../../protocol/messages';
 import type { Lesson } from '../../../scenario/lab/lesson';
-import type { Aim } from '../../../scenario/guide';
-import { figureWords, type Judged } from '../../../scenario/guide-goal';
+import type { Aim } from '../../../scenario/formats/guides/guide';
+import { figureWords, type Judged } from '../../../scenario/formats/guides/guide-goal';
 import type { Knobs } from '../../state/guide';
 
 const FAILED_REQUESTS: Aim = { says: 'requests failed', metric: '*', stat: 'failed' };

@@ -3,7 +3,7 @@ import { SingleChart } from '../../charts/live/single-chart';
 import { ArrowLeft, ArrowRight, Check, RotateCcw, X } from 'lucide-react';
 import { useContext, useEffect, useRef, type ReactNode } from 'react';
 import type { NarrationPart } from '../../../protocol/messages';
-import { isOutage, stopUs } from '../../../scenario/guide';
+import { isOutage, stopUs } from '../../../scenario/formats/guides/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../ui/format';

@@ -1,6 +1,6 @@
 /** The chart of a guide's slide, for the top of the chart column. */
 import type { ReactNode } from 'react';
-import { isOutage } from '../../../scenario/guide';
+import { isOutage } from '../../../scenario/formats/guides/guide';
 import { SingleChart } from '../../charts/live/single-chart';
 import { useGuide } from '../../state/guide';
 import { OutageChart } from '../outage/chart';

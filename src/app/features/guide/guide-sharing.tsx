@@ -2,8 +2,8 @@
 import { FileDown, Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
-import { nameFor } from '../../../scenario/file-names';
-import { writeGuide, type OwnGuide } from '../../../scenario/guide-file';
+import { nameFor } from '../../../scenario/formats/file-names';
+import { writeGuide, type OwnGuide } from '../../../scenario/formats/guides/guide-file';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { closeDialogs } from '../../state/dialogs';

@@ -1,8 +1,13 @@
 /** Encodes and decodes links to user-made guides: `#/raft/g/1.<packed>.e`. */
 import type { Checked } from '../../../patterns/reading/checked';
-import { checkGuide, GUIDE_VERSION, writeGuide, type OwnGuide } from '../../../scenario/guide-file';
-import { END } from '../../../scenario/moment-link';
-import { pack } from '../../../scenario/pack';
+import {
+  checkGuide,
+  GUIDE_VERSION,
+  writeGuide,
+  type OwnGuide,
+} from '../../../scenario/formats/guides/guide-file';
+import { END } from '../../../scenario/formats/links/moment-link';
+import { pack } from '../../../scenario/formats/pack';
 import { unpackCode } from '../share/read-link';
 
 /** The path of a guide; null when it has a scenario of its own, which only files carry. */

@@ -2,8 +2,8 @@
 import { US_PER_S } from '../../../kernel/time';
 import type { SuggestedQuestion, Bookmark, Clip, InputLog } from '../../../protocol/messages';
 import { currentBranch, sharedUntilUs } from '../../../run/history/log';
-import type { Fact, Goal, Stop } from '../../../scenario/guide';
-import type { Moment } from '../../../scenario/moment';
+import type { Fact, Goal, Stop } from '../../../scenario/formats/guides/guide';
+import type { Moment } from '../../../scenario/formats/links/moment';
 import { inputLabel } from '../../../scenario/text/input-label';
 import { formatInput } from '../../../scenario/text/words';
 import { formatSince } from '../../../ui/format';

@@ -1,8 +1,8 @@
 /** The guide editor's form for a slide's goal: its bounds, the knobs that may be changed, and whether it can be met. */
 import { useEffect, useMemo, useState } from 'react';
 import { US_PER_S } from '../../../kernel/time';
-import { stopSetup, type Aim, type Goal, type Guide } from '../../../scenario/guide';
-import { GUIDE_LIMITS } from '../../../scenario/guide-file';
+import { stopSetup, type Aim, type Goal, type Guide } from '../../../scenario/formats/guides/guide';
+import { GUIDE_LIMITS } from '../../../scenario/formats/guides/guide-file';
 import {
   allowedKnobs,
   fixedBecause,
@@ -10,7 +10,7 @@ import {
   isWithin,
   judgedWords,
   type Judged,
-} from '../../../scenario/guide-goal';
+} from '../../../scenario/formats/guides/guide-goal';
 import { Button } from '../../../ui/button';
 import { lessonFor } from '../../state/lesson/store';
 import { formatSince } from '../../../ui/format';

@@ -1,6 +1,6 @@
 /** The props shared by the parts of one row in the guide editor. */
 import type { SuggestedQuestion } from '../../../protocol/messages';
-import type { Guide } from '../../../scenario/guide';
+import type { Guide } from '../../../scenario/formats/guides/guide';
 import type { Lab } from '../../../scenario/system/types';
 import type { SlideChoice, SlideCandidate } from './make';
 

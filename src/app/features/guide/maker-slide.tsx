@@ -1,7 +1,7 @@
 /** One row of the guide editor: a candidate slide with its caption, task, question or goal, and speaker notes. */
 import { Plus, X } from 'lucide-react';
-import type { GuideAnswer } from '../../../scenario/guide';
-import { GUIDE_LIMITS } from '../../../scenario/guide-file';
+import type { GuideAnswer } from '../../../scenario/formats/guides/guide';
+import { GUIDE_LIMITS } from '../../../scenario/formats/guides/guide-file';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { formatMoment } from '../../../ui/format';

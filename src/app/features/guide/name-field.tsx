@@ -1,6 +1,6 @@
 /** The name field of the dialogs in which a student submits work. */
 import { useState } from 'react';
-import { NAME_LENGTH, oneLine } from '../../../scenario/guide-result';
+import { NAME_LENGTH, oneLine } from '../../../scenario/formats/results/guide-result';
 import { saveUserName, loadUserName } from './walks';
 
 /** The name and timestamp for a result, and the input for the name. The name is remembered in the browser. */

@@ -4,11 +4,17 @@ import { loadGuide } from '../../../labs/guides';
 import type { Checked } from '../../../patterns/reading/checked';
 import { currentBranch } from '../../../run/history/log';
 import { labAtRevision, OTHER_VERSION } from '../../../run/history/saved-moment';
-import { isOutage, type Guide } from '../../../scenario/guide';
-import type { OwnGuide } from '../../../scenario/guide-file';
-import type { Judged } from '../../../scenario/guide-goal';
-import { markOf, readResult, readWork, type Result, type Work } from '../../../scenario/guide-result';
-import { ENGINE_REVISION } from '../../../scenario/revision';
+import { isOutage, type Guide } from '../../../scenario/formats/guides/guide';
+import type { OwnGuide } from '../../../scenario/formats/guides/guide-file';
+import type { Judged } from '../../../scenario/formats/guides/guide-goal';
+import {
+  markOf,
+  readResult,
+  readWork,
+  type Result,
+  type Work,
+} from '../../../scenario/formats/results/guide-result';
+import { ENGINE_REVISION } from '../../../scenario/formats/revision';
 import { OWN_LAB, type Scenario, type Lab } from '../../../scenario/system/types';
 import { loadOrNotify } from '../../state/loading/on-demand';
 import { notify, useLab } from '../../state/run/store';

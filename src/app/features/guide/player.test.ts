@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
-import { stopSetup, type Act, type Guide } from '../../../scenario/guide';
-import { readWork, workCode } from '../../../scenario/guide-result';
+import { stopSetup, type Act, type Guide } from '../../../scenario/formats/guides/guide';
+import { readWork, workCode } from '../../../scenario/formats/results/guide-result';
 import { builtIn } from '../../../scenario/model/parts';
 import { animate, lab, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
 import { resultText, verdictsOf } from './result';

@@ -1,7 +1,7 @@
 /** The dialog that shows the result of a guide, and lets a student submit it. */
 import { useEffect, useState } from 'react';
-import type { Guide } from '../../../scenario/guide';
-import { dateWords, resultCode, workCode } from '../../../scenario/guide-result';
+import type { Guide } from '../../../scenario/formats/guides/guide';
+import { dateWords, resultCode, workCode } from '../../../scenario/formats/results/guide-result';
 import { Dialog } from '../../../ui/dialog';
 import { useLab } from '../../state/run/store';
 import { CopyButton } from './copy-button';

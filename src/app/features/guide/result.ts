@@ -1,6 +1,6 @@
 /** Grades the user's predictions, tasks and goals in a guide, and formats the result as text. */
-import { triedWords, type Guide, type OnCall } from '../../../scenario/guide';
-import { ENDING, verdictWords } from '../../../scenario/guide-goal';
+import { triedWords, type Guide, type OnCall } from '../../../scenario/formats/guides/guide';
+import { ENDING, verdictWords } from '../../../scenario/formats/guides/guide-goal';
 import type { GuideState } from '../../state/guide';
 import { describeKnobs } from './knob-specs';
 

@@ -1,6 +1,6 @@
 /** The question, task or goal of a guide's slide. Used by the guide's card and wherever else a guide is shown. */
 import { Zap } from 'lucide-react';
-import { taskInput } from '../../../scenario/guide';
+import { taskInput } from '../../../scenario/formats/guides/guide';
 import { Button } from '../../../ui/button';
 import { usePreviewTarget } from '../../diagram/canvas/previewed-target';
 import { lazyComponent } from '../../state/loading/lazy-component';

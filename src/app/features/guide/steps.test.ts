@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Stop } from '../../../scenario/guide';
+import type { Stop } from '../../../scenario/formats/guides/guide';
 import { offersStep } from './steps';
 
 function offers(

@@ -1,6 +1,6 @@
 /** Decides whether the user may single-step between two slides of a guide. Pure. */
 import type { NarratedStep } from '../../../protocol/messages';
-import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
+import { stopUs, type Guide, type Stop } from '../../../scenario/formats/guides/guide';
 
 /** Stepping is not allowed from a slide with a task or a question, because it would skip them. */
 export function allowsStepping({ step, task, question }: Stop): boolean {

@@ -2,8 +2,14 @@
  * Stores the user's progress in recent guides, so that a reload loses no answer. Each entry of `walks` is the progress
  * in one guide, identified by the guide's fingerprint (`mark`).
  */
-import type { Guide } from '../../../scenario/guide';
-import { checkResult, readWork, workCode, writeResult, type Work } from '../../../scenario/guide-result';
+import type { Guide } from '../../../scenario/formats/guides/guide';
+import {
+  checkResult,
+  readWork,
+  workCode,
+  writeResult,
+  type Work,
+} from '../../../scenario/formats/results/guide-result';
 import { displayModeOf } from '../../state/address';
 import {
   fieldsOf,

@@ -9,7 +9,7 @@ import { notify } from '../../state/run/store';
 import { afterRunCloses } from '../../state/run/after-run';
 import { Guesses } from './guesses';
 import { openSystem } from '../../state/own-system';
-import { fileStem } from '../../../scenario/file-names';
+import { fileStem } from '../../../scenario/formats/file-names';
 import { OWN_LAB } from '../../../scenario/system/types';
 
 let closeGuesses: (() => void) | undefined;

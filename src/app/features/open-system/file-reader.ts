@@ -1,6 +1,6 @@
 /** Validates files in a worker of their own, since only workers load the node kinds. */
 import type { Checked } from '../../../patterns/reading/checked';
-import type { FileContent } from '../../../scenario/file';
+import type { FileContent } from '../../../scenario/formats/file';
 import { RequestProblem, WorkerClient } from '../../state/run/client';
 
 type ReadFile = (name: string, bytes: Uint8Array) => Promise<Checked<FileContent>>;

@@ -1,6 +1,6 @@
 /** Opens a file with a user-built system. A worker validates it first, so an invalid file leaves the page unchanged. */
 import type { Checked } from '../../../patterns/reading/checked';
-import type { FileContent } from '../../../scenario/file';
+import type { FileContent } from '../../../scenario/formats/file';
 import { notify, useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { withFileReader } from './file-reader';

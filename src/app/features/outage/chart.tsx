@@ -1,7 +1,7 @@
 /** The chart in the walkthrough of an outage. */
 import { useMemo } from 'react';
 import { US_PER_S } from '../../../kernel/time';
-import type { Guide } from '../../../scenario/guide';
+import type { Guide } from '../../../scenario/formats/guides/guide';
 import { SingleChart } from '../../charts/live/single-chart';
 import { useGuide } from '../../state/guide';
 import { useLab } from '../../state/run/store';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Guide } from '../../../scenario/guide';
+import type { Guide } from '../../../scenario/formats/guides/guide';
 import { axisEndSec, markerLabelsOf } from './marks';
 
 const onCall = { symptoms: [], explains: '', untilSec: 50, over: [], acts: [] };

@@ -1,7 +1,7 @@
 /** The time axis of an outage's chart, and the labels of the inputs that are marked on it. Pure. */
 import { US_PER_S } from '../../../kernel/time';
 import type { Clip } from '../../../protocol/messages';
-import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
+import { stopUs, type Guide, type Stop } from '../../../scenario/formats/guides/guide';
 
 /**
  * The axis ends just after the on-call slide until the first response, then at the end of the outage. So it rescales

@@ -4,8 +4,8 @@
  */
 import { Check, Play, Rewind, X } from 'lucide-react';
 import { NOT_IN_REPORT } from '../../../labs/outages/words';
-import { stopUs, type Act, type OnCall, type Stop } from '../../../scenario/guide';
-import { ENDING } from '../../../scenario/guide-goal';
+import { stopUs, type Act, type OnCall, type Stop } from '../../../scenario/formats/guides/guide';
+import { ENDING } from '../../../scenario/formats/guides/guide-goal';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { useGuide, type ActOutcome, type AtStop } from '../../state/guide';

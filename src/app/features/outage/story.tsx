@@ -2,7 +2,7 @@
 import { useContext, useEffect, useRef, type ReactNode } from 'react';
 import { outageOf, type Outage } from '../../../labs/outages/index';
 import { A_MODEL, STOP_NAMES } from '../../../labs/outages/words';
-import { stopUs } from '../../../scenario/guide';
+import { stopUs } from '../../../scenario/formats/guides/guide';
 import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../ui/format';
 import { useGuide, type AtStop } from '../../state/guide';

@@ -4,7 +4,7 @@ import { detailsAt, detailsRequestOf } from '../../diagram/widgets/testing/look'
 import { US_PER_S } from '../../../kernel/time';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
-import { stopSetup, stopUs } from '../../../scenario/guide';
+import { stopSetup, stopUs } from '../../../scenario/formats/guides/guide';
 import { builtIn, loadParts } from '../../../scenario/model/parts';
 import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { loadGuide } from '../../../labs/guides';

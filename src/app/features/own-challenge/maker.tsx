@@ -11,7 +11,7 @@ import { afterJoins, joinEdits } from '../../../builder/after-joins';
 import { cardsOf } from '../../../scenario/cards/cards';
 import { PALETTE } from '../../../scenario/cards/palette';
 import { currentBranch } from '../../../run/history/log';
-import { nameFor } from '../../../scenario/file-names';
+import { nameFor } from '../../../scenario/formats/file-names';
 import type { Scenario } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';

@@ -1,6 +1,6 @@
 /** Builds the shell command that reproduces the run on screen. */
 import type { RunSummary } from '../../../protocol/messages';
-import { recordingName } from '../../../scenario/write-moment';
+import { recordingName } from '../../../scenario/formats/links/write-moment';
 import { quoted } from '../../../scenario/text/words';
 
 /** The command that starts the simulator. The installed package has its own command. */

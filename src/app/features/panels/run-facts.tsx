@@ -3,7 +3,7 @@ import { Check, Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { releasedRevision } from '../../../labs/index';
 import type { Position, RunSummary } from '../../../protocol/messages';
-import { fileStem } from '../../../scenario/file-names';
+import { fileStem } from '../../../scenario/formats/file-names';
 import { OWN_LAB } from '../../../scenario/system/types';
 import { IconButton } from '../../../ui/button';
 import { formatMoment, formatNumber } from '../../../ui/format';

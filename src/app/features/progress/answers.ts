@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { FORMER_QUESTIONS } from '../../../labs/former-questions';
-import { between, idText, listOf, textOf, wholeBetween } from '../../../scenario/checking';
+import { between, idText, listOf, textOf, wholeBetween } from '../../../scenario/formats/checking';
 import { requestPersistence } from '../../state/storage/persistence';
 import { loadFields, saveFields, type Fields } from '../../state/storage/storage';
 import { PROGRESS_FORMAT, reportChange } from './store';

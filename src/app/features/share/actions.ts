@@ -1,13 +1,13 @@
 /** Actions that share a run: opening the share dialog, copying a link, and saving a recording or scenario file. */
 import { currentBranch } from '../../../run/history/log';
-import { fileStem } from '../../../scenario/file-names';
-import { describeLongLink, LONG_LINK_CHARS } from '../../../scenario/moment-link';
-import { PACKED_CHARS } from '../../../scenario/pack';
-import { shortenScenario } from '../../../scenario/shorten';
+import { fileStem } from '../../../scenario/formats/file-names';
+import { describeLongLink, LONG_LINK_CHARS } from '../../../scenario/formats/links/moment-link';
+import { PACKED_CHARS } from '../../../scenario/formats/pack';
+import { shortenScenario } from '../../../scenario/formats/scenarios/shorten';
 import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import type { Command } from '../../state/actions/action';
 import { closeDialogs, openSavedRuns, openShareDialog } from '../../state/dialogs';
-import { recordingName, recordingText } from '../../../scenario/write-moment';
+import { recordingName, recordingText } from '../../../scenario/formats/links/write-moment';
 import { saveBlob } from '../../../ui/save-file';
 import { controller } from '../../state/run/controller';
 import { currentKnobs, notify, useLab } from '../../state/run/store';

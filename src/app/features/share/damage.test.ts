@@ -2,8 +2,8 @@
 import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Moment } from '../../../scenario/moment';
-import { shortMoment } from '../../../scenario/moment-link';
+import type { Moment } from '../../../scenario/formats/links/moment';
+import { shortMoment } from '../../../scenario/formats/links/moment-link';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
 import { pathOf } from '../../state/address';
 import { encodedMomentIn, momentLink } from './link';

@@ -1,8 +1,8 @@
 /** Reads and restores the run of the current history entry. Loaded only after a reload, Back or Forward. */
 import * as v from 'valibot';
 import type { Lesson } from '../../../scenario/lab/lesson';
-import { checkMoment } from '../../../scenario/moment';
-import { labRevision } from '../../../scenario/revision';
+import { checkMoment } from '../../../scenario/formats/links/moment';
+import { labRevision } from '../../../scenario/formats/revision';
 import { OWN_LAB } from '../../../scenario/system/types';
 import { useCause } from '../../state/cause';
 import { openSavedRuns } from '../../state/dialogs';

@@ -5,7 +5,7 @@ import { removeText } from '../../state/storage/storage';
 import { localDrafts } from './left';
 import { storedDrafts } from './shelf';
 
-export { checkMoment } from '../../../scenario/moment';
+export { checkMoment } from '../../../scenario/formats/links/moment';
 
 /** The lab's draft in IndexedDB that has this fingerprint. */
 export async function findDraftByFingerprint(

@@ -1,7 +1,7 @@
 /** Ties the run on screen to its history entry, so that a reload, Back and Forward return to it. */
-import type { WrittenMoment } from '../../../scenario/moment';
+import type { WrittenMoment } from '../../../scenario/formats/links/moment';
 import { OWN_LAB } from '../../../scenario/system/types';
-import { writeMoment } from '../../../scenario/write-moment';
+import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { rangeForLink } from '../../charts/live/link-zoom';
 import { pathOf } from '../../state/address';
 import { useCause } from '../../state/cause';

@@ -3,9 +3,9 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { checkMoment } from '../../../scenario/moment';
-import { writeMoment } from '../../../scenario/write-moment';
-import { labRevision } from '../../../scenario/revision';
+import { checkMoment } from '../../../scenario/formats/links/moment';
+import { writeMoment } from '../../../scenario/formats/links/write-moment';
+import { labRevision } from '../../../scenario/formats/revision';
 import type { Experiment } from '../../../scenario/system/types';
 import { animate, lab, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
 import type { StoredDraft } from '../../state/storage/drafts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
 import { encodedMomentIn, MAX_LINK_CHARS, momentLink } from './link';
 import { readLink } from './read-link';
-import { pack } from '../../../scenario/pack';
+import { pack } from '../../../scenario/formats/pack';
 
 const PAGE = 'https://faultline.example/play/#/raft';
 

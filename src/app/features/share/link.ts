@@ -1,10 +1,10 @@
 /** Builds and recognizes links to a moment (a run and a position in it): `#/raft/m/1.<packed>.e`. */
-import type { Moment } from '../../../scenario/moment';
-import { addressOf, shortMoment } from '../../../scenario/moment-link';
-import { pack } from '../../../scenario/pack';
+import type { Moment } from '../../../scenario/formats/links/moment';
+import { addressOf, shortMoment } from '../../../scenario/formats/links/moment-link';
+import { pack } from '../../../scenario/formats/pack';
 import { pathOf } from '../../state/address';
 
-export { MAX_LINK_CHARS } from '../../../scenario/moment-link';
+export { MAX_LINK_CHARS } from '../../../scenario/formats/links/moment-link';
 
 /** The link to a moment, relative to the page's URL. */
 export async function momentLink(moment: Moment, page: string): Promise<string> {

@@ -1,7 +1,7 @@
 /** Extracts the learner's program from an exercise URL, which holds either a shared moment or a submitted result. */
 import { readCodeResult } from '../../../exercises/result';
 import type { Checked } from '../../../patterns/reading/checked';
-import type { Moment } from '../../../scenario/moment';
+import type { Moment } from '../../../scenario/formats/links/moment';
 import { CODE_LAB, type Program } from '../../../scenario/system/types';
 import { pathOf } from '../../state/address';
 import { encodedMomentIn } from './link';

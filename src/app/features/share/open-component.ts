@@ -1,7 +1,7 @@
 /** Opens a component of a larger system as its own lab, with the settings that it has in that system. */
 import { loadLab } from '../../../labs/index';
 import { createLog } from '../../../run/history/log';
-import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
+import { ENGINE_REVISION, labRevision } from '../../../scenario/formats/revision';
 import type { LabPart } from '../../../scenario/system/types';
 import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';

@@ -5,8 +5,8 @@
 import { navigate } from 'wouter/use-hash-location';
 import { isSameRun, OTHER_VERSION } from '../../../run/history/saved-moment';
 import type { Lesson } from '../../../scenario/lab/lesson';
-import type { Moment } from '../../../scenario/moment';
-import { labRevision } from '../../../scenario/revision';
+import type { Moment } from '../../../scenario/formats/links/moment';
+import { labRevision } from '../../../scenario/formats/revision';
 import { CODE_LAB, OUTAGE_LAB, OWN_LAB, type Lab } from '../../../scenario/system/types';
 import { savedVariantProblem } from '../../../scenario/lab/variant-id';
 import { useSelectedMessage } from '../../diagram/canvas/letter/select-message';

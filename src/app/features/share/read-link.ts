@@ -1,9 +1,9 @@
 /** Decodes and validates links to a moment. Loaded only when the page opens such a link. */
 import type { Checked } from '../../../patterns/reading/checked';
-import type { Moment } from '../../../scenario/moment';
-import { END } from '../../../scenario/moment-link';
-import { unpack } from '../../../scenario/pack';
-import { readShortMoment } from '../../../scenario/read-moment-link';
+import type { Moment } from '../../../scenario/formats/links/moment';
+import { END } from '../../../scenario/formats/links/moment-link';
+import { unpack } from '../../../scenario/formats/pack';
+import { readShortMoment } from '../../../scenario/formats/links/read-moment-link';
 
 /** Programs add or strip underscores at the end of a link, because Markdown uses them for emphasis. */
 const UNDERSCORE = '_';

@@ -1,9 +1,9 @@
 /** Builds and reads links that contain the scenario of a user-built system: `#/build/s/1.<packed>.e`. */
 import type { Checked } from '../../../patterns/reading/checked';
-import { END } from '../../../scenario/moment-link';
-import { pack } from '../../../scenario/pack';
-import { checkScenario } from '../../../scenario/schema';
-import { shortenScenario } from '../../../scenario/shorten';
+import { END } from '../../../scenario/formats/links/moment-link';
+import { pack } from '../../../scenario/formats/pack';
+import { checkScenario } from '../../../scenario/formats/scenarios/schema';
+import { shortenScenario } from '../../../scenario/formats/scenarios/shorten';
 import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { unpackCode } from './read-link';
 

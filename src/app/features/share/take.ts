@@ -1,9 +1,9 @@
 /** Captures the current run as a `Moment`: its setup, inputs, position and view state, for links, files and drafts. */
 import { releasedRevision } from '../../../labs/index';
 import type { Checked } from '../../../patterns/reading/checked';
-import type { Moment } from '../../../scenario/moment';
-import { MOST_EVENTS, writeMoment } from '../../../scenario/write-moment';
-import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
+import type { Moment } from '../../../scenario/formats/links/moment';
+import { MOST_EVENTS, writeMoment } from '../../../scenario/formats/links/write-moment';
+import { ENGINE_REVISION, labRevision } from '../../../scenario/formats/revision';
 import { CODE_LAB, OWN_LAB } from '../../../scenario/system/types';
 import { lessonStepNumber, lessonStartUs } from '../../state/lesson/store';
 import { loadOrNotify } from '../../state/loading/on-demand';
@@ -79,7 +79,7 @@ export async function captureMoment(retry: () => void): Promise<Checked<Moment> 
   // The moment is read again as a check, so that only a valid moment is shared.
   const code = await loadOrNotify(
     'The code that checks runs',
-    () => import('../../../scenario/moment'),
+    () => import('../../../scenario/formats/links/moment'),
     retry,
   );
   return code && code.checkMoment(written);

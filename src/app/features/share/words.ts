@@ -1,6 +1,6 @@
 /** Formats descriptions of moments and autosaved runs, for banners and dialogs. Pure. */
 import { inputLabel } from '../../../scenario/text/input-label';
-import type { Moment } from '../../../scenario/moment';
+import type { Moment } from '../../../scenario/formats/links/moment';
 import { counted } from '../../../scenario/text/wording';
 import { formatMoment } from '../../../ui/format';
 import type { Draft } from '../../state/storage/drafts';

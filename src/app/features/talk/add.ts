@@ -1,7 +1,7 @@
 /** Adds the moment on screen to the current talk. */
 import { labEntries } from '../../../labs/index';
 import type { Checked } from '../../../patterns/reading/checked';
-import type { RunSlide } from '../../../scenario/talk';
+import type { RunSlide } from '../../../scenario/formats/talks/talk';
 import { useCause } from '../../state/cause';
 import { useDialogs } from '../../state/dialogs';
 import { invitationOf } from '../../state/lesson/invitation';

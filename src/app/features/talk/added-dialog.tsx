@@ -1,7 +1,7 @@
 /** The dialog after *Add to talk*. The slide is stored already, so closing the dialog in any way keeps it. */
 import { useState } from 'react';
 import { navigate } from 'wouter/use-hash-location';
-import { isRunSlide } from '../../../scenario/talk';
+import { isRunSlide } from '../../../scenario/formats/talks/talk';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';

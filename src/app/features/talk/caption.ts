@@ -1,5 +1,5 @@
 /** Proposes the caption of a slide. Pure. */
-import { TALK_LIMITS } from '../../../scenario/talk-file';
+import { TALK_LIMITS } from '../../../scenario/formats/talks/talk-file';
 
 /** As many whole sentences as fit. A first sentence that is too long is cut after a word. */
 export function fitCaption(text: string): string {

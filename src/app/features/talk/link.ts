@@ -1,9 +1,9 @@
 /** Encodes and decodes links to talks: `#/talk/g/2.<packed>.e`. */
 import type { Checked } from '../../../patterns/reading/checked';
-import { END } from '../../../scenario/moment-link';
-import { pack, PACKED_CHARS } from '../../../scenario/pack';
-import type { Talk } from '../../../scenario/talk';
-import { checkTalk, TALK_VERSION, writeTalk } from '../../../scenario/talk-file';
+import { END } from '../../../scenario/formats/links/moment-link';
+import { pack, PACKED_CHARS } from '../../../scenario/formats/pack';
+import type { Talk } from '../../../scenario/formats/talks/talk';
+import { checkTalk, TALK_VERSION, writeTalk } from '../../../scenario/formats/talks/talk-file';
 import { unpackCode } from '../share/read-link';
 
 /** The path of a talk; null when it is too long for a link, and can only be shared as a file. */

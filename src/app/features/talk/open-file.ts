@@ -1,6 +1,6 @@
 /** Opens a talk from a file. */
 import { navigate } from 'wouter/use-hash-location';
-import type { Talk } from '../../../scenario/talk';
+import type { Talk } from '../../../scenario/formats/talks/talk';
 import { notify } from '../../state/run/store';
 import { TALKS_PATH } from '../../state/talks';
 import { keepTalk } from './store';

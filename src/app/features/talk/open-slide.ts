@@ -1,10 +1,10 @@
 /** Opens the moment of a slide in its lab, where the speaker can change it. */
 import { loadLab } from '../../../labs/index';
 import { changeBranch, createLog } from '../../../run/history/log';
-import type { Moment } from '../../../scenario/moment';
-import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
-import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/talk';
-import { MOST_EVENTS } from '../../../scenario/write-moment';
+import type { Moment } from '../../../scenario/formats/links/moment';
+import { ENGINE_REVISION, labRevision } from '../../../scenario/formats/revision';
+import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/formats/talks/talk';
+import { MOST_EVENTS } from '../../../scenario/formats/links/write-moment';
 import { showOpenedCards } from '../../diagram/detail/open-cards';
 import { useCause } from '../../state/cause';
 import { useDialogs } from '../../state/dialogs';

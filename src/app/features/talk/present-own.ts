@@ -1,5 +1,10 @@
 /** Presents the current talk, or else the guide that the speaker has drafted for the run on screen. */
-import { checkGuide, GUIDE_LIMITS, writeGuide, type OwnGuide } from '../../../scenario/guide-file';
+import {
+  checkGuide,
+  GUIDE_LIMITS,
+  writeGuide,
+  type OwnGuide,
+} from '../../../scenario/formats/guides/guide-file';
 import { useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { restoreContext } from '../../state/run/experiments';

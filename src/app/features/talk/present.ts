@@ -1,6 +1,6 @@
 /** Takes a talk to the stage, and leads back to the page and the run where the speaker was. */
 import { navigate } from 'wouter/use-hash-location';
-import type { Talk } from '../../../scenario/talk';
+import type { Talk } from '../../../scenario/formats/talks/talk';
 import { OWN_LAB } from '../../../scenario/system/types';
 import { useExpandedByUser } from '../../diagram/detail/open-cards';
 import { isTalkAddress, pathOf } from '../../state/address';

@@ -1,7 +1,7 @@
 /** Presents a stored talk, and saves it as a file. */
-import { nameFor } from '../../../scenario/file-names';
-import { LIMITS } from '../../../scenario/schema';
-import { writeTalk } from '../../../scenario/talk';
+import { nameFor } from '../../../scenario/formats/file-names';
+import { LIMITS } from '../../../scenario/formats/scenarios/schema';
+import { writeTalk } from '../../../scenario/formats/talks/talk';
 import { saveBlob } from '../../../ui/save-file';
 import { useDialogs } from '../../state/dialogs';
 import { presentTalk } from './present';

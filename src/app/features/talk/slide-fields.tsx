@@ -1,5 +1,11 @@
 /** The texts of a slide, and whether the slide before plays on to it. Each change is stored at once. */
-import { canPlayOn, isRunSlide, slideUs, TALK_LIMITS, type TalkSlide } from '../../../scenario/talk';
+import {
+  canPlayOn,
+  isRunSlide,
+  slideUs,
+  TALK_LIMITS,
+  type TalkSlide,
+} from '../../../scenario/formats/talks/talk';
 import { formatSpan } from '../../../ui/format';
 import { changeSlide } from './store';
 import type { KeptSlide, KeptTalk } from './stored';

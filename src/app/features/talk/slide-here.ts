@@ -1,7 +1,7 @@
 /** Takes a slide from the screen. */
 import type { Checked } from '../../../patterns/reading/checked';
-import { slideOfMoment, TALK_LIMITS, type RunSlide } from '../../../scenario/talk';
-import { SLIDE_PANELS } from '../../../scenario/talk-file';
+import { slideOfMoment, TALK_LIMITS, type RunSlide } from '../../../scenario/formats/talks/talk';
+import { SLIDE_PANELS } from '../../../scenario/formats/talks/talk-file';
 import type { Opening } from '../../../scenario/system/types';
 import { openedCards } from '../../diagram/detail/open-cards';
 import { useCause } from '../../state/cause';

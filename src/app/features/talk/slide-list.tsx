@@ -2,7 +2,7 @@
 import { ArrowDown, ArrowUp, GripVertical, Trash2 } from 'lucide-react';
 import { useRef, useState, type DragEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { isRunSlide, type TalkSlide } from '../../../scenario/talk';
+import { isRunSlide, type TalkSlide } from '../../../scenario/formats/talks/talk';
 import { Button, IconButton } from '../../../ui/button';
 import { slideHere } from './slide-here';
 import { openSlide } from './open-slide';

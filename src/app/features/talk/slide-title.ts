@@ -1,5 +1,5 @@
 /** Names a slide for the speaker. */
-import { isRunSlide, slideUs, type TalkSlide } from '../../../scenario/talk';
+import { isRunSlide, slideUs, type TalkSlide } from '../../../scenario/formats/talks/talk';
 import { formatMoment } from '../../../ui/format';
 import { fullLabTitle } from '../share/full-title';
 

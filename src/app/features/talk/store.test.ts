@@ -1,8 +1,8 @@
 /** Keeps talks with the storage in memory: in two tabs, at the limits, in files and in backups. */
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { readFile } from '../../../scenario/file';
-import { checkTalk, slideOfMoment, TALK_LIMITS, type RunSlide } from '../../../scenario/talk';
+import { readFile } from '../../../scenario/formats/file';
+import { checkTalk, slideOfMoment, TALK_LIMITS, type RunSlide } from '../../../scenario/formats/talks/talk';
 import { Database, fakeStorage } from '../share/testing/database';
 import { sampleText } from '../share/testing/samples';
 import { fitCaption } from './caption';
@@ -192,7 +192,7 @@ describe('the file of a talk', () => {
 it('a slide opens as the moment that it was made of', async () => {
   const [{ momentOfSlide }, { checkMoment }] = [
     await import('./open-slide'),
-    await import('../../../scenario/moment'),
+    await import('../../../scenario/formats/links/moment'),
   ];
   const moment = checkMoment((JSON.parse(sampleText('draft.json')) as { moment: unknown }).moment);
   if (!moment.ok) throw new Error(moment.problem);

@@ -4,8 +4,8 @@
  */
 import { canonical } from '../../../challenges/fairness';
 import type { Checked } from '../../../patterns/reading/checked';
-import { canPlayOn, isRunSlide, type Talk, type TalkSlide } from '../../../scenario/talk';
-import { checkTalk, TALK_LIMITS, writeTalk } from '../../../scenario/talk-file';
+import { canPlayOn, isRunSlide, type Talk, type TalkSlide } from '../../../scenario/formats/talks/talk';
+import { checkTalk, TALK_LIMITS, writeTalk } from '../../../scenario/formats/talks/talk-file';
 import { randomId } from '../../state/storage/drafts';
 import { requestPersistence } from '../../state/storage/persistence';
 import { isUnstored, loadFields, readText, removeText, saveFields } from '../../state/storage/storage';

@@ -1,6 +1,6 @@
 /** A talk as the browser and a backup keep it. Pure. */
-import type { Talk, TalkSlide } from '../../../scenario/talk';
-import { checkTalk, writeTalk } from '../../../scenario/talk-file';
+import type { Talk, TalkSlide } from '../../../scenario/formats/talks/talk';
+import { checkTalk, writeTalk } from '../../../scenario/formats/talks/talk-file';
 import type { Fields } from '../../state/storage/storage';
 
 /** The id lets a tab find its slide after another tab has moved or deleted others. */

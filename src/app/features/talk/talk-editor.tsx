@@ -1,6 +1,6 @@
 /** The editor of the user's talks: the choice of a talk, its slides, and the ways to present and share it. */
 import { FolderOpen, Heading, Plus, Trash2, Undo2 } from 'lucide-react';
-import { TALK_LIMITS } from '../../../scenario/talk';
+import { TALK_LIMITS } from '../../../scenario/formats/talks/talk';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { closeDialogs } from '../../state/dialogs';

@@ -4,8 +4,14 @@ import { loadLab } from '../../../labs/index';
 import { currentBranch } from '../../../run/history/log';
 import { labForOwnSystem } from '../../../run/history/saved-moment';
 import { chain } from '../../../run/testing/sessions';
-import { labRevision } from '../../../scenario/revision';
-import { canPlayOn, checkTalk, writeTalk, type RunSlide, type TalkSlide } from '../../../scenario/talk';
+import { labRevision } from '../../../scenario/formats/revision';
+import {
+  canPlayOn,
+  checkTalk,
+  writeTalk,
+  type RunSlide,
+  type TalkSlide,
+} from '../../../scenario/formats/talks/talk';
 import { animate, installFakeBrowser, openPage, settle } from '../../state/run/testing/page';
 import { sampleText } from '../share/testing/samples';
 

@@ -6,7 +6,7 @@ import { US_PER_S } from '../../../kernel/time';
 import type { StagedLessonStep } from '../../../protocol/messages';
 import { OTHER_VERSION } from '../../../run/history/saved-moment';
 import type { SlideLab } from '../../../run/history/saved-slide';
-import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/talk';
+import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/formats/talks/talk';
 import { savedVariantProblem } from '../../../scenario/lab/variant-id';
 import { restoreLinkZoom } from '../../charts/live/link-zoom';
 import { forgetCustomPositions } from '../../diagram/canvas/stored-positions';

@@ -5,7 +5,7 @@ import { copy } from '../../../builder/copying';
 import { lanesOf } from '../../../builder/lanes';
 import { refused } from '../../../builder/settle';
 import { readJson } from '../../../patterns/reading/json';
-import { checkScenario } from '../../../scenario/schema';
+import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import { focusCard, moveCard, pasteComponents, removeSelected } from './actions';
 import { tryEdit, select, useInteraction, type BuilderApi } from './context';
 import { headlineOf } from './headline';

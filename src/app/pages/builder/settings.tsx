@@ -10,7 +10,7 @@ import { sentencesOf } from '../../../builder/operations';
 import { unitOf } from '../../../scenario/cards/palette';
 import { trapOf } from '../../../builder/traps';
 import { onOff } from '../../../kernel/params';
-import { LIMITS } from '../../../scenario/schema';
+import { LIMITS } from '../../../scenario/formats/scenarios/schema';
 import { COUNT } from '../../../scenario/system/types';
 import { IconButton } from '../../../ui/button';
 import { pasteComponents, removeSelected } from './actions';

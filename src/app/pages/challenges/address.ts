@@ -9,7 +9,7 @@ import {
 } from '../../../challenges/result';
 import type { Challenge } from '../../../challenges/types';
 import type { Checked } from '../../../patterns/reading/checked';
-import { findLinks } from '../../../scenario/result-links';
+import { findLinks } from '../../../scenario/formats/results/result-links';
 
 export interface ChallengeRoute {
   challenge: Challenge;

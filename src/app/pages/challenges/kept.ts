@@ -4,7 +4,7 @@
  */
 import { markOf } from '../../../challenges/result';
 import type { Challenge } from '../../../challenges/types';
-import { checkScenario } from '../../../scenario/schema';
+import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import type { Scenario } from '../../../scenario/system/types';
 import {
   watchStorage,

@@ -1,9 +1,14 @@
 /** The table of a class's results for one assignment: a row for each student, and a column for each question. */
 import { Check, FileDown, Minus, X } from 'lucide-react';
 import { useState } from 'react';
-import { csvOfTables, type Cell, type ClassTable, type Row } from '../../../scenario/class-table';
-import { nameFor } from '../../../scenario/file-names';
-import { dateWords } from '../../../scenario/guide-result';
+import {
+  csvOfTables,
+  type Cell,
+  type ClassTable,
+  type Row,
+} from '../../../scenario/formats/results/class-table';
+import { nameFor } from '../../../scenario/formats/file-names';
+import { dateWords } from '../../../scenario/formats/results/guide-result';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';

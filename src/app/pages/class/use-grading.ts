@@ -9,7 +9,7 @@ import {
   describeUngraded,
   type ResultSource,
 } from '../../../run/grading/class-results';
-import { tableOf, type ClassTable } from '../../../scenario/class-table';
+import { tableOf, type ClassTable } from '../../../scenario/formats/results/class-table';
 import { judgeDesign, createJudgingPool } from '../../state/run/judge-challenge';
 import { jobRunnerOf, type WorkerPool } from '../../state/run/worker-pool';
 

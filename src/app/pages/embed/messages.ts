@@ -1,6 +1,6 @@
 /** The `postMessage` protocol between an embedded lab and its host page. `docs/embedding.md` describes it. */
 import { US_PER_S } from '../../../kernel/time';
-import { MOMENT_LIMITS } from '../../../scenario/moment';
+import { MOMENT_LIMITS } from '../../../scenario/formats/links/moment';
 import { awaitsCause } from '../../features/guide/on-call';
 import { goToSlide, nextSlide, previousSlide } from '../../features/guide/player';
 import { isGuideLeading, useGuide } from '../../state/guide';

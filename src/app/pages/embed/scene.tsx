@@ -1,6 +1,6 @@
 /** The upper area of an embedded lab: the diagram and the charts. */
 import { useRef } from 'react';
-import { isOutage } from '../../../scenario/guide';
+import { isOutage } from '../../../scenario/formats/guides/guide';
 import { useSize } from '../../../ui/use-size';
 import { ChartRow } from '../../charts/live/chart-row';
 import { SingleChart } from '../../charts/live/single-chart';

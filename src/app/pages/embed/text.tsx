@@ -1,6 +1,6 @@
 /** The text below the diagram of an embedded lab. */
 import { useEffect } from 'react';
-import { isOutage } from '../../../scenario/guide';
+import { isOutage } from '../../../scenario/formats/guides/guide';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { useInvitation } from '../../state/lesson/invitation';
 import { SlidePrompt } from '../../features/guide/slide-prompt';

@@ -1,7 +1,7 @@
 /** Grades code submissions for the class results page. */
 import { exerciseTables } from '../../../exercises/class';
 import type { CollectedResults } from '../../../run/grading/class-results';
-import type { ClassTable } from '../../../scenario/class-table';
+import type { ClassTable } from '../../../scenario/formats/results/class-table';
 import { checkInWorkers } from './checking';
 
 /** Checks every submitted program, unless `signal` aborts first, and returns the tables of results. */

@@ -1,6 +1,6 @@
 /** The dialog that renames the open user-built system. */
 import { useEffect, useRef, useState } from 'react';
-import { LIMITS } from '../../../scenario/schema';
+import { LIMITS } from '../../../scenario/formats/scenarios/schema';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { useLab } from '../../state/run/store';

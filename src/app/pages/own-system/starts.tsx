@@ -1,6 +1,6 @@
 /** Starting points for a new system: the examples in `docs/systems`, or a Mermaid flowchart. */
 import { useState } from 'react';
-import { checkScenario } from '../../../scenario/schema';
+import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import { Button } from '../../../ui/button';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import styles from './own.module.css';

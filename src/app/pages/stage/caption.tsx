@@ -2,7 +2,7 @@
 import { Fragment, memo, type ReactNode } from 'react';
 import { labEntries } from '../../../labs/index';
 import type { Narration } from '../../../protocol/messages';
-import { stopUs, type Stop } from '../../../scenario/guide';
+import { stopUs, type Stop } from '../../../scenario/formats/guides/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { stepTitles } from '../../state/lesson/narration';

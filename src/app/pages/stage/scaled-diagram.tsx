@@ -2,7 +2,7 @@
  * The diagram in presentation mode. It is laid out at the smallest usable size and then scaled up to fill the screen.
  */
 import { useMemo, useRef, type ReactNode } from 'react';
-import type { Stop } from '../../../scenario/guide';
+import type { Stop } from '../../../scenario/formats/guides/guide';
 import { OWN_LAB, type Scenario, type Opening } from '../../../scenario/system/types';
 import { ActionBar } from '../../diagram/canvas/action-bar';
 import { ActionMenu } from '../../diagram/canvas/action-menu';

@@ -1,7 +1,7 @@
 /** Pure functions that produce the titles, key hints and speaker's notes for the slides of a talk. */
 import { labEntries } from '../../../labs/index';
 import { lessonStepsOf, type LessonStep } from '../../../scenario/lab/lesson';
-import type { Stop } from '../../../scenario/guide';
+import type { Stop } from '../../../scenario/formats/guides/guide';
 import { slideTitle } from '../../features/talk/slide-title';
 import { stepTitles } from '../../state/lesson/narration';
 import type { TalkSlide } from './slides';

@@ -3,7 +3,7 @@
  * mentions.
  */
 import type { NodeDescription } from '../../../protocol/messages';
-import type { Stop } from '../../../scenario/guide';
+import type { Stop } from '../../../scenario/formats/guides/guide';
 import type { Opening } from '../../../scenario/system/types';
 
 type Nodes = readonly Pick<NodeDescription, 'id' | 'group' | 'isSource'>[];

@@ -1,6 +1,6 @@
 /** The panel of a slide, beside the diagram and enlarged with the stage. The code has a place of its own. */
 import { useRef } from 'react';
-import type { SlidePanel } from '../../../scenario/talk-file';
+import type { SlidePanel } from '../../../scenario/formats/talks/talk-file';
 import { useSize } from '../../../ui/use-size';
 import { ChartRow } from '../../charts/live/chart-row';
 import { ToolContent } from '../../features/panels/tool-panel';

@@ -2,7 +2,7 @@
  * Pure functions that list the slides of a talk: the lab's opening, its lesson steps, and the slides of a guide.
  */
 import { lessonStepsOf, type Lesson } from '../../../scenario/lab/lesson';
-import type { Guide } from '../../../scenario/guide';
+import type { Guide } from '../../../scenario/formats/guides/guide';
 
 export interface TalkSlide {
   /** Where the slide comes from: the healthy system, a lesson step, or a guide. */

@@ -3,7 +3,7 @@
  * for each slide. The code can take the place of the charts, beside the diagram.
  */
 import { Fragment, useEffect, useRef, type ReactNode } from 'react';
-import { isOutage } from '../../../scenario/guide';
+import { isOutage } from '../../../scenario/formats/guides/guide';
 import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { classes } from '../../../ui/classes';
 import { useMedia } from '../../../ui/use-media';

@@ -1,7 +1,7 @@
 /** The state of the talk in presentation mode: its slides, and the speaker's position in them. */
 import { create } from 'zustand';
 import type { Lesson } from '../../../scenario/lab/lesson';
-import type { Guide } from '../../../scenario/guide';
+import type { Guide } from '../../../scenario/formats/guides/guide';
 import { currentLessonStep, isHealthy } from '../../state/lesson/store';
 import { useGuide, type GuideState } from '../../state/guide';
 import { useLab, type LabState } from '../../state/run/store';

@@ -1,6 +1,6 @@
 /** Navigates the run on screen through the slides of a talk. */
 import { guideIds, loadGuide } from '../../../labs/guides';
-import type { Guide } from '../../../scenario/guide';
+import type { Guide } from '../../../scenario/formats/guides/guide';
 import { lessonStepSentence } from '../../state/lesson/narration';
 import { openLessonStep } from '../../features/lesson/player';
 import { currentLessonStep, useLesson } from '../../state/lesson/store';

@@ -1,7 +1,7 @@
 /** Reads the talk that an address names, loads all that it needs, and starts it. */
 import { loadTalk } from '../../../labs/guides';
 import type { Checked } from '../../../patterns/reading/checked';
-import { isRunSlide, type Talk } from '../../../scenario/talk';
+import { isRunSlide, type Talk } from '../../../scenario/formats/talks/talk';
 import { leaveGuide, startTalk } from '../../features/guide/player';
 import { Controls, Inspect, Log } from '../../features/panels/lazy-panels';
 import { readTalkLink } from '../../features/talk/link';

@@ -1,7 +1,7 @@
 /** What the receiver of a talk sees after leaving the stage: its slides, and the way to a copy of their own. */
 import { useState } from 'react';
 import { navigate } from 'wouter/use-hash-location';
-import { isRunSlide, type Talk } from '../../../scenario/talk';
+import { isRunSlide, type Talk } from '../../../scenario/formats/talks/talk';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { slideTitle } from '../../features/talk/slide-title';

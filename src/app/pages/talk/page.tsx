@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { Checked } from '../../../patterns/reading/checked';
-import type { Talk } from '../../../scenario/talk';
+import type { Talk } from '../../../scenario/formats/talks/talk';
 import { Button } from '../../../ui/button';
 import { TipProvider } from '../../../ui/tip-provider';
 import { Dialogs } from '../../features/commands/dialog-host';

@@ -1,6 +1,6 @@
 /** Remembers user code that the watchdog has stopped, even across reloads. It runs again only when the user asks. */
 import { isAlarm, KEPT_BUSY } from '../../../nodes/own-code/guest/watchdog';
-import { labRevision } from '../../../scenario/revision';
+import { labRevision } from '../../../scenario/formats/revision';
 import type { Scenario } from '../../../scenario/system/types';
 import { writeText, readText, removeText } from '../storage/storage';
 

@@ -18,7 +18,7 @@ describe('an experiment that is started while an older moment is on screen', () 
   it('runs on the scenario of the lab, and leads back to that of the moment', async () => {
     const { state, done } = await openPage();
     const { loadLab, loadReleased } = await import('../../../labs/index');
-    const { labRevision } = await import('../../../scenario/revision');
+    const { labRevision } = await import('../../../scenario/formats/revision');
     const { labWith } = await import('../../../scenario/lab/fitted');
     const { useLab } = await import('./store');
     const { useShare } = await import('../share');

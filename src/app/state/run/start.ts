@@ -4,7 +4,7 @@
  */
 import type { Position, RunSpec } from '../../../protocol/messages';
 import { labAtRevision } from '../../../run/history/saved-moment';
-import type { Moment } from '../../../scenario/moment';
+import type { Moment } from '../../../scenario/formats/links/moment';
 import type { Lab } from '../../../scenario/system/types';
 
 /** The open lab as it ships, before a file or link has replaced its scenario. */

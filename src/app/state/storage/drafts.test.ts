@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { writeMoment } from '../../../scenario/write-moment';
+import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
 import { toStoredDraft, workFingerprint, type StoredDraft } from './drafts';
 import { parseStoredDraft, readDraft } from './read-draft';

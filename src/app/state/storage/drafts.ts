@@ -1,7 +1,7 @@
 /** The storage format of drafts: runs that are saved automatically in this browser. Pure. */
 import { revisionName } from '../../../labs/index';
-import type { Moment, WrittenMoment } from '../../../scenario/moment';
-import { writeMoment } from '../../../scenario/write-moment';
+import type { Moment, WrittenMoment } from '../../../scenario/formats/links/moment';
+import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { serializeVersioned, type StorageFormat } from './storage';
 
 export interface Draft {

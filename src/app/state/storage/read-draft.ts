@@ -1,6 +1,6 @@
 /** Parses drafts (autosaved runs). Stored texts are validated as strictly as links. */
 import type { Checked } from '../../../patterns/reading/checked';
-import { checkMoment } from '../../../scenario/moment';
+import { checkMoment } from '../../../scenario/formats/links/moment';
 import { DRAFT_FORMAT, randomId, type Draft, type StoredDraft } from './drafts';
 import { isNewer, parseVersioned, type Fields } from './storage';
 

@@ -4,7 +4,7 @@
  * user leaves the page.
  */
 import type { Checked } from '../../../patterns/reading/checked';
-import { migrate, type Migrations } from '../../../scenario/migrate';
+import { migrate, type Migrations } from '../../../scenario/formats/migrate';
 import { STORAGE_TOPIC, notify } from '../run/store';
 
 /** The format of data that is stored as JSON. */

@@ -2,8 +2,8 @@
  * Stores user-built systems in `localStorage`. Each has its own key, so that tabs do not overwrite each other's work.
  */
 import * as v from 'valibot';
-import { checkScenario, sloForm } from '../../../scenario/schema';
-import { shortenIfLarge } from '../../../scenario/shorten';
+import { checkScenario, sloForm } from '../../../scenario/formats/scenarios/schema';
+import { shortenIfLarge } from '../../../scenario/formats/scenarios/shorten';
 import { emptyScenario, type Scenario } from '../../../scenario/system/types';
 import { randomId } from './drafts';
 import {

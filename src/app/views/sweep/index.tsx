@@ -1,7 +1,7 @@
 /** A view of a parameter sweep: varies one or two knobs, and plots any metric with its spread across seeds. */
 import { useState } from 'react';
 import { Download } from 'lucide-react';
-import { fileStem } from '../../../scenario/file-names';
+import { fileStem } from '../../../scenario/formats/file-names';
 import { Button } from '../../../ui/button';
 import { csvText } from '../../charts/csv';
 import { unitOfFigure } from '../../charts/units';

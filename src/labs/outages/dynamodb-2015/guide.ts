@@ -1,4 +1,4 @@
-import type { Fact, Guide } from '../../../scenario/guide';
+import type { Fact, Guide } from '../../../scenario/formats/guides/guide';
 
 /** Half of the servers, with turns that are spread over the time between renewals. */
 const CUTS = [2, 4, 6, 7, 9, 11, 14, 16, 18, 19, 21, 23].map((n) => `5.1s cut s${n}<->metadata`);

@@ -1,4 +1,4 @@
-import type { Fact, Guide } from '../../../scenario/guide';
+import type { Fact, Guide } from '../../../scenario/formats/guides/guide';
 
 const answered = (fromSec: number, bounds: { atLeast?: number; atMost?: number }): Fact => ({
   metric: 'users.requests.completed',

@@ -1,4 +1,4 @@
-import type { Act, Fact, Guide } from '../../../scenario/guide';
+import type { Act, Fact, Guide } from '../../../scenario/formats/guides/guide';
 import { lab } from './lab';
 
 /** The share of web requests that get no answer. */

@@ -1,4 +1,4 @@
-import type { Act, Condition, Fact, Guide } from '../../../scenario/guide';
+import type { Act, Condition, Fact, Guide } from '../../../scenario/formats/guides/guide';
 
 type Bounds = { atLeast?: number; atMost?: number };
 

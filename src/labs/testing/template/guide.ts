@@ -1,5 +1,5 @@
 /** The guided tour. A test checks the facts in `shows` against the run. */
-import type { Fact, Guide } from '../../../scenario/guide';
+import type { Fact, Guide } from '../../../scenario/formats/guides/guide';
 
 const TIMEOUTS = { metric: 'clients.requests.timedOut', stat: 'count' } satisfies Fact;
 const REJECTED = { metric: 'clients.requests.rejected', stat: 'count' } satisfies Fact;

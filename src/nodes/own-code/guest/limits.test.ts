@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { labRevision } from '../../../scenario/revision';
-import { checkScenario } from '../../../scenario/schema';
+import { labRevision } from '../../../scenario/formats/revision';
+import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import { tried, twoNodes } from '../testing/programs';
 import { GUEST_REVISION, isLongerThan } from './program';
 import { tools } from './tools';

@@ -10,7 +10,7 @@ import { runViewOf } from '../../../run/metrics/view';
 import { Session } from '../../../run/session';
 import { lacksOf } from '../../../scenario/model/warnings/lacks';
 import { builtIn } from '../../../scenario/model/parts';
-import { checkScenario } from '../../../scenario/schema';
+import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
 import { buildModel } from '../../../scenario/model/build';
 import { onNodes } from '../../../scenario/model/targets';

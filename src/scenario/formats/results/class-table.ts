@@ -1,0 +1,260 @@
+/** The judged results of a class as a table by student and question, and as CSV. Pure. */
+import { triedWords, type Guide, type OnCall, type Stop } from '../guides/guide';
+import { ENDING, judgedWords, knobWords, type Judged, type Rights } from '../guides/guide-goal';
+import { dateWords, oneLine, type Work } from './guide-result';
+import { counted } from '../../text/wording';
+
+/** A result as it was found. Those of version 1 have no name and no date. */
+export interface Handed {
+  name: string;
+  atSec: number | null;
+  work: Work;
+  /** Where it stands in the text. */
+  place: string;
+  /** The address that opens it; null when its guide is a file. */
+  path: string | null;
+}
+
+export type Sender = Omit<Handed, 'work'>;
+
+export interface Marked extends Handed {
+  /** The verdicts on its tries, by the index of their stop. */
+  judged: Readonly<Record<number, Judged>>;
+}
+
+export interface ClassResults {
+  guide: Guide;
+  rights: Rights;
+  marked: readonly Marked[];
+  /** The name in each further copy of a result. */
+  copies: readonly string[];
+}
+
+export interface Column {
+  kind: 'Question' | 'Task' | 'Goal' | 'On call';
+  /** `Question 2` */
+  label: string;
+  says: string;
+  /** The right answer of a question. */
+  right: string;
+  /** The number of students who have the point. */
+  good: number;
+}
+
+export interface Cell {
+  outcome: 'good' | 'bad' | 'skipped';
+  says: string;
+  /** The knobs of a try. */
+  knobs: string;
+}
+
+export interface Row extends Sender {
+  cells: Cell[];
+  points: number;
+  /** A later result has the same name, and counts in its place. */
+  isReplaced: boolean;
+}
+
+export interface ClassTable {
+  title: string;
+  columns: Column[];
+  rows: Row[];
+  students: number;
+  /** What a teacher looks for first, a sentence each. */
+  findings: string[];
+  /** How the results were counted. */
+  remarks: string[];
+}
+
+interface Item<T = Marked> extends Pick<Column, 'kind' | 'says' | 'right'> {
+  cell: (marked: T) => Omit<Cell, 'knobs'> & { knobs?: string };
+}
+
+function itemsOf({ question, task, goal, onCall }: Stop, index: number, rights: Rights): Item[] {
+  const items: Item[] = [];
+  const held = rights[index] ?? [];
+  if (question)
+    items.push({
+      kind: 'Question',
+      says: question.asks,
+      right: held.map((i) => question.answers[i].text).join(' or ') || 'none of the answers',
+      cell: ({ work: { guesses } }) =>
+        index in guesses
+          ? {
+              outcome: held.includes(guesses[index]) ? 'good' : 'bad',
+              says: question.answers[guesses[index]].text,
+            }
+          : { outcome: 'skipped', says: 'no answer' },
+    });
+  if (task)
+    items.push({
+      kind: 'Task',
+      says: task.says,
+      right: '',
+      cell: ({ work }) =>
+        work.done.includes(index)
+          ? { outcome: 'good', says: 'done' }
+          : { outcome: 'skipped', says: 'not done' },
+    });
+  if (goal)
+    items.push({
+      kind: 'Goal',
+      says: goal.says,
+      right: '',
+      cell: ({ work, judged }) => {
+        if (!(index in judged)) return { outcome: 'skipped', says: 'not tried' };
+        const { isMet, refusal } = judged[index];
+        const how = refusal === null ? (isMet ? 'met' : 'missed') : REFUSED;
+        const says = `${how}: ${judgedWords(goal, judged[index])}`;
+        return {
+          outcome: isMet ? 'good' : 'bad',
+          says,
+          knobs: knobWords(work.tries[index]) || 'no setting changed',
+        };
+      },
+    });
+  return onCall ? [...items, actsItem(onCall, rights[ENDING])] : items;
+}
+
+function actsItem({ acts }: OnCall, ending: readonly number[] = []): Item {
+  return {
+    kind: 'On call',
+    says: 'End the outage.',
+    right: ending.map((i) => acts[i].title).join(' or ') || 'none of the actions',
+    cell: ({ work: { acts: tried = [] } }) => ({
+      outcome: tried.length === 0 ? 'skipped' : tried.some((i) => ending.includes(i)) ? 'good' : 'bad',
+      says: triedWords(acts, tried, ending) || 'not tried',
+    }),
+  };
+}
+
+function keyOf(name: string): string {
+  return name.normalize('NFKC').toLowerCase();
+}
+
+export function tableOf({ guide, rights, marked, copies }: ClassResults): ClassTable {
+  const items = guide.stops.flatMap((stop, index) => itemsOf(stop, index, rights));
+  return tableBy(guide.title, items, marked, copies);
+}
+
+/** A table with a column for each item. */
+export function tableBy<T extends Sender>(
+  title: string,
+  items: readonly Item<T>[],
+  marked: readonly T[],
+  copies: readonly string[],
+): ClassTable {
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  const ordered = marked.toReversed().sort((a, b) => {
+    if (a.name === '' || b.name === '')
+      return a.name === b.name ? marked.indexOf(a) - marked.indexOf(b) : a.name === '' ? 1 : -1;
+    return compare(keyOf(a.name), keyOf(b.name)) || (b.atSec ?? 0) - (a.atSec ?? 0);
+  });
+  const names = new Set<string>();
+  const rows = ordered.map((one): Row => {
+    const { name, atSec, place, path } = one;
+    const cells = items.map(({ cell }) => {
+      const { outcome, says, knobs = '' } = cell(one);
+      return { outcome, says: oneLine(says), knobs: oneLine(knobs) };
+    });
+    const isReplaced = name !== '' && names.has(keyOf(name));
+    names.add(keyOf(name));
+    return { name, atSec, place, path, cells, isReplaced, points: cells.filter(isGood).length };
+  });
+  const counting = rows.filter(({ isReplaced }) => !isReplaced);
+  const columns = items.map(({ kind, says, right }, i): Column => {
+    const alike = items.filter((item) => item.kind === kind);
+    const label = alike.length > 1 ? `${kind} ${alike.indexOf(items[i]) + 1}` : kind;
+    const good = counting.filter(({ cells }) => isGood(cells[i])).length;
+    return { kind, label, says: oneLine(says), right: oneLine(right), good };
+  });
+  const students = counting.length;
+  const [findings, remarks] = [
+    findingsOf(columns, students),
+    [...remarksOf(rows, copies), ...refusedOf(counting, columns)],
+  ];
+  return { title: oneLine(title), columns, rows, students, findings, remarks };
+}
+
+function isGood({ outcome }: Cell): boolean {
+  return outcome === 'good';
+}
+
+function findingsOf(columns: readonly Column[], students: number): string[] {
+  const share = (good: number): string => `${good} of ${students}`;
+  const questions = columns.filter(({ kind }) => kind === 'Question');
+  const least = Math.min(...questions.map(({ good }) => good));
+  const hardest = questions.some(({ good }) => good > least)
+    ? questions.filter(({ good }) => good === least)
+    : [];
+  return [
+    ...columns
+      .filter(({ kind }) => kind === 'Goal')
+      .map(({ good, says }) => `${share(good)} met the goal “${says}”`),
+    ...hardest.map(({ good, says }) => `Hardest question, with ${share(good)} right: “${says}”`),
+  ];
+}
+
+const REFUSED = 'refused';
+
+function refusedOf(rows: readonly Row[], columns: readonly Column[]): string[] {
+  const isRefused = ({ says }: Cell, i: number): boolean =>
+    columns[i].kind === 'Goal' && says.startsWith(REFUSED);
+  const names = rows
+    .filter(({ cells }) => cells.some(isRefused))
+    .map(({ name }) => name || 'somebody without a name');
+  return names.length > 0
+    ? [`Attempts that broke a rule of the task get no point: ${names.join(', ')}.`]
+    : [];
+}
+
+function remarksOf(rows: readonly Row[], copies: readonly string[]): string[] {
+  const twice = [...new Set(copies.map((name) => name || 'somebody without a name'))];
+  const again = [...new Set(rows.filter(({ isReplaced }) => isReplaced).map(({ name }) => name))];
+  const nameless = rows.filter(({ name }) => name === '').length;
+  return [
+    again.length > 0 && `More than one result came from ${again.join(', ')}. The latest counts.`,
+    twice.length > 0 && `The same link came again from ${twice.join(', ')}. It counts once.`,
+    nameless > 0 && `${counted(nameless, 'result has', 'results have')} no name. Each counts as one student.`,
+  ].filter((remark) => remark !== false);
+}
+
+/** Texts that a spreadsheet would take for a formula, a number, a date or a truth value. */
+const NO_TEXT =
+  /^[^\p{L}]|^(true|false|wahr|falsch|vrai|faux)$|^(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\p{L}*[\s.,/-]*\d/iu;
+
+/** An apostrophe keeps a text a text, also where semicolons separate the fields. */
+function field(value: string | number): string {
+  if (typeof value === 'number' || value === '') return String(value);
+  const text = (NO_TEXT.test(value) ? `'${value}` : value).replace(/;(?=[\s"]*[=+@-])/g, ";'");
+  return `"${text.replaceAll('"', '""')}"`;
+}
+
+function csvLines({ title, columns, rows }: ClassTable): string[] {
+  const head = columns.flatMap(({ kind, label, says }) => [
+    `${label}: ${says}`,
+    ...(kind === 'Task' ? [] : [`${label}, ${kind === 'Goal' ? 'verdict' : 'answer'}`]),
+    ...(kind === 'Goal' ? [`${label}, knobs`] : []),
+  ]);
+  const lines = rows.map(({ name, atSec, isReplaced, points, cells, place }) => {
+    const marks = cells.flatMap((cell, i) => {
+      const { kind } = columns[i];
+      return [
+        Number(isGood(cell)),
+        ...(kind === 'Task' ? [] : [cell.says]),
+        ...(kind === 'Goal' ? [cell.knobs] : []),
+      ];
+    });
+    const rest = [isReplaced ? 'no' : 'yes', points, columns.length, ...marks, title, place];
+    return [field(name), atSec === null ? '' : dateWords(atSec), ...rest.map(field)].join();
+  });
+  return [
+    ['Name', 'Date', 'Counts', 'Points', 'Of', ...head, 'Guide', 'Found in'].map(field).join(),
+    ...lines,
+  ];
+}
+
+/** A row for each result, and an empty line between guides. The mark at the start tells Excel that it is UTF-8. */
+export function csvOfTables(tables: readonly ClassTable[]): string {
+  return `\ufeff${tables.map((table) => `${csvLines(table).join('\r\n')}\r\n`).join('\r\n')}`;
+}

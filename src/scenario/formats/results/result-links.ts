@@ -1,0 +1,175 @@
+/**
+ * Finds the links of guides and results in a text that mails, chats and forms have changed. The text is unescaped and
+ * joined to one line without spaces, so it does not matter where a link was wrapped. Pure.
+ */
+import { oneLine } from './guide-result';
+import { fromBase64 } from '../pack';
+import { readText } from '../../../patterns/reading/text';
+
+/** A packed part of a link. */
+export interface Packed {
+  version: number;
+  packed: string;
+}
+
+export interface FoundLink {
+  /** The lines in which it begins and ends, from 1. */
+  line: number;
+  lastLine: number;
+  /** Words before it that may tell who has sent it. */
+  near: string;
+  /** It stands in the quoted part of a mail. */
+  isQuoted: boolean;
+  /** Empty when the link has lost its start. */
+  lab: string;
+  /** An own guide, or the id of a lab's guide. */
+  guide: Packed | string | null;
+  result: Packed | null;
+  /** For a result of version 1: all that follows `/r/`, which may be more than the result. */
+  answers: string | null;
+}
+
+export interface FoundLinks {
+  links: FoundLink[];
+  /** Results that were copied as words, without a link. */
+  worded: Pick<FoundLink, 'line' | 'near'>[];
+}
+
+/** A line of the text, with its number. The lines of a part in base64 all have the number of its first. */
+type Line = readonly [text: string, number: number];
+
+const LINK =
+  /(?:#\/((?:(?:code|outages)\/)?[a-z][\w-]{0,39})|\/((?:(?:code|outages)\/)?[a-z][\w-]{0,39})(?=\/g\/\d|\/guide\/|\/r\/\d\.)|(?=\/g\/\d{1,3}\.|\/r\/2\.))(?:\/stage)?(?:\/g\/(\d{1,3})\.([\w-]*)(?:\.e)?|\/guide\/(tour|talk))?(?:\/r\/(?:(\d{1,3})\.([\w-]*)|([\dyn]{0,130}(?:\.[\da-f]{8})?)))?/g;
+const SCORE = /\d+ of \d+ (predictions? right|tasks? done|goals? met)/;
+
+export function findLinks(text: string): FoundLinks {
+  const lines = decodedLines(text);
+  const flat = plain(lines.map(([one]) => one).join('\n')).split('\n');
+  const joined = flat.join('');
+  const starts: number[] = [];
+  flat.reduce((at, one) => (starts.push(at), at + one.length), 0);
+  let row = 0;
+  const rowAt = (at: number): number => {
+    while (row + 1 < starts.length && starts[row + 1] <= at) row++;
+    return row;
+  };
+  const links: FoundLink[] = [];
+  const rows = new Set<number>();
+  let end = 0;
+  for (const match of joined.matchAll(LINK)) {
+    const [all, lab, bareLab, version, packed = '', id, resultVersion, result = '', answers] = [...match] as [
+      string,
+      ...(string | undefined)[],
+    ];
+    const before = joined.slice(Math.max(end, match.index - 300), match.index);
+    const scheme = [...before.matchAll(/https?:/g)].at(-1)?.index ?? before.length;
+    const first = rowAt(match.index - before.length + scheme);
+    end = match.index + all.length;
+    rows.add(first);
+    links.push({
+      line: lines[first][1],
+      lastLine: lines[rowAt(end - 1)][1],
+      near: nearOf(lines, first),
+      isQuoted: /^\s*(>|&gt;)/.test(lines[first][0]),
+      lab: lab ?? bareLab ?? '',
+      guide: version === undefined ? (id ?? null) : { version: Number(version), packed },
+      result: resultVersion === undefined ? null : { version: Number(resultVersion), packed: result },
+      answers: answers ?? null,
+    });
+  }
+  const worded = lines.flatMap(([one, line], i) =>
+    SCORE.test(one) && ![i, i + 1, i + 2].some((at) => rows.has(at))
+      ? [{ line, near: nearOf(lines, i) }]
+      : [],
+  );
+  return { links, worded };
+}
+
+/** The lines of a text, with those parts of saved mails decoded that are text in base64. */
+function decodedLines(text: string): Line[] {
+  const raw = text.split(/\r\n?|\n/);
+  const lines: Line[] = [];
+  let [isText, isCoded] = [false, false];
+  for (let i = 0; i < raw.length; i++) {
+    const line = raw[i];
+    if (/^content-type:/i.test(line)) isText = /text\//i.test(line);
+    if (/^content-transfer-encoding:\s*base64/i.test(line)) isCoded = true;
+    lines.push([line, i + 1]);
+    if (line !== '' || !isCoded) continue;
+    isCoded = false;
+    let end = i + 1;
+    while (end < raw.length && /^[A-Za-z\d+/]+=*$/.test(raw[end])) end++;
+    const coded = raw
+      .slice(i + 1, end)
+      .join('')
+      .replace(/=.*/s, '');
+    const read = isText
+      ? readText(fromBase64(coded.slice(0, coded.length % 4 === 1 ? -1 : undefined)))
+      : null;
+    if (read?.ok) for (const one of read.value.text.split(/\r\n?|\n/)) lines.push([one, i + 2]);
+    i = end - 1;
+  }
+  return lines;
+}
+
+/** An address may be escaped several times: `%252F`. */
+const ESCAPED_TIMES = 5;
+/** A line may end anywhere within an escape. */
+const ESCAPES = /%\n*([\da-fA-F])\n*([\da-fA-F])|=([\dA-F])([\dA-F])|\\u00([\da-fA-F])([\da-fA-F])/g;
+const NAMED = new Map(
+  Object.entries({ amp: '&', sol: '/', num: '#', period: '.', lowbar: '_', hellip: '...' }),
+);
+
+/** Leaves what can be part of a link, and the ends of lines. */
+function plain(text: string): string {
+  let now = replaced(text.replace(/^[ \t>|]+|=[ \t]*$/gm, '').replaceAll('…', '...'), /[ \t]+/g, () => '');
+  // A mail filter has its own escapes.
+  now = replaced(now, /\/v2\/url\?u=(?:3D)?[\w.\n-]+/g, (all) =>
+    all.replaceAll('-', '%').replaceAll('_', '/'),
+  );
+  for (let times = 0, before = ''; now !== before && times < ESCAPED_TIMES; times++) {
+    before = now;
+    now = replaced(now, ESCAPES, (all) => charOf(parseInt(all.slice(-2), 16)));
+    now = replaced(now, /&(?:#\d{1,7}|#x[\da-f]{1,6}|[a-z]{2,14});/gi, (all) =>
+      all[1] === '#' ? charOf(Number(`0${all.slice(2, -1)}`)) : (NAMED.get(all.slice(1, -1)) ?? ''),
+    );
+  }
+  // A shortened link is only the label of the whole one.
+  const labels = /\[[^[\]]{0,2000}\.\.\.\](?=\()|>[^<>]{0,2000}\.\.\.(?=<\/a>)|\|[^<>|]{0,2000}\.\.\.>/g;
+  now = replaced(now, labels, () => '"');
+  return replaced(
+    now,
+    /<\/?(?:wbr|br|span|div|p|b|i|u|em|strong)\b[^<>]{0,300}>|\\[nr]|[>|\\]|[^\n!-~]/g,
+    () => '',
+  );
+}
+
+function charOf(code: number): string {
+  return code > 32 && code < 127 ? String.fromCharCode(code) : '';
+}
+
+/** Replaces matches, each without its ends of lines. Those stay, behind what replaces it. */
+function replaced(text: string, pattern: RegExp, by: (match: string) => string): string {
+  return text.replace(pattern, (match) => {
+    const bare = match.replaceAll('\n', '');
+    return by(bare) + '\n'.repeat(match.length - bare.length);
+  });
+}
+
+const NEAR = { lines: 25, chars: 60 };
+
+/** The words before a link on its line, or the sender of its mail, or the line above. */
+function nearOf(lines: readonly Line[], row: number): string {
+  const wordsOf = (at: number): string =>
+    oneLine(lines[at][0].slice(0, 400).replace(/^[\s>|]+|(https?:|\S*(#\/|%2F)).*|<a\b.*/gi, '')).replace(
+      /[\s"<[(,;]+$/,
+      '',
+    );
+  const isWords = (text: string): boolean => /\p{L}/u.test(text) && !/\S{45}/.test(text) && !SCORE.test(text);
+  const above = Array.from({ length: Math.min(row, NEAR.lines) }, (_, i) => row - 1 - i);
+  const sent = above.findIndex((at) => /\S{45}/.test(lines[at][0]));
+  const since = sent < 0 ? above : above.slice(0, sent);
+  const sender = since.map(wordsOf).find((text) => /^(from|von|de|name):/i.test(text));
+  const words = sender ?? [row, ...since.slice(0, 3)].map(wordsOf).find(isWords) ?? '';
+  return words.length > NEAR.chars ? `${words.slice(0, NEAR.chars)}…` : words;
+}
