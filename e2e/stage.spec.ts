@@ -6,7 +6,7 @@ import { guide as gossip } from '../src/labs/gossip/guide';
 import { guide as raft } from '../src/labs/raft/talk';
 import { guide as retries } from '../src/labs/retries/talk';
 import type { Guide, Stop } from '../src/scenario/formats/guides/guide';
-import type { Lab } from '../src/scenario/system/types';
+import type { Lab } from '../src/scenario/lab/types';
 import { checksLayoutOf, slowTagOf } from '../src/labs/testing/sample';
 import { flawsOf, notePaintedWords, type Wanted } from './stage-flaws';
 import { barriers, expect, guideOf, labOf, node, openAt, openLab, press, test, testedLabs } from './support';

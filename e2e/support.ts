@@ -7,7 +7,7 @@ import { deflateRawSync } from 'node:zlib';
 import axe from 'axe-core';
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Guide } from '../src/scenario/formats/guides/guide';
-import type { Lab } from '../src/scenario/system/types';
+import type { Lab } from '../src/scenario/lab/types';
 import { workbench } from './workbench';
 
 const ROOT = join(import.meta.dirname, '..');

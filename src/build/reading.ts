@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path/posix';
 import { normalizePath, runnerImport, type Plugin } from 'vite';
 import type { CodeFile, Story } from '../scenario/lab/story';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { coloured } from './coloured.ts';
 import { loadCatalogue } from './load-catalogue.ts';
 import { functionsOf } from './shown/functions.ts';

@@ -5,7 +5,7 @@ import type { TraceSource } from '../run/history/past';
 import { measure } from '../run/metrics/measure';
 import { hasMetric } from '../run/metrics/metrics-of';
 import type { Session } from '../run/session';
-import type { RunView } from '../scenario/system/types';
+import type { RunView } from '../scenario/lab/types';
 import type { Handled } from './handled';
 import { STORES } from './rules';
 import { WARM_UP_SEC, type Target } from './types';

@@ -8,7 +8,7 @@ import { listLabs } from '../library/labs';
 import { UsageError } from '../library/usage-error';
 import { alarmIn, guardThisThread } from '../library/watchdog';
 import { builtIn, loadParts } from '../scenario/model/parts';
-import { FAMILIES } from '../scenario/system/types';
+import { FAMILIES } from '../scenario/lab/types';
 import { checkLab } from './check';
 import { isPackage, VERSION } from './command';
 import { helpForLab } from './help';

@@ -2,7 +2,8 @@
 import { FAULT_SETS } from '../nodes/own-code/rules';
 import type { Outcome } from '../scenario/lab/outcome';
 import { ownLab } from '../scenario/lab/own-lab';
-import type { Lab, Program } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
+import type { Program } from '../scenario/system/types';
 import { aimOf } from './faults';
 import { endUsOf, fitted, lastQuestionUs } from './fitting';
 import type { Exercise } from './list';

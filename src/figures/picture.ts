@@ -5,7 +5,7 @@ import { providesView, snapshotNode, viewOfSummary } from '../run/cards/summarie
 import { clipsOf } from '../run/history/log';
 import type { Session } from '../run/session';
 import type { StepGrid } from '../scenario/lab/signals';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { packLinks, packMessages } from '../worker/frame';
 import { detailsOf } from '../worker/details';
 import { describeRun } from '../worker/opened';

@@ -9,7 +9,7 @@ import { measure } from '../run/metrics/measure';
 import { requireMetrics } from '../run/metrics/metrics-of';
 import type { Session } from '../run/session';
 import type { Amount, Colour, FigureView, NodeReading } from '../scenario/lab/story-figure';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { formatNumber } from '../ui/format';
 
 interface Read {

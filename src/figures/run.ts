@@ -7,7 +7,7 @@ import { Session } from '../run/session';
 import { experimentSetup } from '../scenario/lab/experiment';
 import { builtIn, loadDetails, loadParts } from '../scenario/model/parts';
 import type { Amount, ChartPart, FigurePart, Shown, StoryFigure } from '../scenario/lab/story-figure';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { amountOf, viewOf } from './readings';
 
 export const usOf = (sec: number): number => Math.round(sec * US_PER_S);

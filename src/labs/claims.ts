@@ -1,5 +1,5 @@
 /** The claims of all labs, found by their folders and loaded when an experiment is judged. */
-import type { Claims } from '../scenario/system/types';
+import type { Claims } from '../scenario/lab/types';
 
 const claims = import.meta.glob<Claims>('./*/claims.ts', { import: 'claims' });
 

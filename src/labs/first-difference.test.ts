@@ -7,7 +7,7 @@ import type { Session } from '../run/session';
 import { compareRuns, type Divergence } from '../run/steering/divergence';
 import type { KnobValues } from '../scenario/model/build';
 import type { Lesson } from '../scenario/lab/lesson';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { loadLesson } from './lessons';
 import { freePlays } from './testing/free-play';
 import { openLab, testedLabs } from './testing/open-lab';

@@ -6,7 +6,7 @@ import { formatSentRequest, SEND_REQUEST } from '../kernel/sent-request';
 import { entryInRing, replayTimeRange } from '../run/history/past';
 import type { Session } from '../run/session';
 import { followRequest } from '../run/why/follow';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { sessionOf } from './testing/runs';
 import { takesAll } from './testing/sample';

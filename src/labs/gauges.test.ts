@@ -7,7 +7,7 @@ import { viewOfSummary } from '../run/cards/summaries';
 import type { Session } from '../run/session';
 import { summarise, runViewOf } from '../run/metrics/view';
 import { loadAllParts } from '../scenario/model/parts';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor, sessionOf, type RunParts } from './testing/runs';
 

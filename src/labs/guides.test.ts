@@ -16,7 +16,7 @@ import { narrateStep } from '../run/stepping/index';
 import { runViewOf } from '../run/metrics/view';
 import { runStartOf, stopSetup, stopUs, type Guide, type Stop } from '../scenario/formats/guides/guide';
 import { builtIn } from '../scenario/model/parts';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { guideIds, loadGuide } from './guides';
 import { labEntries, loadLab } from './index';
 import { testedLabs } from './testing/open-lab';

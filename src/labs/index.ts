@@ -1,5 +1,6 @@
 /** All labs, found by their folders. The cards are loaded at once, each lab when it is opened. */
-import type { Lab, LabCard, Scenario } from '../scenario/system/types';
+import type { Lab, LabCard } from '../scenario/lab/types';
+import type { Scenario } from '../scenario/system/types';
 import { formerRevisions } from './former-revisions';
 import type { ReleasedLab } from './released';
 

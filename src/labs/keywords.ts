@@ -1,5 +1,5 @@
 /** The search words of all labs, found by their folders. They are apart from the cards, which the first page needs. */
-import type { LabWords } from '../scenario/system/types';
+import type { LabWords } from '../scenario/lab/types';
 
 const files = import.meta.glob<LabWords>('./*/keywords.ts', { eager: true, import: 'words' });
 

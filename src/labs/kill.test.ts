@@ -7,7 +7,7 @@ import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { runViewOf } from '../run/metrics/view';
 import { explainWhy } from '../run/trace/why';
-import type { Lab, RunView } from '../scenario/system/types';
+import type { Lab, RunView } from '../scenario/lab/types';
 import { lab as apiGateway } from './api-gateway/lab';
 import { lab as backpressure } from './backpressure/lab';
 import { lab as chat } from './chat/lab';

@@ -11,7 +11,7 @@ import { textOf } from '../run/narration/parts';
 import type { Narration } from '../run/narration/narration';
 import { breaksOf, firstBreak } from '../scenario/lab/first-break';
 import { loadAllParts } from '../scenario/model/parts';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { explainWhy } from '../run/trace/why';
 import { formatInput } from '../scenario/text/words';
 import { loadLab } from './index';

@@ -1,5 +1,5 @@
 /** The released revisions of all labs and outages, by path. Only moments of an earlier revision need this list. */
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 
 export const released = import.meta.glob<ReleasedLab>(
   ['./*/released/*.json', './outages/*/released/*.json'],

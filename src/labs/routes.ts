@@ -1,5 +1,5 @@
 /** The order in which a visitor goes through the labs. Every lab is on exactly one route. */
-import type { FamilyId } from '../scenario/system/types';
+import type { FamilyId } from '../scenario/lab/types';
 import { labEntries } from './index';
 
 export interface Route {

@@ -11,7 +11,7 @@ import { RAFT_CLIENT, RAFT_SERVER } from '../nodes/raft/kinds';
 import { ZAB_SERVER } from '../nodes/zab/kinds';
 import { Sweeper } from '../run/sweep/sweep';
 import { builtIn } from '../scenario/model/parts';
-import type { SideBySide, Trial } from '../scenario/system/types';
+import type { SideBySide, Trial } from '../scenario/lab/types';
 import { Rig } from '../worker/testing/rig';
 import { sideBySide } from './side-by-side';
 

@@ -1,5 +1,5 @@
 /** Raft, Multi-Paxos and Zab with the same clients, links and faults. The labs of all three offer it as a view. */
-import type { SideBySide } from '../scenario/system/types';
+import type { SideBySide } from '../scenario/lab/types';
 import { bWithoutA } from './b-without-a';
 import { clusterOf } from './clusters';
 

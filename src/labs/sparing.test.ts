@@ -1,7 +1,7 @@
 /** The kinds in `SPARING` get a milder test of their links. So the list has none that can do without. */
 import { expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { labEntries } from './index';
 import { openLab } from './testing/open-lab';
 import { sessionOf, usesIn } from './testing/runs';

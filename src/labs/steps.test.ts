@@ -16,7 +16,7 @@ import { textOf } from '../run/narration/parts';
 import { experimentSetup } from '../scenario/lab/experiment';
 import { breaksOf } from '../scenario/lab/first-break';
 import { builtIn } from '../scenario/model/parts';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
 import { isPlain, pressNext, saysOf } from './testing/steps';

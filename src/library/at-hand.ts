@@ -11,7 +11,8 @@ import { loadTools } from '../nodes/own-code/guest/tools-in-node';
 import type { Catalogue } from '../scenario/model/catalogue';
 import type { Lesson } from '../scenario/lab/lesson';
 import { ownLab } from '../scenario/lab/own-lab';
-import type { Lab, Scenario } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
+import type { Scenario } from '../scenario/system/types';
 import { labSubject, noSuchLab, splitName, type Subject } from './subject';
 import { withVariant } from './variant';
 

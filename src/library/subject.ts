@@ -9,7 +9,9 @@ import type { Moment } from '../scenario/formats/links/moment';
 import type { Outcome } from '../scenario/lab/outcome';
 import { labRevision } from '../scenario/formats/revision';
 import { scopeOf, type SignalScope } from '../scenario/lab/signals';
-import type { ChartSpec, Lab, Scenario } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
+import type { ChartSpec } from '../scenario/lab/chart-spec';
+import type { Scenario } from '../scenario/system/types';
 import { UsageError } from './usage-error';
 
 export interface Subject {

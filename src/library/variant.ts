@@ -4,7 +4,7 @@ import { buildModel } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';
 import type { Lesson } from '../scenario/lab/lesson';
 import { scopeOf, type SignalScope } from '../scenario/lab/signals';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { findVariant } from '../scenario/lab/variant-id';
 import {
   diagramOf,

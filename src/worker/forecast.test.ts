@@ -10,7 +10,7 @@ import { chartRowData, type ChartRowRequest, type ChartRowData } from '../run/me
 import type { ActionRequest, Session } from '../run/session';
 import { momentOf } from '../run/testing/sessions';
 import { PLAIN_GRID, scopeOf } from '../scenario/lab/signals';
-import type { Lab } from '../scenario/system/types';
+import type { Lab } from '../scenario/lab/types';
 import { handleForecast } from './forecast';
 
 const HEAD_SEC = isLong ? 12 : 5;

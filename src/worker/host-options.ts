@@ -1,6 +1,6 @@
 /** The dependencies of `Host`, which tests replace with fakes. */
 import type { FromWorker } from '../protocol/messages';
-import type { Claims } from '../scenario/system/types';
+import type { Claims } from '../scenario/lab/types';
 
 export interface HostOptions {
   post: (message: FromWorker, transfer?: ArrayBufferLike[]) => void;

@@ -3,7 +3,7 @@ import { nodeKinds } from '../nodes/index';
 import { LINK_FRAME_STRIDE, MESSAGE_STRIDE, PROTOCOL_VERSION } from '../protocol/messages';
 import { createLog, currentBranch } from '../run/history/log';
 import { Session } from '../run/session';
-import type { Claims } from '../scenario/system/types';
+import type { Claims } from '../scenario/lab/types';
 import { chainSpec, Rig, rigWithRun } from './testing/rig';
 
 const SECOND_US = 1_000_000;

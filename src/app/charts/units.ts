@@ -1,6 +1,6 @@
 /** Chooses the display unit of charts and sweep results. */
 import type { SweepFigure } from '../../run/sweep/figures';
-import type { ChartSpec } from '../../scenario/system/types';
+import type { ChartSpec } from '../../scenario/lab/chart-spec';
 
 /** The display unit of a chart. Fractions are shown as percentages. */
 export function displayUnit(spec: ChartSpec): string {

@@ -7,7 +7,7 @@ import type { Guide, Stop } from '../../scenario/formats/guides/guide';
 import type { Judged, Rights } from '../../scenario/formats/guides/guide-goal';
 import type { Result, Work } from '../../scenario/formats/results/guide-result';
 import type { RunSlide } from '../../scenario/formats/talks/talk';
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 
 export type Knobs = Work['tries'][number];
 

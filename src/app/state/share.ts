@@ -1,7 +1,7 @@
 /** State for sharing and restoring runs. A `Moment` is a run, as its setup and inputs, and a position in it. */
 import { create } from 'zustand';
 import type { Moment } from '../../scenario/formats/links/moment';
-import type { Lab, LabPart } from '../../scenario/system/types';
+import type { Lab, LabPart } from '../../scenario/lab/types';
 import type { Draft, StoredDraft } from './storage/drafts';
 import type { OriginalLab } from './run/start';
 

@@ -1,5 +1,5 @@
 /** Decides which views of a lab are open: in its default layout (`Opening`), and after the user's choice. Pure. */
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 
 export const TOPOLOGY = 'topology';
 

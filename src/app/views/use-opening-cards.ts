@@ -1,6 +1,6 @@
 /** Decides which nodes the diagram shows in a lab's default layout (its `Opening`). */
 import { useEffect } from 'react';
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 import { useLesson } from '../state/lesson/store';
 import { usedCards } from '../state/lesson/unused';
 import { useGuide } from '../state/guide';

@@ -1,6 +1,6 @@
 /** Lists a lab's views and decides which are open: those that the user chose, or else the default layout. */
 import { useEffect } from 'react';
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 import { useLessonLayout } from '../state/lesson/layout';
 import { steppingLayout, unusedViews } from '../state/lesson/unused';
 import { guidePictureOf, hasSteppingPicture, isInTalk, isStepped, useGuide } from '../state/guide';

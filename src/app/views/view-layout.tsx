@@ -1,6 +1,6 @@
 /** Lays out the open views side by side or stacked. The lab page, the stage, embeds, films and the gallery use it. */
 import { Fragment, useCallback, useRef, useState, type ComponentProps, type ReactNode } from 'react';
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 import { classes } from '../../ui/classes';
 import { Separator } from '../../ui/panels';
 import type { Size } from '../../ui/use-size';

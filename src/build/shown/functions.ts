@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { functionKey, type ShownFunction } from '../../scenario/lab/shown-code.ts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { coloured } from '../coloured.ts';
 import { taggedFunctions } from './parse.ts';
 import { withProbes } from './probes.ts';

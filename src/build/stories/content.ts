@@ -4,7 +4,7 @@ import type { Outage } from '../../labs/outages/index';
 import type { Guide } from '../../scenario/formats/guides/guide';
 import type { ShownFunction } from '../../scenario/lab/shown-code';
 import type { Story } from '../../scenario/lab/story';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import type { Variants } from '../../scenario/lab/variants';
 import type { Illustrated } from './steps';
 

@@ -1,7 +1,7 @@
 /** The essays, and all stories by family. */
 import { COURSE } from '../../labs/routes';
 import { wordsOf } from '../../scenario/lab/story';
-import { FAMILIES } from '../../scenario/system/types';
+import { FAMILIES } from '../../scenario/lab/types';
 import { LIST, rootFrom, type Content } from './content';
 import { Frame } from './frame';
 import { labLink, outageLink } from './links';

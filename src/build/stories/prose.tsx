@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode } from 'react';
 import type { FindTerms } from '../../scenario/lab/glossary';
 import { wordsOf, type StoryNode, type StoryTarget } from '../../scenario/lab/story';
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { GLOSSARY, storyPath } from './content';
 import { anchorOf } from './parts';
 

@@ -13,7 +13,7 @@ import type { OwnGuide } from '../../scenario/formats/guides/guide-file';
 import { builtIn, loadParts } from '../../scenario/model/parts';
 import { slideSetup, slideUs, type RunSlide } from '../../scenario/formats/talks/talk';
 import { onNodes } from '../../scenario/model/targets';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { savedVariantProblem } from '../../scenario/lab/variant-id';
 import { diagramOf } from '../../scenario/lab/variants';
 import { formatInput } from '../../scenario/text/words';

@@ -5,7 +5,7 @@ import { labIdOf, outages } from '../../labs/outages/index';
 import { cardsNeededBy } from '../../run/history/saved-slide';
 import { currentChartId, SIGNAL_CHART_IDS } from '../../scenario/lab/signals';
 import type { RunSlide } from '../../scenario/formats/talks/talk';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { meant, rightName } from '../../scenario/written/meant';
 
 export function describeUnknownLab(id: string): string {

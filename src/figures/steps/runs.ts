@@ -15,7 +15,8 @@ import { lessonStepsOf, ownPress, type Lesson } from '../../scenario/lab/lesson'
 import type { KnobValues } from '../../scenario/model/build';
 import { stopSetup, stopUs, type Guide } from '../../scenario/formats/guides/guide';
 import { builtIn, loadParts } from '../../scenario/model/parts';
-import { OUTAGE_LAB, type Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import { OUTAGE_LAB } from '../../scenario/system/types';
 import { linkTo } from '../link';
 
 export interface StepRun {

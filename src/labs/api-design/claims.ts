@@ -1,5 +1,5 @@
 import type { Walks } from '../../nodes/http-api/view';
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 
 /** A counter of the run, and of the one beside it. */
 function both(run: RunView, other: RunView, metric: string): [number, number] {

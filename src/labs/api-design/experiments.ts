@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { problemDetails } from './variants';
 
 const V1_BY_QUERY = { 'shoppers.version': 1, 'shoppers.versionIn': 'query' };

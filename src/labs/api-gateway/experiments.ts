@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { AUTH_FIRST, ipFirst, userFirst } from './variants';
 
 const FLOOD = '5s do bot flood';

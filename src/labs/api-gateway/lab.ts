@@ -1,4 +1,6 @@
-import type { ChartSeries, Lab, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ChartSeries } from '../../scenario/lab/chart-spec';
+import type { ScenarioNode } from '../../scenario/system/types';
 import { withSpares } from '../spares';
 import { experiments } from './experiments';
 

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { seconds } from '../claim-words';
 
 const STAGES = ['reader', 'parser', 'writer'];

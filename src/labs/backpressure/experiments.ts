@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { credits } from './variants';
 
 /** One and a half times the capacity of the writer, at even intervals. */

@@ -6,7 +6,7 @@ import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';

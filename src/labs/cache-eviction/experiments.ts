@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 
 /** Few keys get most reads. From time to time eight keys come that are never read again. */
 const SCANNED = { 'readers.keySkew': 1.1, 'readers.changeEvery': 30, 'readers.scanKeys': 8 };

@@ -1,4 +1,5 @@
-import type { ChartSeries, ChartSpec, Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ChartSeries, ChartSpec } from '../../scenario/lab/chart-spec';
 import { PAGES } from '../shop-names';
 import { experiments } from './experiments';
 

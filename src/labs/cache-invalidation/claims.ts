@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { percent, smallPercent } from '../claim-words';
 
 /** Share of the reads that were stale. */

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { absoluteExpiry, eventBased, slidingExpiry, writeUpdate } from './variants';
 
 /** No messages about changes: old copies only expire. */

@@ -5,7 +5,7 @@ import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { CacheLevelState } from '../../nodes/caching/cache-level/index';
 import { runViewOf } from '../../run/metrics/view';
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

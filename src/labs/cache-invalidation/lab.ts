@@ -1,4 +1,4 @@
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { GOODS, PRICES } from '../shop-names';
 import { withSpares } from '../spares';
 import { experiments } from './experiments';

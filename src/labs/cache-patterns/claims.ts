@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { millis, percent } from '../claim-words';
 
 const EMPTIED_SEC = 10;

@@ -5,7 +5,7 @@ import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import type { CacheNodeState } from '../../nodes/caching/cache/index';
 import { dirtyCount, STRATEGIES, type CachingStrategy } from '../../patterns/caching-strategies/index';
-import type { Experiment, RunView } from '../../scenario/system/types';
+import type { Experiment, RunView } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';

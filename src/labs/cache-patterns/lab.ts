@@ -1,4 +1,4 @@
-import type { Experiment, Lab } from '../../scenario/system/types';
+import type { Experiment, Lab } from '../../scenario/lab/types';
 import { GOODS, PRICES } from '../shop-names';
 import { cacheAside, overview, readThrough, writeThrough } from './variants';
 

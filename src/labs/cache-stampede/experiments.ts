@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { lock, singleFlight } from './variants';
 
 /** A hundred keys. Clients start after the servers have had time to load them. */

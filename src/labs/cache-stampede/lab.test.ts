@@ -3,7 +3,7 @@ import { invariantStatuses } from '../../kernel/invariant';
 import { judgeExperiment } from '../../run/grading/experiment';
 import { runViewOf } from '../../run/metrics/view';
 import { builtIn } from '../../scenario/model/parts';
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';
 import { claims } from './claims';

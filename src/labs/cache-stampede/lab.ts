@@ -1,4 +1,5 @@
-import type { Lab, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ScenarioNode } from '../../scenario/system/types';
 import { overview } from './overview';
 import { PAGES } from '../shop-names';
 import { experiments } from './experiments';

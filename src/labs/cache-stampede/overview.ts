@@ -1,4 +1,4 @@
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 
 /** Apart from the lab, so that a talk can load the lesson and its variants without it. */
 export const overview: Opening = {

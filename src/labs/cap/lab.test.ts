@@ -9,7 +9,7 @@ import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

@@ -1,4 +1,6 @@
-import type { ChartSeries, Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
+import type { Lab, LabKnob } from '../../scenario/lab/types';
+import type { ChartSeries } from '../../scenario/lab/chart-spec';
+import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 
 /** Distance between the stores. */

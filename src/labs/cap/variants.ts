@@ -1,6 +1,6 @@
 /** All three stores run at once, so a variant has no settings: it selects the cards and the metrics of one store. */
 import type { Counted } from '../../scenario/lab/lesson';
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 import type { Variant, Variants } from '../../scenario/lab/variants';
 
 type Store = 'ap' | 'cp' | 'ca';

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { breakerWithFallback, bulkhead, timeout } from './variants';
 
 /** Reviews take twelve seconds each, longer than the shop’s timeout of ten. */

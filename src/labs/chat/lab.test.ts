@@ -8,7 +8,7 @@ import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { runViewOf } from '../../run/metrics/view';
-import type { RunView } from '../../scenario/system/types';
+import type { RunView } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

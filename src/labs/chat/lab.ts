@@ -1,4 +1,4 @@
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { capacity } from './capacity';
 import { experiments } from './experiments';
 import { eachOf, scenario } from './scenario';

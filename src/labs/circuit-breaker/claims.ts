@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { percent, seconds, whole } from '../claim-words';
 
 const TIMEOUT_MS = 1000;

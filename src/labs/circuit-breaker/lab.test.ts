@@ -20,7 +20,7 @@ import { runViewOf } from '../../run/metrics/view';
 import { traceRows } from '../../run/trace/rows';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { runFor, sessionOf, type RunParts } from '../testing/runs';

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { strong } from './variants';
 
 /** s1 and s3 cannot reach each other. s3 gets news only from s2, including answers to questions that were written at s1. */

@@ -1,4 +1,6 @@
-import type { ChartSeries, Lab, LabKnob, ScenarioNode } from '../../scenario/system/types';
+import type { Lab, LabKnob } from '../../scenario/lab/types';
+import type { ChartSeries } from '../../scenario/lab/chart-spec';
+import type { ScenarioNode } from '../../scenario/system/types';
 import { overview } from './diagram';
 import { experiments } from './experiments';
 import { presets } from './presets';

@@ -1,4 +1,4 @@
-import type { LabPreset } from '../../scenario/system/types';
+import type { LabPreset } from '../../scenario/lab/types';
 
 /** Guarantees of some well-known stores, according to their documentation. */
 export const presets: readonly LabPreset[] = [

@@ -1,5 +1,5 @@
 import type { Counted } from '../../scenario/lab/lesson';
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 import type { SettingDiagram, Variant, Variants } from '../../scenario/lab/variants';
 import { overview } from './diagram';
 

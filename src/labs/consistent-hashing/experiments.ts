@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { ringWithVirtualNodes } from './variants';
 
 const BUSY = '14s set clients.ratePerSec 120';

@@ -1,4 +1,4 @@
-import type { LabCard } from '../../scenario/system/types';
+import type { LabCard } from '../../scenario/lab/types';
 
 export const card: LabCard = {
   title: 'CQRS',

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { invariantResult, percent } from '../claim-words';
 
 const MATCHES = 'read-models-match-log';

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { waitForVersion, writeSideReads } from './variants';
 
 const MODELS = ['names', 'followers', 'balances'];

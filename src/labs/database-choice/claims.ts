@@ -1,5 +1,5 @@
 import type { Matrix } from '../../nodes/serving/view';
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { millis } from '../claim-words';
 
 const MONEY = 'money-conserved';

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { graph, relational, search, wideColumn } from './variants';
 
 const ALL_ATOMIC = { 'key-value.transactions': true, 'wide-column.transactions': true };

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { fencing, redlock } from './variants';
 
 /** In one update of five the client pauses for a little longer than the lock lasts. */

@@ -8,7 +8,7 @@ import type { ProjectionState } from '../../nodes/events/projection/state';
 import { createAccount, readStream, replay } from '../../patterns/event-sourcing/index';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { ids, MEMBERS } from './members';
 
 const HALVES = `${ids.slice(0, MEMBERS / 2).join(',')} | ${ids.slice(MEMBERS / 2, MEMBERS).join(',')}`;

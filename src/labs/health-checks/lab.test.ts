@@ -6,7 +6,7 @@ import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { inDatabase, inMemory, NO_KEYS, onDisk } from './variants';
 
 /** No new orders, so that all orders in progress can be completed. */

@@ -9,7 +9,7 @@ import type { AccountLedgerState } from '../../nodes/payments/account-ledger/sta
 import type { PaymentAnswer } from '../../nodes/payments/messages';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

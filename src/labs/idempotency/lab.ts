@@ -1,4 +1,5 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 
 function payments(id: string, at: ScenarioNode['at'], present: boolean): ScenarioNode {

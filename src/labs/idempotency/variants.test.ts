@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { viewOfDetails } from '../../run/cards/details';
 import { runViewOf } from '../../run/metrics/view';
 import { loadDetails } from '../../scenario/model/parts';
-import type { RunView } from '../../scenario/system/types';
+import type { RunView } from '../../scenario/lab/types';
 import { openLab } from '../testing/open-lab';
 import { playVariant } from '../testing/variants';
 import { lesson } from './lesson';

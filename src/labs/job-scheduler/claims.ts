@@ -1,5 +1,5 @@
 import type { Schedule, Totals } from '../../nodes/scheduling/view';
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 
 const ONCE = 'one-effect-per-due-time';
 const ACCOUNTED = 'due-times-accounted';

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { runAll } from './variants';
 
 const BY_RULE = { title: 'once a calendar day', knobs: { 'schedulers.byWallClock': false } };

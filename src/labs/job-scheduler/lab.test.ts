@@ -7,7 +7,7 @@ import type { Schedule, Totals } from '../../nodes/scheduling/view';
 import { runViewOf } from '../../run/metrics/view';
 import { buildModel, LATENCY_KNOB, type KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { RunView } from '../../scenario/system/types';
+import type { RunView } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, inputsOf, runFor } from '../testing/runs';

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 
 /** Length of an interval of a counter in seconds. Times are only exact to this length. */
 const WINDOW_SEC = 0.1;

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 
 /** The other nodes come a second later, so n1 leads with any seed. */
 const N1_LEADS = ['n2', 'n3'].flatMap((id) => [`0s leave ${id}`, `1s join ${id}`]);

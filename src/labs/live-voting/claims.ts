@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { GATEWAYS, TALLIES } from './scenario';
 
 const sum = (run: RunView, metric: string, fromSec?: number): number =>

@@ -1,4 +1,4 @@
-import type { LabWords } from '../../scenario/system/types';
+import type { LabWords } from '../../scenario/lab/types';
 
 export const words: LabWords = {
   keywords: [

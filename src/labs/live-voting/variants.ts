@@ -1,4 +1,4 @@
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 import type { Variant, Variants } from '../../scenario/lab/variants';
 
 const split: Opening = {

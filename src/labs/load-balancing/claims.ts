@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { percent, seconds } from '../claim-words';
 
 const CRASH_SEC = 6;

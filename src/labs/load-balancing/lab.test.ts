@@ -7,7 +7,7 @@ import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS } from '../../kernel/time';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
-import type { RunView } from '../../scenario/system/types';
+import type { RunView } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { problemsOf, runFor, type RunParts } from '../testing/runs';
 import { changesOf, entriesOf, traced } from '../testing/traces';

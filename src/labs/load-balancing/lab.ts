@@ -1,4 +1,5 @@
-import type { Lab, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ScenarioNode } from '../../scenario/system/types';
 import { ipHash, leastConnections } from './variants';
 
 /** Ten servers, of which four are present at the start. Each has its place in one column on the canvas. */

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { allLevels, switches, threeLevels, twoLevels } from './variants';
 
 export const experiments: readonly Experiment[] = [

@@ -1,5 +1,5 @@
 import type { FixLesson } from '../../scenario/lab/lesson';
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 import { lab } from './lab';
 import { allLevels, BYPASS, diagrams, switches, variants } from './variants';
 

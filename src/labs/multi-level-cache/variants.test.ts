@@ -5,7 +5,7 @@ import { loadDetails } from '../../scenario/model/parts';
 import { runFor } from '../testing/runs';
 import { lab } from './lab';
 import type { Records } from '../../nodes/serving/details/records';
-import type { RunView } from '../../scenario/system/types';
+import type { RunView } from '../../scenario/lab/types';
 import { knobsOfVariant } from '../../scenario/lab/variants';
 import { lesson } from './lesson';
 import { threeLevels, twoLevels, variants } from './variants';

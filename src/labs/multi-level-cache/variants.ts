@@ -1,5 +1,5 @@
 import type { KnobValues } from '../../scenario/model/build';
-import type { OpenedCard, Opening } from '../../scenario/system/types';
+import type { OpenedCard, Opening } from '../../scenario/lab/types';
 import type { SettingDiagram, Variant, Variants } from '../../scenario/lab/variants';
 
 const LEVELS = ['browser', 'cdn', 'proxy', 'apps', 'shared', 'buffer'];

@@ -1,5 +1,5 @@
 import type { WriteOrder } from '../../nodes/replication/view';
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { seconds, whole } from '../claim-words';
 
 const CRASH_SEC = 10.9;

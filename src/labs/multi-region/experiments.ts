@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { multiLeader, pilotLight } from './variants';
 
 const CRASH = ['10.9s crash east'];

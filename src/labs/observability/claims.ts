@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { percent, whole } from '../claim-words';
 
 /** Thirty days, as hours run as minutes. */

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { structuredLogs, tailSampling } from './variants';
 
 /** Two orders in five fail at their last step: one request in ten. */

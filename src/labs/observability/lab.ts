@@ -1,4 +1,5 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 
 const service = (id: string, at: ScenarioNode['at'], params: ScenarioNode['params']): ScenarioNode => ({

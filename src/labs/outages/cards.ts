@@ -1,5 +1,5 @@
 /** The outages in a few bytes, for the map. */
-import type { OutageCard } from '../../scenario/system/types';
+import type { OutageCard } from '../../scenario/lab/types';
 
 const cards = import.meta.glob<OutageCard>('./*/card.ts', { eager: true, import: 'card' });
 

@@ -1,5 +1,6 @@
 /** The outages, found by their folders. `loadLab` and `loadGuide` give the model and the five stops of each. */
-import type { OUTAGE_LAB, OutageCard, OutageFacts } from '../../scenario/system/types';
+import type { OutageCard, OutageFacts } from '../../scenario/lab/types';
+import type { OUTAGE_LAB } from '../../scenario/system/types';
 import { outageCards } from './cards';
 
 const PREFIX: typeof OUTAGE_LAB = 'outages/';

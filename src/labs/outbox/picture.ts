@@ -1,4 +1,4 @@
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 
 /** Some orders on their way from the database to a customer. With `Repeats`, those whose events were sent again. */
 export function openingOf(about: '' | 'Repeats' = ''): Opening {

@@ -1,4 +1,4 @@
-import type { ChartSpec } from '../../scenario/system/types';
+import type { ChartSpec } from '../../scenario/lab/chart-spec';
 
 export const charts: readonly ChartSpec[] = [
   {

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 
 /** No new records until the end of the experiment, so that the consumers can finish the others. */
 const stop = (fromSec: number, untilSec: number): string => `${fromSec}s..${untilSec}s spike producers 0x`;

@@ -1,4 +1,4 @@
-import type { LabKnob, LabPreset } from '../../scenario/system/types';
+import type { LabKnob, LabPreset } from '../../scenario/lab/types';
 
 export const knobs: readonly LabKnob[] = [
   { target: 'producers.acks', section: 'Producing' },

@@ -1,4 +1,5 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { charts } from './charts';
 import { experiments } from './experiments';
 import { knobs, presets } from './knobs';

@@ -1,5 +1,5 @@
 import type { Board } from '../../nodes/serving/view';
-import type { Claim, Claims, RunView } from '../../scenario/system/types';
+import type { Claim, Claims, RunView } from '../../scenario/lab/types';
 
 function isSafe(run: RunView): boolean {
   return ['paxos-one-value', 'paxos-learnt-is-chosen', 'raft-linearizable'].every((id) => run.held(id));

@@ -1,5 +1,5 @@
 /** The times of the schedules follow from the delay of 30 ms: a ballot gets promises after 60 ms and votes after 90. */
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { bWithoutA } from '../b-without-a';
 import { disjoint, flexible } from './variants';
 

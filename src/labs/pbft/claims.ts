@@ -1,4 +1,4 @@
-import type { Claim, Claims, RunView } from '../../scenario/system/types';
+import type { Claim, Claims, RunView } from '../../scenario/lab/types';
 
 const [AGREE, TRUE_REPLIES, IN_TIME] = ['pbft-agreement', 'pbft-true-replies', 'pbft-answered-in-time'];
 

@@ -2,7 +2,7 @@
  * The times of the schedules follow from the delay of 30 ms. For a request at 100 ms, the pre-prepares leave at 130 ms,
  * the prepares at 160, the commits at 190, and the replies at 220.
  */
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 
 /** Clients send only what they are told to. */
 export const BY_HAND = { 'clients.users': 0 };

@@ -16,7 +16,7 @@ import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { clusterOf } from '../clusters';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { counted } from '../claim-words';
 
 const missed = (run: RunView, id: string): number => run.count(`${id}.missed`);

@@ -1,4 +1,5 @@
-import type { Lab, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 
 const subscriber = (id: string, row: number, params: ScenarioNode['params']): ScenarioNode => ({

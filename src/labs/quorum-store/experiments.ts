@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { one, quorum } from './variants';
 
 /** All clients read and write one key, as fast as they can. */

@@ -1,4 +1,4 @@
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 
 /** The replicas of the first key are in the middle, and each side of the lesson's partition is contiguous. */
 const SERVERS = ['s4', 's1', 's5', 's3', 's2'];

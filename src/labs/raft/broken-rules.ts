@@ -1,5 +1,5 @@
 /** Experiments with deliberate errors. Each switch breaks one rule of the protocol, which breaks an invariant. */
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { NO_TIMEOUTS, S1_LEADS } from './setups';
 import { quorumOfTwo } from './variants';
 

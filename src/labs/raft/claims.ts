@@ -1,4 +1,4 @@
-import type { Claim, Claims, RunView } from '../../scenario/system/types';
+import type { Claim, Claims, RunView } from '../../scenario/lab/types';
 import { seconds, whole } from '../claim-words';
 import { SAFETY } from './invariants';
 

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { brokenRules } from './broken-rules';
 import { FIGURE_7, READER_AND_WRITER, S1_LEADS, S1_TAKES_OVER } from './setups';
 import { followerReads, leaseReads } from './variants';

@@ -15,7 +15,7 @@ import { shardOf } from '../../run/search/seeds';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import { builtIn } from '../../scenario/model/parts';
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor, sessionOf, worldOf } from '../testing/runs';

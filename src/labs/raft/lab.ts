@@ -1,4 +1,5 @@
-import type { Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
+import type { Lab, LabKnob } from '../../scenario/lab/types';
+import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { sideBySide } from '../side-by-side';
 import { experiments } from './experiments';
 import { SAFETY } from './invariants';

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { perSec, percent } from '../claim-words';
 
 /** The limit of the bot: 20 requests in 4 s. */

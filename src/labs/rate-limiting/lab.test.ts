@@ -5,7 +5,7 @@ import { US_PER_S } from '../../kernel/time';
 import type { Message } from '../../kernel/message';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { Experiment, RunView } from '../../scenario/system/types';
+import type { Experiment, RunView } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { semiSynchronous, synchronous } from './variants';
 
 /** West and its database are on one side, all others on the other. */

@@ -1,4 +1,5 @@
-import type { Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
+import type { Lab, LabKnob } from '../../scenario/lab/types';
+import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 
 /** A triangle of databases with the witness in the middle. */

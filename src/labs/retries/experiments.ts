@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { noRetries, retryBudget } from './variants';
 
 /** Retries as many programs have them: one more attempt at once, and a queue without a useful limit. */

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { counted, invariantResult } from '../claim-words';
 
 /** Number of sagas for which payments still hold money at the end. */

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 
 /** No new orders, so that the sagas in progress can end. */
 function quiet(fromSec: number, untilSec: number): string[] {

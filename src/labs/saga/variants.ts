@@ -1,5 +1,5 @@
 import type { Counted } from '../../scenario/lab/lesson';
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 import type { KnobConditions, SettingDiagram, Variant, Variants } from '../../scenario/lab/variants';
 
 /** With the traffic at 0 both rates are 0, and only `app.writeRatio` tells the styles apart. */

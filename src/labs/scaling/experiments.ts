@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { stateless } from './variants';
 
 /** The textbook setting: links without delay, queues without limits, and clients without timeouts. */

@@ -6,7 +6,7 @@ import { US_PER_S } from '../../kernel/time';
 import type { EntryKind } from '../../kernel/trace';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
-import type { RunView } from '../../scenario/system/types';
+import type { RunView } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { problemsOf, runFor, type RunParts } from '../testing/runs';

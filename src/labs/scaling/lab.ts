@@ -1,4 +1,5 @@
-import type { Lab, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ScenarioNode } from '../../scenario/system/types';
 import { experiments, JOB_ALONE, THEORY, WAVES } from './experiments';
 
 /** The capacity of one small server is the unit: eight requests per second. */

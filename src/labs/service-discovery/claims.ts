@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { percent } from '../claim-words';
 
 /** The time of the fault in most experiments. */

@@ -1,4 +1,5 @@
-import type { Lab, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ScenarioNode } from '../../scenario/system/types';
 
 const instances: ScenarioNode[] = [0, 1, 2, 3].map((i) => ({
   id: `s${i + 1}`,

@@ -1,4 +1,4 @@
-import type { OpenedCard, Opening } from '../../scenario/system/types';
+import type { OpenedCard, Opening } from '../../scenario/lab/types';
 import type { Variant, Variants } from '../../scenario/lab/variants';
 
 function pathThrough(caller: OpenedCard): Opening {

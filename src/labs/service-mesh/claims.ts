@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { finePercent } from '../claim-words';
 
 const errors = (run: RunView, fromSec?: number, toSec?: number): number =>

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { consistentHash, hash } from './variants';
 
 /** Orders with increasing numbers, from 3000 on. Each is written once. */

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { msAsSeconds, whole } from '../claim-words';
 
 /** The work that the run has really done. */

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { hybridByActivity, hybridByFollowers, pull } from './variants';
 
 /** Others follow 1,000 authors, and one reader follows all. */

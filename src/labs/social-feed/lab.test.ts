@@ -14,7 +14,7 @@ import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
-import type { RunView } from '../../scenario/system/types';
+import type { RunView } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor, sessionOf } from '../testing/runs';

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { finePercent, whole } from '../claim-words';
 
 /** The share of the orders of some clients that failed, among those that ended in a period. */

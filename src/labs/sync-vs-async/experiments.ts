@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 
 /** Stock takes 2 s. Everybody waits long enough for it. */
 const SLOW_STOCK = {

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { hedged, partialResults, tied } from './variants';
 
 /** Leaves without pauses at 70 % load and with unlimited queues, and a root without a timeout. */

@@ -1,4 +1,5 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 import { experiments } from './experiments';
 
 /** Two leaves for each part of the answer, one above the other. Two parts are on each side of the root. */

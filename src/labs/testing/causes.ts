@@ -4,7 +4,7 @@ import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { judgeExperiment } from '../../run/grading/experiment';
 import { runViewOf } from '../../run/metrics/view';
 import { builtIn } from '../../scenario/model/parts';
-import type { Experiment, Lab } from '../../scenario/system/types';
+import type { Experiment, Lab } from '../../scenario/lab/types';
 import { sharedRun } from './experiments';
 import { placesOfKnob } from './knobs';
 import type { OpenedLab } from './open-lab';

@@ -22,7 +22,8 @@ import { outcomesOf } from '../../scenario/lab/outcome';
 import { builtIn } from '../../scenario/model/parts';
 import { checkScenario } from '../../scenario/formats/scenarios/schema';
 import { CHOICE_SECTION, type CodeFile } from '../../scenario/lab/story';
-import { FAMILIES, type ChartSeries, type Lab } from '../../scenario/system/types';
+import { FAMILIES, type Lab } from '../../scenario/lab/types';
+import type { ChartSeries } from '../../scenario/lab/chart-spec';
 import { wordsOf } from '../keywords';
 import { loadLesson } from '../lessons';
 import {

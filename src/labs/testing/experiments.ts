@@ -7,7 +7,7 @@ import { runExperiment } from '../../run/grading/experiment';
 import type { Session } from '../../run/session';
 import { experimentSetup } from '../../scenario/lab/experiment';
 import { builtIn } from '../../scenario/model/parts';
-import type { Experiment, Lab } from '../../scenario/system/types';
+import type { Experiment, Lab } from '../../scenario/lab/types';
 
 let tested: Lab | null = null;
 const runs = new Map<string, Session>();

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { isLong } from '../../kernel/testing/effort';
 import { nodeKinds } from '../../nodes/index';
 import { LATENCY_KNOB } from '../../scenario/model/build';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { loadLab } from '../index';
 import { outages } from '../outages/index';
 import { extremesOf } from './knobs';

@@ -11,7 +11,7 @@ import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import type { Message } from '../../kernel/message';
 import { nodeKinds } from '../../nodes/index';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import type { OpenedLab } from './open-lab';
 import { firstDifference, record, narrateRun, type Recording } from './recording';
 import { inputsOf, runFor } from './runs';

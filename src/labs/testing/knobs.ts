@@ -3,7 +3,7 @@ import { parseParamTarget } from '../../kernel/input';
 import { conditionsOf, type ParamSpec, type ParamValue } from '../../kernel/params';
 import { nodeKinds } from '../../nodes/index';
 import { LATENCY_KNOB, LOSS_KNOB, type KnobValues } from '../../scenario/model/build';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 
 /** A knob at one of its nodes. */
 export interface KnobPlace {

@@ -10,7 +10,7 @@ import { createRecorder, entryAt } from '../../kernel/trace';
 import type { World } from '../../kernel/world';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { inputsOf } from './runs';
 
 export type Pick = <T>(options: readonly T[]) => T;

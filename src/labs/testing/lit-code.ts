@@ -7,7 +7,7 @@ import type { CodeEvent } from '../../run/code/types';
 import type { Session } from '../../run/session';
 import { mainKnobs } from '../../scenario/lab/main-knobs';
 import type { ShownFunction } from '../../scenario/lab/shown-code';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { extremesOf } from './knobs';
 import { sessionOf, type RunParts } from './runs';
 

@@ -3,7 +3,7 @@ import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { inputsOf } from './runs';
 
 const LOOK_US = 5 * US_PER_MS;

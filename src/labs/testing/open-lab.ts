@@ -1,5 +1,5 @@
 /** A lab with all its parts, for tests. A missing part is empty, so that its own test fails. */
-import type { Claims, Lab } from '../../scenario/system/types';
+import type { Claims, Lab } from '../../scenario/lab/types';
 import { labEntries, loadLab, type LabEntry } from '../index';
 import { released } from '../released';
 

@@ -5,7 +5,8 @@ import { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { RunView, Scenario, ScenarioNode } from '../../scenario/system/types';
+import type { RunView } from '../../scenario/lab/types';
+import type { Scenario, ScenarioNode } from '../../scenario/system/types';
 import { inputsOf } from './runs';
 
 export function part(id: string, kind: string, params: KnobValues = {}): ScenarioNode {

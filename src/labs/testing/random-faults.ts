@@ -8,7 +8,7 @@ import { drawSchedule, faultMenu } from '../../run/search/schedule';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { experimentSetup } from '../../scenario/lab/experiment';
 import { builtIn } from '../../scenario/model/parts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 
 export const SCHEDULES = process.env.FAULTLINE_LONG === undefined ? 250 : 20_000;
 

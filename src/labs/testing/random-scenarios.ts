@@ -2,7 +2,8 @@
 import type { ParamSpec, ParamValue } from '../../kernel/params';
 import { createStreams, nextUniform, streamOffset } from '../../kernel/random';
 import { kindNames, nodeKinds } from '../../nodes/index';
-import type { Lab, Scenario, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { Scenario, ScenarioLink, ScenarioNode } from '../../scenario/system/types';
 
 export interface RandomCase {
   scenario: Scenario;

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { openLab } from './open-lab';
 import { firstDifference, record, narrateRun, type Recording } from './recording';
 import { differentLines, runScript } from './scripts';

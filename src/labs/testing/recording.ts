@@ -8,7 +8,7 @@ import { createRecorder, entryAt, entryCount } from '../../kernel/trace';
 import { describeEntry } from '../../run/describe-trace';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { inputsOf } from './runs';
 
 /** Number of events per check. A check is eight bits of the hash of all events up to that point. */

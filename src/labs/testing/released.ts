@@ -3,7 +3,7 @@ import { ACTIONS } from '../../kernel/input';
 import { defaultParams, type ParamSpec, type ParamSpecs } from '../../kernel/params';
 import { invariantIds } from '../../nodes/invariants';
 import { nodeKinds, policyKinds } from '../../nodes/index';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import type { ReleasedLab } from '../released';
 
 /** The data on which the runs of a lab depend. Every parameter of its nodes has an explicit value. */

@@ -14,7 +14,7 @@ import { Session } from '../../run/session';
 import { messageName } from '../../run/describe-trace';
 import type { KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { Experiment, Lab } from '../../scenario/system/types';
+import type { Experiment, Lab } from '../../scenario/lab/types';
 import { parseInput } from '../../scenario/text/read-input';
 import type { Usage } from './user-actions';
 

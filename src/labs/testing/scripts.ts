@@ -7,7 +7,7 @@ import { parseDurationUs, US_PER_S } from '../../kernel/time';
 import { entryAt, entryCount } from '../../kernel/trace';
 import { rowOf } from '../../run/trace/rows';
 import type { KnobValues } from '../../scenario/model/build';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { parseValue } from '../../scenario/text/read-input';
 import { traced } from './traces';
 

@@ -9,7 +9,7 @@ import { US_PER_MS } from '../../kernel/time';
 import { stepToReaction } from '../../run/stepping/index';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { sessionOf } from './runs';
 import { pressNext, saysOf } from './steps';
 

@@ -5,7 +5,7 @@ import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt, entryCount, type EntryKind, type TraceEntry } from '../../kernel/trace';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { inputsOf } from './runs';
 
 const ENTRIES_KEPT = 400_000;

@@ -3,7 +3,8 @@ import { isLong } from '../../kernel/testing/effort';
 import type { AnyNodeKind } from '../../kernel/contract';
 import { defaultParams } from '../../kernel/params';
 import { nodeKinds } from '../../nodes/index';
-import type { Lab, ScenarioNode } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import type { ScenarioNode } from '../../scenario/system/types';
 
 /** The time of the action, and the time at which all faults are healed. */
 export const ACTION_SEC = 3;

@@ -4,7 +4,7 @@ import type { Session } from '../../run/session';
 import type { KnobValues } from '../../scenario/model/build';
 import { ownPress, type Figure, type Lesson, type Trouble } from '../../scenario/lab/lesson';
 import { builtIn } from '../../scenario/model/parts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import {
   faultOf,
   knobsOfVariant,

@@ -4,7 +4,7 @@ import { US_PER_MS } from '../../kernel/time';
 import type { Session } from '../../run/session';
 import { LATENCY_KNOB, LOSS_KNOB, type KnobValues } from '../../scenario/model/build';
 import { scopeOf, type SignalScope } from '../../scenario/lab/signals';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { loadLab } from '../index';
 import { loadLesson } from '../lessons';
 import { extremesOf } from './knobs';

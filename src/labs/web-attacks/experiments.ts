@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { matrix } from './matrix';
 import { csp, csrfToken, NO_DEFENCES, parameterised, validation, waf } from './variants';
 

@@ -10,7 +10,7 @@ import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
 import { breaksOf } from '../../scenario/lab/first-break';
 import { builtIn } from '../../scenario/model/parts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';
 import { lab } from './lab';

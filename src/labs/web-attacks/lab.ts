@@ -1,4 +1,5 @@
-import type { ChartSeries, Lab, LabKnob } from '../../scenario/system/types';
+import type { Lab, LabKnob } from '../../scenario/lab/types';
+import type { ChartSeries } from '../../scenario/lab/chart-spec';
 import { ALL_DEFENCES, experiments } from './experiments';
 import { matrix } from './matrix';
 

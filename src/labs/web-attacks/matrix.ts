@@ -1,4 +1,4 @@
-import type { LabMatrix } from '../../scenario/system/types';
+import type { LabMatrix } from '../../scenario/lab/view-specs';
 
 const ATTACKS = [
   { id: 'injection', title: 'SQL injection', help: 'reads others’ orders' },

@@ -1,5 +1,5 @@
 import type { KnobValues } from '../../scenario/model/build';
-import type { Opening } from '../../scenario/system/types';
+import type { Opening } from '../../scenario/lab/types';
 import type { Variant, VariantFault, Variants } from '../../scenario/lab/variants';
 
 export const NO_DEFENCES: KnobValues = {

@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { counted, msAsSeconds } from '../claim-words';
 
 const CONSUMERS = ['c1', 'c2', 'c3', 'c4', 'c5', 'c6'];

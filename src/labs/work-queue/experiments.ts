@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 
 /** No new messages, so that the consumers can finish the others. */
 const QUIET = (fromSec: number, forSec: number): string => `${fromSec}s spike producers 0x ${forSec}s`;

@@ -8,7 +8,7 @@ import { booksOf, type QueueState } from '../../nodes/work-queue/queue/state';
 import { tally } from '../../patterns/work-queue/index';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';

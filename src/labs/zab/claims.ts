@@ -1,5 +1,5 @@
 import type { Matrix } from '../../nodes/serving/view';
-import type { Claim, Claims, RunView } from '../../scenario/system/types';
+import type { Claim, Claims, RunView } from '../../scenario/lab/types';
 import { SAFETY } from './invariants';
 
 const SERVERS = ['s1', 's2', 's3', 's4', 's5'];

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { bWithoutA } from '../b-without-a';
 
 /** Clients send only what an input tells them, and never repeat it. */

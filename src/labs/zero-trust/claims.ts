@@ -1,4 +1,4 @@
-import type { Claims, RunView } from '../../scenario/system/types';
+import type { Claims, RunView } from '../../scenario/lab/types';
 import { seconds } from '../claim-words';
 
 /** The thief asks ten times a second at random, and an answer is under way for about 0.3 s. */

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../scenario/system/types';
+import type { Experiment } from '../../scenario/lab/types';
 import { LONG_LIVED, refreshTokens } from './variants';
 
 const THEFT = '10s do ann steal';

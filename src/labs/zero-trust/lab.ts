@@ -1,4 +1,4 @@
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { experiments } from './experiments';
 
 const helper = { workers: 4, serviceTimeMs: 5, queueCapacity: 100 };

@@ -7,7 +7,8 @@ import { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import { LATENCY_KNOB } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { RunView, Scenario, ScenarioNode } from '../../scenario/system/types';
+import type { RunView } from '../../scenario/lab/types';
+import type { Scenario, ScenarioNode } from '../../scenario/system/types';
 
 /** A kind, its parameters, and for a group the number of its members and of those that are present. */
 export type Part = [kind: string, params?: ParamValues, members?: number, present?: number];

@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../kernel/time';
 import type { Catalogue } from '../../scenario/model/catalogue';
 import { experimentSetup } from '../../scenario/lab/experiment';
-import type { Claims, Experiment, Lab } from '../../scenario/system/types';
+import type { Claims, Experiment, Lab } from '../../scenario/lab/types';
 import { createLog } from '../history/log';
 import { Session } from '../session';
 import { runViewOf } from '../metrics/view';

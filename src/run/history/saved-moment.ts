@@ -6,7 +6,8 @@ import { loadLab, loadReleased } from '../../labs/index';
 import { labWith, labWithReleased } from '../../scenario/lab/fitted';
 import type { Moment } from '../../scenario/formats/links/moment';
 import { labRevision } from '../../scenario/formats/revision';
-import { OWN_LAB, type Scenario, type Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
+import { OWN_LAB, type Scenario } from '../../scenario/system/types';
 import { MOST_EVENTS } from '../../scenario/formats/links/write-moment';
 
 /**

@@ -3,7 +3,7 @@ import { loadLesson } from '../../labs/lessons';
 import type { Lesson } from '../../scenario/lab/lesson';
 import { ENGINE_REVISION, labRevision } from '../../scenario/formats/revision';
 import { slideSetup, slideUs, type RunSlide } from '../../scenario/formats/talks/talk';
-import type { Lab, Opening } from '../../scenario/system/types';
+import type { Lab, Opening } from '../../scenario/lab/types';
 import type { RunSpec } from '../session';
 import { createLog } from './log';
 import { isSameRun, labAtRevision, labNamedIn } from './saved-moment';

@@ -5,7 +5,7 @@
 import { US_PER_S } from '../../kernel/time';
 import { lessonStepsOf, type LessonStep, type Lesson, type Play } from '../../scenario/lab/lesson';
 import type { Catalogue } from '../../scenario/model/catalogue';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import type { Session } from '../session';
 import { startMeasuringFigure } from './figure';
 import { playLessonRun, type LessonRunResult, type LessonStepStart } from './play';

@@ -8,7 +8,7 @@ import { copyWorld, type SimNode } from '../../kernel/world';
 import { WATCHED_SEC, type Play } from '../../scenario/lab/lesson';
 import type { Catalogue } from '../../scenario/model/catalogue';
 import { experimentSetup } from '../../scenario/lab/experiment';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { checkpointAtTime } from '../history/checkpoints';
 import { createLog, EditProblem } from '../history/log';
 import { Session } from '../session';

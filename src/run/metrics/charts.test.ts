@@ -4,7 +4,7 @@ import type { Input } from '../../kernel/input';
 import { countBetween, histogramBetween } from '../../kernel/readings';
 import { valueAt } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
-import type { ChartSeries } from '../../scenario/system/types';
+import type { ChartSeries } from '../../scenario/lab/chart-spec';
 import { chartData, type ChartLine } from './charts';
 import { lookUpMetric, totalCount } from './metrics-of';
 import { balancing, logOf, openSession } from '../testing/sessions';

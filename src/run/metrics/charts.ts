@@ -6,7 +6,7 @@ import { firstWindowAfter } from '../../kernel/first-window';
 import { meanOver, windowsBetween } from '../../kernel/readings';
 import { sparse, valueAt, type Sparse } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
-import { isLevel, type ChartSeries, type ChartSpec, type Level } from '../../scenario/system/types';
+import { isLevel, type ChartSeries, type ChartSpec, type Level } from '../../scenario/lab/chart-spec';
 import { DERIVED_METRICS, requireMetrics, lookUpMetric } from './metrics-of';
 
 /** Length of the trailing window for percentiles, means of samples and ratios. */

@@ -4,7 +4,7 @@ import { isSentRequest } from '../../kernel/sent-request';
 import { US_PER_S } from '../../kernel/time';
 import { quorumChangesOf, type QuorumChange } from '../../nodes/serving/quorums';
 import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/lab/signals';
-import type { ChartSpec } from '../../scenario/system/types';
+import type { ChartSpec } from '../../scenario/lab/chart-spec';
 import { chartData, type ChartData } from './charts';
 import type { ReplayableRun } from './exact-count';
 import {

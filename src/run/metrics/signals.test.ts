@@ -6,7 +6,7 @@ import { isLong } from '../../kernel/testing/effort';
 import { freePlays, labsForLaws } from '../../labs/testing/free-play';
 import { sessionOf } from '../../labs/testing/runs';
 import { PLAIN_GRID, scopeOf, type Grid } from '../../scenario/lab/signals';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import type { Session } from '../session';
 import { balancing, openSession } from '../testing/sessions';
 import { lessonChartData } from './lesson';

@@ -3,7 +3,7 @@ import { quantile } from '../../kernel/histogram';
 import { viewOfInvariant } from '../../kernel/invariant';
 import { lastCountUs, totalsOf } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/time';
-import type { RunView } from '../../scenario/system/types';
+import type { RunView } from '../../scenario/lab/types';
 import {
   DERIVED_METRICS,
   countOf,

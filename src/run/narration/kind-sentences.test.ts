@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { loadLab } from '../../labs/index';
 import { runFor } from '../../labs/testing/runs';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { viewOfSummary } from '../cards/summaries';
 import { startRunUntil } from '../steering/until';
 import { narrate } from './index';

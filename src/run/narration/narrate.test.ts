@@ -6,7 +6,7 @@ import { lab as raft } from '../../labs/raft/lab';
 import { inputsOf, runFor } from '../../labs/testing/runs';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import { changeBranch } from '../history/log';
 import { applyEditedLog } from '../steering/apply-edited-log';
 import { describeLatestAction } from './action-words';

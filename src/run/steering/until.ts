@@ -5,7 +5,7 @@ import type { Message } from '../../kernel/message';
 import { entryAt, type Recorder, type TraceEntry } from '../../kernel/trace';
 import type { SignalFigure } from '../../scenario/lab/signal-figures';
 import { PLAIN_GRID, type SignalScope } from '../../scenario/lab/signals';
-import type { ChartSpec } from '../../scenario/system/types';
+import type { ChartSpec } from '../../scenario/lab/chart-spec';
 import { chartData } from '../metrics/charts';
 import { lookUpMetric } from '../metrics/metrics-of';
 import { lastWindow, signalsIn } from '../metrics/signals';

@@ -3,7 +3,7 @@ import { US_PER_S } from '../../kernel/time';
 import { lab as balancing } from '../../labs/load-balancing/lab';
 import { lab as tail } from '../../labs/tail-latency/lab';
 import { runFor, sessionOf } from '../../labs/testing/runs';
-import type { Lab } from '../../scenario/system/types';
+import type { Lab } from '../../scenario/lab/types';
 import type { Hop } from './hop';
 import { showJourneys, type Journey } from './journeys';
 import type { Session } from '../session';

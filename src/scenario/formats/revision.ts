@@ -2,7 +2,7 @@
 import { murmur3 } from '../../kernel/hash';
 import { GUEST_REVISION } from '../../nodes/own-code/guest/program';
 import type { Guide } from './guides/guide';
-import type { Lab } from '../system/types';
+import type { Lab } from '../lab/types';
 
 /**
  * Must grow by one when the same scenario, seed and inputs give another trace hash than before. A test checks this.

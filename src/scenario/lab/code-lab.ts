@@ -1,5 +1,7 @@
 /** What the lab of a system has when its nodes run own code. Pure. */
-import type { ChartSpec, Lab, Opening, Scenario } from '../system/types';
+import type { Lab, Opening } from './types';
+import type { ChartSpec } from './chart-spec';
+import type { Scenario } from '../system/types';
 
 /** More cards have no room to be opened. */
 const MOST_OPENED = 5;

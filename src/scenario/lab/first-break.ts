@@ -1,6 +1,7 @@
 /** The faults behind the buttons of the narration. */
 import { ACTIONS, type Input } from '../../kernel/input';
-import type { Lab, ScenarioNode } from '../system/types';
+import type { Lab } from './types';
+import type { ScenarioNode } from '../system/types';
 import { parseInput } from '../text/read-input';
 
 /** A fault that is done now and lasts until it is healed; a spike lasts as long as it says. */

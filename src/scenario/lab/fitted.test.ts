@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { labWith } from './fitted';
-import type { Lab, Scenario } from '../system/types';
+import type { Lab } from './types';
+import type { Scenario } from '../system/types';
 
 const scenario: Scenario = {
   version: 1,

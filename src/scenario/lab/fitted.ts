@@ -1,5 +1,7 @@
 /** Combines a lab with a scenario that is not its own. This file has no side effects. */
-import type { ChartSpec, Lab, Scenario } from '../system/types';
+import type { Lab } from './types';
+import type { ChartSpec } from './chart-spec';
+import type { Scenario } from '../system/types';
 
 /**
  * The lab with another scenario. Parts that need missing nodes are removed: experiments, presets, invariants, and

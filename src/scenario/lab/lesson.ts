@@ -9,7 +9,7 @@
 import type { KnobValues } from '../model/build';
 import type { Measure } from './measure';
 import { COUNTED_US, PLAIN_GRID, type StepGrid } from './signals';
-import type { Invitation, Lab } from '../system/types';
+import type { Invitation, Lab } from './types';
 import type { SettingDiagram, Variants } from './variants';
 
 /** The default length of a figure's window, in wall-clock seconds at the lab's pace. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Experiment, Lab } from '../system/types';
+import type { Experiment, Lab } from './types';
 import { mainKnobs } from './main-knobs';
 
 const knobs = ['a.one', 'a.two', 'b.three', 'b.four', 'c.five', 'c.six'].map((target) => ({ target }));

@@ -1,5 +1,5 @@
 /** The few knobs of a lab that are shown first. */
-import type { Lab, LabKnob } from '../system/types';
+import type { Lab, LabKnob } from './types';
 
 const SHOWN = 4;
 

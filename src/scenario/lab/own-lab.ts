@@ -1,7 +1,9 @@
 /** Makes a lab of an own system: its knobs, charts and first break follow from its nodes. Pure. */
 import { withOwnCode } from './code-lab';
 import { drawingOf } from '../system/drawn-grid';
-import type { ChartSeries, ChartSpec, Lab, LabKnob, Scenario, ScenarioNode } from '../system/types';
+import type { Lab, LabKnob } from './types';
+import type { ChartSeries, ChartSpec } from './chart-spec';
+import type { Scenario, ScenarioNode } from '../system/types';
 
 const POOL = ['workers', 'serviceTimeMs', 'queueCapacity'];
 const CACHE = ['capacity', 'ttlMs'];

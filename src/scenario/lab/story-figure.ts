@@ -9,7 +9,8 @@ import type { Widget } from '../../nodes/serving/details/widgets';
 import type { KnobValues } from '../model/build';
 import type { Fact } from '../formats/guides/guide';
 import type { Measure, Stat } from './measure';
-import type { Opening, Scenario } from '../system/types';
+import type { Opening } from './types';
+import type { Scenario } from '../system/types';
 
 /** A meaning, or a number from 0 that tells apart things such as keys, versions and terms. */
 export type Colour = Tone | number;

@@ -5,7 +5,7 @@
 import type { ParamValue } from '../../kernel/params';
 import type { KnobValues } from '../model/build';
 import { countedOf, lessonStepsOf, type Counted, type Lesson, type Trouble } from './lesson';
-import type { Lab, Opening } from '../system/types';
+import type { Lab, Opening } from './types';
 
 /** By knob: its one value, a list of allowed values, or a lower bound. All must hold. */
 export type KnobConditions = Readonly<Record<string, ParamValue | readonly ParamValue[] | { above: number }>>;

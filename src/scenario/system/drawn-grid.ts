@@ -1,5 +1,6 @@
 /** The grid on which the builder puts nodes. A run reads the arrangement of a drawing back from it. */
-import type { Lab, Scenario } from './types';
+import type { Lab } from '../lab/types';
+import type { Scenario } from './types';
 
 /**
  * A card stands at a multiple of `lane`. Replicas or shards stand one `inner` step behind their router, and a witness

@@ -14,7 +14,7 @@ import type { Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
 import type { ParamSpec, ParamValue } from '../../kernel/params';
 import { formatDuration } from '../../kernel/time';
-import type { LabKnob } from '../system/types';
+import type { LabKnob } from '../lab/types';
 import { ratioText, spell, valueText } from './wording';
 
 type LabelledInput = Pick<Input, 'action' | 'target' | 'args'>;

@@ -12,7 +12,7 @@ import type {
 import { createLog } from '../../run/history/log';
 import type { RunSpec } from '../../run/session';
 import { chain } from '../../run/testing/sessions';
-import type { Claims } from '../../scenario/system/types';
+import type { Claims } from '../../scenario/lab/types';
 import { Host } from '../host';
 import './parts';
 

@@ -1,6 +1,6 @@
 /** The card around one live chart. */
 import { useId, useMemo, useRef, type CSSProperties, type ReactNode } from 'react';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { classes } from '../../../ui/classes';
 import { useSize } from '../../../ui/use-size';
 import { useWhy } from '../../state/why/store';

@@ -1,6 +1,6 @@
 /** The row of live charts of a run, which fills its container. With `isExpanded`, more rows follow and scroll. */
 import { useRef, type CSSProperties } from 'react';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { classes } from '../../../ui/classes';
 import { useSize } from '../../../ui/use-size';
 import type { Row } from '../model/row';

@@ -1,6 +1,6 @@
 /** The interactive layer of a chart: pointer and keyboard handling for the cursor, scrubbing and zoom. */
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { useHoveredLink } from '../../state/hovered-link';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';

@@ -1,6 +1,6 @@
 /** React hooks that provide the row of charts for the current run. */
 import { useEffect, useMemo, useState } from 'react';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { lessonStepNumber, currentLessonStep, useLesson } from '../../state/lesson/store';
 import { chartedChoice } from '../../state/lesson/variant';
 import { useShownCards } from '../../state/open-views';

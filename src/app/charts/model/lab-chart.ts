@@ -1,6 +1,6 @@
 /** Builds a chart from a `ChartSpec` that a lab declares. */
 import type { ChartData } from '../../../protocol/messages';
-import { isLevel, type ChartSeries, type ChartSpec } from '../../../scenario/system/types';
+import { isLevel, type ChartSeries, type ChartSpec } from '../../../scenario/lab/chart-spec';
 import type { Ink } from '../../../ui/colours';
 import { epochInk } from '../../../ui/epochs';
 import { formatLatency } from '../../../scenario/text/signal-format';

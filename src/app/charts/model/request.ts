@@ -1,7 +1,8 @@
 /** Builds the request that the row of charts sends to the worker for its data. */
 import type { Clip, RunDescription, ChartRowRequest } from '../../../protocol/messages';
 import { currentChartId, gridAt, PLAIN_GRID, scopeOf, type SignalScope } from '../../../scenario/lab/signals';
-import type { ChartSpec, Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import type { Range } from '../time-axis';
 import { rangeAt } from './ranges';
 import type { ChartedStep, Subject } from './subject';

@@ -9,7 +9,7 @@ import {
   type Counted,
 } from '../../../scenario/lab/lesson';
 import type { StepGrid } from '../../../scenario/lab/signals';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { variantFigure, type ChartedChoice } from '../../../scenario/lab/variants';
 import { runLabelsOf, faultLabelOfStep } from '../../state/lesson/narration';
 

@@ -14,7 +14,7 @@ import {
 import { useCallback, useEffect, useMemo, useRef, type MouseEvent, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Clip } from '../../../protocol/messages';
-import type { Opening } from '../../../scenario/system/types';
+import type { Opening } from '../../../scenario/lab/types';
 import { CanExpand, toggleCard } from '../detail/open-cards';
 import { OpenedWires } from '../detail/opened-wires';
 import { useLayoutOptions } from '../detail/use-layout-options';

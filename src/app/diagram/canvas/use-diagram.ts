@@ -1,7 +1,7 @@
 /** Computes the diagram's layout for the canvas size, and applies and stores the user's drags. */
 import { useCallback, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { Opening } from '../../../scenario/system/types';
+import type { Opening } from '../../../scenario/lab/types';
 import type { Size } from '../../../ui/use-size';
 import { drawnPositionsAfterDrop } from '../layout/drawn';
 import { dropPosition } from '../layout/drop';

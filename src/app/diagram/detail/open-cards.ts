@@ -2,7 +2,7 @@
 import { createContext } from 'react';
 import { create } from 'zustand';
 import type { NodeDescription } from '../../../protocol/messages';
-import type { OpenedCard, Opening } from '../../../scenario/system/types';
+import type { OpenedCard, Opening } from '../../../scenario/lab/types';
 import { NONE, useLab } from '../../state/run/store';
 
 /** Expanding one more card collapses the oldest. A group counts as one. */

@@ -1,5 +1,5 @@
 /** Mounts the layer that draws on the links of expanded cards. */
-import type { OpenedCard } from '../../../scenario/system/types';
+import type { OpenedCard } from '../../../scenario/lab/types';
 import type { Scene } from '../canvas/scene';
 import { openedNodes } from '../layout/lay-out-diagram';
 import type { Diagram } from '../layout/types';

@@ -3,7 +3,7 @@
  * user have expanded or collapsed. The page, exported videos and tests all use it.
  */
 import type { RunDescription } from '../../../protocol/messages';
-import type { Lab, OpenedCard, Opening } from '../../../scenario/system/types';
+import type { Lab, OpenedCard, Opening } from '../../../scenario/lab/types';
 import { alsoForPrograms } from '../../state/programs/load';
 import { withDrawnRows } from './drawn';
 import { placeDiagram, placeDrawn } from './place';

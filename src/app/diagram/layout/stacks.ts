@@ -2,7 +2,7 @@
  * Lays out systems side by side for comparison, each a column under its title, so that one horizontal line partitions
  * them all alike.
  */
-import type { Stack } from '../../../scenario/system/types';
+import type { Stack } from '../../../scenario/lab/types';
 import type { Box, Curve } from '../canvas/geometry';
 import { straight, transposeCurve, transposeBox } from './curves';
 import type { Card, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';

@@ -13,7 +13,7 @@ import { viewOfSummary } from '../../../run/cards/summaries';
 import { Session } from '../../../run/session';
 import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { builtIn } from '../../../scenario/model/parts';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { SPACES } from '../layout/testing/spaces';
 import type { LayoutSpace } from '../layout/types';
 import { drawDetail, describeDetail } from './card';

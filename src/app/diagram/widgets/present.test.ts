@@ -11,7 +11,7 @@ import { nodeKinds } from '../../../nodes/index';
 import type { DetailsView } from '../../../protocol/messages';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import type { Session } from '../../../run/session';
-import type { Lab, OpenedCard } from '../../../scenario/system/types';
+import type { Lab, OpenedCard } from '../../../scenario/lab/types';
 import { cardSummary } from '../canvas/group-summary';
 import { drawDetail } from './card';
 import { flattenMarks } from './marks';

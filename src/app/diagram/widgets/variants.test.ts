@@ -14,7 +14,7 @@ import { Session } from '../../../run/session';
 import { countedOf, lessonStepsOf } from '../../../scenario/lab/lesson';
 import { builtIn } from '../../../scenario/model/parts';
 import { scopeOf } from '../../../scenario/lab/signals';
-import type { Lab, Opening } from '../../../scenario/system/types';
+import type { Lab, Opening } from '../../../scenario/lab/types';
 import {
   changesToVariant,
   comparedFaultOf,

@@ -1,5 +1,5 @@
 /** Finds the switch that keeps a lab's first shown function from running. */
-import type { LabKnob } from '../../../scenario/system/types';
+import type { LabKnob } from '../../../scenario/lab/types';
 import { lessonFor } from '../../state/lesson/store';
 import { knobValue, type LabState } from '../../state/run/store';
 

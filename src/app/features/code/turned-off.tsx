@@ -1,5 +1,5 @@
 /** Says why the functions of a protection do not run while it is off. */
-import type { LabKnob } from '../../../scenario/system/types';
+import type { LabKnob } from '../../../scenario/lab/types';
 import { displayModeOf } from '../../state/address';
 import { knobSpec, setKnob } from '../../state/run/knob-spec';
 import { useLab } from '../../state/run/store';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NodeDetails, SummaryView } from '../../../protocol/messages';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { NO_GUIDE, useGuide } from '../../state/guide';
 import { usePrefs } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';

@@ -3,7 +3,7 @@
  * needs no browser.
  */
 import type { DetailsView } from '../../../protocol/messages';
-import type { Lab, OpenedCard } from '../../../scenario/system/types';
+import type { Lab, OpenedCard } from '../../../scenario/lab/types';
 import { loadRenderers } from '../../diagram/widgets/renderers';
 import { flattenMarks, type Mark } from '../../diagram/widgets/marks';
 import type { Box } from '../../diagram/canvas/geometry';

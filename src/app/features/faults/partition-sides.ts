@@ -1,6 +1,6 @@
 /** Assigns hidden nodes to the sides of a partition that the user drew. A node on neither side would reach both. */
 import type { RunDescription } from '../../../protocol/messages';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 
 type Node = Pick<RunDescription['nodes'][number], 'id' | 'group' | 'isSource'>;
 type Side = 0 | 1;

@@ -1,7 +1,7 @@
 /** The types shared by the page and the hidden iframe that renders its film. */
 import type { RunSpec, Narration, StagedLessonStep } from '../../../protocol/messages';
 import type { Lesson } from '../../../scenario/lab/lesson';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import type { Subject } from '../../charts/model/subject';
 import type { DiagramContent } from '../../views/view-layout';
 import type { Theme } from '../../state/storage/prefs';

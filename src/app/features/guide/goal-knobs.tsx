@@ -6,7 +6,7 @@ import { useMemo, useState } from 'react';
 import type { ParamValue } from '../../../protocol/messages';
 import { stopSetup, type Goal, type Guide } from '../../../scenario/formats/guides/guide';
 import { allowedKnobs, allowedWords, knobsProblem } from '../../../scenario/formats/guides/guide-goal';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';

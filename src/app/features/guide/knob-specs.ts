@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../../kernel/time';
 import type { Clip, ParamSpec } from '../../../protocol/messages';
 import { knobWords, type Trouble } from '../../../scenario/formats/guides/guide-goal';
-import type { Lab, LabKnob } from '../../../scenario/system/types';
+import type { Lab, LabKnob } from '../../../scenario/lab/types';
 import { valueText } from '../../../scenario/text/wording';
 import { knobSpec } from '../../state/run/knob-spec';
 import { useLab, type LabState } from '../../state/run/store';

@@ -1,7 +1,7 @@
 /** The props shared by the parts of one row in the guide editor. */
 import type { SuggestedQuestion } from '../../../protocol/messages';
 import type { Guide } from '../../../scenario/formats/guides/guide';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import type { SlideChoice, SlideCandidate } from './make';
 
 export interface SlideRowProps {

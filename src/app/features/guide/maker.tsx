@@ -5,7 +5,7 @@ import { Link } from 'wouter';
 import type { SuggestedQuestion, InputLog, RunSpec } from '../../../protocol/messages';
 import type { Guide } from '../../../scenario/formats/guides/guide';
 import { checkGuide, GUIDE_LIMITS, writeGuide } from '../../../scenario/formats/guides/guide-file';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs } from '../../state/dialogs';

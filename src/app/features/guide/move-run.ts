@@ -1,7 +1,7 @@
 /** Moves the run on screen for the player of guides, and knows which of its inputs are the guide's. */
 import { changeBranch, createLog, currentBranch, type Branch } from '../../../run/history/log';
 import { runStartOf, stopSetup, type Guide } from '../../../scenario/formats/guides/guide';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';

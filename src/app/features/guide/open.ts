@@ -15,7 +15,8 @@ import {
   type Work,
 } from '../../../scenario/formats/results/guide-result';
 import { ENGINE_REVISION } from '../../../scenario/formats/revision';
-import { OWN_LAB, type Scenario, type Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { loadOrNotify } from '../../state/loading/on-demand';
 import { notify, useLab } from '../../state/run/store';
 import { goToLab } from '../share/go-to-lab';

@@ -5,7 +5,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { createLog, currentBranch } from '../../../run/history/log';
 import { stopSetup, stopUs, taskInput, type Guide } from '../../../scenario/formats/guides/guide';
 import { ENDING, type GuideLab } from '../../../scenario/formats/guides/guide-goal';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { labelOf } from '../../state/run/naming';
 import { controller } from '../../state/run/controller';
 import { runIdentity } from '../../state/run/same-run';

@@ -1,7 +1,7 @@
 /** The screen of one question in interview practice. */
 import { Check, Play, RotateCcw } from 'lucide-react';
 import { Link } from 'wouter';
-import type { Experiment } from '../../../scenario/system/types';
+import type { Experiment } from '../../../scenario/lab/types';
 import { Button } from '../../../ui/button';
 import { Thumb } from '../thumbnails/index';
 import { LoadError } from '../../state/loading/load-error';

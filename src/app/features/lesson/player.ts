@@ -5,7 +5,7 @@
 import type { StagedLessonStep } from '../../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
 import { lessonStepsOf, formerLesson, ownPress } from '../../../scenario/lab/lesson';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { prefersReducedMotion } from '../../diagram/canvas/reduced-motion';
 import { stepRequestOf } from '../../state/lesson/layout';
 import { controller } from '../../state/run/controller';

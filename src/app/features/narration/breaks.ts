@@ -1,6 +1,6 @@
 /** Helpers for a lab's suggested faults (its `breaks`): their button titles and their timing. */
 import type { Break } from '../../../scenario/lab/first-break';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { controller } from '../../state/run/controller';
 
 /** The longest simulated time for which a fault waits for its condition. */

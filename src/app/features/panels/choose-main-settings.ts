@@ -1,7 +1,7 @@
 /** Chooses the settings of the toolbar: the lab's main choice, and its traffic. */
 import type { ActionRequest, NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
 import { mainKnobs } from '../../../scenario/lab/main-knobs';
-import type { LabKnob } from '../../../scenario/system/types';
+import type { LabKnob } from '../../../scenario/lab/types';
 import { openingKnobs } from '../../state/lesson/store';
 import { unusedNodes } from '../../state/lesson/unused';
 import type { Setting } from '../../state/run/forecast';

@@ -1,6 +1,6 @@
 /** The settings panel: the lab's main knobs (adjustable parameters), or a searchable list of all of them. */
 import { useMemo } from 'react';
-import type { LabKnob } from '../../../scenario/system/types';
+import type { LabKnob } from '../../../scenario/lab/types';
 import { mainKnobs } from '../../../scenario/lab/main-knobs';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';

@@ -1,6 +1,6 @@
 /** One of a lab's scripted experiments: its prediction, a button that runs it, and whether the prediction held. */
 import { Check, Play, X } from 'lucide-react';
-import type { Experiment } from '../../../scenario/system/types';
+import type { Experiment } from '../../../scenario/lab/types';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../ui/format';

@@ -2,7 +2,7 @@
 import { useId, useMemo, useState } from 'react';
 import type { NumberSpec, ParamValue } from '../../../protocol/messages';
 import { readingOf, typedValue } from '../../../scenario/text/typed';
-import type { LabKnob } from '../../../scenario/system/types';
+import type { LabKnob } from '../../../scenario/lab/types';
 import { Chip } from '../../../ui/chip';
 import { decimalSign } from '../../../ui/decimal-sign';
 import { knobValue, useLab } from '../../state/run/store';

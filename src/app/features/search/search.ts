@@ -6,7 +6,7 @@ import { entriesOf, type LabEntry } from '../../../labs/index';
 import { COURSE } from '../../../labs/routes';
 import { wordsOf } from '../../../labs/keywords';
 import { typosBetween } from '../../../patterns/reading/typos';
-import { FAMILIES } from '../../../scenario/system/types';
+import { FAMILIES } from '../../../scenario/lab/types';
 import { SYNONYM_WORDS, isStopWord, termOf, wordsIn, type TermCandidates } from './terms';
 import { searchVariants, VARIANT_NAMES, type VariantHit } from './variants';
 

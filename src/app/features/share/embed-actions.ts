@@ -1,6 +1,6 @@
 /** Lists the actions, such as crashing the leader, that a link in a host page can send to an embedded lab. Pure. */
 import { breaksOf, firstBreak, type Break } from '../../../scenario/lab/first-break';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { formatInput } from '../../../scenario/text/words';
 import { faultTitleOf } from '../narration/breaks';
 import type { LabState } from '../../state/run/store';

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { checkMoment } from '../../../scenario/formats/links/moment';
 import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { labRevision } from '../../../scenario/formats/revision';
-import type { Experiment } from '../../../scenario/system/types';
+import type { Experiment } from '../../../scenario/lab/types';
 import { animate, lab, openPage, settle, installFakeBrowser } from '../../state/run/testing/page';
 import type { StoredDraft } from '../../state/storage/drafts';
 import { Database, fakeStorage } from './testing/database';

@@ -2,7 +2,7 @@
 import { loadLab } from '../../../labs/index';
 import { createLog } from '../../../run/history/log';
 import { ENGINE_REVISION, labRevision } from '../../../scenario/formats/revision';
-import type { LabPart } from '../../../scenario/system/types';
+import type { LabPart } from '../../../scenario/lab/types';
 import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
 import { knobValue, useLab } from '../../state/run/store';

@@ -1,5 +1,5 @@
 /** A talk changes the lab beneath a page that stays. What a component remembers of one lab must not reach the next. */
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { isInTalk, useGuide } from '../../state/guide';
 import { useLab } from '../../state/run/store';
 

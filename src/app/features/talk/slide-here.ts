@@ -2,7 +2,7 @@
 import type { Checked } from '../../../patterns/reading/checked';
 import { slideOfMoment, TALK_LIMITS, type RunSlide } from '../../../scenario/formats/talks/talk';
 import { SLIDE_PANELS } from '../../../scenario/formats/talks/talk-file';
-import type { Opening } from '../../../scenario/system/types';
+import type { Opening } from '../../../scenario/lab/types';
 import { openedCards } from '../../diagram/detail/open-cards';
 import { useCause } from '../../state/cause';
 import { guideFocusOf, guidePictureOf, hasSteppingPicture, isStepped, useGuide } from '../../state/guide';

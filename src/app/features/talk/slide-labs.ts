@@ -3,7 +3,7 @@ import type { Checked } from '../../../patterns/reading/checked';
 import { cardsNeededBy, findSlideLab, type SlideLab } from '../../../run/history/saved-slide';
 import type { Guide } from '../../../scenario/formats/guides/guide';
 import { guideOfTalk, isRunSlide, type RunSlide, type Talk } from '../../../scenario/formats/talks/talk';
-import type { Lab, Opening } from '../../../scenario/system/types';
+import type { Lab, Opening } from '../../../scenario/lab/types';
 import { needsId } from '../../../scenario/lab/variants';
 import { lessonLayout } from '../../state/lesson/layout';
 import { defaultViews, TOPOLOGY } from '../../state/view-choice';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ChartSpec } from '../../../scenario/system/types';
+import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import { machineStateKey, toStopCondition, watchedLines, type UntilFormValues } from './until-form';
 
 const charts: ChartSpec[] = [

@@ -1,7 +1,7 @@
 /** The values of the *Run until* form, and their conversion to a stop condition. Pure. */
 import type { AwaitedEvent, StopCondition } from '../../../protocol/messages';
 import { typedAmount } from '../../../scenario/text/typed';
-import type { ChartSpec } from '../../../scenario/system/types';
+import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import type { SignalsView } from '../../charts/live/signal-figures';
 import { linesOf } from '../../charts/model/lab-chart';
 import { displayUnit, unitOfFigure } from '../../charts/units';

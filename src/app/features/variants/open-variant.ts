@@ -1,7 +1,7 @@
 /** Opens a lab at the start of one of its variants. */
 import type { Checked } from '../../../patterns/reading/checked';
 import type { Lesson } from '../../../scenario/lab/lesson';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { findVariant } from '../../../scenario/lab/variant-id';
 import { knobsOfVariant, needsId, type Variant } from '../../../scenario/lab/variants';
 import { lessonFor, sameKnobs, useLesson } from '../../state/lesson/store';

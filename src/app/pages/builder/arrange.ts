@@ -4,7 +4,8 @@ import { arranged, byFlow, isArranged, lanesOf } from '../../../builder/lanes';
 import { drawnLinks } from '../../../builder/links';
 import { cardsOf } from '../../../scenario/cards/cards';
 import { drawingOf } from '../../../scenario/system/drawn-grid';
-import type { Lab, Scenario } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { Scenario } from '../../../scenario/system/types';
 import { findGroups, neighboursOf } from '../../diagram/layout/groups';
 import { findLanes } from '../../diagram/layout/lanes';
 

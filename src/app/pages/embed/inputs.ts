@@ -1,6 +1,6 @@
 /** Applies an input, such as "crash s1", that the host page has sent to an embedded lab as text. */
 import { firstBreak } from '../../../scenario/lab/first-break';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { runUntilFaultCondition } from '../../features/narration/breaks';
 import { controller } from '../../state/run/controller';
 import { resolveInput } from '../../state/run/resolve-input';

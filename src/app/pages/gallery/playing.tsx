@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import { labEntries } from '../../../labs/index';
 import type { Narration } from '../../../protocol/messages';
-import type { Opening } from '../../../scenario/system/types';
+import type { Opening } from '../../../scenario/lab/types';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { BreakButton } from '../../features/narration/break-button';

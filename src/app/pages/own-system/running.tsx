@@ -2,7 +2,8 @@
 import { useEffect } from 'react';
 import { createLog } from '../../../run/history/log';
 import { labForOwnSystem } from '../../../run/history/saved-moment';
-import { OWN_LAB, type Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import { forgetCustomPositions, useCustomPositions } from '../../diagram/canvas/stored-positions';
 import { useSweep } from '../../views/sweep/sweeps';
 import { useHistory } from '../../state/run/history';

@@ -1,5 +1,5 @@
 /** Loads everything that a talk can need, so that it can continue offline. A part that fails to load says so when it is shown. */
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { preloadMessageCards } from '../../diagram/canvas/letter/parts';
 import { MainValues, NodeDetail } from '../../diagram/canvas/parts';
 import { Plot } from '../../charts/live/lazy-plot';

@@ -3,7 +3,8 @@
  */
 import { useMemo, useRef, type ReactNode } from 'react';
 import type { Stop } from '../../../scenario/formats/guides/guide';
-import { OWN_LAB, type Scenario, type Opening } from '../../../scenario/system/types';
+import type { Opening } from '../../../scenario/lab/types';
+import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import { ActionBar } from '../../diagram/canvas/action-bar';
 import { ActionMenu } from '../../diagram/canvas/action-menu';
 import { Canvas } from '../../diagram/canvas/canvas';

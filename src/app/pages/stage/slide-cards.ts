@@ -4,7 +4,7 @@
  */
 import type { NodeDescription } from '../../../protocol/messages';
 import type { Stop } from '../../../scenario/formats/guides/guide';
-import type { Opening } from '../../../scenario/system/types';
+import type { Opening } from '../../../scenario/lab/types';
 
 type Nodes = readonly Pick<NodeDescription, 'id' | 'group' | 'isSource'>[];
 

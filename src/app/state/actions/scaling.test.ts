@@ -8,7 +8,7 @@ import { problemsOf, sessionOf } from '../../../labs/testing/runs';
 import { everyNth } from '../../../labs/testing/sample';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { measure } from '../../../run/metrics/measure';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { describeRun } from '../../../worker/opened';
 import { useLab, type LabState } from '../run/store';
 import { addAction, removeAction, scalableGroups, scalingCommands } from './scaling';

@@ -1,6 +1,6 @@
 /** Chooses the introduction of the run on screen. */
 import { labEntries } from '../../../labs/index';
-import type { Invitation } from '../../../scenario/system/types';
+import type { Invitation } from '../../../scenario/lab/types';
 import { useLab, type LabState } from '../run/store';
 import { isHealthy, lessonFor, sameKnobs, useLesson } from './store';
 import { currentVariant } from './variant';

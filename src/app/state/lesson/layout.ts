@@ -1,7 +1,7 @@
 /** Chooses the diagram layout for a lesson. */
 import type { LessonStepRequest } from '../../../protocol/messages';
 import { lessonStepsOf, type Lesson } from '../../../scenario/lab/lesson';
-import type { Lab, Opening } from '../../../scenario/system/types';
+import type { Lab, Opening } from '../../../scenario/lab/types';
 import { useLab } from '../run/store';
 import { useLessonProgress } from './store';
 import { variantDiagram } from './variant';

@@ -1,5 +1,5 @@
 /** Leaves out the nodes and views that the settings at the playhead do not use. */
-import type { Opening } from '../../../scenario/system/types';
+import type { Opening } from '../../../scenario/lab/types';
 import type { Variant } from '../../../scenario/lab/variants';
 import { NONE, type LabState } from '../run/store';
 import { lessonFor } from './store';

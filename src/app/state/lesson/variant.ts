@@ -1,7 +1,7 @@
 /** The variant of the run on screen, and the action that chooses another. */
 import type { ActionRequest, RunSpec } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
-import type { Opening } from '../../../scenario/system/types';
+import type { Opening } from '../../../scenario/lab/types';
 import {
   changesToVariant,
   diagramOf,

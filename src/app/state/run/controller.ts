@@ -9,7 +9,7 @@ import type {
   RunSpec,
 } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { forPrograms, loadForPrograms } from '../programs/load';
 import { isMissingCode, WorkerClient } from './client';
 import { PinnedRun } from './pinned-run';

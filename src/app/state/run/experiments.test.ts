@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createLog } from '../../../run/history/log';
-import type { Experiment } from '../../../scenario/system/types';
+import type { Experiment } from '../../../scenario/lab/types';
 import { animate, lab, openPage, installFakeBrowser } from './testing/page';
 
 const experiment: Experiment = {

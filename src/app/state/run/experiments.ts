@@ -3,7 +3,7 @@ import type { InputLog, RunSpec } from '../../../protocol/messages';
 import { releasedRevision } from '../../../labs/index';
 import { createLog, currentBranch } from '../../../run/history/log';
 import { experimentSetup } from '../../../scenario/lab/experiment';
-import type { Experiment, Lab } from '../../../scenario/system/types';
+import type { Experiment, Lab } from '../../../scenario/lab/types';
 import { useShare } from '../share';
 import { controller } from './controller';
 import { notify, useLab, type LabState, type ResumePoint, type ExperimentState } from './store';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NumberSpec, RunDescription, ParamSpec } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { controller } from './controller';
 import { EMPTY_RUN, useLab, type LabState } from './store';
 import { knobAdvice, knobProblem, isKnobRelevant, knobSpec, LATENCY_KNOB, setKnob } from './knob-spec';

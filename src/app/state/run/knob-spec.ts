@@ -1,7 +1,8 @@
 /** Looks up the parameter spec behind a knob (a setting of the lab), validates values, and applies changes. */
 import { adviceOn, combinationProblem, isRelevant, paramProblem } from '../../../kernel/params';
 import type { ActionRequest, NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
-import { OWN_LAB, type LabKnob } from '../../../scenario/system/types';
+import type { LabKnob } from '../../../scenario/lab/types';
+import { OWN_LAB } from '../../../scenario/system/types';
 import { controller } from './controller';
 import { restartWithKnobs } from './baseline';
 import { currentKnobs, knobValue, siblingValues, splitTarget, useLab, type LabState } from './store';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { chain } from '../../../run/testing/sessions';
-import type { Experiment } from '../../../scenario/system/types';
+import type { Experiment } from '../../../scenario/lab/types';
 import { animate, lab, openPage, installFakeBrowser } from './testing/page';
 
 const SECOND_US = 1_000_000;

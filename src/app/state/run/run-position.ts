@@ -2,7 +2,7 @@
 import type { Frame, InputLog, Position, RunDescription, RunId, RunSpec } from '../../../protocol/messages';
 import { changeBranch, createLog } from '../../../run/history/log';
 import { OPENS_AT_SEC } from '../../../scenario/lab/lesson';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { markSameRun } from './same-run';
 import { notify, useLab, type LabState, type ResumePoint } from './store';
 

@@ -5,7 +5,7 @@
 import type { Position, RunSpec } from '../../../protocol/messages';
 import { labAtRevision } from '../../../run/history/saved-moment';
 import type { Moment } from '../../../scenario/formats/links/moment';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 
 /** The open lab as it ships, before a file or link has replaced its scenario. */
 export interface OriginalLab {

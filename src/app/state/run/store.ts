@@ -17,7 +17,7 @@ import type {
   NarratedStep,
   Divergence,
 } from '../../../protocol/messages';
-import type { Experiment, Lab } from '../../../scenario/system/types';
+import type { Experiment, Lab } from '../../../scenario/lab/types';
 import type { PlaybackState } from './playback';
 
 /** The selection on the canvas. */

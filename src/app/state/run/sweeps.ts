@@ -2,7 +2,7 @@
 import type { ChartRange, SweepPlan, SweptRun } from '../../../protocol/messages';
 import { runCount } from '../../../run/sweep/sweep-plan';
 import type { SignalFigure } from '../../../scenario/lab/signal-figures';
-import type { ChartSpec } from '../../../scenario/system/types';
+import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import { maxWorkers, WorkerPool, poolSize } from './worker-pool';
 import { notify } from './store';
 

@@ -3,7 +3,7 @@ import type { RunDescription, RunSummary, Signals } from '../../../protocol/mess
 import { figureValue, figuresOf, type SweepFigure } from '../../../run/sweep/figures';
 import type { SampleStatistics } from '../../../run/sweep/statistics';
 import type { SignalFigure } from '../../../scenario/lab/signal-figures';
-import type { ChartSpec } from '../../../scenario/system/types';
+import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import { unitOfFigure } from '../../charts/units';
 import { formatReading } from '../../charts/ticks';
 

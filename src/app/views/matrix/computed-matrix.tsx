@@ -1,7 +1,8 @@
 /** The matrix that a lab declares: each column turns on one setting, and each row is an input to try under it. */
 import { Zap } from 'lucide-react';
 import { useId } from 'react';
-import type { Lab, LabMatrix } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { LabMatrix } from '../../../scenario/lab/view-specs';
 import { parseInput } from '../../../scenario/text/read-input';
 import { Switch } from '../../../ui/switch';
 import { knobSpec, setKnob } from '../../state/run/knob-spec';

@@ -2,7 +2,9 @@
 import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { RunSpec, SweepPlan } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/lab/experiment';
-import type { ChartSpec, Lab, LabMatrix } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { ChartSpec } from '../../../scenario/lab/chart-spec';
+import type { LabMatrix } from '../../../scenario/lab/view-specs';
 
 const US_PER_S = 1_000_000;
 

@@ -1,6 +1,7 @@
 /** A hook that computes the columns of a lab's matrix, with one background run each. */
 import type { RunSpec } from '../../../protocol/messages';
-import type { Lab, LabMatrix } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { LabMatrix } from '../../../scenario/lab/view-specs';
 import { runSweep, type SweepJob } from '../../state/run/sweeps';
 import { currentKnobs, useLab } from '../../state/run/store';
 import { chartsOf, plansOf, sharedKnobs } from './plan';

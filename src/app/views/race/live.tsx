@@ -1,7 +1,7 @@
 /** The part of the race view that compares algorithms on the requests of the current run. */
 import { useState } from 'react';
 import type { ChartData } from '../../../protocol/messages';
-import type { ChartSpec } from '../../../scenario/system/types';
+import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import { formatSince } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';

@@ -2,7 +2,7 @@
  * A table that compares several systems under the same faults. Background runs fill it, so the run on screen is not
  * affected.
  */
-import type { SideBySide } from '../../../scenario/system/types';
+import type { SideBySide } from '../../../scenario/lab/types';
 import { classes } from '../../../ui/classes';
 import { runSweep } from '../../state/run/sweeps';
 import { useLab } from '../../state/run/store';

@@ -2,7 +2,7 @@
 import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { SweptRun } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/lab/experiment';
-import type { SideBySide, Trial } from '../../../scenario/system/types';
+import type { SideBySide, Trial } from '../../../scenario/lab/types';
 import { counted } from '../../../scenario/text/wording';
 import type { SweepJob } from '../../state/run/sweeps';
 import { countsChart, PENDING_CELL } from '../matrix/plan';

@@ -9,7 +9,7 @@ import type { MachineView, StateChange } from '../../../protocol/messages';
 import { inspectNode } from '../../../run/cards/inspecting';
 import { machinesOf } from '../../../run/cards/summaries';
 import type { Session } from '../../../run/session';
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { detailsAt } from '../../diagram/widgets/testing/look';
 import { activeMachine, type MachineOfNode } from './choose';
 import { follow, followedOperation, LINGER_MS, NOT_FOLLOWING, operationOfCard } from './following';

@@ -8,7 +8,8 @@ import { Sweeper } from '../../../run/sweep/sweep';
 import { summarise } from '../../../run/metrics/view';
 import { wholeRunSignals } from '../../../run/metrics/whole-run';
 import { signalFiguresOf } from '../../../scenario/lab/signal-figures';
-import type { ChartSpec, Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import { HostWorker } from '../../state/run/testing/host-worker';
 
 const charts: ChartSpec[] = [

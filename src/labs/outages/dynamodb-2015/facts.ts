@@ -1,4 +1,4 @@
-import type { OutageFacts } from '../../../scenario/system/types';
+import type { OutageFacts } from '../../../scenario/lab/types';
 
 export const facts: OutageFacts = {
   source: 'https://aws.amazon.com/message/5467D2/',

@@ -1,4 +1,5 @@
-import type { Lab, ScenarioNode } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { ScenarioNode } from '../../../scenario/system/types';
 import { card } from './card';
 
 /** They ask 6 times a second while all is well, and 24 times while all retry. */

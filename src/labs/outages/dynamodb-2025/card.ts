@@ -1,4 +1,4 @@
-import type { OutageCard } from '../../../scenario/system/types';
+import type { OutageCard } from '../../../scenario/lab/types';
 
 export const card: OutageCard = {
   title: 'DynamoDB, 19 and 20 October 2025',

@@ -1,4 +1,4 @@
-import type { OutageCard } from '../../../scenario/system/types';
+import type { OutageCard } from '../../../scenario/lab/types';
 
 export const card: OutageCard = {
   title: 'GitHub, 21 October 2018',

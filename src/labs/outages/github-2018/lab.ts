@@ -1,4 +1,5 @@
-import type { Lab, ScenarioLink, ScenarioNode } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { ScenarioLink, ScenarioNode } from '../../../scenario/system/types';
 
 /** One way, in ms. */
 const [NEAR, FAR] = [1, 80];

@@ -1,4 +1,4 @@
-import type { OutageCard } from '../../../scenario/system/types';
+import type { OutageCard } from '../../../scenario/lab/types';
 
 export const card: OutageCard = {
   title: 'Google Cloud, 12 June 2025',

@@ -1,4 +1,5 @@
-import type { Lab, ScenarioNode } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { ScenarioNode } from '../../../scenario/system/types';
 import { card } from './card';
 
 /** A task that runs looks for new policies now and then, and can do without an answer. One that starts cannot. */

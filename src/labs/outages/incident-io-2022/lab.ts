@@ -1,4 +1,4 @@
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 import { card } from './card';
 
 const PROCESS = { workers: 8, serviceTimeMs: 50, serviceShape: 'erlang4', startMs: 5000 };

@@ -1,4 +1,4 @@
-import type { OutageCard } from '../../../scenario/system/types';
+import type { OutageCard } from '../../../scenario/lab/types';
 
 export const card: OutageCard = {
   title: 'Slack, 4 January 2021',

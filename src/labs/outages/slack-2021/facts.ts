@@ -1,4 +1,4 @@
-import type { OutageFacts } from '../../../scenario/system/types';
+import type { OutageFacts } from '../../../scenario/lab/types';
 
 export const facts: OutageFacts = {
   source: 'https://slack.engineering/slacks-outage-on-january-4th-2021/',

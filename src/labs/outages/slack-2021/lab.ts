@@ -1,4 +1,5 @@
-import type { Lab, ScenarioNode } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { ScenarioNode } from '../../../scenario/system/types';
 import { card } from './card';
 
 const WEB = [1, 2, 3, 4, 5, 6, 7, 8].map((i) => `web${i}`);

@@ -1,4 +1,5 @@
-import type { Lab, ScenarioNode } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
+import type { ScenarioNode } from '../../../scenario/system/types';
 import { card } from './card';
 
 const CACHES = ['cache1', 'cache2', 'cache3', 'cache4'];

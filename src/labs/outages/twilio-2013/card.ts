@@ -1,4 +1,4 @@
-import type { OutageCard } from '../../../scenario/system/types';
+import type { OutageCard } from '../../../scenario/lab/types';
 
 export const card: OutageCard = {
   title: 'Twilio, 18 July 2013',

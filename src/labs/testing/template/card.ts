@@ -1,5 +1,5 @@
 /** What the gallery shows of the lab. */
-import type { LabCard } from '../../../scenario/system/types';
+import type { LabCard } from '../../../scenario/lab/types';
 
 export const card: LabCard = {
   title: 'Lab template',

@@ -1,5 +1,5 @@
 /** For each experiment, a check that its run shows the expected result, and a sentence with the measured numbers. */
-import type { Claims } from '../../../scenario/system/types';
+import type { Claims } from '../../../scenario/lab/types';
 import { counted, perSec, whole } from '../../claim-words';
 
 const TIMEOUTS = 'clients.requests.timedOut';

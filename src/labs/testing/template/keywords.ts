@@ -1,5 +1,5 @@
 /** The words by which the search finds the lab. Each list has at least three. */
-import type { LabWords } from '../../../scenario/system/types';
+import type { LabWords } from '../../../scenario/lab/types';
 
 export const words: LabWords = {
   keywords: ['queue limit', 'queue depth', 'queueing delay'],

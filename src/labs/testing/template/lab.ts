@@ -1,5 +1,5 @@
 /** The simulated system, its settings and charts, and the experiments on it. */
-import type { Lab } from '../../../scenario/system/types';
+import type { Lab } from '../../../scenario/lab/types';
 
 export const lab: Lab = {
   invitation: {

@@ -2,7 +2,8 @@
 import type { Input } from '../../../kernel/input';
 import type { KnobValues } from '../../model/build';
 import type { Aim, Goal } from './guide';
-import type { Lab, LabKnob, ScenarioNode } from '../../system/types';
+import type { Lab, LabKnob } from '../../lab/types';
+import type { ScenarioNode } from '../../system/types';
 import { counted } from '../../text/wording';
 
 /** What the runs of a guide need of its lab. */

@@ -4,7 +4,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { experimentSetup, type ExperimentSetup } from '../../lab/experiment';
 import type { Measure } from '../../lab/measure';
 import type { TalkSlide } from '../talks/talk';
-import type { Experiment, Lab, Opening } from '../../system/types';
+import type { Experiment, Lab, Opening } from '../../lab/types';
 import { parseInput } from '../../text/read-input';
 
 interface Bounds {

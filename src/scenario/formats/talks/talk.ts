@@ -9,7 +9,8 @@ import type { Guide, Stop } from '../guides/guide';
 import type { Moment, MomentSelection } from '../links/moment';
 import { parseInput } from '../../text/read-input';
 import type { SlidePanel } from './talk-file';
-import type { Lab, OpenedCard, Scenario } from '../../system/types';
+import type { Lab, OpenedCard } from '../../lab/types';
+import type { Scenario } from '../../system/types';
 
 export { checkTalk, TALK_LIMITS, writeTalk } from './talk-file';
 

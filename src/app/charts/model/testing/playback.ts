@@ -8,7 +8,7 @@ import { createStepRunner, stageLessonStep } from '../../../../run/lesson/stage'
 import { chartRowData } from '../../../../run/metrics/row';
 import { Session } from '../../../../run/session';
 import type { Lesson } from '../../../../scenario/lab/lesson';
-import type { Lab } from '../../../../scenario/system/types';
+import type { Lab } from '../../../../scenario/lab/types';
 import { describeRun } from '../../../../worker/opened';
 import { titledClips } from '../../bands';
 import type { FixedAxes } from '../axes';

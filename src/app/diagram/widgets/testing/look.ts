@@ -7,7 +7,7 @@ import { drawMarks } from '../paint';
 import type { Still } from '../../../features/export/still';
 import { viewOfSummary } from '../../../../run/cards/summaries';
 import type { Session } from '../../../../run/session';
-import type { Lab, OpenedCard } from '../../../../scenario/system/types';
+import type { Lab, OpenedCard } from '../../../../scenario/lab/types';
 import { detailsOf } from '../../../../worker/details';
 import { describeRun } from '../../../../worker/opened';
 import { cardSummary } from '../../canvas/group-summary';

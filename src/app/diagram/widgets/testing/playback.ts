@@ -10,7 +10,7 @@ import { stageLessonStep } from '../../../../run/lesson/stage';
 import { Session } from '../../../../run/session';
 import { lessonStepsOf, ownPress, type Lesson } from '../../../../scenario/lab/lesson';
 import { builtIn } from '../../../../scenario/model/parts';
-import type { Lab } from '../../../../scenario/system/types';
+import type { Lab } from '../../../../scenario/lab/types';
 import { diagramOf, switchOf } from '../../../../scenario/lab/variants';
 import { describeRun } from '../../../../worker/opened';
 import { lessonLayout, stepRequestOf } from '../../../state/lesson/layout';

@@ -8,7 +8,8 @@ import { nodeKinds } from '../../../../nodes/index';
 import type { Moment } from '../../../../scenario/formats/links/moment';
 import { builtIn } from '../../../../scenario/model/parts';
 import { ENGINE_REVISION, labRevision } from '../../../../scenario/formats/revision';
-import type { Lab, Scenario } from '../../../../scenario/system/types';
+import type { Lab } from '../../../../scenario/lab/types';
+import type { Scenario } from '../../../../scenario/system/types';
 import { momentLink } from '../link';
 import { startOfMoment, type OriginalLab } from '../../../state/run/start';
 

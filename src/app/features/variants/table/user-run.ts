@@ -6,7 +6,7 @@ import { clipsOf, currentBranch } from '../../../../run/history/log';
 import { changesAnyOf, knobsWithout } from '../../../../run/sweep/held-knobs';
 import { experimentSetup } from '../../../../scenario/lab/experiment';
 import { lessonStepsOf, ownPress, type Lesson } from '../../../../scenario/lab/lesson';
-import type { Lab } from '../../../../scenario/system/types';
+import type { Lab } from '../../../../scenario/lab/types';
 import { conditionsOf, faultOf } from '../../../../scenario/lab/variants';
 import { initialKnobValue } from '../../../state/lesson/store';
 import { faultSettingResets } from '../../../state/run/fault-settings';

@@ -3,7 +3,7 @@
  */
 import { afterEach, beforeEach, vi } from 'vitest';
 import { chain } from '../../../../run/testing/sessions';
-import type { Lab } from '../../../../scenario/system/types';
+import type { Lab } from '../../../../scenario/lab/types';
 import { HostWorker } from './host-worker';
 
 export const lab = {
