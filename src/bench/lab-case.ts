@@ -1,8 +1,8 @@
 /** The speed of a lab on the command line, in processor time, so that other programs do not affect it. */
-import { isRelevant, type ParamValue } from '../kernel/params';
-import type { Input } from '../kernel/input';
+import { isRelevant, type ParamValue } from '../kernel/shared/params';
+import type { Input } from '../kernel/shared/input';
 import type { ModelNode } from '../kernel/model';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { loadLab } from '../labs/index';
 import { Sweeper } from '../run/sweep/sweep';
 import { buildModel } from '../scenario/model/build';

@@ -1,5 +1,5 @@
 /** The path of a request through balancer, service, cache and database, at the size of a real system. */
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { RequestTracker } from '../report/runs/request-tracker';
 import { SimulationFactory } from '../report/runs/simulation-factory';
 import { builtIn } from '../scenario/model/parts';

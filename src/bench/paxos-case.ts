@@ -1,6 +1,6 @@
 /** The cost of a search: short runs of five Paxos servers, in each of which one ballot chooses one value. */
 import { Simulation } from '../kernel/simulation';
-import { US_PER_MS } from '../kernel/time';
+import { US_PER_MS } from '../kernel/shared/time';
 import { lab } from '../labs/paxos/lab';
 import { buildModel } from '../scenario/model/build';
 import { builtIn } from '../scenario/model/parts';

@@ -2,7 +2,7 @@
  * The cost of a search: short runs of a Raft cluster with a start, a leader, its crash and a new leader. A run has
  * 198 events on average.
  */
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import { Simulation, type SimulationOptions } from '../kernel/simulation';
 import { clearRecorder, createRecorder } from '../kernel/trace';
 import { lab } from '../labs/raft/lab';

@@ -4,7 +4,7 @@ import { connect } from '../builder/connect';
 import { setParam } from '../builder/edits';
 import { setZones } from '../builder/members';
 import type { Edit } from '../builder/settle';
-import type { ParamValues } from '../kernel/params';
+import type { ParamValues } from '../kernel/shared/params';
 import { limitHeapGrowth } from '../library/heap';
 import { inThreads } from '../library/threads';
 import type { Report } from '../report/findings';

@@ -1,5 +1,5 @@
 /** New parts. Their nodes are appended, so that those of a running system keep their places. */
-import type { ParamValues } from '../kernel/params';
+import type { ParamValues } from '../kernel/shared/params';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import type { Kinds } from './kinds';
 import { arranged, lanesOf, placed, usualSpot, type Spot } from './lanes';

@@ -1,5 +1,5 @@
 /** The way back from a run that parts have joined to its drawing, for somebody who has only the run. */
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import { withoutGuess } from '../scenario/system/guessed';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { defined, withParams } from './kinds';

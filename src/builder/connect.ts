@@ -1,5 +1,5 @@
 /** Draws and removes links. */
-import { ref, type RefSpec } from '../kernel/params';
+import { ref, type RefSpec } from '../kernel/shared/params';
 import type { LinkSettings } from '../nodes/serving/operations';
 import { NEEDS } from '../scenario/model/warnings/needs';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';

@@ -1,5 +1,5 @@
 /** Copy and paste. What is copied is a scenario of some cards, so it can be pasted into another system. */
-import { coerceValue, paramProblem } from '../kernel/params';
+import { coerceValue, paramProblem } from '../kernel/shared/params';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { cardOf, cardsOf, namesOf } from '../scenario/cards/cards';
 import { namesAfter } from './edits';

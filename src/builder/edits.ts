@@ -1,5 +1,5 @@
 /** Edits of whole cards: their names, notes and parameters, and their removal. */
-import { combinationProblem, namesIn, paramProblem, type ParamValue } from '../kernel/params';
+import { combinationProblem, namesIn, paramProblem, type ParamValue } from '../kernel/shared/params';
 import { withGuesses, withoutGuess } from '../scenario/system/guessed';
 import { COUNT, type Scenario } from '../scenario/system/types';
 import { nodesOfPart } from './add';

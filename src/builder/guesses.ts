@@ -1,5 +1,5 @@
 /** The values of a drawing that are guesses. */
-import { isRelevant, type ParamSpec, type ParamValue } from '../kernel/params';
+import { isRelevant, type ParamSpec, type ParamValue } from '../kernel/shared/params';
 import { withGuesses, withoutGuess } from '../scenario/system/guessed';
 import { COUNT, type Scenario, type ScenarioNode } from '../scenario/system/types';
 import {

@@ -1,6 +1,6 @@
 /** What follows from the popularity of keys, by arithmetic: the hit ratio of a warm cache, and uneven loads. */
-import { exp, pow } from '../kernel/maths';
-import type { ParamValues } from '../kernel/params';
+import { exp, pow } from '../kernel/shared/maths';
+import type { ParamValues } from '../kernel/shared/params';
 
 /** Keys of about the same popularity: their number, and the share of requests for each. */
 function bandsOf({ keys, keySkew, hotRatio }: ParamValues): { size: number; share: number }[] {

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { conditionsOf, type ParamValue } from '../kernel/params';
+import { conditionsOf, type ParamValue } from '../kernel/shared/params';
 import { runSystem } from '../labs/testing/own-system';
 import { inputsOf } from '../labs/testing/runs';
 import { buildModel } from '../scenario/model/build';

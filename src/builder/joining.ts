@@ -1,6 +1,6 @@
 /** Brings the edits of a drawing into its run as inputs, so that the past of the run stays as it was. */
-import type { Input } from '../kernel/input';
-import { combinationProblem, namesIn } from '../kernel/params';
+import type { Input } from '../kernel/shared/input';
+import { combinationProblem, namesIn } from '../kernel/shared/params';
 import type { Checked } from '../patterns/reading/checked';
 import { withGuesses } from '../scenario/system/guessed';
 import { missingLinks } from '../scenario/model/missing-links';

@@ -1,5 +1,5 @@
 /** The links and ports that the canvas draws. They are read back from the references of the nodes. */
-import { isRelevant, type PortType } from '../kernel/params';
+import { isRelevant, type PortType } from '../kernel/shared/params';
 import { calleesOf } from '../nodes/serving/operations';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { cardOf, cardsOf, type DrawnCard } from '../scenario/cards/cards';

@@ -2,7 +2,7 @@
  * How full each part would be, by arithmetic: the rate on its way ÷ (members × workers ÷ time). The time of a service
  * includes its calls. A rate limiter is full at its limit. Waiting in queues and retries are left out.
  */
-import type { ParamValues } from '../kernel/params';
+import type { ParamValues } from '../kernel/shared/params';
 import {
   entryOf,
   routeShares,

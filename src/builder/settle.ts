@@ -1,5 +1,5 @@
 /** The end of each edit: the network follows the references, and the limits of a scenario are kept. */
-import { communicatingPairs } from '../kernel/required-links';
+import { communicatingPairs } from '../kernel/shared/required-links';
 import { LIMITS } from '../scenario/formats/scenarios/schema';
 import { calleesOf } from '../nodes/serving/operations';
 import type { Scenario, ScenarioLink } from '../scenario/system/types';

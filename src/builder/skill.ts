@@ -2,7 +2,7 @@
  * What a coding assistant needs to describe a system and to get its report. It is printed by `faultline skill`, and
  * shipped as `SKILL.md`. Parts and settings come from the palette.
  */
-import type { ParamValues } from '../kernel/params';
+import type { ParamValues } from '../kernel/shared/params';
 import { LIMITS } from '../scenario/formats/scenarios/schema';
 import { MANAGEABLE, PALETTE, partById, type Part } from '../scenario/cards/palette';
 import type { Kinds } from './kinds';

@@ -1,6 +1,6 @@
 /** Settings that decide what a full part does, as the builder sets them. */
 import { describe, expect, it } from 'vitest';
-import type { ParamValues } from '../kernel/params';
+import type { ParamValues } from '../kernel/shared/params';
 import { part, runSystem, systemOf, team } from '../labs/testing/own-system';
 import { buildModel } from '../scenario/model/build';
 import { lacksOf } from '../scenario/model/warnings/lacks';

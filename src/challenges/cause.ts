@@ -1,8 +1,8 @@
 /** What a run shows of why it missed a target: a part that stood alone, a long wait for a dead one, a full one. */
 import { standsFor } from '../scenario/cards/stands-for';
-import { takesDown, type Input } from '../kernel/input';
+import { takesDown, type Input } from '../kernel/shared/input';
 import type { ModelNode } from '../kernel/model';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { describeFailureCause } from '../run/why/without-fault/index';
 import { hasMetric } from '../run/metrics/metrics-of';
 import type { Scenario } from '../scenario/system/types';

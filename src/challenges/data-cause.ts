@@ -1,5 +1,5 @@
 /** Why a target about data was missed: stale reads, lost writes, and work that was done never or too often. */
-import { takesDown, type Input } from '../kernel/input';
+import { takesDown, type Input } from '../kernel/shared/input';
 import type { ModelNode } from '../kernel/model';
 import { counted } from '../scenario/text/wording';
 import { countIn, type Finished } from './figures';

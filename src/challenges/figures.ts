@@ -1,6 +1,6 @@
 /** Reads the figure of a target from a finished run. */
 import type { ModelNode } from '../kernel/model';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import type { TraceSource } from '../run/history/past';
 import { measure } from '../run/metrics/measure';
 import { hasMetric } from '../run/metrics/metrics-of';

@@ -4,7 +4,7 @@ import { specOf, valuesOf, type Kinds } from '../builder/kinds';
 import { drawnLinks, usedCards } from '../builder/links';
 import { challengeParamsOf } from '../scenario/cards/in-challenge';
 import { isListed, partOf } from '../scenario/cards/palette';
-import { isRelevant } from '../kernel/params';
+import { isRelevant } from '../kernel/shared/params';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { counted } from '../scenario/text/wording';
 import { allNodes, designOf } from './design';

@@ -4,7 +4,7 @@ import { priceOf } from '../builder/cost';
 import type { Model } from '../kernel/model';
 import { Simulation } from '../kernel/simulation';
 import { RunStopped } from '../kernel/stopped';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { SLICE_EVENTS } from '../report/runs/simulation-factory';
 import { RequestTracker } from '../report/runs/request-tracker';
 import { takeCheckpoint } from '../run/history/checkpoints';

@@ -1,10 +1,10 @@
 /** Turns the trials of a challenge into runs of one design. A trial cannot know what the user calls the parts. */
 import { groupOf } from '../scenario/cards/cards';
 import { isHelper, partOf } from '../scenario/cards/palette';
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import type { Model } from '../kernel/model';
-import { namesIn } from '../kernel/params';
-import { US_PER_MS } from '../kernel/time';
+import { namesIn } from '../kernel/shared/params';
+import { US_PER_MS } from '../kernel/shared/time';
 import { ScenarioProblem } from '../scenario/model/build';
 import { readInput, readValue } from '../scenario/model/typed-input';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';

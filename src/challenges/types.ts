@@ -1,5 +1,5 @@
 /** The types of a design challenge and of the verdict on a solution. */
-import type { ParamValues } from '../kernel/params';
+import type { ParamValues } from '../kernel/shared/params';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 
 export const CHALLENGE_VERSION = 1;

@@ -1,7 +1,7 @@
-import { actionSpec, ACTIONS } from '../kernel/input';
-import type { ParamSpec, ParamSpecs } from '../kernel/params';
+import { actionSpec, ACTIONS } from '../kernel/shared/input';
+import type { ParamSpec, ParamSpecs } from '../kernel/shared/params';
 import type { Model } from '../kernel/model';
-import { sentRequestUsage } from '../kernel/sent-request';
+import { sentRequestUsage } from '../kernel/shared/sent-request';
 import { loadLesson } from '../labs/lessons';
 import { outcomesFor } from '../library/search';
 import { buildModel } from '../scenario/model/build';

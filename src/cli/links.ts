@@ -1,6 +1,6 @@
 /** `--link` and `--base`: the way from a result to the same moment in the playground. */
-import type { Input } from '../kernel/input';
-import { US_PER_S } from '../kernel/time';
+import type { Input } from '../kernel/shared/input';
+import { US_PER_S } from '../kernel/shared/time';
 import type { Host } from '../library/host';
 import { momentAtEnd } from '../library/moment';
 import { readBase } from '../library/options';

@@ -1,5 +1,5 @@
 /** Reads the options that only `report` has. */
-import { parseDurationUs, US_PER_MS } from '../kernel/time';
+import { parseDurationUs, US_PER_MS } from '../kernel/shared/time';
 import { UsageError } from '../library/usage-error';
 import { LIMIT_MS } from '../report/report';
 import { readTypedSlo } from '../report/typed-slo';

@@ -1,4 +1,4 @@
-import { US_PER_MS } from '../kernel/time';
+import { US_PER_MS } from '../kernel/shared/time';
 import type { Host } from '../library/host';
 import { nameOf } from '../library/plan';
 import { searchSubject, type SearchWords } from '../library/search';

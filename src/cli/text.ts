@@ -1,4 +1,4 @@
-import { formatDuration } from '../kernel/time';
+import { formatDuration } from '../kernel/shared/time';
 import type { MetricSummary, RunSummary } from '../run/metrics/view';
 
 /**

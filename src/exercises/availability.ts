@@ -1,5 +1,5 @@
 /** Total availability, which the unique ids of Gossip Glomers ask for. */
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import { isServed, seconds, type Op } from '../nodes/own-code/workloads/operation';
 import type { Challenge } from './glomers';
 

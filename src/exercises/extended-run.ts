@@ -1,8 +1,8 @@
 /** Plays a run past its usual end, and records its faults and further requests as inputs. */
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import { stateOf } from '../kernel/kinds';
 import type { Simulation } from '../kernel/simulation';
-import { US_PER_MS } from '../kernel/time';
+import { US_PER_MS } from '../kernel/shared/time';
 import { hasEnded, memoOf } from '../nodes/own-code/invariants/support/memo';
 import { CLIENTS } from '../nodes/own-code/messages';
 import {

@@ -2,9 +2,9 @@
  * Extends some seeds past their usual end, for bugs that need time or volume. The stretches are as long as
  * a budget of events allows, so they depend on the code. The inputs that result reproduce the run.
  */
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import type { Simulation } from '../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../kernel/time';
+import { US_PER_MS, US_PER_S } from '../kernel/shared/time';
 import { FURTHER_REQUESTS } from '../nodes/own-code/own-clients/extension';
 import { BRIEF_CRASH_MS } from '../run/search/move-generator';
 import { ExtendedRun, STEP_US, type ExtensionPlan } from './extended-run';

@@ -1,5 +1,5 @@
 /** How long and how much the runs of a check have tried. */
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import type { Op } from '../nodes/own-code/workloads/operation';
 import { counted } from '../scenario/text/wording';
 import type { Extent } from './types';

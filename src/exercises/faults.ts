@@ -1,4 +1,4 @@
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import { CLIENTS } from '../nodes/own-code/messages';
 import { isClientAction } from '../nodes/own-code/own-clients/extension';
 import { ASK_FROM_US, ASK_UNTIL_US, FAULT_SETS } from '../nodes/own-code/rules';

@@ -1,5 +1,5 @@
 /** The figures of a run without faults, and their limits. */
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { unseenForUs } from '../nodes/own-code/workloads/broadcast';
 import { isServed, type Op } from '../nodes/own-code/workloads/operation';
 import { paidShare } from '../nodes/own-code/workloads/payment';

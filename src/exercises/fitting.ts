@@ -1,6 +1,6 @@
 /** What a program changes about its exercise: the names of the nodes, the stores, the wait at the end, and the limits. */
-import type { Input } from '../kernel/input';
-import { US_PER_S } from '../kernel/time';
+import type { Input } from '../kernel/shared/input';
+import { US_PER_S } from '../kernel/shared/time';
 import { furtherRequestsEndUs } from '../nodes/own-code/own-clients/extension';
 import { ASK_UNTIL_US, RECOVERY_US, UNTIL_US } from '../nodes/own-code/rules';
 import type { Program } from '../scenario/system/types';

@@ -1,7 +1,7 @@
 /** Every small change of a right solution fails its check, or `survivors.json` says why not. CI runs a seeded sample. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { murmur3 } from '../kernel/hash';
+import { murmur3 } from '../kernel/shared/hash';
 import { exercises } from './list';
 import { verdictOf } from './testing/checks';
 import { mutantsOf } from './testing/mutants';

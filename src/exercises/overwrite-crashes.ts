@@ -1,5 +1,5 @@
 /** Crashes a node just after it has replaced stored state, to see whether its restart brings the old state back. */
-import { US_PER_MS, US_PER_S } from '../kernel/time';
+import { US_PER_MS, US_PER_S } from '../kernel/shared/time';
 import { BRIEF_CRASH_MS } from '../run/search/move-generator';
 import { STEP_US, type ExtendedRun } from './extended-run';
 

@@ -1,6 +1,6 @@
 /** Makes the runs of a check, in one thread. */
 import type { SeenNode } from '../kernel/index';
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import { diskOf } from '../kernel/kinds';
 import type { Model } from '../kernel/model';
 import { Simulation } from '../kernel/simulation';

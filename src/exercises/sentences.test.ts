@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
-import { takesDown, type Input } from '../kernel/input';
+import { takesDown, type Input } from '../kernel/shared/input';
 import { diskOf } from '../kernel/kinds';
 import type { LostMessage, Message } from '../kernel/message';
 import { Simulation } from '../kernel/simulation';

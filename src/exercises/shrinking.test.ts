@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import { drawMoves } from '../run/search/moves';
 import { aimOf } from './faults';
 import { NO_EXTENT } from './extent';

@@ -1,5 +1,5 @@
 /** Shrinks a failure on the threads of a check. */
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import { isRunaway } from '../nodes/own-code/guest/limits';
 import { isClientAction } from '../nodes/own-code/own-clients/extension';
 import type { Move } from '../run/search/move-generator';

@@ -2,7 +2,7 @@
  * The options `--wait`, `--without` and `--limits` of a check. They travel as a comment in the last line of the code, so links and
  * recordings hold them, and the page obeys them.
  */
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { RECOVERY_US } from '../nodes/own-code/rules';
 import type { Program } from '../scenario/system/types';
 

@@ -1,5 +1,5 @@
 /** A check of a learner's code, as its hosts see it. */
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import type { Sketch } from '../nodes/own-code/view';
 import type { CodeWarning } from '../nodes/own-code/warnings';
 import type { Move } from '../run/search/move-generator';

@@ -1,5 +1,5 @@
 /** The word for a fault, on a node and in a chart. */
-import { ACTIONS, type Input } from '../kernel/input';
+import { ACTIONS, type Input } from '../kernel/shared/input';
 
 const WORDS: Readonly<Partial<Record<string, string>>> = {
   crash: 'down',

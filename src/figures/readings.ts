@@ -1,7 +1,7 @@
 /** What the functions and numbers of a figure read of its run. */
 import type { Ink } from '../app/diagram/widgets/marks';
 import type { Tone } from '../kernel/summary';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import type { SimNode } from '../kernel/world';
 import { viewOfDetails } from '../run/cards/details';
 import { snapshotNode, viewOfSummary } from '../run/cards/summaries';

@@ -1,6 +1,6 @@
 /** One run of a figure of an essay, with one value of its control. It only goes forward. */
-import type { Input } from '../kernel/input';
-import { US_PER_S } from '../kernel/time';
+import type { Input } from '../kernel/shared/input';
+import { US_PER_S } from '../kernel/shared/time';
 import { loadLab } from '../labs/index';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';

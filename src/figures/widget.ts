@@ -1,7 +1,7 @@
 /** One widget of a node's card, without the card. */
 import type { Mark } from '../app/diagram/widgets/marks';
 import { rendererOf } from '../app/diagram/widgets/renderers';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import type { FigureView, NodeReading } from '../scenario/lab/story-figure';
 
 /** The renderers must have been loaded. */

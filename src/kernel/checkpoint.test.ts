@@ -4,7 +4,7 @@ import { lab } from '../labs/load-balancing/lab';
 import { buildModel } from '../scenario/model/build';
 import { builtIn } from '../scenario/model/parts';
 import { appendToLog, createLog, findNonPlainData, logItem, type AppendLog } from './plain';
-import type { ParamSpecs } from './params';
+import type { ParamSpecs } from './shared/params';
 import { Simulation } from './simulation';
 import { canonicalWorld } from './testing/canonical';
 import { chatter, chatterInputs } from './testing/chatter';

@@ -13,7 +13,7 @@ import { createStateChange } from './state-change';
 import { defaultResponseBytes, DEFAULT_BYTES, transmit } from './network';
 import { kindOf, Observer } from './observer';
 import type { NameList } from './model';
-import type { ParamValues } from './params';
+import type { ParamValues } from './shared/params';
 import type { Plain } from './plain';
 import { findPolicy, policyKind, usePolicies } from './policies';
 import type { Probe, ProbeAnswer } from './probe';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Context } from './contract';
 import { defineNode } from './define-node';
-import { int } from './params';
+import { int } from './shared/params';
 import { at, during, nodeIn, tinyRun } from './testing/tiny';
 import type { Trait } from './trait';
 

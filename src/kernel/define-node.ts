@@ -2,7 +2,7 @@
 import type { AnyNodeKind, Context, NodeSummary, NodeKind } from './contract';
 import type { Messages } from './exchange';
 import type { Message, Named } from './message';
-import type { ParamSpecs } from './params';
+import type { ParamSpecs } from './shared/params';
 import type { Plain } from './plain';
 import type { Behaviour, Handler, Handlers, Trait } from './trait';
 

@@ -2,7 +2,7 @@
  * Probability distributions, described as plain data so that knobs can select them and checkpoints can hold them.
  * Sampling takes the generator state of all random streams (`words`) and the offset of one stream: see `random.ts`.
  */
-import { exp, ln, pow } from './maths';
+import { exp, ln, pow } from './shared/maths';
 import { nextExponential, nextNormal, nextUniform } from './random';
 
 /** The distributions available for service times, latencies and client patience. The user sets the mean. */

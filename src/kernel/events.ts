@@ -1,5 +1,5 @@
 /** The types of events in the queue, their encoding, and the description that `Simulation.peek` returns. */
-import type { Input } from './input';
+import type { Input } from './shared/input';
 import type { Shared } from './plain';
 
 /** A message delivery, a node's timer, the end of a piece of work, or a timer of a call or policy. */

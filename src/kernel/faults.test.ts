@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ACTIONS, type Input } from './input';
+import { ACTIONS, type Input } from './shared/input';
 import { localTimeUs } from './lifecycle';
 import { isCut, linkName } from './network';
-import { int, type ParamSpecs } from './params';
+import { int, type ParamSpecs } from './shared/params';
 import type { Simulation } from './simulation';
 import { at, during, MS, nodeIn, tinyKind, tinyRun, type TinyParts } from './testing/tiny';
 

@@ -4,7 +4,14 @@
  * combine. Rules [K-F1] … in `SPEC.md`.
  */
 import { unaffectedBy } from './contract';
-import { actionSpec, parseLinkTarget, parseParamTarget, parseSides, takesDown, type Input } from './input';
+import {
+  actionSpec,
+  parseLinkTarget,
+  parseParamTarget,
+  parseSides,
+  takesDown,
+  type Input,
+} from './shared/input';
 import { inputProblem } from './input-check';
 import {
   crashNode,
@@ -18,10 +25,10 @@ import {
   OUT_OF_MEMORY,
 } from './lifecycle';
 import { findInFlight, applyMessageAction } from './network';
-import { combinationProblem, coerceValue, type ParamValue } from './params';
-import { resolveSentRequest } from './sent-request';
+import { combinationProblem, coerceValue, type ParamValue } from './shared/params';
+import { resolveSentRequest } from './shared/sent-request';
 import type { Simulation } from './simulation';
-import { findUnlinkedPair } from './required-links';
+import { findUnlinkedPair } from './shared/required-links';
 import { addNode, removeNode } from './scaling';
 import type { LinkRule, OpenClip, SimLink, SimNode } from './world';
 import { recordAction } from './action-record';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Context } from './contract';
-import type { Input } from './input';
+import type { Input } from './shared/input';
 import { closeWindows, copyMetrics, createCatalog, createMetrics, registerMetric, setGauge } from './metrics';
 import { gaugeMean, meanOver, totalsOf, windowsBetween } from './readings';
 import { at, during, MS, SEC, tinyKind, tinyRun } from './testing/tiny';

@@ -3,7 +3,7 @@ import type { SeenNode } from './kinds';
 import { closeWindows, setGauge, widenForSilence, type Metrics } from './metrics';
 import type { Simulation } from './simulation';
 import type { Model } from './model';
-import type { ParamValues } from './params';
+import type { ParamValues } from './shared/params';
 import type { SimNode } from './world';
 
 /**

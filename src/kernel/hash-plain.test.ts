@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createTraceHash, hashWord, murmur3, traceHashHex } from './hash';
+import { createTraceHash, hashWord, murmur3, traceHashHex } from './shared/hash';
 import { hashPlain } from './hash-plain';
 import type { Plain } from './plain';
 

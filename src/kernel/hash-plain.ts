@@ -1,5 +1,5 @@
 /** Hashes message bodies, or any other plain data, into the trace hash. */
-import { hashNumber, hashWord, murmur3, type TraceHash } from './hash';
+import { hashNumber, hashWord, murmur3, type TraceHash } from './shared/hash';
 import type { Plain } from './plain';
 
 /** Seed for hashing strings, so that the hash of an empty string is not 0. */

@@ -37,8 +37,8 @@ export type {
 export type { Finding } from './finding';
 export type { Sampling } from './gauges';
 export type { LossCounting } from './losses';
-export { mix32, murmur3 } from './hash';
-export { takesDown } from './input';
+export { mix32, murmur3 } from './shared/hash';
+export { takesDown } from './shared/input';
 export {
   defineRawInvariant,
   type AnyInvariant,
@@ -50,7 +50,7 @@ export { isKilled } from './kill';
 export { changedNodes, diskOf, kindName, policyName, policyStateOf, stateOf } from './kinds';
 export type { KindName, SeenNode, SeenWorld } from './kinds';
 export { localTimeUs, type LifecycleEntry } from './lifecycle';
-export { exp, pow } from './maths';
+export { exp, pow } from './shared/maths';
 export { CANCEL, isAnswered, isConnectionError, isGood, isUnanswered } from './message';
 export type {
   CallEnd,
@@ -67,7 +67,7 @@ export type {
 export { counter, gauge, histogram } from './metric-specs';
 export { DEFAULT_BYTES, forEachInFlight, isCut, pendingMessages } from './network';
 export type { DataFlow, Observer, Operation } from './observer';
-export { cacheByParams, choice, conditionsOf, int, namesIn, onOff, real, ref } from './params';
+export { cacheByParams, choice, conditionsOf, int, namesIn, onOff, real, ref } from './shared/params';
 export type {
   Bound,
   Condition,
@@ -78,7 +78,7 @@ export type {
   ParamValue,
   ParamValues,
   SwitchSpec,
-} from './params';
+} from './shared/params';
 export { appendToLog, copyPlain, createLog, logItem } from './plain';
 export type { AppendLog, Paged, Plain, Shared } from './plain';
 export {
@@ -94,8 +94,8 @@ export type { Probe, ProbeAnswer, ProbeQuestion, SelfReport } from './probe';
 export { forEachPending, NO_EVENT, type EventHandle } from './queue';
 export { createStreams, nextUniform, streamOffset } from './random';
 export type { Model } from './model';
-export { referencedPeers } from './required-links';
-export type { RequestChoices, SentRequest } from './sent-request';
+export { referencedPeers } from './shared/required-links';
+export type { RequestChoices, SentRequest } from './shared/sent-request';
 export type { Scaling } from './scaling';
 export {
   escapeBraces,
@@ -118,7 +118,7 @@ export type {
   RunningReplica,
 } from './narration';
 export type { ActionOutcome, ActionProgress, NodeAction } from './node-action';
-export { formatDuration, US_PER_MS, US_PER_S } from './time';
+export { formatDuration, US_PER_MS, US_PER_S } from './shared/time';
 export type { EntryKind, NoteFacts, TraceEntry } from './trace';
 export type { Handler, Handlers, Trait, WithParams } from './trait';
 export { nextArrivalUs, type Shape } from './workload';

@@ -10,10 +10,10 @@ import {
   parseParamTarget,
   parseSides,
   type Input,
-} from './input';
+} from './shared/input';
 import type { Model } from './model';
-import { coerceValue, namesIn, paramProblem } from './params';
-import { resolveSentRequest } from './sent-request';
+import { coerceValue, namesIn, paramProblem } from './shared/params';
+import { resolveSentRequest } from './shared/sent-request';
 
 /** The problem with an input, in a sentence, or null. */
 export function inputProblem(model: Model, input: Input): string | null {

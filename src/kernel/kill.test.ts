@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Input } from './input';
+import type { Input } from './shared/input';
 import { PROBE } from './probe';
 import { call, runCalls, scriptedPolicy, type Task } from './testing/calling';
 import { conservationProblems } from './testing/conservation';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Context } from './contract';
-import type { Input } from './input';
-import { int, type ParamSpecs } from './params';
+import type { Input } from './shared/input';
+import { int, type ParamSpecs } from './shared/params';
 import { pendingCount } from './queue';
 import type { Simulation } from './simulation';
 import { conservationProblems, counted } from './testing/conservation';

@@ -8,7 +8,7 @@ import { subscribersByTrigger, type AnyInvariant, type Subscribers } from './inv
 import type { NodeId } from './message';
 import { createCatalog, registerMetric, registerRequests, type MetricCatalog } from './metrics';
 import { NameTable } from './names';
-import type { ParamValues } from './params';
+import type { ParamValues } from './shared/params';
 import type { AnyPolicyKind } from './policy';
 
 /** A node as the scenario defines it. */

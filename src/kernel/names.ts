@@ -1,5 +1,5 @@
 /** A cache of the names of messages, timers and work, with their hashes. It is not part of the world. */
-import { murmur3 } from './hash';
+import { murmur3 } from './shared/hash';
 import type { Named } from './message';
 import type { NameList } from './model';
 import type { Plain } from './plain';

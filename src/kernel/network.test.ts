@@ -17,7 +17,7 @@ import {
   tinyRun,
   type PlannedAction,
 } from './testing/tiny';
-import type { Input } from './input';
+import type { Input } from './shared/input';
 
 type Nature = Parameters<typeof tinyLink>[2];
 type Arrival = [number: number, us: number];

@@ -26,7 +26,7 @@ import { EVENT, eventMeta, KIND_MASK } from './events';
 import type { Simulation } from './simulation';
 import { ENTRY } from './trace';
 import { hashPlain } from './hash-plain';
-import { US_PER_S } from './time';
+import { US_PER_S } from './shared/time';
 import type { LinkRule, SimLink, SimNode, World } from './world';
 
 /** Size of a message when its sender gives none. */

@@ -4,8 +4,8 @@ import type { Context } from './contract';
 import type { Messages } from './exchange';
 import type { SeenNode } from './kinds';
 import type { Model } from './model';
-import type { ParamSpecs, ParamsOf } from './params';
-import type { RequestChoices, SentRequest } from './sent-request';
+import type { ParamSpecs, ParamsOf } from './shared/params';
+import type { RequestChoices, SentRequest } from './shared/sent-request';
 
 export interface ActionOutcome {
   /** `partial`: the action has worked, but has left a part of the problem. */

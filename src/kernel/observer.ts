@@ -5,10 +5,10 @@
 import type { SeenNode } from './kinds';
 import { LATENCY_OF, latencyIndex, recordLatency } from './latencies';
 import type { Model } from './model';
-import type { ParamValues } from './params';
+import type { ParamValues } from './shared/params';
 import type { Plain } from './plain';
-import { referencedPeers } from './required-links';
-import { US_PER_MS } from './time';
+import { referencedPeers } from './shared/required-links';
+import { US_PER_MS } from './shared/time';
 import type { World } from './world';
 
 /** A kind's role in the flow of reads and writes. By default a node forwards both to all that its parameters name. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Input } from './input';
+import type { Input } from './shared/input';
 import type { Message } from './message';
 import { during, entriesOf, MS, plannedKind, tinyKind, tinyLink, tinyRun } from './testing/tiny';
 import type { PlannedAction } from './testing/tiny';

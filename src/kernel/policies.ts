@@ -4,7 +4,7 @@
  */
 import type { CallTimer } from './events';
 import type { StateChange, PolicyUse } from './contract';
-import { defaultParams, type ParamValues } from './params';
+import { defaultParams, type ParamValues } from './shared/params';
 import { POLICY_ORDER, type AnyPolicyKind, type PolicyContext } from './policy';
 import {
   cancelEvent,

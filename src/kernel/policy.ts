@@ -7,7 +7,7 @@ import type { PolicyName } from './kinds';
 import type { MachineView, StateChange } from './contract';
 import type { FaultReactions, HealthyState } from './narration';
 import type { NodeId, Status } from './message';
-import type { ParamSpecs, ParamsOf } from './params';
+import type { ParamSpecs, ParamsOf } from './shared/params';
 import type { Plain } from './plain';
 import type { EventHandle } from './queue';
 import type { StepFormatter } from './steps';

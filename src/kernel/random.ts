@@ -6,8 +6,8 @@
  * Doty-Humphrey, PractRand), seeded by splitmix64 (Steele, Lea and Flood 2014) over the seed and Murmur3 of the name.
  * The state is one Int32Array: object fields would be five times slower in Chromium.
  */
-import { exp, ln } from './maths';
-import { murmur3 } from './hash';
+import { exp, ln } from './shared/maths';
+import { murmur3 } from './shared/hash';
 
 /** All streams of a run: four 32-bit words of generator state each. Plain data, part of every checkpoint. */
 export interface RandomStreams {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Input } from './input';
+import type { Input } from './shared/input';
 import type { Message } from './message';
 import type { Scaling } from './scaling';
 import { counted } from './testing/conservation';

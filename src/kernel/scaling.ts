@@ -5,9 +5,9 @@
 import { EVENT } from './events';
 import { resetGauges } from './gauges';
 import { forEachInFlight } from './network';
-import { removalProblem, type ScalingPhase } from './removal';
+import { removalProblem, type ScalingPhase } from './shared/removal';
 import type { Simulation } from './simulation';
-import { US_PER_MS, US_PER_S } from './time';
+import { US_PER_MS, US_PER_S } from './shared/time';
 import type { SimNode } from './world';
 
 /**

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Input } from './input';
+import type { Input } from './shared/input';
 import { localTimeUs } from './lifecycle';
 import { at, during, MS, nodeIn, tinyKind, tinyRun } from './testing/tiny';
 

@@ -1,6 +1,6 @@
 /** The error with which a run stops when an event cannot be handled. */
 import type { Simulation } from './simulation';
-import { formatDuration } from './time';
+import { formatDuration } from './shared/time';
 import { TooMuch } from './too-much';
 
 /**

@@ -1,7 +1,7 @@
 /** A trait is a mixin: behaviour that many kinds share, such as a worker pool. `defineNode` composes traits. */
 import type { NodeSummary, MetricSpec, PolicyUse } from './contract';
 import type { CallEnd, Message, Timer, Work } from './message';
-import type { ParamSpecs, PortType } from './params';
+import type { ParamSpecs, PortType } from './shared/params';
 import type { Plain } from './plain';
 import type { AnyPolicyKind } from './policy';
 import type { Probe } from './probe';

@@ -1,6 +1,6 @@
 /** The arrival times of requests: the rate of a source over time, and the time until the next arrival. */
-import { sinTurns } from './maths';
-import { US_PER_S } from './time';
+import { sinTurns } from './shared/maths';
+import { US_PER_S } from './shared/time';
 
 export const SHAPES = ['steady', 'ramp', 'sine', 'burst'] as const;
 export type ShapeName = (typeof SHAPES)[number];

@@ -1,6 +1,6 @@
 /** Adding and removing nodes in labs: beside faults, in the narration, and as a mitigation. */
 import { expect, it } from 'vitest';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { nodeOf } from '../kernel/world';
 import { NarrationContext } from '../run/narration/context';
 import { explainImpact } from '../run/narration/kind-sentences';

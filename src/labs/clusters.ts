@@ -1,5 +1,5 @@
 /** Parts of the labs in which a fully linked cluster serves two clients. */
-import type { ParamValue } from '../kernel/params';
+import type { ParamValue } from '../kernel/shared/params';
 import type { ScenarioLink, ScenarioNode } from '../scenario/system/types';
 
 interface Part {

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LostMessage, Message, Status } from '../kernel/message';
-import { formatSentRequest, SEND_REQUEST } from '../kernel/sent-request';
+import { formatSentRequest, SEND_REQUEST } from '../kernel/shared/sent-request';
 import { entryInRing, replayTimeRange } from '../run/history/past';
 import type { Session } from '../run/session';
 import { followRequest } from '../run/why/follow';

@@ -1,7 +1,7 @@
 /** Gauges in the worst moment: while their node is down, paused or cut off, they tell the truth or are unknown. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { GaugeSubject } from '../kernel/gauges';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import type { SimNode } from '../kernel/world';
 import { viewOfSummary } from '../run/cards/summaries';
 import type { Session } from '../run/session';

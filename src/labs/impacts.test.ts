@@ -1,7 +1,7 @@
 /** The metrics that beats count agree with what the run shows in another way. */
 import { describe, expect, it } from 'vitest';
 import { stateOf } from '../kernel/kinds';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { CACHE } from '../nodes/caching/kinds';
 import { countTold, createScores } from '../nodes/quorum/invariants/support/scores';
 import { entriesOf } from '../patterns/cache/index';

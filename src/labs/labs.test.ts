@@ -3,7 +3,7 @@
  * each lab.
  */
 import { expect, it } from 'vitest';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { nodeOf } from '../kernel/world';
 import type { RaftNodeState } from '../nodes/raft/raft-server/index';
 import { chartData } from '../run/metrics/charts';

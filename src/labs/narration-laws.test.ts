@@ -3,7 +3,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { OUT_OF_MEMORY } from '../kernel/lifecycle';
 import { createStreams, nextBelow, streamOffset } from '../kernel/random';
 import { isLong } from '../kernel/testing/effort';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { signalSourcesOf } from '../run/metrics/scope';
 import { signalsNow, type Signals } from '../run/metrics/signals';
 import { narrate } from '../run/narration/index';

@@ -1,6 +1,6 @@
 /** The line agrees with the counters where the visitor would see a contradiction: lasting losses, and spikes. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { lessonChartData } from '../run/metrics/lesson';
 import { runViewOf } from '../run/metrics/view';
 import { narrate } from '../run/narration/index';

@@ -1,6 +1,6 @@
 /** The narration tells the whole outcome: every part of a loss, and whether an action has worked. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { runViewOf } from '../run/metrics/view';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { cohortsBetween } from '../kernel/request-cohorts';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { createLog } from '../run/history/log';
 import { meanOf } from '../run/metrics/metrics-of';
 import type { Session } from '../run/session';

@@ -1,7 +1,7 @@
 /** No scenario file ends a run with an internal error. It runs, or it is refused with a sentence. */
 import { expect, it } from 'vitest';
 import { RunStopped } from '../kernel/stopped';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { TooMuch } from '../kernel/too-much';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';

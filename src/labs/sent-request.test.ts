@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { typedInputProblem } from '../kernel/input-check';
 import type { Message } from '../kernel/message';
 import { conservationProblems } from '../kernel/testing/conservation';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { loadDetails } from '../nodes/details';
 import { clientFields } from '../nodes/serving/client-fields';
 import { viewOfDetails } from '../run/cards/details';

@@ -5,7 +5,7 @@ import { invariantStatuses } from '../kernel/invariant';
 import { stateOf } from '../kernel/kinds';
 import type { Simulation } from '../kernel/simulation';
 import { nodeIn } from '../kernel/testing/tiny';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { PAXOS_SERVER } from '../nodes/paxos/kinds';
 import { RAFT_CLIENT, RAFT_SERVER } from '../nodes/raft/kinds';
 import { ZAB_SERVER } from '../nodes/zab/kinds';

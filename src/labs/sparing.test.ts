@@ -1,6 +1,6 @@
 /** The kinds in `SPARING` get a milder test of their links. So the list has none that can do without. */
 import { expect, it } from 'vitest';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import type { Lab } from '../scenario/lab/types';
 import { labEntries } from './index';
 import { openLab } from './testing/open-lab';

@@ -5,7 +5,7 @@ import { RESTART_TIMER } from '../kernel/lifecycle';
 import type { Message, Named } from '../kernel/message';
 import { findInFlight } from '../kernel/network';
 import { isLong } from '../kernel/testing/effort';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { narrateEvent, describeTrigger } from '../run/stepping/narrate-event';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { viewOfDetails } from '../run/cards/details';
 import { viewOfSummary } from '../run/cards/summaries';
 import { narrate } from '../run/narration/index';

@@ -4,7 +4,7 @@
  */
 import { beforeAll, expect, it } from 'vitest';
 import { cohortsBetween } from '../kernel/request-cohorts';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import type { Session } from '../run/session';
 import { buildReplay } from '../run/why/index';
 import { loadAllParts } from '../scenario/model/parts';

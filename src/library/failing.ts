@@ -1,5 +1,5 @@
 /** Says why requests of an own system fail before any fault, or a backlog grows. */
-import { formatDuration } from '../kernel/time';
+import { formatDuration } from '../kernel/shared/time';
 import { hasFailedLately, RECENT_FAILURE_US, describeOngoingFailures } from '../run/why/without-fault/index';
 import { MIN_GROWTH } from '../run/why/without-fault/backlog';
 import type { RunSummary } from '../run/metrics/view';

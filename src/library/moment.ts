@@ -1,5 +1,5 @@
 /** The moment at which a run has ended, for links and recordings. */
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import { releasedRevision } from '../labs/index';
 import { labIdOf } from '../labs/outages/index';
 import { changeBranch, createLog } from '../run/history/log';

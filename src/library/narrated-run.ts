@@ -1,5 +1,5 @@
 /** One run, with the narration that the page shows at its end. */
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { Sweeper, type SweepRunResult } from '../run/sweep/sweep';

@@ -1,8 +1,8 @@
 /** What a command takes but cannot use, in a sentence each. */
 import { drawingWarnings } from '../builder/warnings';
-import { conditionsOf, isRelevant } from '../kernel/params';
-import { parseParamTarget } from '../kernel/input';
-import { formatDuration, US_PER_S } from '../kernel/time';
+import { conditionsOf, isRelevant } from '../kernel/shared/params';
+import { parseParamTarget } from '../kernel/shared/input';
+import { formatDuration, US_PER_S } from '../kernel/shared/time';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { applyKnobs, buildModel } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';

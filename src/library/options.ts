@@ -1,6 +1,6 @@
 /** Options that several commands share. */
 import { availableParallelism } from 'node:os';
-import { parseDurationUs, US_PER_S } from '../kernel/time';
+import { parseDurationUs, US_PER_S } from '../kernel/shared/time';
 import type { Shard } from '../run/sweep/shards';
 import { UsageError } from './usage-error';
 

@@ -1,5 +1,5 @@
 /** Combines the words of a command with the content of a recording into the run to start. */
-import { parseParamTarget, type Input } from '../kernel/input';
+import { parseParamTarget, type Input } from '../kernel/shared/input';
 import type { Model } from '../kernel/model';
 import { releasedRevision } from '../labs/index';
 import { currentBranch } from '../run/history/log';

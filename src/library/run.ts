@@ -1,5 +1,5 @@
 /** `run`: one run, and its summary. */
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { isSameRun, OTHER_VERSION } from '../run/history/saved-moment';
 import { DERIVED_METRICS } from '../run/metrics/metrics-of';
 import type { RunSummary } from '../run/metrics/view';

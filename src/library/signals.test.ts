@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { sim } from '../cli/testing/sim';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { lab as rateLimiting } from '../labs/rate-limiting/lab';
 import { sessionOf } from '../labs/testing/runs';
 import { lastWindow, signalsIn } from '../run/metrics/signals';

@@ -1,6 +1,6 @@
 /** The signals of a run over time, for `run --json --signals`. */
 import { Simulation } from '../kernel/simulation';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { allWindows } from '../run/metrics/whole-run';
 import { modelAt } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';

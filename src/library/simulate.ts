@@ -19,7 +19,7 @@ import type {
   FaultKind,
   RunTo,
 } from '../exercises/types';
-import { parseDurationUs, US_PER_S } from '../kernel/time';
+import { parseDurationUs, US_PER_S } from '../kernel/shared/time';
 import { KeptBusy } from '../nodes/own-code/guest/watchdog';
 import { oneLine } from '../scenario/formats/results/guide-result';
 import { formatInput } from '../scenario/text/words';

@@ -354,7 +354,7 @@ export type {
   NodeView,
   Tone,
 } from '../kernel/contract';
-export type { NumberSpec, ParamSpec, ParamValue } from '../kernel/params';
+export type { NumberSpec, ParamSpec, ParamValue } from '../kernel/shared/params';
 export type { RunDescription, NodeDescription } from './opened';
 export type { LatencyPart } from '../run/trace/hop';
 export type * from './charts';

@@ -1,5 +1,5 @@
 /** The background jobs that compare the variants of a lab. */
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import type { LessonStepStart } from '../run/lesson/play';
 import type { ComparedSystem, VariantResult, VariantRun } from '../run/sweep/variant-run';
 import type { Play } from '../scenario/lab/lesson';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { drawings, pick, sketch } from '../builder/testing/random';
 import { isLong } from '../kernel/testing/effort';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { labEntries, loadLab } from '../labs/index';
 import { inputsOf } from '../labs/testing/runs';
 import { createLog } from '../run/history/log';

@@ -3,7 +3,7 @@
  * of the SLO are in `incidents/words.ts`.
  */
 import { cardsOf, groupOf, hasHelpers } from '../scenario/cards/cards';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import type { Scenario } from '../scenario/system/types';
 import { counted } from '../scenario/text/wording';
 import { MIN_DEFAULT_LIMIT_MS, IMPACT_THRESHOLD } from './comparing';

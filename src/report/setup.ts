@@ -1,5 +1,5 @@
 /** Surveys a system, and derives from that the runs of its report: their scale, times and latency limit. */
-import { US_PER_MS, US_PER_S } from '../kernel/time';
+import { US_PER_MS, US_PER_S } from '../kernel/shared/time';
 import { watchSecFor } from './incidents/slo';
 import { defaultLimitMs, NO_REPORT } from './report-words';
 import type { ResiliencePlan, RunJob, Survey, Trial, WorkOptions } from './runs/jobs';

@@ -1,5 +1,5 @@
 /** Fits a report into its budget. It counts events and reads no clock, so every machine makes the same runs. */
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { DURING_FAULT } from '../run/recovery/requests';
 import { faultsToInject } from './failures';
 import type { Part, Survey } from './runs/jobs';

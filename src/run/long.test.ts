@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { expect, it, vi } from 'vitest';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { bytesOf } from './history/checkpoints';
 import { liveHeapBytes } from './testing/memory';
 import { chain, momentOf, openSession, quiet } from './testing/sessions';

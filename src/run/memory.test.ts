@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import type { World } from '../kernel/world';
 import { loadLab } from '../labs/index';
 import { bytesOf } from './history/checkpoints';

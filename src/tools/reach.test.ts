@@ -58,7 +58,7 @@ it('the slow unit tests have the tag on their file, on a test, or under a condit
 
 it('the kinds are loaded only for a test that imports their registry, also through helpers', () => {
   const needsKinds = (name: string) => dependsOn(resolve(`src/${name}.test.ts`), ['src/nodes/index.ts']);
-  expect(['kernel/time', 'nodes/kinds', 'labs/saga/lab'].map(needsKinds)).toEqual([false, true, true]);
+  expect(['kernel/shared/time', 'nodes/kinds', 'labs/saga/lab'].map(needsKinds)).toEqual([false, true, true]);
 });
 
 it('the long tests are those that read their switch, also through helpers, and those tagged as slow', () => {

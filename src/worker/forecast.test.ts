@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { freePlays, labsForLaws } from '../labs/testing/free-play';
 import { extremesOf, placesOfKnob } from '../labs/testing/knobs';
 import { sessionOf } from '../labs/testing/runs';

@@ -5,7 +5,7 @@ import { forEachInFlight } from '../kernel/network';
 import type { Model } from '../kernel/model';
 import type { Simulation } from '../kernel/simulation';
 import { ENTRY } from '../kernel/trace';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import {
   LINK_FRAME_STRIDE,
   MESSAGE_STYLE,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../kernel/input';
+import type { Input } from '../kernel/shared/input';
 import type { NodeView } from '../kernel/contract';
 import type { EventStream } from '../nodes/events/view';
 import type { ReplicatedLog } from '../nodes/serving/view';

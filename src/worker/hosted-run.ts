@@ -4,7 +4,7 @@
  */
 import { invariantStatuses } from '../kernel/invariant';
 import { RunStopped } from '../kernel/stopped';
-import { formatDuration } from '../kernel/time';
+import { formatDuration } from '../kernel/shared/time';
 import { SNAPSHOT_EVERY_MS } from '../protocol/frame';
 import { BUDGET_BYTES } from '../run/history/checkpoints';
 import type { Branch } from '../run/history/log';

@@ -3,7 +3,7 @@
  * trace.
  */
 import { expect, it } from 'vitest';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { loadLab } from '../labs/index';
 import type { ResponseOf, FromWorker, RequestType, Requests } from '../protocol/messages';
 import { createLog } from '../run/history/log';

@@ -1,6 +1,6 @@
 /** The cards of a run show the signals of its charts, however the run has got to its playhead. */
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import { freePlays, labsForLaws } from '../labs/testing/free-play';
 import { sessionOf } from '../labs/testing/runs';
 import type { SummaryView } from '../run/cards/summaries';

@@ -8,7 +8,7 @@ import { forEachInFlight } from '../kernel/network';
 import { CAUSE, STRIDE } from '../kernel/queue';
 import type { Simulation } from '../kernel/simulation';
 import { ENTRY, ENTRY_KINDS, laterInEvent, type Recorder } from '../kernel/trace';
-import { US_PER_S } from '../kernel/time';
+import { US_PER_S } from '../kernel/shared/time';
 import {
   FATE,
   FLIGHT,

@@ -1,7 +1,7 @@
 /** Laws of the labels of inputs: they are words, name only what is drawn, and stay legible in a chart. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ACTIONS, type ActionSpec, type Input } from '../../kernel/input';
+import { ACTIONS, type ActionSpec, type Input } from '../../kernel/shared/input';
 import { isLong } from '../../kernel/testing/effort';
 import { loadLab } from '../../labs/index';
 import { testedLabs } from '../../labs/testing/open-lab';

@@ -1,5 +1,5 @@
 /** Selects the inputs that the charts mark, and labels them. A clip is an input together with its duration. */
-import { isSentRequest } from '../../kernel/sent-request';
+import { isSentRequest } from '../../kernel/shared/sent-request';
 import type { Clip } from '../../protocol/messages';
 import { faultTag, inputLabel, type Naming } from '../../scenario/text/input-label';
 import { isMoment } from './slider/range';

@@ -1,5 +1,5 @@
 /** Marks the numbers of an import that the flowchart does not give. */
-import { isRelevant } from '../../kernel/params';
+import { isRelevant } from '../../kernel/shared/params';
 import { withGuesses } from '../../scenario/system/guessed';
 import { COUNT, type Scenario, type ScenarioNode } from '../../scenario/system/types';
 import { cardOf, changed } from '../../scenario/cards/cards';

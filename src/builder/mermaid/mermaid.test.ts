@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
 import { createLog } from '../../run/history/log';
 import { runViewOf } from '../../run/metrics/view';

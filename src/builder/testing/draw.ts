@@ -1,5 +1,5 @@
 /** Drawings for tests. */
-import type { ParamValues } from '../../kernel/params';
+import type { ParamValues } from '../../kernel/shared/params';
 import { builtIn } from '../../scenario/model/parts';
 import { emptyScenario, type Scenario } from '../../scenario/system/types';
 import { add } from '../add';

@@ -9,7 +9,7 @@ import { callFacts, setCall, setCarried } from '../../builder/link-settings';
 import { drawnLinks } from '../../builder/links';
 import { setCount } from '../../builder/members';
 import { andThen, refused, type Edit } from '../../builder/settle';
-import { isRelevant, type ParamSpec, type ParamValue } from '../../kernel/params';
+import { isRelevant, type ParamSpec, type ParamValue } from '../../kernel/shared/params';
 import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import type { Challenge } from '../types';

@@ -2,7 +2,7 @@
 import { cardsOf } from '../../scenario/cards/cards';
 import { valuesOf } from '../../builder/kinds';
 import { drawnLinks, isCall, reached } from '../../builder/links';
-import type { ParamValues } from '../../kernel/params';
+import type { ParamValues } from '../../kernel/shared/params';
 import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import type { Challenge } from '../types';

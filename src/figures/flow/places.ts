@@ -2,7 +2,7 @@
 import type { Box } from '../../app/diagram/canvas/geometry';
 import { around, box, flattenMarks, text, type Mark, type Paint } from '../../app/diagram/widgets/marks';
 import { dimmed } from '../../app/diagram/widgets/dim';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { SimNode } from '../../kernel/world';
 import { dialOf } from '../../run/cards/summaries';
 import type { FlowPart, Place } from '../../scenario/lab/story-figure';

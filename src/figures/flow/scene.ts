@@ -4,7 +4,7 @@ import type { LostMessage, Message, Work } from '../../kernel/message';
 import { forEachInFlight, isLostToCut } from '../../kernel/network';
 import { AT, CAUSE, forEachPending, LINK_STRIDE, META } from '../../kernel/queue';
 import { PARKED_US, slotOf, STRIDE } from '../../kernel/queue';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { entryAt, entryCount, firstEntryOf } from '../../kernel/trace';
 import type { SimNode } from '../../kernel/world';
 import type { Job, Station } from '../../nodes/serving/station';

@@ -1,8 +1,8 @@
 /** The steps of a lab or an outage as runs, each with the sentence that the page says there and a link to it. */
 import { withKeyNames } from '../../app/features/narration/key-names';
 import { lessonStepSentence } from '../../app/state/lesson/narration';
-import type { Input } from '../../kernel/input';
-import { US_PER_S } from '../../kernel/time';
+import type { Input } from '../../kernel/shared/input';
+import { US_PER_S } from '../../kernel/shared/time';
 import { loadLesson } from '../../labs/lessons';
 import { loadGuide } from '../../labs/guides';
 import { labEntries, loadLab } from '../../labs/index';

@@ -1,7 +1,7 @@
 /** The runs that the control of a step's figure chooses between, and the time that each plays. */
 import { runLabelsOf } from '../../app/state/lesson/narration';
-import type { Input } from '../../kernel/input';
-import { US_PER_S } from '../../kernel/time';
+import type { Input } from '../../kernel/shared/input';
+import { US_PER_S } from '../../kernel/shared/time';
 import { stageLessonStep, type StagedLessonStep } from '../../run/lesson/stage';
 import type { KnobValues } from '../../scenario/model/build';
 import { stopUs } from '../../scenario/formats/guides/guide';

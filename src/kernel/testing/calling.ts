@@ -1,6 +1,6 @@
 /** A fixture for tests of calls: one node calls another, under scripted policies. */
 import type { AnyNodeKind, Context } from '../contract';
-import type { Input } from '../input';
+import type { Input } from '../shared/input';
 import type { CallEnd, Message, Status } from '../message';
 import { definePolicy, PASS, type AnyPolicyKind, type PolicyKind, type PolicyStage } from '../policy';
 import type { Simulation } from '../simulation';

@@ -4,10 +4,10 @@
  */
 import fc from 'fast-check';
 import type { Context } from '../contract';
-import type { Input } from '../input';
+import type { Input } from '../shared/input';
 import { defineRawInvariant } from '../invariant';
 import { isGood, type Message } from '../message';
-import type { ParamSpecs } from '../params';
+import type { ParamSpecs } from '../shared/params';
 import { definePolicy } from '../policy';
 import { at, during, mesh, MS, tinyKind, type TinyParts } from './tiny';
 

@@ -1,9 +1,9 @@
 /** Small models for kernel tests: nodes that follow a plan, and links without delay unless the test sets one. */
 import type { AnyNodeKind, Context, NodeKind } from '../contract';
-import type { Input } from '../input';
+import type { Input } from '../shared/input';
 import type { AnyInvariant } from '../invariant';
 import { createModel, type Model, type ModelLink, type ModelNode } from '../model';
-import { defaultParams, type ParamSpecs, type ParamValue } from '../params';
+import { defaultParams, type ParamSpecs, type ParamValue } from '../shared/params';
 import type { AnyPolicyKind } from '../policy';
 import { Simulation } from '../simulation';
 import { createRecorder, entryAt, entryCount, type EntryKind, type Note, type TraceEntry } from '../trace';

@@ -1,7 +1,7 @@
 /** Results that this lab must show in addition to its experiments. */
 import { describe, expect, it } from 'vitest';
 import { historyOf } from '../../nodes/quorum/invariants/support/quorum';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import type { QuorumNodeState } from '../../nodes/quorum/quorum-node/index';
 import type { StoreScore } from '../../nodes/quorum/view';

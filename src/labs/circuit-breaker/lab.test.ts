@@ -3,7 +3,7 @@ import { invariantStatuses } from '../../kernel/invariant';
 import type { StateChange } from '../../kernel/contract';
 import type { Message } from '../../kernel/message';
 import { entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import { policyUse } from '../../nodes/serving/policies/flatten';
 import type { BreakerPolicyState } from '../../nodes/serving/policies/circuit-breaker/index';

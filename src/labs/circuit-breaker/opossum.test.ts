@@ -1,7 +1,7 @@
 /** The preset *opossum defaults* beside measurements of opossum 10 at 40 requests a second. */
 import { describe, expect, it } from 'vitest';
 import type { StateChange } from '../../kernel/contract';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { entryAt, entryCount } from '../../kernel/trace';
 import type { KnobValues } from '../../scenario/model/build';
 import { runFor } from '../testing/runs';

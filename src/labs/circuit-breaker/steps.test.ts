@@ -1,7 +1,7 @@
 /** The steps of the breaker are true, and few lead from a crash to its opening. */
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { World } from '../../kernel/world';
 import type { BreakerPolicyState } from '../../nodes/serving/policies/circuit-breaker/index';
 import { viewBreaker } from '../../patterns/circuit-breaker/index';

@@ -1,6 +1,6 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import type { HashRouterState } from '../../nodes/placement/hash-router/index';
 import { countsOf } from '../../patterns/consistent-hashing/index';

@@ -1,7 +1,7 @@
 /** Results that this lab must show in addition to its experiments. */
 import { describe, expect, it } from 'vitest';
 import { diskOf } from '../../kernel/kinds';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { STORE_SHARD, TASK_CLIENT } from '../../nodes/stores/kinds';
 import { candidatesOf } from '../../nodes/stores/measures';
 import type { Adviser } from '../../nodes/stores/view';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import type { FencedStorageState } from '../../nodes/leases/fenced-storage/state';
 import type { Session } from '../../run/session';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/lab/types';

@@ -3,10 +3,10 @@
  * place in which the keys can be kept.
  */
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { counted } from '../../kernel/testing/conservation';
 import { createRecorder, type Recorder } from '../../kernel/trace';
 import { nodeOf } from '../../kernel/world';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
 import { counted } from '../../kernel/testing/conservation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import type { AccountLedgerState } from '../../nodes/payments/account-ledger/state';
 import type { PaymentAnswer } from '../../nodes/payments/messages';

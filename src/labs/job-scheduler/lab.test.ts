@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { Schedule, Totals } from '../../nodes/scheduling/view';
 import { runViewOf } from '../../run/metrics/view';
 import { buildModel, LATENCY_KNOB, type KnobValues } from '../../scenario/model/build';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { World } from '../../kernel/world';
 import { chartData } from '../../run/metrics/charts';
 import { runViewOf } from '../../run/metrics/view';

@@ -3,7 +3,7 @@
  * Source of KF-8: computed.
  */
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { readable, talliesOf } from '../../nodes/voting/observing';
 import { VOTE_DISPLAY, VOTE_INTAKE } from '../../nodes/voting/kinds';
 import { diskOf, stateOf } from '../../kernel/kinds';

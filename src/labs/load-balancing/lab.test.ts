@@ -4,7 +4,7 @@ import { invariantStatuses } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
 import type { RunView } from '../../scenario/lab/types';

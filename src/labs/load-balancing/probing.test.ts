@@ -7,7 +7,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import { changesOf, entriesOf, traced } from '../testing/traces';
 import { lab } from './lab';
 

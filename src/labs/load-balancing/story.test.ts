@@ -1,6 +1,6 @@
 /** The numbers in the story must equal those of the lab. */
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeKinds } from '../../nodes/index';
 import { sharedRun } from '../testing/experiments';
 import { lab } from './lab';

@@ -8,7 +8,7 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';
 import { isLong } from '../../kernel/testing/effort';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
 import { lab } from './lab';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { diskOf } from '../../kernel/kinds';
 import type { Message } from '../../kernel/message';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { REGION } from '../../nodes/replication/kinds';
 import type { ReplicaAnswer } from '../../nodes/replication/messages';
 import { usersAt } from '../../nodes/replication/region-users/addresses';

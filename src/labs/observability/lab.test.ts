@@ -1,7 +1,7 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../kernel/params';
-import { US_PER_S } from '../../kernel/time';
+import type { ParamValue } from '../../kernel/shared/params';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { Monitoring, Trace, Traces } from '../../nodes/telemetry/view';
 import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';

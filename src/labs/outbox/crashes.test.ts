@@ -1,9 +1,9 @@
 /** One order, with a crash of each node before and after each of its steps. The test checks the result. */
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { createRecorder, type Recorder } from '../../kernel/trace';
 import { nodeOf } from '../../kernel/world';
 import type { LedgerState } from '../../nodes/work-queue/ledger/state';

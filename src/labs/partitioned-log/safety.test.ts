@@ -3,12 +3,12 @@
  * to the end.
  */
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import { invariantStatuses } from '../../kernel/invariant';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { at } from '../../kernel/testing/tiny';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import type { CoordinatorState } from '../../nodes/partitioned-log/group-coordinator/index';
 import type { BrokerState } from '../../nodes/partitioned-log/log-broker/index';

@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import { stateOf } from '../../kernel/kinds';
 import { nodeIn } from '../../kernel/testing/tiny';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { PAXOS_SERVER } from '../../nodes/paxos/kinds';
 import { RAFT_CLIENT } from '../../nodes/raft/kinds';
 import type { Board } from '../../nodes/serving/view';

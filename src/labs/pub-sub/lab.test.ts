@@ -1,7 +1,7 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import type { SubscriberState } from '../../nodes/pub-sub/subscriber/state';
 import type { Session } from '../../run/session';

@@ -1,6 +1,6 @@
 /** Results that this lab must show in addition to its experiments. The tests of every lab check the experiments. */
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import type { QuorumNodeState } from '../../nodes/quorum/quorum-node/index';
 import { versionsIn } from '../../patterns/quorum/index';

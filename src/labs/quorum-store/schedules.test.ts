@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { historyOf } from '../../nodes/quorum/invariants/support/quorum';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
 import type { StateChange } from '../../kernel/contract';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
 import { nodeOf } from '../../kernel/world';
 import { raftServerParams } from '../../nodes/raft/raft-server/params';

@@ -4,7 +4,7 @@ import type { StateChange } from '../../kernel/contract';
 import { invariantStatuses } from '../../kernel/invariant';
 import { isGood, type Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import type { Note } from '../../kernel/trace';
 import { nodeOf } from '../../kernel/world';
 import type { WitnessState } from '../../nodes/replication/failover-witness/index';

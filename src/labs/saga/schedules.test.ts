@@ -5,7 +5,7 @@ import { conservationProblems, counted } from '../../kernel/testing/conservation
 import { isLong } from '../../kernel/testing/effort';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf, type World } from '../../kernel/world';
 import type { OrchestratorState } from '../../nodes/saga/saga-orchestrator/state';
 import type { ParticipantState } from '../../nodes/saga/saga-participant/state';

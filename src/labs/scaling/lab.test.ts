@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import type { Message, Named } from '../../kernel/message';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { EntryKind } from '../../kernel/trace';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import type { PlannerState } from '../../nodes/sharding/shard-planner/index';
 import type { ShardState } from '../../nodes/sharding/shard/index';

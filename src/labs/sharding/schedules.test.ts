@@ -4,7 +4,7 @@ import { invariantStatuses } from '../../kernel/invariant';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems } from '../../kernel/testing/conservation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf, type World } from '../../kernel/world';
 import type { PlannerState } from '../../nodes/sharding/shard-planner/index';
 import type { MoveStateName } from '../../patterns/sharding/index';

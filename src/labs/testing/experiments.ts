@@ -2,7 +2,7 @@
  * Runs of experiments, shared by the tests of every lab and those of one lab. Each run is made once. Only the runs of
  * the lab under test are kept.
  */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { runExperiment } from '../../run/grading/experiment';
 import type { Session } from '../../run/session';
 import { experimentSetup } from '../../scenario/lab/experiment';

@@ -1,6 +1,6 @@
 /** The parameters behind the knobs of a lab, with their ranges and initial values. */
-import { parseParamTarget } from '../../kernel/input';
-import { conditionsOf, type ParamSpec, type ParamValue } from '../../kernel/params';
+import { parseParamTarget } from '../../kernel/shared/input';
+import { conditionsOf, type ParamSpec, type ParamValue } from '../../kernel/shared/params';
 import { nodeKinds } from '../../nodes/index';
 import { LATENCY_KNOB, LOSS_KNOB, type KnobValues } from '../../scenario/model/build';
 import type { Lab } from '../../scenario/lab/types';

@@ -5,7 +5,7 @@ import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
 import type { ProtocolStep } from '../../kernel/steps';
 import { eventsWithSteps } from '../../kernel/testing/stepping';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { createRecorder, entryAt } from '../../kernel/trace';
 import type { World } from '../../kernel/world';
 import { buildModel, type KnobValues } from '../../scenario/model/build';

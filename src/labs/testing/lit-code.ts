@@ -1,5 +1,5 @@
 /** Examples of a lab's shown functions at work: for each statement, the first event that runs it. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { Counters } from '../../run/code/counter';
 import { explainLatest } from '../../run/code/explain';
 import { SideRun } from '../../run/code/side-run';

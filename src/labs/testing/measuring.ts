@@ -1,6 +1,6 @@
 /** Runs for measurements over many seeds. They keep no trace and no windows, so counters count from the start. */
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/lab/types';

@@ -1,6 +1,6 @@
 /** Checks a narration's text against the run itself: its counters, nodes and marks. */
 import type { Impact } from '../../kernel/narration';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { countOf } from '../../run/metrics/metrics-of';
 import { signalsIn, signalsNow } from '../../run/metrics/signals';
 import type { Session } from '../../run/session';

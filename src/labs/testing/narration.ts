@@ -1,5 +1,5 @@
 /** Laws of the narration: what it says must be what the counters and the cards show. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { viewOfSummary } from '../../run/cards/summaries';
 import { chartedErrors } from '../../run/narration/testing/figures';
 import { countOf } from '../../run/metrics/metrics-of';

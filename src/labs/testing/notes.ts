@@ -1,7 +1,7 @@
 /** The notes that nodes have sent in a run, for tests that count messages. */
 import type { Message } from '../../kernel/message';
 import { entriesOf } from '../../kernel/testing/tiny';
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import type { Session } from '../../run/session';
 
 /** The number of notes of each type, from a time on. */

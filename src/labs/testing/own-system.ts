@@ -1,5 +1,5 @@
 /** Small systems for tests, as somebody would write them into a file: nodes with references, and no links. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';

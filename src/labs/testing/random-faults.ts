@@ -3,7 +3,7 @@ import { invariantStatuses } from '../../kernel/invariant';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { at, during } from '../../kernel/testing/tiny';
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import { drawSchedule, faultMenu } from '../../run/search/schedule';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { experimentSetup } from '../../scenario/lab/experiment';

@@ -1,5 +1,5 @@
 /** Scenario files as nobody should write them: any kinds, pointed at anything, with any values and faults. */
-import type { ParamSpec, ParamValue } from '../../kernel/params';
+import type { ParamSpec, ParamValue } from '../../kernel/shared/params';
 import { createStreams, nextUniform, streamOffset } from '../../kernel/random';
 import { kindNames, nodeKinds } from '../../nodes/index';
 import type { Lab } from '../../scenario/lab/types';

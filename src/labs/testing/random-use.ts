@@ -1,7 +1,7 @@
 /** Tests random combinations of knobs, faults and changes of knobs during the run. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { LATENCY_KNOB, ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import { userActionsOf, ACTION_SEC } from './user-actions';
 import { extremesOf } from './knobs';

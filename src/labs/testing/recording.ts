@@ -3,7 +3,7 @@
  * recording tells where, and what happened there before.
  */
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { createRecorder, entryAt, entryCount } from '../../kernel/trace';
 import { describeEntry } from '../../run/describe-trace';
 import { buildModel } from '../../scenario/model/build';

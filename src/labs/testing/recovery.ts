@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Model } from '../../kernel/model';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { faultMenu } from '../../run/search/schedule';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import { readFile } from '../../scenario/formats/file';

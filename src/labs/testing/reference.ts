@@ -1,6 +1,6 @@
 /** The pages of `docs/reference/`, made from the node kinds themselves. */
 import type { AnyNodeKind } from '../../kernel/contract';
-import type { Condition, ParamSpec } from '../../kernel/params';
+import type { Condition, ParamSpec } from '../../kernel/shared/params';
 
 export interface Described {
   kind: AnyNodeKind;

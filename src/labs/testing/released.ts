@@ -1,6 +1,6 @@
 /** The data of this version that users may have saved: scenarios of labs, and all names. */
-import { ACTIONS } from '../../kernel/input';
-import { defaultParams, type ParamSpec, type ParamSpecs } from '../../kernel/params';
+import { ACTIONS } from '../../kernel/shared/input';
+import { defaultParams, type ParamSpec, type ParamSpecs } from '../../kernel/shared/params';
 import { invariantIds } from '../../nodes/invariants';
 import { nodeKinds, policyKinds } from '../../nodes/index';
 import type { Lab } from '../../scenario/lab/types';

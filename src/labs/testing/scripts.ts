@@ -3,7 +3,7 @@
  * describes the run, the part below it lists the events. A new script needs only the upper part: `UPDATE_GOLDEN=1`
  * writes the rest.
  */
-import { parseDurationUs, US_PER_S } from '../../kernel/time';
+import { parseDurationUs, US_PER_S } from '../../kernel/shared/time';
 import { entryAt, entryCount } from '../../kernel/trace';
 import { rowOf } from '../../run/trace/rows';
 import type { KnobValues } from '../../scenario/model/build';

@@ -5,7 +5,7 @@ import type { Message } from '../../kernel/message';
 import { Simulation } from '../../kernel/simulation';
 import type { ProtocolStep } from '../../kernel/steps';
 import { eventsWithSteps } from '../../kernel/testing/stepping';
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import { stepToReaction } from '../../run/stepping/index';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';

@@ -1,7 +1,7 @@
 /** Runs of a lab with their whole trace. */
 import type { StateChange } from '../../kernel/contract';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { createRecorder, entryAt, entryCount, type EntryKind, type TraceEntry } from '../../kernel/trace';
 import { buildModel, type KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';

@@ -1,6 +1,6 @@
 /** What a visitor does to a lab while it plays at its own speed, and the snapshots that the page gets meanwhile. */
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import type { Session } from '../../run/session';
 import { LATENCY_KNOB, LOSS_KNOB, type KnobValues } from '../../scenario/model/build';
 import { scopeOf, type SignalScope } from '../../scenario/lab/signals';

@@ -1,6 +1,6 @@
 /** Tests that *Why?* finds a root for every event of a lab, under any fault. */
 import { expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { explainWhy, type CausalChain } from '../../run/trace/why';
 import { traceRows, type TraceRow } from '../../run/trace/rows';
 import type { Session } from '../../run/session';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf, type World } from '../../kernel/world';
 import type { CoordinatorState } from '../../nodes/commit/commit-coordinator/state';
 import { crashPoints as coordinatorPoints } from '../../nodes/commit/commit-coordinator/params';

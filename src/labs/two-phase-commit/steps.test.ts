@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { diskOf, stateOf } from '../../kernel/kinds';
 import { isLong } from '../../kernel/testing/effort';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { World } from '../../kernel/world';
 import { crashPoints as coordinatorPoints } from '../../nodes/commit/commit-coordinator/params';
 import { crashPoints as participantPoints } from '../../nodes/commit/commit-participant/params';

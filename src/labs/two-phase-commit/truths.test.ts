@@ -4,7 +4,7 @@
  * which a participant begins is by J. Gray and L. Lamport, *Consensus on Transaction Commit*, 2006.
  */
 import { describe, expect, it } from 'vitest';
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import type { CoordinatorState } from '../../nodes/commit/commit-coordinator/state';
 import type { ParticipantState } from '../../nodes/commit/commit-participant/state';

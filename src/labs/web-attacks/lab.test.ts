@@ -1,7 +1,7 @@
 /** Results that this lab must show in addition to its experiments. */
 import { describe, expect, it } from 'vitest';
 import { chartsOf, buildMatrixTable, plansOf } from '../../app/views/matrix/plan';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { figureValue, figuresOf } from '../../run/sweep/figures';
 import { Sweeper } from '../../run/sweep/sweep';
 import { narrate } from '../../run/narration/index';

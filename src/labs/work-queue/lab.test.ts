@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../kernel/invariant';
 import { nodeOf } from '../../kernel/world';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { LedgerState } from '../../nodes/work-queue/ledger/state';
 import { booksOf, type QueueState } from '../../nodes/work-queue/queue/state';
 import { tally } from '../../patterns/work-queue/index';

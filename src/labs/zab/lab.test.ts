@@ -8,7 +8,7 @@ import { invariantStatuses } from '../../kernel/invariant';
 import { diskOf, stateOf } from '../../kernel/kinds';
 import type { Message } from '../../kernel/message';
 import { entriesOf } from '../../kernel/testing/tiny';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { ZAB_SERVER } from '../../nodes/zab/kinds';
 import { zabServerParams } from '../../nodes/zab/zab-server/params';
 import { zxidText } from '../../patterns/zab/index';

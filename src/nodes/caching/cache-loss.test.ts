@@ -4,7 +4,7 @@
  * Source of M-2: scenario published in Bronson et al., HotOS 2021; outcomes computed.
  */
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../kernel/params';
+import type { ParamValue } from '../../kernel/shared/params';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';
 import { at, nodeIn, SEC } from '../../kernel/testing/tiny';

@@ -7,7 +7,7 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../kernel/params';
+import type { ParamValue } from '../../kernel/shared/params';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';
 import { during, SEC } from '../../kernel/testing/tiny';

@@ -1,6 +1,6 @@
 /** Tests the policies of callers with real services: retry, deadline, throttling and cancelling. */
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../kernel/params';
+import type { ParamValue } from '../../kernel/shared/params';
 import { findNonPlainData } from '../../kernel/plain';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';

@@ -9,7 +9,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';
 import { samples } from '../../kernel/testing/effort';

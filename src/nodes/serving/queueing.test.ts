@@ -9,12 +9,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import { createModel, type ModelLink } from '../../kernel/model';
-import { defaultParams } from '../../kernel/params';
+import { defaultParams } from '../../kernel/shared/params';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems } from '../../kernel/testing/conservation';
 import { samples } from '../../kernel/testing/effort';
 import { at, entriesOf, mesh, MS, plannedKind, type PlannedAction } from '../../kernel/testing/tiny';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import { createRecorder } from '../../kernel/trace';
 import { kind as service } from './service/index';
 import { measure as measureAnew, type Measured, type System } from '../testing/queueing';

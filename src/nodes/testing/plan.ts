@@ -1,9 +1,9 @@
 /** A caller that sends requests according to a plan, for tests of nodes that store data. */
 import type { AnyNodeKind, Context } from '../../kernel/contract';
 import type { AnyInvariant } from '../../kernel/invariant';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Status } from '../../kernel/message';
-import { defaultParams, type ParamValue } from '../../kernel/params';
+import { defaultParams, type ParamValue } from '../../kernel/shared/params';
 import type { Plain } from '../../kernel/plain';
 import type { Simulation } from '../../kernel/simulation';
 import { mesh, MS, nodeIn, plannedKind, tinyRun, type PlannedAction } from '../../kernel/testing/tiny';

@@ -4,7 +4,7 @@
  * means give the standard error. The unit of time is the mean service time.
  */
 import { copyHistogram, quantile, type Histogram } from '../../kernel/histogram';
-import type { ParamValues } from '../../kernel/params';
+import type { ParamValues } from '../../kernel/shared/params';
 import { Simulation } from '../../kernel/simulation';
 import { conservationProblems } from '../../kernel/testing/conservation';
 import { createRecorder, ENTRY, type Recorder } from '../../kernel/trace';

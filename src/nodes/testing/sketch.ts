@@ -1,6 +1,6 @@
 /** Small systems for tests, written in a line a part. Links come from the references. */
-import type { ParamValues } from '../../kernel/params';
-import { US_PER_S } from '../../kernel/time';
+import type { ParamValues } from '../../kernel/shared/params';
+import { US_PER_S } from '../../kernel/shared/time';
 import { inputsOf, problemsOf } from '../../labs/testing/runs';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';

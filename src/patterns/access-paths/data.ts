@@ -1,5 +1,5 @@
 /** The data that all databases hold. It is computed from the keys, so it takes no memory. */
-import { mix32 } from '../../kernel/hash';
+import { mix32 } from '../../kernel/shared/hash';
 
 export const PEOPLE = 1_000;
 export const NEWEST = 20;

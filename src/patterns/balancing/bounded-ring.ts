@@ -1,4 +1,4 @@
-import { mix32 as hash32 } from '../../kernel/hash';
+import { mix32 as hash32 } from '../../kernel/shared/hash';
 // Imports only the ring and not the other hashing schemes, because every page with a balancer loads this file.
 import { capacityOf } from '../consistent-hashing/capacity';
 import { createRing, walkRing as firstClockwise, type Ring } from '../consistent-hashing/ring';

@@ -1,4 +1,4 @@
-import { mix32 as hash32 } from '../../kernel/hash';
+import { mix32 as hash32 } from '../../kernel/shared/hash';
 import type { Pool } from './pool';
 
 /** Each client always uses the same server: rendezvous hashing, Thaler and Ravishankar 1998. */

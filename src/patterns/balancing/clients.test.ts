@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { mix32, murmur3 } from '../../kernel/hash';
+import { mix32, murmur3 } from '../../kernel/shared/hash';
 import { createBalancer, pick, type BalancerState, type ServerView, type Strategy } from './index';
 import { idleServers, noRandom, pickId, server, serversWithLoads } from './testing/servers';
 

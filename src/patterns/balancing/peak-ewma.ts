@@ -1,4 +1,4 @@
-import { exp } from '../../kernel/maths';
+import { exp } from '../../kernel/shared/maths';
 import type { ServerView, Random } from './candidate';
 import type { Pool } from './pool';
 

@@ -2,7 +2,7 @@
  * The mechanism below every strategy: the list of servers, and the candidates of the current pick. A strategy only
  * chooses among these candidates, so it can never pick a server that is not usable.
  */
-import { mix32, murmur3 } from '../../kernel/hash';
+import { mix32, murmur3 } from '../../kernel/shared/hash';
 import type { ServerView, Random } from './candidate';
 
 /** The servers by *place*, their position in the list of candidates. */

@@ -2,7 +2,7 @@
  * The lifetime of copies: the time for which they are fresh, the time for which they are kept after that, and the
  * reader that renews them. This file works on top of any cache, which only removes entries at their end.
  */
-import { ln } from '../../kernel/maths';
+import { ln } from '../../kernel/shared/maths';
 import type { CacheEntry, CacheKey } from '../cache/index';
 import { isLocked, lock, type Locks } from './locks';
 

@@ -11,7 +11,7 @@
 import { describe, expect, it } from 'vitest';
 import { sampleZipf, zipfTable } from '../../kernel/distributions';
 import { createStreams, nextExponential, nextUniform, streamOffset } from '../../kernel/random';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import {
   createCache,
   createHindsight,

@@ -1,4 +1,4 @@
-import { mix32 } from '../../kernel/hash';
+import { mix32 } from '../../kernel/shared/hash';
 import { random, type RandomOrder } from './random';
 import type { EvictionRule } from './rule';
 

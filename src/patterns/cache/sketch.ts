@@ -4,7 +4,7 @@
  * four counters.
  * @see G. Einziger, R. Friedman, B. Manes, TinyLFU: A Highly Efficient Cache Admission Policy, ACM TOS 2017
  */
-import { mix32, murmur3 } from '../../kernel/hash';
+import { mix32, murmur3 } from '../../kernel/shared/hash';
 import type { CacheKey } from './rule';
 
 export type Sketch = {

@@ -1,5 +1,5 @@
 /** Three hashes that turn a name into a position of 32 bits. */
-import { murmur3, utf8 } from '../../kernel/hash';
+import { murmur3, utf8 } from '../../kernel/shared/hash';
 import { md5 } from './md5';
 
 export const HASHES = ['murmur3', 'fnv1a', 'md5'] as const;

@@ -1,6 +1,6 @@
 /** MD5 after RFC 1321. It is not secure, but Ketama still uses it to place its points. */
-import { utf8 } from '../../kernel/hash';
-import { PI, sinTurns } from '../../kernel/maths';
+import { utf8 } from '../../kernel/shared/hash';
+import { PI, sinTurns } from '../../kernel/shared/maths';
 
 /** The constants of the 64 steps: ⌊2³² · |sin(i + 1)|⌋. */
 const SINES = Array.from({ length: 64 }, (_, i) =>

@@ -1,5 +1,5 @@
 /** Rendezvous hashing, also called highest random weight: Thaler and Ravishankar (1998). */
-import { ln } from '../../kernel/maths';
+import { ln } from '../../kernel/shared/maths';
 import { hashOf, type HashName } from './hashes';
 import type { Member, Takes } from './member';
 

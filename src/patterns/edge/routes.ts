@@ -1,5 +1,5 @@
 /** Which service gets a request, and whether the request fits it. */
-import { utf8 } from '../../kernel/hash';
+import { utf8 } from '../../kernel/shared/hash';
 import { headerOf, segmentsOf, type HttpMethod, type HttpRequest } from './http';
 
 export const READING: readonly HttpMethod[] = ['GET', 'HEAD'];

@@ -1,5 +1,5 @@
 /** Push or pull: the four ways to bring a post to its followers. */
-import { pow } from '../../kernel/maths';
+import { pow } from '../../kernel/shared/maths';
 import { audienceOf, CELEBRITY, type Graph } from './follows';
 
 export const WAYS = ['push', 'pull', 'hybrid', 'follow'] as const;

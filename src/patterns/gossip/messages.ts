@@ -1,5 +1,5 @@
 /** What members tell each other. */
-import { mix32 } from '../../kernel/hash';
+import { mix32 } from '../../kernel/shared/hash';
 import type { Shared } from '../../kernel/plain';
 import type { Standing } from './machine';
 

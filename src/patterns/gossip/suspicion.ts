@@ -1,5 +1,5 @@
 /** How long a member is suspected before it is declared dead. The formulas are those of memberlist. */
-import { ln } from '../../kernel/maths';
+import { ln } from '../../kernel/shared/maths';
 
 /** A lone accuser waits so many times as long as several. */
 const LONGEST = 6;

@@ -1,5 +1,5 @@
 /** Random keys, and the probability that two of them are equal. */
-import { exp, ln, pow } from '../../kernel/maths';
+import { exp, ln, pow } from '../../kernel/shared/maths';
 
 const WORD_BITS = 32;
 

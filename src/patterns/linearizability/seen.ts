@@ -1,4 +1,4 @@
-import { mix32 } from '../../kernel/hash';
+import { mix32 } from '../../kernel/shared/hash';
 
 /**
  * The configurations that a search has visited: a set of operations, as bits, and the number of a state. It is a hash

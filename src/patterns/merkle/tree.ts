@@ -2,7 +2,7 @@
  * A Merkle tree over keys. Replicas with the same data have the same root. Otherwise they use the tree to find the
  * leaves that differ.
  */
-import { mix32 } from '../../kernel/hash';
+import { mix32 } from '../../kernel/shared/hash';
 
 /** Number of children of a node. */
 export const FAN_OUT = 4;

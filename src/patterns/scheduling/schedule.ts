@@ -1,5 +1,5 @@
 /** When a job is due, and what a scheduler does about due times that have passed. Rules [SJ3] … in `SPEC.md`. */
-import { murmur3 } from '../../kernel/hash';
+import { murmur3 } from '../../kernel/shared/hash';
 import type { Shared } from '../../kernel/plain';
 import { clockText, DAY, dayAt, instantOf, localAt } from './zone';
 

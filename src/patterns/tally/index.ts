@@ -1,5 +1,5 @@
 /** Counts the votes of one partition of a log, and adds the partitions up. Rules [TA1] … in `SPEC.md`. */
-import { mix32 } from '../../kernel/hash';
+import { mix32 } from '../../kernel/shared/hash';
 
 export const OPTIONS = ['A', 'B', 'C', 'D'] as const;
 

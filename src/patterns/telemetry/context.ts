@@ -1,5 +1,5 @@
 /** The context that a request carries from service to service: the header `traceparent` of W3C Trace Context. */
-import { mix32 } from '../../kernel/hash';
+import { mix32 } from '../../kernel/shared/hash';
 
 export type TraceContext = {
   readonly traceId: string;

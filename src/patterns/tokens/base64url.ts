@@ -1,5 +1,5 @@
 /** Base64 with the alphabet for URLs and without padding. */
-import { utf8 } from '../../kernel/hash';
+import { utf8 } from '../../kernel/shared/hash';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 

@@ -1,7 +1,7 @@
 /** JSON Web Tokens that are signed with HMAC and SHA-256. */
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { utf8 } from '../../kernel/hash';
+import { utf8 } from '../../kernel/shared/hash';
 import { decodeBytes, decodeJson, encodeBytes, encodeJson } from './base64url';
 
 export const ALGORITHM = 'HS256';

@@ -1,5 +1,5 @@
 /** The load test: varies the load until the system saturates, to find its capacity. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import {
   describeSideEffect,
   rangeOf,

@@ -1,5 +1,5 @@
 /** Samples the load on each node during a run, and whether the consumers of queues and topics keep up. */
-import { namesIn } from '../../kernel/params';
+import { namesIn } from '../../kernel/shared/params';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { readMetric } from '../runs/simulation-factory';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { compare, type RunTrial } from '../comparing';
 import { buildScenario, inThreadRunner, planOf } from '../testing/breaking';
 import { findCapacityNear } from './capacity';

@@ -4,7 +4,7 @@ import { valuesOf } from '../../builder/kinds';
 import { drawnLinks } from '../../builder/links';
 import { setCount, setManaged } from '../../builder/members';
 import { andThen, type Edit } from '../../builder/settle';
-import type { ParamValues } from '../../kernel/params';
+import type { ParamValues } from '../../kernel/shared/params';
 import { cardOf, type DrawnCard } from '../../scenario/cards/cards';
 import { linksInto, set, valuesAt, type Case, type Idea, type Step, type System } from './ideas';
 

@@ -3,7 +3,7 @@ import { setParam } from '../../builder/edits';
 import { specOf, valuesOf, type Kinds } from '../../builder/kinds';
 import { drawnLinks, type DrawnLink } from '../../builder/links';
 import { andThen, type Edit } from '../../builder/settle';
-import type { ParamValue, ParamValues } from '../../kernel/params';
+import type { ParamValue, ParamValues } from '../../kernel/shared/params';
 import { cardOf, hasHelpers, type DrawnCard } from '../../scenario/cards/cards';
 import type { Scenario } from '../../scenario/system/types';
 

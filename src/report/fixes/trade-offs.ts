@@ -1,7 +1,7 @@
 /** Describes the trade-offs of a fix: cost, latency, errors without any fault, and other failures that get worse. */
 import { specOf, valuesOf } from '../../builder/kinds';
 import { drawnLinks } from '../../builder/links';
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import { cardOf, cardsOf } from '../../scenario/cards/cards';
 import type { Scenario } from '../../scenario/system/types';
 import { counted } from '../../scenario/text/wording';

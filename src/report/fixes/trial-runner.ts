@@ -1,5 +1,5 @@
 /** Reruns the trials of a resilience report, on the original system and on modified ones. */
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import type { Scenario } from '../../scenario/system/types';
 import { compare, type TrialComparison } from '../comparing';
 import type { Report } from '../findings';

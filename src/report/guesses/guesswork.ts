@@ -4,7 +4,7 @@
  */
 import { zonesOf } from '../../builder/members';
 import type { Kinds } from '../../builder/kinds';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { compare, type RunTrial } from '../comparing';
 import type { Load, Report } from '../findings';
 import type { RunJob, ResiliencePlan, Job, Survey, TrialResult } from '../runs/jobs';

@@ -1,5 +1,5 @@
 /** Tells a failure as an incident: how long it lasts, what it costs, and what remains. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { growthOf } from '../../run/recovery/backlogs';
 import { rangeOf, IMPACT_THRESHOLD, type TrialComparison } from '../comparing';
 import type { Failure, Range } from '../findings';

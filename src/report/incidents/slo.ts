@@ -1,5 +1,5 @@
 /** Checks the runs of a report against the system's SLO. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { DEFAULT_RECOVERY_SEC, type Slo } from '../../scenario/system/slo';
 import { counted } from '../../scenario/text/wording';
 import type { TrialComparison } from '../comparing';

@@ -2,7 +2,7 @@
 import { isGuessed } from '../../builder/guesses';
 import { specOf, valuesOf, type Kinds } from '../../builder/kinds';
 import { zonesOf } from '../../builder/members';
-import type { ParamSpec, ParamValue } from '../../kernel/params';
+import type { ParamSpec, ParamValue } from '../../kernel/shared/params';
 import { cardOf, cardsOf, isManaged, type DrawnCard } from '../../scenario/cards/cards';
 import { partOf } from '../../scenario/cards/palette';
 import { findDisablingParam } from '../../scenario/model/warnings/needs';

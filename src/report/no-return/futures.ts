@@ -5,7 +5,7 @@
 import { STATUSES, isGood } from '../../kernel/message';
 import { createStreams } from '../../kernel/random';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { copyWorld } from '../../kernel/world';
 import { clipsOf } from '../../run/history/log';
 import { runTo, readMetric, type SimulationFactory } from '../runs/simulation-factory';

@@ -1,5 +1,5 @@
 /** Lists the mitigations that might have prevented or ended an incident, and applies one to the inputs of a run. */
-import { actionSpec, parseParamTarget, takesDown, type Input } from '../../kernel/input';
+import { actionSpec, parseParamTarget, takesDown, type Input } from '../../kernel/shared/input';
 import type { Simulation } from '../../kernel/simulation';
 import { clipsOf, type Clip } from '../../run/history/log';
 import type { Mitigation } from '../runs/jobs';

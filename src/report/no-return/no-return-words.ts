@@ -1,5 +1,5 @@
 /** Formats the result of a search for the point of no return as sentences. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { counted } from '../../scenario/text/wording';
 import type { Futures } from '../runs/jobs';
 import {

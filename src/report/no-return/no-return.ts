@@ -2,7 +2,7 @@
  * Finds the point of no return: the last moment at which each mitigation would still have prevented or ended an
  * incident. This file chooses the moments to try, and submits the simulations as jobs.
  */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { RunJob, ResiliencePlan, WorkOptions, Futures, JobOf, Mitigation, Incident } from '../runs/jobs';
 import { applyMitigation } from './mitigations';
 

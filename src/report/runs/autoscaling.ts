@@ -1,8 +1,8 @@
 /** Models a slow ramp in load for autoscalers: all their instances are started before they are needed. */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
-import type { ParamSpec } from '../../kernel/params';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import type { ParamSpec } from '../../kernel/shared/params';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 
 /** A load balancer needs a few health checks before it uses a new instance. */
 const HEALTH_CHECKS_SEC = 5;

@@ -1,5 +1,5 @@
 /** Counts the tracked requests of a trial: in all, by class, and over time. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { SAMPLE_INTERVAL_US } from '../capacity/load-monitor';
 import type { RequestCounts, TrialResult } from './jobs';
 import type { RequestTracker, TrackedRequest } from './request-tracker';

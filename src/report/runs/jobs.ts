@@ -2,7 +2,7 @@
  * The simulation jobs that a resilience report or a search for the point of no return submits, and their results. All
  * are plain data, so that any thread can run them.
  */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Slo } from '../../scenario/system/slo';
 import type { UnbrokenComponent } from '../findings';
 import type { Scenario } from '../../scenario/system/types';

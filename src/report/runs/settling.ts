@@ -1,7 +1,7 @@
 /** Decides whether a run has settled, so that the rest of its window can be extrapolated from its steady end. */
-import { isRelevant } from '../../kernel/params';
+import { isRelevant } from '../../kernel/shared/params';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { hasDrained } from '../../run/recovery/backlogs';
 import { SAMPLE_INTERVAL_US } from '../capacity/load-monitor';
 import type { DataMonitor } from './data-monitor';

@@ -1,5 +1,5 @@
 /** Builds the model of a plan once, and creates simulations of it that start at time 0 or from a cached snapshot. */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { copyWorld, type World } from '../../kernel/world';

@@ -1,8 +1,8 @@
 /** Runs one trial: a simulation with one fault or load change, and the measurement of its impact. */
 import { sampleGauges } from '../../kernel/gauges';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import type { SimNode } from '../../kernel/world';
 import { laggingReplicas } from '../../run/recovery/replicas';
 import { cardOf, isManaged } from '../../scenario/cards/cards';

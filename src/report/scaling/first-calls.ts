@@ -1,6 +1,6 @@
 /** Measures how soon crashed instances get their first call, since callers learn of a crash only from their own calls. */
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { SimNode } from '../../kernel/world';
 import { cardOf } from '../../scenario/cards/cards';
 import type { Scenario } from '../../scenario/system/types';

@@ -1,7 +1,7 @@
 /** Measures the demand on each pool of a run (workers, cores, connections, disks), as a share of its full size. */
 import { drawnLinks, isCall, reached } from '../../builder/links';
 import type { ModelNode } from '../../kernel/model';
-import { isRelevant, namesIn } from '../../kernel/params';
+import { isRelevant, namesIn } from '../../kernel/shared/params';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { callsOf, type ServiceTables } from '../../nodes/serving/operations';

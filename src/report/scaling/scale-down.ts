@@ -3,7 +3,7 @@
  * Factors are powers of two, so that few copies are needed.
  */
 import type { Model, ModelNode } from '../../kernel/model';
-import { isRelevant, type NumberSpec, type ParamValues } from '../../kernel/params';
+import { isRelevant, type NumberSpec, type ParamValues } from '../../kernel/shared/params';
 import { MOST_LISTED_KEYS } from '../../nodes/caching/warm';
 import type { CallSettings } from '../../nodes/serving/operations';
 import type { Scenario, ScenarioNode } from '../../scenario/system/types';

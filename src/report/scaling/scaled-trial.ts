@@ -3,7 +3,7 @@
  * on cache hits that the copy distorts is repeated on a larger copy, or at full size.
  */
 import { drawnLinks, isCall } from '../../builder/links';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { cardOf, type DrawnCard } from '../../scenario/cards/cards';
 import type { PoolLoad, RequestCounts, Sliced, Trial, TrialResult } from '../runs/jobs';
 import type { SimulationFactory } from '../runs/simulation-factory';

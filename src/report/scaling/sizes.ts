@@ -1,5 +1,5 @@
 /** Says which parameters of the general kinds are sizes, and so change when a system is scaled down. */
-import type { NumberSpec } from '../../kernel/params';
+import type { NumberSpec } from '../../kernel/shared/params';
 import { PALETTE } from '../../scenario/cards/palette';
 
 /**

@@ -1,5 +1,5 @@
 /** Finds the faults that can lose a few acknowledged writes, which a scaled-down copy may be too small to show. */
-import { namesIn } from '../../kernel/params';
+import { namesIn } from '../../kernel/shared/params';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 

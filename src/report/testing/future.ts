@@ -1,8 +1,8 @@
 /** Test oracle: plays a run on beside its fault-free twin. It counts by itself, and uses nothing of `run/recovery`. */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { RequestTracker } from '../runs/request-tracker';
 import { readMetric } from '../runs/simulation-factory';
 

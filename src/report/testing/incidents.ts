@@ -1,5 +1,5 @@
 /** Test helper: runs one fault as a report does, without the rest of the report. */
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
 import { compare, type TrialComparison } from '../comparing';

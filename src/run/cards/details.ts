@@ -3,8 +3,8 @@
  * messages and arrows on the links between cards.
  */
 import type { Message } from '../../kernel/message';
-import { isSentRequest } from '../../kernel/sent-request';
-import { US_PER_S } from '../../kernel/time';
+import { isSentRequest } from '../../kernel/shared/sent-request';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { TraceEntry } from '../../kernel/trace';
 import type { SimNode } from '../../kernel/world';
 import type { Arrow } from '../../nodes/serving/details/arrows';

@@ -3,16 +3,16 @@
  * state machines, timer dial and custom data that views read.
  */
 import type { Model } from '../../kernel/model';
-import type { RequestChoices } from '../../kernel/sent-request';
+import type { RequestChoices } from '../../kernel/shared/sent-request';
 import type { AnyNodeKind, NodeSummary, MachineView, Reading, NodeView, Tone } from '../../kernel/contract';
 import { findingIn } from '../../kernel/invariant';
-import type { ParamValues } from '../../kernel/params';
+import type { ParamValues } from '../../kernel/shared/params';
 import type { Plain } from '../../kernel/plain';
 import { policyKind } from '../../kernel/policies';
 import { AT, PARKED_US, slotOf, STRIDE } from '../../kernel/queue';
 import { isKilled } from '../../kernel/kill';
 import { localTimeUs } from '../../kernel/lifecycle';
-import type { ScalingPhase } from '../../kernel/removal';
+import type { ScalingPhase } from '../../kernel/shared/removal';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { gridAt, type StepGrid } from '../../scenario/lab/signals';

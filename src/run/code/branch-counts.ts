@@ -1,5 +1,5 @@
 /** Counts the branches of the shown functions while a run plays, in a side run that follows its playhead. */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import { firstDifferenceUs } from '../history/difference';
 import type { TraceSource } from '../history/past';
 import { Counters } from './counter';

@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Simulation } from '../../kernel/simulation';
 import { RunStopped } from '../../kernel/stopped';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { lab as evictionLab } from '../../labs/cache-eviction/lab';
 import { lab } from '../../labs/retries/lab';
 import { shownFunctionsOf } from '../../labs/testing/lit-code';

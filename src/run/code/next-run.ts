@@ -1,5 +1,5 @@
 /** Finds the next event that reaches a place in a shown function, or that calls any of several. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { TraceSource } from '../history/past';
 import { Counters } from './counter';
 import { SideRun } from './side-run';

@@ -1,5 +1,5 @@
 /** Writes the values of a shown function briefly, with the unit that their name or a `@value` tag gives them. */
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import type { Formats, Template } from './gate';
 
 /** Longer lists and objects are summarised. */

@@ -1,5 +1,5 @@
 /** Runs one of a lab's experiments headlessly, and checks the claim that the lab makes about it. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { Catalogue } from '../../scenario/model/catalogue';
 import { experimentSetup } from '../../scenario/lab/experiment';
 import type { Claims, Experiment, Lab } from '../../scenario/lab/types';

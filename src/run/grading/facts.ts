@@ -1,5 +1,5 @@
 /** Evaluates a guide's facts, which are assertions about metrics, invariants and nodes, against a run. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import type { Fact } from '../../scenario/formats/guides/guide';
 import { machinesOf } from '../cards/summaries';

@@ -3,9 +3,9 @@
  * measures the goal's targets (`aims`), and compares with the baseline: the same run with the guide's own values.
  */
 import { cohortsBetween } from '../../kernel/request-cohorts';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import { RunStopped } from '../../kernel/stopped';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf } from '../../kernel/world';
 import { ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import type { Catalogue } from '../../scenario/model/catalogue';

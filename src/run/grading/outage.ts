@@ -2,7 +2,7 @@
  * Verifies an outage case study: checks, over many seeds, the facts that its guide asserts at each slide (`stops`) and
  * for each on-call action.
  */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { Catalogue } from '../../scenario/model/catalogue';
 import { stopSetup, type Act, type Fact, type Guide } from '../../scenario/formats/guides/guide';
 import type { GuideLab } from '../../scenario/formats/guides/guide-goal';

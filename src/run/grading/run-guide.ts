@@ -3,7 +3,7 @@
  * written as generators, so that a worker can handle messages between slices.
  */
 import type { Catalogue } from '../../scenario/model/catalogue';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { stopSetup, stopUs, type Guide } from '../../scenario/formats/guides/guide';
 import type { KnobValues } from '../../scenario/model/build';
 import { ENDING, type GuideLab, type Rights } from '../../scenario/formats/guides/guide-goal';

@@ -1,7 +1,7 @@
 /** Turns a user action into an input, and adds it to the input log. */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
-import type { ParamValue } from '../../kernel/params';
+import type { ParamValue } from '../../kernel/shared/params';
 import { onNodes } from '../../scenario/model/targets';
 import { addInput, freshInputId, type InputLog } from './log';
 

@@ -3,7 +3,7 @@
  * for the other.
  */
 import { edgesOf, type InputEdge } from '../../kernel/faults';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 
 /** The first time at which two lists of inputs have different effects. @returns Infinity when there is none */
 export function firstDifferenceUs(before: readonly Input[], after: readonly Input[]): number {

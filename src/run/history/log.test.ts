@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { actionSpec, type Input } from '../../kernel/input';
+import { actionSpec, type Input } from '../../kernel/shared/input';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';

@@ -3,7 +3,7 @@
  * including those that it shares with its parent up to the fork. This file also derives clips, the bars that represent
  * inputs on the timeline. It does not depend on the simulation.
  */
-import { actionSpec, type Input } from '../../kernel/input';
+import { actionSpec, type Input } from '../../kernel/shared/input';
 import { inputLabel } from '../../scenario/text/input-label';
 import type { LifecycleEffect, Mark } from './marks';
 

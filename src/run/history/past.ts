@@ -2,7 +2,7 @@
  * Reads past trace entries. Recent ones come from the session's ring buffer. Older ones come from replaying a
  * checkpoint in a separate simulation, so the session's playhead does not move.
  */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import {

@@ -1,5 +1,5 @@
 /** Tells when a server can reach a quorum. A leader that cannot commits nothing, so it does not count as one. */
-import { touchesLink } from '../../kernel/input';
+import { touchesLink } from '../../kernel/shared/input';
 import type { QuorumChange } from '../../nodes/serving/quorums';
 import type { Clip } from './log';
 import type { Mark } from './marks';

@@ -1,5 +1,5 @@
 /** Collects the inputs that the simulation rejected, with the reasons, so that they can be reported to the user. */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 
 /** A rejected input, and the reason. */
 interface Rejection {

@@ -2,7 +2,7 @@
  * Verifies a lab's lesson. Each lesson step has two runs, the one shown (`now`) and the one it is compared with
  * (`before`), and a claim about how one figure differs between them.
  */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { lessonStepsOf, type LessonStep, type Lesson, type Play } from '../../scenario/lab/lesson';
 import type { Catalogue } from '../../scenario/model/catalogue';
 import type { Lab } from '../../scenario/lab/types';

@@ -2,8 +2,8 @@
  * Plays one run of a lesson step headlessly: runs up to the button press that starts the step, injects the step's
  * faults, and measures its figure. The page takes its inputs from here, so it shows the same run.
  */
-import type { Input } from '../../kernel/input';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import type { Input } from '../../kernel/shared/input';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { copyWorld, type SimNode } from '../../kernel/world';
 import { WATCHED_SEC, type Play } from '../../scenario/lab/lesson';
 import type { Catalogue } from '../../scenario/model/catalogue';

@@ -1,7 +1,7 @@
 /** Records the figures and the protocol steps of a lesson step's run while it is computed. */
 import type { Model } from '../../kernel/model';
 import type { ProtocolStep } from '../../kernel/steps';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { ENTRY, type Recorder } from '../../kernel/trace';
 import type { Figure } from '../../scenario/lab/lesson';
 import { measure } from '../metrics/measure';

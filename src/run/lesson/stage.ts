@@ -2,8 +2,8 @@
  * Precomputes a lesson step for the page: the inputs of its two runs, and their figures as time series. `now` is the
  * run that is shown, and `before` the one that it is compared with.
  */
-import type { Input } from '../../kernel/input';
-import { US_PER_S } from '../../kernel/time';
+import type { Input } from '../../kernel/shared/input';
+import { US_PER_S } from '../../kernel/shared/time';
 import {
   lessonStepsOf,
   countedOf,

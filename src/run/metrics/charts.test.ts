@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { createHistogram, meanOf, quantile } from '../../kernel/histogram';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import { countBetween, histogramBetween } from '../../kernel/readings';
 import { valueAt } from '../../kernel/sparse';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { ChartSeries } from '../../scenario/lab/chart-spec';
 import { chartData, type ChartLine } from './charts';
 import { lookUpMetric, totalCount } from './metrics-of';

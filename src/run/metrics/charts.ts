@@ -5,7 +5,7 @@ import type { Model } from '../../kernel/model';
 import { firstWindowAfter } from '../../kernel/first-window';
 import { meanOver, windowsBetween } from '../../kernel/readings';
 import { sparse, valueAt, type Sparse } from '../../kernel/sparse';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { isLevel, type ChartSeries, type ChartSpec, type Level } from '../../scenario/lab/chart-spec';
 import { DERIVED_METRICS, requireMetrics, lookUpMetric } from './metrics-of';
 

@@ -2,7 +2,7 @@
  * Counts from an exact time onwards. Metrics are stored per window, so the part of the first window before that time is
  * found by a replay and subtracted.
  */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { FastWindow } from '../../kernel/metrics';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';

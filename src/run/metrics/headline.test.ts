@@ -1,6 +1,6 @@
 /** The period that the headline figures cover. */
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { freePlays, labsForLaws } from '../../labs/testing/free-play';
 import { sessionOf } from '../../labs/testing/runs';
 import { everyNth } from '../../labs/testing/sample';

@@ -2,9 +2,9 @@
  * Computes the time series of the lesson chart, which plots the figure that a lab is about: a running total, a gauge,
  * or a statistic of a histogram.
  */
-import { isSentRequest } from '../../kernel/sent-request';
+import { isSentRequest } from '../../kernel/shared/sent-request';
 import { valueAt } from '../../kernel/sparse';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { Figure } from '../../scenario/lab/lesson';
 import { victimOf, type SignalScope } from '../../scenario/lab/signals';
 import { totalsSince, type ReplayableRun } from './exact-count';

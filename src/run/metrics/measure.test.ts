@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { ScenarioNode } from '../../scenario/system/types';
 import { startMeasuringFigure } from '../lesson/figure';
 import { factHolds } from '../grading/facts';

@@ -4,7 +4,7 @@ import { createHistogram, meanOf as meanOfSamples, type Histogram } from '../../
 import type { Metrics, RegisteredMetric } from '../../kernel/metrics';
 import type { Model } from '../../kernel/model';
 import { countBetween, gaugeMean, histogramBetween, totalsOf } from '../../kernel/readings';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 
 /** A derived metric: the sum of the `plus` counters less the sum of the `minus` counters. */
 interface DerivedMetric {

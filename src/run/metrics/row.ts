@@ -1,7 +1,7 @@
 /** Collects the data for the row of charts: the standard signals, the lesson chart, and the lab's own charts. */
-import { actionSpec } from '../../kernel/input';
-import { isSentRequest } from '../../kernel/sent-request';
-import { US_PER_S } from '../../kernel/time';
+import { actionSpec } from '../../kernel/shared/input';
+import { isSentRequest } from '../../kernel/shared/sent-request';
+import { US_PER_S } from '../../kernel/shared/time';
 import { quorumChangesOf, type QuorumChange } from '../../nodes/serving/quorums';
 import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/lab/signals';
 import type { ChartSpec } from '../../scenario/lab/chart-spec';

@@ -9,7 +9,7 @@ import type { Status } from '../../kernel/message';
 import { requestOffset, type FastWindow } from '../../kernel/metrics';
 import { histogramBetween, openWindow } from '../../kernel/readings';
 import { valueAt } from '../../kernel/sparse';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import type { World } from '../../kernel/world';
 import {
   COUNTED_US,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { meanOf, quantile } from '../../kernel/histogram';
 import { countBetween, histogramBetween, totalsOf } from '../../kernel/readings';
 import { conservationProblems } from '../../kernel/testing/conservation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { parseInput } from '../../scenario/text/read-input';
 import { hasMetric, lookUpMetric } from './metrics-of';
 import { chain, logOf, openSession } from '../testing/sessions';

@@ -2,7 +2,7 @@
 import { quantile } from '../../kernel/histogram';
 import { viewOfInvariant } from '../../kernel/invariant';
 import { lastCountUs, totalsOf } from '../../kernel/readings';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { RunView } from '../../scenario/lab/types';
 import {
   DERIVED_METRICS,

@@ -5,8 +5,8 @@ import {
   parseMessageTarget,
   parseParamTarget,
   type Input,
-} from '../../kernel/input';
-import { formatDuration } from '../../kernel/time';
+} from '../../kernel/shared/input';
+import { formatDuration } from '../../kernel/shared/time';
 import type { Model } from '../../kernel/model';
 import { ratioText } from '../../scenario/text/wording';
 import type { AnyNodeKind } from '../../kernel/contract';

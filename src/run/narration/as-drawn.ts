@@ -4,7 +4,7 @@
  */
 import { cardOf, type DrawnCard } from '../../scenario/cards/cards';
 import { isHelper, partOf, unitOf } from '../../scenario/cards/palette';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Session } from '../session';
 import { affectedNodes } from './group-faults';
 import { link, say } from './parts';

@@ -1,5 +1,5 @@
 /** The signals of the clients that the narration speaks of, in the windows of the charts. */
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import { gridAt, windowStart, type SignalScope } from '../../scenario/lab/signals';
 import { signalSourcesOf, type SignalSources } from '../metrics/scope';
 import { signalsIn, signalsNow, type Signals } from '../metrics/signals';

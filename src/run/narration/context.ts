@@ -1,8 +1,8 @@
 /** What the statements of the narration read: the run at its playhead, and the baseline before the faults. */
 import type { AnyNodeKind } from '../../kernel/contract';
-import { takesDown, type Input } from '../../kernel/input';
+import { takesDown, type Input } from '../../kernel/shared/input';
 import { countBetween, gaugeMean } from '../../kernel/readings';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { SimNode, World } from '../../kernel/world';
 import { grouped } from '../../nodes/serving/phrases';
 import { PLAIN_GRID, windowStart, type ChartContext } from '../../scenario/lab/signals';

@@ -1,6 +1,6 @@
 /** What no healing undoes: violated invariants and permanent losses. */
 import { findingIn } from '../../kernel/invariant';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { NarrationContext } from './context';
 import { describeLosses, hasPermanentLoss, type Losses } from './losses';
 import type { BriefSentence, NarrationPart, Statement } from './narration';

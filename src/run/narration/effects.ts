@@ -1,5 +1,5 @@
 /** Chooses and orders the statements about what followed from the user's actions. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { NarrationContext } from './context';
 import { describeDamage, hasAnyDamage } from './damage';
 import { describeBacklog, describeLaggingReplica } from './evidence';

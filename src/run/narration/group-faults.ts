@@ -1,5 +1,5 @@
 /** The input log stores a fault of a group or zone as one input for each node or link. This merges them again. */
-import { parseLinkTarget, type Input } from '../../kernel/input';
+import { parseLinkTarget, type Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import { onNodes } from '../../scenario/model/targets';
 import type { Clip } from '../history/log';

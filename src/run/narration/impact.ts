@@ -1,7 +1,7 @@
 /** Measures what requests do not show, such as backlogs and stale reads, from the metrics that node kinds declare. */
 import type { Impact } from '../../kernel/narration';
 import { gaugeMean } from '../../kernel/readings';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { SimNode } from '../../kernel/world';
 import { runningCount } from '../../nodes/serving/phrases';
 import { countIn, storedWindows } from '../metrics/signals';

@@ -3,7 +3,7 @@
  * permanent loss, the system's reaction, and the signals. It is a function of the session at its playhead, so it is the
  * same however the run got there.
  */
-import { actionSpec, takesDown, type Input } from '../../kernel/input';
+import { actionSpec, takesDown, type Input } from '../../kernel/shared/input';
 import { ALL_CLIENTS, type ChartContext } from '../../scenario/lab/signals';
 import type { Session } from '../session';
 import { describeInput, describeLatestAction, describeOpenFaults, describeRejection } from './action-words';

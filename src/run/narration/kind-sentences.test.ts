@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { loadLab } from '../../labs/index';
 import { runFor } from '../../labs/testing/runs';
 import type { Lab } from '../../scenario/lab/types';

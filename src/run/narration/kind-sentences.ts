@@ -1,7 +1,7 @@
 /** Asks node kinds for their own sentences. They tell the effect of the newest fault. */
-import { parseLinkTarget } from '../../kernel/input';
+import { parseLinkTarget } from '../../kernel/shared/input';
 import { localTimeUs } from '../../kernel/lifecycle';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { SimNode } from '../../kernel/world';
 import { makesUnavailable, type NarrationContext } from './context';
 import { affectedNodes } from './group-faults';

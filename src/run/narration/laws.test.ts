@@ -9,7 +9,7 @@ import { cardOf, cardsOf, groupOf } from '../../scenario/cards/cards';
 import { setParam } from '../../builder/edits';
 import { made } from '../../builder/testing/draw';
 import { drawings, pick } from '../../builder/testing/random';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { inputsOf } from '../../labs/testing/runs';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn as kinds } from '../../scenario/model/parts';

@@ -1,7 +1,7 @@
 /** Counts permanent losses over all nodes and metrics that hold them, from the impacts that kinds declare with `stays`. */
 import type { Impact } from '../../kernel/narration';
 import { gaugeMean } from '../../kernel/readings';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { SimNode } from '../../kernel/world';
 import { grouped, uncounted } from '../../nodes/serving/phrases';
 import type { NarrationContext } from './context';

@@ -1,5 +1,5 @@
 /** Formats numbers, shares and durations for use in sentences. */
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { counted } from '../../scenario/text/wording';
 
 const WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];

@@ -1,6 +1,6 @@
 /** Describes what clients observe, with the signals of the charts: the same clients, windows, counts and rounding. */
 import { lastCountUs } from '../../kernel/readings';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { formatLatency, formatRatio, STUCK_MS } from '../../scenario/text/signal-format';
 import { signalSourcesOf } from '../metrics/scope';
 import { countIn, endCounters, ERROR_REASONS, storedWindows, type ErrorReason } from '../metrics/signals';

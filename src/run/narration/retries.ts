@@ -2,7 +2,7 @@
 import { cardOf } from '../../scenario/cards/cards';
 import { unitOf } from '../../scenario/cards/palette';
 import type { ModelNode } from '../../kernel/model';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { grouped } from '../../nodes/serving/phrases';
 import { wiresOf } from '../../scenario/model/warnings/wiring';
 import type { NarrationContext } from './context';

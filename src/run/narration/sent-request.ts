@@ -1,6 +1,6 @@
 /** The sentence about a request that the user has sent. It is no fault, so no effect is attributed to it. */
-import type { Input } from '../../kernel/input';
-import { parseSentRequest } from '../../kernel/sent-request';
+import type { Input } from '../../kernel/shared/input';
+import { parseSentRequest } from '../../kernel/shared/sent-request';
 import { describeSentRequest } from '../../scenario/text/input-label';
 import type { ChartContext } from '../../scenario/lab/signals';
 import type { Session } from '../session';

@@ -1,6 +1,6 @@
 /** Tells a traffic spike. It gives no rate: cards and charts show the throughput, which is another number. */
-import type { Input } from '../../kernel/input';
-import { US_PER_S } from '../../kernel/time';
+import type { Input } from '../../kernel/shared/input';
+import { US_PER_S } from '../../kernel/shared/time';
 import { clipsOf, type Clip } from '../history/log';
 import type { Span } from '../metrics/signals';
 import { describeHealing } from './action-words';

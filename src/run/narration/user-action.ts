@@ -1,7 +1,7 @@
 /** Finds the user's newest action, which is the subject of the narration. */
-import type { Input } from '../../kernel/input';
-import { isSentRequest } from '../../kernel/sent-request';
-import { US_PER_S } from '../../kernel/time';
+import type { Input } from '../../kernel/shared/input';
+import { isSentRequest } from '../../kernel/shared/sent-request';
+import { US_PER_S } from '../../kernel/shared/time';
 import { clipsOf, type Clip } from '../history/log';
 import type { Session } from '../session';
 import { affectedNodes, inputsIn, mergeGroupFaults, type MergedFault } from './group-faults';

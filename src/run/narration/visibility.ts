@@ -1,6 +1,6 @@
 /** Which nodes the narration may speak of, when the diagram shows only some of them. */
-import type { Input } from '../../kernel/input';
-import { isSentRequest } from '../../kernel/sent-request';
+import type { Input } from '../../kernel/shared/input';
+import { isSentRequest } from '../../kernel/shared/sent-request';
 import type { Session } from '../session';
 import { affectedNodes } from './group-faults';
 import type { NarrationPart } from './narration';

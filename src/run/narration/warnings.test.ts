@@ -10,7 +10,7 @@ import type { Edit } from '../../builder/settle';
 import { draw, tuned } from '../../builder/testing/draw';
 import { drawings, pick, sketch } from '../../builder/testing/random';
 import { trapOf } from '../../builder/traps';
-import { adviceOn } from '../../kernel/params';
+import { adviceOn } from '../../kernel/shared/params';
 import { buildModel } from '../../scenario/model/build';
 import { lacksOf } from '../../scenario/model/warnings/lacks';
 import { builtIn as kinds } from '../../scenario/model/parts';

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { ParamValues } from '../../kernel/params';
+import type { ParamValues } from '../../kernel/shared/params';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { inputsOf } from '../../labs/testing/runs';
 import { runPlan, type Ask, type Nodes } from '../../nodes/testing/plan';
 import { loadAllParts } from '../../scenario/model/parts';

@@ -3,7 +3,7 @@ import { localTimeUs } from '../../kernel/lifecycle';
 import type { Model } from '../../kernel/model';
 import { kindOf } from '../../kernel/observer';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { nodeOf, type SimNode } from '../../kernel/world';
 
 /** Replication may always take this long. The links and the kind's settings add to it. */

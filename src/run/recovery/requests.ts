@@ -2,7 +2,7 @@
  * The evidence that requests have recovered, for the narration and the report. Each class of requests is judged by
  * itself, and by counts and not by time: neither other requests nor a gap between rare ones can stand in for a success.
  */
-import { ln } from '../../kernel/maths';
+import { ln } from '../../kernel/shared/maths';
 import type { SimNode } from '../../kernel/world';
 
 /** The requests that were sent in each interval, and those of them that failed or were slow. */

@@ -5,7 +5,7 @@
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import type { Aim } from '../../scenario/lab/outcome';
 import type { Cue } from './move-generator';
 

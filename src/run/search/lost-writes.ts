@@ -1,5 +1,5 @@
 /** A fault schedule for clients that send in bursts to nodes with a store. */
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import type { Move, MoveGenerator } from './move-generator';
 
 /** Long enough to lose a message that is in flight. */

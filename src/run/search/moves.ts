@@ -2,7 +2,7 @@
  * Generates the targeted faults for a seed: picks one of several fault schedules, and draws its moves. The schedules
  * that attack leader election are in `storms.ts`.
  */
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import type { Aim } from '../../scenario/lab/outcome';
 import { lostWrites } from './lost-writes';
 import {

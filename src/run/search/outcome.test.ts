@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import { defineRawInvariant } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
 import {

@@ -4,7 +4,7 @@
  */
 import type { Model } from '../../kernel/model';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { MetricCondition, Outcome } from '../../scenario/lab/outcome';
 import { DERIVED_METRICS } from '../metrics/metrics-of';
 

@@ -3,9 +3,9 @@
  * and nodes depend on what the run does. Each is resolved to an ordinary input during the run, and those inputs alone
  * reproduce it.
  */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Simulation } from '../../kernel/simulation';
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import type { Aim } from '../../scenario/lab/outcome';
 import type { Move } from './move-generator';
 import { ClusterObserver } from './cluster-observer';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { lab as cachePatterns } from '../../labs/cache-patterns/lab';
 import type { Outcome, OutcomeCondition } from '../../scenario/lab/outcome';
 import { builtIn } from '../../scenario/model/parts';

@@ -2,7 +2,7 @@
  * Searches for an outcome by running many seeds with random faults. This implements *Find a failure* on the page and on
  * the command line.
  */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import { Simulation, type SimulationOptions } from '../../kernel/simulation';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/model/build';

@@ -3,8 +3,8 @@
  * *Simplifying and Isolating Failure-Inducing Input*, 2002). The seed stays the same, and the outcome still occurs
  * after every accepted simplification.
  */
-import { ACTIONS, parseSides, type ActionName, type Input } from '../../kernel/input';
-import { US_PER_S } from '../../kernel/time';
+import { ACTIONS, parseSides, type ActionName, type Input } from '../../kernel/shared/input';
+import { US_PER_S } from '../../kernel/shared/time';
 import { gridUs, faultArgsOf } from './schedule';
 import type { SearchHit, Searcher } from './search';
 

@@ -2,7 +2,7 @@
  * Fault schedules that attack a cluster with leader election. A storm repeats one pattern of faults for many rounds. In
  * targets, `$0` is the node that triggered the move's cue, or else the leader (see `Move`).
  */
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import {
   duplicateOnAllLinks,
   BRIEF_CRASH_MS,

@@ -3,9 +3,9 @@
  * branches differ.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { signalFiguresOf } from '../../scenario/lab/signal-figures';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import { parseInput } from '../../scenario/text/read-input';
 import { compareRuns, type Divergence } from './divergence';
 import type { Session } from '../session';

@@ -1,6 +1,6 @@
 /** Finds where two runs diverge, by replaying both in lockstep and comparing each event. */
-import type { Input } from '../../kernel/input';
-import { createTraceHash, hashWord } from '../../kernel/hash';
+import type { Input } from '../../kernel/shared/input';
+import { createTraceHash, hashWord } from '../../kernel/shared/hash';
 import { STATUS_INDEX } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';

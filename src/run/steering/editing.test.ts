@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { parseInput } from '../../scenario/text/read-input';
 import { firstDifferenceUs } from '../history/difference';
 import { editLog, type LogEdit } from './edits';

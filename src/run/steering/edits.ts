@@ -3,7 +3,7 @@
  * renaming and deleting branches, and bookmarking moments. Each edit returns a new log and leaves the old one
  * unchanged.
  */
-import { actionSpec, type Input } from '../../kernel/input';
+import { actionSpec, type Input } from '../../kernel/shared/input';
 import { firstDifferenceUs } from '../history/difference';
 import {
   changeBranch,

@@ -1,8 +1,8 @@
 /** Lets the user drop, delay, duplicate or deliver a message in flight, and continue stepping from there. */
-import { parseMessageTarget, type Input } from '../../kernel/input';
+import { parseMessageTarget, type Input } from '../../kernel/shared/input';
 import type { Message } from '../../kernel/message';
 import { findInFlight, forEachInFlight, linkName, type InFlight } from '../../kernel/network';
-import { formatDuration } from '../../kernel/time';
+import { formatDuration } from '../../kernel/shared/time';
 import { applyEditedLog } from '../steering/apply-edited-log';
 import { addInput, EditProblem, freshInputId } from '../history/log';
 import type { ActionRequest, Session } from '../session';

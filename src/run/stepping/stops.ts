@@ -3,7 +3,7 @@
  * protocol step names its operation in `of`, and stepping follows one operation to its end.
  */
 import type { ProtocolStep } from '../../kernel/steps';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { checkpointAtEvent } from '../history/checkpoints';
 import type { TraceSource } from '../history/past';
 import { StepObserver, type ObservedEvent } from './step-observer';

@@ -2,7 +2,7 @@
  * Keeps a setting constant throughout a run. A setting has several names: `servers.workers` also sets `s1.workers`.
  * This file does not depend on the simulation.
  */
-import { parseParamTarget, type Input } from '../../kernel/input';
+import { parseParamTarget, type Input } from '../../kernel/shared/input';
 import type { KnobValues } from '../../scenario/model/build';
 import type { Scenario } from '../../scenario/system/types';
 

@@ -2,7 +2,7 @@
  * Merges the outputs of a sharded sweep. Each shard writes one JSON line per run, tagged with the sweep's id and the
  * run's number, so that foreign, duplicate and missing lines can be detected.
  */
-import { murmur3 } from '../../kernel/hash';
+import { murmur3 } from '../../kernel/shared/hash';
 import { ENGINE_REVISION } from '../../scenario/formats/revision';
 import { runCount, type SweepPlan } from './sweep-plan';
 import type { RunSummary } from '../metrics/view';

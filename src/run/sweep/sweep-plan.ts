@@ -3,7 +3,7 @@
  * fixed order: the first knob changes slowest and the seed fastest. So results of several workers can be combined.
  * This file does not depend on the simulation.
  */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { Axis } from '../../scenario/text/axis';
 import type { KnobValues } from '../../scenario/model/build';
 import type { SignalScope } from '../../scenario/lab/signals';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { builtIn } from '../../scenario/model/parts';
 import { parseInput } from '../../scenario/text/read-input';
 import { createLog } from '../history/log';

@@ -1,5 +1,5 @@
 /** Finds the part of a scenario that a run has used, and whether a fault lies in it. */
-import { parseLinkTarget, parseParamTarget, parseSides, type Input } from '../../kernel/input';
+import { parseLinkTarget, parseParamTarget, parseSides, type Input } from '../../kernel/shared/input';
 import type { Model, ModelLink } from '../../kernel/model';
 import type { SignalScope } from '../../scenario/lab/signals';
 import { signalSourcesOf } from '../metrics/scope';

@@ -1,5 +1,5 @@
 /** One run in the comparison of a lab's variants: a run of a sweep that is measured from its first fault on. */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { ModelLink } from '../../kernel/model';
 import type { KnobValues } from '../../scenario/model/build';
 import type { Catalogue } from '../../scenario/model/catalogue';

@@ -1,7 +1,7 @@
 /** Sessions for tests: small scenarios, random actions, and a clock that causes frequent checkpoints. */
 import fc from 'fast-check';
 import { lab } from '../../labs/load-balancing/lab';
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import { canonicalWorld } from '../../kernel/testing/canonical';
 import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';

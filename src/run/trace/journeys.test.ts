@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { lab as balancing } from '../../labs/load-balancing/lab';
 import { lab as tail } from '../../labs/tail-latency/lab';
 import { runFor, sessionOf } from '../../labs/testing/runs';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { lab as quorum } from '../../labs/quorum-store/lab';
 import { lab as raft } from '../../labs/raft/lab';
 import { runFor, sessionOf } from '../../labs/testing/runs';

@@ -4,7 +4,7 @@
  */
 import type { BlamedEvent } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
-import { takesDown, touchesLink } from '../../kernel/input';
+import { takesDown, touchesLink } from '../../kernel/shared/input';
 import type { LostMessage, Message, Named } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { TraceEntry } from '../../kernel/trace';

@@ -2,7 +2,7 @@
  * The fallback of *Why?* when no request shows the impact: captions for the user's action and what followed it, in
  * order of time. They claim no causation.
  */
-import { parseLinkTarget, parseParamTarget } from '../../kernel/input';
+import { parseLinkTarget, parseParamTarget } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import type { Clip } from '../history/log';
 import type { Mark } from '../history/marks';

@@ -1,5 +1,5 @@
 /** Writes the caption that names the root cause of a request's outcome, and links it to an action of the user. */
-import { parseLinkTarget } from '../../kernel/input';
+import { parseLinkTarget } from '../../kernel/shared/input';
 import type { Clip } from '../history/log';
 import { countWords, numberWord } from '../narration/quantities';
 import { describeAction, targetsNode, overlaps } from './user-actions';

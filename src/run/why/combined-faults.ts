@@ -4,7 +4,7 @@
  */
 import type { Model } from '../../kernel/model';
 import { RunStopped } from '../../kernel/stopped';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import type { Clip } from '../history/log';
 import { numberWord } from '../narration/quantities';
 import { describeAction, overlaps } from './user-actions';

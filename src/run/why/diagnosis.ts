@@ -1,7 +1,7 @@
 /** Diagnoses a request: finds the call at which it failed or was delayed, and the user action that caused that. */
-import { touchesLink } from '../../kernel/input';
+import { touchesLink } from '../../kernel/shared/input';
 import type { Message } from '../../kernel/message';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { createRecorder, ENTRY, writeEntry } from '../../kernel/trace';
 import { hopSucceeded } from '../trace/critical-path';
 import type { Hop } from '../trace/hop';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isGood, type Status } from '../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { freePlays, labsForLaws } from '../../labs/testing/free-play';
 import { sessionOf } from '../../labs/testing/runs';
 import { loadLab } from '../../labs/index';

@@ -6,7 +6,7 @@ import type { CallTimer } from '../../kernel/events';
 import { LATENCY_OF, latencyIndex } from '../../kernel/latencies';
 import { isGood, type Message, type Status } from '../../kernel/message';
 import { Simulation } from '../../kernel/simulation';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { copyWorld } from '../../kernel/world';
 import { checkpointAtTime, type Checkpoint } from '../history/checkpoints';
 import type { TraceSource } from '../history/past';

@@ -3,7 +3,7 @@
  * be, so the result holds until the user's next action.
  */
 import { isGood } from '../../kernel/message';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { createRecorder } from '../../kernel/trace';
 import { valueWords } from '../../nodes/serving/details/screen';
 import { checkpointAtTime } from '../history/checkpoints';

@@ -1,5 +1,5 @@
 /** Classifies the outcomes of the scanned requests, and selects the one that *Why?* explains. */
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import { victimOf } from '../../scenario/lab/signals';
 import type { Clip } from '../history/log';
 import { messageOf, type ScannedRequest, type Scan } from './scan';

@@ -5,8 +5,8 @@ import {
   parseParamTarget,
   touchesLink,
   type Input,
-} from '../../kernel/input';
-import { isSentRequest } from '../../kernel/sent-request';
+} from '../../kernel/shared/input';
+import { isSentRequest } from '../../kernel/shared/sent-request';
 import type { LostMessage } from '../../kernel/message';
 import type { Model, ModelNode } from '../../kernel/model';
 import { clipsOf, type Clip } from '../history/log';

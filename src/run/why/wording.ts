@@ -1,5 +1,5 @@
 /** Helpers that build and format the captions of a *Why?* replay. */
-import { US_PER_MS } from '../../kernel/time';
+import { US_PER_MS } from '../../kernel/shared/time';
 import { timeWords } from '../narration/quantities';
 import type { NodeEvent } from './scan';
 import type { Caption, Replay } from './types';

@@ -1,5 +1,5 @@
 /** How a component in a challenge differs from a new one in the builder. */
-import type { ParamValues } from '../../kernel/params';
+import type { ParamValues } from '../../kernel/shared/params';
 import type { ScenarioNode } from '../system/types';
 import { toSelfHosted } from './cards';
 import { NEWER } from './newer';

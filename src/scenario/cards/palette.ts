@@ -1,5 +1,5 @@
 /** The components that the builder offers. Prices are round numbers for teaching, in € a month for each instance. */
-import type { ParamValues } from '../../kernel/params';
+import type { ParamValues } from '../../kernel/shared/params';
 import type { ScenarioNode } from '../system/types';
 import { NEWER } from './newer';
 import { standsFor } from './stands-for';

@@ -1,5 +1,5 @@
 /** Revisions, which distinguish moments of this version from those of other versions. */
-import { murmur3 } from '../../kernel/hash';
+import { murmur3 } from '../../kernel/shared/hash';
 import { GUEST_REVISION } from '../../nodes/own-code/guest/program';
 import type { Guide } from './guides/guide';
 import type { Lab } from '../lab/types';

@@ -1,5 +1,5 @@
 /** Converts an experiment to the start of a run, in the same way for the page, the command line and the tests. */
-import type { Input } from '../../kernel/input';
+import type { Input } from '../../kernel/shared/input';
 import type { KnobValues } from '../model/build';
 import type { Experiment, Lab } from './types';
 import type { Scenario } from '../system/types';

@@ -1,5 +1,5 @@
 /** The faults behind the buttons of the narration. */
-import { ACTIONS, type Input } from '../../kernel/input';
+import { ACTIONS, type Input } from '../../kernel/shared/input';
 import type { Lab } from './types';
 import type { ScenarioNode } from '../system/types';
 import { parseInput } from '../text/read-input';

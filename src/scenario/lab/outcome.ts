@@ -2,7 +2,7 @@
  * Outcomes that can be searched: those that a lab declares, those that follow from its invariants, and sentences about
  * results.
  */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { counted } from '../text/wording';
 
 /** A metric of the run passes a threshold. Exactly one of `above` and `below` is given. */

@@ -1,6 +1,6 @@
 /** The types of a lab: a scenario with its knobs, charts, experiments and opening view. */
 import type { NodeView } from '../../kernel/contract';
-import type { ParamValue } from '../../kernel/params';
+import type { ParamValue } from '../../kernel/shared/params';
 import type { Names } from '../../nodes/serving/details/contract';
 import type { Scenario } from '../system/types';
 import type { Capacity } from './capacity';

@@ -2,7 +2,7 @@
  * The variants of a lab's pattern, such as its rate-limiting algorithms. The variant of a run is not stored: it follows
  * from the settings, however they were reached. `labs/rate-limiting/variants.ts` is an example.
  */
-import type { ParamValue } from '../../kernel/params';
+import type { ParamValue } from '../../kernel/shared/params';
 import type { KnobValues } from '../model/build';
 import { countedOf, lessonStepsOf, type Counted, type Lesson, type Trouble } from './lesson';
 import type { Lab, Opening } from './types';

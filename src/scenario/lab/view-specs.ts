@@ -1,5 +1,5 @@
 /** The data that a lab gives to its matrix and its state machine. Types only. */
-import type { ParamValue } from '../../kernel/params';
+import type { ParamValue } from '../../kernel/shared/params';
 
 /** A table that the view `matrix` fills by runs. Each column is one run, in which the inputs of all rows happen. */
 export interface LabMatrix {

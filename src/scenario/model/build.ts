@@ -4,7 +4,7 @@
  */
 import type { AnyInvariant } from '../../kernel/invariant';
 import { createModel, ModelProblem, type Model, type ModelLink, type ModelNode } from '../../kernel/model';
-import { parseParamTarget, type Input } from '../../kernel/input';
+import { parseParamTarget, type Input } from '../../kernel/shared/input';
 import {
   isRelevant,
   combinationProblem,
@@ -13,8 +13,8 @@ import {
   namesIn,
   paramProblem,
   type ParamValue,
-} from '../../kernel/params';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+} from '../../kernel/shared/params';
+import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import type { Path } from '../../patterns/reading/json';
 import type { Catalogue } from './catalogue';
 import { withoutGuess } from '../system/guessed';

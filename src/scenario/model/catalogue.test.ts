@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { tinyKind } from '../../kernel/testing/tiny';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { inputsOf } from '../../labs/testing/runs';
 import { createLog } from '../../run/history/log';
 import { runViewOf } from '../../run/metrics/view';

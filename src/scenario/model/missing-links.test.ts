@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';
 import { counted } from '../../kernel/testing/conservation';
 import { at } from '../../kernel/testing/tiny';
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/shared/time';
 import { labEntries, loadLab } from '../../labs/index';
 import { lab as tailLatency } from '../../labs/tail-latency/lab';
 import { applyKnobs, buildModel, type KnobValues } from './build';

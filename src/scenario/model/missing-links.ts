@@ -1,8 +1,8 @@
 /** Adds the links that a scenario leaves out although its nodes need them. */
 import type { AnyNodeKind } from '../../kernel/contract';
-import { parseParamTarget, type Input } from '../../kernel/input';
-import { defaultParams } from '../../kernel/params';
-import { communicatingPairs } from '../../kernel/required-links';
+import { parseParamTarget, type Input } from '../../kernel/shared/input';
+import { defaultParams } from '../../kernel/shared/params';
+import { communicatingPairs } from '../../kernel/shared/required-links';
 import type { ScenarioLink, ScenarioNode } from '../system/types';
 import { calleesOf } from '../../nodes/serving/operations';
 

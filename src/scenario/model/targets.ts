@@ -1,5 +1,5 @@
 /** An input may name a zone or a group in place of its nodes. */
-import { actionSpec, parseLinkTarget, parseSides, type Input } from '../../kernel/input';
+import { actionSpec, parseLinkTarget, parseSides, type Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 
 /** The ids that a name stands for. A node's own id comes first, and a spare member is hit only by `join` and `add`. */

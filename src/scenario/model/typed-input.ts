@@ -1,8 +1,8 @@
 /** Inputs and values of knobs as people type them, checked against a system: on the command line, and in a page. */
-import { parseParamTarget, type Input } from '../../kernel/input';
+import { parseParamTarget, type Input } from '../../kernel/shared/input';
 import { typedInputProblem } from '../../kernel/input-check';
 import type { Model } from '../../kernel/model';
-import { coerceValue, paramProblem, real, type ParamSpec, type ParamValue } from '../../kernel/params';
+import { coerceValue, paramProblem, real, type ParamSpec, type ParamValue } from '../../kernel/shared/params';
 import type { Checked } from '../../patterns/reading/checked';
 import type { ValueOf } from '../text/axis';
 import { LATENCY_KNOB, LOSS_KNOB } from './build';

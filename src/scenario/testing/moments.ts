@@ -1,7 +1,7 @@
 /** Moments for tests: one fixed moment, and random ones that a user could reach. */
 import fc from 'fast-check';
-import { ACTIONS, type ActionName, type Input } from '../../kernel/input';
-import type { ParamValue } from '../../kernel/params';
+import { ACTIONS, type ActionName, type Input } from '../../kernel/shared/input';
+import type { ParamValue } from '../../kernel/shared/params';
 import { MOMENT_LIMITS, type Moment, type MomentBranch } from '../formats/links/moment';
 
 const crash: Input = {

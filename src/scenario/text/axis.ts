@@ -2,7 +2,7 @@
  * The varied parameter and its values, in words: `lb.strategy=roundRobin,powerOfTwo`, `servers.present=2..6`,
  * `lb.loadFactor=1.1..2:0.1`.
  */
-import type { ParamValue } from '../../kernel/params';
+import type { ParamValue } from '../../kernel/shared/params';
 import type { Checked } from '../../patterns/reading/checked';
 import { parseValue } from './read-input';
 

@@ -8,12 +8,12 @@ import {
   parseMessageTarget,
   parseParamTarget,
   parseSides,
-} from '../../kernel/input';
-import { isSentRequest, parseSentRequest, type SentRequest } from '../../kernel/sent-request';
-import type { Input } from '../../kernel/input';
+} from '../../kernel/shared/input';
+import { isSentRequest, parseSentRequest, type SentRequest } from '../../kernel/shared/sent-request';
+import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
-import type { ParamSpec, ParamValue } from '../../kernel/params';
-import { formatDuration } from '../../kernel/time';
+import type { ParamSpec, ParamValue } from '../../kernel/shared/params';
+import { formatDuration } from '../../kernel/shared/time';
 import type { LabKnob } from '../lab/types';
 import { ratioText, spell, valueText } from './wording';
 

@@ -1,7 +1,7 @@
 /** Reads inputs in the words that `words.ts` writes. */
-import { actionSpec, ACTIONS, argProblem, type ActionSpec, type Input } from '../../kernel/input';
-import type { ParamValue } from '../../kernel/params';
-import { parseDurationUs } from '../../kernel/time';
+import { actionSpec, ACTIONS, argProblem, type ActionSpec, type Input } from '../../kernel/shared/input';
+import type { ParamValue } from '../../kernel/shared/params';
+import { parseDurationUs } from '../../kernel/shared/time';
 import type { Checked } from '../../patterns/reading/checked';
 
 const actionNames = Object.keys(ACTIONS).join(', ');

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { choice, onOff, real } from '../../kernel/params';
+import { choice, onOff, real } from '../../kernel/shared/params';
 import { nodeKinds } from '../../nodes/index';
 import { readingOf, typedNumber, typedValue } from './typed';
 

@@ -1,6 +1,6 @@
 /** Values as people type them: `1,5`, `1 000`, `10 /s`, `50%`, `2s`, `On`, `LIFO`. Page and command line read them alike. */
-import type { NumberSpec, ParamSpec, ParamValue } from '../../kernel/params';
-import { parseDurationUs, US_PER_MS, US_PER_S } from '../../kernel/time';
+import type { NumberSpec, ParamSpec, ParamValue } from '../../kernel/shared/params';
+import { parseDurationUs, US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 
 /** The sign before the fraction, where a number such as `1.000` has two readings. */
 export type DecimalSign = '.' | ',';

@@ -1,5 +1,5 @@
 /** Functions for numbers, nouns and names in sentences. */
-import type { ParamSpec, ParamValue } from '../../kernel/params';
+import type { ParamSpec, ParamValue } from '../../kernel/shared/params';
 
 /** A number with its noun: `1 run`, `1,204 runs`. */
 export function counted(count: number, one: string, many = `${one}s`): string {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ACTIONS, type ActionSpec, type Input } from '../../kernel/input';
+import { ACTIONS, type ActionSpec, type Input } from '../../kernel/shared/input';
 import { parseInput, parseValue } from './read-input';
 import { formatInput, inputWords } from './words';
 

@@ -2,9 +2,9 @@
  * Inputs in words, the same on the command line, in experiments and in menus: `10s crash s1`, `2s..5s loss lb->s1
  * 20%`, `spike clients 10x 5s`. Reading an input after writing it gives the same input.
  */
-import { actionSpec, type Input } from '../../kernel/input';
-import type { ParamValue } from '../../kernel/params';
-import { formatDuration, parseDurationUs } from '../../kernel/time';
+import { actionSpec, type Input } from '../../kernel/shared/input';
+import type { ParamValue } from '../../kernel/shared/params';
+import { formatDuration, parseDurationUs } from '../../kernel/shared/time';
 
 function timeWord(us: number): string {
   return formatDuration(us).replace(' ', '');

@@ -1,6 +1,6 @@
 /** The JSON schema of a scenario file, for editors. It is made of the form that is checked, and of the kinds. */
 import type { AnyNodeKind } from '../../kernel/contract';
-import type { ParamSpec } from '../../kernel/params';
+import type { ParamSpec } from '../../kernel/shared/params';
 import { writtenNode, writtenScenario, type Shape } from './form';
 
 type Schema = Record<string, unknown>;

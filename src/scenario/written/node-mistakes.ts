@@ -1,6 +1,12 @@
 /** The mistakes of a node that only its kind shows: in its parameters and references. */
 import type { AnyNodeKind } from '../../kernel/contract';
-import { combinationProblem, defaultParams, coerceValue, namesIn, paramProblem } from '../../kernel/params';
+import {
+  combinationProblem,
+  defaultParams,
+  coerceValue,
+  namesIn,
+  paramProblem,
+} from '../../kernel/shared/params';
 import { MANAGEABLE, partOf } from '../cards/palette';
 import type { Catalogue } from '../model/catalogue';
 import { NEEDS } from '../model/warnings/needs';

@@ -1,5 +1,5 @@
 /** Places the nodes that have no `at`, so that requests go from left to right. */
-import { namesIn } from '../../kernel/params';
+import { namesIn } from '../../kernel/shared/params';
 import { calleesOf } from '../../nodes/serving/operations';
 import type { Catalogue } from '../model/catalogue';
 import { lanesAlong } from '../system/flow';

@@ -6,14 +6,14 @@
  */
 export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   kernel: [],
-  patterns: ['kernel/maths', 'kernel/hash', 'types:kernel'],
+  patterns: ['kernel/shared/maths', 'kernel/shared/hash', 'types:kernel'],
   nodes: ['kernel', 'patterns'],
   scenario: ['kernel', 'patterns/reading/*', 'nodes'],
   // Edits of a scenario, and what can be said of it without a run.
   builder: [
-    'kernel/params',
-    'kernel/required-links',
-    'kernel/maths',
+    'kernel/shared/params',
+    'kernel/shared/required-links',
+    'kernel/shared/maths',
     'nodes/serving/operations',
     'scenario',
     'patterns/reading/*',
@@ -208,8 +208,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/first-revisions',
     'run/grading/class-results',
     'scenario/lab/first-break',
-    'kernel/removal',
-    'kernel/sent-request',
+    'kernel/shared/removal',
+    'kernel/shared/sent-request',
     // All of a challenge but its checks and runs, which the worker makes.
     ...'class design fairness file list/index make means result types verdict words'
       .split(' ')
@@ -267,8 +267,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'report/fixes/find-fixes',
     'report/fixes/words',
     'types:report',
-    'kernel/params',
-    'kernel/time',
+    'kernel/shared/params',
+    'kernel/shared/time',
     // The page shows the steps of a lookup on a ring with the same search function.
     'patterns/consistent-hashing/search',
     // Two views give the queries and payloads of the shop to the real SQLite and to a real sanitiser.
@@ -295,14 +295,14 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ...'check class code-file extent faults fitting glomers lab list moment scenario tasks terms threads types'
       .split(' ')
       .map((name) => `exercises/${name}`),
-    'kernel/input',
+    'kernel/shared/input',
     'types:exercises/editor-help',
     'nodes/own-code/rules',
     'types:nodes/own-code/view',
   ],
   'app/state': ['types:exercises/*'],
-  'app/state/actions': ['kernel/input'],
-  'app/diagram/layout': ['kernel/input'],
+  'app/state/actions': ['kernel/shared/input'],
+  'app/diagram/layout': ['kernel/shared/input'],
   'app/diagram/request': ['types:nodes/caching/view'],
   'app/diagram/sketch': ['types:nodes/own-code/view'],
   'app/state/programs': ['nodes/own-code/guest/watchdog'],

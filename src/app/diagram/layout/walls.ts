@@ -1,6 +1,6 @@
 /** Computes the outlines ("walls") around the smaller side of a network partition, and the labels of faults. Pure. */
-import { parseSides } from '../../../kernel/input';
-import { US_PER_S } from '../../../kernel/time';
+import { parseSides } from '../../../kernel/shared/input';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Clip } from '../../../protocol/messages';
 import { boxesOverlap, type Box } from '../canvas/geometry';
 import type { Diagram } from './types';

@@ -1,6 +1,6 @@
 /** One *Send a request* button for each card of clients. */
 import { useRef, useState, type ReactNode } from 'react';
-import type { RequestChoices } from '../../../kernel/sent-request';
+import type { RequestChoices } from '../../../kernel/shared/sent-request';
 import { useMedia } from '../../../ui/use-media';
 import { initialChoices, requestActionOf } from '../../state/actions/request-clients';
 import { repeatRequest } from '../../state/actions/requests';

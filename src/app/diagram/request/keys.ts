@@ -1,5 +1,5 @@
 /** The keys that the chooser lists, and those that the user types. */
-import type { RequestChoices } from '../../../kernel/sent-request';
+import type { RequestChoices } from '../../../kernel/shared/sent-request';
 import { hasKey } from '../../state/actions/sending';
 
 export type KeyRange = NonNullable<RequestChoices['keys']>;

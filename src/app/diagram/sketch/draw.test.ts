@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ACTIONS } from '../../../kernel/input';
+import { ACTIONS } from '../../../kernel/shared/input';
 import type { Sketch } from '../../../nodes/own-code/view';
 import { boxesOverlap } from '../canvas/geometry';
 import { boxOf } from '../widgets/text';

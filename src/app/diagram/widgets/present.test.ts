@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { SimNode } from '../../../kernel/world';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';

@@ -1,6 +1,6 @@
 /** The dialog that exports a time range of the run as a GIF or a video. */
 import { useRef, useState } from 'react';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { typedAmount } from '../../../scenario/text/typed';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';

@@ -1,5 +1,5 @@
 /** Validates the time range of a film, and computes the simulated time of each frame. Pure. */
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Checked } from '../../../patterns/reading/checked';
 import { durationOf, spanAt, speedOf, type PaceSpan } from '../../state/lesson/pace';
 

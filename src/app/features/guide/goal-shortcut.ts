@@ -1,5 +1,5 @@
 /** The guide editor's shortcut to a goal: adds one slide before the fault, and one at which its impact is visible. */
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { playLessonStep } from '../lesson/player';
 import { lessonFor } from '../../state/lesson/store';

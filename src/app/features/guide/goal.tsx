@@ -1,7 +1,7 @@
 /** A goal on the guide's card: its text, the button that opens the knobs, and the verdict on the latest attempt. */
 import { SlidersHorizontal } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Goal } from '../../../scenario/formats/guides/guide';
 import {
   allowedWords,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { onOff } from '../../../kernel/params';
+import { onOff } from '../../../kernel/shared/params';
 import { lesson } from '../../../labs/work-queue/lesson';
 import { candidateAims, describeGoal, suggestGoals, solveGoal } from './goals';
 

@@ -1,5 +1,5 @@
 /** Helpers for the knobs that the user may change to meet a goal: their specs, values and labels in the current lab. */
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Clip, ParamSpec } from '../../../protocol/messages';
 import { knobWords, type Trouble } from '../../../scenario/formats/guides/guide-goal';
 import type { Lab, LabKnob } from '../../../scenario/lab/types';

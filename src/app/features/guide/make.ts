@@ -1,5 +1,5 @@
 /** Makes the slides of a guide from the bookmarks and inputs of a run, without changing the run. Pure. */
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { SuggestedQuestion, Bookmark, Clip, InputLog } from '../../../protocol/messages';
 import { currentBranch, sharedUntilUs } from '../../../run/history/log';
 import type { Fact, Goal, Stop } from '../../../scenario/formats/guides/guide';

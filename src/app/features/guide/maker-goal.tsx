@@ -1,6 +1,6 @@
 /** The guide editor's form for a slide's goal: its bounds, the knobs that may be changed, and whether it can be met. */
 import { useEffect, useMemo, useState } from 'react';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { stopSetup, type Aim, type Goal, type Guide } from '../../../scenario/formats/guides/guide';
 import { GUIDE_LIMITS } from '../../../scenario/formats/guides/guide-file';
 import {

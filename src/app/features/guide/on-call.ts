@@ -1,5 +1,5 @@
 /** The logic of the slide of an outage at which the user is on call, names the cause and tries responses (`acts`). */
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { stopUs, type Stop } from '../../../scenario/formats/guides/guide';
 import type { ActOutcome, GuideState } from '../../state/guide';
 import { controller } from '../../state/run/controller';

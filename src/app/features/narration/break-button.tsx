@@ -2,7 +2,7 @@
 import { Zap } from 'lucide-react';
 import { useMemo } from 'react';
 import { breaksOf, nameOf, type Break } from '../../../scenario/lab/first-break';
-import { isSentRequest } from '../../../kernel/sent-request';
+import { isSentRequest } from '../../../kernel/shared/sent-request';
 import type { Lab } from '../../../scenario/lab/types';
 import { Button } from '../../../ui/button';
 import { usePreviewTarget } from '../../diagram/canvas/previewed-target';

@@ -1,5 +1,5 @@
 /** Measures the chart's values before and after the user's response to an outage. */
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { linesOf, pointsOf } from '../../charts/model/lab-chart';
 import { displayUnit } from '../../charts/units';
 import { formatGlance } from '../../../ui/format';

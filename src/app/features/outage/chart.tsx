@@ -1,6 +1,6 @@
 /** The chart in the walkthrough of an outage. */
 import { useMemo } from 'react';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Guide } from '../../../scenario/formats/guides/guide';
 import { SingleChart } from '../../charts/live/single-chart';
 import { useGuide } from '../../state/guide';

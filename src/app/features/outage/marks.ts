@@ -1,5 +1,5 @@
 /** The time axis of an outage's chart, and the labels of the inputs that are marked on it. Pure. */
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Clip } from '../../../protocol/messages';
 import { stopUs, type Guide, type Stop } from '../../../scenario/formats/guides/guide';
 

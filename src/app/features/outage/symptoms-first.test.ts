@@ -1,7 +1,7 @@
 /** Nothing states the cause of an outage before the question, and the answers do not betray it. */
 import { describe, expect, it } from 'vitest';
 import { detailsAt, detailsRequestOf } from '../../diagram/widgets/testing/look';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { stopSetup, stopUs } from '../../../scenario/formats/guides/guide';

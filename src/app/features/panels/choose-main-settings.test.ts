@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { paramProblem } from '../../../kernel/params';
+import { paramProblem } from '../../../kernel/shared/params';
 import { loadLesson } from '../../../labs/lessons';
 import { loadLab } from '../../../labs/index';
 import { outages } from '../../../labs/outages/index';

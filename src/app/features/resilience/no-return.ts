@@ -1,6 +1,6 @@
 /** Sets up the point-of-no-return analysis for the run on screen, and plays a mitigation on a new branch. */
-import { US_PER_S } from '../../../kernel/time';
-import { isSentRequest } from '../../../kernel/sent-request';
+import { US_PER_S } from '../../../kernel/shared/time';
+import { isSentRequest } from '../../../kernel/shared/sent-request';
 import type { Futures, Mitigation } from '../../../report/runs/jobs';
 import { findNoReturn, type NoReturnAnalysis } from '../../../report/no-return/no-return';
 import { formatTenthsOfSec, describePoint } from '../../../report/no-return/no-return-words';

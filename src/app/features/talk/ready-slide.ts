@@ -2,7 +2,7 @@
 import type { Checked } from '../../../patterns/reading/checked';
 import type { ResponseOf, StagedLessonStep } from '../../../protocol/messages';
 import { isAsSaved, slideStart, type SlideLab } from '../../../run/history/saved-slide';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { RunSlide } from '../../../scenario/formats/talks/talk';
 import { LATEST_START_SEC } from '../lesson/player';
 import { stepRequestOf } from '../../state/lesson/layout';

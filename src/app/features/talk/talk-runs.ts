@@ -2,7 +2,7 @@
  * The runs of a talk, for the player of guides. The slides around the one on screen wait in the worker at their moments,
  * so that a cut only has to draw.
  */
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { StagedLessonStep } from '../../../protocol/messages';
 import { OTHER_VERSION } from '../../../run/history/saved-moment';
 import type { SlideLab } from '../../../run/history/saved-slide';

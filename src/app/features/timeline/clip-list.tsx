@@ -1,7 +1,7 @@
 /** Lists all clips (inputs on the timeline), including those that others cover, for moving, muting and deleting. */
 import { Eye, EyeOff, Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Clip } from '../../../protocol/messages';
 import { IconButton } from '../../../ui/button';
 import { timelineRange } from '../../charts/slider/timeline-range';

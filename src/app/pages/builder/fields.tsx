@@ -1,6 +1,11 @@
 /** Form fields of the builder. Each passes its value to `set`, and shows the error message if `set` rejects it. */
 import { useId, useState, type MouseEvent, type ReactNode } from 'react';
-import { paramProblem, type NumberSpec, type ParamSpec, type ParamValue } from '../../../kernel/params';
+import {
+  paramProblem,
+  type NumberSpec,
+  type ParamSpec,
+  type ParamValue,
+} from '../../../kernel/shared/params';
 import { readingOf, typedValue } from '../../../scenario/text/typed';
 import { Switch } from '../../../ui/switch';
 import { decimalSign } from '../../../ui/decimal-sign';

@@ -13,7 +13,7 @@ import {
 } from '../../../builder/link-settings';
 import type { DrawnLink } from '../../../builder/links';
 import { routeOn, setRoute } from '../../../builder/routes';
-import { onOff } from '../../../kernel/params';
+import { onOff } from '../../../kernel/shared/params';
 import { Button, IconButton } from '../../../ui/button';
 import { removeSelected } from './actions';
 import { tryEdit, select, useBuilder } from './context';

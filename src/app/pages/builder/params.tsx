@@ -5,7 +5,7 @@ import { setParam } from '../../../builder/edits';
 import { specOf, valuesOf } from '../../../builder/kinds';
 import { isFree, type Limits } from '../../../builder/limits';
 import { OF_WHOLE_CARD, partOf, unitOf } from '../../../scenario/cards/palette';
-import { adviceOn, conditionsOf, isRelevant, type ParamSpec } from '../../../kernel/params';
+import { adviceOn, conditionsOf, isRelevant, type ParamSpec } from '../../../kernel/shared/params';
 import type { ScenarioNode } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { useBuilder } from './context';

@@ -9,7 +9,7 @@ import { setCount, setManaged } from '../../../builder/members';
 import { sentencesOf } from '../../../builder/operations';
 import { unitOf } from '../../../scenario/cards/palette';
 import { trapOf } from '../../../builder/traps';
-import { onOff } from '../../../kernel/params';
+import { onOff } from '../../../kernel/shared/params';
 import { LIMITS } from '../../../scenario/formats/scenarios/schema';
 import { COUNT } from '../../../scenario/system/types';
 import { IconButton } from '../../../ui/button';

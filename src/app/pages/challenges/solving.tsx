@@ -6,7 +6,7 @@ import { designOf } from '../../../challenges/design';
 import { markOf } from '../../../challenges/result';
 import { SEEDS, type TrialRun } from '../../../challenges/types';
 import { costOf } from '../../../builder/cost';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Scenario } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/text/read-input';
 import { Button } from '../../../ui/button';

@@ -1,5 +1,5 @@
 /** The `postMessage` protocol between an embedded lab and its host page. `docs/embedding.md` describes it. */
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { MOMENT_LIMITS } from '../../../scenario/formats/links/moment';
 import { awaitsCause } from '../../features/guide/on-call';
 import { goToSlide, nextSlide, previousSlide } from '../../features/guide/player';

@@ -1,7 +1,7 @@
 /** Plans how a run resumes after the user has left it to edit the system. */
 import { changesSystem } from '../../../builder/after-joins';
 import { joined } from '../../../builder/joining';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { changeBranch, currentBranch, freshInputId } from '../../../run/history/log';
 import type { Scenario } from '../../../scenario/system/types';
 import { kinds } from '../../state/kinds';

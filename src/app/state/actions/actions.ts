@@ -1,7 +1,7 @@
 /**
  * The user's actions on nodes, links and messages, mostly fault injection. Menus, buttons, palette and keys share them.
  */
-import { SEND_REQUEST } from '../../../kernel/sent-request';
+import { SEND_REQUEST } from '../../../kernel/shared/sent-request';
 import { labEntries } from '../../../labs/index';
 import type { ActionRequest, NodeDetails, SummaryView } from '../../../protocol/messages';
 import { CRASH_HELP, KILL_HELP } from '../down-labels';

@@ -1,5 +1,5 @@
 /** Lets a client reach a server that a partition has cut off from all clients. */
-import { parseSides, type Input } from '../../../kernel/input';
+import { parseSides, type Input } from '../../../kernel/shared/input';
 import type { ActionRequest } from '../../../protocol/messages';
 import { activeFaults } from '../run/active-faults';
 import { controller } from '../run/controller';

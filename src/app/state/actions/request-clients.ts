@@ -1,5 +1,5 @@
 /** Selectors for the clients that can send a single request. */
-import { SEND_REQUEST, type RequestChoices } from '../../../kernel/sent-request';
+import { SEND_REQUEST, type RequestChoices } from '../../../kernel/shared/sent-request';
 import type { NodeDescription } from '../../../protocol/messages';
 import { isNodePresent } from '../run/nodes';
 import type { LabState } from '../run/store';

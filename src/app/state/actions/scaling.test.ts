@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { createStreams, nextBelow, streamOffset } from '../../../kernel/random';
 import { isLong } from '../../../kernel/testing/effort';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { labEntries, loadLab } from '../../../labs/index';
 import { problemsOf, sessionOf } from '../../../labs/testing/runs';
 import { everyNth } from '../../../labs/testing/sample';

@@ -1,5 +1,5 @@
 /** The actions that add a spare to a group, or remove a member, while the run goes on. */
-import { removalProblem, type RemovalFacts } from '../../../kernel/removal';
+import { removalProblem, type RemovalFacts } from '../../../kernel/shared/removal';
 import type { NodeDescription } from '../../../protocol/messages';
 import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/text/wording';

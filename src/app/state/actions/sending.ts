@@ -1,5 +1,5 @@
 /** Fills in a request from the user's last choice, and sends it. Loaded on demand. */
-import type { RequestChoices, SentRequest } from '../../../kernel/sent-request';
+import type { RequestChoices, SentRequest } from '../../../kernel/shared/sent-request';
 import { activeClips } from '../run/active-faults';
 import { controller } from '../run/controller';
 import { unreachableNodes } from '../run/reachability';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../../kernel/input';
-import type { ParamSpec, ParamValue, ParamValues } from '../../../kernel/params';
+import type { Input } from '../../../kernel/shared/input';
+import type { ParamSpec, ParamValue, ParamValues } from '../../../kernel/shared/params';
 import { Simulation } from '../../../kernel/simulation';
 import { labEntries, loadLab } from '../../../labs/index';
 import { loadLesson } from '../../../labs/lessons';

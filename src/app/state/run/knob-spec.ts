@@ -1,5 +1,5 @@
 /** Looks up the parameter spec behind a knob (a setting of the lab), validates values, and applies changes. */
-import { adviceOn, combinationProblem, isRelevant, paramProblem } from '../../../kernel/params';
+import { adviceOn, combinationProblem, isRelevant, paramProblem } from '../../../kernel/shared/params';
 import type { ActionRequest, NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
 import type { LabKnob } from '../../../scenario/lab/types';
 import { OWN_LAB } from '../../../scenario/system/types';

@@ -1,5 +1,5 @@
 /** The names that labels of inputs use for the run on screen. */
-import { isRelevant } from '../../../kernel/params';
+import { isRelevant } from '../../../kernel/shared/params';
 import type { ActionRequest } from '../../../protocol/messages';
 import { inputLabel, type Naming } from '../../../scenario/text/input-label';
 import { useShownCards } from '../open-views';

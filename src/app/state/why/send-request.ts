@@ -1,5 +1,5 @@
 /** Sends one request of the user's own, and follows it. */
-import { formatSentRequest, SEND_REQUEST, type SentRequest } from '../../../kernel/sent-request';
+import { formatSentRequest, SEND_REQUEST, type SentRequest } from '../../../kernel/shared/sent-request';
 import { controller } from '../run/controller';
 import { hasProtocol, stepAlongRequest } from '../run/steps';
 import { useLab } from '../run/store';

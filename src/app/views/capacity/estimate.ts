@@ -1,6 +1,6 @@
 /** The arithmetic of a capacity estimate, and the measurements of the run to compare it with. */
 import type { ResponseOf, Requests } from '../../../protocol/messages';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { typedNumber } from '../../../scenario/text/typed';
 import type { Capacity, CapacityRow } from '../../../scenario/lab/capacity';
 

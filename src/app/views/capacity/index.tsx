@@ -1,6 +1,6 @@
 /** A view for back-of-the-envelope capacity planning, from users to cost, beside what the run measures. */
 import { useState } from 'react';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Capacity } from '../../../scenario/lab/capacity';
 import { Button } from '../../../ui/button';
 import { useLab } from '../../state/run/store';

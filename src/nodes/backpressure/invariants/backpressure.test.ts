@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses, type InvariantStatus } from '../../../kernel/invariant';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/model/build';

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LifecycleEntry } from '../../../kernel/lifecycle';
 import { meanOf } from '../../../kernel/histogram';
-import type { Input } from '../../../kernel/input';
-import type { ParamValue } from '../../../kernel/params';
+import type { Input } from '../../../kernel/shared/input';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { findNonPlainData } from '../../../kernel/plain';
 import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';

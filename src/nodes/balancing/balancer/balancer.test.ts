@@ -1,6 +1,6 @@
 /** Tests the balancer's own queue, and servers that are about to be removed. */
 import { describe, expect, it } from 'vitest';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';

@@ -3,7 +3,7 @@
  * servers.
  */
 import { describe, expect, it } from 'vitest';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { part, runSystem, systemOf, team } from '../../../labs/testing/own-system';
 import { inputsOf } from '../../../labs/testing/runs';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { findNonPlainData } from '../../../kernel/plain';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { at, MS } from '../../../kernel/testing/tiny';
 import { STRATEGIES, type CachingStrategy } from '../../../patterns/caching-strategies/index';
 import { read, runPlan, write, type Nodes } from '../../testing/plan';

@@ -3,7 +3,7 @@
  * Source of C-4b: computed.
  */
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { totalsOf } from '../../../kernel/readings';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { at, MS } from '../../../kernel/testing/tiny';
 import type { CachingStrategy } from '../../../patterns/caching-strategies/index';
 import { read, runPlan, write, type Ask, type Nodes, type PlannedRun } from '../../testing/plan';

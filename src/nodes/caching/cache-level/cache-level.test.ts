@@ -1,7 +1,7 @@
 /** Caches one behind the other: what is asked, kept, given away and told to peers. */
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../../kernel/params';
-import { US_PER_S } from '../../../kernel/time';
+import type { ParamValue } from '../../../kernel/shared/params';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { findNonPlainData } from '../../../kernel/plain';
 import { at, MS } from '../../../kernel/testing/tiny';
 import { conservationProblems } from '../../../kernel/testing/conservation';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { sizeOf } from '../../../patterns/cache/index';
 import { runPlan, type Ask, type Nodes } from '../../testing/plan';
 import { kind, type CacheNodeState } from './index';

@@ -1,7 +1,7 @@
 /** Write-behind on the cache node. Rules: `patterns/caching-strategies/SPEC.md`. */
 import { describe, expect, it } from 'vitest';
 import { at, during } from '../../../kernel/testing/tiny';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { dirtyCount } from '../../../patterns/caching-strategies/index';
 import type { DatabaseState } from '../../serving/database/index';
 import { runPlan, type Ask, type Nodes } from '../../testing/plan';

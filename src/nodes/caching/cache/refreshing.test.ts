@@ -1,6 +1,6 @@
 /** Copies kept fresh by a cache that reads through. Rules: `patterns/cache-refresh/SPEC.md`. */
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at } from '../../../kernel/testing/tiny';

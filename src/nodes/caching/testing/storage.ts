@@ -1,7 +1,7 @@
 /** Runs of real nodes under one invariant about data, by a plan. */
 import { expect } from 'vitest';
 import { invariantStatuses, type AnyInvariant } from '../../../kernel/invariant';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import type { Simulation } from '../../../kernel/simulation';
 import { findNonPlainData } from '../../../kernel/plain';
 import { MS } from '../../../kernel/testing/tiny';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import type { HttpHeaders, HttpMethod } from '../../../patterns/edge/index';
 import { read, runPlan, write, type Ask, type PlannedRun } from '../../testing/plan';
 

@@ -1,7 +1,7 @@
 /** The responses of a gateway in a run, each with its request, read from the trace. */
 import type { Message } from '../../../kernel/message';
 import type { Simulation } from '../../../kernel/simulation';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { entriesOf } from '../../../labs/testing/traces';
 import type { HttpResponse } from '../../../patterns/edge/index';
 import { httpRequestIn, httpResponseIn, type HttpQuestion } from '../../serving/http';

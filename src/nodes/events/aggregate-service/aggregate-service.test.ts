@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { murmur3 } from '../../../kernel/hash';
+import { murmur3 } from '../../../kernel/shared/hash';
 import { meanOf } from '../../../kernel/histogram';
 import { histogramBetween } from '../../../kernel/readings';
 import { conservationProblems } from '../../../kernel/testing/conservation';

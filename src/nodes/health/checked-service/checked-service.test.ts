@@ -1,6 +1,6 @@
 /** Tests a single service with health endpoints. */
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { at, during } from '../../../kernel/testing/tiny';
 import { read, runPlan, type Ask, type Nodes } from '../../testing/plan';
 

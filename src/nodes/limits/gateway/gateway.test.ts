@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { nodeIn, at, MS } from '../../../kernel/testing/tiny';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { findNonPlainData } from '../../../kernel/plain';
-import { paramProblem, type ParamValue } from '../../../kernel/params';
+import { paramProblem, type ParamValue } from '../../../kernel/shared/params';
 import type { Status } from '../../../kernel/message';
 import { gatewayParams } from './params';
 import { runPlan, type Ask, type Nodes, type PlannedRun } from '../../testing/plan';

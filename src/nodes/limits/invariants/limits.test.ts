@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AnyInvariant } from '../../../kernel/invariant';
 import { at } from '../../../kernel/testing/tiny';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { findNonPlainData } from '../../../kernel/plain';
 import { runPlan, type Ask, type Nodes } from '../../testing/plan';
 import { invariant as limitHolds } from './limit-holds';

@@ -1,7 +1,7 @@
 /** Tests a database with an outbox, its relay, and the queue to which the relay publishes. */
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../../kernel/input';
-import type { ParamValue } from '../../../kernel/params';
+import type { Input } from '../../../kernel/shared/input';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during, entriesOf } from '../../../kernel/testing/tiny';

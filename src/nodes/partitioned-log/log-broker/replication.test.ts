@@ -4,7 +4,7 @@ import { at, during, nodeIn, plannedKind, tinyRun } from '../../../kernel/testin
 import { counted } from '../../../kernel/testing/conservation';
 import { linkBetween } from '../../../kernel/network';
 import type { Simulation } from '../../../kernel/simulation';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { readLog, type TopicPartition } from '../../../patterns/partitioned-log/index';
 import { kind as controller } from '../log-controller/index';
 import type { ControllerState } from '../log-controller/state';

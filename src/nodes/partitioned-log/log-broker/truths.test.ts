@@ -10,7 +10,7 @@ import { at, during } from '../../../kernel/testing/tiny';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { findNonPlainData } from '../../../kernel/plain';
 import type { Simulation } from '../../../kernel/simulation';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { readLog } from '../../../patterns/partitioned-log/index';
 import type { ResultsState } from '../results/state';

@@ -1,6 +1,6 @@
 /** Tests when a producer is idempotent, and the advice at its parameters when it is not. */
 import { describe, expect, it } from 'vitest';
-import { adviceOn, defaultParams, type ParamValues } from '../../../kernel/params';
+import { adviceOn, defaultParams, type ParamValues } from '../../../kernel/shared/params';
 import { at, during } from '../../../kernel/testing/tiny';
 import { readLog } from '../../../patterns/partitioned-log/index';
 import { brokerIn, runCluster } from '../testing/log-cluster';

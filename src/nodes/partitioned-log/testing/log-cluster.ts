@@ -1,8 +1,8 @@
 /** Small partitioned logs for tests: all nodes have the defaults of their kinds, and links have no delay. */
-import type { Input } from '../../../kernel/input';
-import type { ParamValue } from '../../../kernel/params';
+import type { Input } from '../../../kernel/shared/input';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { Simulation } from '../../../kernel/simulation';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';

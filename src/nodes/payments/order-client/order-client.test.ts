@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AnyNodeKind, Context } from '../../../kernel/contract';
-import type { Input } from '../../../kernel/input';
+import type { Input } from '../../../kernel/shared/input';
 import type { Message } from '../../../kernel/message';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { during, MS, tinyKind, tinyRun } from '../../../kernel/testing/tiny';

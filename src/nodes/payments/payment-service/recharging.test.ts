@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Input } from '../../../kernel/input';
+import type { Input } from '../../../kernel/shared/input';
 import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';

@@ -1,7 +1,7 @@
 /** A broker with its subscribers. */
 import { describe, expect, it } from 'vitest';
 import { findNonPlainData } from '../../../kernel/plain';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { during } from '../../../kernel/testing/tiny';
 import type { SubscriberState } from '../subscriber/state';

@@ -1,7 +1,7 @@
 /** Runs in which the invariants of this module break. */
 import { invariantStatuses } from '../../../kernel/invariant';
 import { stateOf } from '../../../kernel/kinds';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { lab } from '../../../labs/pub-sub/lab';
 import { runFor } from '../../../labs/testing/runs';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses, type AnyInvariant } from '../../../kernel/invariant';
-import type { Input } from '../../../kernel/input';
+import type { Input } from '../../../kernel/shared/input';
 import { at, during } from '../../../kernel/testing/tiny';
 import { runStore, type StoreParts } from '../quorum-node/testing/store';
 import { invariant as kept } from './acknowledged-writes-kept';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { adviceOn, defaultParams } from '../../../kernel/params';
+import { adviceOn, defaultParams } from '../../../kernel/shared/params';
 import { kind } from './index';
 
 /** The advice for these values, by parameter. */

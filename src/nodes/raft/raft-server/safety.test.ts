@@ -7,7 +7,7 @@ import { at, MS, nodeIn } from '../../../kernel/testing/tiny';
 import type { ClientState } from '../raft-client/index';
 import { clusterModel, type ClusterParts } from './testing/cluster';
 import { scheduleOf } from './testing/schedules';
-import type { Input } from '../../../kernel/input';
+import type { Input } from '../../../kernel/shared/input';
 
 /** The end of the faults. Ten longest election timeouts later there must be a leader that serves requests. */
 const FAULTS_END_MS = 1500;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Input } from '../../../kernel/input';
+import type { Input } from '../../../kernel/shared/input';
 import { at, during } from '../../../kernel/testing/tiny';
 import { logOf, primariesIn, replicaIn, runGroup } from './testing/group';
 

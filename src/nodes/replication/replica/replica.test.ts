@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { invariants } from '../../invariants';
 import type { Context } from '../../../kernel/contract';
-import type { Input } from '../../../kernel/input';
+import type { Input } from '../../../kernel/shared/input';
 import type { AnyInvariant } from '../../../kernel/invariant';
 import { invariantStatuses } from '../../../kernel/invariant';
 import { createStreams, nextBelow, streamOffset } from '../../../kernel/random';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findNonPlainData } from '../../../kernel/plain';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { at, during, nodeIn, SEC } from '../../../kernel/testing/tiny';

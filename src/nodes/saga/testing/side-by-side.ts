@@ -1,7 +1,7 @@
 /** Checks several invariants in the same run. Tests compare a fast invariant with a slower, more thorough one. */
 import { subscribersByTrigger, type AnyInvariant } from '../../../kernel/invariant';
 import { Simulation } from '../../../kernel/simulation';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { inputsOf } from '../../../labs/testing/runs';
 import { buildModel, type KnobValues } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';

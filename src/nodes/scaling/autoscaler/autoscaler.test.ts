@@ -1,7 +1,7 @@
 /** An autoscaler with a group of consumers behind a queue. */
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../../kernel/input';
-import { defaultParams, type ParamValue } from '../../../kernel/params';
+import type { Input } from '../../../kernel/shared/input';
+import { defaultParams, type ParamValue } from '../../../kernel/shared/params';
 import { counted } from '../../../kernel/testing/conservation';
 import { at, entriesOf, mesh, plannedKind, tinyRun } from '../../../kernel/testing/tiny';
 import { nodeKinds, policyKinds } from '../../index';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../../kernel/simulation';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';

@@ -1,9 +1,9 @@
 /** The places and the fate of sessions. */
 import { describe, expect, it } from 'vitest';
 import { entriesOf, mesh, plannedKind, tinyRun, at } from '../../../kernel/testing/tiny';
-import type { Input } from '../../../kernel/input';
+import type { Input } from '../../../kernel/shared/input';
 import type { CallEnd } from '../../../kernel/message';
-import { defaultParams, type ParamValue } from '../../../kernel/params';
+import { defaultParams, type ParamValue } from '../../../kernel/shared/params';
 import { nodeKinds, policyKinds } from '../../index';
 
 function part(name: string, params: Readonly<Record<string, ParamValue>>) {

@@ -1,7 +1,7 @@
 /** Tests the invariants about the pools and the admission of services: they hold, or break at the expected time. */
 import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../../../kernel/invariant';
-import type { ParamValues } from '../../../kernel/params';
+import type { ParamValues } from '../../../kernel/shared/params';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/model/build';

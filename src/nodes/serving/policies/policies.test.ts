@@ -4,7 +4,7 @@ import { defineNode } from '../../../kernel/define-node';
 import type { AnyNodeKind, Context, StateChange, PolicyUse } from '../../../kernel/contract';
 import type { Message, Status } from '../../../kernel/message';
 import { createModel, type ModelLink, type ModelNode } from '../../../kernel/model';
-import { conditionsOf, defaultParams, paramProblem, type ParamValues } from '../../../kernel/params';
+import { conditionsOf, defaultParams, paramProblem, type ParamValues } from '../../../kernel/shared/params';
 import { findNonPlainData } from '../../../kernel/plain';
 import { Simulation } from '../../../kernel/simulation';
 import { createRecorder, entryAt, entryCount, type EntryKind } from '../../../kernel/trace';

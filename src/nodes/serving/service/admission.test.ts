@@ -1,6 +1,6 @@
 /** Tests which requests a service accepts when it does not have room for all. */
 import { describe, expect, it } from 'vitest';
-import type { ParamValues } from '../../../kernel/params';
+import type { ParamValues } from '../../../kernel/shared/params';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { runPlan, type Ask } from '../../testing/plan';
 import type { ServiceState } from './state';

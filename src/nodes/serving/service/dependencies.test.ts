@@ -1,11 +1,11 @@
 /** Tests a service that calls several others: routes, connections, fallbacks, and the resources of each request. */
 import { describe, expect, it } from 'vitest';
-import type { ParamValues } from '../../../kernel/params';
+import type { ParamValues } from '../../../kernel/shared/params';
 import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, mesh, MS, nodeIn, plannedKind, tinyRun, type PlannedAction } from '../../../kernel/testing/tiny';
-import type { Input } from '../../../kernel/input';
-import { defaultParams } from '../../../kernel/params';
+import type { Input } from '../../../kernel/shared/input';
+import { defaultParams } from '../../../kernel/shared/params';
 import { nodeKinds, policyKinds } from '../../index';
 import type { ServiceState } from './state';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stateOf } from '../../../kernel/kinds';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { inputsOf, problemsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { runViewOf } from '../../../run/metrics/view';

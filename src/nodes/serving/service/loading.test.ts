@@ -1,7 +1,7 @@
 /** Tests a service that must load something before it serves. */
 import { describe, expect, it } from 'vitest';
-import type { Input } from '../../../kernel/input';
-import type { ParamValues } from '../../../kernel/params';
+import type { Input } from '../../../kernel/shared/input';
+import type { ParamValues } from '../../../kernel/shared/params';
 import { at, during } from '../../../kernel/testing/tiny';
 import { read, runPlan } from '../../testing/plan';
 

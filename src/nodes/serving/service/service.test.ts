@@ -1,7 +1,7 @@
 /** Tests a service that calls another one before it answers. */
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../../kernel/params';
-import { US_PER_S } from '../../../kernel/time';
+import type { ParamValue } from '../../../kernel/shared/params';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { inputsOf } from '../../../labs/testing/runs';

@@ -1,7 +1,7 @@
 /** A caller with a circuit breaker, which is correct or has a deliberate error. */
 import { invariantStatuses } from '../../../kernel/invariant';
 import { PASS, type AnyPolicyKind } from '../../../kernel/policy';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { createRecorder, entryAt, entryCount } from '../../../kernel/trace';
 import type { Message } from '../../../kernel/message';
 import { Simulation } from '../../../kernel/simulation';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { at, entriesOf } from '../../../kernel/testing/tiny';
 import type { Message } from '../../../kernel/message';
 import { conservationProblems } from '../../../kernel/testing/conservation';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { entriesOf } from '../../../kernel/testing/tiny';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { runPlan, type Ask } from '../../testing/plan';

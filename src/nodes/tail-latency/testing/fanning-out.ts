@@ -3,7 +3,7 @@
  * time. Measured in twenty batches after a tenth of warm-up, as ground truths ask.
  */
 import { bucketMiddle, copyHistogram, quantile, type Histogram } from '../../../kernel/histogram';
-import type { ParamValues } from '../../../kernel/params';
+import type { ParamValues } from '../../../kernel/shared/params';
 import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { buildModel } from '../../../scenario/model/build';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { inputsOf, problemsOf } from '../../../labs/testing/runs';
 import { viewOfDetails } from '../../../run/cards/details';
 import { createLog } from '../../../run/history/log';

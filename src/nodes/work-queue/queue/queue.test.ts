@@ -3,7 +3,7 @@
  * Source of MQ-2, MQ-3: follow from the definitions.
  */
 import { describe, expect, it } from 'vitest';
-import type { ParamValue } from '../../../kernel/params';
+import type { ParamValue } from '../../../kernel/shared/params';
 import { findNonPlainData } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during, notesOf } from '../../../kernel/testing/tiny';

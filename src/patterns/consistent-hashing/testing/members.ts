@@ -1,5 +1,5 @@
 /** Nodes and keys with the names of the published tests, and placements of them. */
-import { murmur3 } from '../../../kernel/hash';
+import { murmur3 } from '../../../kernel/shared/hash';
 import { createPlacement, ownerOf, type Member, type Placement, type PlacementOptions } from '../index';
 
 /** Nodes `node-0`, `node-1`, … of weight 1. */

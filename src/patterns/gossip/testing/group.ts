@@ -1,5 +1,5 @@
 /** Members for tests. The test decides which messages arrive, and which timers end. */
-import { mix32 } from '../../../kernel/hash';
+import { mix32 } from '../../../kernel/shared/hash';
 import { createMember, FIRST_INCARNATION, onGossip, onGossipTimer } from '../index';
 import type { Effect, Gossip, Member, SwimContext } from '../index';
 import type { Settings } from '../member';

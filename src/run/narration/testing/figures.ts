@@ -3,7 +3,7 @@
  * latencies come from the signals.
  */
 import { cohortsBetween } from '../../../kernel/request-cohorts';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { formatLatency, formatRate, formatRatio } from '../../../scenario/text/signal-format';
 import { PLAIN_GRID } from '../../../scenario/lab/signals';
 import { totalsSince } from '../../metrics/exact-count';

@@ -4,7 +4,7 @@
  */
 import { withCardNames } from '../../../scenario/cards/card-names';
 import { isGood, type Status } from '../../../kernel/message';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { abridged } from '../../../nodes/serving/phrases';
 import type { Scenario } from '../../../scenario/system/types';
 import type { TraceSource } from '../../history/past';

@@ -1,5 +1,5 @@
 /** Goals of guides: which knobs a visitor may turn, and the verdict in words. Pure. */
-import type { Input } from '../../../kernel/input';
+import type { Input } from '../../../kernel/shared/input';
 import type { KnobValues } from '../../model/build';
 import type { Aim, Goal } from './guide';
 import type { Lab, LabKnob } from '../../lab/types';

@@ -1,6 +1,6 @@
 /** Guides as data: prepared runs with stops, for a newcomer, a talk or a class. */
-import type { Input } from '../../../kernel/input';
-import { US_PER_S } from '../../../kernel/time';
+import type { Input } from '../../../kernel/shared/input';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { experimentSetup, type ExperimentSetup } from '../../lab/experiment';
 import type { Measure } from '../../lab/measure';
 import type { TalkSlide } from '../talks/talk';

@@ -3,8 +3,8 @@
  * file, and stored as a draft. In each case all its fields are checked.
  */
 import * as v from 'valibot';
-import { ACTIONS, actionSpec, argProblem, type Input } from '../../../kernel/input';
-import type { ParamValue } from '../../../kernel/params';
+import { ACTIONS, actionSpec, argProblem, type Input } from '../../../kernel/shared/input';
+import type { ParamValue } from '../../../kernel/shared/params';
 import type { Checked } from '../../../patterns/reading/checked';
 import {
   between,

@@ -1,5 +1,5 @@
 /** Writes a moment. This needs no validation, so the page loads that only when it reads one. */
-import type { Input } from '../../../kernel/input';
+import type { Input } from '../../../kernel/shared/input';
 import { fileStem } from '../file-names';
 import type { Moment, MomentBranch, WrittenMoment } from './moment';
 import { shortenIfLarge } from '../scenarios/shorten';

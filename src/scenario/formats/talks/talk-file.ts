@@ -1,6 +1,6 @@
 /** A talk as it travels in a file or a link: version 2 of the guide file. All its fields are checked. */
 import * as v from 'valibot';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/shared/time';
 import type { Checked } from '../../../patterns/reading/checked';
 import {
   between,

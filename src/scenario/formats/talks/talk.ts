@@ -2,8 +2,8 @@
  * A talk: a guide whose slides come from any labs, outages and own systems. Each slide holds all that its run needs, so
  * slides can be reordered and deleted freely. `talk-file.ts` has its form in files and links.
  */
-import type { Input } from '../../../kernel/input';
-import { US_PER_S } from '../../../kernel/time';
+import type { Input } from '../../../kernel/shared/input';
+import { US_PER_S } from '../../../kernel/shared/time';
 import { experimentSetup, type ExperimentSetup } from '../../lab/experiment';
 import type { Guide, Stop } from '../guides/guide';
 import type { Moment, MomentSelection } from '../links/moment';

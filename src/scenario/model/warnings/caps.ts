@@ -1,5 +1,5 @@
 /** Settings that can hold a large system back without any error, each with its warning. */
-import type { ParamValues } from '../../../kernel/params';
+import type { ParamValues } from '../../../kernel/shared/params';
 import { MOST_LISTED_KEYS } from '../../../nodes/caching/warm';
 
 /** The settings of the node in question, and those of all sources of requests. @returns the end of a sentence */

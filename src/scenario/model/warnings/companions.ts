@@ -1,6 +1,6 @@
 /** The needs that concern three parts or a number, and so do not fit into the table of `needs.ts`. */
 import type { ModelNode } from '../../../kernel/model';
-import { isRelevant } from '../../../kernel/params';
+import { isRelevant } from '../../../kernel/shared/params';
 import { calleesOf } from '../../../nodes/serving/operations';
 import { isCall, names, type Wire } from './wiring';
 

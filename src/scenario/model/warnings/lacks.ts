@@ -1,7 +1,7 @@
 /** Finds the parts of a scenario that are valid but cannot work, and says what each lacks. */
-import { parseParamTarget, type Input } from '../../../kernel/input';
+import { parseParamTarget, type Input } from '../../../kernel/shared/input';
 import type { Model, ModelNode } from '../../../kernel/model';
-import { isRelevant, namesIn } from '../../../kernel/params';
+import { isRelevant, namesIn } from '../../../kernel/shared/params';
 import { CAPS, describeZoneBlindness } from './caps';
 import { companionLacks } from './companions';
 import { idleDrain, idleSettings, idleTables } from './idle-settings';

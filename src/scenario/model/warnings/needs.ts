@@ -5,7 +5,7 @@ import {
   type Condition,
   type ParamSpec,
   type ParamValues,
-} from '../../../kernel/params';
+} from '../../../kernel/shared/params';
 
 /** What a reference needs in order to work. */
 export interface Need {

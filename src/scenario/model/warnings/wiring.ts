@@ -1,6 +1,6 @@
 /** Who names whom in a model. */
 import type { Model, ModelNode } from '../../../kernel/model';
-import { isRelevant, namesIn } from '../../../kernel/params';
+import { isRelevant, namesIn } from '../../../kernel/shared/params';
 import { NEEDS, type Need } from './needs';
 import { calleesOf } from '../../../nodes/serving/operations';
 

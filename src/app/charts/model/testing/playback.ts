@@ -1,5 +1,5 @@
 /** Builds rows of charts as the page does while a lab plays, without a browser. */
-import { US_PER_MS } from '../../../../kernel/time';
+import { US_PER_MS } from '../../../../kernel/shared/time';
 import { loadLesson } from '../../../../labs/lessons';
 import { labsForLaws } from '../../../../labs/testing/free-play';
 import { sessionOf } from '../../../../labs/testing/runs';

@@ -2,7 +2,7 @@
  * The `parts` form of the attempts widget: a few requests with a lane for each sub-request. All start at the left edge,
  * so the sub-request that determines the latency ends furthest right.
  */
-import { US_PER_S } from '../../../../kernel/time';
+import { US_PER_S } from '../../../../kernel/shared/time';
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber, formatSpan } from '../../../../ui/format';
 import type { WidgetData } from '../renderers';

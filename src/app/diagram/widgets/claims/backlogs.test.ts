@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { createStreams, nextBelow, streamOffset } from '../../../../kernel/random';
 import { isLong } from '../../../../kernel/testing/effort';
-import { US_PER_S } from '../../../../kernel/time';
+import { US_PER_S } from '../../../../kernel/shared/time';
 import { loadLesson } from '../../../../labs/lessons';
 import { randomFaults, type Pick } from '../../../../labs/testing/listening';
 import { openLab } from '../../../../labs/testing/open-lab';

@@ -1,5 +1,5 @@
 /** Test helpers that play a lab without a browser, and take the snapshots that the page would draw. */
-import { US_PER_S } from '../../../../kernel/time';
+import { US_PER_S } from '../../../../kernel/shared/time';
 import { sessionOf } from '../../../../labs/testing/runs';
 import { knobReaderOf, playVariant } from '../../../../labs/testing/variants';
 import type { DetailsView, SummaryView } from '../../../../protocol/messages';

@@ -1,5 +1,5 @@
 /** Plans the runs that compare a lab's variants: their settings, faults, seeds and window. */
-import { US_PER_S } from '../../../../kernel/time';
+import { US_PER_S } from '../../../../kernel/shared/time';
 import type { Jobs, RunSpec, VariantRun } from '../../../../protocol/messages';
 import { createLog } from '../../../../run/history/log';
 import { ownPress, WATCHED_SEC } from '../../../../scenario/lab/lesson';

@@ -1,6 +1,6 @@
 /** Divides what the user has done into the settings of their system, and the faults against which it is compared. */
-import { isSentRequest } from '../../../../kernel/sent-request';
-import { US_PER_S } from '../../../../kernel/time';
+import { isSentRequest } from '../../../../kernel/shared/sent-request';
+import { US_PER_S } from '../../../../kernel/shared/time';
 import type { Clip, RunSpec } from '../../../../protocol/messages';
 import { clipsOf, currentBranch } from '../../../../run/history/log';
 import { changesAnyOf, knobsWithout } from '../../../../run/sweep/held-knobs';

@@ -1,10 +1,10 @@
 /** A quorum store on the kernel, with clients or a caller that follows a plan, for tests. */
 import type { AnyNodeKind, Context } from '../../../../kernel/contract';
-import type { Input } from '../../../../kernel/input';
+import type { Input } from '../../../../kernel/shared/input';
 import type { AnyInvariant } from '../../../../kernel/invariant';
 import type { Status } from '../../../../kernel/message';
 import { createModel, type ModelLink, type ModelNode } from '../../../../kernel/model';
-import { defaultParams, type ParamValue } from '../../../../kernel/params';
+import { defaultParams, type ParamValue } from '../../../../kernel/shared/params';
 import { Simulation } from '../../../../kernel/simulation';
 import { mesh, MS, nodeIn, plannedKind } from '../../../../kernel/testing/tiny';
 import { createRecorder } from '../../../../kernel/trace';

@@ -1,8 +1,8 @@
 /** A cluster of real servers with clients on the kernel, for tests. */
-import type { Input } from '../../../../kernel/input';
+import type { Input } from '../../../../kernel/shared/input';
 import type { AnyInvariant } from '../../../../kernel/invariant';
 import { createModel, type Model, type ModelLink, type ModelNode } from '../../../../kernel/model';
-import { defaultParams, type ParamValue } from '../../../../kernel/params';
+import { defaultParams, type ParamValue } from '../../../../kernel/shared/params';
 import { Simulation } from '../../../../kernel/simulation';
 import { mesh, MS, nodeIn } from '../../../../kernel/testing/tiny';
 import { createRecorder } from '../../../../kernel/trace';

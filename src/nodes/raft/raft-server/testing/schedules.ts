@@ -1,5 +1,5 @@
 /** Random faults for a cluster, from a seed: crashes, pauses, bad links, partitions, and jumping clocks. */
-import type { Input } from '../../../../kernel/input';
+import type { Input } from '../../../../kernel/shared/input';
 import { at, during } from '../../../../kernel/testing/tiny';
 import { serverIds, type ClusterParts } from './cluster';
 

@@ -1,9 +1,9 @@
 /** A group of replicas on the kernel, with a witness and a writer, for tests. */
 import type { AnyNodeKind } from '../../../../kernel/contract';
-import type { Input } from '../../../../kernel/input';
+import type { Input } from '../../../../kernel/shared/input';
 import type { AnyInvariant } from '../../../../kernel/invariant';
 import { createModel, type ModelLink, type ModelNode } from '../../../../kernel/model';
-import { defaultParams, type ParamValue } from '../../../../kernel/params';
+import { defaultParams, type ParamValue } from '../../../../kernel/shared/params';
 import { Simulation, type SimulationOptions } from '../../../../kernel/simulation';
 import { mesh, MS, nodeIn } from '../../../../kernel/testing/tiny';
 import { entryAt, type Entry } from '../../../../patterns/replication/index';

@@ -1,6 +1,6 @@
 /** Tests the bulkhead for the calls of a node: permits, waiting, and changes of parameters. */
 import { describe, expect, it } from 'vitest';
-import type { ParamValues } from '../../../../kernel/params';
+import type { ParamValues } from '../../../../kernel/shared/params';
 import { findNonPlainData } from '../../../../kernel/plain';
 import { conservationProblems } from '../../../../kernel/testing/conservation';
 import { at, nodeIn } from '../../../../kernel/testing/tiny';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { at } from '../../../../kernel/testing/tiny';
 import { conservationProblems } from '../../../../kernel/testing/conservation';
 import { findNonPlainData } from '../../../../kernel/plain';
-import type { ParamValue } from '../../../../kernel/params';
+import type { ParamValue } from '../../../../kernel/shared/params';
 import { read, runPlan, type Ask, type PlannedRun } from '../../../testing/plan';
 
 /** A service that calls another one without delay: two calls per second, at most two at the same time. */
