@@ -4,7 +4,7 @@ import { INVARIANTS, scenarioOf } from '../exercises/scenario';
 import { checked, firstFailure } from '../exercises/testing/checks';
 import { rightSolution, temptingSolution } from '../exercises/testing/solutions';
 import { UNTIL_US } from '../nodes/own-code/rules';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/model/parts';
 import { check, sized } from './measure';

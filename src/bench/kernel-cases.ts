@@ -15,7 +15,7 @@ import {
 } from '../kernel/queue';
 import { createStreams, nextExponential, streamOffset } from '../kernel/random';
 import { Simulation } from '../kernel/simulation';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';

@@ -4,7 +4,7 @@ import type { ResultsState } from '../nodes/partitioned-log/results/state';
 import type { TopicPartitions } from '../nodes/partitioned-log/view';
 import { arrivedCount } from '../patterns/partitioned-log/index';
 import { snapshotNode } from '../run/cards/summaries';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';

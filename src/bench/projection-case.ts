@@ -1,7 +1,7 @@
 /** A read model is rebuilt from 1,000,000 events, with charts, trace and checkpoints as in the playground. */
 import { nodeOf } from '../kernel/world';
 import type { ReadModelState } from '../nodes/events/read-model/state';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';

@@ -1,5 +1,5 @@
 /** Jumps in a long run: the slowest jump to any earlier moment, in milliseconds. */
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { loadLab } from '../labs/index';
 import { builtIn } from '../scenario/model/parts';

@@ -4,7 +4,7 @@
  */
 import { nodeOf } from '../kernel/world';
 import type { PlannerState } from '../nodes/sharding/shard-planner/index';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';

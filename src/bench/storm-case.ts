@@ -1,5 +1,5 @@
 /** A retry storm: a server gets 100,000 requests per second, because each of 50,000 requests is sent twice. */
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { runViewOf } from '../run/metrics/view';
 import { builtIn } from '../scenario/model/parts';

@@ -1,7 +1,7 @@
 /** A sweep of 20 points with 20 seeds each, every run of a minute: several numbers of servers at several rates. */
 import { lab } from '../labs/load-balancing/lab';
 import { Sweeper } from '../run/sweep/sweep';
-import { runCount, type SweepPlan } from '../run/sweep/sweep-plan';
+import { runCount, type SweepPlan } from '../run/shared/sweep/sweep-plan';
 import { builtIn } from '../scenario/model/parts';
 import { check, sized } from './measure';
 

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
-import { textOf } from '../run/narration/parts';
+import { textOf } from '../run/shared/narration-parts';
 import { describeOngoingFailures } from '../run/why/without-fault/index';
 import { builtIn as kinds } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';

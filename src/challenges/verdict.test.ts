@@ -6,7 +6,7 @@ import { connect } from '../builder/connect';
 import { valuesOf } from '../builder/kinds';
 import { fitToChallenge } from '../builder/limits';
 import { lab } from '../labs/load-balancing/lab';
-import { collectResults } from '../run/grading/class-results';
+import { collectResults } from '../run/shared/class-results';
 import { builtIn } from '../scenario/model/parts';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { parseInput } from '../scenario/text/read-input';

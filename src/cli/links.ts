@@ -8,7 +8,7 @@ import type { Subject } from '../library/subject';
 import { NO_WAY, wayLines, wayTo, type Way } from '../library/way-to';
 import type { RunSummary } from '../run/metrics/view';
 import { Sweeper } from '../run/sweep/sweep';
-import type { SweepPlan } from '../run/sweep/sweep-plan';
+import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
 import { checkMoment, MOMENT_LIMITS, type Moment } from '../scenario/formats/links/moment';
 import { writeMoment } from '../scenario/formats/links/write-moment';
 import { PLAYGROUND_COMMAND } from './command';

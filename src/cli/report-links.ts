@@ -7,7 +7,7 @@ import { readInputs } from '../library/plan';
 import { ownSubject, type Subject } from '../library/subject';
 import type { Host } from '../library/host';
 import { wayTo, type Way } from '../library/way-to';
-import { labForOwnSystem } from '../run/history/saved-moment';
+import { labForOwnSystem } from '../run/shared/saved-moment';
 import type { Fix } from '../report/fixes/types';
 import type { Report, Sample } from '../report/findings';
 import { ownReplaySource, replayMoment, type ReplaySource } from '../report/replay';

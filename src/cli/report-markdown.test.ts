@@ -12,7 +12,7 @@ import { escapeText, formatCodeBlock } from '../report/markdown/syntax';
 import { ownReplaySource } from '../report/replay';
 import { makeReport } from '../report/report';
 import { buildScenario, inThreadRunner, planOf, resultOf } from '../report/testing/breaking';
-import { currentBranch } from '../run/history/log';
+import { currentBranch } from '../run/shared/log';
 import { builtIn } from '../scenario/model/parts';
 import { formatInput } from '../scenario/text/words';
 import { openLink } from './file';

@@ -22,7 +22,7 @@ import { makeReport } from '../report/report';
 import { reportText } from '../report/report-text';
 import { dispatchTo, type ResiliencePlan, type RunJob } from '../report/runs/jobs';
 import { withSlo } from '../report/typed-slo';
-import { currentBranch } from '../run/history/log';
+import { currentBranch } from '../run/shared/log';
 import { applyKnobs } from '../scenario/model/build';
 import { loadParts } from '../scenario/model/parts';
 import { quoted } from '../scenario/text/words';

@@ -11,7 +11,7 @@ import {
   TOO_LARGE,
   describeUngraded,
   type ResultSource,
-} from '../run/grading/class-results';
+} from '../run/shared/class-results';
 import { createSyncJudge } from '../run/grading/sync-judge';
 import { A_BACKUP, isBackup } from '../scenario/formats/backup-mark';
 import type { KnobValues } from '../scenario/model/build';

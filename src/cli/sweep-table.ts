@@ -2,9 +2,9 @@
  * The table of a sweep, with one row per point. The widths are known before the first row, so that each row can be
  * printed at once.
  */
-import type { SweepFigure } from '../run/sweep/figures';
-import type { SampleStatistics } from '../run/sweep/statistics';
-import { seedCount, type SweepPlan } from '../run/sweep/sweep-plan';
+import type { SweepFigure } from '../run/shared/sweep/figures';
+import type { SampleStatistics } from '../run/shared/sweep/statistics';
+import { seedCount, type SweepPlan } from '../run/shared/sweep/sweep-plan';
 import type { KnobValues } from '../scenario/model/build';
 
 const GAP = '  ';

@@ -1,5 +1,5 @@
 /** The results of exercises in the table of a class. It makes no runs: the host brings the check. */
-import type { CollectedResults } from '../run/grading/class-results';
+import type { CollectedResults } from '../run/shared/class-results';
 import { tableBy, type Cell, type ClassTable, type Sender } from '../scenario/formats/results/class-table';
 import { oneLine } from '../scenario/formats/results/guide-result';
 import { isAlarm } from '../nodes/own-code/guest/watchdog';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { inputsOf } from '../labs/testing/runs';
 import type { Memo } from '../nodes/own-code/invariants/support/memo';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/model/parts';
 import { INVARIANTS, scenarioOf } from './scenario';

@@ -1,5 +1,5 @@
 /** Runs of an exercise as moments, for links and recordings. */
-import { changeBranch, createLog } from '../run/history/log';
+import { changeBranch, createLog } from '../run/shared/log';
 import type { Moment } from '../scenario/formats/links/moment';
 import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';
 import { CODE_LAB, type Program } from '../scenario/system/types';

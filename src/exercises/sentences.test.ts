@@ -11,7 +11,7 @@ import { createRecorder, entryAt, entryCount } from '../kernel/trace';
 import { inputsOf } from '../labs/testing/runs';
 import { OWN_NODE } from '../nodes/own-code/own-node/state';
 import { jsonOf } from '../nodes/own-code/words';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { explainWhy } from '../run/trace/why';
 import { buildModel } from '../scenario/model/build';

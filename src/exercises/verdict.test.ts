@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { invariantStatuses } from '../kernel/invariant';
 import { US_PER_S } from '../kernel/shared/time';
 import { inputsOf } from '../labs/testing/runs';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { explainWhy } from '../run/trace/why';
 import { builtIn } from '../scenario/model/parts';

@@ -1,6 +1,6 @@
 /** Plays a figure of an essay, and applies what the reader does with its control. */
 import type { Input } from '../kernel/shared/input';
-import { changeBranch } from '../run/history/log';
+import { changeBranch } from '../run/shared/log';
 import type { StoryFigure } from '../scenario/lab/story-figure';
 import { OWN_LAB } from '../scenario/system/types';
 import { countersOf, drawFrame, surveyOf, type Survey } from './frame';

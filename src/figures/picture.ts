@@ -2,7 +2,7 @@
 import { drawStill, type RunSnapshot, type Still, type StillLayout } from '../app/features/export/still';
 import { invariantStatuses } from '../kernel/invariant';
 import { providesView, snapshotNode, viewOfSummary } from '../run/cards/summaries';
-import { clipsOf } from '../run/history/log';
+import { clipsOf } from '../run/shared/log';
 import type { Session } from '../run/session';
 import type { StepGrid } from '../scenario/lab/signals';
 import type { Lab } from '../scenario/lab/types';

@@ -8,7 +8,7 @@ import { loadFigures } from '../labs/figures';
 import { outageCards } from '../labs/outages/cards';
 import { testedLabs } from '../labs/testing/open-lab';
 import { everyNth } from '../labs/testing/sample';
-import { labNamedIn } from '../run/history/saved-moment';
+import { labNamedIn } from '../run/shared/saved-moment';
 import { Session } from '../run/session';
 import { builtIn, loadParts } from '../scenario/model/parts';
 import { OUTAGE_LAB } from '../scenario/system/types';

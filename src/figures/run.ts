@@ -2,7 +2,7 @@
 import type { Input } from '../kernel/shared/input';
 import { US_PER_S } from '../kernel/shared/time';
 import { loadLab } from '../labs/index';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { experimentSetup } from '../scenario/lab/experiment';
 import { builtIn, loadDetails, loadParts } from '../scenario/model/parts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { Counters } from '../run/code/counter';
 import { tracing } from '../run/code/gate';
-import { lineText } from '../run/code/listing';
+import { lineText } from '../run/shared/listing';
 import { explainLatest } from '../run/code/explain';
 import { loadLesson } from './lessons';
 import { examplesOf, shownFunctionsOf } from './testing/lit-code';

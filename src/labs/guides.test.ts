@@ -10,7 +10,7 @@ import { describe, expect, it } from 'vitest';
 import { SIGNAL_CHART_IDS } from '../scenario/lab/signals';
 import type { Scoreboard } from '../nodes/quorum/view';
 import { factHolds } from '../run/grading/facts';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { narrateStep } from '../run/stepping/index';
 import { runViewOf } from '../run/metrics/view';

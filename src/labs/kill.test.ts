@@ -4,7 +4,7 @@ import type { Message } from '../kernel/message';
 import { httpResponseIn } from '../nodes/serving/http';
 import { traceRows } from '../run/trace/rows';
 import { narrate } from '../run/narration/index';
-import { textOf } from '../run/narration/parts';
+import { textOf } from '../run/shared/narration-parts';
 import { runViewOf } from '../run/metrics/view';
 import { explainWhy } from '../run/trace/why';
 import type { Lab, RunView } from '../scenario/lab/types';

@@ -6,7 +6,7 @@ import { isLong } from '../kernel/testing/effort';
 import { Session } from '../run/session';
 import { stepForward, narrateStep } from '../run/stepping/index';
 import { actOnMessage } from '../run/stepping/message-actions';
-import type { MessageLabel, NarratedStep } from '../run/stepping/narrated-step';
+import type { MessageLabel, NarratedStep } from '../run/shared/narrated-step';
 import { openSession, quiet } from '../run/testing/sessions';
 import { builtIn } from '../scenario/model/parts';
 import { openLab, testedLabs } from './testing/open-lab';

@@ -8,7 +8,7 @@ import { signalSourcesOf } from '../run/metrics/scope';
 import { signalsNow, type Signals } from '../run/metrics/signals';
 import { narrate } from '../run/narration/index';
 import type { Narration } from '../run/narration/narration';
-import { textOf } from '../run/narration/parts';
+import { textOf } from '../run/shared/narration-parts';
 import { countWords } from '../run/narration/quantities';
 import { chartedErrors } from '../run/narration/testing/figures';
 import type { Session } from '../run/session';

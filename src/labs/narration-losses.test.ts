@@ -4,7 +4,7 @@ import { US_PER_S } from '../kernel/shared/time';
 import { lessonChartData } from '../run/metrics/lesson';
 import { runViewOf } from '../run/metrics/view';
 import { narrate } from '../run/narration/index';
-import { textOf } from '../run/narration/parts';
+import { textOf } from '../run/shared/narration-parts';
 import type { Session } from '../run/session';
 import { loadAllParts } from '../scenario/model/parts';
 import { loadLesson } from './lessons';

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/shared/time';
 import { runViewOf } from '../run/metrics/view';
 import { narrate } from '../run/narration/index';
-import { textOf } from '../run/narration/parts';
+import { textOf } from '../run/shared/narration-parts';
 import type { Session } from '../run/session';
 import type { KnobValues } from '../scenario/model/build';
 import { builtIn, loadAllParts } from '../scenario/model/parts';

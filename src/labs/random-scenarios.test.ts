@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { RunStopped } from '../kernel/stopped';
 import { US_PER_S } from '../kernel/shared/time';
 import { TooMuch } from '../kernel/too-much';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { narrateEvent } from '../run/stepping/narrate-event';
 import { StepObserver } from '../run/stepping/step-observer';

@@ -8,7 +8,7 @@ import { loadDetails } from '../nodes/details';
 import { clientFields } from '../nodes/serving/client-fields';
 import { viewOfDetails } from '../run/cards/details';
 import { narrate } from '../run/narration/index';
-import { textOf } from '../run/narration/parts';
+import { textOf } from '../run/shared/narration-parts';
 import type { Session } from '../run/session';
 import { followRequest } from '../run/why/follow';
 import { actionsUntil } from '../run/why/user-actions';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/shared/time';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { runViewOf } from '../run/metrics/view';
 import { readFile } from '../scenario/formats/file';

@@ -3,7 +3,7 @@ import { US_PER_S } from '../kernel/shared/time';
 import { viewOfDetails } from '../run/cards/details';
 import { viewOfSummary } from '../run/cards/summaries';
 import { narrate } from '../run/narration/index';
-import { textOf } from '../run/narration/parts';
+import { textOf } from '../run/shared/narration-parts';
 import { loadDetails } from '../scenario/model/parts';
 import { scopeOf } from '../scenario/lab/signals';
 import { loadLab } from './index';

@@ -1,7 +1,7 @@
 /** What holds for the data of all variants. `app/diagram/widgets/variants.test.ts` checks their diagrams. */
 import { describe, expect, it } from 'vitest';
 import { narrate } from '../run/narration/index';
-import { textOf } from '../run/narration/parts';
+import { textOf } from '../run/shared/narration-parts';
 import { conditionsOf, faultOf } from '../scenario/lab/variants';
 import { inputsOf } from './testing/runs';
 import { linksOf, partsOf } from './testing/story';

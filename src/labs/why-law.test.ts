@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Message } from '../kernel/message';
 import { US_PER_S } from '../kernel/shared/time';
 import { victimOf } from '../scenario/lab/signals';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { entryInRing, replayTimeRange } from '../run/history/past';
 import { playLessonRun } from '../run/lesson/play';
 import { buildReplay } from '../run/why/index';

@@ -3,8 +3,8 @@ import { formatDuration } from '../kernel/shared/time';
 import { hasFailedLately, RECENT_FAILURE_US, describeOngoingFailures } from '../run/why/without-fault/index';
 import { MIN_GROWTH } from '../run/why/without-fault/backlog';
 import type { RunSummary } from '../run/metrics/view';
-import type { SweepPlan } from '../run/sweep/sweep-plan';
-import { textOf } from '../run/narration/parts';
+import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
+import { textOf } from '../run/shared/narration-parts';
 import type { Catalogue } from '../scenario/model/catalogue';
 import { advanceLightly, lightSession } from './narrated-run';
 

@@ -2,7 +2,7 @@
 import type { Input } from '../kernel/shared/input';
 import { releasedRevision } from '../labs/index';
 import { labIdOf } from '../labs/outages/index';
-import { changeBranch, createLog } from '../run/history/log';
+import { changeBranch, createLog } from '../run/shared/log';
 import type { Moment } from '../scenario/formats/links/moment';
 import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';
 import { OWN_LAB } from '../scenario/system/types';

@@ -1,11 +1,11 @@
 /** One run, with the narration that the page shows at its end. */
 import { US_PER_S } from '../kernel/shared/time';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { Sweeper, type SweepRunResult } from '../run/sweep/sweep';
-import type { SweepPlan } from '../run/sweep/sweep-plan';
+import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
 import { narrate } from '../run/narration/index';
-import { textOf } from '../run/narration/parts';
+import { textOf } from '../run/shared/narration-parts';
 import { summarise } from '../run/metrics/view';
 import type { Catalogue } from '../scenario/model/catalogue';
 import type { SignalScope } from '../scenario/lab/signals';

@@ -3,7 +3,7 @@ import { drawingWarnings } from '../builder/warnings';
 import { conditionsOf, isRelevant } from '../kernel/shared/params';
 import { parseParamTarget } from '../kernel/shared/input';
 import { formatDuration, US_PER_S } from '../kernel/shared/time';
-import type { SweepPlan } from '../run/sweep/sweep-plan';
+import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
 import { applyKnobs, buildModel } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';
 import { lacksOf } from '../scenario/model/warnings/lacks';

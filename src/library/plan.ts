@@ -2,9 +2,9 @@
 import { parseParamTarget, type Input } from '../kernel/shared/input';
 import type { Model } from '../kernel/model';
 import { releasedRevision } from '../labs/index';
-import { currentBranch } from '../run/history/log';
-import { changesAnyOf, inputsWithout } from '../run/sweep/held-knobs';
-import type { SweepPlan } from '../run/sweep/sweep-plan';
+import { currentBranch } from '../run/shared/log';
+import { changesAnyOf, inputsWithout } from '../run/shared/sweep/held-knobs';
+import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
 import type { Axis } from '../scenario/text/axis';
 import { buildModel, type KnobValues } from '../scenario/model/build';
 import { readInput } from '../scenario/model/typed-input';

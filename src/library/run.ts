@@ -1,9 +1,9 @@
 /** `run`: one run, and its summary. */
 import { US_PER_S } from '../kernel/shared/time';
-import { isSameRun, OTHER_VERSION } from '../run/history/saved-moment';
+import { isSameRun, OTHER_VERSION } from '../run/shared/saved-moment';
 import { DERIVED_METRICS } from '../run/metrics/metrics-of';
 import type { RunSummary } from '../run/metrics/view';
-import type { SweepPlan } from '../run/sweep/sweep-plan';
+import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
 import { failingIn, hasBacklog } from './failing';
 import type { Host } from './host';
 import { readSeed } from './options';

@@ -1,6 +1,6 @@
 /** `search`: looks for an outcome in many runs, and reduces the faults of the first run with it. */
 import { Searcher, type SearchHit, type SearchPlan } from '../run/search/search';
-import { SeedScheduler, shardOf } from '../run/search/seeds';
+import { SeedScheduler, shardOf } from '../run/shared/seeds';
 import { shrinkFully } from '../run/search/shrink';
 import { buildModel } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';

@@ -3,7 +3,7 @@ import { Simulation } from '../kernel/simulation';
 import { US_PER_S } from '../kernel/shared/time';
 import { allWindows } from '../run/metrics/whole-run';
 import { modelAt } from '../run/sweep/sweep';
-import type { SweepPlan } from '../run/sweep/sweep-plan';
+import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
 import type { Catalogue } from '../scenario/model/catalogue';
 import type { SignalScope } from '../scenario/lab/signals';
 import type { SignalSeries } from './types';

@@ -1,10 +1,10 @@
 /** `sweep`: the same run with one or two varied knobs, and many seeds for each point. */
 import type { Signals } from '../run/metrics/signals';
 import type { RunSummary } from '../run/metrics/view';
-import { shardOf, type Seeds } from '../run/search/seeds';
+import { shardOf, type Seeds } from '../run/shared/seeds';
 import { createShardTagger, type ShardTag, type Shard } from '../run/sweep/shards';
 import { ReorderBuffer, type SkippedFeatures, type SweepRunResult } from '../run/sweep/sweep';
-import { runCount, type SweepPlan } from '../run/sweep/sweep-plan';
+import { runCount, type SweepPlan } from '../run/shared/sweep/sweep-plan';
 import { axisOf, parseAxis } from '../scenario/text/axis';
 import type { Host } from './host';
 import { valueIn } from './knobs';

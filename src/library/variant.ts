@@ -1,5 +1,5 @@
 /** Runs a lab as the page does at the address of a variant. */
-import type { SweepPlan } from '../run/sweep/sweep-plan';
+import type { SweepPlan } from '../run/shared/sweep/sweep-plan';
 import { buildModel } from '../scenario/model/build';
 import type { Catalogue } from '../scenario/model/catalogue';
 import type { Lesson } from '../scenario/lab/lesson';

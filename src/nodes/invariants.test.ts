@@ -4,7 +4,7 @@ import { invariantStatuses } from '../kernel/invariant';
 import { US_PER_S } from '../kernel/shared/time';
 import { openLab } from '../labs/testing/open-lab';
 import { experimentOf } from '../labs/testing/runs';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { PastTrace } from '../run/history/past';
 import { reasonsOf } from '../run/trace/reasons';
 import { Session } from '../run/session';

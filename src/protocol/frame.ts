@@ -2,7 +2,7 @@
 import type { InvariantStatus } from '../kernel/invariant';
 import type { SummaryView } from '../run/cards/summaries';
 import type { DetailsView } from '../run/cards/details';
-import type { Clip, InputLog } from '../run/history/log';
+import type { Clip, InputLog } from '../run/shared/log';
 import type { Mark } from '../run/history/marks';
 import type { Narration } from '../run/narration/narration';
 

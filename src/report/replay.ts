@@ -1,7 +1,7 @@
 /** How the run behind a figure of a report is repeated: as a moment for a link, or as a command. */
 import type { Input } from '../kernel/shared/input';
 import { US_PER_S } from '../kernel/shared/time';
-import { changeBranch, createLog } from '../run/history/log';
+import { changeBranch, createLog } from '../run/shared/log';
 import type { Moment } from '../scenario/formats/links/moment';
 import { parseInput } from '../scenario/text/read-input';
 import { ENGINE_REVISION, labRevision } from '../scenario/formats/revision';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { parseInput } from '../scenario/text/read-input';
 import { US_PER_S } from '../kernel/shared/time';
-import { createLog } from './history/log';
+import { createLog } from './shared/log';
 import type { ActionRequest, Session } from './session';
 import { balancing, chain, chainActs, logOf, momentOf, openSession, quiet } from './testing/sessions';
 

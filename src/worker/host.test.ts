@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { nodeKinds } from '../nodes/index';
 import { LINK_FRAME_STRIDE, MESSAGE_STRIDE, PROTOCOL_VERSION } from '../protocol/messages';
-import { createLog, currentBranch } from '../run/history/log';
+import { createLog, currentBranch } from '../run/shared/log';
 import { Session } from '../run/session';
 import type { Claims } from '../scenario/lab/types';
 import { chainSpec, Rig, rigWithRun } from './testing/rig';

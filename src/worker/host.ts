@@ -16,7 +16,7 @@ import type {
   ToWorker,
 } from '../protocol/messages';
 import { machinesOf } from '../run/cards/summaries';
-import { EditProblem } from '../run/history/log';
+import { EditProblem } from '../run/shared/log';
 import { allWindows, wholeRunSignals } from '../run/metrics/whole-run';
 import { ScenarioProblem } from '../scenario/model/build';
 import { formatInput } from '../scenario/text/words';

@@ -7,7 +7,7 @@ import { RunStopped } from '../kernel/stopped';
 import { formatDuration } from '../kernel/shared/time';
 import { SNAPSHOT_EVERY_MS } from '../protocol/frame';
 import { BUDGET_BYTES } from '../run/history/checkpoints';
-import type { Branch } from '../run/history/log';
+import type { Branch } from '../run/shared/log';
 import { Session, type RunSpec } from '../run/session';
 import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../protocol/messages';
 import { builtIn } from '../scenario/model/parts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogChangeResult } from '../protocol/messages';
-import { currentBranch } from '../run/history/log';
+import { currentBranch } from '../run/shared/log';
 import { chainSpec, Rig, rigWithRun } from './testing/rig';
 
 const SECOND_US = 1_000_000;

@@ -14,7 +14,7 @@ import { checkpointAtTime } from '../run/history/checkpoints';
 import { firstDifferenceUs } from '../run/history/difference';
 import { compareRuns, type ComparedRun } from '../run/steering/divergence';
 import { editLog, type LogEdit } from '../run/steering/edits';
-import { EditProblem, type InputLog } from '../run/history/log';
+import { EditProblem, type InputLog } from '../run/shared/log';
 import { startRunUntil, type RunUntilProgress, type StopCondition } from '../run/steering/until';
 import type { HostedRun } from './hosted-run';
 import { applyEditedLog } from '../run/steering/apply-edited-log';

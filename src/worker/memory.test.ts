@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/shared/time';
 import { loadLab } from '../labs/index';
 import type { ResponseOf, FromWorker, RequestType, Requests } from '../protocol/messages';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { liveHeapBytes } from '../run/testing/memory';
 import { Host } from './host';
 import './testing/parts';

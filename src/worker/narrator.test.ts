@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Narration } from '../protocol/messages';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { chainSpec, Rig, rigWithRun } from './testing/rig';
 
 const crash = { action: 'crash', target: 'back', args: [] };

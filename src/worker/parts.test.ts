@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { FromWorker, RequestType } from '../protocol/messages';
 import { labEntries, loadLab } from '../labs/index';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { everyNth } from '../labs/testing/sample';
 
 const UNTIL_US = 5_000_000;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Outcome } from '../scenario/lab/outcome';
 import { Searcher, type SearchHit, type SearchPlan } from '../run/search/search';
-import { shardOf } from '../run/search/seeds';
+import { shardOf } from '../run/shared/seeds';
 import { shrinkFully } from '../run/search/shrink';
 import { chain } from '../run/testing/sessions';
 import { builtIn } from '../scenario/model/parts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { FromWorker, MoveResult, TraceRow } from '../protocol/messages';
-import { createLog } from '../run/history/log';
+import { createLog } from '../run/shared/log';
 import { chain } from '../run/testing/sessions';
 import { Host } from './host';
 

@@ -4,7 +4,7 @@
  */
 import type { Frame } from '../protocol/messages';
 import { viewOfSummary, type SummaryView } from '../run/cards/summaries';
-import { clipsOf, type Branch } from '../run/history/log';
+import { clipsOf, type Branch } from '../run/shared/log';
 import type { Mark } from '../run/history/marks';
 import type { Session } from '../run/session';
 import type { ChartContext } from '../scenario/lab/signals';

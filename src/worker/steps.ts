@@ -1,6 +1,6 @@
 /** Handles single-stepping: moves a run by one protocol step, or drops, delays or duplicates a message in flight. */
 import type { ResponseOf, RequestMessage, NarratedStep } from '../protocol/messages';
-import { currentBranch } from '../run/history/log';
+import { currentBranch } from '../run/shared/log';
 import { stepBack, stepForward, stepToReaction } from '../run/stepping/index';
 import { actOnMessage } from '../run/stepping/message-actions';
 import type { HostedRun } from './hosted-run';

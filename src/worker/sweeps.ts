@@ -5,7 +5,7 @@ import type { ChartRange } from '../protocol/messages';
 import { chartData, type ChartData } from '../run/metrics/charts';
 import type { MeasuredRun } from '../run/metrics/signals';
 import { allWindows } from '../run/metrics/whole-run';
-import { figureValue, figuresOf } from '../run/sweep/figures';
+import { figureValue, figuresOf } from '../run/shared/sweep/figures';
 import { checkSweep, SLICE_EVENTS, Sweeper } from '../run/sweep/sweep';
 import { builtIn } from '../scenario/model/parts';
 import type { SignalScope } from '../scenario/lab/signals';

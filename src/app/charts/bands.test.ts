@@ -5,7 +5,7 @@ import { ACTIONS, type ActionSpec, type Input } from '../../kernel/shared/input'
 import { isLong } from '../../kernel/testing/effort';
 import { loadLab } from '../../labs/index';
 import { testedLabs } from '../../labs/testing/open-lab';
-import { clipsOf } from '../../run/history/log';
+import { clipsOf } from '../../run/shared/log';
 import { buildModel } from '../../scenario/model/build';
 import type { Naming } from '../../scenario/text/input-label';
 import { builtIn } from '../../scenario/model/parts';

@@ -1,5 +1,5 @@
 /** Chooses the display unit of charts and sweep results. */
-import type { SweepFigure } from '../../run/sweep/figures';
+import type { SweepFigure } from '../../run/shared/sweep/figures';
 import type { ChartSpec } from '../../scenario/lab/chart-spec';
 
 /** The display unit of a chart. Fractions are shown as percentages. */

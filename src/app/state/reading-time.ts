@@ -1,6 +1,6 @@
 /** How long a text must stay on screen. */
 import type { Narration } from '../../protocol/messages';
-import { wordCount } from '../../run/narration/parts';
+import { wordCount } from '../../run/shared/narration-parts';
 
 /** People read four words a second, and need a moment to notice a new sentence. */
 const MS_PER_WORD = 250;

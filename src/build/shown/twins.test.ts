@@ -3,7 +3,7 @@ import { transform } from 'sucrase';
 import { describe, expect, it } from 'vitest';
 import { CallRecorder } from '../../run/code/call-recorder';
 import { gate, tracing } from '../../run/code/gate';
-import { litListing } from '../../run/code/listing';
+import { litListing } from '../../run/shared/listing';
 import { printListing } from '../../run/code/testing/print';
 import { taggedFunctions } from './parse';
 import { withProbes } from './probes';

@@ -1,5 +1,5 @@
 /** The functions that a lab shows in its Code panel, as a section of its story. */
-import { lineText } from '../../run/code/listing';
+import { lineText } from '../../run/shared/listing';
 import type { ShownFunction } from '../../scenario/lab/shown-code';
 import type { CodeLine } from '../../scenario/lab/story';
 import { Tokens } from '../../ui/tokens';

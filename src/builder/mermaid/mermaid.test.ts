@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/shared/time';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
-import { createLog } from '../../run/history/log';
+import { createLog } from '../../run/shared/log';
 import { runViewOf } from '../../run/metrics/view';
 import { Session } from '../../run/session';
 import { builtIn } from '../../scenario/model/parts';

@@ -5,7 +5,7 @@ import { alarmIn } from '../../library/watchdog';
 import { factHolds } from '../../run/grading/facts';
 import { GoalJudge } from '../../run/grading/goal';
 import { createSessionFor, HEADLESS, runToCompletion } from '../../run/grading/run-guide';
-import { findSlideLab, isAsSaved, slideStart, type SlideLab } from '../../run/history/saved-slide';
+import { findSlideLab, isAsSaved, slideStart, type SlideLab } from '../../run/shared/saved-slide';
 import { Session } from '../../run/session';
 import { applyKnobs, buildModel } from '../../scenario/model/build';
 import { stopSetup, stopUs, type Guide } from '../../scenario/formats/guides/guide';

@@ -2,7 +2,7 @@
 import type { Model } from '../../kernel/model';
 import { labEntries } from '../../labs/index';
 import { labIdOf, outages } from '../../labs/outages/index';
-import { cardsNeededBy } from '../../run/history/saved-slide';
+import { cardsNeededBy } from '../../run/shared/saved-slide';
 import { currentChartId, SIGNAL_CHART_IDS } from '../../scenario/lab/signals';
 import type { RunSlide } from '../../scenario/formats/talks/talk';
 import type { Lab } from '../../scenario/lab/types';

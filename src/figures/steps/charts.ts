@@ -19,7 +19,7 @@ import type { Box, Point } from '../../app/diagram/canvas/geometry';
 import { box } from '../../app/diagram/widgets/marks';
 import { markerLabelsOf } from '../../app/features/outage/marks';
 import { viewOfSummary } from '../../run/cards/summaries';
-import { clipsOf } from '../../run/history/log';
+import { clipsOf } from '../../run/shared/log';
 import { createStepRunner } from '../../run/lesson/stage';
 import { chartRowData } from '../../run/metrics/row';
 import type { StepGrid } from '../../scenario/lab/signals';

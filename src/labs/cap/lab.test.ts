@@ -8,7 +8,7 @@ import type { StoreScore } from '../../nodes/quorum/view';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import type { Lab } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -6,7 +6,7 @@ import { diskOf } from '../../kernel/kinds';
 import { CHAT_DEVICES, CHAT_HISTORY } from '../../nodes/chat/kinds';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { runViewOf } from '../../run/metrics/view';
 import type { RunView } from '../../scenario/lab/types';
 import { testLab } from '../testing/every-lab';

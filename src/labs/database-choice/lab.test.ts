@@ -10,7 +10,7 @@ import { advise, PATHS, type Advice, type Answers, type Candidate } from '../../
 import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { viewOfDetails } from '../../run/cards/details';
-import { labAtRevision } from '../../run/history/saved-moment';
+import { labAtRevision } from '../../run/shared/saved-moment';
 import { runViewOf } from '../../run/metrics/view';
 import { loadDetails } from '../../scenario/model/parts';
 import { runFor } from '../testing/runs';

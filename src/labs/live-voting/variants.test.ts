@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { runViewOf } from '../../run/metrics/view';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { openLab } from '../testing/open-lab';
 import { playVariant } from '../testing/variants';
 import { lesson } from './lesson';

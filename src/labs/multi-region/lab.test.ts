@@ -15,7 +15,7 @@ import { liveRows } from '../../patterns/regions/index';
 import { termAt } from '../../patterns/replication/index';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';

@@ -14,7 +14,7 @@ import { RAFT_CLIENT } from '../../nodes/raft/kinds';
 import type { Board } from '../../nodes/serving/view';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -13,7 +13,7 @@ import { PBFT_CLIENT, PBFT_REPLICA } from '../../nodes/pbft/kinds';
 import type { Board } from '../../nodes/serving/view';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
 import type { Lab } from '../../scenario/lab/types';

@@ -4,7 +4,7 @@ import { diskOf } from '../../kernel/index';
 import { nodeOf } from '../../kernel/world';
 import { SUBSCRIBER } from '../../nodes/pub-sub/kinds';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { viewOfDetails } from '../../run/cards/details';
 import { loadDetails } from '../../scenario/model/parts';
 import { openLab } from '../testing/open-lab';

@@ -11,7 +11,7 @@ import type { RaftNodeState } from '../../nodes/raft/raft-server/index';
 import { lastIndex, roleChart, type RaftMessage } from '../../patterns/raft/index';
 import { judgeExperiment } from '../../run/grading/experiment';
 import { Searcher } from '../../run/search/search';
-import { shardOf } from '../../run/search/seeds';
+import { shardOf } from '../../run/shared/seeds';
 import type { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import { builtIn } from '../../scenario/model/parts';

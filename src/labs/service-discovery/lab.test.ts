@@ -12,7 +12,7 @@ import type { Beliefs } from '../../nodes/serving/view';
 import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
 import { testLab } from '../testing/every-lab';

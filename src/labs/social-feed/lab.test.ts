@@ -11,7 +11,7 @@ import { nodeOf } from '../../kernel/world';
 import { followPlane } from '../../nodes/social/post-store/pictures';
 import type { PostContext, PostStoreState } from '../../nodes/social/post-store/state';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
 import type { RunView } from '../../scenario/lab/types';

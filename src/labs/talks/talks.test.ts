@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { factHolds } from '../../run/grading/facts';
-import { createLog } from '../../run/history/log';
+import { createLog } from '../../run/shared/log';
 import { Session } from '../../run/session';
 import { builtIn } from '../../scenario/model/parts';
 import { SIGNAL_CHART_IDS } from '../../scenario/lab/signals';

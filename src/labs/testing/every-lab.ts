@@ -12,7 +12,7 @@ import { copyWorld } from '../../kernel/world';
 import { nodeKinds } from '../../nodes/index';
 import { SIGNAL_CHART_IDS } from '../../scenario/lab/signals';
 import { chartData } from '../../run/metrics/charts';
-import { createLog } from '../../run/history/log';
+import { createLog } from '../../run/shared/log';
 import { outcomeProblem } from '../../run/search/outcome';
 import { Searcher } from '../../run/search/search';
 import { runViewOf } from '../../run/metrics/view';

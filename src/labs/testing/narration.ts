@@ -7,7 +7,7 @@ import { signalsIn, signalsNow } from '../../run/metrics/signals';
 import { grouped } from '../../nodes/serving/phrases';
 import { PLAIN_GRID, type SignalScope } from '../../scenario/lab/signals';
 import type { Session } from '../../run/session';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import type { Narration } from '../../run/narration/narration';
 import { totalsSince } from '../../run/metrics/exact-count';
 import { firstInputUs } from '../../run/metrics/lesson';

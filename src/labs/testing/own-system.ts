@@ -1,6 +1,6 @@
 /** Small systems for tests, as somebody would write them into a file: nodes with references, and no links. */
 import { US_PER_S } from '../../kernel/shared/time';
-import { createLog } from '../../run/history/log';
+import { createLog } from '../../run/shared/log';
 import { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';

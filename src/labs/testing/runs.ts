@@ -9,7 +9,7 @@ import { US_PER_S } from '../../kernel/shared/time';
 import { ENTRY, type Recorder } from '../../kernel/trace';
 import { findNonPlainData } from '../../kernel/plain';
 import { copyWorld, nodeOf } from '../../kernel/world';
-import { createLog } from '../../run/history/log';
+import { createLog } from '../../run/shared/log';
 import { Session } from '../../run/session';
 import { messageName } from '../../run/describe-trace';
 import type { KnobValues } from '../../scenario/model/build';

@@ -2,8 +2,8 @@
 import type { Model } from '../../kernel/model';
 import type { Session } from '../../run/session';
 import { stepForward } from '../../run/stepping/index';
-import type { NarratedStep } from '../../run/stepping/narrated-step';
-import { textOf } from '../../run/narration/parts';
+import type { NarratedStep } from '../../run/shared/narrated-step';
+import { textOf } from '../../run/shared/narration-parts';
 
 /** The sentences of a step. */
 export function saysOf({ parts }: NarratedStep): string {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { playVariant } from '../testing/variants';
 import { lab } from './lab';
 import { lesson } from './lesson';

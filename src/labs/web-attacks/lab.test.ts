@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { chartsOf, buildMatrixTable, plansOf } from '../../app/views/matrix/plan';
 import { US_PER_S } from '../../kernel/shared/time';
-import { figureValue, figuresOf } from '../../run/sweep/figures';
+import { figureValue, figuresOf } from '../../run/shared/sweep/figures';
 import { Sweeper } from '../../run/sweep/sweep';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { runViewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/model/build';
 import { breaksOf } from '../../scenario/lab/first-break';

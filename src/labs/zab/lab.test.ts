@@ -14,7 +14,7 @@ import { zabServerParams } from '../../nodes/zab/zab-server/params';
 import { zxidText } from '../../patterns/zab/index';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import { runViewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { notesByType } from '../testing/notes';

@@ -2,7 +2,7 @@
 import type { ParamValues } from '../../kernel/shared/params';
 import { US_PER_S } from '../../kernel/shared/time';
 import { inputsOf, problemsOf } from '../../labs/testing/runs';
-import { createLog } from '../../run/history/log';
+import { createLog } from '../../run/shared/log';
 import { Session } from '../../run/session';
 import { runViewOf } from '../../run/metrics/view';
 import { LATENCY_KNOB } from '../../scenario/model/build';

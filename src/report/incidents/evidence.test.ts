@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { tuned } from '../../builder/testing/draw';
 import { part, runSystem, systemOf } from '../../labs/testing/own-system';
 import { narrate } from '../../run/narration/index';
-import { textOf } from '../../run/narration/parts';
+import { textOf } from '../../run/shared/narration-parts';
 import type { Scenario } from '../../scenario/system/types';
 import { describeRowDetails } from '../failure-rows';
 import { outcomeOf } from '../fixes/outcome';

@@ -7,7 +7,7 @@ import { createStreams } from '../../kernel/random';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/shared/time';
 import { copyWorld } from '../../kernel/world';
-import { clipsOf } from '../../run/history/log';
+import { clipsOf } from '../../run/shared/log';
 import { runTo, readMetric, type SimulationFactory } from '../runs/simulation-factory';
 import type { Futures, JobOf, Sliced, Incident } from '../runs/jobs';
 import { listMitigations } from './mitigations';

@@ -1,7 +1,7 @@
 /** Lists the mitigations that might have prevented or ended an incident, and applies one to the inputs of a run. */
 import { actionSpec, parseParamTarget, takesDown, type Input } from '../../kernel/shared/input';
 import type { Simulation } from '../../kernel/simulation';
-import { clipsOf, type Clip } from '../../run/history/log';
+import { clipsOf, type Clip } from '../../run/shared/log';
 import type { Mitigation } from '../runs/jobs';
 
 /** The length of a quick restart. It is a short crash, because only a crash clears the queue of a node. */

@@ -13,7 +13,7 @@ import { isLong } from '../../kernel/testing/effort';
 import { examplesOf, shownFunctionsOf } from '../../labs/testing/lit-code';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { everyNth } from '../../labs/testing/sample';
-import { lineAt, litListing, type ListedLine } from './listing';
+import { lineAt, litListing, type ListedLine } from '../shared/listing';
 import type { Coverage, CoverageJob } from './testing/v8-coverage';
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-coverage-'));

@@ -3,7 +3,7 @@ import { US_PER_S } from '../../kernel/shared/time';
 import type { Catalogue } from '../../scenario/model/catalogue';
 import { experimentSetup } from '../../scenario/lab/experiment';
 import type { Claims, Experiment, Lab } from '../../scenario/lab/types';
-import { createLog } from '../history/log';
+import { createLog } from '../shared/log';
 import { Session } from '../session';
 import { runViewOf } from '../metrics/view';
 

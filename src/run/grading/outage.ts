@@ -6,7 +6,7 @@ import { US_PER_S } from '../../kernel/shared/time';
 import type { Catalogue } from '../../scenario/model/catalogue';
 import { stopSetup, type Act, type Fact, type Guide } from '../../scenario/formats/guides/guide';
 import type { GuideLab } from '../../scenario/formats/guides/guide-goal';
-import { createLog } from '../history/log';
+import { createLog } from '../shared/log';
 import { Session } from '../session';
 import { measureFact, factHolds } from './facts';
 

@@ -8,7 +8,7 @@ import { stopSetup, stopUs, type Guide } from '../../scenario/formats/guides/gui
 import type { KnobValues } from '../../scenario/model/build';
 import { ENDING, type GuideLab, type Rights } from '../../scenario/formats/guides/guide-goal';
 import { factHolds } from './facts';
-import { createLog } from '../history/log';
+import { createLog } from '../shared/log';
 import { Session } from '../session';
 
 /** A computation that yields every few thousand events. */

@@ -3,7 +3,7 @@ import type { Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import type { ParamValue } from '../../kernel/shared/params';
 import { onNodes } from '../../scenario/model/targets';
-import { addInput, freshInputId, type InputLog } from './log';
+import { addInput, freshInputId, type InputLog } from '../shared/log';
 
 /** A user action, such as crashing a node. It becomes an input once it has a time and an id. */
 export interface ActionRequest {

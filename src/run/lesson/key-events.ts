@@ -5,7 +5,7 @@
 import type { Model } from '../../kernel/model';
 import type { Mark } from '../history/marks';
 import type { NarrationPart } from '../narration/narration';
-import { capitalizeSentence, fillTemplate, node, say, textOf, withLinks } from '../narration/parts';
+import { capitalizeSentence, fillTemplate, node, say, textOf, withLinks } from '../shared/narration-parts';
 import { Visibility } from '../narration/visibility';
 import type { Session } from '../session';
 import type { StepRecording } from './recording';

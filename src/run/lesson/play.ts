@@ -10,7 +10,7 @@ import type { Catalogue } from '../../scenario/model/catalogue';
 import { experimentSetup } from '../../scenario/lab/experiment';
 import type { Lab } from '../../scenario/lab/types';
 import { checkpointAtTime } from '../history/checkpoints';
-import { createLog, EditProblem } from '../history/log';
+import { createLog, EditProblem } from '../shared/log';
 import { Session } from '../session';
 import { startMeasuringFigure, sumOfGauges } from './figure';
 

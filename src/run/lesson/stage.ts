@@ -15,7 +15,7 @@ import {
 import type { KnobValues } from '../../scenario/model/build';
 import type { Session } from '../session';
 import { describeInput } from '../narration/action-words';
-import { textOf } from '../narration/parts';
+import { textOf } from '../shared/narration-parts';
 import { supportsClaim } from './judge';
 import { findKeyEvents, type KeyEvent } from './key-events';
 import { SAMPLE_INTERVAL_US, playLessonRun, type LessonRunResult, type LessonStepStart } from './play';

@@ -2,7 +2,7 @@
 import { Simulation } from '../../kernel/simulation';
 import { copyWorld } from '../../kernel/world';
 import { logWithAction } from '../history/action';
-import { currentBranch } from '../history/log';
+import { currentBranch } from '../shared/log';
 import type { ActionRequest, Session } from '../session';
 import type { ReplayableRun } from './exact-count';
 

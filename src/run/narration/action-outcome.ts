@@ -6,7 +6,7 @@ import { describeInput, nameAction } from './action-words';
 import type { NarrationContext } from './context';
 import { countSinceAction } from './kind-sentences';
 import type { Opening, Statement } from './narration';
-import { claim, event, say, withLinks } from './parts';
+import { claim, event, say, withLinks } from '../shared/narration-parts';
 
 /** Most actions take a few round trips. Only a longer wait is news. */
 const PENDING_AFTER_US = US_PER_S / 2;

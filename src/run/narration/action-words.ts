@@ -11,7 +11,7 @@ import type { Model } from '../../kernel/model';
 import { ratioText } from '../../scenario/text/wording';
 import type { AnyNodeKind } from '../../kernel/contract';
 import type { RejectedAction, UserAction } from './user-action';
-import { fillTemplate, node, say } from './parts';
+import { fillTemplate, node, say } from '../shared/narration-parts';
 import { numberWord } from './quantities';
 import type { NarrationPart } from './narration';
 

@@ -7,7 +7,7 @@ import { isHelper, partOf, unitOf } from '../../scenario/cards/palette';
 import type { Input } from '../../kernel/shared/input';
 import type { Session } from '../session';
 import { affectedNodes } from './group-faults';
-import { link, say } from './parts';
+import { link, say } from '../shared/narration-parts';
 import type { NarrationPart } from './narration';
 
 /** A router has the name of its card and stands for it, unless a fault inside the card has hit the router. */

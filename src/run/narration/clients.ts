@@ -5,7 +5,7 @@ import { signalSourcesOf, type SignalSources } from '../metrics/scope';
 import { signalsIn, signalsNow, type Signals } from '../metrics/signals';
 import type { NarrationContext } from './context';
 import type { NarrationPart } from './narration';
-import { nodes, say } from './parts';
+import { nodes, say } from '../shared/narration-parts';
 import { countWords } from './quantities';
 
 /** No response is expected sooner than this, however fast the baseline was. */

@@ -5,7 +5,7 @@ import type { NarrationContext } from './context';
 import { describeLosses, hasPermanentLoss, type Losses } from './losses';
 import type { BriefSentence, NarrationPart, Statement } from './narration';
 import { earlier } from './onset';
-import { briefForm, event, link, MAX_WORDS, node, say, wordCount } from './parts';
+import { briefForm, event, link, MAX_WORDS, node, say, wordCount } from '../shared/narration-parts';
 
 /** A violation is news for this long. */
 const NEWS_US = 6 * US_PER_S;

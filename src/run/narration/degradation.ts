@@ -3,7 +3,7 @@ import { formatLatency, formatRate } from '../../scenario/text/signal-format';
 import { countIn, endCounters, storedWindows, type Signals } from '../metrics/signals';
 import type { Clients } from './clients';
 import type { BriefSentence, NarrationPart } from './narration';
-import { claim, event, say } from './parts';
+import { claim, event, say } from '../shared/narration-parts';
 
 /** With fewer requests per second, a window's throughput is mostly noise. */
 const MIN_STEADY_RATE = 10;

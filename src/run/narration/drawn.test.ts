@@ -7,10 +7,10 @@ import { buildModel } from '../../scenario/model/build';
 import { onNodes } from '../../scenario/model/targets';
 import { builtIn, loadAllParts } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
-import { createLog } from '../history/log';
+import { createLog } from '../shared/log';
 import { Session } from '../session';
 import { narrate } from './index';
-import { textOf } from './parts';
+import { textOf } from '../shared/narration-parts';
 
 vi.setConfig({ testTimeout: 60_000 });
 beforeAll(loadAllParts);

@@ -16,7 +16,7 @@ import {
 } from './kind-sentences';
 import type { NarrationPart, Statement } from './narration';
 import { describeLeadership } from './leadership';
-import { claim, node, say, textOf } from './parts';
+import { claim, node, say, textOf } from '../shared/narration-parts';
 import {
   describeOutOfMemory,
   describeProtocolEvents,

@@ -18,7 +18,7 @@ import {
 import type { NarrationContext } from './context';
 import type { NarrationPart } from './narration';
 import { still } from './onset';
-import { node, say, parseAbridged } from './parts';
+import { node, say, parseAbridged } from '../shared/narration-parts';
 
 /** The narration tells each error, so beside a baseline without errors it tolerates next to none. */
 const TOLERATED_SHARE = 1e-9;

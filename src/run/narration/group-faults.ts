@@ -2,7 +2,7 @@
 import { parseLinkTarget, type Input } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
 import { onNodes } from '../../scenario/model/targets';
-import type { Clip } from '../history/log';
+import type { Clip } from '../shared/log';
 
 export interface MergedFault extends Input {
   /** The original inputs, when the target names a group or a zone. */

@@ -8,7 +8,7 @@ import { countIn, storedWindows } from '../metrics/signals';
 import type { NarrationContext } from './context';
 import type { BriefSentence, NarrationPart, Statement } from './narration';
 import { growthWords, still } from './onset';
-import { claim, event, node, say, parseAbridged } from './parts';
+import { claim, event, node, say, parseAbridged } from '../shared/narration-parts';
 import { countWords } from './quantities';
 
 /** A smaller backlog is normal anywhere. The exception is a gauge that is otherwise always 0. */

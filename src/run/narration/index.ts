@@ -11,7 +11,15 @@ import { withDiagramNames } from './as-drawn';
 import { NarrationContext } from './context';
 import { describeEffects, withoutDetail } from './effects';
 import type { BriefSentence, Narration, NarrationPart, Opening, Statement } from './narration';
-import { capitalizeSentence, claim, event, exactForm, joinSentences, say, textOf } from './parts';
+import {
+  capitalizeSentence,
+  claim,
+  event,
+  exactForm,
+  joinSentences,
+  say,
+  textOf,
+} from '../shared/narration-parts';
 import { formatSeconds } from './quantities';
 import { findSelfHealing } from './reactions';
 import { describeRequest } from './sent-request';

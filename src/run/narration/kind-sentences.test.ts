@@ -6,7 +6,7 @@ import type { Lab } from '../../scenario/lab/types';
 import { viewOfSummary } from '../cards/summaries';
 import { startRunUntil } from '../steering/until';
 import { narrate } from './index';
-import { textOf } from './parts';
+import { textOf } from '../shared/narration-parts';
 
 async function labOf(id: string): Promise<Lab> {
   const lab = await loadLab(id);

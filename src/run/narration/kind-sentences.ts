@@ -6,7 +6,7 @@ import type { SimNode } from '../../kernel/world';
 import { makesUnavailable, type NarrationContext } from './context';
 import { affectedNodes } from './group-faults';
 import type { NarrationPart, Statement } from './narration';
-import { fillTemplate, node, say, withLinks } from './parts';
+import { fillTemplate, node, say, withLinks } from '../shared/narration-parts';
 import { isSpike } from './spike';
 
 /** A system still served requests when a fault hit it, if one succeeded within this time before. */

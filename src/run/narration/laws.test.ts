@@ -15,11 +15,11 @@ import { buildModel } from '../../scenario/model/build';
 import { builtIn as kinds } from '../../scenario/model/parts';
 import { onNodes } from '../../scenario/model/targets';
 import type { Scenario } from '../../scenario/system/types';
-import { createLog } from '../history/log';
+import { createLog } from '../shared/log';
 import { runViewOf } from '../metrics/view';
 import { Session } from '../session';
 import { narrate } from './index';
-import { textOf } from './parts';
+import { textOf } from '../shared/narration-parts';
 import { askedIn, wrongFigures, type NarrationSample } from './testing/figures';
 
 const numRuns = process.env.FAULTLINE_LONG ? 2000 : 100;

@@ -1,12 +1,12 @@
 /** Tells who leads a cluster, and what has changed that since the user's action. */
 import type { SimNode } from '../../kernel/world';
 import { quorumChangesOf } from '../../nodes/serving/quorums';
-import { clipsOf } from '../history/log';
+import { clipsOf } from '../shared/log';
 import type { Mark } from '../history/marks';
-import { quorumLossAt } from '../history/quorum';
+import { quorumLossAt } from '../shared/quorum';
 import type { NarrationContext } from './context';
 import type { NarrationPart, Statement } from './narration';
-import { claim, event, node, nodes, say } from './parts';
+import { claim, event, node, nodes, say } from '../shared/narration-parts';
 import { formatSeconds } from './quantities';
 import { describeProtocolEvents } from './reactions';
 

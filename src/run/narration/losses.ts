@@ -7,7 +7,7 @@ import { grouped, uncounted } from '../../nodes/serving/phrases';
 import type { NarrationContext } from './context';
 import type { BriefSentence, NarrationPart } from './narration';
 import { earlier, growthWords, still } from './onset';
-import { claim, event, node, say } from './parts';
+import { claim, event, node, say } from '../shared/narration-parts';
 import { countWords } from './quantities';
 
 const MAX_SHARES = 3;

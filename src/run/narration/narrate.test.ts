@@ -7,11 +7,11 @@ import { inputsOf, runFor } from '../../labs/testing/runs';
 import { buildModel } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
 import type { Lab } from '../../scenario/lab/types';
-import { changeBranch } from '../history/log';
+import { changeBranch } from '../shared/log';
 import { applyEditedLog } from '../steering/apply-edited-log';
 import { describeLatestAction } from './action-words';
 import { narrate } from './index';
-import { fillTemplate, textOf } from './parts';
+import { fillTemplate, textOf } from '../shared/narration-parts';
 
 /** The line of a lab after so many seconds, as text. */
 function lineOf(lab: Lab, seconds: number, ...inputs: string[]): string | null {

@@ -1,7 +1,7 @@
 /** Words that tell whether an effect began after the user's action, so that an older one is not blamed on it. */
 import { uncounted } from '../../nodes/serving/phrases';
 import type { NarrationPart } from './narration';
-import { say } from './parts';
+import { say } from '../shared/narration-parts';
 
 /** How much of a total was counted before the action, and how much since. */
 export interface Growth {

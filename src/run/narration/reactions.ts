@@ -6,7 +6,7 @@ import type { NarrationContext } from './context';
 import { affectedNodes } from './group-faults';
 import type { NarrationPart, Statement } from './narration';
 import { earlier } from './onset';
-import { event, fillTemplate, nodes, say, parseAbridged } from './parts';
+import { event, fillTemplate, nodes, say, parseAbridged } from '../shared/narration-parts';
 
 const MAX_NAMED = 3;
 

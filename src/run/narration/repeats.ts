@@ -1,7 +1,7 @@
 /** Keeps a narration from saying a fact twice, as when an invariant and a metric both count stale reads. */
 import type { NarrationContext } from './context';
 import type { NarrationPart, Statement } from './narration';
-import { say, textOf, truncate } from './parts';
+import { say, textOf, truncate } from '../shared/narration-parts';
 
 /** Splits a text before the punctuation that begins a clause. */
 const CLAUSE_START = /(?=[:;.] )/;

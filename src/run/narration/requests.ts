@@ -10,7 +10,7 @@ import { describeDegradation } from './degradation';
 import { describeFailedClass, isProven, judgeClasses } from './evidence';
 import type { BriefSentence, NarrationPart, Statement } from './narration';
 import { growthWords } from './onset';
-import { capitalizeSentence, claim, event, link, say } from './parts';
+import { capitalizeSentence, claim, event, link, say } from '../shared/narration-parts';
 import { countWords } from './quantities';
 
 /** Errors have stopped after this long without any, once the charts' window has none either. */

@@ -6,7 +6,7 @@ import { US_PER_S } from '../../kernel/shared/time';
 import { grouped } from '../../nodes/serving/phrases';
 import { wiresOf } from '../../scenario/model/warnings/wiring';
 import type { NarrationContext } from './context';
-import { claim, event, node, say } from './parts';
+import { claim, event, node, say } from '../shared/narration-parts';
 import type { NarrationPart, Statement } from './narration';
 
 const RECENT_US = 5 * US_PER_S;

@@ -7,7 +7,7 @@ import type { Session } from '../session';
 import { findOutcome } from './action-outcome';
 import { NarrationContext } from './context';
 import type { NarrationPart } from './narration';
-import { node, say, withLinks } from './parts';
+import { node, say, withLinks } from '../shared/narration-parts';
 import type { Visibility } from './visibility';
 
 export function describeRequest(

@@ -1,13 +1,13 @@
 /** Tells a traffic spike. It gives no rate: cards and charts show the throughput, which is another number. */
 import type { Input } from '../../kernel/shared/input';
 import { US_PER_S } from '../../kernel/shared/time';
-import { clipsOf, type Clip } from '../history/log';
+import { clipsOf, type Clip } from '../shared/log';
 import type { Span } from '../metrics/signals';
 import { describeHealing } from './action-words';
 import { baselineBefore, type NarrationContext } from './context';
 import { affectedNodes, inputsIn } from './group-faults';
 import type { Opening } from './narration';
-import { claim, event, node, say } from './parts';
+import { claim, event, node, say } from '../shared/narration-parts';
 
 /** A shortfall among fewer expected requests than this may be noise. */
 const MIN_EXPECTED = 20;

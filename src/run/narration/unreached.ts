@@ -2,7 +2,7 @@
 import type { SimNode } from '../../kernel/world';
 import type { NarrationContext } from './context';
 import type { Statement } from './narration';
-import { claim, event, node, say } from './parts';
+import { claim, event, node, say } from '../shared/narration-parts';
 
 /** A running component, a leader if there is one, whose requests to another are lost on a cut link; else null. */
 export function describeUnreached(context: NarrationContext): Statement | null {

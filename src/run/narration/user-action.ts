@@ -2,7 +2,7 @@
 import type { Input } from '../../kernel/shared/input';
 import { isSentRequest } from '../../kernel/shared/sent-request';
 import { US_PER_S } from '../../kernel/shared/time';
-import { clipsOf, type Clip } from '../history/log';
+import { clipsOf, type Clip } from '../shared/log';
 import type { Session } from '../session';
 import { affectedNodes, inputsIn, mergeGroupFaults, type MergedFault } from './group-faults';
 import type { Visibility } from './visibility';

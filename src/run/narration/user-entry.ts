@@ -2,7 +2,7 @@
 import { describeFate, userEntriesOf } from '../../nodes/serving/user-entries';
 import type { NarrationContext } from './context';
 import type { Statement } from './narration';
-import { claim, event, say } from './parts';
+import { claim, event, say } from '../shared/narration-parts';
 
 /** The entry that was last committed or overwritten since the newest action, or else one that is still pending. */
 export function describeUserEntry({ session, action }: NarrationContext): Statement[] {

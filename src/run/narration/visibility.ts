@@ -4,7 +4,7 @@ import { isSentRequest } from '../../kernel/shared/sent-request';
 import type { Session } from '../session';
 import { affectedNodes } from './group-faults';
 import type { NarrationPart } from './narration';
-import { say } from './parts';
+import { say } from '../shared/narration-parts';
 
 export class Visibility {
   /** Nodes that no chain of links connects to a drawn one, such as the second system of a comparison. */

@@ -4,9 +4,9 @@ import { lab as cachePatterns } from '../../labs/cache-patterns/lab';
 import type { Outcome, OutcomeCondition } from '../../scenario/lab/outcome';
 import { builtIn } from '../../scenario/model/parts';
 import { formatInput } from '../../scenario/text/words';
-import { createLog } from '../history/log';
+import { createLog } from '../shared/log';
 import { Searcher, type SearchPlan } from './search';
-import { shardOf } from './seeds';
+import { shardOf } from '../shared/seeds';
 import { shrink, shrinkFully } from './shrink';
 import { chain, openSession } from '../testing/sessions';
 

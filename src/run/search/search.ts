@@ -13,7 +13,7 @@ import { playMoves } from './play-moves';
 import { drawMoves } from './moves';
 import { detectorOf, runUntilOutcome, outcomeProblem } from './outcome';
 import { drawSchedule, faultMenu, healedAtUs, type FaultMenu, type ScheduleRules } from './schedule';
-import { remainingSeeds, type SeedBlockResult, type Seeds } from './seeds';
+import { remainingSeeds, type SeedBlockResult, type Seeds } from '../shared/seeds';
 
 /** The outcome to look for, and the runs to search. It is data, so that it can be sent to a worker. */
 export interface SearchPlan extends ScheduleRules {

@@ -1,6 +1,6 @@
 /** Gives a session an edited input log, keeping the checkpoints and marks that the edit does not invalidate. */
 import { firstDifferenceUs, sameInput } from '../history/difference';
-import type { InputLog } from '../history/log';
+import type { InputLog } from '../shared/log';
 import { marksBefore } from '../history/marks';
 import { rejectionsBefore } from '../history/rejections';
 import type { Session } from '../session';

@@ -4,7 +4,7 @@ import { US_PER_S } from '../../kernel/shared/time';
 import { parseInput } from '../../scenario/text/read-input';
 import { firstDifferenceUs } from '../history/difference';
 import { editLog, type LogEdit } from './edits';
-import { clipsOf, createLog, mutedClipsOf, sharedUntilUs, type InputLog } from '../history/log';
+import { clipsOf, createLog, mutedClipsOf, sharedUntilUs, type InputLog } from '../shared/log';
 import type { ActionRequest, Session } from '../session';
 import { chain, chainActs, logOf, momentOf, openSession, quiet } from '../testing/sessions';
 import { applyEditedLog } from './apply-edited-log';

@@ -13,7 +13,7 @@ import {
   type Bookmark,
   type Branch,
   type InputLog,
-} from '../history/log';
+} from '../shared/log';
 
 /** The change to make. Clips are those of the current branch. */
 export type LogEdit =

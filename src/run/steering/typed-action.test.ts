@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadLab } from '../../labs/index';
 import { builtIn } from '../../scenario/model/parts';
 import { machinesOf } from '../cards/summaries';
-import { createLog } from '../history/log';
+import { createLog } from '../shared/log';
 import { Session } from '../session';
 import { parseTypedAction } from './typed-action';
 

@@ -10,7 +10,7 @@ import type { Model } from '../../kernel/model';
 import { operationOf } from '../../kernel/steps';
 import { forCases } from '../for-cases';
 import type { Session } from '../session';
-import { capitalizeSentence, say, withLinks } from '../narration/parts';
+import { capitalizeSentence, say, withLinks } from '../shared/narration-parts';
 import type { NarrationPart } from '../narration/narration';
 import { narrateEvent, describeTrigger } from './narrate-event';
 import { describeMessage } from './describe-message';
@@ -18,7 +18,7 @@ import { StepObserver, type ObservedEvent } from './step-observer';
 import { stopAfter, stopAtReaction, stopUpTo, type StepStop } from './stops';
 import { describeRequestStatus } from './request-status';
 import { requestStops, type RequestStop } from './request-stops';
-import { sentAtUsOf, TRAIL, type NextStep, type StepSize, type NarratedStep } from './narrated-step';
+import { sentAtUsOf, TRAIL, type NextStep, type StepSize, type NarratedStep } from '../shared/narrated-step';
 
 /** A narrated protocol step, and the event count to which the session seeks to show it. */
 export interface StepPosition {

@@ -3,7 +3,7 @@ import type { LostMessage } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import { escapeBraces, type ProtocolStep } from '../../kernel/steps';
 import type { TraceEntry } from '../../kernel/trace';
-import { nodes, textOf } from '../narration/parts';
+import { nodes, textOf } from '../shared/narration-parts';
 import { LOSS_REASON_TEXT, quoteUserMessage } from '../describe-trace';
 
 const MAX_NAMES = 4;

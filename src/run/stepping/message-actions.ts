@@ -4,12 +4,12 @@ import type { Message } from '../../kernel/message';
 import { findInFlight, forEachInFlight, linkName, type InFlight } from '../../kernel/network';
 import { formatDuration } from '../../kernel/shared/time';
 import { applyEditedLog } from '../steering/apply-edited-log';
-import { addInput, EditProblem, freshInputId } from '../history/log';
+import { addInput, EditProblem, freshInputId } from '../shared/log';
 import type { ActionRequest, Session } from '../session';
-import { withLinks } from '../narration/parts';
+import { withLinks } from '../shared/narration-parts';
 import { settleAtCurrentStep, narrateStep } from './index';
 import { describeMessage } from './describe-message';
-import type { NarratedStep } from './narrated-step';
+import type { NarratedStep } from '../shared/narrated-step';
 
 /**
  * Applies an action to a message. The session ends up just after the input, or after the requested delivery.

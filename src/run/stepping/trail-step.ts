@@ -1,10 +1,10 @@
 /** Narrates one step on the trail to a failure: the few events, chosen in `trail.ts`, that led to it. */
 import type { Session } from '../session';
-import { say } from '../narration/parts';
+import { say } from '../shared/narration-parts';
 import { previewNextStep, nodesInvolved, narrationPartsOf, type StepPosition } from './index';
 import { StepObserver } from './step-observer';
 import { stopAfter } from './stops';
-import { TRAIL } from './narrated-step';
+import { TRAIL } from '../shared/narrated-step';
 
 /** The session pauses right after the event, because the next one on the trail may be seconds away. */
 export function positionOnTrail(session: Session, trail: readonly number[], event: number): StepPosition {

@@ -6,7 +6,7 @@ import type { TraceEntry } from '../../kernel/trace';
 import { failureIn, isKeyEvent, type FoundFailure } from '../history/failure';
 import { PastTrace, type TraceSource } from '../history/past';
 import { blamedEntry, reasonsOf } from '../trace/reasons';
-import { TRAIL } from './narrated-step';
+import { TRAIL } from '../shared/narrated-step';
 
 /** The maximum length of the causal chain that is followed back from the failure and from each blamed event. */
 const MAX_CAUSES = 4;

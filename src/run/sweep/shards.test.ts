@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ShardMerger, createShardTagger, parseShardLine, untaggedLine, type ShardLine } from './shards';
-import { shardOf } from '../search/seeds';
-import type { SweepPlan } from './sweep-plan';
+import { shardOf } from '../shared/seeds';
+import type { SweepPlan } from '../shared/sweep/sweep-plan';
 import { chain } from '../testing/sessions';
 
 const plan: SweepPlan = {

@@ -4,7 +4,7 @@
  */
 import { murmur3 } from '../../kernel/shared/hash';
 import { ENGINE_REVISION } from '../../scenario/formats/revision';
-import { runCount, type SweepPlan } from './sweep-plan';
+import { runCount, type SweepPlan } from '../shared/sweep/sweep-plan';
 import type { RunSummary } from '../metrics/view';
 
 /** Shard number `part` out of `of` shards. */

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/shared/time';
 import { builtIn } from '../../scenario/model/parts';
 import { parseInput } from '../../scenario/text/read-input';
-import { createLog } from '../history/log';
+import { createLog } from '../shared/log';
 import { Session } from '../session';
 import { checkSweep, ReorderBuffer, Sweeper } from './sweep';
-import { pointCount, runAt, runCount, variedKnobsAt, type SweepPlan } from './sweep-plan';
+import { pointCount, runAt, runCount, variedKnobsAt, type SweepPlan } from '../shared/sweep/sweep-plan';
 import { chain } from '../testing/sessions';
 import { summarise } from '../metrics/view';
 

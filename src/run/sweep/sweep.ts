@@ -3,7 +3,7 @@ import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/model/build';
 import type { Catalogue } from '../../scenario/model/catalogue';
-import { pointCount, runAt, runCount, variedKnobsAt, type SweepPlan } from './sweep-plan';
+import { pointCount, runAt, runCount, variedKnobsAt, type SweepPlan } from '../shared/sweep/sweep-plan';
 import type { Signals } from '../metrics/signals';
 import { wholeRunSignals } from '../metrics/whole-run';
 import { summarise, type RunSummary, type SummarySource } from '../metrics/view';

@@ -9,7 +9,7 @@ import { startMeasuringFigure } from '../lesson/figure';
 import { SAMPLE_INTERVAL_US, violatedInvariants } from '../lesson/play';
 import { signalsIn, type Signals, type Span } from '../metrics/signals';
 import { SLICE_EVENTS, Sweeper } from './sweep';
-import type { SweepPlan } from './sweep-plan';
+import type { SweepPlan } from '../shared/sweep/sweep-plan';
 import { aimsAt, usedLinks } from './used-links';
 
 export type ComparedSystem = Pick<SweepPlan, 'scenario' | 'invariants'>;

@@ -5,7 +5,7 @@ import type { Input } from '../../kernel/shared/input';
 import { canonicalWorld } from '../../kernel/testing/canonical';
 import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
-import { createLog, type InputLog } from '../history/log';
+import { createLog, type InputLog } from '../shared/log';
 import { Session, type ActionRequest, type RunSpec, type SessionOptions } from '../session';
 
 /** The load balancing lab with the preset of the higher rate, so that a few seconds contain some thousand events. */

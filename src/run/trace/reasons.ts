@@ -8,7 +8,7 @@ import { takesDown, touchesLink } from '../../kernel/shared/input';
 import type { LostMessage, Message, Named } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { TraceEntry } from '../../kernel/trace';
-import { clipsOf } from '../history/log';
+import { clipsOf } from '../shared/log';
 import { entryInRing, replayTimeRange, type PastTrace } from '../history/past';
 
 /** The entries that explain the outcome of another entry: usually none or one. */

@@ -4,7 +4,7 @@
  */
 import { parseLinkTarget, parseParamTarget } from '../../kernel/shared/input';
 import type { Model } from '../../kernel/model';
-import type { Clip } from '../history/log';
+import type { Clip } from '../shared/log';
 import type { Mark } from '../history/marks';
 import { countWords } from '../narration/quantities';
 import { spell } from '../../scenario/text/wording';

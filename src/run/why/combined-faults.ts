@@ -5,7 +5,7 @@
 import type { Model } from '../../kernel/model';
 import { RunStopped } from '../../kernel/stopped';
 import { US_PER_S } from '../../kernel/shared/time';
-import type { Clip } from '../history/log';
+import type { Clip } from '../shared/log';
 import { numberWord } from '../narration/quantities';
 import { describeAction, overlaps } from './user-actions';
 import type { CauseCaption } from './blame';

@@ -6,7 +6,7 @@ import { createRecorder, ENTRY, writeEntry } from '../../kernel/trace';
 import { hopSucceeded } from '../trace/critical-path';
 import type { Hop } from '../trace/hop';
 import { hopsOf } from '../trace/hops';
-import type { Clip } from '../history/log';
+import type { Clip } from '../shared/log';
 import { actionBehindLoss, targetsNode, nodeOf, overlaps } from './user-actions';
 import type { Arrival, ScannedRequest, Scan } from './scan';
 import { isStale } from './anomalies';

@@ -1,7 +1,7 @@
 /** The *Why?* replay: selects one request of the last seconds, and explains its outcome in three or four captions. */
 import { findingIn } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/shared/time';
-import type { Clip } from '../history/log';
+import type { Clip } from '../shared/log';
 import type { TraceSource } from '../history/past';
 import { actionsUntil, describeAction } from './user-actions';
 import { captionsOf, missedCache } from './captions';

@@ -1,6 +1,6 @@
 /** The input from which the captions of a *Why?* replay are written. Types only. */
 import type { Model } from '../../kernel/model';
-import type { Clip } from '../history/log';
+import type { Clip } from '../shared/log';
 import type { Hop, PathPart } from '../trace/hop';
 import type { Contention } from './contention';
 import type { ScannedRequest, Scan } from './scan';

@@ -1,7 +1,7 @@
 /** Classifies the outcomes of the scanned requests, and selects the one that *Why?* explains. */
 import { US_PER_MS } from '../../kernel/shared/time';
 import { victimOf } from '../../scenario/lab/signals';
-import type { Clip } from '../history/log';
+import type { Clip } from '../shared/log';
 import { messageOf, type ScannedRequest, type Scan } from './scan';
 import type { RequestOutcome, ReplayQuery } from './types';
 import { diagnose } from './diagnosis';

@@ -9,7 +9,7 @@ import {
 import { isSentRequest } from '../../kernel/shared/sent-request';
 import type { LostMessage } from '../../kernel/message';
 import type { Model, ModelNode } from '../../kernel/model';
-import { clipsOf, type Clip } from '../history/log';
+import { clipsOf, type Clip } from '../shared/log';
 import type { TraceSource } from '../history/past';
 import { numberWord } from '../narration/quantities';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { tinyKind } from '../../kernel/testing/tiny';
 import { US_PER_S } from '../../kernel/shared/time';
 import { inputsOf } from '../../labs/testing/runs';
-import { createLog } from '../../run/history/log';
+import { createLog } from '../../run/shared/log';
 import { runViewOf } from '../../run/metrics/view';
 import { Session } from '../../run/session';
 import type { Catalogue } from './catalogue';

@@ -206,7 +206,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/formats/results/class-table',
     'scenario/formats/results/result-links',
     'labs/first-revisions',
-    'run/grading/class-results',
+    'run/shared/class-results',
     'scenario/lab/first-break',
     'kernel/shared/removal',
     'kernel/shared/sent-request',
@@ -240,12 +240,12 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/lab/fitted',
     // Outcomes as data and words, and the distribution of seeds, which needs no simulation.
     'scenario/lab/outcome',
-    'run/search/seeds',
+    'run/shared/seeds',
     // The plan of a sweep, and the meaning of its numbers.
-    'run/sweep/sweep-plan',
-    'run/sweep/held-knobs',
-    'run/sweep/figures',
-    'run/sweep/statistics',
+    'run/shared/sweep/sweep-plan',
+    'run/shared/sweep/held-knobs',
+    'run/shared/sweep/figures',
+    'run/shared/sweep/statistics',
     'scenario/text/axis',
     // Which runs a report and a search for rescues need, and their words. Workers make the runs.
     'report/runs/jobs',
@@ -273,16 +273,16 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'patterns/consistent-hashing/search',
     // Two views give the queries and payloads of the shop to the real SQLite and to a real sanitiser.
     'patterns/web-defences/index',
-    'run/history/log',
-    'run/history/quorum',
+    'run/shared/log',
+    'run/shared/quorum',
     // The Code panel lays the values of a call over the text of its function.
-    'run/code/listing',
+    'run/shared/listing',
     // The page joins the narration's sentences, and counts their words.
-    'run/narration/parts',
-    'run/stepping/narrated-step',
+    'run/shared/narration-parts',
+    'run/shared/narrated-step',
     // Links and files open with the scenario of their version, as on the command line.
-    'run/history/saved-moment',
-    'run/history/saved-slide',
+    'run/shared/saved-moment',
+    'run/shared/saved-slide',
     'types:scenario',
     // The page only uses its address and never runs it.
     'worker/main',

@@ -9,7 +9,7 @@ import type {
   RequestType,
   Requests,
 } from '../../protocol/messages';
-import { createLog } from '../../run/history/log';
+import { createLog } from '../../run/shared/log';
 import type { RunSpec } from '../../run/session';
 import { chain } from '../../run/testing/sessions';
 import type { Claims } from '../../scenario/lab/types';

@@ -1,5 +1,5 @@
 /** Lists the signals (request metrics such as throughput and latency) that the current run offers. */
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import { signalFiguresOf, type SignalFigure } from '../../../scenario/lab/signal-figures';
 import { hasHitRatio, type SignalScope } from '../../../scenario/lab/signals';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';

@@ -1,7 +1,7 @@
 /** View state that all charts share: zoom, cursor, and the bands that show the spread across seeds. */
 import { create } from 'zustand';
 import type { RunDescription } from '../../../protocol/messages';
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import { NONE, useLab } from '../../state/run/store';
 import type { FixedAxes } from '../model/axes';
 import type { SpreadBand } from '../model/lab-chart';

@@ -1,6 +1,6 @@
 /** Builds the lesson chart of a leader-based protocol: each server's role over time, and the time without a leader. */
 import type { RunDescription } from '../../../protocol/messages';
-import { splitByQuorum, type ClusterHistory, type QuorumLoss } from '../../../run/history/quorum';
+import { splitByQuorum, type ClusterHistory, type QuorumLoss } from '../../../run/shared/quorum';
 import type { Ink } from '../../../ui/colours';
 import { epochInk } from '../../../ui/epochs';
 import { epochOf, familyOf, roleStyleOf } from '../roles/roles';

@@ -9,7 +9,7 @@ import { createStepRunner, stageLessonStep } from '../../../run/lesson/stage';
 import { signalSourcesOf } from '../../../run/metrics/scope';
 import { runViewOf } from '../../../run/metrics/view';
 import { narrate } from '../../../run/narration/index';
-import { textOf } from '../../../run/narration/parts';
+import { textOf } from '../../../run/shared/narration-parts';
 import { Session } from '../../../run/session';
 import type { SignalScope } from '../../../scenario/lab/signals';
 import type { Lab } from '../../../scenario/lab/types';

@@ -1,7 +1,7 @@
 /** The whole source files of the lab's algorithms. The simulation runs this same code. */
 import { Check, ChevronLeft, Copy, WrapText } from 'lucide-react';
 import { useState } from 'react';
-import { lineText } from '../../../run/code/listing';
+import { lineText } from '../../../run/shared/listing';
 import type { CodeFile } from '../../../scenario/lab/story';
 import { IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';

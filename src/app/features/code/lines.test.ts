@@ -4,7 +4,7 @@ import { isLong } from '../../../kernel/testing/effort';
 import { examplesOf, shownFunctionsOf } from '../../../labs/testing/lit-code';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import type { FunctionCounts } from '../../../protocol/messages';
-import { lineText } from '../../../run/code/listing';
+import { lineText } from '../../../run/shared/listing';
 import type { ShownFunction } from '../../../scenario/lab/shown-code';
 import { formatCount } from '../../../ui/format';
 import { countedLines, inCallOrder, litLines, probeOfLine, spokenLine, type PanelLine } from './lines';

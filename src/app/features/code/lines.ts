@@ -1,6 +1,6 @@
 /** What the panel says about each line of a shown function: for one call, for the counts, or when it did not run. */
 import type { CodeCall, CodeEvent, FunctionCounts } from '../../../protocol/messages';
-import { lineAt, litListing, plainListing, type ListedLine, type Values } from '../../../run/code/listing';
+import { lineAt, litListing, plainListing, type ListedLine, type Values } from '../../../run/shared/listing';
 import type { Probe, ShownFunction } from '../../../scenario/lab/shown-code';
 import { formatCount } from '../../../ui/format';
 

@@ -1,5 +1,5 @@
 /** Lays a line out in rows of a monospaced grid: its code, wrapped if need be, and the values below their operands. */
-import type { Values } from '../../../run/code/listing';
+import type { Values } from '../../../run/shared/listing';
 import type { CodeLine } from '../../../scenario/lab/story';
 import type { PanelLine, Remark } from './lines';
 

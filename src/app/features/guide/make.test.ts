@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { lab } from '../../../labs/load-balancing/lab';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { experimentSetup } from '../../../scenario/lab/experiment';
 import { readFile } from '../../../scenario/formats/file';
 import { stopSetup } from '../../../scenario/formats/guides/guide';

@@ -1,7 +1,7 @@
 /** Makes the slides of a guide from the bookmarks and inputs of a run, without changing the run. Pure. */
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { SuggestedQuestion, Bookmark, Clip, InputLog } from '../../../protocol/messages';
-import { currentBranch, sharedUntilUs } from '../../../run/history/log';
+import { currentBranch, sharedUntilUs } from '../../../run/shared/log';
 import type { Fact, Goal, Stop } from '../../../scenario/formats/guides/guide';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { inputLabel } from '../../../scenario/text/input-label';

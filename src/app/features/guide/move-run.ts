@@ -1,5 +1,5 @@
 /** Moves the run on screen for the player of guides, and knows which of its inputs are the guide's. */
-import { changeBranch, createLog, currentBranch, type Branch } from '../../../run/history/log';
+import { changeBranch, createLog, currentBranch, type Branch } from '../../../run/shared/log';
 import { runStartOf, stopSetup, type Guide } from '../../../scenario/formats/guides/guide';
 import type { Lab } from '../../../scenario/lab/types';
 import { useGuide } from '../../state/guide';

@@ -2,8 +2,8 @@
 import { FIRST_REVISIONS } from '../../../labs/first-revisions';
 import { loadGuide } from '../../../labs/guides';
 import type { Checked } from '../../../patterns/reading/checked';
-import { currentBranch } from '../../../run/history/log';
-import { labAtRevision, OTHER_VERSION } from '../../../run/history/saved-moment';
+import { currentBranch } from '../../../run/shared/log';
+import { labAtRevision, OTHER_VERSION } from '../../../run/shared/saved-moment';
 import { isOutage, type Guide } from '../../../scenario/formats/guides/guide';
 import type { OwnGuide } from '../../../scenario/formats/guides/guide-file';
 import type { Judged } from '../../../scenario/formats/guides/guide-goal';

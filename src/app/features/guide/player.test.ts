@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { Session } from '../../../run/session';
 import { stopSetup, type Act, type Guide } from '../../../scenario/formats/guides/guide';
 import { readWork, workCode } from '../../../scenario/formats/results/guide-result';

@@ -2,7 +2,7 @@
  * Plays a guide (a walkthrough): moves the run on screen from slide to slide, and tracks what the user does meanwhile.
  */
 import { US_PER_S } from '../../../kernel/shared/time';
-import { createLog, currentBranch } from '../../../run/history/log';
+import { createLog, currentBranch } from '../../../run/shared/log';
 import { stopSetup, stopUs, taskInput, type Guide } from '../../../scenario/formats/guides/guide';
 import { ENDING, type GuideLab } from '../../../scenario/formats/guides/guide-goal';
 import type { Lab } from '../../../scenario/lab/types';

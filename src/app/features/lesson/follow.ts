@@ -2,7 +2,7 @@
  * Pauses the run at the outcome of its lesson step, so that the diagram can be read. *Play* or any other action resumes
  * it.
  */
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import { controller } from '../../state/run/controller';
 import { useLab, type LabState } from '../../state/run/store';
 import { currentLessonStep } from '../../state/lesson/store';

@@ -3,7 +3,7 @@
  * *press* of its button), and the run continues from there.
  */
 import type { StagedLessonStep } from '../../../protocol/messages';
-import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
+import { changeBranch, createLog, currentBranch } from '../../../run/shared/log';
 import { lessonStepsOf, formerLesson, ownPress } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/lab/types';
 import { prefersReducedMotion } from '../../diagram/canvas/reduced-motion';

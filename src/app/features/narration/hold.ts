@@ -3,7 +3,7 @@
  * text before it has been read. Only a new action or a violation does not wait.
  */
 import type { BriefSentence, Narration } from '../../../protocol/messages';
-import { joinSentences, MAX_WORDS, wordCount } from '../../../run/narration/parts';
+import { joinSentences, MAX_WORDS, wordCount } from '../../../run/shared/narration-parts';
 import { readingMs } from '../../state/reading-time';
 
 /** A claim about the present is shown once it has been true for this long, since most that pass do so quickly. */

@@ -1,7 +1,7 @@
 /** The introductory narration for a user-built system. */
 import { useEffect, useState } from 'react';
 import type { NarrationPart } from '../../../protocol/messages';
-import { briefForm, capitalizeSentence, say } from '../../../run/narration/parts';
+import { briefForm, capitalizeSentence, say } from '../../../run/shared/narration-parts';
 import { codeFailure } from './code-failure';
 import { readingMs } from '../../state/reading-time';
 import styles from './narration-bar.module.css';

@@ -5,7 +5,7 @@
 import { memo, useEffect, type ReactNode } from 'react';
 import type { Narration } from '../../../protocol/messages';
 import { labEntries } from '../../../labs/index';
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import { OWN_LAB } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';

@@ -1,7 +1,7 @@
 /** Opens a copy of a lab, or a saved moment that includes its scenario, as the user's own system. */
 import { afterJoins } from '../../../builder/after-joins';
 import { loadLab } from '../../../labs/index';
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import { hasNodesOf } from '../../../scenario/lab/fitted';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { LIMITS } from '../../../scenario/formats/scenarios/schema';

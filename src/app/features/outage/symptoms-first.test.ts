@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { detailsAt, detailsRequestOf } from '../../diagram/widgets/testing/look';
 import { US_PER_S } from '../../../kernel/shared/time';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { Session } from '../../../run/session';
 import { stopSetup, stopUs } from '../../../scenario/formats/guides/guide';
 import { builtIn, loadParts } from '../../../scenario/model/parts';

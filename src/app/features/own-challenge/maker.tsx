@@ -10,7 +10,7 @@ import { reasonsOf, verdictWords } from '../../../challenges/words';
 import { afterJoins, joinEdits } from '../../../builder/after-joins';
 import { cardsOf } from '../../../scenario/cards/cards';
 import { PALETTE } from '../../../scenario/cards/palette';
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import { nameFor } from '../../../scenario/formats/file-names';
 import type { Scenario } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';

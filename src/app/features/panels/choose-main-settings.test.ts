@@ -5,7 +5,7 @@ import { loadLab } from '../../../labs/index';
 import { outages } from '../../../labs/outages/index';
 import { testedLabs } from '../../../labs/testing/open-lab';
 import { inputsOf } from '../../../labs/testing/runs';
-import { clipsOf, createLog } from '../../../run/history/log';
+import { clipsOf, createLog } from '../../../run/shared/log';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';
 import { switchOf } from '../../../scenario/lab/variants';

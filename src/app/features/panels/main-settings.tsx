@@ -2,7 +2,7 @@
 import { useId, useMemo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { ParamValue } from '../../../protocol/messages';
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import { classes } from '../../../ui/classes';
 import { widthOf } from '../../../ui/text-width';
 import { useIsCauseOpen } from '../../state/cause';

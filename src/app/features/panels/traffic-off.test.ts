@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadLab } from '../../../labs/index';
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import { installFakeBrowser, openPage, settle } from '../../state/run/testing/page';
 
 installFakeBrowser();

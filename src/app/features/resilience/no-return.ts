@@ -5,7 +5,7 @@ import type { Futures, Mitigation } from '../../../report/runs/jobs';
 import { findNoReturn, type NoReturnAnalysis } from '../../../report/no-return/no-return';
 import { formatTenthsOfSec, describePoint } from '../../../report/no-return/no-return-words';
 import { applyMitigation } from '../../../report/no-return/mitigations';
-import { currentBranch, freshInputId, withFork } from '../../../run/history/log';
+import { currentBranch, freshInputId, withFork } from '../../../run/shared/log';
 import { controller } from '../../state/run/controller';
 import { recordUndoStep } from '../../state/run/history';
 import { useLab } from '../../state/run/store';

@@ -3,7 +3,7 @@ import type { Report } from '../../../report/findings';
 import type { Fix } from '../../../report/fixes/types';
 import { parseSampleInputs } from '../../../report/replay';
 import { formatPercentRange } from '../../../report/report-words';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { useDialogs } from '../../state/dialogs';
 import { openSystem, runSystem } from '../../state/own-system';
 import { setRunCaption } from '../../state/resilience/on-screen';

@@ -1,5 +1,5 @@
 /** Actions that share a run: opening the share dialog, copying a link, and saving a recording or scenario file. */
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import { fileStem } from '../../../scenario/formats/file-names';
 import { describeLongLink, LONG_LINK_CHARS } from '../../../scenario/formats/links/moment-link';
 import { PACKED_CHARS } from '../../../scenario/formats/pack';

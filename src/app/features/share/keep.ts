@@ -1,6 +1,6 @@
 /** Autosaves the runs of a lab as drafts. Each run has its own draft, from the user's first change on. */
 import type { Frame, RunSpec } from '../../../protocol/messages';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import type { Moment, WrittenMoment } from '../../../scenario/formats/links/moment';
 import { writeMoment } from '../../../scenario/formats/links/write-moment';
 import { OWN_LAB } from '../../../scenario/system/types';

@@ -1,6 +1,6 @@
 /** Opens a component of a larger system as its own lab, with the settings that it has in that system. */
 import { loadLab } from '../../../labs/index';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { ENGINE_REVISION, labRevision } from '../../../scenario/formats/revision';
 import type { LabPart } from '../../../scenario/lab/types';
 import { loadOrNotify } from '../../state/loading/on-demand';

@@ -3,7 +3,7 @@
  * unchanged.
  */
 import { navigate } from 'wouter/use-hash-location';
-import { isSameRun, OTHER_VERSION } from '../../../run/history/saved-moment';
+import { isSameRun, OTHER_VERSION } from '../../../run/shared/saved-moment';
 import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { labRevision } from '../../../scenario/formats/revision';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../../labs/index';
 import { releasedLabIds } from '../../../labs/testing/open-lab';
-import { isSameRun } from '../../../run/history/saved-moment';
+import { isSameRun } from '../../../run/shared/saved-moment';
 import { readFile } from '../../../scenario/formats/file';
 import { labRevision } from '../../../scenario/formats/revision';
 import { encodedMomentIn } from './link';

@@ -1,6 +1,6 @@
 /** Opens the moment of a slide in its lab, where the speaker can change it. */
 import { loadLab } from '../../../labs/index';
-import { changeBranch, createLog } from '../../../run/history/log';
+import { changeBranch, createLog } from '../../../run/shared/log';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { ENGINE_REVISION, labRevision } from '../../../scenario/formats/revision';
 import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/formats/talks/talk';

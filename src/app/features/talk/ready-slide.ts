@@ -1,7 +1,7 @@
 /** Has the worker run a slide up to its moment, off screen. */
 import type { Checked } from '../../../patterns/reading/checked';
 import type { ResponseOf, StagedLessonStep } from '../../../protocol/messages';
-import { isAsSaved, slideStart, type SlideLab } from '../../../run/history/saved-slide';
+import { isAsSaved, slideStart, type SlideLab } from '../../../run/shared/saved-slide';
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { RunSlide } from '../../../scenario/formats/talks/talk';
 import { LATEST_START_SEC } from '../lesson/player';

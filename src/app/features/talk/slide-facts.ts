@@ -1,5 +1,5 @@
 /** Says in one line what has happened in the run of a slide. */
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { slideInputs, type RunSlide } from '../../../scenario/formats/talks/talk';
 import { useCause } from '../../state/cause';
 import { describeLastInputs } from '../share/words';

@@ -1,6 +1,6 @@
 /** Loads the labs of a talk's slides, and fits each slide to its lab. */
 import type { Checked } from '../../../patterns/reading/checked';
-import { cardsNeededBy, findSlideLab, type SlideLab } from '../../../run/history/saved-slide';
+import { cardsNeededBy, findSlideLab, type SlideLab } from '../../../run/shared/saved-slide';
 import type { Guide } from '../../../scenario/formats/guides/guide';
 import { guideOfTalk, isRunSlide, type RunSlide, type Talk } from '../../../scenario/formats/talks/talk';
 import type { Lab, Opening } from '../../../scenario/lab/types';

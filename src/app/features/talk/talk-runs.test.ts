@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { loadLab } from '../../../labs/index';
-import { currentBranch } from '../../../run/history/log';
-import { labForOwnSystem } from '../../../run/history/saved-moment';
+import { currentBranch } from '../../../run/shared/log';
+import { labForOwnSystem } from '../../../run/shared/saved-moment';
 import { chain } from '../../../run/testing/sessions';
 import { labRevision } from '../../../scenario/formats/revision';
 import {

@@ -4,8 +4,8 @@
  */
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { StagedLessonStep } from '../../../protocol/messages';
-import { OTHER_VERSION } from '../../../run/history/saved-moment';
-import type { SlideLab } from '../../../run/history/saved-slide';
+import { OTHER_VERSION } from '../../../run/shared/saved-moment';
+import type { SlideLab } from '../../../run/shared/saved-slide';
 import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/formats/talks/talk';
 import { savedVariantProblem } from '../../../scenario/lab/variant-id';
 import { restoreLinkZoom } from '../../charts/live/link-zoom';

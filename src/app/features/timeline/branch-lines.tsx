@@ -4,7 +4,7 @@
  */
 import { useMemo } from 'react';
 import type { Branch, InputLog } from '../../../protocol/messages';
-import { clipsOf, sharedUntilUs } from '../../../run/history/log';
+import { clipsOf, sharedUntilUs } from '../../../run/shared/log';
 import { classes } from '../../../ui/classes';
 import { cssPercent, formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';

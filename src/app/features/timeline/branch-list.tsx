@@ -4,7 +4,7 @@
 import { ChartSpline, Pencil, Trash2 } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { Branch, InputLog } from '../../../protocol/messages';
-import { sharedUntilUs } from '../../../run/history/log';
+import { sharedUntilUs } from '../../../run/shared/log';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { formatMoment, formatSince } from '../../../ui/format';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clipsOf } from '../../../run/history/log';
+import { clipsOf } from '../../../run/shared/log';
 import { parseInput } from '../../../scenario/text/read-input';
 import { groupClips } from '../../charts/bands';
 import { layoutClips, MAX_ROWS, type PlacedGroup } from './clip-layout';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clipsOf, mutedClipsOf } from '../../../run/history/log';
+import { clipsOf, mutedClipsOf } from '../../../run/shared/log';
 import { parseInput } from '../../../scenario/text/read-input';
 import type { Clip } from '../../../protocol/messages';
 import { movedSpan, type ClipPart } from './clip-times';

@@ -1,5 +1,5 @@
 /** The timeline tools in the speed menu. */
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import type { MenuItem } from '../../../ui/menu';
 import { shortcutOf } from '../../state/actions/keys';
 import { controller } from '../../state/run/controller';

@@ -1,7 +1,7 @@
 /** Hooks that list the clips of the timeline: the user's inputs, each with the time span in which it applies. */
 import { useMemo } from 'react';
 import type { Clip } from '../../../protocol/messages';
-import { mutedClipsOf } from '../../../run/history/log';
+import { mutedClipsOf } from '../../../run/shared/log';
 import { inputLabel, type Naming } from '../../../scenario/text/input-label';
 import { groupClips, type ClipGroup } from '../../charts/bands';
 import { useIsCauseOpen } from '../../state/cause';

@@ -8,7 +8,7 @@ import {
   TOO_LARGE,
   describeUngraded,
   type ResultSource,
-} from '../../../run/grading/class-results';
+} from '../../../run/shared/class-results';
 import { tableOf, type ClassTable } from '../../../scenario/formats/results/class-table';
 import { judgeDesign, createJudgingPool } from '../../state/run/judge-challenge';
 import { jobRunnerOf, type WorkerPool } from '../../state/run/worker-pool';

@@ -1,6 +1,6 @@
 /** Grades code submissions for the class results page. */
 import { exerciseTables } from '../../../exercises/class';
-import type { CollectedResults } from '../../../run/grading/class-results';
+import type { CollectedResults } from '../../../run/shared/class-results';
 import type { ClassTable } from '../../../scenario/formats/results/class-table';
 import { checkInWorkers } from './checking';
 

@@ -2,7 +2,7 @@
 import { endUsOf } from '../../../exercises/fitting';
 import { labOf } from '../../../exercises/lab';
 import type { CodeVerdict } from '../../../nodes/own-code/view';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { CODE_LAB } from '../../../scenario/system/types';
 import { useDialogs } from '../../state/dialogs';
 import { controller } from '../../state/run/controller';

@@ -2,7 +2,7 @@
 import { changesSystem } from '../../../builder/after-joins';
 import { joined } from '../../../builder/joining';
 import { US_PER_S } from '../../../kernel/shared/time';
-import { changeBranch, currentBranch, freshInputId } from '../../../run/history/log';
+import { changeBranch, currentBranch, freshInputId } from '../../../run/shared/log';
 import type { Scenario } from '../../../scenario/system/types';
 import { kinds } from '../../state/kinds';
 import type { ResumePoint } from '../../state/run/store';

@@ -1,7 +1,7 @@
 /** Runs the open user-built system on the same page as a lab. */
 import { useEffect } from 'react';
-import { createLog } from '../../../run/history/log';
-import { labForOwnSystem } from '../../../run/history/saved-moment';
+import { createLog } from '../../../run/shared/log';
+import { labForOwnSystem } from '../../../run/shared/saved-moment';
 import type { Lab } from '../../../scenario/lab/types';
 import { OWN_LAB } from '../../../scenario/system/types';
 import { forgetCustomPositions, useCustomPositions } from '../../diagram/canvas/stored-positions';

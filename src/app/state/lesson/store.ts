@@ -4,7 +4,7 @@
  */
 import { create } from 'zustand';
 import type { ParamValue, RunSpec, StagedLessonStep } from '../../../protocol/messages';
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/lab/types';
 import { runIdentity } from '../run/same-run';

@@ -1,6 +1,6 @@
 /** The variant of the run on screen, and the action that chooses another. */
 import type { ActionRequest, RunSpec } from '../../../protocol/messages';
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import type { Opening } from '../../../scenario/lab/types';
 import {
   changesToVariant,

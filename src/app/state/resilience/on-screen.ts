@@ -1,5 +1,5 @@
 /** Ties a caption from a resilience report to the run on screen. Another input or another run invalidates it. */
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import { formatInput } from '../../../scenario/text/words';
 import { runIdentity } from '../run/same-run';
 import { useLab, type LabState } from '../run/store';

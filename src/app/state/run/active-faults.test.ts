@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SummaryView } from '../../../protocol/messages';
-import { clipsOf } from '../../../run/history/log';
+import { clipsOf } from '../../../run/shared/log';
 import { parseInput } from '../../../scenario/text/read-input';
 import { faultLabelOf, whyNothingToHeal, activeClips, activeFaults } from './active-faults';
 import { START_POSITION } from './store';

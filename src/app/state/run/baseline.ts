@@ -3,7 +3,7 @@
  * changes a knob, the current run is simulated again from the start.
  */
 import type { Clip, InputLog, RunSpec } from '../../../protocol/messages';
-import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
+import { changeBranch, createLog, currentBranch } from '../../../run/shared/log';
 import { controller } from './controller';
 import { shouldCompareAgain } from './divergence';
 import { markSameRun } from './same-run';

@@ -8,7 +8,7 @@ import type {
   RunId,
   RunSpec,
 } from '../../../protocol/messages';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import type { Lab } from '../../../scenario/lab/types';
 import { forPrograms, loadForPrograms } from '../programs/load';
 import { isMissingCode, WorkerClient } from './client';

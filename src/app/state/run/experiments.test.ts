@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import type { Experiment } from '../../../scenario/lab/types';
 import { animate, lab, openPage, installFakeBrowser } from './testing/page';
 

@@ -1,7 +1,7 @@
 /** Controls an experiment, a prepared run that checks a prediction: its run, its comparison run, and the verdict. */
 import type { InputLog, RunSpec } from '../../../protocol/messages';
 import { releasedRevision } from '../../../labs/index';
-import { createLog, currentBranch } from '../../../run/history/log';
+import { createLog, currentBranch } from '../../../run/shared/log';
 import { experimentSetup } from '../../../scenario/lab/experiment';
 import type { Experiment, Lab } from '../../../scenario/lab/types';
 import { useShare } from '../share';

@@ -6,7 +6,7 @@ import { labEntries, loadLab } from '../../../labs/index';
 import { loadLesson } from '../../../labs/lessons';
 import { outages } from '../../../labs/outages/index';
 import type { ActionRequest, RunDescription } from '../../../protocol/messages';
-import { clipsOf, createLog } from '../../../run/history/log';
+import { clipsOf, createLog } from '../../../run/shared/log';
 import { buildModel, type KnobValues } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';

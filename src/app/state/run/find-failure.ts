@@ -4,8 +4,8 @@
  */
 import { create } from 'zustand';
 import type { SearchHit, SearchPlan } from '../../../protocol/messages';
-import { createLog } from '../../../run/history/log';
-import { SeedScheduler, shardOf } from '../../../run/search/seeds';
+import { createLog } from '../../../run/shared/log';
+import { SeedScheduler, shardOf } from '../../../run/shared/seeds';
 import { foundSentence, notFoundSentence, untilUsOf, type Outcome } from '../../../scenario/lab/outcome';
 import { maxWorkers, WorkerPool, poolSize, jobRunnerOf } from './worker-pool';
 import { controller } from './controller';

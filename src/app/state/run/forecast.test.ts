@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NumberSpec } from '../../../protocol/messages';
-import { currentBranch } from '../../../run/history/log';
+import { currentBranch } from '../../../run/shared/log';
 import type { Setting } from './forecast';
 import { animate, openPage, settle, installFakeBrowser } from './testing/page';
 

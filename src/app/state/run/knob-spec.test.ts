@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NumberSpec, RunDescription, ParamSpec } from '../../../protocol/messages';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import type { Lab } from '../../../scenario/lab/types';
 import { controller } from './controller';
 import { EMPTY_RUN, useLab, type LabState } from './store';

@@ -1,6 +1,6 @@
 /** Shows another branch beside the current one: dashed lines in the charts, and the time at which the two diverge. */
 import type { Divergence, InputLog } from '../../../protocol/messages';
-import { sharedUntilUs } from '../../../run/history/log';
+import { sharedUntilUs } from '../../../run/shared/log';
 import { controller } from './controller';
 import { shouldCompareAgain } from './divergence';
 import { useLab, type LabState, type Overlay } from './store';

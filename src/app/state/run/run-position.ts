@@ -1,6 +1,6 @@
 /** Helpers of the controller: they copy frames into the store, and describe where a run starts or can be resumed. */
 import type { Frame, InputLog, Position, RunDescription, RunId, RunSpec } from '../../../protocol/messages';
-import { changeBranch, createLog } from '../../../run/history/log';
+import { changeBranch, createLog } from '../../../run/shared/log';
 import { OPENS_AT_SEC } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/lab/types';
 import { markSameRun } from './same-run';

@@ -3,7 +3,7 @@
  * with which the moment was made, in the present version of the lab.
  */
 import type { Position, RunSpec } from '../../../protocol/messages';
-import { labAtRevision } from '../../../run/history/saved-moment';
+import { labAtRevision } from '../../../run/shared/saved-moment';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import type { Lab } from '../../../scenario/lab/types';
 

@@ -1,6 +1,6 @@
 /** Single-steps the run on screen. The store keeps the current step until the run plays or jumps. */
 import type { ActionRequest, Position, StepSize, NarratedStep } from '../../../protocol/messages';
-import { followsRequest, sentAtUsOf } from '../../../run/stepping/narrated-step';
+import { followsRequest, sentAtUsOf } from '../../../run/shared/narrated-step';
 import { waitsForCause } from '../cause';
 import { controller } from './controller';
 import { labelOf } from './naming';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { InputLog, RunDescription } from '../../../protocol/messages';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { parseInput } from '../../../scenario/text/read-input';
 import type { Lab } from '../../../scenario/lab/types';
 import { dismissNotice, EMPTY_RUN, currentKnobs, knobValue, notify, useLab, type LabState } from './store';

@@ -1,6 +1,6 @@
 /** Runs parameter sweeps on a pool of background workers. Starting a sweep cancels the previous one. */
 import type { ChartRange, SweepPlan, SweptRun } from '../../../protocol/messages';
-import { runCount } from '../../../run/sweep/sweep-plan';
+import { runCount } from '../../../run/shared/sweep/sweep-plan';
 import type { SignalFigure } from '../../../scenario/lab/signal-figures';
 import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import { maxWorkers, WorkerPool, poolSize } from './worker-pool';

@@ -1,7 +1,7 @@
 /** Compares the figures (summary statistics) of the current run with those of the pinned baseline run. */
 import type { RunDescription, RunSummary, Signals } from '../../../protocol/messages';
-import { figureValue, figuresOf, type SweepFigure } from '../../../run/sweep/figures';
-import type { SampleStatistics } from '../../../run/sweep/statistics';
+import { figureValue, figuresOf, type SweepFigure } from '../../../run/shared/sweep/figures';
+import type { SampleStatistics } from '../../../run/shared/sweep/statistics';
 import type { SignalFigure } from '../../../scenario/lab/signal-figures';
 import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import { unitOfFigure } from '../../charts/units';

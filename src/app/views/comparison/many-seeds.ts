@@ -1,8 +1,8 @@
 /** Repeats the current run and the pinned run with many seeds, and computes the spread of their figures and lines. */
 import { create } from 'zustand';
 import type { ChartData, ChartRange, RunDescription, SweptRun } from '../../../protocol/messages';
-import { currentBranch } from '../../../run/history/log';
-import { sampleStatistics, type SampleStatistics } from '../../../run/sweep/statistics';
+import { currentBranch } from '../../../run/shared/log';
+import { sampleStatistics, type SampleStatistics } from '../../../run/shared/sweep/statistics';
 import { rangeRequestFor, windowLengthsFor } from '../../charts/model/ranges';
 import type { SpreadBand } from '../../charts/model/lab-chart';
 import { availableSignals } from '../../charts/live/signal-figures';

@@ -1,7 +1,7 @@
 /** The plan for background runs: the current run or the pinned run, with other seeds. */
 import type { RunSpec, SweepPlan } from '../../../protocol/messages';
-import { currentBranch } from '../../../run/history/log';
-import { inputsWithout, knobsWithout } from '../../../run/sweep/held-knobs';
+import { currentBranch } from '../../../run/shared/log';
+import { inputsWithout, knobsWithout } from '../../../run/shared/sweep/held-knobs';
 import type { Axis } from '../../../scenario/text/axis';
 
 /** A sweep that repeats a run with its inputs, except those that change a varied setting. */

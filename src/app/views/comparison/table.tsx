@@ -3,7 +3,7 @@ import { counted } from '../../../scenario/text/wording';
 import { classes } from '../../../ui/classes';
 import { formatReading } from '../../charts/ticks';
 import { changeOf, evidenceOf, type Change, type ComparisonRow } from './differences';
-import type { SampleStatistics } from '../../../run/sweep/statistics';
+import type { SampleStatistics } from '../../../run/shared/sweep/statistics';
 import type { ManySeeds } from './many-seeds';
 import { NONE } from '../../state/run/store';
 import styles from './comparison.module.css';

@@ -4,10 +4,10 @@
  */
 import { create } from 'zustand';
 import type { NumberSpec, ParamSpec, ParamValue, RunSpec, SweepPlan } from '../../../protocol/messages';
-import { createLog } from '../../../run/history/log';
-import { figuresOf, type SweepFigure } from '../../../run/sweep/figures';
-import { sampleStatistics, type SampleStatistics } from '../../../run/sweep/statistics';
-import { pointCount, runAt, runCount, seedCount, variedKnobsAt } from '../../../run/sweep/sweep-plan';
+import { createLog } from '../../../run/shared/log';
+import { figuresOf, type SweepFigure } from '../../../run/shared/sweep/figures';
+import { sampleStatistics, type SampleStatistics } from '../../../run/shared/sweep/statistics';
+import { pointCount, runAt, runCount, seedCount, variedKnobsAt } from '../../../run/shared/sweep/sweep-plan';
 import { parseAxis, type Axis } from '../../../scenario/text/axis';
 import { typedValue } from '../../../scenario/text/typed';
 import { knobSpec } from '../../state/run/knob-spec';

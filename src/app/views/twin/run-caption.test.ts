@@ -3,7 +3,7 @@ import { builtIn } from '../../../scenario/model/parts';
 import { formatReading } from '../../charts/ticks';
 import { chain } from '../../../run/testing/sessions';
 import { Session } from '../../../run/session';
-import { figureValue, figuresOf } from '../../../run/sweep/figures';
+import { figureValue, figuresOf } from '../../../run/shared/sweep/figures';
 import { Sweeper } from '../../../run/sweep/sweep';
 import { summarise } from '../../../run/metrics/view';
 import { wholeRunSignals } from '../../../run/metrics/whole-run';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { inputsOf } from '../../../labs/testing/runs';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { Session } from '../../../run/session';
 import { runViewOf } from '../../../run/metrics/view';
 import type { KnobValues } from '../../../scenario/model/build';

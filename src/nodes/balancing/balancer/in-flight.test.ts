@@ -7,7 +7,7 @@ import { US_PER_MS, US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { part, runSystem, systemOf, team } from '../../../labs/testing/own-system';
 import { inputsOf } from '../../../labs/testing/runs';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { Session } from '../../../run/session';
 import { runViewOf } from '../../../run/metrics/view';
 import type { KnobValues } from '../../../scenario/model/build';

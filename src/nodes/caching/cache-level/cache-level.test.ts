@@ -4,7 +4,7 @@ import type { ParamValue } from '../../../kernel/shared/params';
 import { US_PER_S } from '../../../kernel/shared/time';
 import { nodeOf } from '../../../kernel/world';
 import { inputsOf } from '../../../labs/testing/runs';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { Session } from '../../../run/session';
 import { runViewOf } from '../../../run/metrics/view';
 import { builtIn } from '../../../scenario/model/parts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { findNonPlainData } from '../../../kernel/plain';
 import { inputsOf } from '../../../labs/testing/runs';
 import { bytesOf } from '../../../run/history/checkpoints';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { Session } from '../../../run/session';
 import { builtIn } from '../../../scenario/model/parts';
 import { statesOf, tried, twoNodes } from '../testing/programs';

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { stateOf } from '../../../kernel/kinds';
 import { US_PER_S } from '../../../kernel/shared/time';
 import { inputsOf, problemsOf } from '../../../labs/testing/runs';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { runViewOf } from '../../../run/metrics/view';
 import { Session } from '../../../run/session';
 import { lacksOf } from '../../../scenario/model/warnings/lacks';

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { US_PER_S } from '../../../kernel/shared/time';
 import { inputsOf, problemsOf } from '../../../labs/testing/runs';
 import { viewOfDetails } from '../../../run/cards/details';
-import { createLog } from '../../../run/history/log';
+import { createLog } from '../../../run/shared/log';
 import { runViewOf } from '../../../run/metrics/view';
 import { Session } from '../../../run/session';
 import type { KnobValues } from '../../../scenario/model/build';

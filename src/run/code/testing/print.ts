@@ -1,5 +1,5 @@
 /** A lit function as plain text, for the messages of tests and for a look without a browser. */
-import type { ListedLine } from '../listing';
+import type { ListedLine } from '../../shared/listing';
 
 function valuesRow({ operands }: ListedLine): string {
   return operands.reduce((row, { from, values }) => `${row.padEnd(from - 1)} ${values.at(-1) ?? ''}`, '');

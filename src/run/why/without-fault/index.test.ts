@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { draw, tuned } from '../../../builder/testing/draw';
 import { runSystem } from '../../../labs/testing/own-system';
 import { narrate } from '../../narration/index';
-import { textOf } from '../../narration/parts';
+import { textOf } from '../../shared/narration-parts';
 import { describeFailureCause, describeOngoingFailures } from './index';
 
 it('tells a cause once, also when requests meet it at two parts', () => {

@@ -12,7 +12,7 @@ import { countOf } from '../../metrics/metrics-of';
 import { describeCause } from '../cause';
 import { contentionAt } from '../contention';
 import { messageOf, scanRun, type ScannedRequest, type Scan } from '../scan';
-import { capitalizeSentence, withLinks } from '../../narration/parts';
+import { capitalizeSentence, withLinks } from '../../shared/narration-parts';
 import type { NarrationPart } from '../../narration/narration';
 import { describeGrowingBacklog } from './backlog';
 import { findFailureCause } from './cause';

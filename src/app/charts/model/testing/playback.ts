@@ -3,7 +3,7 @@ import { US_PER_MS } from '../../../../kernel/shared/time';
 import { loadLesson } from '../../../../labs/lessons';
 import { labsForLaws } from '../../../../labs/testing/free-play';
 import { sessionOf } from '../../../../labs/testing/runs';
-import { clipsOf, createLog } from '../../../../run/history/log';
+import { clipsOf, createLog } from '../../../../run/shared/log';
 import { createStepRunner, stageLessonStep } from '../../../../run/lesson/stage';
 import { chartRowData } from '../../../../run/metrics/row';
 import { Session } from '../../../../run/session';

@@ -4,7 +4,7 @@ import { sessionOf } from '../../../../labs/testing/runs';
 import { knobReaderOf, playVariant } from '../../../../labs/testing/variants';
 import type { DetailsView, SummaryView } from '../../../../protocol/messages';
 import { viewOfSummary } from '../../../../run/cards/summaries';
-import { createLog } from '../../../../run/history/log';
+import { createLog } from '../../../../run/shared/log';
 import { playLessonRun, type LessonRunResult } from '../../../../run/lesson/play';
 import { stageLessonStep } from '../../../../run/lesson/stage';
 import { Session } from '../../../../run/session';

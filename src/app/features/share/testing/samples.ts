@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadLab } from '../../../../labs/index';
-import { createLog } from '../../../../run/history/log';
+import { createLog } from '../../../../run/shared/log';
 import { Session } from '../../../../run/session';
 import { nodeKinds } from '../../../../nodes/index';
 import type { Moment } from '../../../../scenario/formats/links/moment';

@@ -1,6 +1,6 @@
 /** The numeric columns of the table of variants, and the rule for the best value of a column. */
 import type { VariantResult } from '../../../../protocol/messages';
-import { sampleRange } from '../../../../run/sweep/statistics';
+import { sampleRange } from '../../../../run/shared/sweep/statistics';
 import { formatRate, formatRatio } from '../../../../scenario/text/signal-format';
 import { labFigureOf } from '../../../../scenario/lab/variants';
 import { formatNumber } from '../../../../ui/format';

@@ -1,5 +1,5 @@
 /** The sentences above the table of variants: which faults were injected, and what was measured. */
-import { clipsOf } from '../../../../run/history/log';
+import { clipsOf } from '../../../../run/shared/log';
 import { faultOf } from '../../../../scenario/lab/variants';
 import { counted } from '../../../../scenario/text/wording';
 import { formatSpan } from '../../../../ui/format';

@@ -1,7 +1,7 @@
 /** Plans the runs that compare a lab's variants: their settings, faults, seeds and window. */
 import { US_PER_S } from '../../../../kernel/shared/time';
 import type { Jobs, RunSpec, VariantRun } from '../../../../protocol/messages';
-import { createLog } from '../../../../run/history/log';
+import { createLog } from '../../../../run/shared/log';
 import { ownPress, WATCHED_SEC } from '../../../../scenario/lab/lesson';
 import { COUNTED_US } from '../../../../scenario/lab/signals';
 import {

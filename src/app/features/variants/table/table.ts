@@ -1,6 +1,6 @@
 /** The table of variants as text, which the dialog draws and copies. */
 import type { Jobs, VariantResult, VariantRun } from '../../../../protocol/messages';
-import { sampleRange, sampleStatistics } from '../../../../run/sweep/statistics';
+import { sampleRange, sampleStatistics } from '../../../../run/shared/sweep/statistics';
 import type { Variant } from '../../../../scenario/lab/variants';
 import { splitTarget } from '../../../state/run/store';
 import { columnsOf, isBest, type Column } from './columns';

@@ -2,8 +2,8 @@
 import { isSentRequest } from '../../../../kernel/shared/sent-request';
 import { US_PER_S } from '../../../../kernel/shared/time';
 import type { Clip, RunSpec } from '../../../../protocol/messages';
-import { clipsOf, currentBranch } from '../../../../run/history/log';
-import { changesAnyOf, knobsWithout } from '../../../../run/sweep/held-knobs';
+import { clipsOf, currentBranch } from '../../../../run/shared/log';
+import { changesAnyOf, knobsWithout } from '../../../../run/shared/sweep/held-knobs';
 import { experimentSetup } from '../../../../scenario/lab/experiment';
 import { lessonStepsOf, ownPress, type Lesson } from '../../../../scenario/lab/lesson';
 import type { Lab } from '../../../../scenario/lab/types';

@@ -6,7 +6,7 @@ import { builtIn } from '../../scenario/model/parts';
 import { parseInput } from '../../scenario/text/read-input';
 import { formatInput } from '../../scenario/text/words';
 import { addInput, changeBranch, clipsOf, createLog, currentBranch, freshInputId, type Clip } from './log';
-import type { LifecycleEffect, Mark } from './marks';
+import type { LifecycleEffect, Mark } from '../history/marks';
 import { balancing } from '../testing/sessions';
 
 const inputs = (...texts: string[]): Input[] =>

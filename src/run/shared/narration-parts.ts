@@ -1,5 +1,5 @@
 /** Builds sentences as lists of parts: plain text, and links to the things that it names. */
-import type { BriefSentence, NarrationLink, NarrationPart } from './narration';
+import type { BriefSentence, NarrationLink, NarrationPart } from '../narration/narration';
 
 /** While the run plays, the narration has at most this many words. */
 export const MAX_WORDS = 22;

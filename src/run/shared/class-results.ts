@@ -26,7 +26,7 @@ import { ENGINE_REVISION } from '../../scenario/formats/revision';
 import { readText } from '../../patterns/reading/text';
 import { CODE_LAB, OUTAGE_LAB } from '../../scenario/system/types';
 import { counted } from '../../scenario/text/wording';
-import { labNamedIn, labAtRevision, OTHER_VERSION } from '../history/saved-moment';
+import { labNamedIn, labAtRevision, OTHER_VERSION } from './saved-moment';
 
 export const CLASS_LIMITS = { bytes: 20_000_000, links: 3_000 };
 

@@ -1,10 +1,10 @@
 /**
  * The numbers by which a sweep compares runs: the standard signals, and one value for each line of the lab's charts.
  */
-import type { SignalFigure } from '../../scenario/lab/signal-figures';
-import { isLevel, type ChartSeries, type ChartSpec } from '../../scenario/lab/chart-spec';
-import type { Signals } from '../metrics/signals';
-import type { RunSummary } from '../metrics/view';
+import type { SignalFigure } from '../../../scenario/lab/signal-figures';
+import { isLevel, type ChartSeries, type ChartSpec } from '../../../scenario/lab/chart-spec';
+import type { Signals } from '../../metrics/signals';
+import type { RunSummary } from '../../metrics/view';
 
 /** One number for a whole run, without the warm-up. */
 export type SweepFigure = LineFigure | SignalFigure;

@@ -1,7 +1,7 @@
 /** Lays a call over the text of its function, line by line. The page draws the result, and imports this file. */
 import type { Probe, ShownFunction } from '../../scenario/lab/shown-code';
 import type { CodeLine } from '../../scenario/lab/story';
-import type { CodeCall } from './types';
+import type { CodeCall } from '../code/types';
 
 /** A value, with the earlier ones of a loop before it. */
 export type Values = readonly string[];

@@ -2,7 +2,7 @@
 import { touchesLink } from '../../kernel/shared/input';
 import type { QuorumChange } from '../../nodes/serving/quorums';
 import type { Clip } from './log';
-import type { Mark } from './marks';
+import type { Mark } from '../history/marks';
 
 export interface ClusterHistory {
   quorums: readonly QuorumChange[];

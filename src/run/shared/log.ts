@@ -5,7 +5,7 @@
  */
 import { actionSpec, type Input } from '../../kernel/shared/input';
 import { inputLabel } from '../../scenario/text/input-label';
-import type { LifecycleEffect, Mark } from './marks';
+import type { LifecycleEffect, Mark } from '../history/marks';
 
 export interface Branch {
   id: string;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ChartSpec } from '../../scenario/lab/chart-spec';
+import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import { figureValue, figuresOf } from './figures';
-import type { MetricSummary } from '../metrics/view';
+import type { MetricSummary } from '../../metrics/view';
 
 const metrics: Record<string, MetricSummary> = {
   hits: { count: 30, rate: 3 },

@@ -2,9 +2,9 @@
  * Keeps a setting constant throughout a run. A setting has several names: `servers.workers` also sets `s1.workers`.
  * This file does not depend on the simulation.
  */
-import { parseParamTarget, type Input } from '../../kernel/shared/input';
-import type { KnobValues } from '../../scenario/model/build';
-import type { Scenario } from '../../scenario/system/types';
+import { parseParamTarget, type Input } from '../../../kernel/shared/input';
+import type { KnobValues } from '../../../scenario/model/build';
+import type { Scenario } from '../../../scenario/system/types';
 
 /** The same setting on each node that it applies to. */
 function nodeTargetsOf({ nodes }: Scenario, target: string): string[] {

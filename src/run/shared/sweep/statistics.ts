@@ -1,7 +1,7 @@
 /**
  * Statistics of a number that was measured in several runs: its mean, its spread, and the uncertainty of the mean.
  */
-import { pow } from '../../kernel/shared/maths';
+import { pow } from '../../../kernel/shared/maths';
 
 /** Statistics of some numbers. A value is NaN when there are too few numbers for it. */
 export interface SampleStatistics {

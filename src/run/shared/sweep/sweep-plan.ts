@@ -3,11 +3,11 @@
  * fixed order: the first knob changes slowest and the seed fastest. So results of several workers can be combined.
  * This file does not depend on the simulation.
  */
-import type { Input } from '../../kernel/shared/input';
-import type { Axis } from '../../scenario/text/axis';
-import type { KnobValues } from '../../scenario/model/build';
-import type { SignalScope } from '../../scenario/lab/signals';
-import type { Scenario } from '../../scenario/system/types';
+import type { Input } from '../../../kernel/shared/input';
+import type { Axis } from '../../../scenario/text/axis';
+import type { KnobValues } from '../../../scenario/model/build';
+import type { SignalScope } from '../../../scenario/lab/signals';
+import type { Scenario } from '../../../scenario/system/types';
 
 /** The runs to make. It is data, so that it can be sent to a worker. */
 export interface SweepPlan {

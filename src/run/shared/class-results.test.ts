@@ -7,7 +7,7 @@ import { pack } from '../../scenario/formats/pack';
 import { builtIn, loadParts } from '../../scenario/model/parts';
 import { ENGINE_REVISION, labRevision } from '../../scenario/formats/revision';
 import { collectResults, gradeSubmissions, type ResultSource } from './class-results';
-import { createSyncJudge } from './sync-judge';
+import { createSyncJudge } from '../grading/sync-judge';
 
 const own: OwnGuide = {
   lab: 'load-balancing',
