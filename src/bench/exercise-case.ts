@@ -3,7 +3,7 @@ import { exerciseOf, exercises } from '../exercises/list';
 import { INVARIANTS, scenarioOf } from '../exercises/scenario';
 import { checked, firstFailure } from '../exercises/testing/checks';
 import { rightSolution, temptingSolution } from '../exercises/testing/solutions';
-import { UNTIL_US } from '../nodes/own-code/rules';
+import { UNTIL_US } from '../nodes/own-code/shared/rules';
 import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/model/parts';

@@ -8,7 +8,7 @@ import { scenarioOf } from '../exercises/scenario';
 import { js, rightSolution, solutionPath, temptingSolution } from '../exercises/testing/solutions';
 import { STUCK, SULKS, TANGLED } from '../exercises/testing/troubles';
 import type { SimulateResult } from '../library/types';
-import { KEPT_BUSY, PROCESSOR_MS } from '../nodes/own-code/guest/watchdog';
+import { KEPT_BUSY, PROCESSOR_MS } from '../nodes/own-code/shared/watchdog';
 import type { ClassTable } from '../scenario/formats/results/class-table';
 import { fileOf, folder, sim, simApart } from './testing/sim';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ASK_UNTIL_US, UNTIL_US } from '../nodes/own-code/rules';
+import { ASK_UNTIL_US, UNTIL_US } from '../nodes/own-code/shared/rules';
 import { drawMoves } from '../run/search/moves';
 import { Searcher } from '../run/search/search';
 import { builtIn } from '../scenario/model/parts';

@@ -2,7 +2,7 @@
 import type { CollectedResults } from '../run/shared/class-results';
 import { tableBy, type Cell, type ClassTable, type Sender } from '../scenario/formats/results/class-table';
 import { oneLine } from '../scenario/formats/results/guide-result';
-import { isAlarm } from '../nodes/own-code/guest/watchdog';
+import { isAlarm } from '../nodes/own-code/shared/watchdog';
 import { codeResultPath, readCodeResult, type CodeResult } from './result';
 import { withTerms } from './terms';
 import { TITLES } from './titles';

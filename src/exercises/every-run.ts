@@ -14,7 +14,7 @@ import { withAllAnswers } from '../nodes/own-code/invariants/support/review';
 import { sparedIn } from '../nodes/own-code/invariants/support/spared';
 import { itemsOf } from '../nodes/own-code/own-clients/state';
 import { OWN_NODE } from '../nodes/own-code/own-node/state';
-import { RECOVERY_US } from '../nodes/own-code/rules';
+import { RECOVERY_US } from '../nodes/own-code/shared/rules';
 import { workloads } from '../nodes/own-code/workloads/by-name';
 import { isOk, seconds, type Cause, type Op } from '../nodes/own-code/workloads/operation';
 import { fitOf } from './fitting';

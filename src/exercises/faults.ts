@@ -1,7 +1,7 @@
 import type { Input } from '../kernel/shared/input';
 import { CLIENTS } from '../nodes/own-code/messages';
 import { isClientAction } from '../nodes/own-code/own-clients/extension';
-import { ASK_FROM_US, ASK_UNTIL_US, FAULT_SETS } from '../nodes/own-code/rules';
+import { ASK_FROM_US, ASK_UNTIL_US, FAULT_SETS } from '../nodes/own-code/shared/rules';
 import { SHARED_BURSTS_AT_US } from '../nodes/own-code/workloads/rate-limit';
 import type { Aim } from '../scenario/lab/outcome';
 import { counted } from '../scenario/text/wording';

@@ -2,7 +2,7 @@
 import type { Input } from '../kernel/shared/input';
 import { US_PER_S } from '../kernel/shared/time';
 import { furtherRequestsEndUs } from '../nodes/own-code/own-clients/extension';
-import { ASK_UNTIL_US, RECOVERY_US, UNTIL_US } from '../nodes/own-code/rules';
+import { ASK_UNTIL_US, RECOVERY_US, UNTIL_US } from '../nodes/own-code/shared/rules';
 import type { Program } from '../scenario/system/types';
 import { challengeOf } from './glomers';
 import type { Exercise } from './list';

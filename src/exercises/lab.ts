@@ -1,5 +1,5 @@
 /** An exercise with a learner's code, as a lab for the page. */
-import { FAULT_SETS } from '../nodes/own-code/rules';
+import { FAULT_SETS } from '../nodes/own-code/shared/rules';
 import type { Outcome } from '../scenario/lab/outcome';
 import { ownLab } from '../scenario/lab/own-lab';
 import type { Lab } from '../scenario/lab/types';

@@ -1,5 +1,5 @@
 /** The list of coding exercises. */
-import type { FaultSet, WorkloadName } from '../nodes/own-code/rules';
+import type { FaultSet, WorkloadName } from '../nodes/own-code/shared/rules';
 import type { Fit } from './fitting';
 import { raftFrom, STARTERS } from './starters';
 import { TASKS, type Task } from './tasks';

@@ -1,6 +1,6 @@
 /** Maelstrom's services, and a bank, as programs for own nodes. */
 import { BANK } from '../nodes/own-code/messages';
-import type { WorkloadName } from '../nodes/own-code/rules';
+import type { WorkloadName } from '../nodes/own-code/shared/rules';
 
 /** Linearizable. Its text is part of the revision of stored runs. Keys and values are any JSON, and the order of fields does not count. */
 const LIN_KV = `const sorted = (_, v) =>

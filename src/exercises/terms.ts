@@ -3,7 +3,7 @@
  * recordings hold them, and the page obeys them.
  */
 import { US_PER_S } from '../kernel/shared/time';
-import { RECOVERY_US } from '../nodes/own-code/rules';
+import { RECOVERY_US } from '../nodes/own-code/shared/rules';
 import type { Program } from '../scenario/system/types';
 
 /** With `thrift`, `glomers` is challenge 3e. */

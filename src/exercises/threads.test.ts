@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { COMPUTED_LONG, KEPT_BUSY, RAN_LONG } from '../nodes/own-code/guest/watchdog';
+import { COMPUTED_LONG, KEPT_BUSY, RAN_LONG } from '../nodes/own-code/shared/watchdog';
 import { runnerFor } from './testing/checks';
 import { rightSolution, temptingSolution } from './testing/solutions';
 import { toleratingSlowExtensions } from './threads';

@@ -1,4 +1,4 @@
-import { isAlarm } from '../nodes/own-code/guest/watchdog';
+import { isAlarm } from '../nodes/own-code/shared/watchdog';
 import { isClientAction } from '../nodes/own-code/own-clients/extension';
 import { isExtendedSeed } from './extension';
 import type { CheckAnswer, CheckJob, CheckThread } from './types';

@@ -20,7 +20,7 @@ import type {
   RunTo,
 } from '../exercises/types';
 import { parseDurationUs, US_PER_S } from '../kernel/shared/time';
-import { KeptBusy } from '../nodes/own-code/guest/watchdog';
+import { KeptBusy } from '../nodes/own-code/shared/watchdog';
 import { oneLine } from '../scenario/formats/results/guide-result';
 import { formatInput } from '../scenario/text/words';
 import { hintsOn } from './hints';

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { COMPUTED_LONG, KeptBusy, RAN_LONG } from '../nodes/own-code/guest/watchdog';
+import { COMPUTED_LONG, KeptBusy, RAN_LONG } from '../nodes/own-code/shared/watchdog';
 import { newPulse, watchPulse } from './watchdog';
 
 afterEach(() => {

@@ -9,7 +9,7 @@ import {
   RUN_MS,
   WATCHDOG_MS,
   type Guard,
-} from '../nodes/own-code/guest/watchdog';
+} from '../nodes/own-code/shared/watchdog';
 
 const LOOK_MS = 250;
 

@@ -2,7 +2,7 @@
  * The worker's half of the watchdog for user code: it sends heartbeats between events, so that the page can detect an
  * endless loop. The other half is `app/state/programs/watchdog.ts`.
  */
-import type { Guard } from '../nodes/own-code/guest/watchdog';
+import type { Guard } from '../nodes/own-code/shared/watchdog';
 import type { HostOptions } from './host-options';
 
 const HEARTBEAT_MS = 200;

@@ -6,7 +6,7 @@ import { exercises } from '../../exercises/list';
 import { scenarioOf } from '../../exercises/scenario';
 import { js } from '../../exercises/testing/solutions';
 import { STUCK, SULKS } from '../../exercises/testing/troubles';
-import { KEPT_BUSY } from '../../nodes/own-code/guest/watchdog';
+import { KEPT_BUSY } from '../../nodes/own-code/shared/watchdog';
 
 export async function tryTroublesIn(cwd: string): Promise<void> {
   const errorOf = async (name: string, ...given: unknown[]): Promise<string> => {

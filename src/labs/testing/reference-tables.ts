@@ -3,7 +3,7 @@ import { PALETTE } from '../../scenario/cards/palette';
 import { challengeForm } from '../../challenges/schema';
 import { fitOf } from '../../exercises/fitting';
 import { exercises, type Exercise } from '../../exercises/list';
-import { FAULT_SETS } from '../../nodes/own-code/rules';
+import { FAULT_SETS } from '../../nodes/own-code/shared/rules';
 import { guideForm } from '../../scenario/formats/guides/guide-file';
 import { momentForm } from '../../scenario/formats/links/moment';
 import { writtenScenario } from '../../scenario/written/form';
@@ -19,7 +19,7 @@ const fields = (): string[] => [
       'scenario/system/types',
       'scenario/formats/scenarios/schema',
       'scenario/written/form',
-      'nodes/serving/operations',
+      'nodes/serving/shared/operations',
     ],
   ),
   '## Recording',

@@ -1,7 +1,7 @@
 /** The limit of events and messages. Past it, the code of all nodes stops. */
 import { diskOf, type Context, type SeenNode, type SeenWorld } from '../../kernel/index';
 import { OWN_NODE } from './own-node/state';
-import { UNTIL_US } from './rules';
+import { UNTIL_US } from './shared/rules';
 
 /** In a checked run. A run that is played on has as many in each further stretch of that length. */
 export const MOST_EVENTS = 50_000;

@@ -2,7 +2,7 @@
 import type { Context, DataFlow, Message } from '../../kernel/index';
 import { clientFields } from './client-fields';
 import { httpRequestIn } from './http';
-import { routeShares, type ServiceTables } from './operations';
+import { routeShares, type ServiceTables } from './shared/operations';
 
 type Routing = Pick<Context, 'tables' | 'uniform'>;
 

@@ -14,7 +14,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'kernel/shared/params',
     'kernel/shared/required-links',
     'kernel/shared/maths',
-    'nodes/serving/operations',
+    'nodes/serving/shared/operations',
     'scenario',
     'patterns/reading/*',
     'types:kernel',
@@ -27,7 +27,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   report: ['run', 'builder', 'kernel', 'nodes', 'scenario'],
   // Challenges as data, the checks of a design, and its verdict.
   challenges: [
-    'nodes/serving/operations',
+    'nodes/serving/shared/operations',
     'builder',
     'kernel',
     'scenario',
@@ -47,7 +47,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   worker: [
     'exercises',
-    'nodes/own-code/guest/watchdog',
+    'nodes/own-code/shared/watchdog',
     'challenges',
     'report',
     'run',
@@ -297,7 +297,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
       .map((name) => `exercises/${name}`),
     'kernel/shared/input',
     'types:exercises/editor-help',
-    'nodes/own-code/rules',
+    'nodes/own-code/shared/rules',
     'types:nodes/own-code/view',
   ],
   'app/state': ['types:exercises/*'],
@@ -305,7 +305,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'app/diagram/layout': ['kernel/shared/input'],
   'app/diagram/request': ['types:nodes/caching/view'],
   'app/diagram/sketch': ['types:nodes/own-code/view'],
-  'app/state/programs': ['nodes/own-code/guest/watchdog'],
+  'app/state/programs': ['nodes/own-code/shared/watchdog'],
   // Widgets know no system: only the data that all modules share.
   'app/diagram/widgets': ['types:nodes/serving/view'],
 };

@@ -5,7 +5,7 @@
 import { endUsOf } from '../../../exercises/fitting';
 import type { Exercise } from '../../../exercises/list';
 import { programAsMade } from '../../../exercises/moment';
-import { UNTIL_US } from '../../../nodes/own-code/rules';
+import { UNTIL_US } from '../../../nodes/own-code/shared/rules';
 import { CODE_LAB, type Program } from '../../../scenario/system/types';
 import type { RenderIframe } from '../../features/film/film-spec';
 import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';

@@ -1,7 +1,7 @@
 /** Formats the status and the failures of a check as text. */
 import type { Exercise } from '../../../exercises/list';
 import type { Checking, Trial } from '../../../exercises/types';
-import { FAULT_SETS } from '../../../nodes/own-code/rules';
+import { FAULT_SETS } from '../../../nodes/own-code/shared/rules';
 import type { NarrationPart } from '../../../protocol/messages';
 import { faultsAmong } from '../../../exercises/faults';
 import { counted } from '../../../scenario/text/wording';

@@ -1,5 +1,5 @@
 /** Remembers user code that the watchdog has stopped, even across reloads. It runs again only when the user asks. */
-import { isAlarm, KEPT_BUSY } from '../../../nodes/own-code/guest/watchdog';
+import { isAlarm, KEPT_BUSY } from '../../../nodes/own-code/shared/watchdog';
 import { labRevision } from '../../../scenario/formats/revision';
 import type { Scenario } from '../../../scenario/system/types';
 import { writeText, readText, removeText } from '../storage/storage';

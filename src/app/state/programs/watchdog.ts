@@ -2,7 +2,7 @@
  * The page's half of the watchdog for user code. It raises an alarm when the worker's heartbeats stop, or when user
  * code keeps the worker busy for too long. The other half is `worker/heartbeats.ts`.
  */
-import { KEPT_BUSY, RAN_LONG, RUN_MS, WATCHDOG_MS } from '../../../nodes/own-code/guest/watchdog';
+import { KEPT_BUSY, RAN_LONG, RUN_MS, WATCHDOG_MS } from '../../../nodes/own-code/shared/watchdog';
 
 const BLOCKED_AFTER_MS = 1_000;
 

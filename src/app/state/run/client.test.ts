@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { KEPT_BUSY, RAN_LONG } from '../../../nodes/own-code/guest/watchdog';
+import { KEPT_BUSY, RAN_LONG } from '../../../nodes/own-code/shared/watchdog';
 import { PROTOCOL_VERSION, type Frame, type FromWorker, type ToWorker } from '../../../protocol/messages';
 import { loadForPrograms } from '../programs/load';
 import { WorkerClient } from './client';

@@ -4,7 +4,7 @@ import { itemsOf, OWN_CLIENTS } from '../own-clients/state';
 import { handlerLines } from '../own-node/probe';
 import { replaysOf, type Replay } from '../own-node/replay';
 import { OWN_NODE, type Dropped } from '../own-node/state';
-import type { WorkloadName } from '../rules';
+import type { WorkloadName } from '../shared/rules';
 import { workloads } from '../workloads/by-name';
 import type { Op } from '../workloads/operation';
 import { changesOf, type Change } from './changes';

@@ -6,7 +6,7 @@ import { GuestStopped } from './limits';
 import type { Program } from './program';
 import { asFunction, javaScriptOf } from './script';
 import { explained } from './syntax/problem';
-import { guarded } from './watchdog';
+import { guarded } from '../shared/watchdog';
 
 const KEPT = 8;
 const compiled: (Program & { image: Paged })[] = [];

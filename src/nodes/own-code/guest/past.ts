@@ -8,7 +8,7 @@ import { readEffects } from './effects';
 import { Guest } from './guest';
 import { GuestStopped, pastLimit, stoppedBy } from './limits';
 import { MOST_GUESTS, type Program } from './program';
-import { guarded } from './watchdog';
+import { guarded } from '../shared/watchdog';
 
 /** It never changes, so checkpoints share it. Its pages are those of its image. */
 export type Past = Paged & {

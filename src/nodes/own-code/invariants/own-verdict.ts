@@ -5,7 +5,7 @@ import { isPastLimit } from '../guest/limits';
 import { isClientAction, type Action } from '../own-clients/extension';
 import { OWN_CLIENTS } from '../own-clients/state';
 import { OWN_NODE } from '../own-node/state';
-import { ASK_UNTIL_US } from '../rules';
+import { ASK_UNTIL_US } from '../shared/rules';
 import type { CodeVerdict } from '../view';
 import { blames, finding } from './support/case';
 import { explained } from '../causes/cause';

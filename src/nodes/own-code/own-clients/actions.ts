@@ -2,7 +2,7 @@
 import { US_PER_S, type NodeAction } from '../../../kernel/index';
 import { limitExtension } from '../flood';
 import { spentIn } from '../own-node/spending';
-import { ASK_UNTIL_US } from '../rules';
+import { ASK_UNTIL_US } from '../shared/rules';
 import { grouped } from '../words';
 import { workloads } from '../workloads/by-name';
 import { countOf, FURTHER_REQUESTS, MOST_REQUESTS, usualTimeUs, type ClientAction } from './extension';

@@ -3,7 +3,7 @@
  * s after that. Their actions extend a run with further requests.
  */
 import { createLog, defineNode, failRequests, US_PER_S } from '../../../kernel/index';
-import { ASK_FROM_US, ASK_UNTIL_US, TIMEOUT_US } from '../rules';
+import { ASK_FROM_US, ASK_UNTIL_US, TIMEOUT_US } from '../shared/rules';
 import { jsonOf, noteMeaning } from '../words';
 import { bodyOf, readAnswer } from '../workloads/answers';
 import { gridOf } from '../workloads/broadcast';

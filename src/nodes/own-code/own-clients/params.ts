@@ -1,5 +1,5 @@
 import { choice, real, ref, US_PER_S, type Context } from '../../../kernel/index';
-import { FAULT_SETS, RECOVERY_US, WORKLOADS } from '../rules';
+import { FAULT_SETS, RECOVERY_US, WORKLOADS } from '../shared/rules';
 
 export const MOST_PER_SEC = 100;
 

@@ -1,7 +1,7 @@
 /** Sends the request of a client, and records how it ends. */
 import { appendToLog } from '../../../kernel/index';
 import { envelope } from '../messages';
-import { FINAL_TRIES, TIMEOUT_US } from '../rules';
+import { FINAL_TRIES, TIMEOUT_US } from '../shared/rules';
 import { workloads } from '../workloads/by-name';
 import { isServed, type Answer, type Ask, type Op } from '../workloads/operation';
 import type { Ctx } from './params';

@@ -2,7 +2,7 @@
 import type { Context } from '../../../kernel/index';
 import type { Effect } from '../guest/effects';
 import { LIMITS, pastLimit, type Limit } from '../guest/limits';
-import { UNTIL_US } from '../rules';
+import { UNTIL_US } from '../shared/rules';
 
 /** The smallest effect costs the engine about as much as a message of this size. */
 const BYTES_OF_EFFECT = 64;

@@ -3,7 +3,7 @@ import { diskOf, localTimeUs, stateOf } from '../../../kernel/index';
 import type { Watched } from '../../serving/details/contract';
 import type { Chip, Values } from '../../serving/details/values';
 import { itemsOf, OWN_CLIENTS } from '../own-clients/state';
-import type { WorkloadName } from '../rules';
+import type { WorkloadName } from '../shared/rules';
 import { brief, isNested, oneLine, parsed } from '../words';
 import { isOk } from '../workloads/operation';
 import { diskFields, shownFields, type Field } from './look';

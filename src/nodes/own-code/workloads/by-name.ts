@@ -1,5 +1,5 @@
 /** The workloads of the coding exercises, by name. */
-import type { WorkloadName } from '../rules';
+import type { WorkloadName } from '../shared/rules';
 import { broadcast } from './broadcast';
 import { counter } from './counter';
 import { election } from './election';

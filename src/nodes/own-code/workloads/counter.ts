@@ -1,5 +1,5 @@
 /** A read may be behind, but never ahead. At the end it is the sum of the confirmed adds, and of any with an open outcome. */
-import { TIMEOUT_US } from '../rules';
+import { TIMEOUT_US } from '../shared/rules';
 import { isWhole, shown } from './answers';
 import { firstOf, isDue, NOT_DONE, replayLate } from './history';
 import {

@@ -1,5 +1,5 @@
 /** A term has one leader, whom others have elected. Terms rise, a leader that is gone is replaced, and at the end all name the same one. */
-import { FINAL_TRIES, RECOVERY_US, TIMEOUT_US } from '../rules';
+import { FINAL_TRIES, RECOVERY_US, TIMEOUT_US } from '../shared/rules';
 import { isWhole, shown } from './answers';
 import { firstOf, isDue, replay } from './history';
 import {

@@ -1,5 +1,5 @@
 /** What the reviews of all workloads share. */
-import { RECOVERY_US, TIMEOUT_US } from '../rules';
+import { RECOVERY_US, TIMEOUT_US } from '../shared/rules';
 import type { Finding, History, Op, Workload } from './operation';
 
 export const NOT_DONE = 'which means “not done”';

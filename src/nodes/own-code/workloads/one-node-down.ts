@@ -1,6 +1,6 @@
 /** What a replicated store must still do while one node is down, and nothing else has failed. */
 import { US_PER_S } from '../../../kernel/index';
-import { RECOVERY_US, TIMEOUT_US } from '../rules';
+import { RECOVERY_US, TIMEOUT_US } from '../shared/rules';
 import { firstOf } from './history';
 import { isServed, seconds, type Finding, type History, type Op } from './operation';
 

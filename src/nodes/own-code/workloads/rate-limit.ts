@@ -1,6 +1,6 @@
 /** A token bucket that all nodes share. */
 import { US_PER_MS, US_PER_S } from '../../../kernel/index';
-import { FINAL_TRIES, TIMEOUT_US } from '../rules';
+import { FINAL_TRIES, TIMEOUT_US } from '../shared/rules';
 import { shown } from './answers';
 import { replay } from './history';
 import { isOk, seconds, type Finding, type Known, type Op, type Workload } from './operation';

@@ -1,6 +1,6 @@
 /** Whom a service calls, and the policies of these calls. */
 import type { PolicyUse } from '../../../kernel/index';
-import type { CallSettings } from '../operations';
+import type { CallSettings } from '../shared/operations';
 import { callingUses } from '../calling';
 import { bulkheadParams } from '../policies/bulkhead/params';
 import { breakerParams } from '../policies/circuit-breaker/params';

@@ -1,7 +1,7 @@
 /** The random choices of an operation: its route and its durations. */
 import { US_PER_MS, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
-import type { Time } from '../operations';
+import type { Time } from '../shared/operations';
 import { serviceUs } from '../traits/worker-pool';
 import type { ServiceContext } from './context';
 import { isWrite, requestIn } from './errand';

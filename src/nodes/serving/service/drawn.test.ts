@@ -15,7 +15,7 @@ import type { Scenario, ScenarioNode } from '../../../scenario/system/types';
 import { buildModel } from '../../../scenario/model/build';
 import { onNodes } from '../../../scenario/model/targets';
 import { SERVICE } from '../kinds';
-import type { OperationStep } from '../operations';
+import type { OperationStep } from '../shared/operations';
 
 type Params = ScenarioNode['params'];
 

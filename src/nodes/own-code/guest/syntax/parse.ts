@@ -4,7 +4,7 @@ import { GuestStopped, LIMITS, reasonOf } from '../limits';
 import type { Program } from '../program';
 import { asFunction, javaScriptOf } from '../script';
 import { instantiate, type QuickJs } from '../wasm';
-import { guarded, KeptBusy } from '../watchdog';
+import { guarded, KeptBusy } from '../../shared/watchdog';
 import { ASYNC, outlineOf, startOfLine, tokenAt } from './text';
 
 declare const TextEncoder: new () => { encode: (text: string) => Uint8Array };

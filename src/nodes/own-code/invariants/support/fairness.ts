@@ -1,6 +1,6 @@
 /** What may be asked of a solution under the faults of a run. Users make faults by hand that no check has. */
 import { isCut, type SeenNode, type SeenWorld } from '../../../../kernel/index';
-import { ASK_FROM_US, FAULT_SETS, type FaultSet } from '../../rules';
+import { ASK_FROM_US, FAULT_SETS, type FaultSet } from '../../shared/rules';
 
 /** Actions that do no harm to own nodes. */
 const HARMLESS = ['heal', 'restart', 'resume', 'restore', 'deliver', 'slow', 'memory', 'spike'];

@@ -3,7 +3,7 @@ import { diskOf, stateOf, US_PER_S, type SeenNode, type SeenWorld } from '../../
 import { MOST_EVENTS, sentBy } from '../../flood';
 import { itemsOf, OWN_CLIENTS } from '../../own-clients/state';
 import { OWN_NODE } from '../../own-node/state';
-import { FINAL_TRIES, RECOVERY_US, TIMEOUT_US, type WorkloadName } from '../../rules';
+import { FINAL_TRIES, RECOVERY_US, TIMEOUT_US, type WorkloadName } from '../../shared/rules';
 import { grouped, isNested, oneLine, parsed } from '../../words';
 import { shown } from '../../workloads/answers';
 import { workloads } from '../../workloads/by-name';

@@ -1,6 +1,6 @@
 /** Judges the whole history after each round of last questions, with the answers that no client waited for. */
 import { itemsOf } from '../../own-clients/state';
-import { FINAL_TRIES, RECOVERY_US, TIMEOUT_US } from '../../rules';
+import { FINAL_TRIES, RECOVERY_US, TIMEOUT_US } from '../../shared/rules';
 import { endsOf, jsonOf, labelOf } from '../../words';
 import { bodyOf, readAnswer, shown } from '../../workloads/answers';
 import { causeAt, isQuestion, isRefused, isServed, outcomeOf, seconds } from '../../workloads/operation';

@@ -1,7 +1,7 @@
 /** Tells which requests had no excuse for failing: no fault and no slow message can have hit them. */
 import { CLIENTS } from '../../messages';
 import { itemsOf } from '../../own-clients/state';
-import { RECOVERY_US } from '../../rules';
+import { RECOVERY_US } from '../../shared/rules';
 import type { Op } from '../../workloads/operation';
 import { isFault } from './fairness';
 import type { Memo, Passage, Spell } from './memo';
