@@ -1,10 +1,10 @@
 /** *Break it for me* and *Fix it for me* on a shop of ten parts. */
-import { dispatchTo } from '../report/runs/jobs';
-import { makeReport } from '../report/report';
+import { dispatchTo } from '../report/shared/jobs';
+import { makeReport } from '../report/shared/report';
 import { createJobRunner } from '../report/runs/runner';
-import { BUDGET_EVENTS } from '../report/sizing';
-import { FIX_KINDS } from '../report/fixes/kinds';
-import { findFixes } from '../report/fixes/find-fixes';
+import { BUDGET_EVENTS } from '../report/shared/sizing';
+import { FIX_KINDS } from '../report/shared/fixes/kinds';
+import { findFixes } from '../report/shared/fixes/find-fixes';
 import { builtIn, loadParts } from '../scenario/model/parts';
 import type { Scenario, ScenarioNode } from '../scenario/system/types';
 import { check, sized } from './measure';

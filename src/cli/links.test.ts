@@ -8,8 +8,8 @@ import { expect, it, vi } from 'vitest';
 import { part, systemOf } from '../labs/testing/own-system';
 import type { RunResult, SearchResult } from '../library/types';
 import type { Way } from '../library/way-to';
-import type { Fix } from '../report/fixes/types';
-import type { Sample } from '../report/findings';
+import type { Fix } from '../report/shared/fixes/types';
+import type { Sample } from '../report/shared/findings';
 import { fileOf, folder, sim, simApart } from './testing/sim';
 
 vi.setConfig({ testTimeout: 120_000 });

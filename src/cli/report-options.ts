@@ -1,8 +1,8 @@
 /** Reads the options that only `report` has. */
 import { parseDurationUs, US_PER_MS } from '../kernel/shared/time';
 import { UsageError } from '../library/usage-error';
-import { LIMIT_MS } from '../report/report';
-import { readTypedSlo } from '../report/typed-slo';
+import { LIMIT_MS } from '../report/shared/report';
+import { readTypedSlo } from '../report/shared/typed-slo';
 import type { Slo } from '../scenario/system/slo';
 import type { LinkWords } from './links';
 

@@ -1,6 +1,6 @@
 /** Shows a report's progress and its rows as they come. It writes only to a terminal, so logs and pipes stay the same. */
-import type { Report } from '../report/findings';
-import { formatIncident, incidentCells } from '../report/incidents/words';
+import type { Report } from '../report/shared/findings';
+import { formatIncident, incidentCells } from '../report/shared/incidents/words';
 import { escapeControls } from './note';
 
 export interface Terminal {

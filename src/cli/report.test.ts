@@ -1,8 +1,8 @@
 /** Tests the command `report` from outside. A browser test compares its numbers with those of the page. */
 import { expect, it, vi } from 'vitest';
 import { part, systemOf, team } from '../labs/testing/own-system';
-import type { Report } from '../report/findings';
-import type { FixSearch } from '../report/fixes/types';
+import type { Report } from '../report/shared/findings';
+import type { FixSearch } from '../report/shared/fixes/types';
 import { fileOf, sim, simInterrupted, simUnread } from './testing/sim';
 
 vi.setConfig({ testTimeout: 120_000 });

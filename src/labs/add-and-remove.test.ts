@@ -6,7 +6,7 @@ import { NarrationContext } from '../run/narration/context';
 import { explainImpact } from '../run/narration/kind-sentences';
 import { newestActions } from '../run/narration/user-action';
 import { Visibility } from '../run/narration/visibility';
-import { listMitigations } from '../report/no-return/mitigations';
+import { listMitigations } from '../report/shared/no-return/mitigations';
 import { ALL_CLIENTS } from '../scenario/lab/signals';
 import { lab as balancing } from './load-balancing/lab';
 import { lab as sharding } from './sharding/lab';

@@ -1,6 +1,6 @@
 /** Own systems beside RabbitMQ, Redis Sentinel and a shop: Faultline's side of their table in `docs/truths.md`. */
 import { describe, expect, it } from 'vitest';
-import { makeReport } from '../report/report';
+import { makeReport } from '../report/shared/report';
 import { inThreadRunner, planOf, resultOf } from '../report/testing/breaking';
 import type { KnobValues } from '../scenario/model/build';
 import { part, runSystem, systemOf, team } from './testing/own-system';

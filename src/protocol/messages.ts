@@ -7,7 +7,7 @@ import type { Admitted, Tried } from '../challenges/types';
 import type { SyntaxMark } from '../exercises/editor-help';
 import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/types';
 import type { Plain } from '../kernel/plain';
-import type { ResiliencePlan, Job, JobResult } from '../report/runs/jobs';
+import type { ResiliencePlan, Job, JobResult } from '../report/shared/jobs';
 import type { ChartData } from '../run/metrics/charts';
 import type { NodeSnapshot, NodeDetails, ViewRequest } from '../run/cards/summaries';
 import type { Divergence } from '../run/steering/divergence';

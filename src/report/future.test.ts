@@ -13,8 +13,8 @@ import { Session } from '../run/session';
 import { buildModel } from '../scenario/model/build';
 import { builtIn, loadAllParts } from '../scenario/model/parts';
 import type { Scenario } from '../scenario/system/types';
-import { faultsToInject } from './failures';
-import { describeIncident, keepsGrowing } from './incidents/words';
+import { faultsToInject } from './shared/failures';
+import { describeIncident, keepsGrowing } from './shared/incidents/words';
 import { contradictions, type AllClear } from './testing/future';
 import { reportRow } from './testing/incidents';
 

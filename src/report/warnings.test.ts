@@ -2,12 +2,12 @@
 import { expect, it } from 'vitest';
 import { part, systemOf, team } from '../labs/testing/own-system';
 import { builtIn } from '../scenario/model/parts';
-import { formatComponentTable } from './markdown/assumptions';
-import { reportMarkdown } from './markdown/report-markdown';
-import { ownReplaySource } from './replay';
-import { makeReport } from './report';
-import { reportText } from './report-text';
-import { describeRouterNames } from './report-words';
+import { formatComponentTable } from './shared/markdown/assumptions';
+import { reportMarkdown } from './shared/markdown/report-markdown';
+import { ownReplaySource } from './shared/replay';
+import { makeReport } from './shared/report';
+import { reportText } from './shared/report-text';
+import { describeRouterNames } from './shared/report-words';
 import { buildScenario, inThreadRunner, planOf, resultOf } from './testing/breaking';
 
 it('has the warnings of caps, and what the name of a router covers, in its text and Markdown', async () => {

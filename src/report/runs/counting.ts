@@ -1,7 +1,7 @@
 /** Counts the tracked requests of a trial: in all, by class, and over time. */
 import { US_PER_S } from '../../kernel/shared/time';
-import { SAMPLE_INTERVAL_US } from '../capacity/load-monitor';
-import type { RequestCounts, TrialResult } from './jobs';
+import { SAMPLE_INTERVAL_US } from './load-monitor';
+import type { RequestCounts, TrialResult } from '../shared/jobs';
 import type { RequestTracker, TrackedRequest } from './request-tracker';
 
 /** A request that has no response this long after the latency limit is not merely slow. */

@@ -10,7 +10,7 @@ import { backlogsOf } from '../../run/recovery/backlogs';
 import { cardOf } from '../../scenario/cards/cards';
 import type { RequestTracker } from './request-tracker';
 import { readMetric, type SimulationFactory } from './simulation-factory';
-import { storesWrites } from './write-paths';
+import { storesWrites } from '../shared/write-paths';
 
 /** The metrics in which the node kinds count acknowledged writes or messages that are gone. */
 const LOSS_METRICS = ['lostWrites', 'writesLost', 'droppedWrites', 'itemsLost', 'lost'];

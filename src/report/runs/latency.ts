@@ -1,5 +1,5 @@
 /** Measures the latency of a system without faults, in a short run. */
-import type { JobOf, Sliced } from './jobs';
+import type { JobOf, Sliced } from '../shared/jobs';
 import { RequestTracker, type TrackedRequest } from './request-tracker';
 import type { SimulationFactory } from './simulation-factory';
 

@@ -3,9 +3,9 @@ import { drawnLinks, reached } from '../../builder/links';
 import type { SimNode } from '../../kernel/world';
 import { requestTypesOf } from '../../run/recovery/requests';
 import { cardOf } from '../../scenario/cards/cards';
-import { SAMPLE_INTERVAL_US } from '../capacity/load-monitor';
+import { SAMPLE_INTERVAL_US } from './load-monitor';
 import { isHarmed } from './counting';
-import type { ClassTimeline, Trial } from './jobs';
+import type { ClassTimeline, Trial } from '../shared/jobs';
 import type { RequestTracker } from './request-tracker';
 import type { SimulationFactory } from './simulation-factory';
 

@@ -4,7 +4,7 @@ import type { Simulation } from '../../kernel/simulation';
 import { RunStopped } from '../../kernel/stopped';
 import { createRecorder, type Recorder } from '../../kernel/trace';
 import { SLICE_EVENTS } from './simulation-factory';
-import type { Sliced } from './jobs';
+import type { Sliced } from '../shared/jobs';
 
 export interface TrackedRequest {
   source: number;

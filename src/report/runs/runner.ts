@@ -2,12 +2,12 @@
 import { applyKnobs, ScenarioProblem } from '../../scenario/model/build';
 import type { Catalogue } from '../../scenario/model/catalogue';
 import type { Scenario } from '../../scenario/system/types';
-import { findIncident, runFutures } from '../no-return/futures';
-import { chooseFactor } from '../scaling/scale-down';
-import { runScaledTrial } from '../scaling/scaled-trial';
+import { findIncident, runFutures } from './futures';
+import { chooseFactor } from './scaling/scale-down';
+import { runScaledTrial } from './scaling/scaled-trial';
 import { measureP99 } from './latency';
 import { SimulationFactory } from './simulation-factory';
-import type { ResiliencePlan, Job, JobResult, Sliced, Trial } from './jobs';
+import type { ResiliencePlan, Job, JobResult, Sliced, Trial } from '../shared/jobs';
 import { survey } from './survey';
 
 function* scenarioWithKnobs({ catalogue, plan: { scenario, knobs } }: SimulationFactory): Sliced<Scenario> {

@@ -3,9 +3,9 @@ import { isRelevant } from '../../kernel/shared/params';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { hasDrained } from '../../run/recovery/backlogs';
-import { SAMPLE_INTERVAL_US } from '../capacity/load-monitor';
+import { SAMPLE_INTERVAL_US } from './load-monitor';
 import type { DataMonitor } from './data-monitor';
-import type { RequestCounts } from './jobs';
+import type { RequestCounts } from '../shared/jobs';
 
 const MIN_STEADY_US = 4 * US_PER_S;
 /** With fewer requests in the steady stretch, a run costs little and a trend would hide in the noise. */

@@ -6,8 +6,8 @@ import { copyWorld, type World } from '../../kernel/world';
 import { applyKnobs, buildModel } from '../../scenario/model/build';
 import type { Catalogue } from '../../scenario/model/catalogue';
 import type { Scenario } from '../../scenario/system/types';
-import { scaleDown } from '../scaling/scale-down';
-import type { ResiliencePlan, Sliced } from './jobs';
+import { scaleDown } from './scaling/scale-down';
+import type { ResiliencePlan, Sliced } from '../shared/jobs';
 
 export const SLICE_EVENTS = 1_000;
 /** Enough for the faults and the load tests of three seeds. A snapshot of a large system takes much memory. */

@@ -3,7 +3,7 @@ import { draw, tuned } from '../../builder/testing/draw';
 import type { KnobValues } from '../../scenario/model/build';
 import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
-import { dispatchTo, type RunJob, type ResiliencePlan } from '../runs/jobs';
+import { dispatchTo, type RunJob, type ResiliencePlan } from '../shared/jobs';
 import { createJobRunner } from '../runs/runner';
 
 /** A scenario made by these builder steps, with some knob values overridden. */

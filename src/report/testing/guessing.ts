@@ -7,12 +7,12 @@ import { setCount } from '../../builder/members';
 import { made } from '../../builder/testing/draw';
 import { builtIn as kinds } from '../../scenario/model/parts';
 import { COUNT, type Scenario } from '../../scenario/system/types';
-import { analyzeSensitivity, type GuessOptions } from '../guesses/guesswork';
-import type { Guesswork, TriedGuess, Variation } from '../guesses/types';
-import { weakestComponents } from '../guesses/weakest';
-import type { Report } from '../findings';
-import type { ResiliencePlan } from '../runs/jobs';
-import { makeReport, type ReportOptions } from '../report';
+import { analyzeSensitivity, type GuessOptions } from '../shared/guesses/guesswork';
+import type { Guesswork, TriedGuess, Variation } from '../shared/guesses/types';
+import { weakestComponents } from '../shared/guesses/weakest';
+import type { Report } from '../shared/findings';
+import type { ResiliencePlan } from '../shared/jobs';
+import { makeReport, type ReportOptions } from '../shared/report';
 import { inThreadRunner, planOf, resultOf } from './breaking';
 
 /** The tolerance for a capacity: the quick search uses one seed, and stops when its bounds are 25% apart. */

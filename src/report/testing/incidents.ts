@@ -2,14 +2,14 @@
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
 import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
-import { compare, type TrialComparison } from '../comparing';
-import { summarizeFailure } from '../failures';
-import type { Failure } from '../findings';
-import { watchSecFor } from '../incidents/slo';
-import { ReportRuns } from '../report-runs';
-import type { Fault, Part, Trial, TrialResult } from '../runs/jobs';
+import { compare, type TrialComparison } from '../shared/comparing';
+import { summarizeFailure } from '../shared/failures';
+import type { Failure } from '../shared/findings';
+import { watchSecFor } from '../shared/incidents/slo';
+import { ReportRuns } from '../shared/report-runs';
+import type { Fault, Part, Trial, TrialResult } from '../shared/jobs';
 import { createJobRunner } from '../runs/runner';
-import { prepareRuns } from '../setup';
+import { prepareRuns } from '../shared/setup';
 import { inThreadRunner, planOf } from './breaking';
 
 const FROM_US = 3_300_000;

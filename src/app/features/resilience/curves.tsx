@@ -4,19 +4,19 @@
  */
 import { Play } from 'lucide-react';
 import { useState, type KeyboardEvent, type MouseEvent } from 'react';
-import type { Futures, Mitigation } from '../../../report/runs/jobs';
+import type { Futures, Mitigation } from '../../../report/shared/jobs';
 import {
   mostlyEndsWell,
   type MitigationCurve,
   type NoReturnAnalysis,
-} from '../../../report/no-return/no-return';
+} from '../../../report/shared/no-return/no-return';
 import {
   worksUntilEnd,
   formatTenthsOfSec,
   describePoint,
   sentenceCase,
   describeWorkingInterval,
-} from '../../../report/no-return/no-return-words';
+} from '../../../report/shared/no-return/no-return-words';
 import { Button } from '../../../ui/button';
 import { cssPercent } from '../../../ui/format';
 import styles from './breaking.module.css';

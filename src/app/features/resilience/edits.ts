@@ -1,8 +1,8 @@
 /** The edits that the resilience report makes to a system: applying a fix, undoing it, and setting the SLO. */
 import { navigate } from 'wouter/use-hash-location';
-import type { Fix } from '../../../report/fixes/types';
-import { gainOf } from '../../../report/fixes/words';
-import { withSlo } from '../../../report/typed-slo';
+import type { Fix } from '../../../report/shared/fixes/types';
+import { gainOf } from '../../../report/shared/fixes/words';
+import { withSlo } from '../../../report/shared/typed-slo';
 import type { Slo } from '../../../scenario/system/slo';
 import type { Scenario } from '../../../scenario/system/types';
 import { useDialogs } from '../../state/dialogs';

@@ -2,9 +2,9 @@
 import { Copy, FileDown } from 'lucide-react';
 import { useState } from 'react';
 import { releasedRevision } from '../../../labs/index';
-import type { Report } from '../../../report/findings';
-import { reportMarkdown } from '../../../report/markdown/report-markdown';
-import { ownReplaySource, type ReplaySource } from '../../../report/replay';
+import type { Report } from '../../../report/shared/findings';
+import { reportMarkdown } from '../../../report/shared/markdown/report-markdown';
+import { ownReplaySource, type ReplaySource } from '../../../report/shared/replay';
 import { fileStem } from '../../../scenario/formats/file-names';
 import { labRevision } from '../../../scenario/formats/revision';
 import { OWN_LAB, type Scenario } from '../../../scenario/system/types';

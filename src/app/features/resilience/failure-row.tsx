@@ -1,10 +1,10 @@
 /** One failure of a resilience report as an incident: in words, and as a small timeline. It opens its run. */
 import { Play } from 'lucide-react';
 import { Fragment } from 'react';
-import { describeNoIncident, describeRowDetails, formatRowSize } from '../../../report/failure-rows';
-import type { Failure, Report } from '../../../report/findings';
-import { incidentCells, keepsGrowing } from '../../../report/incidents/words';
-import { formatPercentRange } from '../../../report/report-words';
+import { describeNoIncident, describeRowDetails, formatRowSize } from '../../../report/shared/failure-rows';
+import type { Failure, Report } from '../../../report/shared/findings';
+import { incidentCells, keepsGrowing } from '../../../report/shared/incidents/words';
+import { formatPercentRange } from '../../../report/shared/report-words';
 import { Chip } from '../../../ui/chip';
 import { cssPercent } from '../../../ui/format';
 import { Figures } from './figures';

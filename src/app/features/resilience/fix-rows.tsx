@@ -1,11 +1,16 @@
 /** The *Fix it for me* section of the resilience report: searches for fixes, and lists those that helped. */
 import { Check, Play } from 'lucide-react';
 import { useEffect, useMemo, type Ref } from 'react';
-import type { Report } from '../../../report/findings';
-import { findFixes } from '../../../report/fixes/find-fixes';
-import type { Fix, FixSearch } from '../../../report/fixes/types';
-import { describeIncidentGain, FIXES_HEADING, gainOf, unfixedNotes } from '../../../report/fixes/words';
-import type { ResiliencePlan } from '../../../report/runs/jobs';
+import type { Report } from '../../../report/shared/findings';
+import { findFixes } from '../../../report/shared/fixes/find-fixes';
+import type { Fix, FixSearch } from '../../../report/shared/fixes/types';
+import {
+  describeIncidentGain,
+  FIXES_HEADING,
+  gainOf,
+  unfixedNotes,
+} from '../../../report/shared/fixes/words';
+import type { ResiliencePlan } from '../../../report/shared/jobs';
 import { Button } from '../../../ui/button';
 import { kinds } from '../../state/kinds';
 import { Figures } from './figures';

@@ -3,8 +3,8 @@
  * halved and doubled, one at a time, to see which findings still hold.
  */
 import { useEffect, useMemo, useState } from 'react';
-import { analyzeSensitivity } from '../../../report/guesses/guesswork';
-import type { Guessed, Guesswork } from '../../../report/guesses/types';
+import { analyzeSensitivity } from '../../../report/shared/guesses/guesswork';
+import type { Guessed, Guesswork } from '../../../report/shared/guesses/types';
 import {
   capitalised,
   GUESSES_HEADING,
@@ -13,10 +13,10 @@ import {
   guessRows,
   formatGuessValue,
   describeVariation,
-} from '../../../report/guesses/words';
-import type { Report } from '../../../report/findings';
-import type { ResiliencePlan } from '../../../report/runs/jobs';
-import { defaultLimitMs } from '../../../report/report-words';
+} from '../../../report/shared/guesses/words';
+import type { Report } from '../../../report/shared/findings';
+import type { ResiliencePlan } from '../../../report/shared/jobs';
+import { defaultLimitMs } from '../../../report/shared/report-words';
 import { Button } from '../../../ui/button';
 import { kinds } from '../../state/kinds';
 import styles from './breaking.module.css';

@@ -2,7 +2,7 @@
  * Remembers the results of a report's jobs. A report that was stopped or closed therefore continues where it was, and
  * that of a design which undo has brought back needs no runs.
  */
-import type { JobResult, ResiliencePlan, RunJob } from '../../../report/runs/jobs';
+import type { JobResult, ResiliencePlan, RunJob } from '../../../report/shared/jobs';
 
 const MAX_PLANS = 4;
 /** By plan and job. The plan that was used last comes last. */

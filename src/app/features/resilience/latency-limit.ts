@@ -3,8 +3,8 @@
  * last report, which stays while the user edits the system, so that successive reports are comparable. A lab or a
  * challenge is not the user's to change, so its SLO is stored here too.
  */
-import { LIMIT_MS } from '../../../report/report';
-import { readTypedSlo } from '../../../report/typed-slo';
+import { LIMIT_MS } from '../../../report/shared/report';
+import { readTypedSlo } from '../../../report/shared/typed-slo';
 import type { Slo } from '../../../scenario/system/slo';
 import {
   fieldsOf,

@@ -1,10 +1,10 @@
 /** Sets up the point-of-no-return analysis for the run on screen, and plays a mitigation on a new branch. */
 import { US_PER_S } from '../../../kernel/shared/time';
 import { isSentRequest } from '../../../kernel/shared/sent-request';
-import type { Futures, Mitigation } from '../../../report/runs/jobs';
-import { findNoReturn, type NoReturnAnalysis } from '../../../report/no-return/no-return';
-import { formatTenthsOfSec, describePoint } from '../../../report/no-return/no-return-words';
-import { applyMitigation } from '../../../report/no-return/mitigations';
+import type { Futures, Mitigation } from '../../../report/shared/jobs';
+import { findNoReturn, type NoReturnAnalysis } from '../../../report/shared/no-return/no-return';
+import { formatTenthsOfSec, describePoint } from '../../../report/shared/no-return/no-return-words';
+import { applyMitigation } from '../../../report/shared/no-return/mitigations';
 import { currentBranch, freshInputId, withFork } from '../../../run/shared/log';
 import { controller } from '../../state/run/controller';
 import { recordUndoStep } from '../../state/run/history';

@@ -1,11 +1,11 @@
 /** The dialog of *Break it for me*: the resilience report for the system on screen. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { create } from 'zustand';
-import { listCaveats } from '../../../report/failure-rows';
-import type { Report, Sample } from '../../../report/findings';
-import { makeReport } from '../../../report/report';
-import { describeReportMethod, describeSample, NO_REPORT } from '../../../report/report-words';
-import type { ResiliencePlan } from '../../../report/runs/jobs';
+import { listCaveats } from '../../../report/shared/failure-rows';
+import type { Report, Sample } from '../../../report/shared/findings';
+import { makeReport } from '../../../report/shared/report';
+import { describeReportMethod, describeSample, NO_REPORT } from '../../../report/shared/report-words';
+import type { ResiliencePlan } from '../../../report/shared/jobs';
 import type { Scenario } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';

@@ -1,15 +1,15 @@
 /** The findings of a resilience report: single failures, slow components and load. Each row opens its run. */
 import { Play } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
-import { isNotable } from '../../../report/failure-rows';
-import type { Failure, Report, Sample } from '../../../report/findings';
-import { keepsGrowing } from '../../../report/incidents/words';
+import { isNotable } from '../../../report/shared/failure-rows';
+import type { Failure, Report, Sample } from '../../../report/shared/findings';
+import { keepsGrowing } from '../../../report/shared/incidents/words';
 import {
   loadRows,
   formatPercentRange,
   formatRequestRate,
   SLOWNESS_HEADING,
-} from '../../../report/report-words';
+} from '../../../report/shared/report-words';
 import styles from './breaking.module.css';
 import { FailureRow } from './failure-row';
 import { ShowAllButton } from './show-all-button';

@@ -1,6 +1,6 @@
 /** The dialog of the point-of-no-return analysis: until when the run could have been saved, and by which mitigation. */
 import { useState } from 'react';
-import { describeFuturesMethod, describeNoReturn } from '../../../report/no-return/no-return-words';
+import { describeFuturesMethod, describeNoReturn } from '../../../report/shared/no-return/no-return-words';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import styles from './breaking.module.css';

@@ -1,9 +1,9 @@
 /** What the report measures against: the system's SLO, or else a latency limit. The SLO is set and removed here. */
 import { useId, useState } from 'react';
-import { describeSloTarget } from '../../../report/failure-rows';
-import type { Report } from '../../../report/findings';
-import { defaultLimitMs } from '../../../report/report-words';
-import { readTypedSlo, SLO_FIELDS, type SloField, type TypedSlo } from '../../../report/typed-slo';
+import { describeSloTarget } from '../../../report/shared/failure-rows';
+import type { Report } from '../../../report/shared/findings';
+import { defaultLimitMs } from '../../../report/shared/report-words';
+import { readTypedSlo, SLO_FIELDS, type SloField, type TypedSlo } from '../../../report/shared/typed-slo';
 import { DEFAULT_RECOVERY_SEC, type Slo } from '../../../scenario/system/slo';
 import { Button } from '../../../ui/button';
 import { decimalSign } from '../../../ui/decimal-sign';

@@ -1,8 +1,8 @@
 /** Determines the system that a resilience report tests, and opens the run behind a row of the report. */
 import type { RunSpec } from '../../../protocol/messages';
-import type { Sample } from '../../../report/findings';
-import { parseSampleInputs, replayStartUs } from '../../../report/replay';
-import { withSlo } from '../../../report/typed-slo';
+import type { Sample } from '../../../report/shared/findings';
+import { parseSampleInputs, replayStartUs } from '../../../report/shared/replay';
+import { withSlo } from '../../../report/shared/typed-slo';
 import { createLog } from '../../../run/shared/log';
 import { labForOwnSystem } from '../../../run/shared/saved-moment';
 import { OWN_LAB, type Scenario } from '../../../scenario/system/types';

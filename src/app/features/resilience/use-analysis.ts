@@ -1,6 +1,6 @@
 /** A hook that runs an analysis, such as a resilience report, in its own worker pool while a component is mounted. */
 import { useEffect, useState } from 'react';
-import { dispatchTo, type RunJob, type ResiliencePlan } from '../../../report/runs/jobs';
+import { dispatchTo, type RunJob, type ResiliencePlan } from '../../../report/shared/jobs';
 import { useHeldWhileAiming } from './aiming';
 import { maxWorkers, poolSize, WorkerPool } from '../../state/run/worker-pool';
 

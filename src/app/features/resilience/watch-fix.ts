@@ -1,8 +1,8 @@
 /** Plays the run of a fix that the resilience report suggests. */
-import type { Report } from '../../../report/findings';
-import type { Fix } from '../../../report/fixes/types';
-import { parseSampleInputs } from '../../../report/replay';
-import { formatPercentRange } from '../../../report/report-words';
+import type { Report } from '../../../report/shared/findings';
+import type { Fix } from '../../../report/shared/fixes/types';
+import { parseSampleInputs } from '../../../report/shared/replay';
+import { formatPercentRange } from '../../../report/shared/report-words';
 import { createLog } from '../../../run/shared/log';
 import { useDialogs } from '../../state/dialogs';
 import { openSystem, runSystem } from '../../state/own-system';

@@ -1,7 +1,7 @@
 /** State of a run that was opened from a resilience report or a mitigation search, and its caption. */
 import { create } from 'zustand';
 import type { RunSpec } from '../../../protocol/messages';
-import type { ResiliencePlan } from '../../../report/runs/jobs';
+import type { ResiliencePlan } from '../../../report/shared/jobs';
 import type { Slo } from '../../../scenario/system/slo';
 import type { RunOptions } from '../own-system';
 
