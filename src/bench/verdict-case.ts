@@ -1,10 +1,10 @@
 /** The slowest verdict among the twenty challenges: on a reference, and on one that has a single server of each part. */
-import { admit } from '../challenges/admit';
-import { designOf } from '../challenges/design';
-import { CHALLENGES } from '../challenges/list/index';
-import { trierOf } from '../challenges/seed';
-import { SEEDS } from '../challenges/types';
-import { Jury } from '../challenges/verdict';
+import { admit } from '../challenges/runs/admit';
+import { designOf } from '../challenges/shared/design';
+import { CHALLENGES } from '../challenges/shared/list/index';
+import { trierOf } from '../challenges/runs/seed';
+import { SEEDS } from '../challenges/shared/types';
+import { Jury } from '../challenges/shared/verdict';
 import { runToCompletion } from '../run/grading/run-guide';
 import { builtIn } from '../scenario/model/parts';
 import { check, sized } from './measure';

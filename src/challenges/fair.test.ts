@@ -4,13 +4,13 @@ import { draw } from '../builder/testing/draw';
 import { runToCompletion } from '../run/grading/run-guide';
 import { builtIn } from '../scenario/model/parts';
 import { parseInput } from '../scenario/text/read-input';
-import { CHALLENGES } from './list/index';
-import { closingWords } from './means';
-import { trierOf } from './seed';
+import { CHALLENGES } from './shared/list/index';
+import { closingWords } from './shared/means';
+import { trierOf } from './runs/seed';
 import { byId, drawn, judged } from './testing/judged';
 import { TEMPTING } from './testing/tempting';
 import { sketched } from './testing/textbook';
-import type { Sketch } from './types';
+import type { Sketch } from './shared/types';
 
 const changed = (id: string, changes: Sketch) => drawn(byId(id), { ...byId(id).reference, ...changes });
 

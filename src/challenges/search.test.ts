@@ -7,12 +7,12 @@ import { cardsOf } from '../scenario/cards/cards';
 import { PALETTE } from '../scenario/cards/palette';
 import { isLong } from '../kernel/testing/effort';
 import { builtIn } from '../scenario/model/parts';
-import { CHALLENGES } from './list/index';
-import { closingWords } from './means';
+import { CHALLENGES } from './shared/list/index';
+import { closingWords } from './shared/means';
 import { drawn, judged } from './testing/judged';
 import { search } from './testing/search';
 import { isSound } from './testing/sound';
-import { unitOf } from './verdict';
+import { unitOf } from './shared/verdict';
 
 const DESIGNS = isLong ? 110 : 5;
 const SEED = Number(process.env.FAULTLINE_TEST_SEED ?? 1);

@@ -5,12 +5,12 @@
 import { describe, expect, it } from 'vitest';
 import { costOf } from '../builder/cost';
 import { isLong } from '../kernel/testing/effort';
-import { checkChallenge, writeChallenge } from './file';
-import { CHALLENGES } from './list/index';
+import { checkChallenge, writeChallenge } from './shared/file';
+import { CHALLENGES } from './shared/list/index';
 import { drawn, judged } from './testing/judged';
 import { TEMPTING } from './testing/tempting';
 import { sketched, TEXTBOOK } from './testing/textbook';
-import type { Challenge, Piece, Sketch } from './types';
+import type { Challenge, Piece, Sketch } from './shared/types';
 
 const SEEDS = isLong ? 100 : 3;
 

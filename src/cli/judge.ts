@@ -1,13 +1,13 @@
 /** The commands `challenges` and `judge`. */
 import { availableParallelism } from 'node:os';
-import { challengeProblem } from '../challenges/admit';
-import { allNodes, designOf } from '../challenges/design';
-import { offeredIn } from '../challenges/fairness';
-import { readChallenge, writeChallenge } from '../challenges/file';
-import { CHALLENGES } from '../challenges/list/index';
-import { closingWords } from '../challenges/means';
-import { RULES, type Challenge, type ChallengeVerdict } from '../challenges/types';
-import { euros, figureWords, PASS_MARK, runWords, spanWords, verdictWords } from '../challenges/words';
+import { challengeProblem } from '../challenges/runs/admit';
+import { allNodes, designOf } from '../challenges/shared/design';
+import { offeredIn } from '../challenges/shared/fairness';
+import { readChallenge, writeChallenge } from '../challenges/shared/file';
+import { CHALLENGES } from '../challenges/shared/list/index';
+import { closingWords } from '../challenges/shared/means';
+import { RULES, type Challenge, type ChallengeVerdict } from '../challenges/shared/types';
+import { euros, figureWords, PASS_MARK, runWords, spanWords, verdictWords } from '../challenges/shared/words';
 import { challengeParamsOf } from '../scenario/cards/in-challenge';
 import { PALETTE } from '../scenario/cards/palette';
 import { bytesOf } from '../library/bytes';

@@ -1,6 +1,6 @@
 /** The results of a class as a table, and the answers of a guide. */
 import { readFileSync, statSync } from 'node:fs';
-import { challengeTables } from '../challenges/class';
+import { challengeTables } from '../challenges/shared/class';
 import { exerciseTables } from '../exercises/class';
 import type { Host } from '../library/host';
 import { UsageError } from '../library/usage-error';

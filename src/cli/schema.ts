@@ -1,4 +1,4 @@
-import { challengeForm } from '../challenges/schema';
+import { challengeForm } from '../challenges/shared/schema';
 import { UsageError } from '../library/usage-error';
 import { builtIn, loadAllParts } from '../scenario/model/parts';
 import { fileSchema, scenarioSchema } from '../scenario/written/json-schema';

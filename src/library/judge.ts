@@ -1,7 +1,7 @@
 /** The verdict on a design, in Node. */
-import { admit } from '../challenges/admit';
-import { SPARED_SEEDS, type Challenge, type ChallengeVerdict } from '../challenges/types';
-import { Jury } from '../challenges/verdict';
+import { admit } from '../challenges/runs/admit';
+import { SPARED_SEEDS, type Challenge, type ChallengeVerdict } from '../challenges/shared/types';
+import { Jury } from '../challenges/shared/verdict';
 import type { Scenario } from '../scenario/system/types';
 import type { Host } from './host';
 import { inThreads } from './threads';

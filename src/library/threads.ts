@@ -1,7 +1,7 @@
 /** Work that takes many runs, in threads. Each runs the script of its host, and does the jobs of one plan. */
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import { trierOf, type TrialPlan } from '../challenges/seed';
-import type { Tried } from '../challenges/types';
+import { trierOf, type TrialPlan } from '../challenges/runs/seed';
+import type { Tried } from '../challenges/shared/types';
 import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/types';
 import { runToCompletion } from '../run/grading/run-guide';
 import type { ResiliencePlan, Job, JobResult } from '../report/shared/jobs';

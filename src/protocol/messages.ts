@@ -2,8 +2,8 @@
  * The messages between page and worker. Every request has a number and gets exactly one response; every message names
  * its run and, where it matters, the branch. Pages import the types of lower layers from here too.
  */
-import type { TrialPlan } from '../challenges/seed';
-import type { Admitted, Tried } from '../challenges/types';
+import type { TrialPlan } from '../challenges/runs/seed';
+import type { Admitted, Tried } from '../challenges/shared/types';
 import type { SyntaxMark } from '../exercises/editor-help';
 import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/types';
 import type { Plain } from '../kernel/plain';

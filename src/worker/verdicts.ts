@@ -1,9 +1,9 @@
 /**
  * Background jobs for challenges: `admit` checks that a design obeys the rules, and `trySeed` tests it with one seed.
  */
-import { admit as admitDesign, challengeProblem } from '../challenges/admit';
-import { allNodes } from '../challenges/design';
-import { trierOf } from '../challenges/seed';
+import { admit as admitDesign, challengeProblem } from '../challenges/runs/admit';
+import { allNodes } from '../challenges/shared/design';
+import { trierOf } from '../challenges/runs/seed';
 import { ScenarioProblem } from '../scenario/model/build';
 import { builtIn, loadParts } from '../scenario/model/parts';
 import { runInSlices } from './in-slices';

@@ -2,12 +2,12 @@ import type { Edit } from '../../builder/settle';
 import { runToCompletion } from '../../run/grading/run-guide';
 import { builtIn } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
-import { admit } from '../admit';
-import { designOf } from '../design';
-import { CHALLENGES } from '../list/index';
-import { trierOf } from '../seed';
-import type { Challenge, Sketch, ChallengeVerdict } from '../types';
-import { Jury } from '../verdict';
+import { admit } from '../runs/admit';
+import { designOf } from '../shared/design';
+import { CHALLENGES } from '../shared/list/index';
+import { trierOf } from '../runs/seed';
+import type { Challenge, Sketch, ChallengeVerdict } from '../shared/types';
+import { Jury } from '../shared/verdict';
 
 export function byId(id: string): Challenge {
   const challenge = CHALLENGES.find((one) => one.id === id);

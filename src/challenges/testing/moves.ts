@@ -12,7 +12,7 @@ import { andThen, refused, type Edit } from '../../builder/settle';
 import { isRelevant, type ParamSpec, type ParamValue } from '../../kernel/shared/params';
 import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
-import type { Challenge } from '../types';
+import type { Challenge } from '../shared/types';
 
 export type Choose = <T>(all: readonly T[]) => T;
 type Move = (design: Scenario, choose: Choose, challenge: Challenge) => Edit;

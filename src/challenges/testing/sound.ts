@@ -5,7 +5,7 @@ import { drawnLinks, isCall, reached } from '../../builder/links';
 import type { ParamValues } from '../../kernel/shared/params';
 import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
-import type { Challenge } from '../types';
+import type { Challenge } from '../shared/types';
 
 function factsOf(design: Scenario) {
   const links = drawnLinks(kinds, design);

@@ -1,5 +1,5 @@
 /** Designs that look right and are not, by challenge. */
-import type { Sketch } from '../types';
+import type { Sketch } from '../shared/types';
 
 const ASKS_LATER = {
   'a queue answers, and a worker asks the partner later': {

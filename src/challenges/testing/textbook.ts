@@ -4,7 +4,7 @@ import { setCarried } from '../../builder/link-settings';
 import { draw, linkTo, made } from '../../builder/testing/draw';
 import { builtIn as kinds } from '../../scenario/model/parts';
 import type { Scenario } from '../../scenario/system/types';
-import type { Challenge } from '../types';
+import type { Challenge } from '../shared/types';
 import { drawn } from './judged';
 
 /** The steps of `draw`, and also `api.retry` for a switch, `lb.strategy=random`, and `writes:bank` for a link. */

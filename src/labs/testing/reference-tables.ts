@@ -1,6 +1,6 @@
 /** The pages of `docs/reference/` that are not about kinds, made from schemas, types and lists. */
 import { PALETTE } from '../../scenario/cards/palette';
-import { challengeForm } from '../../challenges/schema';
+import { challengeForm } from '../../challenges/shared/schema';
 import { fitOf } from '../../exercises/fitting';
 import { exercises, type Exercise } from '../../exercises/list';
 import { FAULT_SETS } from '../../nodes/own-code/shared/rules';
@@ -27,7 +27,11 @@ const fields = (): string[] => [
   '## Guide',
   ...fieldTable(guideForm, ['Guide'], ['scenario/formats/guides/guide', 'scenario/lab/measure']),
   '## Challenge',
-  ...fieldTable(challengeForm, ['Challenge', 'challengeForm'], ['challenges/types', 'challenges/schema']),
+  ...fieldTable(
+    challengeForm,
+    ['Challenge', 'challengeForm'],
+    ['challenges/shared/types', 'challenges/shared/schema'],
+  ),
 ];
 
 const results = (): string[] => [
@@ -45,7 +49,7 @@ const results = (): string[] => [
   typeListing('report/shared/fixes/types', ['FixSearch']),
   typeListing('report/shared/guesses/types', ['Guessed']),
   '## judge',
-  typeListing('challenges/types', ['ChallengeVerdict']),
+  typeListing('challenges/shared/types', ['ChallengeVerdict']),
 ];
 
 const palette = (): string[] =>

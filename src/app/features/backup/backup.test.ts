@@ -1,7 +1,7 @@
 /** Saves and restores the work that the page's own functions have stored, with storage and database in memory. */
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { CHALLENGES } from '../../../challenges/list/index';
+import { CHALLENGES } from '../../../challenges/shared/list/index';
 import type { Guide } from '../../../scenario/formats/guides/guide';
 import { writeResult } from '../../../scenario/formats/results/guide-result';
 import { checkMoment, type Moment } from '../../../scenario/formats/links/moment';

@@ -1,7 +1,7 @@
 /**
  * Merges each kind of backup entry (`theirs`) with the browser's entry (`ours`). Nothing in the browser is overwritten.
  */
-import { canonical } from '../../../challenges/fairness';
+import { canonical } from '../../../challenges/shared/fairness';
 import { checkResult, writeResult, type Result } from '../../../scenario/formats/results/guide-result';
 import { LIMITS } from '../../../scenario/formats/scenarios/schema';
 import { TALK_LIMITS } from '../../../scenario/formats/talks/talk-file';

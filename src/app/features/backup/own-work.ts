@@ -82,7 +82,7 @@ const DESCRIBERS: Partial<Record<WorkCategory, Describe>> = {
   // The design for a custom challenge is left out: only the challenge's own link or file can open it.
   challenge: async (id, { design }) => {
     if (!design) return null;
-    const { CHALLENGES } = await import('../../../challenges/list/index');
+    const { CHALLENGES } = await import('../../../challenges/shared/list/index');
     const title = CHALLENGES.find((challenge) => challenge.id === id)?.title;
     return title === undefined
       ? null

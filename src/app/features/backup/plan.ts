@@ -1,5 +1,5 @@
 /** Buffers the writes of a restore on top of `localStorage`, so that nothing is stored until all entries are merged. */
-import { canonical } from '../../../challenges/fairness';
+import { canonical } from '../../../challenges/shared/fairness';
 import {
   serializeVersioned,
   isNewer,

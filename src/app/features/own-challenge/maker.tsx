@@ -1,12 +1,12 @@
 /** The dialog in which the user turns the run on screen into a challenge for others. */
 import { useEffect, useMemo, useState } from 'react';
 import { Link } from 'wouter';
-import { designOf } from '../../../challenges/design';
-import { checkChallenge, writeChallenge } from '../../../challenges/file';
-import { draftOf, fitted, isRepeatable, targetsOf, type Made } from '../../../challenges/make';
-import { challengePath } from '../../../challenges/result';
-import { SEEDS, type Challenge } from '../../../challenges/types';
-import { reasonsOf, verdictWords } from '../../../challenges/words';
+import { designOf } from '../../../challenges/shared/design';
+import { checkChallenge, writeChallenge } from '../../../challenges/shared/file';
+import { draftOf, fitted, isRepeatable, targetsOf, type Made } from '../../../challenges/shared/make';
+import { challengePath } from '../../../challenges/shared/result';
+import { SEEDS, type Challenge } from '../../../challenges/shared/types';
+import { reasonsOf, verdictWords } from '../../../challenges/shared/words';
 import { afterJoins, joinEdits } from '../../../builder/after-joins';
 import { cardsOf } from '../../../scenario/cards/cards';
 import { PALETTE } from '../../../scenario/cards/palette';

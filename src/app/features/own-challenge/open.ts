@@ -1,7 +1,7 @@
 /** Opens a challenge file. */
 import { navigate } from 'wouter/use-hash-location';
-import { readChallenge } from '../../../challenges/file';
-import { challengePath } from '../../../challenges/result';
+import { readChallenge } from '../../../challenges/shared/file';
+import { challengePath } from '../../../challenges/shared/result';
 import { notify } from '../../state/run/store';
 
 /** The URL encodes the whole challenge, so it survives a reload. */

@@ -2,7 +2,7 @@
  * Stores the user's talks. Every change reads the stored talk first and names slides by id, so that it keeps what
  * another tab has done meanwhile.
  */
-import { canonical } from '../../../challenges/fairness';
+import { canonical } from '../../../challenges/shared/fairness';
 import type { Checked } from '../../../patterns/reading/checked';
 import { canPlayOn, isRunSlide, type Talk, type TalkSlide } from '../../../scenario/formats/talks/talk';
 import { checkTalk, TALK_LIMITS, writeTalk } from '../../../scenario/formats/talks/talk-file';

@@ -1,13 +1,13 @@
 /** Parses a URL below `#/challenges` into the challenge and the design to show. */
-import { CHALLENGES } from '../../../challenges/list/index';
+import { CHALLENGES } from '../../../challenges/shared/list/index';
 import {
   challengePath,
   markOf,
   readChallengeLink,
   readDesignResult,
   type DesignResult,
-} from '../../../challenges/result';
-import type { Challenge } from '../../../challenges/types';
+} from '../../../challenges/shared/result';
+import type { Challenge } from '../../../challenges/shared/types';
 import type { Checked } from '../../../patterns/reading/checked';
 import { findLinks } from '../../../scenario/formats/results/result-links';
 

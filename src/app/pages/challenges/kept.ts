@@ -2,8 +2,8 @@
  * Stores the progress of each challenge in the browser. Every write first reads the stored value, so that it does not
  * overwrite fields that another tab has changed.
  */
-import { markOf } from '../../../challenges/result';
-import type { Challenge } from '../../../challenges/types';
+import { markOf } from '../../../challenges/shared/result';
+import type { Challenge } from '../../../challenges/shared/types';
 import { checkScenario } from '../../../scenario/formats/scenarios/schema';
 import type { Scenario } from '../../../scenario/system/types';
 import {

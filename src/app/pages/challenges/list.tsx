@@ -1,7 +1,7 @@
 /** The list of design challenges, with the user's progress in each. */
 import { Link } from 'wouter';
-import { CHALLENGES } from '../../../challenges/list/index';
-import { euros } from '../../../challenges/words';
+import { CHALLENGES } from '../../../challenges/shared/list/index';
+import { euros } from '../../../challenges/shared/words';
 import { Button } from '../../../ui/button';
 import { pickScenarioFile } from '../../features/commands/pick-file';
 import { useProgress } from '../../features/progress/store';

@@ -1,6 +1,6 @@
 /** Turns the state of a challenge's check into the text of the builder's status line. */
-import { SEEDS, SPARED_SEEDS, type Challenge } from '../../../challenges/types';
-import { euros, reasonsOf, verdictWords } from '../../../challenges/words';
+import { SEEDS, SPARED_SEEDS, type Challenge } from '../../../challenges/shared/types';
+import { euros, reasonsOf, verdictWords } from '../../../challenges/shared/words';
 import type { RunOutcome } from '../builder/status-line';
 import type { JudgingState } from '../../state/run/judge-challenge';
 

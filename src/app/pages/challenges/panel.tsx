@@ -2,11 +2,11 @@
 import { ArrowRight, Lightbulb } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { navigate } from 'wouter/use-hash-location';
-import { designOf } from '../../../challenges/design';
-import { closingWords } from '../../../challenges/means';
-import { CHALLENGES } from '../../../challenges/list/index';
-import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/types';
-import { euros, reasonsOf, verdictWords } from '../../../challenges/words';
+import { designOf } from '../../../challenges/shared/design';
+import { closingWords } from '../../../challenges/shared/means';
+import { CHALLENGES } from '../../../challenges/shared/list/index';
+import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/shared/types';
+import { euros, reasonsOf, verdictWords } from '../../../challenges/shared/words';
 import { costOf } from '../../../builder/cost';
 import type { Scenario } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';

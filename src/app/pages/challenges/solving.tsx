@@ -2,9 +2,9 @@
 import { ChevronLeft } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Link, useLocation } from 'wouter';
-import { designOf } from '../../../challenges/design';
-import { markOf } from '../../../challenges/result';
-import { SEEDS, type TrialRun } from '../../../challenges/types';
+import { designOf } from '../../../challenges/shared/design';
+import { markOf } from '../../../challenges/shared/result';
+import { SEEDS, type TrialRun } from '../../../challenges/shared/types';
 import { costOf } from '../../../builder/cost';
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { Scenario } from '../../../scenario/system/types';

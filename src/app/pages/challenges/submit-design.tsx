@@ -1,7 +1,7 @@
 /** The button that submits the design of a challenge, as a link or as a file. */
 import { useCallback } from 'react';
-import { resultPath } from '../../../challenges/result';
-import type { Challenge } from '../../../challenges/types';
+import { resultPath } from '../../../challenges/shared/result';
+import type { Challenge } from '../../../challenges/shared/types';
 import type { Scenario } from '../../../scenario/system/types';
 import { SubmitWork } from '../../features/guide/hand-in';
 import { saveAsFile } from '../../features/share/actions';

@@ -1,8 +1,13 @@
 /** The targets, the budget and the rules of a challenge, each with its measured value. */
 import { Check, Minus, Play, X } from 'lucide-react';
-import { RULES, type Challenge, type TrialRun, type ChallengeVerdict } from '../../../challenges/types';
-import { unitOf } from '../../../challenges/verdict';
-import { euros, figureWords, numberWords, spanWords } from '../../../challenges/words';
+import {
+  RULES,
+  type Challenge,
+  type TrialRun,
+  type ChallengeVerdict,
+} from '../../../challenges/shared/types';
+import { unitOf } from '../../../challenges/shared/verdict';
+import { euros, figureWords, numberWords, spanWords } from '../../../challenges/shared/words';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import styles from './challenges.module.css';

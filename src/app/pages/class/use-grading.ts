@@ -1,6 +1,6 @@
 /** Parses the results that students have submitted, and grades them in a separate worker pool. */
 import { useEffect, useState } from 'react';
-import { challengeTables } from '../../../challenges/class';
+import { challengeTables } from '../../../challenges/shared/class';
 import {
   CLASS_LIMITS,
   collectResults,

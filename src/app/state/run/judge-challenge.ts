@@ -1,7 +1,7 @@
 /** Tests the user's design for a challenge over many seeds, on background workers. */
 import { useEffect, useRef, useState } from 'react';
-import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/types';
-import { Jury } from '../../../challenges/verdict';
+import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/shared/types';
+import { Jury } from '../../../challenges/shared/verdict';
 import type { Scenario } from '../../../scenario/system/types';
 import { jobRunnerOf, WorkerPool } from './worker-pool';
 

@@ -1,13 +1,13 @@
 /** Links to challenges, and results. A result holds the design and no verdict: whoever reads it runs it again. */
 import * as v from 'valibot';
-import type { Checked } from '../patterns/reading/checked';
-import { textOf, wholeBetween } from '../scenario/formats/checking';
-import { NAME_LENGTH, oneLine, RESULT_VERSION } from '../scenario/formats/results/guide-result';
-import type { Packed } from '../scenario/formats/results/result-links';
-import { digitsOf } from '../scenario/formats/revision';
-import { checkScenario } from '../scenario/formats/scenarios/schema';
-import { DAMAGED, seal, unseal } from '../scenario/formats/seal';
-import type { Scenario } from '../scenario/system/types';
+import type { Checked } from '../../patterns/reading/checked';
+import { textOf, wholeBetween } from '../../scenario/formats/checking';
+import { NAME_LENGTH, oneLine, RESULT_VERSION } from '../../scenario/formats/results/guide-result';
+import type { Packed } from '../../scenario/formats/results/result-links';
+import { digitsOf } from '../../scenario/formats/revision';
+import { checkScenario } from '../../scenario/formats/scenarios/schema';
+import { DAMAGED, seal, unseal } from '../../scenario/formats/seal';
+import type { Scenario } from '../../scenario/system/types';
 import { canonical } from './fairness';
 import { checkChallenge, writeChallenge } from './file';
 import { CHALLENGES } from './list/index';

@@ -1,14 +1,14 @@
 /** Makes a challenge of a run: its clients are given, its inputs are the trial, and its system is the reference. */
-import { cardOf, cardsOf, type DrawnCard } from '../scenario/cards/cards';
-import { isSentRequest } from '../kernel/shared/sent-request';
-import { costOf } from '../builder/cost';
-import { defined, namedIn, refsOf, specOf, type Kinds } from '../builder/kinds';
-import { isListed, PALETTE, partOf } from '../scenario/cards/palette';
-import { actionSpec, type Input } from '../kernel/shared/input';
-import { US_PER_S } from '../kernel/shared/time';
-import { calleesOf } from '../nodes/serving/shared/operations';
-import type { Scenario, ScenarioNode } from '../scenario/system/types';
-import { formatInput } from '../scenario/text/words';
+import { cardOf, cardsOf, type DrawnCard } from '../../scenario/cards/cards';
+import { isSentRequest } from '../../kernel/shared/sent-request';
+import { costOf } from '../../builder/cost';
+import { defined, namedIn, refsOf, specOf, type Kinds } from '../../builder/kinds';
+import { isListed, PALETTE, partOf } from '../../scenario/cards/palette';
+import { actionSpec, type Input } from '../../kernel/shared/input';
+import { US_PER_S } from '../../kernel/shared/time';
+import { calleesOf } from '../../nodes/serving/shared/operations';
+import type { Scenario, ScenarioNode } from '../../scenario/system/types';
+import { formatInput } from '../../scenario/text/words';
 import { sketchOf } from './design';
 import { offPalette, truePart } from './fairness';
 import { COMMON } from './list/offers';

@@ -1,24 +1,24 @@
 /** Runs all trials of a challenge with one seed. */
-import { withCardNames } from '../scenario/cards/card-names';
-import { priceOf } from '../builder/cost';
-import type { Model } from '../kernel/model';
-import { Simulation } from '../kernel/simulation';
-import { RunStopped } from '../kernel/stopped';
-import { US_PER_S } from '../kernel/shared/time';
-import { SLICE_EVENTS } from '../report/runs/simulation-factory';
-import { RequestTracker } from '../report/runs/request-tracker';
-import { takeCheckpoint } from '../run/history/checkpoints';
-import type { Resumable } from '../run/grading/run-guide';
-import { runViewOf } from '../run/metrics/view';
-import { buildModel } from '../scenario/model/build';
-import type { Catalogue } from '../scenario/model/catalogue';
-import type { Scenario } from '../scenario/system/types';
-import { formatInput } from '../scenario/text/words';
+import { withCardNames } from '../../scenario/cards/card-names';
+import { priceOf } from '../../builder/cost';
+import type { Model } from '../../kernel/model';
+import { Simulation } from '../../kernel/simulation';
+import { RunStopped } from '../../kernel/stopped';
+import { US_PER_S } from '../../kernel/shared/time';
+import { SLICE_EVENTS } from '../../report/runs/simulation-factory';
+import { RequestTracker } from '../../report/runs/request-tracker';
+import { takeCheckpoint } from '../../run/history/checkpoints';
+import type { Resumable } from '../../run/grading/run-guide';
+import { runViewOf } from '../../run/metrics/view';
+import { buildModel } from '../../scenario/model/build';
+import type { Catalogue } from '../../scenario/model/catalogue';
+import type { Scenario } from '../../scenario/system/types';
+import { formatInput } from '../../scenario/text/words';
 import { missOf } from './cause';
 import { meets, spanOf, unstored, valueOf, wrongAtSec } from './figures';
 import { Handled, subjectsOf } from './handled';
 import { delayUsOf, inputsOf, runsOf } from './trials';
-import type { Challenge, Figure, TrialRun, Tried } from './types';
+import type { Challenge, Figure, TrialRun, Tried } from '../shared/types';
 
 /** Twenty times what the largest of our references takes. */
 const MOST_EVENTS = 1_000_000;

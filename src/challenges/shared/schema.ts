@@ -1,11 +1,11 @@
 /** The form of a challenge in a file. */
 import * as v from 'valibot';
-import { PALETTE } from '../scenario/cards/palette';
-import { between, idText, listOf, paramValue, textOf, wholeBetween } from '../scenario/formats/checking';
-import { oneLine } from '../scenario/formats/results/guide-result';
-import { serviceTables } from '../scenario/formats/scenarios/operations-schema';
-import { LIMITS, nodeForm } from '../scenario/formats/scenarios/schema';
-import type { Scenario } from '../scenario/system/types';
+import { PALETTE } from '../../scenario/cards/palette';
+import { between, idText, listOf, paramValue, textOf, wholeBetween } from '../../scenario/formats/checking';
+import { oneLine } from '../../scenario/formats/results/guide-result';
+import { serviceTables } from '../../scenario/formats/scenarios/operations-schema';
+import { LIMITS, nodeForm } from '../../scenario/formats/scenarios/schema';
+import type { Scenario } from '../../scenario/system/types';
 import {
   CHALLENGE_VERSION,
   RULES,

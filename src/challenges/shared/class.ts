@@ -1,9 +1,9 @@
 /** The results of challenges in the table of a class. It makes no runs: the host brings the judge. */
-import { cardsOf } from '../scenario/cards/cards';
-import type { CollectedResults } from '../run/shared/class-results';
-import { tableBy, type ClassTable, type Sender } from '../scenario/formats/results/class-table';
-import { oneLine } from '../scenario/formats/results/guide-result';
-import type { Scenario } from '../scenario/system/types';
+import { cardsOf } from '../../scenario/cards/cards';
+import type { CollectedResults } from '../../run/shared/class-results';
+import { tableBy, type ClassTable, type Sender } from '../../scenario/formats/results/class-table';
+import { oneLine } from '../../scenario/formats/results/guide-result';
+import type { Scenario } from '../../scenario/system/types';
 import { readChallenge } from './file';
 import { CHALLENGES } from './list/index';
 import { markOf, readChallengeLink, readDesignResult, resultPath, type DesignResult } from './result';

@@ -1,12 +1,12 @@
 /** The words after a pass. They tell the means of the design that won, and give the lesson to the design that has it. */
-import { cardsOf } from '../scenario/cards/cards';
-import { specOf, valuesOf, type Kinds } from '../builder/kinds';
-import { drawnLinks, usedCards } from '../builder/links';
-import { challengeParamsOf } from '../scenario/cards/in-challenge';
-import { isListed, partOf } from '../scenario/cards/palette';
-import { isRelevant } from '../kernel/shared/params';
-import type { Scenario, ScenarioNode } from '../scenario/system/types';
-import { counted } from '../scenario/text/wording';
+import { cardsOf } from '../../scenario/cards/cards';
+import { specOf, valuesOf, type Kinds } from '../../builder/kinds';
+import { drawnLinks, usedCards } from '../../builder/links';
+import { challengeParamsOf } from '../../scenario/cards/in-challenge';
+import { isListed, partOf } from '../../scenario/cards/palette';
+import { isRelevant } from '../../kernel/shared/params';
+import type { Scenario, ScenarioNode } from '../../scenario/system/types';
+import { counted } from '../../scenario/text/wording';
 import { allNodes, designOf } from './design';
 import type { Challenge } from './types';
 

@@ -1,15 +1,15 @@
 /** What a run shows of why it missed a target: a part that stood alone, a long wait for a dead one, a full one. */
-import { standsFor } from '../scenario/cards/stands-for';
-import { takesDown, type Input } from '../kernel/shared/input';
-import type { ModelNode } from '../kernel/model';
-import { US_PER_S } from '../kernel/shared/time';
-import { describeFailureCause } from '../run/why/without-fault/index';
-import { hasMetric } from '../run/metrics/metrics-of';
-import type { Scenario } from '../scenario/system/types';
-import { wiresOf } from '../scenario/model/warnings/wiring';
+import { standsFor } from '../../scenario/cards/stands-for';
+import { takesDown, type Input } from '../../kernel/shared/input';
+import type { ModelNode } from '../../kernel/model';
+import { US_PER_S } from '../../kernel/shared/time';
+import { describeFailureCause } from '../../run/why/without-fault/index';
+import { hasMetric } from '../../run/metrics/metrics-of';
+import type { Scenario } from '../../scenario/system/types';
+import { wiresOf } from '../../scenario/model/warnings/wiring';
 import { whyLost, whyRepeated, whyStale, whyUndone } from './data-cause';
 import { BAD_ENDS, countIn, meets, sourcesOf, spanOf, valueOf, type Finished, type Span } from './figures';
-import type { Target } from './types';
+import type { Target } from '../shared/types';
 
 /** From this share of busy workers on, queues grow long. */
 const FULL = 0.8;

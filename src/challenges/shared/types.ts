@@ -1,6 +1,6 @@
 /** The types of a design challenge and of the verdict on a solution. */
-import type { ParamValues } from '../kernel/shared/params';
-import type { Scenario, ScenarioNode } from '../scenario/system/types';
+import type { ParamValues } from '../../kernel/shared/params';
+import type { Scenario, ScenarioNode } from '../../scenario/system/types';
 
 export const CHALLENGE_VERSION = 1;
 /** A design is run with the seeds from 1 to this one, and may fail in one of them. */

@@ -1,5 +1,5 @@
 /** Judges a design: hands out seeds, and aggregates the results of their runs. The caller executes the runs. */
-import { costOf } from '../builder/cost';
+import { costOf } from '../../builder/cost';
 import {
   SEEDS,
   SPARED_SEEDS,

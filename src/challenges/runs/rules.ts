@@ -1,11 +1,11 @@
 /** What the links of a design must be like. It follows single nodes, because the members of a group can differ. */
-import { groupOf } from '../scenario/cards/cards';
-import { partOf } from '../scenario/cards/palette';
-import type { Model, ModelNode } from '../kernel/model';
-import type { ScenarioNode } from '../scenario/system/types';
-import { wiresOf, type Wire } from '../scenario/model/warnings/wiring';
+import { groupOf } from '../../scenario/cards/cards';
+import { partOf } from '../../scenario/cards/palette';
+import type { Model, ModelNode } from '../../kernel/model';
+import type { ScenarioNode } from '../../scenario/system/types';
+import { wiresOf, type Wire } from '../../scenario/model/warnings/wiring';
 import { unlike } from './trials';
-import type { Challenge, Rule } from './types';
+import type { Challenge, Rule } from '../shared/types';
 
 /** The kinds that keep data for good, each with its counter of writes. */
 export const STORES: Readonly<Record<string, string>> = {

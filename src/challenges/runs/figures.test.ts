@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { byId, drawn, judged } from './testing/judged';
-import type { Challenge } from './types';
+import { byId, drawn, judged } from '../testing/judged';
+import type { Challenge } from '../shared/types';
 
 it('the p95 of a group of clients is that of all their answers', { timeout: 60_000 }, async () => {
   const hundred = byId('hundred');

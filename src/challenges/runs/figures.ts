@@ -1,14 +1,14 @@
 /** Reads the figure of a target from a finished run. */
-import type { ModelNode } from '../kernel/model';
-import { US_PER_S } from '../kernel/shared/time';
-import type { TraceSource } from '../run/history/past';
-import { measure } from '../run/metrics/measure';
-import { hasMetric } from '../run/metrics/metrics-of';
-import type { Session } from '../run/session';
-import type { RunView } from '../scenario/lab/types';
+import type { ModelNode } from '../../kernel/model';
+import { US_PER_S } from '../../kernel/shared/time';
+import type { TraceSource } from '../../run/history/past';
+import { measure } from '../../run/metrics/measure';
+import { hasMetric } from '../../run/metrics/metrics-of';
+import type { Session } from '../../run/session';
+import type { RunView } from '../../scenario/lab/types';
 import type { Handled } from './handled';
 import { STORES } from './rules';
-import { WARM_UP_SEC, type Target } from './types';
+import { WARM_UP_SEC, type Target } from '../shared/types';
 
 export interface Finished extends Pick<Session, 'model' | 'sim' | 'playheadUs'> {
   view: RunView;

@@ -1,16 +1,16 @@
 /** Turns the trials of a challenge into runs of one design. A trial cannot know what the user calls the parts. */
-import { groupOf } from '../scenario/cards/cards';
-import { isHelper, partOf } from '../scenario/cards/palette';
-import type { Input } from '../kernel/shared/input';
-import type { Model } from '../kernel/model';
-import { namesIn } from '../kernel/shared/params';
-import { US_PER_MS } from '../kernel/shared/time';
-import { ScenarioProblem } from '../scenario/model/build';
-import { readInput, readValue } from '../scenario/model/typed-input';
-import type { Scenario, ScenarioNode } from '../scenario/system/types';
-import { onNodes } from '../scenario/model/targets';
-import { canonical } from './fairness';
-import type { Challenge, TrialRun } from './types';
+import { groupOf } from '../../scenario/cards/cards';
+import { isHelper, partOf } from '../../scenario/cards/palette';
+import type { Input } from '../../kernel/shared/input';
+import type { Model } from '../../kernel/model';
+import { namesIn } from '../../kernel/shared/params';
+import { US_PER_MS } from '../../kernel/shared/time';
+import { ScenarioProblem } from '../../scenario/model/build';
+import { readInput, readValue } from '../../scenario/model/typed-input';
+import type { Scenario, ScenarioNode } from '../../scenario/system/types';
+import { onNodes } from '../../scenario/model/targets';
+import { canonical } from '../shared/fairness';
+import type { Challenge, TrialRun } from '../shared/types';
 
 /** One of the members that are alike. A member with settings of its own, or that somebody names, is like no other. */
 export function unlike(members: readonly ScenarioNode[], all: readonly ScenarioNode[]): ScenarioNode[] {

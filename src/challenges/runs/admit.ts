@@ -1,19 +1,19 @@
 /** All checks of a design that need no run. */
-import { groupOf, toSelfHosted } from '../scenario/cards/cards';
-import { defined, specOf } from '../builder/kinds';
-import { isHelper, isListed } from '../scenario/cards/palette';
-import { pairOf } from '../builder/settle';
-import type { Model } from '../kernel/model';
-import { DERIVED_METRICS } from '../run/metrics/metrics-of';
-import { buildModel, ScenarioProblem } from '../scenario/model/build';
-import type { Catalogue } from '../scenario/model/catalogue';
-import type { Scenario, ScenarioNode } from '../scenario/system/types';
-import { allNodes, designOf, onNetwork } from './design';
-import { checkParts } from './fairness';
+import { groupOf, toSelfHosted } from '../../scenario/cards/cards';
+import { defined, specOf } from '../../builder/kinds';
+import { isHelper, isListed } from '../../scenario/cards/palette';
+import { pairOf } from '../../builder/settle';
+import type { Model } from '../../kernel/model';
+import { DERIVED_METRICS } from '../../run/metrics/metrics-of';
+import { buildModel, ScenarioProblem } from '../../scenario/model/build';
+import type { Catalogue } from '../../scenario/model/catalogue';
+import type { Scenario, ScenarioNode } from '../../scenario/system/types';
+import { allNodes, designOf, onNetwork } from '../shared/design';
+import { checkParts } from '../shared/fairness';
 import { subjectsOf } from './handled';
 import { brokenRules, wiringProblems } from './rules';
 import { inputsOf, runsOf } from './trials';
-import { WARM_UP_SEC, ZONE_LATENCY_MS, type Admitted, type Challenge } from './types';
+import { WARM_UP_SEC, ZONE_LATENCY_MS, type Admitted, type Challenge } from '../shared/types';
 
 /** Each machine is in a zone of the challenge: in the one it names, or else in each in turn. Clients and helpers are in none. */
 function zoned(

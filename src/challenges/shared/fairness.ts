@@ -1,11 +1,11 @@
 /** Checks that a design has the given parts as they were given, and otherwise only parts on offer. */
-import { groupOf } from '../scenario/cards/cards';
-import { specOf, valuesOf, type Kinds } from '../builder/kinds';
-import { challengeParamsOf, isEitherWay, toChallengeNode } from '../scenario/cards/in-challenge';
-import { isListed, PALETTE, partById, type Part } from '../scenario/cards/palette';
-import { coerceValue } from '../kernel/shared/params';
-import type { ScenarioNode } from '../scenario/system/types';
-import { counted } from '../scenario/text/wording';
+import { groupOf } from '../../scenario/cards/cards';
+import { specOf, valuesOf, type Kinds } from '../../builder/kinds';
+import { challengeParamsOf, isEitherWay, toChallengeNode } from '../../scenario/cards/in-challenge';
+import { isListed, PALETTE, partById, type Part } from '../../scenario/cards/palette';
+import { coerceValue } from '../../kernel/shared/params';
+import type { ScenarioNode } from '../../scenario/system/types';
+import { counted } from '../../scenario/text/wording';
 import { allNodes, nodesOf } from './design';
 import type { Challenge } from './types';
 

@@ -1,13 +1,13 @@
 /** The way from the parts of a challenge to a scenario. */
-import { cardsOf, groupOf, toSelfHosted } from '../scenario/cards/cards';
-import { defined, type Kinds } from '../builder/kinds';
-import { arranged, flowing } from '../builder/lanes';
-import { drawnLinks } from '../builder/links';
-import { memberIds } from '../builder/names';
-import { challengeParamsOf } from '../scenario/cards/in-challenge';
-import { partById } from '../scenario/cards/palette';
-import { settle, type Edit } from '../builder/settle';
-import { SCENARIO_VERSION, type Scenario, type ScenarioNode } from '../scenario/system/types';
+import { cardsOf, groupOf, toSelfHosted } from '../../scenario/cards/cards';
+import { defined, type Kinds } from '../../builder/kinds';
+import { arranged, flowing } from '../../builder/lanes';
+import { drawnLinks } from '../../builder/links';
+import { memberIds } from '../../builder/names';
+import { challengeParamsOf } from '../../scenario/cards/in-challenge';
+import { partById } from '../../scenario/cards/palette';
+import { settle, type Edit } from '../../builder/settle';
+import { SCENARIO_VERSION, type Scenario, type ScenarioNode } from '../../scenario/system/types';
 import { WARM_UP_SEC, ZONE_LATENCY_MS, type Challenge, type Piece, type Sketch } from './types';
 
 export function nodesOf(name: string, piece: Piece): readonly ScenarioNode[] {

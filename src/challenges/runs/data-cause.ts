@@ -1,9 +1,9 @@
 /** Why a target about data was missed: stale reads, lost writes, and work that was done never or too often. */
-import { takesDown, type Input } from '../kernel/shared/input';
-import type { ModelNode } from '../kernel/model';
-import { counted } from '../scenario/text/wording';
+import { takesDown, type Input } from '../../kernel/shared/input';
+import type { ModelNode } from '../../kernel/model';
+import { counted } from '../../scenario/text/wording';
 import { countIn, type Finished } from './figures';
-import type { Target } from './types';
+import type { Target } from '../shared/types';
 
 const ofKind = ({ model }: Finished, kind: string): ModelNode[] =>
   model.nodes.filter((node) => node.kind.kind === kind);

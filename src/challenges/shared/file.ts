@@ -1,13 +1,13 @@
 /** Reads and writes the file of a challenge. */
 import * as v from 'valibot';
-import { defined } from '../builder/kinds';
-import { groupOf } from '../scenario/cards/cards';
-import { partById } from '../scenario/cards/palette';
-import type { Checked } from '../patterns/reading/checked';
-import { describeIssue, NOWHERE, outlawProblem } from '../scenario/formats/checking';
-import { notOpened, readJsonFile } from '../scenario/formats/file';
-import { LIMITS } from '../scenario/formats/scenarios/schema';
-import { parseInput } from '../scenario/text/read-input';
+import { defined } from '../../builder/kinds';
+import { groupOf } from '../../scenario/cards/cards';
+import { partById } from '../../scenario/cards/palette';
+import type { Checked } from '../../patterns/reading/checked';
+import { describeIssue, NOWHERE, outlawProblem } from '../../scenario/formats/checking';
+import { notOpened, readJsonFile } from '../../scenario/formats/file';
+import { LIMITS } from '../../scenario/formats/scenarios/schema';
+import { parseInput } from '../../scenario/text/read-input';
 import { allNodes, nodesOf, sketchOf, withGiven } from './design';
 import { challengeForm } from './schema';
 import { CHALLENGE_VERSION, type Challenge, type Sketch } from './types';
