@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { codeResultPath } from '../src/exercises/result';
+import { codeResultPath } from '../src/exercises/shared/result';
 import { STUCK, SULKS } from '../src/exercises/testing/troubles';
 import { barriers, clock, command, drop, expect, momentLink, test } from './support';
 

@@ -1,6 +1,6 @@
 /** Checks of solutions, in seconds of processor time, and jumps in their runs. */
-import { exerciseOf, exercises } from '../exercises/list';
-import { INVARIANTS, scenarioOf } from '../exercises/scenario';
+import { exerciseOf, exercises } from '../exercises/shared/list';
+import { INVARIANTS, scenarioOf } from '../exercises/shared/scenario';
 import { checked, firstFailure } from '../exercises/testing/checks';
 import { rightSolution, temptingSolution } from '../exercises/testing/solutions';
 import { UNTIL_US } from '../nodes/own-code/shared/rules';

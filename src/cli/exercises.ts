@@ -1,7 +1,7 @@
 /** The commands `exercises` and `test`. */
-import { exercises, type Exercise } from '../exercises/list';
-import { INVARIANTS, scenarioOf } from '../exercises/scenario';
-import { LONG_RUNS_NOTE } from '../exercises/tasks';
+import { exercises, type Exercise } from '../exercises/shared/list';
+import { INVARIANTS, scenarioOf } from '../exercises/shared/scenario';
+import { LONG_RUNS_NOTE } from '../exercises/shared/tasks';
 import type { Host } from '../library/host';
 import { exerciseCalled, simulateSolution } from '../library/simulate';
 import { simulatedText } from '../library/simulated-text';

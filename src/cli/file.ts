@@ -1,8 +1,8 @@
 /** Opens a scenario, a recording or a guide from a file, like the page. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { isCodeFile } from '../exercises/code-file';
-import { programAsMade } from '../exercises/moment';
-import { INVARIANTS, scenarioOf } from '../exercises/scenario';
+import { isCodeFile } from '../exercises/shared/code-file';
+import { programAsMade } from '../exercises/shared/moment';
+import { INVARIANTS, scenarioOf } from '../exercises/shared/scenario';
 import { loadLesson } from '../labs/lessons';
 import { bytesOf } from '../library/bytes';
 import { ownSubject, scopeOfLab, type Subject } from '../library/subject';
@@ -125,7 +125,7 @@ async function subjectOf(path: string, content: FileContent): Promise<Subject> {
 
 async function openExercise(path: string, moment: Moment, program: Program): Promise<Subject> {
   const id = moment.lab.slice(CODE_LAB.length);
-  const exercise = (await import('../exercises/list')).exerciseOf(id);
+  const exercise = (await import('../exercises/shared/list')).exerciseOf(id);
   if (!exercise) throw new UsageError(`${path} was not opened: there is no exercise called ${id}.`);
   const made = programAsMade(exercise, program, moment.revision);
   const subject = ownSubject(path, scenarioOf(exercise, made), INVARIANTS);

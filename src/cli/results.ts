@@ -1,7 +1,7 @@
 /** The results of a class as a table, and the answers of a guide. */
 import { readFileSync, statSync } from 'node:fs';
 import { challengeTables } from '../challenges/shared/class';
-import { exerciseTables } from '../exercises/class';
+import { exerciseTables } from '../exercises/shared/class';
 import type { Host } from '../library/host';
 import { UsageError } from '../library/usage-error';
 import {

@@ -4,10 +4,10 @@
  */
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { exercises, starterOf } from './list';
+import { exercises, starterOf } from './shared/list';
 import { checked, exerciseNamed, firstFailure, runnerFor } from './testing/checks';
 import { js, rightSolution, temptingSolution } from './testing/solutions';
-import type { ExerciseId } from './titles';
+import type { ExerciseId } from './shared/titles';
 
 const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runnerFor } from './testing/checks';
 import { FREES_CLAIM, STORES_LOG } from './testing/delayed-bugs';
 import { js } from './testing/solutions';
-import type { Failure } from './types';
+import type { Failure } from './shared/types';
 
 const RETRY_SEEDS = [17, 37, 57, 77, 97];
 const OVERWRITE_SEEDS = [9, 19, 29, 39, 49, 59, 69, 79, 89, 99];

@@ -5,7 +5,7 @@ import type { Memo } from '../nodes/own-code/invariants/support/memo';
 import { createLog } from '../run/shared/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/model/parts';
-import { INVARIANTS, scenarioOf } from './scenario';
+import { INVARIANTS, scenarioOf } from './shared/scenario';
 import { exerciseNamed, runnerFor } from './testing/checks';
 import { FAULTY_LINES } from './testing/faulty-lines';
 import { js, temptingSolution } from './testing/solutions';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { murmur3 } from '../kernel/shared/hash';
-import { exercises } from './list';
+import { exercises } from './shared/list';
 import { verdictOf } from './testing/checks';
 import { mutantsOf } from './testing/mutants';
 import { js, rightSolution } from './testing/solutions';

@@ -17,11 +17,11 @@ import { explainWhy } from '../run/trace/why';
 import { buildModel } from '../scenario/model/build';
 import { builtIn } from '../scenario/model/parts';
 import type { Program } from '../scenario/system/types';
-import { INVARIANTS, scenarioOf } from './scenario';
+import { INVARIANTS, scenarioOf } from './shared/scenario';
 import { checked, exerciseNamed, runnerFor } from './testing/checks';
 import { js, temptingSolution } from './testing/solutions';
 import { WRONG } from './testing/wrong';
-import type { Failure } from './types';
+import type { Failure } from './shared/types';
 
 const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
 

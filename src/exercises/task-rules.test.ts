@@ -1,13 +1,13 @@
 /** Each sentence of a task is a rule that catches a wrong program, or is listed as asking nothing. */
 import { describe, expect, it } from 'vitest';
 import { inputsOf } from '../labs/testing/runs';
-import { TASKS, type Task } from './tasks';
+import { TASKS, type Task } from './shared/tasks';
 import { firstFailure, runnerFor } from './testing/checks';
 import { TASK_RULES } from './testing/rules/all';
 import type { Breach } from './testing/rules/rule';
 import { js } from './testing/solutions';
 import { WRONG } from './testing/wrong';
-import type { Failure } from './types';
+import type { Failure } from './shared/types';
 
 /** The notes on messages to a store or to the bank describe our code, not the learner's. */
 function sentencesOf({ task, messages }: Task): string[] {

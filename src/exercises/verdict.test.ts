@@ -8,7 +8,7 @@ import { Session } from '../run/session';
 import { explainWhy } from '../run/trace/why';
 import { builtIn } from '../scenario/model/parts';
 import type { Program } from '../scenario/system/types';
-import { INVARIANTS, scenarioOf } from './scenario';
+import { INVARIANTS, scenarioOf } from './shared/scenario';
 import { exerciseNamed, firstFailure, runnerFor } from './testing/checks';
 import { js, rightSolution, temptingSolution } from './testing/solutions';
 

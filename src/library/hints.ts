@@ -1,10 +1,10 @@
 /** The options of `test` with which a failure would not come. */
-import { FAULT_KINDS, aimOf, withTried } from '../exercises/faults';
-import { endUsOf, isForMaelstrom, lastQuestionUs } from '../exercises/fitting';
-import { limitsNamesOf } from '../exercises/glomers';
-import type { Exercise } from '../exercises/list';
-import { termsOf, WAIT_SEC, withTerms } from '../exercises/terms';
-import type { CheckAnswer, CheckJob, CheckPlan, Failure } from '../exercises/types';
+import { FAULT_KINDS, aimOf, withTried } from '../exercises/shared/faults';
+import { endUsOf, isForMaelstrom, lastQuestionUs } from '../exercises/shared/fitting';
+import { limitsNamesOf } from '../exercises/shared/glomers';
+import type { Exercise } from '../exercises/shared/list';
+import { termsOf, WAIT_SEC, withTerms } from '../exercises/shared/terms';
+import type { CheckAnswer, CheckJob, CheckPlan, Failure } from '../exercises/shared/types';
 
 /** Null when the run gave no answer. */
 type Run = (plan: CheckPlan, job: CheckJob) => Promise<CheckAnswer | null>;

@@ -1,14 +1,14 @@
 /** `test` and `simulate`: the check of own code, with all that is needed to see its failure again. */
-import { check } from '../exercises/check';
-import { toleratingSlowExtensions } from '../exercises/threads';
-import { NO_EXTENT } from '../exercises/extent';
-import { FAULT_KINDS } from '../exercises/faults';
-import { limitsNamesOf, noChallengeText } from '../exercises/glomers';
-import { exercises, type Exercise } from '../exercises/list';
-import { momentOfRun } from '../exercises/moment';
-import { printedBefore } from '../exercises/printed';
-import { INVARIANTS, scenarioOf } from '../exercises/scenario';
-import { LIMITS_NAMES, termsOf, WAIT_SEC, withTerms, type LimitsName } from '../exercises/terms';
+import { check } from '../exercises/shared/check';
+import { toleratingSlowExtensions } from '../exercises/shared/threads';
+import { NO_EXTENT } from '../exercises/shared/extent';
+import { FAULT_KINDS } from '../exercises/shared/faults';
+import { limitsNamesOf, noChallengeText } from '../exercises/shared/glomers';
+import { exercises, type Exercise } from '../exercises/shared/list';
+import { momentOfRun } from '../exercises/shared/moment';
+import { printedBefore } from '../exercises/runs/printed';
+import { INVARIANTS, scenarioOf } from '../exercises/shared/scenario';
+import { LIMITS_NAMES, termsOf, WAIT_SEC, withTerms, type LimitsName } from '../exercises/shared/terms';
 import type {
   Checking,
   CheckJob,
@@ -18,7 +18,7 @@ import type {
   Failure,
   FaultKind,
   RunTo,
-} from '../exercises/types';
+} from '../exercises/shared/types';
 import { parseDurationUs, US_PER_S } from '../kernel/shared/time';
 import { KeptBusy } from '../nodes/own-code/shared/watchdog';
 import { oneLine } from '../scenario/formats/results/guide-result';

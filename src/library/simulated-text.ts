@@ -1,6 +1,6 @@
-import { WAIT_SEC } from '../exercises/terms';
-import { extentText } from '../exercises/extent';
-import { triedText } from '../exercises/faults';
+import { WAIT_SEC } from '../exercises/shared/terms';
+import { extentText } from '../exercises/shared/extent';
+import { triedText } from '../exercises/shared/faults';
 import { counted } from '../scenario/text/wording';
 import type { SimulateResult } from './types';
 import { wayLines } from './way-to';

@@ -1,7 +1,7 @@
 /** The code that is to be checked, from a file or a text. */
 import { realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { programOf, readCodeFile } from '../exercises/code-file';
+import { programOf, readCodeFile } from '../exercises/shared/code-file';
 import { isModuleOfGuest } from '../nodes/own-code/guest/link';
 import { isLongerThan, MOST_CODE_BYTES } from '../nodes/own-code/guest/program';
 import { oneLine } from '../scenario/formats/results/guide-result';

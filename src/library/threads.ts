@@ -2,7 +2,7 @@
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { trierOf, type TrialPlan } from '../challenges/runs/seed';
 import type { Tried } from '../challenges/shared/types';
-import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/types';
+import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/shared/types';
 import { runToCompletion } from '../run/grading/run-guide';
 import type { ResiliencePlan, Job, JobResult } from '../report/shared/jobs';
 import { createJobRunner } from '../report/runs/runner';
@@ -57,7 +57,7 @@ const RUNNERS: {
     const run = createJobRunner(catalogue, plan);
     return (job) => unlessKeptBusy(() => run(job));
   },
-  check: async (catalogue, plan) => (await import('../exercises/runner')).runnerOf(catalogue, plan),
+  check: async (catalogue, plan) => (await import('../exercises/runs/runner')).runnerOf(catalogue, plan),
   trySeed(catalogue, plan) {
     const trier = trierOf(catalogue, plan);
     return (seed) => runToCompletion(trier(seed));

@@ -4,8 +4,8 @@
  */
 import type { TrialPlan } from '../challenges/runs/seed';
 import type { Admitted, Tried } from '../challenges/shared/types';
-import type { SyntaxMark } from '../exercises/editor-help';
-import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/types';
+import type { SyntaxMark } from '../exercises/runs/editor-help';
+import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/shared/types';
 import type { Plain } from '../kernel/plain';
 import type { ResiliencePlan, Job, JobResult } from '../report/shared/jobs';
 import type { ChartData } from '../run/metrics/charts';

@@ -9,7 +9,7 @@ const ONLY_FOR_OWN_CODE = [
   /^worker\/(checks|editor-help|heartbeats|programs)$/,
 ];
 /** The names on the map, the format of a program in a scenario, and the way to the rest. */
-const FOR_ALL = ['exercises/titles', 'nodes/own-code/guest/program', 'app/state/programs/load'];
+const FOR_ALL = ['exercises/shared/titles', 'nodes/own-code/guest/program', 'app/state/programs/load'];
 const IN_NODE = ['bench', 'cli', 'library'];
 
 const isOwn = (name: string): boolean =>

@@ -1,9 +1,9 @@
 /**
  * The background job that tests a learner's solution to an exercise, one run at a time. The page coordinates the runs.
  */
-import { exerciseOf } from '../exercises/list';
-import { runnerOf } from '../exercises/runner';
-import { INVARIANTS, scenarioOf } from '../exercises/scenario';
+import { exerciseOf } from '../exercises/shared/list';
+import { runnerOf } from '../exercises/runs/runner';
+import { INVARIANTS, scenarioOf } from '../exercises/shared/scenario';
 import { builtIn, loadParts } from '../scenario/model/parts';
 import type { JobFactory } from './jobs';
 import { awaitCode } from './loading';

@@ -1,5 +1,5 @@
 /** The background jobs of the code editor. They compile the learner's code, and never run it. */
-import { membersOf, syntaxMarkOf } from '../exercises/editor-help';
+import { membersOf, syntaxMarkOf } from '../exercises/runs/editor-help';
 import { loadLanguages } from '../nodes/languages';
 import type { Program } from '../scenario/system/types';
 import type { HostOptions } from './host-options';

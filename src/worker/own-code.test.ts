@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { exercises } from '../exercises/list';
-import { INVARIANTS, scenarioOf } from '../exercises/scenario';
+import { exercises } from '../exercises/shared/list';
+import { INVARIANTS, scenarioOf } from '../exercises/shared/scenario';
 import { rightSolution } from '../exercises/testing/solutions';
 import type { FromWorker } from '../protocol/messages';
 import { loadParts } from '../scenario/model/parts';

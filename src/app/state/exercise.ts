@@ -1,7 +1,7 @@
 /** State of the open coding exercise: the learner's code, its latest test results, and the test run on screen. */
 import { create } from 'zustand';
-import type { Exercise } from '../../exercises/list';
-import type { Checking, Failure, Trial } from '../../exercises/types';
+import type { Exercise } from '../../exercises/shared/list';
+import type { Checking, Failure, Trial } from '../../exercises/shared/types';
 import type { Program } from '../../scenario/system/types';
 
 /** A test of the learner's code over many seeds. */

@@ -1,6 +1,6 @@
 /** The story of a lab as a page. It begins with the problem, so the summary, which names the fix, is only in its head. */
 import type { ReactElement } from 'react';
-import { TITLES } from '../../exercises/titles';
+import { TITLES } from '../../exercises/shared/titles';
 import { COURSE } from '../../labs/routes';
 import { wordsOf } from '../../scenario/lab/story';
 import { FAMILIES } from '../../scenario/lab/types';

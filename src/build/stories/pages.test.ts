@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { TITLES } from '../../exercises/titles';
+import { TITLES } from '../../exercises/shared/titles';
 import { controlOf } from '../../figures/essay-player';
 import { loadFigures } from '../../labs/figures';
 import { termFinder } from '../../scenario/lab/glossary';

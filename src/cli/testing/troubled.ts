@@ -2,8 +2,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect } from 'vitest';
-import { exercises } from '../../exercises/list';
-import { scenarioOf } from '../../exercises/scenario';
+import { exercises } from '../../exercises/shared/list';
+import { scenarioOf } from '../../exercises/shared/scenario';
 import { js } from '../../exercises/testing/solutions';
 import { STUCK, SULKS } from '../../exercises/testing/troubles';
 import { KEPT_BUSY } from '../../nodes/own-code/shared/watchdog';

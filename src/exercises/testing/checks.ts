@@ -2,11 +2,11 @@
 import { installFailureHelpers } from '../../run/failure-helpers';
 import { builtIn, loadParts } from '../../scenario/model/parts';
 import type { Program } from '../../scenario/system/types';
-import { check } from '../check';
-import { exerciseOf, type Exercise } from '../list';
-import { runnerOf } from '../runner';
-import { INVARIANTS, scenarioOf } from '../scenario';
-import type { Checking, CheckOptions } from '../types';
+import { check } from '../shared/check';
+import { exerciseOf, type Exercise } from '../shared/list';
+import { runnerOf } from '../runs/runner';
+import { INVARIANTS, scenarioOf } from '../shared/scenario';
+import type { Checking, CheckOptions } from '../shared/types';
 
 installFailureHelpers();
 

@@ -1,5 +1,5 @@
 /** Programs that only a long run or a burst tells apart. */
-import type { ExerciseId } from '../titles';
+import type { ExerciseId } from '../shared/titles';
 import { rightSolution } from './solutions';
 
 const KV = "const kv = (body) => node.rpc('lin-kv', body);\n";

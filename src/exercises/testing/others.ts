@@ -1,5 +1,5 @@
 /** Solutions that learners write: wrong ones that only the right fault shows, and unusual right ones. */
-import type { ExerciseId } from '../titles';
+import type { ExerciseId } from '../shared/titles';
 import { rightSolution } from './solutions';
 
 type Row = readonly [exercise: ExerciseId, does: string, source: string];

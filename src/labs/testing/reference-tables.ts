@@ -1,8 +1,8 @@
 /** The pages of `docs/reference/` that are not about kinds, made from schemas, types and lists. */
 import { PALETTE } from '../../scenario/cards/palette';
 import { challengeForm } from '../../challenges/shared/schema';
-import { fitOf } from '../../exercises/fitting';
-import { exercises, type Exercise } from '../../exercises/list';
+import { fitOf } from '../../exercises/shared/fitting';
+import { exercises, type Exercise } from '../../exercises/shared/list';
 import { FAULT_SETS } from '../../nodes/own-code/shared/rules';
 import { guideForm } from '../../scenario/formats/guides/guide-file';
 import { momentForm } from '../../scenario/formats/links/moment';

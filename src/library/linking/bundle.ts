@@ -4,7 +4,7 @@ import { createRequire, isBuiltin, SourceMap, type SourceMapPayload } from 'node
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Vite from 'vite';
-import { isCodeFile } from '../../exercises/code-file';
+import { isCodeFile } from '../../exercises/shared/code-file';
 import { isModuleOfGuest } from '../../nodes/own-code/guest/link';
 import { readText } from '../../patterns/reading/text';
 import { isAddress } from './addresses';

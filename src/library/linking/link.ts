@@ -4,7 +4,7 @@
 import { importMapFor, type ImportMap } from './import-map';
 import { readFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, relative } from 'node:path';
-import { languageOf, normalized } from '../../exercises/code-file';
+import { languageOf, normalized } from '../../exercises/shared/code-file';
 import { readText } from '../../patterns/reading/text';
 import type { Program } from '../../scenario/system/types';
 import { moduleOf, Unreadable, type Module } from './module';

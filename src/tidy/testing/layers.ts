@@ -147,7 +147,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs',
     'scenario',
     'kernel',
-    'exercises/titles',
+    'exercises/shared/titles',
     'app/diagram/still/part',
     'types:app/diagram/canvas/geometry',
     'app/diagram/widgets/*',
@@ -215,8 +215,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
       .split(' ')
       .map((name) => `challenges/${name}`),
     // The names of the exercises, and the code in a result.
-    'exercises/titles',
-    'exercises/result',
+    'exercises/shared/titles',
+    'exercises/shared/result',
     // Lesson steps as data.
     'labs/lessons',
     'labs/routes',
@@ -296,7 +296,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
       .split(' ')
       .map((name) => `exercises/${name}`),
     'kernel/shared/input',
-    'types:exercises/editor-help',
+    'types:exercises/runs/editor-help',
     'nodes/own-code/shared/rules',
     'types:nodes/own-code/view',
   ],

@@ -1,6 +1,6 @@
 /** Links to the real outages and the coding exercises that relate to the current lab. */
 import { Fragment } from 'react';
-import { TITLES } from '../../../exercises/titles';
+import { TITLES } from '../../../exercises/shared/titles';
 import { outages } from '../../../labs/outages/index';
 import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { useLab } from '../../state/run/store';

@@ -1,6 +1,6 @@
 /** Exports, imports and resets all of the user's progress, for backups and progress files. */
 import * as v from 'valibot';
-import { TITLES } from '../../../exercises/titles';
+import { TITLES } from '../../../exercises/shared/titles';
 import { labEntries } from '../../../labs/index';
 import type { Checked } from '../../../patterns/reading/checked';
 import { describeIssue, idText, listOf, outlawProblem } from '../../../scenario/formats/checking';

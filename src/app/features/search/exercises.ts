@@ -1,5 +1,5 @@
 /** Searches the coding exercises. Pure. */
-import { TITLES } from '../../../exercises/titles';
+import { TITLES } from '../../../exercises/shared/titles';
 import { isStopWord, wordsIn } from './terms';
 
 const GENERAL_TERMS =

@@ -1,5 +1,5 @@
 /** Extracts the learner's program from an exercise URL, which holds either a shared moment or a submitted result. */
-import { readCodeResult } from '../../../exercises/result';
+import { readCodeResult } from '../../../exercises/shared/result';
 import type { Checked } from '../../../patterns/reading/checked';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { CODE_LAB, type Program } from '../../../scenario/system/types';

@@ -1,5 +1,5 @@
 /** Looks up a lab by its id: its title, whether it exists, and whether it is a regular lab. */
-import { TITLES } from '../../../exercises/titles';
+import { TITLES } from '../../../exercises/shared/titles';
 import { guideIds } from '../../../labs/guides';
 import { labEntries } from '../../../labs/index';
 import { CODE_LAB, OWN_LAB, type Scenario } from '../../../scenario/system/types';

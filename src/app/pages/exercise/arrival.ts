@@ -2,9 +2,9 @@
  * Opens an exercise with the code that the URL selects: the code in a shared link, the saved draft, or the starter
  * code.
  */
-import { endUsOf } from '../../../exercises/fitting';
-import type { Exercise } from '../../../exercises/list';
-import { programAsMade } from '../../../exercises/moment';
+import { endUsOf } from '../../../exercises/shared/fitting';
+import type { Exercise } from '../../../exercises/shared/list';
+import { programAsMade } from '../../../exercises/shared/moment';
 import { UNTIL_US } from '../../../nodes/own-code/shared/rules';
 import { CODE_LAB, type Program } from '../../../scenario/system/types';
 import type { RenderIframe } from '../../features/film/film-spec';

@@ -1,9 +1,9 @@
 /** Formats the status and the failures of a check as text. */
-import type { Exercise } from '../../../exercises/list';
-import type { Checking, Trial } from '../../../exercises/types';
+import type { Exercise } from '../../../exercises/shared/list';
+import type { Checking, Trial } from '../../../exercises/shared/types';
 import { FAULT_SETS } from '../../../nodes/own-code/shared/rules';
 import type { NarrationPart } from '../../../protocol/messages';
-import { faultsAmong } from '../../../exercises/faults';
+import { faultsAmong } from '../../../exercises/shared/faults';
 import { counted } from '../../../scenario/text/wording';
 import { isBaseline, type Check, type Finding, type WatchedRun } from '../../state/exercise';
 

@@ -1,9 +1,15 @@
 /** Checks a learner's program in a pool of web workers. */
-import { check } from '../../../exercises/check';
-import { exerciseOf } from '../../../exercises/list';
-import { scenarioOf } from '../../../exercises/scenario';
-import { toleratingSlowExtensions } from '../../../exercises/threads';
-import type { Checking, CheckOptions, CheckPlan, CheckThread, Failure } from '../../../exercises/types';
+import { check } from '../../../exercises/shared/check';
+import { exerciseOf } from '../../../exercises/shared/list';
+import { scenarioOf } from '../../../exercises/shared/scenario';
+import { toleratingSlowExtensions } from '../../../exercises/shared/threads';
+import type {
+  Checking,
+  CheckOptions,
+  CheckPlan,
+  CheckThread,
+  Failure,
+} from '../../../exercises/shared/types';
 import { CheckWorker } from '../../state/programs/check-worker';
 import { fittingWorkers } from '../../state/programs/pool-limit';
 import { poolSize } from '../../state/run/worker-pool';

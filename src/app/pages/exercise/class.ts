@@ -1,5 +1,5 @@
 /** Grades code submissions for the class results page. */
-import { exerciseTables } from '../../../exercises/class';
+import { exerciseTables } from '../../../exercises/shared/class';
 import type { CollectedResults } from '../../../run/shared/class-results';
 import type { ClassTable } from '../../../scenario/formats/results/class-table';
 import { checkInWorkers } from './checking';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Trial } from '../../../exercises/types';
+import type { Trial } from '../../../exercises/shared/types';
 import { saveFailure, loadCode, loadFailures } from './drafts';
 
 const stored = new Map<string, string>();

@@ -1,6 +1,6 @@
 /** Browser storage for an exercise: the draft, the code that was last replaced, and the runs that failed. */
-import { starterOf, type Exercise } from '../../../exercises/list';
-import type { Trial } from '../../../exercises/types';
+import { starterOf, type Exercise } from '../../../exercises/shared/list';
+import type { Trial } from '../../../exercises/shared/types';
 import type { Program } from '../../../scenario/system/types';
 import { parseInput } from '../../../scenario/text/read-input';
 import { formatInput } from '../../../scenario/text/words';

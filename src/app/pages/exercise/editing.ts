@@ -1,5 +1,5 @@
 /** Edits to the code of an exercise. Each is saved immediately, unless the code came from a link. */
-import { readCodeFile } from '../../../exercises/code-file';
+import { readCodeFile } from '../../../exercises/shared/code-file';
 import { CODE_LAB, type Program } from '../../../scenario/system/types';
 import { requestPersistence } from '../../state/storage/persistence';
 import { loadAndRun } from '../../state/loading/on-demand';

@@ -2,7 +2,7 @@
 import { ChevronDown, Play } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { Link } from 'wouter';
-import type { Exercise } from '../../../exercises/list';
+import type { Exercise } from '../../../exercises/shared/list';
 import { Button } from '../../../ui/button';
 import type { MenuGroup, MenuItem } from '../../../ui/menu';
 import { backupMenuItem } from '../../features/backup/actions';

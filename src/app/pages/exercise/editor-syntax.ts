@@ -3,7 +3,7 @@ import { forEachDiagnostic, linter, nextDiagnostic, type Diagnostic } from '@cod
 import { language } from '@codemirror/language';
 import type { EditorState, Extension } from '@codemirror/state';
 import { keymap, showPanel, type EditorView, type Panel } from '@codemirror/view';
-import type { SyntaxMark } from '../../../exercises/editor-help';
+import type { SyntaxMark } from '../../../exercises/runs/editor-help';
 import { useExercise } from '../../state/exercise';
 import { isTyping, isUnfinished } from './editor-typing';
 import { askGuest } from './editor-worker';

@@ -1,7 +1,7 @@
 /** The page of one coding exercise: the editor beside the run. */
 import { Tabs } from 'radix-ui';
 import { useEffect } from 'react';
-import type { Exercise } from '../../../exercises/list';
+import type { Exercise } from '../../../exercises/shared/list';
 import { CODE_LAB } from '../../../scenario/system/types';
 import { Group, Panel, Separator } from '../../../ui/panels';
 import { FileDrop } from '../../features/commands/file-drop';

@@ -1,6 +1,6 @@
-import { isForMaelstrom } from '../../../exercises/fitting';
-import { limitsNamesOf, limitsText } from '../../../exercises/glomers';
-import type { Exercise } from '../../../exercises/list';
+import { isForMaelstrom } from '../../../exercises/shared/fitting';
+import { limitsNamesOf, limitsText } from '../../../exercises/shared/glomers';
+import type { Exercise } from '../../../exercises/shared/list';
 import type { Program } from '../../../scenario/system/types';
 import type { Finding } from '../../state/exercise';
 

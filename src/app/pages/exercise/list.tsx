@@ -1,6 +1,6 @@
 /** The list of coding exercises, with the user's progress in each. */
 import { Link } from 'wouter';
-import { exercises } from '../../../exercises/list';
+import { exercises } from '../../../exercises/shared/list';
 import { counted } from '../../../scenario/text/wording';
 import { CoursePage } from '../challenges/course-page';
 import { loadCode } from './drafts';

@@ -1,6 +1,6 @@
 /** The page of coding exercises: their list, or one exercise. */
 import { useLocation } from 'wouter';
-import { exerciseOf } from '../../../exercises/list';
+import { exerciseOf } from '../../../exercises/shared/list';
 import { ExercisePage } from './exercise';
 import { ExerciseList } from './list';
 

@@ -1,8 +1,8 @@
 /** Implements the *Check* button: runs the code under many seeds, and opens the run that the verdict is about. */
-import { FAULT_KINDS } from '../../../exercises/faults';
-import { labOf } from '../../../exercises/lab';
-import { termsOf, withTerms } from '../../../exercises/terms';
-import type { Checking, CheckOptions, Failure } from '../../../exercises/types';
+import { FAULT_KINDS } from '../../../exercises/shared/faults';
+import { labOf } from '../../../exercises/shared/lab';
+import { termsOf, withTerms } from '../../../exercises/shared/terms';
+import type { Checking, CheckOptions, Failure } from '../../../exercises/shared/types';
 import { forgetHung, noteHung } from '../../state/programs/hung';
 import { exerciseProgressId, markCompleted } from '../../features/progress/store';
 import { controller } from '../../state/run/controller';

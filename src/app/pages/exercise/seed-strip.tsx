@@ -1,6 +1,6 @@
 /** A grid with one cell for each seed of a check, which shows its result and opens its run. */
 import { memo, useEffect, useRef, useState, type KeyboardEvent } from 'react';
-import type { Checking } from '../../../exercises/types';
+import type { Checking } from '../../../exercises/shared/types';
 import { useSize } from '../../../ui/use-size';
 import { watchSeed } from './run-check';
 

@@ -1,7 +1,7 @@
 /** Navigation between exercises in the top bar: a menu, and a row of numbered links. */
 import { Check, ChevronDown } from 'lucide-react';
 import { Link, useLocation } from 'wouter';
-import { exercises } from '../../../exercises/list';
+import { exercises } from '../../../exercises/shared/list';
 import { MenuButton } from '../../state/loading/menus';
 import bar from '../shell/top-bar.module.css';
 import { usePassed } from './use-passed';

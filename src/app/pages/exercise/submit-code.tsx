@@ -1,7 +1,7 @@
 /** The button that submits the code of an exercise, as a link or as a file. */
 import { useCallback } from 'react';
-import { codeResultPath } from '../../../exercises/result';
-import type { CheckPlan } from '../../../exercises/types';
+import { codeResultPath } from '../../../exercises/shared/result';
+import type { CheckPlan } from '../../../exercises/shared/types';
 import { saveBlob } from '../../../ui/save-file';
 import { SubmitWork } from '../../features/guide/hand-in';
 

@@ -1,8 +1,8 @@
 /** The text beside the editor: the task, the message formats, the hints and the API reference. */
 import { useState, type MouseEvent } from 'react';
 import { Link } from 'wouter';
-import type { Exercise } from '../../../exercises/list';
-import { LONG_RUNS_NOTE } from '../../../exercises/tasks';
+import type { Exercise } from '../../../exercises/shared/list';
+import { LONG_RUNS_NOTE } from '../../../exercises/shared/tasks';
 import { Button } from '../../../ui/button';
 import { labTitle } from '../../features/share/title';
 import { API } from './api';

@@ -1,5 +1,5 @@
 /** Reads the user's progress in the exercises. */
-import { exercises } from '../../../exercises/list';
+import { exercises } from '../../../exercises/shared/list';
 import { doneLabs, exerciseProgressId, useProgress } from '../../features/progress/store';
 
 /** The ids of the exercises that were passed in this browser. */

@@ -4,10 +4,10 @@
  */
 import { ArrowRight, Rewind, Square, StepBack } from 'lucide-react';
 import { useLocation } from 'wouter';
-import { extentText } from '../../../exercises/extent';
-import { triedText } from '../../../exercises/faults';
-import { exercises, type Exercise } from '../../../exercises/list';
-import type { Checking } from '../../../exercises/types';
+import { extentText } from '../../../exercises/shared/extent';
+import { triedText } from '../../../exercises/shared/faults';
+import { exercises, type Exercise } from '../../../exercises/shared/list';
+import type { Checking } from '../../../exercises/shared/types';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { formatWithUnit } from '../../../ui/format';

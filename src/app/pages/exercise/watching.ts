@@ -1,6 +1,6 @@
 /** Opens runs of an exercise on screen, and seeks to a failure or its cause. */
-import { endUsOf } from '../../../exercises/fitting';
-import { labOf } from '../../../exercises/lab';
+import { endUsOf } from '../../../exercises/shared/fitting';
+import { labOf } from '../../../exercises/shared/lab';
 import type { CodeVerdict } from '../../../nodes/own-code/view';
 import { createLog } from '../../../run/shared/log';
 import { CODE_LAB } from '../../../scenario/system/types';

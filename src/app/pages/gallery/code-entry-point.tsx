@@ -1,6 +1,6 @@
 /** The front page's links to the coding exercises, with a tick for each one that is passed. */
 import { Check, Code } from 'lucide-react';
-import { TITLES } from '../../../exercises/titles';
+import { TITLES } from '../../../exercises/shared/titles';
 import { doneLabs, exerciseProgressId, useProgress } from '../../features/progress/store';
 import styles from './entry-points.module.css';
 

@@ -1,5 +1,5 @@
 /** A Web Worker for the runs of a check. When the watchdog has terminated it, the next run starts a new one. */
-import type { CheckAnswer, CheckJob, CheckPlan } from '../../../exercises/types';
+import type { CheckAnswer, CheckJob, CheckPlan } from '../../../exercises/shared/types';
 import { isAlarm } from '../../../nodes/own-code/shared/watchdog';
 import { WorkerClient } from '../run/client';
 import { jobRunnerOf } from '../run/worker-pool';

@@ -1,5 +1,5 @@
 /** The rules that the tasks state, each with a wrong program that breaks it. */
-import type { ExerciseId } from '../../titles';
+import type { ExerciseId } from '../../shared/titles';
 
 /** One that several tasks list is run in the first of them. */
 export interface Breach {

@@ -1,6 +1,6 @@
 /** The messages that a program deals with: those of its exercise, and those that it sends and handles itself. */
 import { javascriptLanguage } from '@codemirror/lang-javascript';
-import type { Exercise } from '../../../../exercises/list';
+import type { Exercise } from '../../../../exercises/shared/list';
 import {
   argumentsOf,
   callAround,

@@ -2,8 +2,8 @@ import { CompletionContext } from '@codemirror/autocomplete';
 import { javascriptLanguage, typescriptLanguage } from '@codemirror/lang-javascript';
 import { EditorState } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { fitOf } from '../../../../exercises/fitting';
-import { exercises } from '../../../../exercises/list';
+import { fitOf } from '../../../../exercises/shared/fitting';
+import { exercises } from '../../../../exercises/shared/list';
 import { messagesOfTask } from './messages';
 import { complete } from './source';
 

@@ -1,8 +1,8 @@
 /** What the editor completes, by the place of the cursor. */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
-import type { Exercise } from '../../../../exercises/list';
-import { nodeIdsOf } from '../../../../exercises/scenario';
+import type { Exercise } from '../../../../exercises/shared/list';
+import { nodeIdsOf } from '../../../../exercises/shared/scenario';
 import { API } from '../api';
 import { Fields } from './fields';
 import { isSending, Messages, type Field } from './messages';
