@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import { installedBrowser } from './src/tools/browser.mjs';
+import { installedBrowser } from './src/tools/scripts/browser.mjs';
 
 const executablePath = installedBrowser();
 /** Two runs at the same time need a port each. */

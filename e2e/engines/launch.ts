@@ -1,7 +1,7 @@
 /** Starts Firefox or WebKit: that of the system, or else Playwright's own. */
 import { existsSync } from 'node:fs';
 import { firefox, webkit, type Browser } from '@playwright/test';
-import { installedFirefox, installedWebKit } from '../../src/tools/engines.mjs';
+import { installedFirefox, installedWebKit } from '../../src/tools/scripts/engines.mjs';
 import { driverOf, type Engine } from './driver';
 import { startFirefox } from './firefox';
 import { startWebKitGtk } from './webkit-gtk';

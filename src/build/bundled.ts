@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build, type Rolldown } from 'vite';
-import { renameWhenFree } from '../tools/build.mjs';
+import { renameWhenFree } from '../tools/scripts/build.mjs';
 
 const CACHE = join(import.meta.dirname, '../../node_modules/.cache/faultline-build');
 

@@ -11,7 +11,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { writeSkill } from '../builder/skill';
 import { builtIn } from '../scenario/model/parts';
 
-const ROOT = join(import.meta.dirname, '..', '..');
+const ROOT = join(import.meta.dirname, '../..');
 /** What `configure-pages` tells for a repository: its address without a last slash. */
 const BASE_URL = 'https://example.github.io/faultline';
 const isLong = process.env.FAULTLINE_LONG !== undefined;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
-const FOLDER = join(import.meta.dirname, '..', 'library');
+const FOLDER = join(import.meta.dirname, '../library');
 /** The files that declare all that is public. */
 const PUBLIC = ['main', 'types', 'usage-error', 'check-failed'];
 

@@ -6,7 +6,7 @@ import { build, type Plugin, type Rolldown } from 'vite';
 import type { Release } from '../offline/messages';
 import { loadCatalogue } from './load-catalogue.ts';
 
-const ROOT = join(import.meta.dirname, '..', '..');
+const ROOT = join(import.meta.dirname, '../..');
 
 /** The files of `public/` that the page uses. Others may be there for the host, which need not even serve them. */
 const PUBLIC_FILES = [

@@ -2,7 +2,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { prepare } from './prepare.mjs';
+import { prepare } from './scripts/prepare.mjs';
 
 /**
  * npm runs a script in the folder of the project. A file that is not found from there is looked for in the folder
@@ -26,5 +26,5 @@ prepare();
 const { INIT_CWD: typedIn, npm_lifecycle_event: script } = process.env;
 if (script === 'sim' && typedIn !== undefined)
   process.argv = process.argv.map((word, i) => (i < 2 ? word : fromProject(word, typedIn)));
-const { nodeBundle } = await import('./build.mjs');
+const { nodeBundle } = await import('./scripts/build.mjs');
 await import(pathToFileURL(nodeBundle('cli/main')).href);

@@ -1,4 +1,4 @@
-/** `npm start` does not wait for pictures. It builds placeholders, and `tools/finish.mjs` replaces them. */
+/** `npm start` does not wait for pictures. It builds placeholders, and `tools/scripts/finish.mjs` replaces them. */
 import type { Plugin } from 'vite';
 import { loadCatalogue } from '../load-catalogue.ts';
 import { GLOSSARY, LIST, storyPath } from './content.ts';

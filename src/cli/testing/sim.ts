@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { vi } from 'vitest';
 import { runCommand } from '../dispatch';
 
-const BUILD = join(import.meta.dirname, '..', '..', 'tools', 'build.mjs');
+const BUILD = join(import.meta.dirname, '../../tools/scripts/build.mjs');
 const { nodeBundle } = (await import(/* @vite-ignore */ pathToFileURL(BUILD).href)) as {
   nodeBundle: (entry: string) => string;
 };

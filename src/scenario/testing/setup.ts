@@ -3,7 +3,7 @@
  * modules, so it happens only for a test file that can look them up.
  */
 import { expect } from 'vitest';
-import { dependsOn } from '../../tools/imports.mjs';
+import { dependsOn } from '../../tools/scripts/imports.mjs';
 
 const REGISTRIES = ['src/nodes/index.ts', 'src/nodes/invariants.ts', 'src/nodes/languages.ts'];
 

@@ -94,7 +94,7 @@ describe('the list of tasks', () => {
     expect(own).toContain('src/labs/raft/lab.test.ts');
     expect(shared).toEqual(expect.arrayContaining(['src/labs/golden.test.ts', 'src/labs/reference.test.ts']));
     expect(shared).not.toContain('src/labs/saga/lab.test.ts');
-    expect(shared).not.toContain('src/tools/lab-commands.test.ts');
+    expect(shared).not.toContain('src/tools/scripts/lab-commands.test.ts');
   });
 });
 

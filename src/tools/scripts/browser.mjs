@@ -41,7 +41,7 @@ function candidates() {
  * @returns {'starts' | 'missing' | 'lacksLibraries' | 'broken'}
  */
 function tryLaunch(browser) {
-  const words = [join(root, 'src', 'tools', 'launch.mjs'), ...(browser === OWN ? [] : [browser])];
+  const words = [join(root, 'src/tools/scripts/launch.mjs'), ...(browser === OWN ? [] : [browser])];
   const { status, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8', timeout: LAUNCH_MS });
   if (status === 0) return 'starts';
   if (/executable doesn't exist/i.test(stderr)) return 'missing';

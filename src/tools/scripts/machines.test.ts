@@ -59,7 +59,7 @@ function node(words: string[], env: Record<string, string> = {}, uid?: number) {
 }
 
 const SIM = ['src/tools/sim.mjs', 'list'];
-const PREPARE = ['-e', "import('./src/tools/prepare.mjs').then(({ prepare }) => prepare())"];
+const PREPARE = ['-e', "import('../src/tools/scripts/prepare.mjs').then(({ prepare }) => prepare())"];
 
 function expectSentence({ status, err }: ReturnType<typeof node>, sentence: RegExp): void {
   expect(err).toMatch(sentence);
@@ -70,7 +70,7 @@ beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'faultline-'));
   chmodSync(home, 0o755);
   root = join(home, 'Meine Büro é', 'fault line');
-  cpSync(import.meta.dirname, join(root, 'src', 'tools'), { recursive: true });
+  cpSync(import.meta.dirname, join(root, 'src/tools/scripts'), { recursive: true });
 });
 afterEach(() => {
   chmodSync(root, 0o755);
@@ -169,7 +169,11 @@ onLinux('building and running', () => {
     );
     // The first start builds the server. In the second, only the stories are renamed.
     for (const words of [[], ['-r', locked(3)]])
-      expect(node([...words, 'src/tools/start.mjs'])).toEqual({ status: 0, out: 'placeholder', err: '' });
+      expect(node([...words, 'src/tools/scripts/start.mjs'])).toEqual({
+        status: 0,
+        out: 'placeholder',
+        err: '',
+      });
     expect(readFileSync(join(root, 'dist/story.html'), 'utf8')).toBe('story');
     expect(existsSync(join(root, 'dist/unfinished.txt'))).toBe(false);
   });
@@ -209,7 +213,7 @@ onLinux('the browser of the tests', () => {
   /** What a test command is told, and the browser that the settings of Playwright then get. */
   function found(env: Record<string, string> = {}, uid = 1000): unknown {
     const script = `process.getuid = () => ${uid};
-      import('./src/tools/browser.mjs').then((b) => console.log(JSON.stringify(b.ensureBrowser() ?? [b.installedBrowser()])))`;
+      import('../src/tools/scripts/browser.mjs').then((b) => console.log(JSON.stringify(b.ensureBrowser() ?? [b.installedBrowser()])))`;
     return JSON.parse(node(['-e', script], { PATH: join(root, 'bin'), ...env }).out);
   }
 

@@ -28,15 +28,19 @@ const SETS_UP_ALL =
   /^([^/]+\.(json|ts|js|html)|src\/tsconfig.*|src\/build\/(?!.*\.test\.).*|src\/.*\/testing\/setup\.ts)$/;
 /** Programs that tests or guests start, and that no import shows. */
 const STARTS = new Map([
-  ['src/cli/testing/sim.ts', ['src/cli/main.ts', 'src/tools/build.mjs']],
+  ['src/cli/testing/sim.ts', ['src/cli/main.ts', 'src/tools/scripts/build.mjs']],
   [
     'src/cli/package.test.ts',
-    ['src/cli/main.ts', 'src/library/main.ts', 'src/library/thread.ts', 'src/tools/package.mjs'],
+    ['src/cli/main.ts', 'src/library/main.ts', 'src/library/thread.ts', 'src/tools/scripts/package.mjs'],
   ],
   ['src/nodes/own-code/guest/link.ts', filesBelow('src').filter((file) => /\/guest\/.+\.js$/.test(file))],
   [
-    'src/tools/lab-commands.test.ts',
-    ['src/tools/lab-new.mjs', 'src/tools/lab-check.mjs', ...filesBelow('src/labs/testing/template')],
+    'src/tools/scripts/lab-commands.test.ts',
+    [
+      'src/tools/scripts/lab-new.mjs',
+      'src/tools/scripts/lab-check.mjs',
+      ...filesBelow('src/labs/testing/template'),
+    ],
   ],
   ['e2e/figures.spec.ts', ['src/figures/live/page.ts']],
   ['e2e/support.ts', ['src/app/main.tsx', 'src/worker/main.ts', 'src/offline/service-worker.ts']],

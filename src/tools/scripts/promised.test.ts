@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { nodeProblem } from './prepare.mjs';
 import { filesBelow } from './suites.mjs';
 
-const ROOT = join(import.meta.dirname, '..', '..');
+const ROOT = join(import.meta.dirname, '../../..');
 const textOf = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
 
 interface Package {

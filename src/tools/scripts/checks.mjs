@@ -189,7 +189,7 @@ export async function runQuietly(files, options, env) {
   writeFileSync(list, JSON.stringify(files));
   rmSync(report, { force: true });
   const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
-  const reporter = '--reporter=./src/tools/failure-reporter.mjs';
+  const reporter = '--reporter=./src/tools/scripts/failure-reporter.mjs';
   const child = spawn(process.execPath, [vitest, 'run', '--passWithNoTests', reporter, ...options], {
     cwd: root,
     stdio: ['ignore', 'ignore', 'pipe'],
