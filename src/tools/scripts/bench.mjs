@@ -14,8 +14,8 @@ function findBrowser() {
   return installedBrowser();
 }
 
-const bundle = nodeBundle('bench/main');
-const bundleWithTwins = () => nodeBundle('bench/main', 'twins');
+const bundle = nodeBundle('tools/benchmarks/main');
+const bundleWithTwins = () => nodeBundle('tools/benchmarks/main', 'twins');
 const { FAULTLINE_BASELINE } = process.env;
 const baseline = FAULTLINE_BASELINE ? resolve(FAULTLINE_BASELINE) : undefined;
 if (baseline && !existsSync(join(baseline, 'index.html'))) {

@@ -57,7 +57,7 @@ it('no document or help text has a command with a bare --, which PowerShell can 
   const texts = [
     ...filesBelow('docs'),
     ...filesBelow('src/cli'),
-    ...filesBelow('src/bench'),
+    ...filesBelow('src/tools/benchmarks'),
     'README.md',
     'CONTRIBUTING.md',
   ];

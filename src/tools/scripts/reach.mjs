@@ -14,7 +14,7 @@ const STRING = /'[^'\n]*'|`[^`]*`/g;
 const NAMED =
   /^src\/(?:nodes\/[^/]+\/(?:invariants\/([^/.]+)\.ts|([^/]+)\/(?:index|detail)\.ts)|app\/views\/([^/]+)\/index\.tsx)$/;
 /** The files that name such modules. In others, `cache` or `queue` is just a word. */
-const NAMES_THEM = /^src\/(labs|bench)\/|\/testing\/|\.test\.|^e2e\//;
+const NAMES_THEM = /^src\/(labs|tools\/benchmarks)\/|\/testing\/|\.test\.|^e2e\//;
 /** A test that goes through all labs. */
 const GOES_THROUGH_LABS = /\b(labEntries|testedLabs|labsForLaws|systemIds)\b/;
 /** A test that goes through all kinds, or through other things that a lab or a kind adds to. */
