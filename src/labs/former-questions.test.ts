@@ -1,6 +1,6 @@
 /** An answer that is stored under former words must find its question. */
 import { expect, it } from 'vitest';
-import { storyOf } from '../build/story';
+import { storyOf } from '../tools/vite-plugins/story';
 import type { StoryNode } from '../scenario/lab/story';
 import { FORMER_QUESTIONS } from './former-questions';
 

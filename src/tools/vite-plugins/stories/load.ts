@@ -1,0 +1,79 @@
+/** Gathers what the story pages are made of, and makes their files. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runnerImport } from 'vite';
+import type { Story } from '../../../scenario/lab/story';
+import type { Catalogue } from '../load-catalogue.ts';
+import { functionsOf } from '../shown/functions.ts';
+import type { Content } from './content';
+import type { Files } from './pages';
+import type { Illustrated } from './steps';
+
+const SRC = join(import.meta.dirname, '../../..');
+const STYLE_SHEETS = [
+  'app/features/code/colours.module.css',
+  'tools/vite-plugins/stories/pages.css',
+  'tools/vite-plugins/stories/figures.css',
+];
+const NO_STORY: Story = { title: [], intro: [], sections: [] };
+
+export interface Sources {
+  catalogue: Pick<Catalogue, 'labs' | 'outages'>;
+  steps: ReadonlyMap<string, Illustrated>;
+  /** Reads a file of Markdown. */
+  storyIn: (file: string) => Promise<Story>;
+  /** Rules that load the fonts, for a style sheet one folder below the root. */
+  fonts: string;
+  script: string;
+  site: string | null;
+}
+
+/** The variables of the playground. Without a script, the light theme can only follow the browser's setting. */
+function tokens(): string {
+  const css = readFileSync(join(SRC, 'ui/theme/tokens.css'), 'utf8');
+  const rules = [...css.matchAll(/^:root(\S*) (\{[^}]*\})/gm)].map(([, light, body]) =>
+    light === '' ? `:root ${body}` : `@media print, (prefers-color-scheme: light) {\n:root ${body}\n}`,
+  );
+  return rules.join('\n');
+}
+
+/** @throws Error when a lab or an outage has no steps */
+export async function contentOf({
+  catalogue,
+  steps,
+  storyIn,
+  fonts,
+  script,
+  site,
+}: Sources): Promise<Content> {
+  const stepsOf = (id: string): Illustrated => {
+    const found = steps.get(id);
+    if (!found) throw new Error(`The steps of ${id} were not drawn.`);
+    return found;
+  };
+  const labs = catalogue.labs.map(async (one) => {
+    const { card, lab } = one;
+    const read = async (name: string): Promise<Story | undefined> => {
+      const file = join(SRC, 'labs', card.id, name);
+      return existsSync(file) ? storyIn(file) : undefined;
+    };
+    const [story = NO_STORY, essay] = await Promise.all(['story.md', 'essay.md'].map(read));
+    return { ...one, story, essay, functions: await functionsOf(lab), ...stepsOf(card.id) };
+  });
+  return {
+    labs: await Promise.all(labs),
+    outages: catalogue.outages.map(({ labId, outage, guide }) => ({ outage, guide, ...stepsOf(labId) })),
+    glossary: await storyIn(join(SRC, '../docs/glossary.md')),
+    styles: [fonts, tokens(), ...STYLE_SHEETS.map((file) => readFileSync(join(SRC, file), 'utf8'))].join(
+      '\n',
+    ),
+    script,
+    site,
+  };
+}
+
+/** Node cannot import TSX by itself. */
+export async function loadStoryFiles(sources: Sources): Promise<Files> {
+  const { module } = await runnerImport<typeof import('./pages')>(join(import.meta.dirname, 'pages.tsx'));
+  return module.storyFiles(await contentOf(sources));
+}

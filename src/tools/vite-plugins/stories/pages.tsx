@@ -1,0 +1,87 @@
+/** All files of the story pages. Pure. */
+import type { ReactElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { termFinder } from '../../../scenario/lab/glossary';
+import { OUTAGE_LAB } from '../../../scenario/system/types';
+import {
+  GLOSSARY,
+  LIST,
+  pictureName,
+  PREVIEW,
+  rootFrom,
+  SCRIPT,
+  storyPath,
+  STYLES,
+  type Content,
+  type LabContent,
+} from './content';
+import { GlossaryPage } from './glossary-page';
+import { labPage } from './lab-page';
+import { ListPage } from './list-page';
+import { OutagePage } from './outage-page';
+import type { Illustrated } from './steps';
+
+/** By their paths from the root of the site. */
+export type Files = Map<string, string | Uint8Array>;
+
+/** In the style sheet, the file of the font that every page needs at once, from the root of the site. */
+const TEXT_FONT = /url\([./]*([^)]*inter-latin-wght[^)]*)\)/;
+
+export function storyFiles(content: Content): Files {
+  const files: Files = new Map([
+    [STYLES, content.styles],
+    [SCRIPT, content.script],
+  ]);
+  const font = TEXT_FONT.exec(content.styles)?.[1];
+  const paths: string[] = [];
+  const addPage = (path: string, page: ReactElement): void => {
+    paths.push(path);
+    const preload = font && <link rel="preload" as="font" href={rootFrom(path) + font} crossOrigin="" />;
+    const html = renderToStaticMarkup(
+      <>
+        {preload}
+        {page}
+      </>,
+    );
+    files.set(`${path}index.html`, `<!doctype html>\n${html}\n`);
+  };
+  const addStory = (
+    labId: string,
+    { steps, figures, preview, essay }: Illustrated & Pick<LabContent, 'essay'>,
+    page: ReactElement,
+  ): void => {
+    const path = storyPath(labId);
+    addPage(path, page);
+    if (content.site !== null) files.set(path + PREVIEW, preview);
+    for (const [id, figure] of essay ? figures : steps.entries())
+      for (const room of ['wide', 'phone'] as const)
+        files.set(path + pictureName(id, room), figure[room].svg);
+  };
+  addPage(LIST, <ListPage content={content} />);
+  const find = termFinder(content.glossary);
+  const uses = content.labs.map((one) => {
+    const linked = new Set<string>();
+    addStory(one.card.id, one, labPage(one, content, { find, linked }));
+    return { card: one.card, linked };
+  });
+  for (const one of content.outages)
+    addStory(OUTAGE_LAB + one.outage.id, one, <OutagePage one={one} content={content} />);
+  const usersOf = (id: string) => uses.filter(({ linked }) => linked.has(id)).map(({ card }) => card);
+  addPage(GLOSSARY, <GlossaryPage content={content} usersOf={usersOf} />);
+  return new Map([...files, ...forCrawlers(content.site, ['', ...paths])]);
+}
+
+/** A sitemap may only have absolute addresses, and crawlers read `robots.txt` only at the root of a host. */
+function forCrawlers(site: string | null, paths: readonly string[]): Files {
+  if (site === null) return new Map();
+  const escaped = site.replaceAll('&', '&amp;').replaceAll("'", '&apos;');
+  const urls = paths.map((path) => `  <url><loc>${escaped}${path}</loc></url>\n`);
+  const sitemap = `<?xml version="1.0" encoding="UTF-8"?>
+<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">
+${urls.join('')}</urlset>
+`;
+  const files: Files = new Map([['sitemap.xml', sitemap]]);
+  if (new URL(site).pathname === '/')
+    files.set('robots.txt', `User-agent: *\nAllow: /\n\nSitemap: ${site}sitemap.xml\n`);
+  return files;
+}
