@@ -160,7 +160,7 @@ export function reachedBy(changed) {
     );
   };
   const habits = changed.some((file) => file.startsWith('src/'))
-    ? tests.filter((test) => test.startsWith('src/tidy/'))
+    ? tests.filter((test) => test.startsWith('src/tools/architecture-tests/'))
     : [];
   const isEveryLab = isAll || tests.some((test) => imported.has(test) && has(test, /\btestedLabs\b/));
   return {

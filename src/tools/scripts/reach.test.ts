@@ -9,7 +9,11 @@ describe('a change', () => {
   it('of an algorithm reaches its kinds, their labs, and the tests over all labs for those alone', () => {
     const { unit, browser, labs } = reachedBy(['src/patterns/gossip/member.ts']);
     expect(labs).toEqual(['gossip']);
-    const wanted = ['src/labs/gossip/lab.test.ts', 'src/labs/golden.test.ts', 'src/tidy/layers.test.ts'];
+    const wanted = [
+      'src/labs/gossip/lab.test.ts',
+      'src/labs/golden.test.ts',
+      'src/tools/architecture-tests/layers.test.ts',
+    ];
     expect(unit).toEqual(expect.arrayContaining(wanted));
     expect(unit).not.toContain('src/labs/saga/lab.test.ts');
     expect(browser).toContain('e2e/labs.spec.ts');

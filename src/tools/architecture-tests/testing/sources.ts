@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import ts from 'typescript';
 
-export const SRC = resolve(import.meta.dirname, '../..');
+export const SRC = resolve(import.meta.dirname, '../../..');
 
 export interface Source {
   /** Path below `src`, with forward slashes. */
