@@ -1,5 +1,5 @@
 /** The light theme's `warn` is dark enough for text, and as a fill it looks like `bad`. Shapes get a yellow. */
-import { flattenMarks, type FlatMark, type Mark } from '../app/diagram/widgets/marks';
+import { flattenMarks, type FlatMark, type Mark } from '../drawing/widgets/marks';
 
 /** Yellow has too little contrast with a light ground, so it has a darker outline. */
 const OUTLINE = 1.25;

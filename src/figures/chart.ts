@@ -1,5 +1,5 @@
 /** A small chart over the time of a figure, which fills as the run plays. */
-import { box, line, outline, text, type Mark, type PathSegment } from '../app/diagram/widgets/marks';
+import { box, line, outline, text, type Mark, type PathSegment } from '../drawing/widgets/marks';
 import { US_PER_S } from '../kernel/shared/time';
 import { clipsOf } from '../run/shared/log';
 import type { ChartPart } from '../scenario/lab/story-figure';

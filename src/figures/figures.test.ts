@@ -1,8 +1,8 @@
 /** Checks every figure of an essay against its runs: what the prose relies on, and that it can be read. */
 import { describe, expect, it } from 'vitest';
 import type { Box } from '../app/diagram/canvas/geometry';
-import { flattenMarks } from '../app/diagram/widgets/marks';
-import { boxOf } from '../app/diagram/widgets/text';
+import { flattenMarks } from '../drawing/widgets/marks';
+import { boxOf } from '../drawing/widgets/text';
 import { loadFigures } from '../labs/figures';
 import { testedLabs } from '../labs/testing/open-lab';
 import { everyNth } from '../labs/testing/sample';

@@ -1,5 +1,5 @@
 /** Fits a drawing into a room. */
-import { flattenMarks, type FlatMark, type Mark, type PathSegment } from '../app/diagram/widgets/marks';
+import { flattenMarks, type FlatMark, type Mark, type PathSegment } from '../drawing/widgets/marks';
 import { USUAL_SIZE } from '../ui/text-width';
 
 interface Size {

@@ -1,5 +1,5 @@
 /** What a story page and the worker that runs its figures say to each other. Types only. */
-import type { Mark } from '../app/diagram/widgets/marks';
+import type { Mark } from '../drawing/widgets/marks';
 
 export type Width = 'wide' | 'phone';
 

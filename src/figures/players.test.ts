@@ -1,6 +1,6 @@
 /** What a reader can do with a figure. `FAULTLINE_LONG` takes the steps of all labs and outages, and not only a few. */
 import { describe, expect, it } from 'vitest';
-import { flattenMarks } from '../app/diagram/widgets/marks';
+import { flattenMarks } from '../drawing/widgets/marks';
 import { encodedMomentIn } from '../app/features/share/link';
 import { readLink } from '../app/features/share/read-link';
 import { isLong } from '../kernel/testing/effort';

@@ -1,5 +1,5 @@
 /** What the functions and numbers of a figure read of its run. */
-import type { Ink } from '../app/diagram/widgets/marks';
+import type { Ink } from '../drawing/widgets/marks';
 import type { Tone } from '../kernel/summary';
 import { US_PER_S } from '../kernel/shared/time';
 import type { SimNode } from '../kernel/world';

@@ -1,6 +1,6 @@
 /** One widget of a node's card, without the card. */
-import type { Mark } from '../app/diagram/widgets/marks';
-import { rendererOf } from '../app/diagram/widgets/renderers';
+import type { Mark } from '../drawing/widgets/marks';
+import { rendererOf } from '../drawing/widgets/renderers';
 import { US_PER_S } from '../kernel/shared/time';
 import type { FigureView, NodeReading } from '../scenario/lab/story-figure';
 

@@ -1,4 +1,4 @@
-/** What holds for the data of all variants. `app/diagram/widgets/variants.test.ts` checks their diagrams. */
+/** What holds for the data of all variants. `drawing/widgets/variants.test.ts` checks their diagrams. */
 import { describe, expect, it } from 'vitest';
 import { narrate } from '../run/narration/index';
 import { textOf } from '../run/shared/narration-parts';

@@ -5,7 +5,7 @@ import type { Board, Clash } from '../../nodes/serving/view';
 import { snapshotNode } from '../../run/cards/summaries';
 import { runViewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
-import { pausedStep, stepStartsOf } from '../diagram/widgets/testing/steps';
+import { pausedStep, stepStartsOf } from '../../drawing/widgets/testing/steps';
 import { valueArrowMarks } from './board/value-arrows';
 import { layOutBoard, reorderTable } from './board/layout';
 import { boardOf, outcomeOf } from './transactions/board';

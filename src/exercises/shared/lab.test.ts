@@ -9,7 +9,7 @@ import {
   diagramCheckerOf,
   stillAt,
   svgOf,
-} from '../../app/diagram/widgets/testing/look';
+} from '../../drawing/widgets/testing/look';
 import type { Message } from '../../kernel/message';
 import { findInFlight } from '../../kernel/network';
 import { inputsOf } from '../../labs/testing/runs';

@@ -1,7 +1,7 @@
 /** Draws a flow: zones, links, the dots on them, the nodes, and above all these the labels of messages. */
 import type { Box } from '../../app/diagram/canvas/geometry';
-import { box, line, ORIGIN, text, type Mark, type Paint } from '../../app/diagram/widgets/marks';
-import { boxOf } from '../../app/diagram/widgets/text';
+import { box, line, ORIGIN, text, type Mark, type Paint } from '../../drawing/widgets/marks';
+import { boxOf } from '../../drawing/widgets/text';
 import { isCut } from '../../kernel/network';
 import type { FlowPart } from '../../scenario/lab/story-figure';
 import { brightened } from '../bright';

@@ -1,7 +1,7 @@
 /** The shape and colour of each kind of message. Colour is never the only difference. */
 import type { Box } from '../../app/diagram/canvas/geometry';
 import { arcSegments } from '../../app/diagram/still/marks-pen';
-import { around, box, line, outline, text, type Ink, type Mark } from '../../app/diagram/widgets/marks';
+import { around, box, line, outline, text, type Ink, type Mark } from '../../drawing/widgets/marks';
 import type { Look } from '../../scenario/lab/story-figure';
 import { widthOf } from '../../ui/text-width';
 

@@ -1,7 +1,7 @@
 /** Where the nodes of a flow stand, and how they are drawn. */
 import type { Box } from '../../app/diagram/canvas/geometry';
-import { around, box, flattenMarks, text, type Mark, type Paint } from '../../app/diagram/widgets/marks';
-import { dimmed } from '../../app/diagram/widgets/dim';
+import { around, box, flattenMarks, text, type Mark, type Paint } from '../../drawing/widgets/marks';
+import { dimmed } from '../../drawing/widgets/dim';
 import type { Input } from '../../kernel/shared/input';
 import type { SimNode } from '../../kernel/world';
 import { dialOf } from '../../run/cards/summaries';

@@ -1,5 +1,5 @@
 /** Paints the frames of a figure over its still, which keeps the place and stays for print. */
-import { drawMarks } from '../../app/diagram/widgets/paint';
+import { drawMarks } from '../../drawing/widgets/paint';
 import { readTokens } from '../../ui/colours';
 import type { Picture } from '../messages';
 

@@ -16,7 +16,7 @@ import { rowOf, stepAxesOf, type Row, type RowInput } from '../../app/charts/mod
 import { subjectOf, type Subject } from '../../app/charts/model/subject';
 import { chartSvg } from '../../app/charts/model/svg';
 import type { Box, Point } from '../../app/diagram/canvas/geometry';
-import { box } from '../../app/diagram/widgets/marks';
+import { box } from '../../drawing/widgets/marks';
 import { markerLabelsOf } from '../../app/features/outage/marks';
 import { viewOfSummary } from '../../run/cards/summaries';
 import { clipsOf } from '../../run/shared/log';

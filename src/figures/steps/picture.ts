@@ -1,6 +1,6 @@
 /** The picture of a step: the overview of its run above its charts. */
 import type { Row } from '../../app/charts/model/row';
-import { box, flattenMarks } from '../../app/diagram/widgets/marks';
+import { box, flattenMarks } from '../../drawing/widgets/marks';
 import type { Still } from '../../app/features/export/still';
 import { fitted } from '../fit';
 import type { Picture, Width } from '../messages';

@@ -19,7 +19,7 @@ const GLOB_FILES = [
   'labs/keywords.ts',
   'library/at-hand.ts',
   'worker/figures.ts',
-  'app/diagram/widgets/renderers.ts',
+  'drawing/widgets/renderers.ts',
   'app/pages/own-system/starts.tsx',
   'app/views/views.ts',
   'app/features/panels/stories.ts',

@@ -1,7 +1,7 @@
 /** Finds where the selection is on screen. */
 import { groupOfNode } from '../../state/run/nodes';
 import { select, useLab, type Selection } from '../../state/run/store';
-import { around } from '../widgets/marks';
+import { around } from '../../../drawing/widgets/marks';
 import type { Box, Point } from './geometry';
 import { centreOf } from './place-card';
 import { boxOf, elementOf, NODE_SELECTOR } from './use-floating';

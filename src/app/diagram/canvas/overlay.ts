@@ -1,6 +1,6 @@
 /** A store through which a lazy-loaded layer, such as the failure sketch, overrides what the diagram shows. */
 import { create } from 'zustand';
-import type { Mark } from '../widgets/marks';
+import type { Mark } from '../../../drawing/widgets/marks';
 import type { Diagram } from '../layout/types';
 
 interface Overlay {

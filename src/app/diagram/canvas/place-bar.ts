@@ -1,6 +1,6 @@
 /** Positions the action bar against the box of what is selected, where it covers least. Pure. */
 import type { Size } from '../../../ui/use-size';
-import { around } from '../widgets/marks';
+import { around } from '../../../drawing/widgets/marks';
 import type { Box, Point } from './geometry';
 import { centreOf, clamp, coveredArea, nearestPointIn } from './place-card';
 

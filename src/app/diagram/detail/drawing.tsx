@@ -1,5 +1,5 @@
 /** Renders marks, the drawing primitives of widgets, as SVG elements. */
-import type { PathSegment, Mark, Shape } from '../widgets/marks';
+import type { PathSegment, Mark, Shape } from '../../../drawing/widgets/marks';
 import { USUAL_SIZE } from '../../../ui/text-width';
 import styles from './detail.module.css';
 

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { DetailsRequest, DetailsView } from '../../../protocol/messages';
-import { areRenderersLoaded, loadRenderers } from '../widgets/renderers';
+import { areRenderersLoaded, loadRenderers } from '../../../drawing/widgets/renderers';
 import { useIsCauseOpen } from '../../state/cause';
 import { guidedOperation } from '../../state/lesson/paced';
 import { loadAndRun } from '../../state/loading/on-demand';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { box, disc, group, text } from '../widgets/marks';
+import { box, disc, group, text } from '../../../drawing/widgets/marks';
 import { nodeBoxes } from './hit';
 
 const TILE = { x: 0, y: 0, width: 100, height: 60 };

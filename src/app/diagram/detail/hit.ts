@@ -4,8 +4,8 @@ import { centreOf } from '../canvas/place-card';
 import type { Cable } from '../canvas/scene';
 import { containsPoint, inflateBox } from '../layout/boxes';
 import type { Card } from '../layout/types';
-import { flattenMarks, type Mark, type Shape, type Text } from '../widgets/marks';
-import { boxOf } from '../widgets/text';
+import { flattenMarks, type Mark, type Shape, type Text } from '../../../drawing/widgets/marks';
+import { boxOf } from '../../../drawing/widgets/text';
 
 /** The space around a node or an arrow that still counts as it. */
 const MARGIN = 4;

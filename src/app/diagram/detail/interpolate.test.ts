@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { disc, group, ORIGIN } from '../widgets/marks';
+import { disc, group, ORIGIN } from '../../../drawing/widgets/marks';
 import { interpolateMarks } from './interpolate';
 
 const dot = [disc(ORIGIN, 3, { fill: 'acc' })];

@@ -1,5 +1,5 @@
 /** Interpolates between two drawings, to animate the marks of a widget. Pure. */
-import type { Group, Mark } from '../widgets/marks';
+import type { Group, Mark } from '../../../drawing/widgets/marks';
 
 function groupsOf(marks: readonly Mark[]): Map<Group['key'], Group> {
   return new Map(marks.flatMap((mark) => (mark.is === 'group' ? [[mark.key, mark] as const] : [])));

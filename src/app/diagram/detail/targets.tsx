@@ -8,7 +8,7 @@ import { keyOf, selectSpot, type NodeOrLink } from '../canvas/anchor';
 import type { Cable } from '../canvas/scene';
 import { useSide } from '../canvas/side';
 import type { Card } from '../layout/types';
-import type { Mark } from '../widgets/marks';
+import type { Mark } from '../../../drawing/widgets/marks';
 import styles from './detail.module.css';
 import { arrowTargets, nodeBoxes } from './hit';
 

@@ -4,8 +4,8 @@ import { centreOf } from '../canvas/place-card';
 import { boxOf, NODE_SELECTOR } from '../canvas/use-floating';
 import { cardMarks } from '../detail/card-marks';
 import { inflateBox } from '../layout/boxes';
-import { around, flattenMarks } from '../widgets/marks';
-import { boxOf as boxOfText } from '../widgets/text';
+import { around, flattenMarks } from '../../../drawing/widgets/marks';
+import { boxOf as boxOfText } from '../../../drawing/widgets/text';
 import { REACH } from './place';
 
 /** The views that draw the running system. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ACTIONS } from '../../../kernel/shared/input';
 import type { Sketch } from '../../../nodes/own-code/view';
 import { boxesOverlap } from '../canvas/geometry';
-import { boxOf } from '../widgets/text';
+import { boxOf } from '../../../drawing/widgets/text';
 import { placeCrowd } from '../layout/crowd';
 import { placeFacing } from '../layout/facing';
 import type { DiagramNode } from '../layout/types';

@@ -15,8 +15,8 @@ import {
   type PathSegment,
   type Mark,
   type TextStyle,
-} from '../widgets/marks';
-import { cross } from '../widgets/icons';
+} from '../../../drawing/widgets/marks';
+import { cross } from '../../../drawing/widgets/icons';
 import { widthOf } from '../../../ui/text-width';
 import { middleOf } from '../layout/curves';
 import type { Diagram } from '../layout/types';

@@ -4,7 +4,7 @@
  */
 import { curvePoint, boxesOverlap, type Box, type Curve, type Point } from '../canvas/geometry';
 import type { Size } from '../../../ui/use-size';
-import { around } from '../widgets/marks';
+import { around } from '../../../drawing/widgets/marks';
 import { quadraticCurve, middleOf, straight } from '../layout/curves';
 import { cheapest, containsBox, inflateBox, containsPoint } from '../layout/boxes';
 

@@ -3,7 +3,7 @@
  */
 import type { Sketch } from '../../../nodes/own-code/view';
 import type { Point } from '../canvas/geometry';
-import { around } from '../widgets/marks';
+import { around } from '../../../drawing/widgets/marks';
 import { middleOf } from '../layout/curves';
 import type { Card, Diagram } from '../layout/types';
 import { nodesCutOffBy, type Fault } from '../layout/walls';

@@ -4,7 +4,7 @@
  * at the left, links at the right.
  */
 import type { Curve, Point } from '../canvas/geometry';
-import type { Mark } from '../widgets/marks';
+import type { Mark } from '../../../drawing/widgets/marks';
 import { cheapest } from '../layout/boxes';
 import type { Card, Diagram } from '../layout/types';
 import { drawingCost, type StillPart } from './part';

@@ -3,9 +3,9 @@
  * small lines below it. Pure.
  */
 import { widthOf } from '../../../ui/text-width';
-import { drawDetail, headY, type CardInput } from '../widgets/card';
-import { flattenMarks, text, type Mark, type TextStyle } from '../widgets/marks';
-import { wrapText, labelledValueText, STRESS_INK } from '../widgets/text';
+import { drawDetail, headY, type CardInput } from '../../../drawing/widgets/card';
+import { flattenMarks, text, type Mark, type TextStyle } from '../../../drawing/widgets/marks';
+import { wrapText, labelledValueText, STRESS_INK } from '../../../drawing/widgets/text';
 import { boundsOf, drawingCost } from './part';
 
 const PAD = 14;

@@ -11,7 +11,7 @@ import {
   type Ink,
   type Mark,
   type Paint,
-} from '../widgets/marks';
+} from '../../../drawing/widgets/marks';
 import { polyline } from './part';
 
 export const GLYPH_SIZE = 16;

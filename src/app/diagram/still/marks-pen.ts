@@ -9,7 +9,7 @@ import {
   type Mark,
   type Paint,
   type TextStyle,
-} from '../widgets/marks';
+} from '../../../drawing/widgets/marks';
 
 /** Marks have no stroke opacity, so a line below this opacity is drawn in the border colour. */
 const FAINT_OPACITY = 0.6;

@@ -22,8 +22,8 @@ import {
   type PathSegment,
   type Mark,
   type Paint,
-} from '../widgets/marks';
-import { boxOf, wrapText } from '../widgets/text';
+} from '../../../drawing/widgets/marks';
+import { boxOf, wrapText } from '../../../drawing/widgets/text';
 
 /** A snapshot of a run, from which a still is drawn. */
 export interface RunSnapshot {

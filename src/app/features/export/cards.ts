@@ -2,10 +2,10 @@
 import type { RunDescription, SummaryView, DetailsView } from '../../../protocol/messages';
 import { cardSummary } from '../../diagram/canvas/group-summary';
 import type { Scene } from '../../diagram/canvas/scene';
-import { drawDetail } from '../../diagram/widgets/card';
-import { drawWires } from '../../diagram/widgets/wires';
+import { drawDetail } from '../../../drawing/widgets/card';
+import { drawWires } from '../../../drawing/widgets/wires';
 import type { Diagram } from '../../diagram/layout/types';
-import { drawMarks, type Tokens } from '../../diagram/widgets/paint';
+import { drawMarks, type Tokens } from '../../../drawing/widgets/paint';
 import type { Pen } from '../../../ui/pen';
 
 export interface PlacedDiagram {

@@ -18,7 +18,7 @@ import { drawSpaceTime } from '../../views/space-time/draw';
 import { visibleRange } from '../../views/space-time/geometry';
 import { currentViewport, currentScene, useSpaceTime } from '../../views/space-time/store';
 import { drawDetails } from './cards';
-import { drawMarks } from '../../diagram/widgets/paint';
+import { drawMarks } from '../../../drawing/widgets/paint';
 import { fileName, type NameParts } from './names';
 import { pngOf, saveBlob } from '../../../ui/save-file';
 import { SvgPen } from './svg-pen';

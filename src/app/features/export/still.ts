@@ -4,8 +4,8 @@
  */
 import type { DetailsView } from '../../../protocol/messages';
 import type { Lab, OpenedCard } from '../../../scenario/lab/types';
-import { loadRenderers } from '../../diagram/widgets/renderers';
-import { flattenMarks, type Mark } from '../../diagram/widgets/marks';
+import { loadRenderers } from '../../../drawing/widgets/renderers';
+import { flattenMarks, type Mark } from '../../../drawing/widgets/marks';
 import type { Box } from '../../diagram/canvas/geometry';
 import { cheapest } from '../../diagram/layout/boxes';
 import { openedNodes, diagramNodes, layOutDiagram } from '../../diagram/layout/lay-out-diagram';

@@ -1,7 +1,7 @@
 /** Copies a card's DOM, as the browser has laid it out, into an exported image, so that its text matches the screen. */
 import type { Box } from '../../diagram/canvas/geometry';
-import { box } from '../../diagram/widgets/marks';
-import { drawMarks } from '../../diagram/widgets/paint';
+import { box } from '../../../drawing/widgets/marks';
+import { drawMarks } from '../../../drawing/widgets/paint';
 import type { Pen } from '../../../ui/pen';
 
 /** Converts screen coordinates to image coordinates. */

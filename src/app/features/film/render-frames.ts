@@ -9,7 +9,7 @@ import { chartScope } from '../../charts/model/request';
 import { RowReader } from '../../charts/live/row-reader';
 import { Plot } from '../../charts/live/lazy-plot';
 import type { Row } from '../../charts/model/row';
-import { loadRenderers } from '../../diagram/widgets/renderers';
+import { loadRenderers } from '../../../drawing/widgets/renderers';
 import { codeFailure } from '../narration/code-failure';
 import { openedNodes } from '../../diagram/layout/lay-out-diagram';
 import { drawingSpeed } from '../../state/lesson/paced';

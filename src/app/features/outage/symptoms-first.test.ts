@@ -1,6 +1,6 @@
 /** Nothing states the cause of an outage before the question, and the answers do not betray it. */
 import { describe, expect, it } from 'vitest';
-import { detailsAt, detailsRequestOf } from '../../diagram/widgets/testing/look';
+import { detailsAt, detailsRequestOf } from '../../../drawing/widgets/testing/look';
 import { US_PER_S } from '../../../kernel/shared/time';
 import { createLog } from '../../../run/shared/log';
 import { Session } from '../../../run/session';

@@ -4,7 +4,7 @@ import { preloadMessageCards } from '../../diagram/canvas/letter/parts';
 import { MainValues, NodeDetail } from '../../diagram/canvas/parts';
 import { Plot } from '../../charts/live/lazy-plot';
 import { OpenedDetail, Wires } from '../../diagram/detail/parts';
-import { loadRenderers } from '../../diagram/widgets/renderers';
+import { loadRenderers } from '../../../drawing/widgets/renderers';
 import { LiveCode } from '../../features/code/lazy-live-code';
 import { loadMenus } from '../../state/loading/menu-code';
 import { VIEWS } from '../../views/views';

@@ -1,8 +1,8 @@
 /** Draws the board for a still image, as a list of marks (drawing primitives), reusing the canvas painter. Pure. */
 import type { Board, BoardRow, BoardTone } from '../../../nodes/serving/view';
 import { widthOf } from '../../../ui/text-width';
-import { flattenMarks, box, text, type Ink, type Mark, type TextStyle } from '../../diagram/widgets/marks';
-import { wrapText, fitText, paragraph } from '../../diagram/widgets/text';
+import { flattenMarks, box, text, type Ink, type Mark, type TextStyle } from '../../../drawing/widgets/marks';
+import { wrapText, fitText, paragraph } from '../../../drawing/widgets/text';
 import { bodyMarks, headMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../diagram/still/condition';
 import { MarksPen } from '../../diagram/still/marks-pen';
 import {

@@ -10,8 +10,8 @@ import {
   text,
   type Ink,
   type Mark,
-} from '../../diagram/widgets/marks';
-import { wrapText } from '../../diagram/widgets/text';
+} from '../../../drawing/widgets/marks';
+import { wrapText } from '../../../drawing/widgets/text';
 import { arcSegments } from '../../diagram/still/marks-pen';
 import {
   legendMarks,

@@ -9,7 +9,7 @@ import {
 } from 'react';
 import type { Election, ElectionPicture } from '../../../nodes/serving/view';
 import { useSize, type Size } from '../../../ui/use-size';
-import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/widgets/log/columns';
+import { cellWidthFor, columnsFor, isFold, type Column } from '../../../drawing/widgets/log/columns';
 import { Logs, type LogRow } from './rows';
 import { NONE, useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';

@@ -1,5 +1,5 @@
 /** Computes the pixel sizes of the log grid for the available space. Pure. */
-import { MAX_COLUMNS } from '../../diagram/widgets/log/columns';
+import { MAX_COLUMNS } from '../../../drawing/widgets/log/columns';
 import type { LogSizes } from './rows';
 
 export interface GridContent {

@@ -2,7 +2,7 @@
 import { useState, type CSSProperties, type ReactNode } from 'react';
 import type { EntryView, LogView } from '../../../nodes/serving/view';
 import { epochColour } from '../../../ui/epochs';
-import { isFold, SHORT_TEXT, type Column } from '../../diagram/widgets/log/columns';
+import { isFold, SHORT_TEXT, type Column } from '../../../drawing/widgets/log/columns';
 import styles from './rows.module.css';
 
 export interface LogRow {

@@ -1,7 +1,7 @@
 /** Draws the votes below the logs in a still image: a circle for each voter, and a line at the quorum. Pure. */
 import type { ElectionPicture } from '../../../nodes/serving/view';
-import { disc, text, type Mark } from '../../diagram/widgets/marks';
-import { fitText } from '../../diagram/widgets/text';
+import { disc, text, type Mark } from '../../../drawing/widgets/marks';
+import { fitText } from '../../../drawing/widgets/text';
 import { sentenceMarks, polyline, type StillPart } from '../../diagram/still/part';
 import { epochInk } from '../../../ui/epochs';
 import type { NodeLogConflict } from '../cluster/use-log-conflicts';

@@ -2,9 +2,9 @@
 import type { Clash, Election, ReplicatedLog, EntryView } from '../../../nodes/serving/view';
 import { widthOf } from '../../../ui/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
-import { cellOf } from '../../diagram/widgets/log/cell';
-import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/widgets/log/columns';
-import { flattenMarks, box, text, type Ink, type Mark } from '../../diagram/widgets/marks';
+import { cellOf } from '../../../drawing/widgets/log/cell';
+import { cellWidthFor, columnsFor, isFold, type Column } from '../../../drawing/widgets/log/columns';
+import { flattenMarks, box, text, type Ink, type Mark } from '../../../drawing/widgets/marks';
 import { inflateBox } from '../../diagram/layout/boxes';
 import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../diagram/still/condition';
 import {

@@ -1,6 +1,6 @@
 /** A hook that polls the servers for just the ranges of their logs that the grid can show. */
 import type { ReplicatedLog, UserEntryView } from '../../../nodes/serving/view';
-import { MAX_NEIGHBOURS, MAX_COLUMNS, type LogWindow } from '../../diagram/widgets/log/columns';
+import { MAX_NEIGHBOURS, MAX_COLUMNS, type LogWindow } from '../../../drawing/widgets/log/columns';
 import { NONE, useLab } from '../../state/run/store';
 import { useLogConflicts, type NodeLogConflict } from '../cluster/use-log-conflicts';
 import { useUserEntries } from '../cluster/use-user-entries';

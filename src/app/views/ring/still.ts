@@ -2,9 +2,9 @@
 import type { Clash, Membership } from '../../../nodes/serving/view';
 import type { NodeSnapshot, SummaryView } from '../../../protocol/messages';
 import type { Point } from '../../diagram/canvas/geometry';
-import { around, disc, text, type Mark } from '../../diagram/widgets/marks';
-import { cross } from '../../diagram/widgets/icons';
-import { fitText } from '../../diagram/widgets/text';
+import { around, disc, text, type Mark } from '../../../drawing/widgets/marks';
+import { cross } from '../../../drawing/widgets/icons';
+import { fitText } from '../../../drawing/widgets/text';
 import { bodyMarks } from '../../diagram/still/condition';
 import { partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../diagram/still/part';
 import { faultLabel } from '../../state/fault-labels';

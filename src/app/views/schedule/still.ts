@@ -2,9 +2,9 @@
 import type { Fate, Schedule, ScheduleRow } from '../../../nodes/scheduling/view';
 import { widthOf } from '../../../ui/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
-import { cellOf, type Entry } from '../../diagram/widgets/log/cell';
-import { text, type Mark } from '../../diagram/widgets/marks';
-import { fitText } from '../../diagram/widgets/text';
+import { cellOf, type Entry } from '../../../drawing/widgets/log/cell';
+import { text, type Mark } from '../../../drawing/widgets/marks';
+import { fitText } from '../../../drawing/widgets/text';
 import { polyline, sentenceMarks, type ViewStill } from '../../diagram/still/part';
 import { bracketsOf, policyLabelOf, OUTCOME_LABELS, leaderSpans } from './labels';
 

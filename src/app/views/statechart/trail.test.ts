@@ -10,7 +10,7 @@ import { inspectNode } from '../../../run/cards/inspecting';
 import { machinesOf } from '../../../run/cards/summaries';
 import type { Session } from '../../../run/session';
 import type { Lab } from '../../../scenario/lab/types';
-import { detailsAt } from '../../diagram/widgets/testing/look';
+import { detailsAt } from '../../../drawing/widgets/testing/look';
 import { activeMachine, type MachineOfNode } from './choose';
 import { follow, followedOperation, LINGER_MS, NOT_FOLLOWING, operationOfCard } from './following';
 import { historyOf, operationHistory } from './history';

@@ -8,7 +8,7 @@ import type { Transactions as Shown } from '../../../nodes/commit/view';
 import { formatMoment } from '../../../ui/format';
 import { useSize } from '../../../ui/use-size';
 import { Drawing } from '../../diagram/detail/drawing';
-import { describeArrow } from '../../diagram/widgets/arrows';
+import { describeArrow } from '../../../drawing/widgets/arrows';
 import { controller } from '../../state/run/controller';
 import { playsFast } from '../../state/run/plays-fast';
 import { useLab } from '../../state/run/store';

@@ -2,9 +2,9 @@
  * Draws one transaction (a *trip* booking) for a static image: its messages, its state at each node, and locks. Pure.
  */
 import type { Transactions } from '../../../nodes/commit/view';
-import { cellOf, type Entry } from '../../diagram/widgets/log/cell';
-import { flattenMarks, around, box, ORIGIN, type Mark } from '../../diagram/widgets/marks';
-import { wrapText, fitText } from '../../diagram/widgets/text';
+import { cellOf, type Entry } from '../../../drawing/widgets/log/cell';
+import { flattenMarks, around, box, ORIGIN, type Mark } from '../../../drawing/widgets/marks';
+import { wrapText, fitText } from '../../../drawing/widgets/text';
 import { bodyMarks, headMarks } from '../../diagram/still/condition';
 import { legendMarks, type LegendEntry, type ViewStill } from '../../diagram/still/part';
 import {

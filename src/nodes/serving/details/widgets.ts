@@ -19,7 +19,7 @@ import type { Lanes, Parts, Race, Shares, Waits } from './tries';
 import type { Values } from './values';
 import type { Vessel } from './vessel';
 
-/** All widgets. Each is drawn by a folder in `app/diagram/widgets`; the file of its type says what it shows. */
+/** All widgets. Each is drawn by a folder in `drawing/widgets`; the file of its type says what it shows. */
 export type Widget =
   // One per line, in alphabetical order.
   | Attempts

@@ -128,7 +128,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'worker/opened',
     'types:app/diagram/canvas/geometry',
     'app/diagram/still/marks-pen',
-    'app/diagram/widgets/*',
+    'drawing/widgets/*',
     'app/features/export/still',
     'app/charts/bands',
     'app/charts/model/*',
@@ -150,7 +150,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'exercises/shared/titles',
     'app/diagram/still/part',
     'types:app/diagram/canvas/geometry',
-    'app/diagram/widgets/*',
+    'drawing/widgets/*',
     'app/features/export/still',
     'app/features/export/svg-pen',
     'ui/format',
@@ -307,7 +307,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'app/diagram/sketch': ['types:nodes/own-code/view'],
   'app/state/programs': ['nodes/own-code/shared/watchdog'],
   // Widgets know no system: only the data that all modules share.
-  'app/diagram/widgets': ['types:nodes/serving/view'],
+  'drawing/widgets': ['types:nodes/serving/view'],
 };
 
 /** The layers of `app/`, from the lowest. A layer imports only from lower ones, so equal ones not from each other. */

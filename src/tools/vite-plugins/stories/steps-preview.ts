@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
-import { line, text, type PathSegment, type TextStyle } from '../../../app/diagram/widgets/marks';
-import { drawMarks, type Tokens } from '../../../app/diagram/widgets/paint';
+import { line, text, type PathSegment, type TextStyle } from '../../../drawing/widgets/marks';
+import { drawMarks, type Tokens } from '../../../drawing/widgets/paint';
 import type { Still } from '../../../app/features/export/still';
 import { widthOf } from '../../../ui/text-width';
 import { GroupPen, tokenOf } from './steps-svg';

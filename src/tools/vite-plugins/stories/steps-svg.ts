@@ -1,8 +1,8 @@
 /** SVG files of drawings: a pen that knows groups, and colours that follow the reader's theme. */
 import type { Box } from '../../../app/diagram/canvas/geometry';
 import { compactMark } from '../../../app/diagram/still/part';
-import { flattenMarks } from '../../../app/diagram/widgets/marks';
-import { drawMarks } from '../../../app/diagram/widgets/paint';
+import { flattenMarks } from '../../../drawing/widgets/marks';
+import { drawMarks } from '../../../drawing/widgets/paint';
 import { SvgPen } from '../../../app/features/export/svg-pen';
 import type { Picture } from '../../../figures/messages';
 import css from '../../../ui/theme/tokens.css?raw';

@@ -6,8 +6,8 @@ import { loadGuide } from '../../../labs/guides';
 import { labEntries, loadLab } from '../../../labs/index';
 import { outageCards } from '../../../labs/outages/cards';
 import { layoutFigure } from '../../../app/charts/model/svg-layout';
-import { text } from '../../../app/diagram/widgets/marks';
-import { flawsOfMarks } from '../../../app/diagram/widgets/testing/flaws';
+import { text } from '../../../drawing/widgets/marks';
+import { flawsOfMarks } from '../../../drawing/widgets/testing/flaws';
 import { readLink } from '../../../app/features/share/read-link';
 import { encodedMomentIn } from '../../../app/features/share/link';
 import { Session } from '../../../run/session';
@@ -150,7 +150,7 @@ describe('the key in the cache', async () => {
   it.each([
     'nodes/serving/service/index.ts',
     'kernel/simulation.ts',
-    'app/diagram/widgets/paint.ts',
+    'drawing/widgets/paint.ts',
     'app/charts/model/svg.ts',
     'ui/theme/tokens.css?raw',
   ])('changes for all with %s', (name) => {
