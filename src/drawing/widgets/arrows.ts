@@ -5,7 +5,7 @@
 import type { Arrow, RunDescription, DetailsView } from '../../protocol/messages';
 import { widthOf } from '../../ui/text-width';
 import type { Box, Point } from '../../app/diagram/canvas/geometry';
-import type { Card } from '../../app/diagram/layout/types';
+import type { Card } from '../layout/types';
 import { disc, group, line, outline, text, type Ink, type PathSegment, type Mark } from './marks';
 import { dimmed } from './dim';
 import { cross, inkOf, itemMarks, itemWidth } from './icons';

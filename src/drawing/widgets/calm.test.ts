@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../labs/lessons';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { takesAll } from '../../labs/testing/sample';
-import { SPACES } from '../../app/diagram/layout/testing/spaces';
+import { SPACES } from '../layout/testing/spaces';
 import { flickerIn } from './testing/captions';
 import { pacedPlaybacksOf, playbacksOf, snapshotsOf, type Playback } from './testing/playback';
 

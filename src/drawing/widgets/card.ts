@@ -4,7 +4,7 @@ import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from
 import { formatReading, statusOf } from '../../app/diagram/canvas/card-text';
 import type { Box } from '../../app/diagram/canvas/geometry';
 import type { Size } from '../../ui/use-size';
-import { FLAT_CARD } from '../../app/diagram/layout/sizes';
+import { FLAT_CARD } from '../layout/sizes';
 import { ALARM_INKS, dimmed } from './dim';
 import { rendererOf, widgetsOf } from './renderers';
 import { box, group, text, type Ink, type Mark, type TextStyle } from './marks';

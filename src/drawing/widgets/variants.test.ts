@@ -29,7 +29,7 @@ import { describeRun } from '../../worker/opened';
 import { lessonLayout } from '../../app/state/lesson/layout';
 import type { Mark } from './marks';
 import { diagramCheckerOf, roomsOf, saveStill, stillAt } from './testing/look';
-import { SPACES } from '../../app/diagram/layout/testing/spaces';
+import { SPACES } from '../layout/testing/spaces';
 
 /** The nodes and links that charted requests have used, and that the lab's overview leaves out. */
 function undrawnPath(lab: Lab, { model, recorder }: Session, metric: string): string[] {

@@ -13,7 +13,7 @@ import {
 } from '../../app/diagram/canvas/geometry';
 import { TRACK_OFFSET, type Scene } from '../../app/diagram/canvas/scene';
 import type { Size } from '../../ui/use-size';
-import type { Diagram } from '../../app/diagram/layout/types';
+import type { Diagram } from '../layout/types';
 import { drawArrows, hasArrows } from './arrows';
 import { around, group, outline, type PathSegment, type Mark } from './marks';
 import { itemMarks, itemWidth } from './icons';

@@ -2,7 +2,7 @@
 import { ViewportPortal } from '@xyflow/react';
 import { Minimize2 } from 'lucide-react';
 import { classes } from '../../../ui/classes';
-import type { Diagram } from '../layout/types';
+import type { Diagram } from '../../../drawing/layout/types';
 import { select, useLab } from '../../state/run/store';
 import styles from './canvas.module.css';
 import type { Box } from './geometry';

@@ -24,7 +24,7 @@ import { LARGE_SCREEN, WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import styles from './canvas.module.css';
 import { fitArea, useFitRequests, type FittedArea } from './fit';
-import type { Diagram } from '../layout/types';
+import type { Diagram } from '../../../drawing/layout/types';
 import { selectElement, selectSpot } from './anchor';
 import { isLinkBetween } from './previewed-target';
 import { Backdrop } from './backdrop';

@@ -6,8 +6,8 @@ import type { SummaryView, Tone } from '../../../protocol/messages';
 import { formatRate, formatRatio } from '../../../scenario/text/signal-format';
 import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
-import { nameWidth } from '../layout/sizes';
-import type { Card } from '../layout/types';
+import { nameWidth } from '../../../drawing/layout/sizes';
+import type { Card } from '../../../drawing/layout/types';
 import { faultLabel, faultOf } from '../../state/fault-labels';
 import { inFlightWhileStuck, windowLabel } from './client-labels';
 

@@ -1,6 +1,6 @@
 /** Chooses the layer that draws faults over the diagram. */
 import { lazyComponent } from '../../state/loading/lazy-component';
-import type { Diagram } from '../layout/types';
+import type { Diagram } from '../../../drawing/layout/types';
 import { useLab } from '../../state/run/store';
 import type { Box } from './geometry';
 import { PartitionLines } from './partition';

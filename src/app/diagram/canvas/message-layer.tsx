@@ -3,7 +3,7 @@ import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { type Flash, type Frame } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';
-import type { Diagram } from '../layout/types';
+import type { Diagram } from '../../../drawing/layout/types';
 import { currentLessonStep } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';

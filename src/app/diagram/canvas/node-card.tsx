@@ -13,7 +13,7 @@ import { afterNumber } from '../../../ui/format';
 import { CanExpand, toggleCard, useExpandedGroupOf } from '../detail/open-cards';
 import { OpenedDetail } from '../detail/parts';
 import { useIsHighlighted } from '../../state/hovered-link';
-import type { Level, Diagram } from '../layout/types';
+import type { Level, Diagram } from '../../../drawing/layout/types';
 import { presentMembers } from '../../state/run/nodes';
 import { faultLabelOf } from '../../state/run/active-faults';
 import { NONE, useLab } from '../../state/run/store';

@@ -1,7 +1,7 @@
 /** A store through which a lazy-loaded layer, such as the failure sketch, overrides what the diagram shows. */
 import { create } from 'zustand';
 import type { Mark } from '../../../drawing/widgets/marks';
-import type { Diagram } from '../layout/types';
+import type { Diagram } from '../../../drawing/layout/types';
 
 interface Overlay {
   /** A layout to show in place of the layout `of`. */

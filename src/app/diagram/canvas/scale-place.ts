@@ -1,7 +1,7 @@
 /** Finds room for the buttons + and − of a group, and their label. Pure. */
 import { widthOf } from '../../../ui/text-width';
-import { cheapest, inflateBox, unionOfBoxes } from '../layout/boxes';
-import type { Diagram } from '../layout/types';
+import { cheapest, inflateBox, unionOfBoxes } from '../../../drawing/layout/boxes';
+import type { Diagram } from '../../../drawing/layout/types';
 import { boxesOverlap, type Box } from './geometry';
 import { clamp, coveredArea } from './place-card';
 import { boxesAlong } from './tag-place';

@@ -1,6 +1,6 @@
 /** A registry of the topology diagram that is on screen, for image export. */
 import type { Pen } from '../../../ui/pen';
-import type { Diagram } from '../layout/types';
+import type { Diagram } from '../../../drawing/layout/types';
 import type { Box } from './geometry';
 import type { Palette } from '../../../ui/colours';
 import type { Scene } from './scene';

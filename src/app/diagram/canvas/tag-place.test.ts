@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Card, Line } from '../layout/types';
+import type { Card, Line } from '../../../drawing/layout/types';
 import { placeTag } from './tag-place';
 
 function card(id: string, y: number): Card {

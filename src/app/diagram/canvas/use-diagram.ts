@@ -3,10 +3,15 @@ import { useCallback, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Opening } from '../../../scenario/lab/types';
 import type { Size } from '../../../ui/use-size';
-import { drawnPositionsAfterDrop } from '../layout/drawn';
-import { dropPosition } from '../layout/drop';
-import { foldedGroups, diagramNodes, layOutDiagram, type LayoutOptions } from '../layout/lay-out-diagram';
-import type { Diagram, DiagramNode, LayoutSpace } from '../layout/types';
+import { drawnPositionsAfterDrop } from '../../../drawing/layout/drawn';
+import { dropPosition } from '../../../drawing/layout/drop';
+import {
+  foldedGroups,
+  diagramNodes,
+  layOutDiagram,
+  type LayoutOptions,
+} from '../../../drawing/layout/lay-out-diagram';
+import type { Diagram, DiagramNode, LayoutSpace } from '../../../drawing/layout/types';
 import { useLab, type Selection } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
 import type { FittedArea } from './fit';

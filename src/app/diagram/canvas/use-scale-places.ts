@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { scalableGroups, sizeLabel } from '../../state/actions/scaling';
 import { declaredMembers } from '../../state/run/nodes';
 import { useLab, type LabState } from '../../state/run/store';
-import type { Diagram } from '../layout/types';
+import type { Diagram } from '../../../drawing/layout/types';
 import { CanScale } from './can-scale';
 import { placeScaleButtons, type ScalableGroup, type ScalePlace } from './scale-place';
 

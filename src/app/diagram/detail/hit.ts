@@ -2,8 +2,8 @@
 import type { Box, Point } from '../canvas/geometry';
 import { centreOf } from '../canvas/place-card';
 import type { Cable } from '../canvas/scene';
-import { containsPoint, inflateBox } from '../layout/boxes';
-import type { Card } from '../layout/types';
+import { containsPoint, inflateBox } from '../../../drawing/layout/boxes';
+import type { Card } from '../../../drawing/layout/types';
 import { flattenMarks, type Mark, type Shape, type Text } from '../../../drawing/widgets/marks';
 import { boxOf } from '../../../drawing/widgets/text';
 

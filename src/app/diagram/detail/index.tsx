@@ -6,7 +6,7 @@ import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
 import { cardSummary } from '../canvas/group-summary';
 import { useReplacedLinks } from '../canvas/replaced';
-import type { Diagram } from '../layout/types';
+import type { Diagram } from '../../../drawing/layout/types';
 import { replacedLinks, describeArrow } from '../../../drawing/widgets/arrows';
 import type { Scene } from '../canvas/scene';
 import type { Size } from '../../../ui/use-size';

@@ -1,8 +1,8 @@
 /** Mounts the layer that draws on the links of expanded cards. */
 import type { OpenedCard } from '../../../scenario/lab/types';
 import type { Scene } from '../canvas/scene';
-import { openedNodes } from '../layout/lay-out-diagram';
-import type { Diagram } from '../layout/types';
+import { openedNodes } from '../../../drawing/layout/lay-out-diagram';
+import type { Diagram } from '../../../drawing/layout/types';
 import { NONE, useLab } from '../../state/run/store';
 import { Wires } from './parts';
 

@@ -7,7 +7,7 @@ import { useLab } from '../../state/run/store';
 import { keyOf, selectSpot, type NodeOrLink } from '../canvas/anchor';
 import type { Cable } from '../canvas/scene';
 import { useSide } from '../canvas/side';
-import type { Card } from '../layout/types';
+import type { Card } from '../../../drawing/layout/types';
 import type { Mark } from '../../../drawing/widgets/marks';
 import styles from './detail.module.css';
 import { arrowTargets, nodeBoxes } from './hit';

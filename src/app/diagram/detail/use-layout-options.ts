@@ -1,7 +1,7 @@
 /** Collects the layout options of a canvas: which cards it shows, and which of them are expanded. */
 import { useEffect } from 'react';
 import type { Opening } from '../../../scenario/lab/types';
-import type { LayoutOptions } from '../layout/lay-out-diagram';
+import type { LayoutOptions } from '../../../drawing/layout/lay-out-diagram';
 import { NONE } from '../../state/run/store';
 import { useOpenedCards, useShownView } from './open-cards';
 

@@ -3,7 +3,7 @@ import { boxesOverlap, type Box } from '../canvas/geometry';
 import { centreOf } from '../canvas/place-card';
 import { boxOf, NODE_SELECTOR } from '../canvas/use-floating';
 import { cardMarks } from '../detail/card-marks';
-import { inflateBox } from '../layout/boxes';
+import { inflateBox } from '../../../drawing/layout/boxes';
 import { around, flattenMarks } from '../../../drawing/widgets/marks';
 import { boxOf as boxOfText } from '../../../drawing/widgets/text';
 import { REACH } from './place';

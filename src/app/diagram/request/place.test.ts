@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { gapBetween } from '../canvas/scale-place';
-import { inflateBox, unionOfBoxes } from '../layout/boxes';
+import { inflateBox, unionOfBoxes } from '../../../drawing/layout/boxes';
 import { isUncovered, placeButton } from './place';
 
 const room = { x: 0, y: 0, width: 600, height: 300 };

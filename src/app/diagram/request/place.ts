@@ -2,7 +2,7 @@
 import { boxesOverlap, type Box } from '../canvas/geometry';
 import { centreOf, clamp, coveredArea } from '../canvas/place-card';
 import { gapBetween } from '../canvas/scale-place';
-import { inflateBox } from '../layout/boxes';
+import { inflateBox } from '../../../drawing/layout/boxes';
 
 export interface ButtonSurroundings {
   /** The visible part of the view. */

@@ -2,7 +2,7 @@
 import { useEffect, useState, type RefObject } from 'react';
 import type { Box, Point } from '../canvas/geometry';
 import { boxOf, POLL_MS } from '../canvas/use-floating';
-import { inflateBox } from '../layout/boxes';
+import { inflateBox } from '../../../drawing/layout/boxes';
 import { findClientAnchors, neighboursOf, obstaclesIn, type ClientAnchor } from './measure';
 import { isUncovered, placeButton, REACH } from './place';
 

@@ -3,13 +3,13 @@ import { ACTIONS } from '../../../kernel/shared/input';
 import type { Sketch } from '../../../nodes/own-code/view';
 import { boxesOverlap } from '../canvas/geometry';
 import { boxOf } from '../../../drawing/widgets/text';
-import { placeCrowd } from '../layout/crowd';
-import { placeFacing } from '../layout/facing';
-import type { DiagramNode } from '../layout/types';
-import { containsBox, containsPoint } from '../layout/boxes';
+import { placeCrowd } from '../../../drawing/layout/crowd';
+import { placeFacing } from '../../../drawing/layout/facing';
+import type { DiagramNode } from '../../../drawing/layout/types';
+import { containsBox, containsPoint } from '../../../drawing/layout/boxes';
 import { drawSketch } from './draw';
 import { simplifyDiagram } from './simplify';
-import { faultLabel, otherSideLabel } from '../layout/walls';
+import { faultLabel, otherSideLabel } from '../../../drawing/layout/walls';
 
 const nodesOf = (ids: readonly string[], areOpened: boolean): DiagramNode[] =>
   ids.map((id) => ({

@@ -18,11 +18,17 @@ import {
 } from '../../../drawing/widgets/marks';
 import { cross } from '../../../drawing/widgets/icons';
 import { widthOf } from '../../../ui/text-width';
-import { middleOf } from '../layout/curves';
-import type { Diagram } from '../layout/types';
+import { middleOf } from '../../../drawing/layout/curves';
+import type { Diagram } from '../../../drawing/layout/types';
 import { SketchRouter, directPath, PILL_HEIGHT, type Path } from './router';
-import { cheapest, containsPoint } from '../layout/boxes';
-import { otherSideLabel, nodesCutOffBy, faultLabel, wallsAround, type Fault } from '../layout/walls';
+import { cheapest, containsPoint } from '../../../drawing/layout/boxes';
+import {
+  otherSideLabel,
+  nodesCutOffBy,
+  faultLabel,
+  wallsAround,
+  type Fault,
+} from '../../../drawing/layout/walls';
 
 const LABEL_STYLE: TextStyle = { isBold: true, align: 'middle' };
 /** A narrower diagram has no room for the messages that were correct. */

@@ -7,7 +7,7 @@ import styles from '../canvas/canvas.module.css';
 import type { Box } from '../canvas/geometry';
 import { useOverlay } from '../canvas/overlay';
 import { Drawing } from '../detail/drawing';
-import type { Diagram } from '../layout/types';
+import type { Diagram } from '../../../drawing/layout/types';
 import { controller } from '../../state/run/controller';
 import { useHistory } from '../../state/run/history';
 import { activeClips } from '../../state/run/active-faults';
@@ -15,7 +15,7 @@ import { useLab } from '../../state/run/store';
 import { useExercise } from '../../state/exercise';
 import { drawSketch, describeSketch, sketchUpTo } from './draw';
 import { simplifyDiagram } from './simplify';
-import { nodesCutOffBy } from '../layout/walls';
+import { nodesCutOffBy } from '../../../drawing/layout/walls';
 
 /** The failure sketch, while the run is paused at one of its events. */
 function useSketch(): Sketch | null {

@@ -5,8 +5,8 @@
 import { curvePoint, boxesOverlap, type Box, type Curve, type Point } from '../canvas/geometry';
 import type { Size } from '../../../ui/use-size';
 import { around } from '../../../drawing/widgets/marks';
-import { quadraticCurve, middleOf, straight } from '../layout/curves';
-import { cheapest, containsBox, inflateBox, containsPoint } from '../layout/boxes';
+import { quadraticCurve, middleOf, straight } from '../../../drawing/layout/curves';
+import { cheapest, containsBox, inflateBox, containsPoint } from '../../../drawing/layout/boxes';
 
 /** A path, as points a few pixels apart. */
 export type Path = readonly Point[];

@@ -4,9 +4,9 @@
 import type { Sketch } from '../../../nodes/own-code/view';
 import type { Point } from '../canvas/geometry';
 import { around } from '../../../drawing/widgets/marks';
-import { middleOf } from '../layout/curves';
-import type { Card, Diagram } from '../layout/types';
-import { nodesCutOffBy, type Fault } from '../layout/walls';
+import { middleOf } from '../../../drawing/layout/curves';
+import type { Card, Diagram } from '../../../drawing/layout/types';
+import { nodesCutOffBy, type Fault } from '../../../drawing/layout/walls';
 
 const SMALL_CARD = { width: 44, height: 26 };
 const LARGE_CARD = { width: 92, height: 44 };

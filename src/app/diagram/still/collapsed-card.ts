@@ -9,7 +9,7 @@ import { errorRateLabel, signalLabels, throughputLabel } from '../canvas/client-
 import type { Point } from '../canvas/geometry';
 import { text, type Ink, type Mark, type Text, type TextStyle } from '../../../drawing/widgets/marks';
 import { wrapText, fitText } from '../../../drawing/widgets/text';
-import type { Card } from '../layout/types';
+import type { Card } from '../../../drawing/layout/types';
 import { statusLabels } from './condition';
 import { GLYPH_SIZE, glyphMarks } from './glyphs';
 

@@ -5,8 +5,8 @@
  */
 import type { Curve, Point } from '../canvas/geometry';
 import type { Mark } from '../../../drawing/widgets/marks';
-import { cheapest } from '../layout/boxes';
-import type { Card, Diagram } from '../layout/types';
+import { cheapest } from '../../../drawing/layout/boxes';
+import type { Card, Diagram } from '../../../drawing/layout/types';
 import { drawingCost, type StillPart } from './part';
 import { drawCard, drawTopology, type DiagramSnapshot } from './topology';
 import { layOutVerticalArrows, type ColumnArrow } from './vertical-arrows';

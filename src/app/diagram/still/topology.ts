@@ -19,9 +19,9 @@ import { flattenMarks, box, ORIGIN, text, type Mark } from '../../../drawing/wid
 import { diamond } from '../../../drawing/widgets/icons';
 import { boxOf, fitText } from '../../../drawing/widgets/text';
 import { drawWires } from '../../../drawing/widgets/wires';
-import type { Card, Diagram } from '../layout/types';
-import { inflateBox } from '../layout/boxes';
-import { nodesCutOffBy, wallsAround } from '../layout/walls';
+import type { Card, Diagram } from '../../../drawing/layout/types';
+import { inflateBox } from '../../../drawing/layout/boxes';
+import { nodesCutOffBy, wallsAround } from '../../../drawing/layout/walls';
 import { drawCollapsed, cardMetricsOf } from './collapsed-card';
 import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from './condition';
 import { glyphMarks } from './glyphs';

@@ -6,7 +6,7 @@ import { disc, text, type Ink, type Mark, type TextStyle } from '../../../drawin
 import { dimmed } from '../../../drawing/widgets/dim';
 import { inkOf } from '../../../drawing/widgets/icons';
 import { wrapText } from '../../../drawing/widgets/text';
-import type { Card } from '../layout/types';
+import type { Card } from '../../../drawing/layout/types';
 import { polyline } from './part';
 
 /** `from` and `to` are ids of cards. */

@@ -4,7 +4,7 @@ import { cardSummary } from '../../diagram/canvas/group-summary';
 import type { Scene } from '../../diagram/canvas/scene';
 import { drawDetail } from '../../../drawing/widgets/card';
 import { drawWires } from '../../../drawing/widgets/wires';
-import type { Diagram } from '../../diagram/layout/types';
+import type { Diagram } from '../../../drawing/layout/types';
 import { drawMarks, type Tokens } from '../../../drawing/widgets/paint';
 import type { Pen } from '../../../ui/pen';
 

@@ -5,7 +5,7 @@ import { testedLabs } from '../../../labs/testing/open-lab';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn, loadAllParts } from '../../../scenario/model/parts';
 import { describeRun } from '../../../worker/opened';
-import { diagramNodes } from '../../diagram/layout/lay-out-diagram';
+import { diagramNodes } from '../../../drawing/layout/lay-out-diagram';
 import { assignHiddenNodes, withCounterparts } from './partition-sides';
 
 async function firstPicture(id: string, hidden = '') {

@@ -11,7 +11,7 @@ import { Plot } from '../../charts/live/lazy-plot';
 import type { Row } from '../../charts/model/row';
 import { loadRenderers } from '../../../drawing/widgets/renderers';
 import { codeFailure } from '../narration/code-failure';
-import { openedNodes } from '../../diagram/layout/lay-out-diagram';
+import { openedNodes } from '../../../drawing/layout/lay-out-diagram';
 import { drawingSpeed } from '../../state/lesson/paced';
 import { enterLesson, noteLessonStep } from '../../state/lesson/store';
 import { overrideTheme } from '../../state/storage/prefs';

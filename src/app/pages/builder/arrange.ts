@@ -6,8 +6,8 @@ import { cardsOf } from '../../../scenario/cards/cards';
 import { drawingOf } from '../../../scenario/system/drawn-grid';
 import type { Lab } from '../../../scenario/lab/types';
 import type { Scenario } from '../../../scenario/system/types';
-import { findGroups, neighboursOf } from '../../diagram/layout/groups';
-import { findLanes } from '../../diagram/layout/lanes';
+import { findGroups, neighboursOf } from '../../../drawing/layout/groups';
+import { findLanes } from '../../../drawing/layout/lanes';
 
 /**
  * Arranges a scenario from a lab or a file in the lanes that it has while it runs, or by request flow if links would

@@ -12,7 +12,7 @@ import { zonesOf } from '../../../builder/members';
 import { COUNT, type Scenario } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/text/wording';
 import type { Box, Point } from '../../diagram/canvas/geometry';
-import { nameWidth } from '../../diagram/layout/sizes';
+import { nameWidth } from '../../../drawing/layout/sizes';
 import { headlineOf } from './headline';
 import { labelSize, labelsOf, linesOf } from './link-labels';
 import { formatPath, neededWidthOf, pathOf, placesInGap } from './link-paths';

@@ -5,7 +5,7 @@
  */
 import type { Size } from '../../../ui/use-size';
 import type { Box, Point } from '../../diagram/canvas/geometry';
-import { spread } from '../../diagram/layout/spread';
+import { spread } from '../../../drawing/layout/spread';
 
 /** A link from a port to an inlet. */
 export interface Connection {

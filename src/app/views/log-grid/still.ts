@@ -5,7 +5,7 @@ import type { Box } from '../../diagram/canvas/geometry';
 import { cellOf } from '../../../drawing/widgets/log/cell';
 import { cellWidthFor, columnsFor, isFold, type Column } from '../../../drawing/widgets/log/columns';
 import { flattenMarks, box, text, type Ink, type Mark } from '../../../drawing/widgets/marks';
-import { inflateBox } from '../../diagram/layout/boxes';
+import { inflateBox } from '../../../drawing/layout/boxes';
 import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../diagram/still/condition';
 import {
   legendMarks,

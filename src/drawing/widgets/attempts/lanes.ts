@@ -2,7 +2,7 @@
 import type { Point } from '../../../app/diagram/canvas/geometry';
 import type { Size } from '../../../ui/use-size';
 import { formatSpan } from '../../../ui/format';
-import { rowSpacingInWidgets } from '../../../app/diagram/layout/shared-rows';
+import { rowSpacingInWidgets } from '../../layout/shared-rows';
 import type { WidgetData } from '../renderers';
 import { around, box, group, line, outline, text, type PathSegment, type Mark, type Paint } from '../marks';
 import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';

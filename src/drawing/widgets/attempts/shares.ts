@@ -2,7 +2,7 @@
 import type { Size } from '../../../ui/use-size';
 import { formatPercent } from '../../../ui/format';
 import type { Point } from '../../../app/diagram/canvas/geometry';
-import { rowSpacingInWidgets } from '../../../app/diagram/layout/shared-rows';
+import { rowSpacingInWidgets } from '../../layout/shared-rows';
 import type { WidgetData } from '../renderers';
 import { around, box, group, line, ORIGIN, text, type Ink, type PathSegment, type Mark } from '../marks';
 import { noteMarks } from '../note';

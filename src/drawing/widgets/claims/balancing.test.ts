@@ -7,8 +7,8 @@ import { STRATEGIES, type Strategy } from '../../../patterns/balancing/index';
 import { sumOfGauges } from '../../../run/lesson/figure';
 import type { KnobValues } from '../../../scenario/model/build';
 import { describeRun } from '../../../worker/opened';
-import { diagramNodes, layOutDiagram } from '../../../app/diagram/layout/lay-out-diagram';
-import { SPACES } from '../../../app/diagram/layout/testing/spaces';
+import { diagramNodes, layOutDiagram } from '../../layout/lay-out-diagram';
+import { SPACES } from '../../layout/testing/spaces';
 import type { Shares } from '../attempts/shares';
 import { detailsAt, detailsRequestOf, diagramCheckerOf } from '../testing/look';
 

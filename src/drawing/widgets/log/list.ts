@@ -1,7 +1,7 @@
 /** Draws a log as a vertical list, oldest first. Followed entries stay visible, and the rest may be collapsed. */
 import type { Box } from '../../../app/diagram/canvas/geometry';
 import type { Size } from '../../../ui/use-size';
-import { CARD_EDGES } from '../../../app/diagram/layout/shared-rows';
+import { CARD_EDGES } from '../../layout/shared-rows';
 import { disc, group, text, type Mark, type TextStyle } from '../marks';
 import { formatNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';

@@ -302,7 +302,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   'app/state': ['types:exercises/*'],
   'app/state/actions': ['kernel/shared/input'],
-  'app/diagram/layout': ['kernel/shared/input'],
+  'drawing/layout': ['kernel/shared/input'],
   'app/diagram/request': ['types:nodes/caching/view'],
   'app/diagram/sketch': ['types:nodes/own-code/view'],
   'app/state/programs': ['nodes/own-code/shared/watchdog'],

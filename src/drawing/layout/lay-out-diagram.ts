@@ -2,9 +2,9 @@
  * The entry point of the diagram's layout: places the nodes of a run, with the cards and groups that the lab and the
  * user have expanded or collapsed. The page, exported videos and tests all use it.
  */
-import type { RunDescription } from '../../../protocol/messages';
-import type { Lab, OpenedCard, Opening } from '../../../scenario/lab/types';
-import { alsoForPrograms } from '../../state/programs/load';
+import type { RunDescription } from '../../protocol/messages';
+import type { Lab, OpenedCard, Opening } from '../../scenario/lab/types';
+import { alsoForPrograms } from '../../app/state/programs/load';
 import { withDrawnRows } from './drawn';
 import { placeDiagram, placeDrawn } from './place';
 import type { Diagram, DiagramNode, LayoutSpace } from './types';

@@ -1,15 +1,15 @@
 /**
- * The picture of every lab, in every room it may get. `PICTURES=FOLDER npx vitest run src/app/diagram/layout` draws them all
+ * The picture of every lab, in every room it may get. `PICTURES=FOLDER npx vitest run src/drawing/layout` draws them all
  * as SVG, to be looked at.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { labEntries, loadLab } from '../../../labs/index';
-import { loadKinds, nodeKinds } from '../../../nodes/index';
-import type { Lab } from '../../../scenario/lab/types';
-import type { Scenario } from '../../../scenario/system/types';
+import { labEntries, loadLab } from '../../labs/index';
+import { loadKinds, nodeKinds } from '../../nodes/index';
+import type { Lab } from '../../scenario/lab/types';
+import type { Scenario } from '../../scenario/system/types';
 import { placeDiagram } from './place';
 import { drawSheet, type SheetEntry } from './testing/draw';
 import { flawsOf } from './testing/flaws';

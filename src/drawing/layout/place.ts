@@ -8,8 +8,8 @@
  * Coordinates start at the top left corner of the available space. A node's `at` comes from the scenario or from a
  * drag, and only its order counts. Frames are drawn first, then lines, then cards.
  */
-import type { Lab } from '../../../scenario/lab/types';
-import { boxesOverlap } from '../canvas/geometry';
+import type { Lab } from '../../scenario/lab/types';
+import { boxesOverlap } from '../../app/diagram/canvas/geometry';
 import type { Arrangement, Fit } from './arrange';
 import { fitColumns } from './columns';
 import { placeFolded } from './fold';

@@ -2,8 +2,8 @@
  * Lays out systems side by side for comparison, each a column under its title, so that one horizontal line partitions
  * them all alike.
  */
-import type { Stack } from '../../../scenario/lab/types';
-import type { Box, Curve } from '../canvas/geometry';
+import type { Stack } from '../../scenario/lab/types';
+import type { Box, Curve } from '../../app/diagram/canvas/geometry';
 import { straight, transposeCurve, transposeBox } from './curves';
 import type { Card, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 

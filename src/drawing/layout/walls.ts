@@ -1,8 +1,8 @@
 /** Computes the outlines ("walls") around the smaller side of a network partition, and the labels of faults. Pure. */
-import { parseSides } from '../../../kernel/shared/input';
-import { US_PER_S } from '../../../kernel/shared/time';
-import type { Clip } from '../../../protocol/messages';
-import { boxesOverlap, type Box } from '../canvas/geometry';
+import { parseSides } from '../../kernel/shared/input';
+import { US_PER_S } from '../../kernel/shared/time';
+import type { Clip } from '../../protocol/messages';
+import { boxesOverlap, type Box } from '../../app/diagram/canvas/geometry';
 import type { Diagram } from './types';
 import { inflateBox, unionOfBoxes } from './boxes';
 

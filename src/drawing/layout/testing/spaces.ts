@@ -1,6 +1,6 @@
 /** The space that the workbench gives the diagram's layout, by the size of the window. */
-import { takesAll } from '../../../../labs/testing/sample';
-import { fitArea } from '../../canvas/fit';
+import { takesAll } from '../../../labs/testing/sample';
+import { fitArea } from '../../../app/diagram/canvas/fit';
 import type { LayoutSpace } from '../types';
 
 export const SPACES: Readonly<Record<string, LayoutSpace>> = {
