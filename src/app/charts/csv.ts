@@ -1,6 +1,6 @@
 /** The points of a chart as comma-separated values. */
-import type { Chart } from './model/chart';
-import type { Range } from './time-axis';
+import type { Chart } from '../../drawing/charts/chart';
+import type { Range } from '../../drawing/charts/time-axis';
 
 /**
  * The values with one row per time and one column per line. A field is empty where a line has no point, and says

@@ -1,23 +1,23 @@
 /** The charts of a step: the row of the page, or the one chart that a stop of an outage points at. */
-import { namedClips, titledClips } from '../../app/charts/bands';
-import { withFixedAxis, type FixedAxes } from '../../app/charts/model/axes';
+import { namedClips, titledClips } from '../../drawing/charts/bands';
+import { withFixedAxis, type FixedAxes } from '../../drawing/charts/axes';
 import {
   comparisonRequestOf,
   outcomeRequestOf,
   rowRequestOf,
   type RowConfig,
-} from '../../app/charts/model/request';
-import type { Chart } from '../../app/charts/model/chart';
-import type { ChartStyle } from '../../app/charts/model/layout';
-import { cssColour } from '../../app/charts/model/paint';
-import { rangeAt } from '../../app/charts/model/ranges';
-import { describeChart } from '../../app/charts/model/readout';
-import { rowOf, stepAxesOf, type Row, type RowInput } from '../../app/charts/model/row';
-import { subjectOf, type Subject } from '../../app/charts/model/subject';
-import { chartSvg } from '../../app/charts/model/svg';
+} from '../../drawing/charts/request';
+import type { Chart } from '../../drawing/charts/chart';
+import type { ChartStyle } from '../../drawing/charts/layout';
+import { cssColour } from '../../drawing/charts/paint';
+import { rangeAt } from '../../drawing/charts/ranges';
+import { describeChart } from '../../drawing/charts/readout';
+import { rowOf, stepAxesOf, type Row, type RowInput } from '../../drawing/charts/row';
+import { subjectOf, type Subject } from '../../drawing/charts/subject';
+import { chartSvg } from '../../drawing/charts/svg';
 import type { Box, Point } from '../../app/diagram/canvas/geometry';
 import { box } from '../../drawing/widgets/marks';
-import { markerLabelsOf } from '../../app/features/outage/marks';
+import { markerLabelsOf } from '../../drawing/charts/outage-marks';
 import { viewOfSummary } from '../../run/cards/summaries';
 import { clipsOf } from '../../run/shared/log';
 import { createStepRunner } from '../../run/lesson/stage';

@@ -1,5 +1,5 @@
 /** The picture of a step: the overview of its run above its charts. */
-import type { Row } from '../../app/charts/model/row';
+import type { Row } from '../../drawing/charts/row';
 import { box, flattenMarks } from '../../drawing/widgets/marks';
 import type { Still } from '../../app/features/export/still';
 import { fitted } from '../fit';

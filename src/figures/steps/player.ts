@@ -1,5 +1,5 @@
 /** Plays the figure of a step, up to the moment of its still and in the layout of that still. */
-import type { FixedAxes } from '../../app/charts/model/axes';
+import type { FixedAxes } from '../../drawing/charts/axes';
 import type { StillLayout } from '../../app/features/export/still';
 import { linkTo } from '../link';
 import type { Picture, Width } from '../messages';

@@ -2,7 +2,7 @@
 import { useRef, type ReactNode } from 'react';
 import { classes } from '../../../ui/classes';
 import { useSize } from '../../../ui/use-size';
-import { axisWidthOf } from '../model/layout';
+import { axisWidthOf } from '../../../drawing/charts/layout';
 import { ChartCard } from './chart-card';
 import styles from './charts.module.css';
 import { useShownRow } from './use-row';

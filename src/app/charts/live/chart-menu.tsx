@@ -3,8 +3,8 @@ import { Ellipsis } from 'lucide-react';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { MenuButton } from '../../state/loading/menus';
 import { useLab } from '../../state/run/store';
-import type { Chart, Frame } from '../model/chart';
-import { rangeBetween } from '../model/ranges';
+import type { Chart, Frame } from '../../../drawing/charts/chart';
+import { rangeBetween } from '../../../drawing/charts/ranges';
 import styles from './charts.module.css';
 import { resetZoom, useChartView } from './view';
 

@@ -3,7 +3,7 @@ import { useRef, type CSSProperties } from 'react';
 import type { Lab } from '../../../scenario/lab/types';
 import { classes } from '../../../ui/classes';
 import { useSize } from '../../../ui/use-size';
-import type { Row } from '../model/row';
+import type { Row } from '../../../drawing/charts/row';
 import { ChartCard } from './chart-card';
 import styles from './charts.module.css';
 import { useShownRow } from './use-row';

@@ -2,8 +2,8 @@
 import { readTokens } from '../../../ui/colours';
 import { pngOf, saveBlob } from '../../../ui/save-file';
 import { csvOf } from '../csv';
-import type { Chart, Frame } from '../model/chart';
-import { chartSvg } from '../model/svg';
+import type { Chart, Frame } from '../../../drawing/charts/chart';
+import { chartSvg } from '../../../drawing/charts/svg';
 
 const SIZE = { width: 640, height: 300 };
 const MARGIN = 16;

@@ -1,7 +1,7 @@
 /** Renders a chart whose layout has been computed. */
 import { memo } from 'react';
-import type { Patch } from '../model/layout';
-import { cssColour, labelPaint, patchPaint } from '../model/paint';
+import type { Patch } from '../../../drawing/charts/layout';
+import { cssColour, labelPaint, patchPaint } from '../../../drawing/charts/paint';
 import { Plot } from './lazy-plot';
 import type { LaidOutChart } from './use-chart-layout';
 

@@ -1,9 +1,9 @@
 /** The controls with which a chart leads to a request: a diamond in a window, and a button on the time axis. */
 import type { ReactNode } from 'react';
-import { diamondAt, followLabel, type Exemplar } from '../model/exemplars';
-import type { Box } from '../model/labels';
-import type { Row } from '../model/row';
-import { formatTime, type Range } from '../time-axis';
+import { diamondAt, followLabel, type Exemplar } from '../../../drawing/charts/exemplars';
+import type { Box } from '../../../drawing/charts/labels';
+import type { Row } from '../../../drawing/charts/row';
+import { formatTime, type Range } from '../../../drawing/charts/time-axis';
 import styles from './charts.module.css';
 import { followExemplar } from './follow-exemplar';
 

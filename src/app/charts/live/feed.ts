@@ -4,7 +4,7 @@ import { useForecast } from '../../state/run/forecast';
 import { usePinnedRun } from '../../state/run/pinned-run';
 import type { SnapshotReader } from '../../state/run/snapshots';
 import { comparisonRunOf, useLab } from '../../state/run/store';
-import type { Row } from '../model/row';
+import type { Row } from '../../../drawing/charts/row';
 import { useLinkZoom } from './link-zoom';
 import { playheadNow, type RowReader } from './row-reader';
 import { useChartView, useSpreads } from './view';

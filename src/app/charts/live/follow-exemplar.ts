@@ -2,8 +2,8 @@
 import { showCanvas } from '../../state/sheet';
 import { followRequest } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
-import type { Exemplar } from '../model/exemplars';
-import type { Row } from '../model/row';
+import type { Exemplar } from '../../../drawing/charts/exemplars';
+import type { Row } from '../../../drawing/charts/row';
 import { useChartView } from './view';
 
 export async function followExemplar(row: Row, { exemplar, fromUs, toUs }: Exemplar): Promise<void> {

@@ -3,7 +3,7 @@ import type { Moment } from '../../../scenario/formats/links/moment';
 import { create } from 'zustand';
 import type { RunDescription } from '../../../protocol/messages';
 import { useLab } from '../../state/run/store';
-import { stepOf, type Range } from '../time-axis';
+import { stepOf, type Range } from '../../../drawing/charts/time-axis';
 import { useChartView } from './view';
 
 export const useLinkZoom = create<{

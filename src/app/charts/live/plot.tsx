@@ -2,10 +2,10 @@
 import { memo, useId } from 'react';
 import { Area, ComposedChart, Curve, Line, XAxis, YAxis, type LineDrawShapeProps } from 'recharts';
 import { shallow } from 'zustand/shallow';
-import type { Chart, Point, Series } from '../model/chart';
-import type { Box } from '../model/labels';
-import { areaPaint, cssColour, HATCH, linePaint, SPREAD_SUFFIX } from '../model/paint';
-import type { Range } from '../time-axis';
+import type { Chart, Point, Series } from '../../../drawing/charts/chart';
+import type { Box } from '../../../drawing/charts/labels';
+import { areaPaint, cssColour, HATCH, linePaint, SPREAD_SUFFIX } from '../../../drawing/charts/paint';
+import type { Range } from '../../../drawing/charts/time-axis';
 
 export interface PlotProps extends Pick<Chart, 'series' | 'top'> {
   range: Range;

@@ -6,16 +6,21 @@ import { useForecast } from '../../state/run/forecast';
 import { clipNaming } from '../../state/lesson/variant-inputs';
 import { comparisonRunOf, useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
-import { namedClips, titledClips } from '../bands';
-import type { FixedAxes } from '../model/axes';
-import { comparisonRequestOf, outcomeRequestOf, rowRequestOf, type RowConfig } from '../model/request';
-import type { Chart } from '../model/chart';
-import { withSpreads } from '../model/lab-chart';
-import { forecastRange, rangeAt, rangeContaining } from '../model/ranges';
-import { rowOf, stepAxesOf, type Row, type RowInput } from '../model/row';
-import { SteadyCharts } from '../model/steady';
-import { stepAt } from '../model/subject';
-import type { Range } from '../time-axis';
+import { namedClips, titledClips } from '../../../drawing/charts/bands';
+import type { FixedAxes } from '../../../drawing/charts/axes';
+import {
+  comparisonRequestOf,
+  outcomeRequestOf,
+  rowRequestOf,
+  type RowConfig,
+} from '../../../drawing/charts/request';
+import type { Chart } from '../../../drawing/charts/chart';
+import { withSpreads } from '../../../drawing/charts/lab-chart';
+import { forecastRange, rangeAt, rangeContaining } from '../../../drawing/charts/ranges';
+import { rowOf, stepAxesOf, type Row, type RowInput } from '../../../drawing/charts/row';
+import { SteadyCharts } from '../../../drawing/charts/steady';
+import { stepAt } from '../../../drawing/charts/subject';
+import type { Range } from '../../../drawing/charts/time-axis';
 import { chosenRange } from './link-zoom';
 import { withReplacedRun } from './replaced-run';
 import { spreadsOf, useChartView } from './view';

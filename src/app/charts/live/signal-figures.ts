@@ -6,8 +6,8 @@ import { currentLessonStep, lessonFor } from '../../state/lesson/store';
 import { chartedChoice } from '../../state/lesson/variant';
 import { useShownCards } from '../../state/open-views';
 import { NONE, useLab, type LabState } from '../../state/run/store';
-import { chartScope, hasOutage, hasRequests } from '../model/request';
-import { subjectOf } from '../model/subject';
+import { chartScope, hasOutage, hasRequests } from '../../../drawing/charts/request';
+import { subjectOf } from '../../../drawing/charts/subject';
 
 /** The available signals, and the scope of the requests that the charts count. */
 export interface SignalsView {

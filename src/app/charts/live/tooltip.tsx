@@ -1,7 +1,7 @@
 /** The tooltip of a chart. */
 import { Fragment, useLayoutEffect, useRef, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
-import type { Readout } from '../model/readout';
+import type { Readout } from '../../../drawing/charts/readout';
 import styles from './charts.module.css';
 
 interface TooltipProps {

@@ -1,8 +1,8 @@
 /** Computes the layout of a live chart, and staggers redraws during playback. */
 import { useEffect, useMemo, useState } from 'react';
 import { useLab } from '../../state/run/store';
-import type { Chart, Frame } from '../model/chart';
-import { layoutChart, type Layout, type ChartStyle } from '../model/layout';
+import type { Chart, Frame } from '../../../drawing/charts/chart';
+import { layoutChart, type Layout, type ChartStyle } from '../../../drawing/charts/layout';
 
 export interface LaidOutChart {
   chart: Chart;

@@ -5,9 +5,9 @@ import { lessonStepNumber, currentLessonStep, useLesson } from '../../state/less
 import { chartedChoice } from '../../state/lesson/variant';
 import { useShownCards } from '../../state/open-views';
 import { useLab } from '../../state/run/store';
-import type { RowConfig } from '../model/request';
-import type { Row } from '../model/row';
-import { subjectOf } from '../model/subject';
+import type { RowConfig } from '../../../drawing/charts/request';
+import type { Row } from '../../../drawing/charts/row';
+import { subjectOf } from '../../../drawing/charts/subject';
 import { subscribeToRow } from './feed';
 import { RowReader, type ScriptedRun } from './row-reader';
 import { isAfterOutage } from './signal-figures';

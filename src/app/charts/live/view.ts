@@ -3,9 +3,9 @@ import { create } from 'zustand';
 import type { RunDescription } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/shared/log';
 import { NONE, useLab } from '../../state/run/store';
-import type { FixedAxes } from '../model/axes';
-import type { SpreadBand } from '../model/lab-chart';
-import type { Range } from '../time-axis';
+import type { FixedAxes } from '../../../drawing/charts/axes';
+import type { SpreadBand } from '../../../drawing/charts/lab-chart';
+import type { Range } from '../../../drawing/charts/time-axis';
 
 interface ChartView {
   /** The range that the user has chosen. With null, the range follows the run. */

@@ -3,7 +3,7 @@ import type { HTMLAttributes, KeyboardEvent, PointerEvent } from 'react';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { stepOf } from './range';
+import { stepOf } from '../../../drawing/charts/slider-range';
 import { timelineRange } from './timeline-range';
 
 /**

@@ -2,8 +2,8 @@
 import { create } from 'zustand';
 import { useForecast } from '../../state/run/forecast';
 import { useLab, type LabState } from '../../state/run/store';
-import { forecastRange } from '../model/ranges';
-import { rangeOf } from './range';
+import { forecastRange } from '../../../drawing/charts/ranges';
+import { rangeOf } from '../../../drawing/charts/slider-range';
 
 const MIN_FOCUS_US = 1_000_000;
 

@@ -3,7 +3,7 @@ import type { ChartData, ShivizLog } from '../../../protocol/messages';
 import { fileStem } from '../../../scenario/formats/file-names';
 import { availableSignals } from '../../charts/live/signal-figures';
 import { csvOf } from '../../charts/csv';
-import { pointsFromPairs } from '../../charts/model/shapes';
+import { pointsFromPairs } from '../../../drawing/charts/shapes';
 import { COUNTED_US } from '../../../scenario/lab/signals';
 import { readTokens } from '../../../ui/colours';
 import { useOverlay } from '../../diagram/canvas/overlay';

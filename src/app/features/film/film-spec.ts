@@ -2,7 +2,7 @@
 import type { RunSpec, Narration, StagedLessonStep } from '../../../protocol/messages';
 import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/lab/types';
-import type { Subject } from '../../charts/model/subject';
+import type { Subject } from '../../../drawing/charts/subject';
 import type { DiagramContent } from '../../views/view-layout';
 import type { Theme } from '../../state/storage/prefs';
 import type { Selection } from '../../state/run/store';

@@ -6,7 +6,7 @@ import { fileStem } from '../../../scenario/formats/file-names';
 import { invitationOf } from '../../state/lesson/invitation';
 import { lessonStepNarration, withDefaultSpeed } from '../../state/lesson/paced';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';
-import type { Subject } from '../../charts/model/subject';
+import type { Subject } from '../../../drawing/charts/subject';
 import type { DiagramContent } from '../../views/view-layout';
 import { fileName } from '../export/names';
 import { saveBlob } from '../../../ui/save-file';

@@ -5,10 +5,10 @@
 import { create } from 'zustand';
 import type { Narration } from '../../../protocol/messages';
 import { isAfterOutage } from '../../charts/live/signal-figures';
-import { chartScope } from '../../charts/model/request';
+import { chartScope } from '../../../drawing/charts/request';
 import { RowReader } from '../../charts/live/row-reader';
 import { Plot } from '../../charts/live/lazy-plot';
-import type { Row } from '../../charts/model/row';
+import type { Row } from '../../../drawing/charts/row';
 import { loadRenderers } from '../../../drawing/widgets/renderers';
 import { codeFailure } from '../narration/code-failure';
 import { openedNodes } from '../../../drawing/layout/lay-out-diagram';

@@ -1,7 +1,7 @@
 /** Measures the chart's values before and after the user's response to an outage. */
 import { US_PER_S } from '../../../kernel/shared/time';
-import { linesOf, pointsOf } from '../../charts/model/lab-chart';
-import { displayUnit } from '../../charts/units';
+import { linesOf, pointsOf } from '../../../drawing/charts/lab-chart';
+import { displayUnit } from '../../../drawing/charts/units';
 import { formatGlance } from '../../../ui/format';
 import type { ActOutcome } from '../../state/guide';
 import { controller } from '../../state/run/controller';

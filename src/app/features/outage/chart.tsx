@@ -5,7 +5,7 @@ import type { Guide } from '../../../scenario/formats/guides/guide';
 import { SingleChart } from '../../charts/live/single-chart';
 import { useGuide } from '../../state/guide';
 import { useLab } from '../../state/run/store';
-import { axisEndSec, markerLabelsOf } from './marks';
+import { axisEndSec, markerLabelsOf } from '../../../drawing/charts/outage-marks';
 
 /** Spans the whole outage, with markers for the trigger and the responses. */
 export function OutageChart({ guide, id }: { guide: Guide; id: string }) {

@@ -8,7 +8,7 @@ import { CLIP_KEYS, onClipKey } from './clip-keys';
 import type { ClipLabel } from './clip-layout';
 import { openClipMenu } from './clip-menu-store';
 import styles from './clips.module.css';
-import { isMoment } from '../../charts/slider/range';
+import { isMoment } from '../../../drawing/charts/slider-range';
 import { useClipDrag } from './use-clip-drag';
 
 export const ClipBar = memo(function ClipBar({

@@ -4,7 +4,7 @@ import type { Clip } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { copyClip, duplicate, nudge, pasteClip, remove, toggleMute } from './clip-actions';
-import { stepOf } from '../../charts/slider/range';
+import { stepOf } from '../../../drawing/charts/slider-range';
 import { timelineRange } from '../../charts/slider/timeline-range';
 
 /** The description of a clip's keys for screen readers. */

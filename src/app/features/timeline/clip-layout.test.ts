@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clipsOf } from '../../../run/shared/log';
 import { parseInput } from '../../../scenario/text/read-input';
-import { groupClips } from '../../charts/bands';
+import { groupClips } from '../../../drawing/charts/bands';
 import { layoutClips, MAX_ROWS, type PlacedGroup } from './clip-layout';
 
 function layout(texts: readonly string[], widthPx = 700): PlacedGroup[] {

@@ -1,8 +1,8 @@
 /** Gives each clip of the timeline a row, and places its label so that nothing covers or crosses it. Pure. */
 import type { Clip } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
-import type { ClipGroup } from '../../charts/bands';
-import { isMoment } from '../../charts/slider/range';
+import type { ClipGroup } from '../../../drawing/charts/bands';
+import { isMoment } from '../../../drawing/charts/slider-range';
 
 /** The most rows of clips. If more clips overlap in time, newer ones cover older ones. */
 export const MAX_ROWS = 2;

@@ -4,7 +4,7 @@ import { clipsOf, mutedClipsOf } from '../../../run/shared/log';
 import { parseInput } from '../../../scenario/text/read-input';
 import type { Clip } from '../../../protocol/messages';
 import { movedSpan, type ClipPart } from './clip-times';
-import { isMoment } from '../../charts/slider/range';
+import { isMoment } from '../../../drawing/charts/slider-range';
 
 const SECOND_US = 1_000_000;
 const RANGE_US = 20 * SECOND_US;

@@ -4,7 +4,7 @@
  */
 import type { CSSProperties } from 'react';
 import { cssPercent } from '../../../ui/format';
-import { forecastRange } from '../../charts/model/ranges';
+import { forecastRange } from '../../../drawing/charts/ranges';
 import { useTimelineFocus } from '../../charts/slider/timeline-range';
 import { runLabelsOf } from '../../state/lesson/narration';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';

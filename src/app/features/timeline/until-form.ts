@@ -3,8 +3,8 @@ import type { AwaitedEvent, StopCondition } from '../../../protocol/messages';
 import { typedAmount } from '../../../scenario/text/typed';
 import type { ChartSpec } from '../../../scenario/lab/chart-spec';
 import type { SignalsView } from '../../charts/live/signal-figures';
-import { linesOf } from '../../charts/model/lab-chart';
-import { displayUnit, unitOfFigure } from '../../charts/units';
+import { linesOf } from '../../../drawing/charts/lab-chart';
+import { displayUnit, unitOfFigure } from '../../../drawing/charts/units';
 import { decimalSign } from '../../../ui/decimal-sign';
 import { formatMoment } from '../../../ui/format';
 

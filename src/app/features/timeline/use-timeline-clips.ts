@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import type { Clip } from '../../../protocol/messages';
 import { mutedClipsOf } from '../../../run/shared/log';
 import { inputLabel, type Naming } from '../../../scenario/text/input-label';
-import { groupClips, type ClipGroup } from '../../charts/bands';
+import { groupClips, type ClipGroup } from '../../../drawing/charts/bands';
 import { useIsCauseOpen } from '../../state/cause';
 import { useShownCards } from '../../state/open-views';
 import { clipNaming } from '../../state/lesson/variant-inputs';

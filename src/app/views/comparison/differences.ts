@@ -4,8 +4,8 @@ import { figureValue, figuresOf, type SweepFigure } from '../../../run/shared/sw
 import type { SampleStatistics } from '../../../run/shared/sweep/statistics';
 import type { SignalFigure } from '../../../scenario/lab/signal-figures';
 import type { ChartSpec } from '../../../scenario/lab/chart-spec';
-import { unitOfFigure } from '../../charts/units';
-import { formatReading } from '../../charts/ticks';
+import { unitOfFigure } from '../../../drawing/charts/units';
+import { formatReading } from '../../../drawing/charts/ticks';
 
 /** The direction in which a figure improves. */
 type BetterDirection = RunDescription['metrics'][number]['better'];

@@ -1,7 +1,7 @@
 /** The table of the comparison view. */
 import { counted } from '../../../scenario/text/wording';
 import { classes } from '../../../ui/classes';
-import { formatReading } from '../../charts/ticks';
+import { formatReading } from '../../../drawing/charts/ticks';
 import { changeOf, evidenceOf, type Change, type ComparisonRow } from './differences';
 import type { SampleStatistics } from '../../../run/shared/sweep/statistics';
 import type { ManySeeds } from './many-seeds';

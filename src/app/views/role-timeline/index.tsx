@@ -10,7 +10,7 @@ import { RoleLegend } from './legend';
 import { Lanes } from './lanes';
 import { Empty, Loading } from '../frame';
 import styles from './role-timeline.module.css';
-import { lanesOf, type Lane } from '../../charts/roles/spans';
+import { lanesOf, type Lane } from '../../../drawing/charts/role-spans';
 import { initialWidthUs, zoomRange, type ChosenRange } from './window';
 
 const ZOOM_FACTOR = 2;

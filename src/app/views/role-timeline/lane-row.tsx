@@ -4,9 +4,9 @@ import { widthOf } from '../../../ui/text-width';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
-import { epochOf, familyOf, roleStyleOf, describeSpan, type RoleFamily } from '../../charts/roles/roles';
+import { epochOf, familyOf, roleStyleOf, describeSpan, type RoleFamily } from '../../../drawing/charts/roles';
 import styles from './role-timeline.module.css';
-import { laneName, type Lane, type Span } from '../../charts/roles/spans';
+import { laneName, type Lane, type Span } from '../../../drawing/charts/role-spans';
 import type { TimeWindow } from './window';
 
 /** One machine over time. */

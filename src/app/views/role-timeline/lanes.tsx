@@ -6,9 +6,9 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { electionPath, describeElection, type Election } from './elections';
 import { LaneRow } from './lane-row';
-import { familyOf, describeSpan } from '../../charts/roles/roles';
+import { familyOf, describeSpan } from '../../../drawing/charts/roles';
 import styles from './role-timeline.module.css';
-import { adjacentTransition, laneName, spansIn, type Lane } from '../../charts/roles/spans';
+import { adjacentTransition, laneName, spansIn, type Lane } from '../../../drawing/charts/role-spans';
 import {
   panRange,
   tickText,

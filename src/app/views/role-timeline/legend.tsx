@@ -1,8 +1,8 @@
 /** The legend of the role timeline. */
 import { KeyList } from '../frame';
-import { familyOf, roleStyleOf } from '../../charts/roles/roles';
+import { familyOf, roleStyleOf } from '../../../drawing/charts/roles';
 import styles from './role-timeline.module.css';
-import type { Lane } from '../../charts/roles/spans';
+import type { Lane } from '../../../drawing/charts/role-spans';
 import { electionPath } from './elections';
 
 /** The meaning of the bars and marks for the roles in these lanes. */

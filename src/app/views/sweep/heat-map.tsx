@@ -1,6 +1,6 @@
 /** The heat map for a sweep over two knobs. */
 import { counted } from '../../../scenario/text/wording';
-import { formatReading } from '../../charts/ticks';
+import { formatReading } from '../../../drawing/charts/ticks';
 import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { openPoint } from './sweeps';
 import { useLab } from '../../state/run/store';

@@ -4,7 +4,7 @@ import { Download } from 'lucide-react';
 import { fileStem } from '../../../scenario/formats/file-names';
 import { Button } from '../../../ui/button';
 import { csvText } from '../../charts/csv';
-import { unitOfFigure } from '../../charts/units';
+import { unitOfFigure } from '../../../drawing/charts/units';
 import { defaultFigure, pointsOf, sweepRows, useSweep, type Sweep } from './sweeps';
 import { saveBlob } from '../../../ui/save-file';
 import { useLab } from '../../state/run/store';

@@ -1,7 +1,7 @@
 /** The line plot for a sweep over one numeric knob. */
 import { useRef } from 'react';
 import { bandPath, pathOf } from '../../charts/path';
-import { formatValueTick, axisFractionOf, valueScale } from '../../charts/ticks';
+import { formatValueTick, axisFractionOf, valueScale } from '../../../drawing/charts/ticks';
 import { useSize } from '../../../ui/use-size';
 import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { useLab } from '../../state/run/store';

@@ -1,6 +1,6 @@
 /** The clickable dot that the sweep's plots draw for each combination of knob values. */
 import { counted } from '../../../scenario/text/wording';
-import { formatReading } from '../../charts/ticks';
+import { formatReading } from '../../../drawing/charts/ticks';
 import { openPoint, type SweepPoint } from './sweeps';
 import { describePoint, type SweepView } from './plot-data';
 import styles from './sweep.module.css';

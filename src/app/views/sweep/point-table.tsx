@@ -1,6 +1,6 @@
 /** The results of a sweep as a table. */
 import { Button } from '../../../ui/button';
-import { formatReading } from '../../charts/ticks';
+import { formatReading } from '../../../drawing/charts/ticks';
 import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { openPoint } from './sweeps';
 import { useLab } from '../../state/run/store';

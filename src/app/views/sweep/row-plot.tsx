@@ -1,6 +1,6 @@
 /** The dot plot for a sweep over one knob with discrete choices. */
 import { useRef } from 'react';
-import { formatReading, formatValueTick, axisFractionOf, valueScale } from '../../charts/ticks';
+import { formatReading, formatValueTick, axisFractionOf, valueScale } from '../../../drawing/charts/ticks';
 import { useSize } from '../../../ui/use-size';
 import { knobTitle, formatKnobValue } from '../comparison/knob-differences';
 import { useLab } from '../../state/run/store';

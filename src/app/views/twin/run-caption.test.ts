@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { builtIn } from '../../../scenario/model/parts';
-import { formatReading } from '../../charts/ticks';
+import { formatReading } from '../../../drawing/charts/ticks';
 import { chain } from '../../../run/testing/sessions';
 import { Session } from '../../../run/session';
 import { figureValue, figuresOf } from '../../../run/shared/sweep/figures';

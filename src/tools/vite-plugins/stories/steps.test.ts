@@ -5,7 +5,7 @@ import { loadLesson } from '../../../labs/lessons';
 import { loadGuide } from '../../../labs/guides';
 import { labEntries, loadLab } from '../../../labs/index';
 import { outageCards } from '../../../labs/outages/cards';
-import { layoutFigure } from '../../../app/charts/model/svg-layout';
+import { layoutFigure } from '../../../drawing/charts/svg-layout';
 import { text } from '../../../drawing/widgets/marks';
 import { flawsOfMarks } from '../../../drawing/widgets/testing/flaws';
 import { readLink } from '../../../app/features/share/read-link';
@@ -151,7 +151,7 @@ describe('the key in the cache', async () => {
     'nodes/serving/service/index.ts',
     'kernel/simulation.ts',
     'drawing/widgets/paint.ts',
-    'app/charts/model/svg.ts',
+    'drawing/charts/svg.ts',
     'ui/theme/tokens.css?raw',
   ])('changes for all with %s', (name) => {
     expect(changedBy(name)).toHaveLength(ALL.length);

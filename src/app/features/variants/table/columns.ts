@@ -4,8 +4,8 @@ import { sampleRange } from '../../../../run/shared/sweep/statistics';
 import { formatRate, formatRatio } from '../../../../scenario/text/signal-format';
 import { labFigureOf } from '../../../../scenario/lab/variants';
 import { formatNumber } from '../../../../ui/format';
-import { latencyFormat } from '../../../charts/model/latency-chart';
-import { hasRequests } from '../../../charts/model/request';
+import { latencyFormat } from '../../../../drawing/charts/latency-chart';
+import { hasRequests } from '../../../../drawing/charts/request';
 import type { OpenLab } from './user-run';
 
 export interface Column {

@@ -3,7 +3,7 @@ import { clipsOf } from '../../../../run/shared/log';
 import { faultOf } from '../../../../scenario/lab/variants';
 import { counted } from '../../../../scenario/text/wording';
 import { formatSpan } from '../../../../ui/format';
-import { titledClips } from '../../../charts/bands';
+import { titledClips } from '../../../../drawing/charts/bands';
 import { sameKnobs } from '../../../state/lesson/store';
 import type { TablePlan } from './plan';
 import type { OpenLab } from './user-run';

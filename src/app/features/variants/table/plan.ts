@@ -11,8 +11,8 @@ import {
   needsId,
   type Variant,
 } from '../../../../scenario/lab/variants';
-import { chartScope, hasOutage } from '../../../charts/model/request';
-import { subjectOf } from '../../../charts/model/subject';
+import { chartScope, hasOutage } from '../../../../drawing/charts/request';
+import { subjectOf } from '../../../../drawing/charts/subject';
 import { changesFor } from '../../../state/lesson/variant';
 import { knobValue } from '../../../state/run/store';
 import { userRunOf, withKnobs, type Input, type OpenLab, type UserRun } from './user-run';

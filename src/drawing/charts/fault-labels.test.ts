@@ -1,0 +1,62 @@
+/** The labels of faults on the charts, after random faults in the labs. */
+import { describe, expect, it } from 'vitest';
+import { freePlays } from '../../labs/testing/free-play';
+import { sessionOf } from '../../labs/testing/runs';
+import { everyNth, takesAll } from '../../labs/testing/sample';
+import type { Fault } from './chart';
+import { Labels, overlap } from './labels';
+import { layoutChart, type ChartStyle } from './layout';
+import { rowOf, type Row } from './row';
+import { subjectOf } from './subject';
+import { labs, rowInputAt } from './testing/playback';
+
+/** The plot of the first chart: in a column, a tablet's row, on a phone, on the stage, and in an image. */
+const STYLES = [
+  { width: 294, height: 130, fontSize: 12, axisPx: 52 },
+  { width: 130, height: 110, fontSize: 12 },
+  { width: 210, height: 75, fontSize: 12 },
+  { width: 380, height: 90, fontSize: 18 },
+  { width: 430, height: 240, fontSize: 13 },
+].map((size): ChartStyle => ({ ...size, namesFaults: true, ground: 'panel' }));
+/** The radius of the dot at the end of a curve. */
+const DOT_PX = 4;
+
+function expectClearLabels({ first: [chart], frame }: Row, style: ChartStyle): void {
+  const { labels, plot } = layoutChart(chart, frame, style);
+  const boxes = labels.map((label) => ({ ...label, ...new Labels(style.fontSize).boxOf(label) }));
+  const ofFaults = boxes.filter(({ ink }) => ink === 'you');
+  for (const box of ofFaults) {
+    expect(box.y + box.height, `${box.text} is in the plot`).toBeLessThanOrEqual(plot.y - DOT_PX);
+    expect(
+      Math.min(box.x, box.y, style.width + 1.5 - box.x - box.width),
+      `${box.text} is cut`,
+    ).toBeGreaterThanOrEqual(0);
+    expect(boxes.filter((other) => other !== box && overlap(box, other))).toEqual([]);
+  }
+  const named = frame.faults.filter(({ words, toUs }) => words !== '' && toUs >= frame.range.fromUs);
+  const text = ofFaults.map((box) => box.text).join(', ');
+  const omitted = Number(/^\+(\d+)/.exec(text)?.[1] ?? 0);
+  const isNamed = ({ words, brief = words }: Fault): boolean =>
+    text.includes(words) ||
+    text.includes(brief) ||
+    brief.startsWith(/^(?:\+\d+, )?(.{3,})…$/.exec(text)?.[1] ?? text);
+  expect(text === '').toBe(named.length === 0);
+  expect(
+    named.slice(omitted).filter((fault) => !isNamed(fault)),
+    text,
+  ).toEqual([]);
+}
+
+describe.each(everyNth(labs, 4, 2))('the labels of faults in $id', ({ lab, lesson }) => {
+  it.each(freePlays(lab, [1, 4], takesAll ? 6 : 2).map((inputs) => ({ inputs })))(
+    'stand above the plot, clear of each other, after $inputs',
+    ({ inputs }) => {
+      const session = sessionOf(lab, { inputs, knobs: lesson?.opening });
+      for (const us of [4_000_000, 7_300_000]) {
+        session.advance(us);
+        const row = rowOf(rowInputAt(session, lab, subjectOf(lab, lesson, null)));
+        for (const style of STYLES) expectClearLabels(row, style);
+      }
+    },
+  );
+});

@@ -1,0 +1,180 @@
+/**
+ * Builds the lesson chart, the first of the row. It plots the lab's main metric (`figure`), and ends at the number that
+ * the narration quotes.
+ */
+import type { LessonChartData, StagedLessonStep, LessonRunSeries } from '../../protocol/messages';
+import type { Counted } from '../../scenario/lab/lesson';
+import type { Ink } from '../../ui/colours';
+import { afterNumber, formatNumber } from '../../ui/format';
+import { formatLessonNumber, numberAt } from '../../app/state/lesson/narration';
+import { formatTime } from './time-axis';
+import { fitAxis } from './axes';
+import type { Chart, Frame, Point, Reading, Series } from './chart';
+import { dots, highest, pointsFromPairs, valueAt, withoutLevelPoints } from './shapes';
+import { stepAt, type ChartedStep, type Subject } from './subject';
+
+export interface LessonInput {
+  subject: Subject;
+  data: LessonChartData;
+  /** For a count of requests, the clients that sent them; empty where that is obvious. */
+  whose: string;
+  frame: Frame;
+  atUs: number;
+  /** The comparison run, used outside lesson steps. */
+  other?: { name: string; data: LessonChartData };
+}
+
+/** The metric over time in one run, with its latest value and caption. */
+interface Curve {
+  points: Point[];
+  value: number;
+  words: string;
+}
+
+export const FAILED_REQUESTS: Counted = { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' };
+export const IN_FLIGHT: Counted = { says: 'requests in flight', metric: 'inFlight', stat: 'last' };
+const MIN_TOP = 4;
+
+/** During a lesson step the chart plots the same samples from which the narration is written. */
+function trackPoints(
+  staged: StagedLessonStep,
+  track: LessonRunSeries,
+  untilUs: number,
+  isRecovery: boolean,
+): Point[] {
+  const { now, everyUs } = staged;
+  const { total = [], figure = [] } = track.numbers;
+  // A recovery metric counts only the end of the step, so its curve is a sliding window of that same length.
+  const windowSamples = isRecovery ? figure.length - 1 - figure.findIndex((value) => value >= 0) : Infinity;
+  const points = total
+    .map((value, i) => ({ us: now.atUs + i * everyUs, value: value - (total[i - windowSamples] ?? 0) }))
+    .filter(({ us }) => us <= untilUs);
+  const isBetweenSamples = !isRecovery && untilUs > (points.at(-1)?.us ?? Infinity);
+  return isBetweenSamples
+    ? [...points, { us: untilUs, value: numberAt(staged, track, 'total', untilUs) }]
+    : points;
+}
+
+function curvesInStep({ data, atUs }: LessonInput, step: ChartedStep, metric: Counted): [Curve, Curve?] {
+  const { staged, firstRun } = step;
+  const recovery = atUs >= staged.toldUs ? step.recovery : undefined;
+  const isCount = metric.stat === 'count';
+  const pointsBeforeStep = isCount
+    ? []
+    : pointsFromPairs(data.points).filter(({ us }) => us < staged.now.atUs);
+  const curveOf = (track: LessonRunSeries, words: string, before: Point[]): Curve => {
+    const points = [...before, ...trackPoints(staged, track, atUs, recovery !== undefined)];
+    return { points, value: points.at(-1)?.value ?? (isCount ? 0 : NaN), words };
+  };
+  if (!firstRun?.figure) return [curveOf(staged.now, recovery ?? metric.says, pointsBeforeStep)];
+  const isSameMetric = firstRun.figure.says === metric.says;
+  const { before, now } = isSameMetric ? firstRun.names : { before: firstRun.figure.says, now: metric.says };
+  // "With it" only makes sense after a sentence that names the fix, so derive a label that stands alone.
+  const current = now === 'with it' ? before.replace(/^without/, 'with') : now;
+  const unit = isSameMetric ? (/^m?s /.exec(metric.says)?.[0] ?? '') : '';
+  return [curveOf(staged.now, unit + current, pointsBeforeStep), curveOf(staged.before, unit + before, [])];
+}
+
+function curvesInFreePlay({ data, other, atUs, frame }: LessonInput, metric: Counted): [Curve, Curve?] {
+  const says = data.member ? metric.says.replace(data.member, 'the busiest server') : metric.says;
+  const words = frame.forecast === undefined ? says : `${says} at ${formatTime(atUs)}`;
+  const current = { points: pointsFromPairs(data.points), value: data.value, words };
+  if (!other) return [current];
+  const points = pointsFromPairs(other.data.points).filter(({ us }) => us <= atUs);
+  const value = valueAt(points, atUs);
+  return Number.isNaN(value)
+    ? [current]
+    : [
+        { ...current, words: 'in this run' },
+        { points, value, words: other.name },
+      ];
+}
+
+function subtitleOf({ stat }: Counted, { sinceUs }: LessonChartData, { forecast }: Frame): string {
+  const when = forecast === undefined ? 'now' : 'forecast';
+  if (stat === 'last') return when;
+  return `${stat === 'count' ? 'total ' : ''}since ${formatTime(sinceUs)}`;
+}
+
+function inksOf(
+  { step, figure }: LessonInput['subject'],
+  { value, points }: Curve,
+  isAfterFault: boolean,
+  atUs: number,
+): { curve: Ink; number: Ink } {
+  if (step?.tone === 'fixed' && value === 0 && atUs < step.staged.toldUs)
+    return { curve: 'acc', number: 'ink' };
+  if (step?.tone === 'fixed')
+    return { curve: highest(points) > 0 ? 'bad' : 'ok', number: value === 0 ? 'ok' : 'ink' };
+  if (!isAfterFault) return { curve: 'acc', number: 'ink' };
+  const curve = (step ? step.tone === 'cost' : figure?.isCost) ? 'warn' : 'bad';
+  return { curve, number: value > 0 ? curve : 'ink' };
+}
+
+/** Whether the step's run ends above the one that it is compared with. The outcome decides, so that nothing swaps. */
+function endsHigher({ now, before, toldUs, everyUs }: StagedLessonStep): boolean {
+  const atOutcome = ({ numbers }: LessonRunSeries): number =>
+    numbers.total?.[(toldUs - now.atUs) / everyUs] ?? NaN;
+  return atOutcome(now) > atOutcome(before);
+}
+
+function readingOf(id: string, { value, words }: Curve, ink: Ink): Reading {
+  const number = value < 1e6 || Number.isNaN(value) ? formatLessonNumber(value) : formatNumber(value);
+  // The name of a run, such as "without keys", is not what the number counts.
+  return { id, number, words: /^with(out)? /.test(words) ? words : afterNumber(number, words), ink, value };
+}
+
+export function lessonChart(input: LessonInput): Chart {
+  const { subject, data, frame, atUs } = input;
+  const metric = subject.figure ?? FAILED_REQUESTS;
+  const step = subject.figure && frame.forecast === undefined ? stepAt(subject, atUs) : null;
+  const [current, other] = step ? curvesInStep(input, step, metric) : curvesInFreePlay(input, metric);
+  const recovery = step && atUs >= step.staged.toldUs ? step.recovery : undefined;
+  const { curve, number } = inksOf(subject, current, data.sinceUs > 0 && data.sinceUs <= atUs + 1, atUs);
+  const isOnTop = !step || endsHigher(step.staged);
+  const endDot = (ofRun: Curve): Point[] => dots(ofRun.points.slice(-1));
+  const series: Series[] = [
+    ...(other
+      ? [
+          {
+            id: 'other',
+            ink: 'ink2',
+            points: withoutLevelPoints(other.points),
+            fill: 'hatch',
+            stroke: 1.5,
+            dash: '4 4',
+          } as const,
+          { id: 'other end', ink: 'ink2', points: endDot(other), stroke: 8 } as const,
+        ]
+      : []),
+    // A solid fill would hide a comparison run that is lower.
+    {
+      id: 'own',
+      ink: curve,
+      points: withoutLevelPoints(current.points),
+      stroke: 2,
+      fill: curve === 'acc' || (other && isOnTop) ? 'tint' : 'solid',
+    },
+    { id: 'own end', ink: curve, points: endDot(current), stroke: 8 },
+  ];
+  const readings = [readingOf('own', current, number), ...(other ? [readingOf('other', other, 'ink2')] : [])];
+  const title = recovery ?? metric.title ?? metric.says;
+  return {
+    id: 'lesson',
+    title: title.charAt(0).toUpperCase() + title.slice(1),
+    subtitle: recovery ? 'now' : [input.whose, subtitleOf(metric, data, frame)].filter(Boolean).join(', '),
+    help: 'The key metric of this lab. A total counts from the first fault or change.',
+    isLesson: true,
+    readings: isOnTop ? readings : readings.reverse(),
+    series,
+    ...fitAxis(series, frame.range, MIN_TOP),
+    formatTop: formatLessonNumber,
+    table: {
+      unit: '',
+      columns: [current, ...(other ? [other] : [])].map(({ words, points }) => ({
+        title: other ? words : metric.says,
+        points,
+      })),
+    },
+  };
+}

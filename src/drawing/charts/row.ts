@@ -1,0 +1,230 @@
+/** Builds the row of charts for one point in time. Pure: the page, exported videos and story pages all use it. */
+import type { Clip, Mark, ChartRowData, LessonChartData, SignalData } from '../../protocol/messages';
+import { currentChartId, type SignalScope } from '../../scenario/lab/signals';
+import { bandsFor, briefLabelOf } from './bands';
+import { isMoment } from './slider-range';
+import type { Range } from './time-axis';
+import { chartScope, hasRequests, labSpecs, nodeSpecs, type RowConfig } from './request';
+import type { FixedAxes } from './axes';
+import type { Chart, EarlierChart, Fault, Frame } from './chart';
+import { labChart } from './lab-chart';
+import { latencyChart } from './latency-chart';
+import { FAILED_REQUESTS, IN_FLIGHT, lessonChart } from './lesson-chart';
+import { LESSON_PLOTS, lessonPlotOf } from './lesson-plot';
+import { rangeAt } from './ranges';
+import { rolesChart } from './roles-chart';
+import { hitRatioChart, inFlightChart, throughputChart, type SignalInput } from './signal-charts';
+import { stepAt, type ChartedStep } from './subject';
+
+export interface RowInput extends RowConfig {
+  range: Range;
+  data: ChartRowData;
+  clips: readonly Clip[];
+  marks: readonly Mark[];
+  /** Nodes that are not part of the system now. */
+  absent: ReadonlySet<string>;
+  /** The comparison run: the one that a lesson step refers to (`isFirstRun`), or another that the user compares. */
+  other?: { name: string; data: ChartRowData; isFirstRun: boolean };
+  /** The previewed outcome of an action. `words` is its label. */
+  forecast?: { words: string; data: ChartRowData };
+  /** By id, the charts of the previous row, so that they do not change what they plot back and forth. */
+  earlier?: (id: string) => EarlierChart | undefined;
+}
+
+export interface Row {
+  frame: Frame;
+  /** The charts of the main row. `more` holds those that *More charts* adds. */
+  first: Chart[];
+  more: Chart[];
+  signals: SignalData;
+  /** Whose requests the signals count. */
+  scope: SignalScope;
+  /** The comparison run. */
+  other?: SignalInput['other'];
+  /** The simulated time up to which there is data. */
+  atUs: number;
+}
+
+/** A chart that is shown alone has space for more lines. */
+const MAX_LINES = { inRow: 3, alone: 6 };
+const MAX_NAMED_CLIENTS = 2;
+
+function faultsOf({ clips, subject, data }: RowInput): Fault[] {
+  const { step, figure } = subject;
+  if (data.acts.length > 0)
+    return data.acts.map(({ node, us }) => ({
+      fromUs: us,
+      toUs: us,
+      words: `${node} ${figure?.acts?.says ?? ''}`,
+    }));
+  const startedClips = bandsFor(clips).filter(({ input }) => input.atUs <= data.atUs + 1);
+  return startedClips.map((clip, i) => {
+    const { atUs, action, target } = clip.input;
+    const isReplaced =
+      action === 'set' && startedClips.slice(i + 1).some(({ input }) => input.target === target);
+    return {
+      fromUs: atUs,
+      toUs: isMoment(clip) ? atUs : Math.min(data.atUs, clip.endsAtUs ?? Infinity),
+      // A lesson step has one label for all its inputs, and a setting is labelled only at its last change.
+      words: step?.fault ? (i === 0 ? step.fault : '') : isReplaced ? '' : clip.words,
+      brief: step?.fault ? undefined : briefLabelOf(clip),
+    };
+  });
+}
+
+/** The clients whose requests count, unless they are a single group and there are no others. */
+function whoseRequests({ data: { signals }, opened }: RowInput): string {
+  const groups = new Set(opened.nodes.flatMap(({ isSource, group }) => (isSource ? group : [])));
+  const names = signals.whose.length > 0 ? signals.whose : groups.size > 1 ? [...groups] : [];
+  if (names.length <= MAX_NAMED_CLIENTS) return names.join(' + ');
+  return signals.whose.length > 0 ? `${names.length} clients` : 'all clients';
+}
+
+function signalInput(
+  input: RowInput,
+  frame: Frame,
+  pick: (data: ChartRowData) => SignalData | null,
+  prefix = '',
+): SignalInput | null {
+  const { data, forecast, other, subject } = input;
+  const [own, compared] = [pick(forecast?.data ?? data), other && !forecast ? pick(other.data) : null];
+  return (
+    own && {
+      data: own,
+      frame,
+      atUs: (forecast?.data ?? data).atUs,
+      lab: prefix === '' ? input.lab : {},
+      whose: prefix === '' ? whoseRequests(input) : '',
+      present: forecast && pick(data)?.now,
+      other:
+        other && compared
+          ? { ...other, windows: compared.windows.filter(({ toUs }) => toUs <= other.data.atUs) }
+          : undefined,
+      isInStep: !forecast && stepAt(subject, data.atUs) !== null,
+      earlier: (id) => input.earlier?.(prefix + id),
+    }
+  );
+}
+
+function inFlightData({ signals, atUs }: ChartRowData, sinceUs: number): LessonChartData {
+  const points = signals.windows.flatMap(({ toUs, inFlight }) => [Math.min(toUs, atUs), inFlight]);
+  return { sinceUs, points, value: signals.now.inFlight };
+}
+
+function lessonOf(input: RowInput, frame: Frame): Chart[] {
+  const { subject, forecast, other, opened, marks } = input;
+  const data = forecast?.data ?? input.data;
+  const { lesson, atUs, quorums } = data;
+  if (!lesson) return [];
+  // A forecast does not record role changes.
+  if (subject.showsRoles && !forecast)
+    return [
+      rolesChart({ nodes: opened.nodes, marks, clips: input.clips, quorums, frame, sinceUs: lesson.sinceUs }),
+    ];
+  const plots = lessonPlotOf(input, data, input.earlier?.('lesson'));
+  const plotted = LESSON_PLOTS[plots];
+  const read = (one: ChartRowData): LessonChartData | null =>
+    plotted === 'inFlight' ? inFlightData(one, lesson.sinceUs) : one[plotted];
+  const figure = { lesson: subject.figure, failed: FAILED_REQUESTS, inFlight: IN_FLIGHT }[plotted];
+  const compared = other?.isFirstRun === false && !forecast ? read(other.data) : null;
+  return [
+    {
+      plots,
+      ...lessonChart({
+        subject: { ...subject, figure },
+        data: read(data) ?? lesson,
+        whose: plotted === 'lesson' && figure ? '' : whoseRequests(input),
+        frame,
+        atUs,
+        other: other && compared ? { name: other.name, data: compared } : undefined,
+      }),
+    },
+  ];
+}
+
+function declaredCharts(input: RowInput, frame: Frame): { own: Chart[]; ofNode: Chart[] } {
+  const { opened, absent, forecast, other, node } = input;
+  const { charts, stepUs, atUs } = forecast?.data ?? input.data;
+  const labCharts = labSpecs(input);
+  const all = [...labCharts, ...nodeSpecs(input)].flatMap((spec) => {
+    const data = charts.find(({ id }) => id === spec.id);
+    const compared =
+      other?.isFirstRun === false && !forecast
+        ? other.data.charts.find(({ id }) => id === spec.id)
+        : undefined;
+    if (!data) return [];
+    return labChart({
+      ...{ spec, data, absent, frame, stepUs, nodes: opened.nodes, wholeUs: atUs - (atUs % stepUs) },
+      other: other && compared && { name: other.name, data: compared },
+      earlier: input.earlier?.(spec.id),
+      maxLines: typeof input.charts === 'object' ? MAX_LINES.alone : MAX_LINES.inRow,
+    });
+  });
+  return {
+    own: all.slice(0, labCharts.length),
+    ofNode: all.slice(labCharts.length).map((chart) => ({ ...chart, node })),
+  };
+}
+
+function nodeSignals(input: RowInput, frame: Frame): Chart[] {
+  const signals = signalInput(input, frame, ({ node }) => node, 'node-');
+  if (!signals) return [];
+  const { hasCache, hasLatency } = signals.data;
+  return [
+    throughputChart(signals),
+    ...(hasLatency ? [latencyChart(signals)] : []),
+    ...(hasCache ? [hitRatioChart(signals)] : []),
+  ].map((chart) => ({ ...chart, id: `node-${chart.id}`, node: input.node, exemplars: undefined }));
+}
+
+export function rowOf(input: RowInput): Row {
+  const { range, data, forecast, charts, opened, lab } = input;
+  const frame = { range, playheadUs: data.atUs, faults: faultsOf(input), forecast: forecast?.words };
+  const { signals, atUs } = forecast?.data ?? data;
+  const scope = chartScope(input);
+  const { own: labCharts, ofNode } = declaredCharts(input, frame);
+  const signalsInput = hasRequests(opened) ? signalInput(input, frame, (one) => one.signals) : null;
+  const standardCharts = signalsInput
+    ? [
+        ...(signals.hasCache ? [hitRatioChart(signalsInput)] : []),
+        throughputChart(signalsInput),
+        latencyChart(signalsInput),
+      ]
+    : [];
+  const inFlight = signalsInput && charts !== 'row' ? [inFlightChart(signalsInput)] : [];
+  if (typeof charts === 'object') {
+    const id = currentChartId(charts.id, lab.charts);
+    return {
+      frame,
+      signals,
+      scope,
+      atUs,
+      first: [...labCharts, ...standardCharts, ...inFlight].filter((chart) => chart.id === id),
+      more: [],
+    };
+  }
+  const first = signalsInput
+    ? [...lessonOf(input, frame), ...standardCharts]
+    : labCharts.splice(0, MAX_LINES.inRow);
+  // The selected node's charts come before the lab's other charts, so that they are visible without scrolling.
+  return {
+    frame,
+    signals,
+    scope,
+    other: signalsInput?.other,
+    atUs,
+    first,
+    more: [...inFlight, ...nodeSignals(input, frame), ...ofNode, ...labCharts],
+  };
+}
+
+/**
+ * The axes of a lesson step, which hold from its first frame to its outcome.
+ * @param data the precomputed run of the step, for `outcomeRequestOf`
+ */
+export function stepAxesOf(input: RowInput, step: ChartedStep, data: ChartRowData): FixedAxes {
+  // A recovery metric replaces the lesson's total only at the outcome.
+  const subject = { ...input.subject, step: { ...step, recovery: undefined } };
+  const { first, more } = rowOf({ ...input, subject, data, range: rangeAt(subject, step.staged.toldUs) });
+  return [...first, ...more].map(({ id, title, top }) => ({ id, title, top }));
+}
