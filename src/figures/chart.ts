@@ -3,8 +3,8 @@ import { box, line, outline, text, type Mark, type PathSegment } from '../drawin
 import { US_PER_S } from '../kernel/shared/time';
 import { clipsOf } from '../run/shared/log';
 import type { ChartPart } from '../scenario/lab/story-figure';
-import { formatNumber } from '../ui/format';
-import { widthOf } from '../ui/text-width';
+import { formatNumber } from '../drawing/text/format';
+import { widthOf } from '../drawing/text/text-width';
 import { wordOfInput } from './faults';
 import { dot } from './flow/looks';
 import type { Room } from './flow/places';

@@ -1,6 +1,6 @@
 /** Fits a drawing into a room. */
 import { flattenMarks, type FlatMark, type Mark, type PathSegment } from '../drawing/widgets/marks';
-import { USUAL_SIZE } from '../ui/text-width';
+import { USUAL_SIZE } from '../drawing/text/text-width';
 
 interface Size {
   width: number;

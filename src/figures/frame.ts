@@ -4,7 +4,7 @@ import { loadRenderers } from '../drawing/widgets/renderers';
 import { drawStill, type StillLayout } from '../app/features/export/still';
 import { isCut } from '../kernel/network';
 import type { ChartPart, ColourKey, FigurePart, Look, StoryFigure } from '../scenario/lab/story-figure';
-import { widthOf } from '../ui/text-width';
+import { widthOf } from '../drawing/text/text-width';
 import { brightened } from './bright';
 import { drawChart, peakOf } from './chart';
 import { fitted } from './fit';

@@ -10,7 +10,7 @@ import { requireMetrics } from '../run/metrics/metrics-of';
 import type { Session } from '../run/session';
 import type { Amount, Colour, FigureView, NodeReading } from '../scenario/lab/story-figure';
 import type { Lab } from '../scenario/lab/types';
-import { formatNumber } from '../ui/format';
+import { formatNumber } from '../drawing/text/format';
 
 interface Read {
   lab: Lab;

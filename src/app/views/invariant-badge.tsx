@@ -1,6 +1,6 @@
 /** The badge that reports violated invariants. A click on it seeks to the violation and shows its causes. */
 import { CircleAlert } from 'lucide-react';
-import { formatSince } from '../../ui/format';
+import { formatSince } from '../../drawing/text/format';
 import { violationsToShow } from '../state/lesson/violations';
 import { currentLessonStep, lessonFor } from '../state/lesson/store';
 import { awaitsPrediction, useGuide } from '../state/guide';

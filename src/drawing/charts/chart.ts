@@ -1,5 +1,5 @@
 /** The data model of a chart. Recharts renders it on the page, and `svg.ts` renders it without a browser. */
-import type { Ink } from '../../ui/colours';
+import type { Ink } from '../pens/colours';
 import type { Range } from './time-axis';
 import type { Exemplars } from './exemplars';
 

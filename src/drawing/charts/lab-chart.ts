@@ -1,8 +1,8 @@
 /** Builds a chart from a `ChartSpec` that a lab declares. */
 import type { ChartData } from '../../protocol/messages';
 import { isLevel, type ChartSeries, type ChartSpec } from '../../scenario/lab/chart-spec';
-import type { Ink } from '../../ui/colours';
-import { epochInk } from '../../ui/epochs';
+import type { Ink } from '../pens/colours';
+import { epochInk } from '../pens/epochs';
 import { formatLatency } from '../../scenario/text/signal-format';
 import { formatReading } from './ticks';
 import { formatTime } from './time-axis';

@@ -1,6 +1,6 @@
 /** Places the labels of a chart so that no two overlap. */
-import type { Ink } from '../../ui/colours';
-import { widthOf } from '../../ui/text-width';
+import type { Ink } from '../pens/colours';
+import { widthOf } from '../text/text-width';
 import { pixelOf, type Range } from './time-axis';
 import type { Chart, Point, Series } from './chart';
 

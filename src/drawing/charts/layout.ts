@@ -1,6 +1,6 @@
 /** Lays out a chart in pixels: the plot area, the labels, and the rectangles under and over its series. */
-import type { Ink } from '../../ui/colours';
-import { widthOf } from '../../ui/text-width';
+import type { Ink } from '../pens/colours';
+import { widthOf } from '../text/text-width';
 import { formatTime, pixelOf } from './time-axis';
 import type { Chart, Frame } from './chart';
 import { diamondAt } from './exemplars';

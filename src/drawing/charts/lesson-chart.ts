@@ -4,9 +4,9 @@
  */
 import type { LessonChartData, StagedLessonStep, LessonRunSeries } from '../../protocol/messages';
 import type { Counted } from '../../scenario/lab/lesson';
-import type { Ink } from '../../ui/colours';
-import { afterNumber, formatNumber } from '../../ui/format';
-import { formatLessonNumber, numberAt } from '../../app/state/lesson/narration';
+import type { Ink } from '../pens/colours';
+import { afterNumber, formatNumber } from '../text/format';
+import { formatLessonNumber, numberAt } from '../text/lesson-narration';
 import { formatTime } from './time-axis';
 import { fitAxis } from './axes';
 import type { Chart, Frame, Point, Reading, Series } from './chart';

@@ -1,5 +1,5 @@
 /** The attributes with which a chart is drawn, for Recharts and for the SVG writer alike. */
-import type { Ink } from '../../ui/colours';
+import type { Ink } from '../pens/colours';
 import type { Series } from './chart';
 import type { Label } from './labels';
 import type { ChartStyle, Patch } from './layout';

@@ -1,8 +1,8 @@
 /** Builds the lesson chart of a leader-based protocol: each server's role over time, and the time without a leader. */
 import type { RunDescription } from '../../protocol/messages';
 import { splitByQuorum, type ClusterHistory, type QuorumLoss } from '../../run/shared/quorum';
-import type { Ink } from '../../ui/colours';
-import { epochInk } from '../../ui/epochs';
+import type { Ink } from '../pens/colours';
+import { epochInk } from '../pens/epochs';
 import { epochOf, familyOf, roleStyleOf } from './roles';
 import { lanesOf, spansIn, type Lane, type Span } from './role-spans';
 import { formatTime, type Range } from './time-axis';

@@ -14,7 +14,7 @@ import { Session } from '../../run/session';
 import type { SignalScope } from '../../scenario/lab/signals';
 import type { Lab } from '../../scenario/lab/types';
 import { formatLatency, formatRate, formatRatio } from '../../scenario/text/signal-format';
-import { lessonStepSentence } from '../../app/state/lesson/narration';
+import { lessonStepSentence } from '../text/lesson-narration';
 import { pixelOf } from './time-axis';
 import { chartScope } from './request';
 import type { Point } from './chart';

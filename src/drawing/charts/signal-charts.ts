@@ -1,7 +1,7 @@
 /** Builds the charts of throughput, hit ratio and requests in flight. Such request metrics are called signals. */
 import type { SignalData, Signals } from '../../protocol/messages';
 import type { LabSignals } from '../../scenario/lab/chart-spec';
-import type { Ink } from '../../ui/colours';
+import type { Ink } from '../pens/colours';
 import { formatRate, formatRatio, throughputUnit } from '../../scenario/text/signal-format';
 import { formatTime } from './time-axis';
 import { fitAxis } from './axes';

@@ -11,7 +11,7 @@ import {
 import type { StepGrid } from '../../scenario/lab/signals';
 import type { Lab } from '../../scenario/lab/types';
 import { variantFigure, type ChartedChoice } from '../../scenario/lab/variants';
-import { runLabelsOf, faultLabelOfStep } from '../../app/state/lesson/narration';
+import { runLabelsOf, faultLabelOfStep } from '../text/lesson-narration';
 
 /** What the lesson chart plots. */
 export interface Subject {

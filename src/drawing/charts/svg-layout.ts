@@ -1,6 +1,6 @@
 /** Lays out a whole chart without a browser: the title, the headline numbers and the plot. */
-import type { Ink } from '../../ui/colours';
-import { widthOf } from '../../ui/text-width';
+import type { Ink } from '../pens/colours';
+import { widthOf } from '../text/text-width';
 import type { Chart, Frame, Reading } from './chart';
 import type { Label } from './labels';
 import { layoutChart, type Layout, type ChartStyle } from './layout';

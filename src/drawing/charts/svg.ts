@@ -1,5 +1,5 @@
 /** Writes a chart as SVG, for files and for pages without scripts. */
-import { widthOf } from '../../ui/text-width';
+import { widthOf } from '../text/text-width';
 import { pixelOf } from './time-axis';
 import type { Chart, Frame, Point, Series } from './chart';
 import type { Box } from './labels';

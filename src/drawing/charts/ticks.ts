@@ -1,5 +1,5 @@
 /** Computes the value axis: its ends, the numbers on it, and the text of these numbers. */
-import { formatNumber, formatWithUnit, MANY_MS } from '../../ui/format';
+import { formatNumber, formatWithUnit, MANY_MS } from '../text/format';
 
 /** An axis of values. */
 export interface ValueScale {

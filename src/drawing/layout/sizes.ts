@@ -1,5 +1,5 @@
 /** Widths and heights of cards at each level of detail. */
-import { widthOf } from '../../ui/text-width';
+import { widthOf } from '../text/text-width';
 import type { Level, DiagramNode } from './types';
 
 /** The size classes of cards outside collapsed groups. `slim` is a narrow `plain` card. */

@@ -3,7 +3,7 @@
  * an arrow lists alternative wordings, separated by `|`; the first that fits is used. Pure.
  */
 import type { Arrow, RunDescription, DetailsView } from '../../protocol/messages';
-import { widthOf } from '../../ui/text-width';
+import { widthOf } from '../text/text-width';
 import type { Box, Point } from '../../app/diagram/canvas/geometry';
 import type { Card } from '../layout/types';
 import { disc, group, line, outline, text, type Ink, type PathSegment, type Mark } from './marks';

@@ -9,7 +9,7 @@ import { ALARM_INKS, dimmed } from './dim';
 import { rendererOf, widgetsOf } from './renderers';
 import { box, group, text, type Ink, type Mark, type TextStyle } from './marks';
 import { withStrip } from './strip';
-import { widthOf } from '../../ui/text-width';
+import { widthOf } from '../text/text-width';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth, labelledValueText } from './text';
 
 export interface CardInput extends Size {

@@ -13,7 +13,7 @@ import {
   type Mark,
   type Paint,
 } from './marks';
-import { widthOf } from '../../ui/text-width';
+import { widthOf } from '../text/text-width';
 
 export function tick({ x, y }: Point, stroke: Ink = 'acc'): Mark {
   const legs: PathSegment[] = [

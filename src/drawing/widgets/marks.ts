@@ -3,7 +3,7 @@
  * tests all get the same one. Lengths are CSS pixels.
  */
 import type { Box, Point } from '../../app/diagram/canvas/geometry';
-import type { Ink } from '../../ui/colours';
+import type { Ink } from '../pens/colours';
 
 export type { Ink };
 

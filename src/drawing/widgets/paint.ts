@@ -1,7 +1,7 @@
 /** Renders the marks of widgets to a canvas-like `Pen`, for exported images and videos. */
 import { flattenMarks, ORIGIN, type Dots, type Ink, type Mark, type Shape } from './marks';
-import { USUAL_SIZE } from '../../ui/text-width';
-import type { Pen } from '../../ui/pen';
+import { USUAL_SIZE } from '../text/text-width';
+import type { Pen } from '../pens/pen';
 
 /** Resolves a theme token to its value. */
 export type Tokens = (name: Ink | 'sans') => string;

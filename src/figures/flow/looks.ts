@@ -1,9 +1,9 @@
 /** The shape and colour of each kind of message. Colour is never the only difference. */
 import type { Box } from '../../app/diagram/canvas/geometry';
-import { arcSegments } from '../../app/diagram/still/marks-pen';
+import { arcSegments } from '../../drawing/pens/marks-pen';
 import { around, box, line, outline, text, type Ink, type Mark } from '../../drawing/widgets/marks';
 import type { Look } from '../../scenario/lab/story-figure';
-import { widthOf } from '../../ui/text-width';
+import { widthOf } from '../../drawing/text/text-width';
 
 export interface Point {
   x: number;

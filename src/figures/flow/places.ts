@@ -6,7 +6,7 @@ import type { Input } from '../../kernel/shared/input';
 import type { SimNode } from '../../kernel/world';
 import { dialOf } from '../../run/cards/summaries';
 import type { FlowPart, Place } from '../../scenario/lab/story-figure';
-import { widthOf } from '../../ui/text-width';
+import { widthOf } from '../../drawing/text/text-width';
 import { wordOfInput, wordOfSlow } from '../faults';
 import { inkOf, viewOf } from '../readings';
 import type { FigureRun } from '../run';

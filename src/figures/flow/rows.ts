@@ -1,7 +1,7 @@
 /** The rows inside a node of a flow. Their heights follow from the figure alone, so nothing moves as the run plays. */
 import { around, box, flattenMarks, outline, text, type Mark } from '../../drawing/widgets/marks';
 import type { Cell, FigureView, NodeReading, Place } from '../../scenario/lab/story-figure';
-import { widthOf } from '../../ui/text-width';
+import { widthOf } from '../../drawing/text/text-width';
 import { inkOf } from '../readings';
 import { widgetMarks } from '../widget';
 import { dot, lookMarks, LOOKS, RADIUS, ring, type Point } from './looks';

@@ -1,6 +1,6 @@
 /** Paints the frames of a figure over its still, which keeps the place and stays for print. */
 import { drawMarks } from '../../drawing/widgets/paint';
-import { readTokens } from '../../ui/colours';
+import { readTokens } from '../../drawing/pens/colours';
 import type { Picture } from '../messages';
 
 let tokens = new Map<string, string>();

@@ -1,6 +1,6 @@
 /** The steps of a lab or an outage as runs, each with the sentence that the page says there and a link to it. */
-import { withKeyNames } from '../../app/features/narration/key-names';
-import { lessonStepSentence } from '../../app/state/lesson/narration';
+import { withKeyNames } from '../../drawing/text/key-names';
+import { lessonStepSentence } from '../../drawing/text/lesson-narration';
 import type { Input } from '../../kernel/shared/input';
 import { US_PER_S } from '../../kernel/shared/time';
 import { loadLesson } from '../../labs/lessons';

@@ -1,5 +1,5 @@
 /** The runs that the control of a step's figure chooses between, and the time that each plays. */
-import { runLabelsOf } from '../../app/state/lesson/narration';
+import { runLabelsOf } from '../../drawing/text/lesson-narration';
 import type { Input } from '../../kernel/shared/input';
 import { US_PER_S } from '../../kernel/shared/time';
 import { stageLessonStep, type StagedLessonStep } from '../../run/lesson/stage';

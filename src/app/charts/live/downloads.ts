@@ -1,5 +1,5 @@
 /** Saves a chart as a file. No data are sent over the network. */
-import { readTokens } from '../../../ui/colours';
+import { readTokens } from '../../../drawing/pens/colours';
 import { pngOf, saveBlob } from '../../../ui/save-file';
 import { csvOf } from '../csv';
 import type { Chart, Frame } from '../../../drawing/charts/chart';

@@ -1,6 +1,6 @@
 /** Pointer and keyboard handling that lets a chart or timeline move the playhead like a slider. */
 import type { HTMLAttributes, KeyboardEvent, PointerEvent } from 'react';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { stepOf } from '../../../drawing/charts/slider-range';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SummaryView } from '../../../protocol/messages';
-import { afterNumber } from '../../../ui/format';
+import { afterNumber } from '../../../drawing/text/format';
 import {
   fitsStatus,
   stuckRequestCount,

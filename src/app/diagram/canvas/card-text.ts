@@ -4,8 +4,8 @@
  */
 import type { SummaryView, Tone } from '../../../protocol/messages';
 import { formatRate, formatRatio } from '../../../scenario/text/signal-format';
-import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
-import { widthOf } from '../../../ui/text-width';
+import { afterNumber, formatGlance, formatNumber } from '../../../drawing/text/format';
+import { widthOf } from '../../../drawing/text/text-width';
 import { nameWidth } from '../../../drawing/layout/sizes';
 import type { Card } from '../../../drawing/layout/types';
 import { faultLabel, faultOf } from '../../state/fault-labels';

@@ -2,7 +2,7 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { type Flash, type Frame } from '../../../protocol/messages';
-import type { Pen } from '../../../ui/pen';
+import type { Pen } from '../../../drawing/pens/pen';
 import type { Diagram } from '../../../drawing/layout/types';
 import { currentLessonStep } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
@@ -22,7 +22,7 @@ import { type Box } from './geometry';
 import { displayedFlashAge } from './reduced-motion';
 import styles from './canvas.module.css';
 import { measureLinks, sentCounters, type LinkRates } from './link-rates';
-import { readPalette } from '../../../ui/colours';
+import { readPalette } from '../../../drawing/pens/colours';
 import { useReplacedLinks } from './replaced';
 import type { Scene } from './scene';
 import { framesOf, useDownIds, useSide } from './side';

@@ -9,7 +9,7 @@ import { GlyphMark } from '../../../ui/glyph';
 import { Slots } from '../../../ui/meter';
 import { Tip } from '../../../ui/tip';
 import { useLessonStepNodes, useLessonStepFault } from '../../state/lesson/step-nodes';
-import { afterNumber } from '../../../ui/format';
+import { afterNumber } from '../../../drawing/text/format';
 import { CanExpand, toggleCard, useExpandedGroupOf } from '../detail/open-cards';
 import { OpenedDetail } from '../detail/parts';
 import { useIsHighlighted } from '../../state/hovered-link';

@@ -1,5 +1,5 @@
 /** Finds room for the buttons + and − of a group, and their label. Pure. */
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { cheapest, inflateBox, unionOfBoxes } from '../../../drawing/layout/boxes';
 import type { Diagram } from '../../../drawing/layout/types';
 import { boxesOverlap, type Box } from './geometry';

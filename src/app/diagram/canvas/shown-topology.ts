@@ -1,8 +1,8 @@
 /** A registry of the topology diagram that is on screen, for image export. */
-import type { Pen } from '../../../ui/pen';
+import type { Pen } from '../../../drawing/pens/pen';
 import type { Diagram } from '../../../drawing/layout/types';
 import type { Box } from './geometry';
-import type { Palette } from '../../../ui/colours';
+import type { Palette } from '../../../drawing/pens/colours';
 import type { Scene } from './scene';
 
 /** The boxes of the cards, the colours, and the functions that draw the rest of the topology. */

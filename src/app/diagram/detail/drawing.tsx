@@ -1,6 +1,6 @@
 /** Renders marks, the drawing primitives of widgets, as SVG elements. */
 import type { PathSegment, Mark, Shape } from '../../../drawing/widgets/marks';
-import { USUAL_SIZE } from '../../../ui/text-width';
+import { USUAL_SIZE } from '../../../drawing/text/text-width';
 import styles from './detail.module.css';
 
 const fixed = (value: number): string => String(Math.round(value * 10) / 10);

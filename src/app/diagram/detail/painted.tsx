@@ -1,7 +1,7 @@
 /** Paints the marks of an expanded card on a 2D canvas during playback. */
 import { useStore } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
-import { readTokens } from '../../../ui/colours';
+import { readTokens } from '../../../drawing/pens/colours';
 import { pixelRatioOf } from '../../../ui/fit-canvas';
 import type { Size } from '../../../ui/use-size';
 import type { Mark } from '../../../drawing/widgets/marks';

@@ -1,6 +1,6 @@
 /** Formats the field names and values of plain data, such as a node's state, for display. Pure. */
 import type { NodeDetails, Plain } from '../../../protocol/messages';
-import { formatMoment, formatNumber } from '../../../ui/format';
+import { formatMoment, formatNumber } from '../../../drawing/text/format';
 
 export function entriesOf(value: Plain): [string, Plain][] {
   if (Array.isArray(value)) return (value as readonly Plain[]).map((item, i) => [String(i + 1), item]);

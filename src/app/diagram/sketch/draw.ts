@@ -17,7 +17,7 @@ import {
   type TextStyle,
 } from '../../../drawing/widgets/marks';
 import { cross } from '../../../drawing/widgets/icons';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { middleOf } from '../../../drawing/layout/curves';
 import type { Diagram } from '../../../drawing/layout/types';
 import { SketchRouter, directPath, PILL_HEIGHT, type Path } from './router';

@@ -2,8 +2,8 @@
 import type { Glyph, SummaryView } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/lab/signals';
 import { formatRate, formatRatio, throughputUnit } from '../../../scenario/text/signal-format';
-import { afterNumber } from '../../../ui/format';
-import { widthOf } from '../../../ui/text-width';
+import { afterNumber } from '../../../drawing/text/format';
+import { widthOf } from '../../../drawing/text/text-width';
 import { formatReading } from '../canvas/card-text';
 import { errorRateLabel, signalLabels, throughputLabel } from '../canvas/client-labels';
 import type { Point } from '../canvas/geometry';

@@ -2,7 +2,7 @@
  * Draws an expanded card for a static image. A narrow header omits its metric or its setting, so these are added in
  * small lines below it. Pure.
  */
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { drawDetail, headY, type CardInput } from '../../../drawing/widgets/card';
 import { flattenMarks, text, type Mark, type TextStyle } from '../../../drawing/widgets/marks';
 import { wrapText, labelledValueText, STRESS_INK } from '../../../drawing/widgets/text';

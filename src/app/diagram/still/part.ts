@@ -9,7 +9,7 @@ import type {
   SummaryView,
   Traffic,
 } from '../../../protocol/messages';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { activeClips } from '../../state/run/active-faults';
 import type { Box, Point } from '../canvas/geometry';
 import {

@@ -3,8 +3,8 @@
  * shows them when a lesson step pauses. Pure.
  */
 import type { SummaryView, DetailsView, Traffic } from '../../../protocol/messages';
-import { paletteOf } from '../../../ui/colours';
-import { widthOf } from '../../../ui/text-width';
+import { paletteOf } from '../../../drawing/pens/colours';
+import { widthOf } from '../../../drawing/text/text-width';
 import { faultLabelOf, activeClips } from '../../state/run/active-faults';
 import { statusOf } from '../canvas/card-text';
 import { drawLinks, drawMessages } from '../canvas/draw';
@@ -25,7 +25,7 @@ import { nodesCutOffBy, wallsAround } from '../../../drawing/layout/walls';
 import { drawCollapsed, cardMetricsOf } from './collapsed-card';
 import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from './condition';
 import { glyphMarks } from './glyphs';
-import { MarksPen } from './marks-pen';
+import { MarksPen } from '../../../drawing/pens/marks-pen';
 import { drawExpanded } from './expanded-card';
 import { boundsOf, legendMarks, polyline, type StillPart, type RunSnapshot } from './part';
 

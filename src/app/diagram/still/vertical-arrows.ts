@@ -1,6 +1,6 @@
 /** Draws the vertical arrows between two cards of the phone layout, side by side, each labelled at its right. Pure. */
 import type { Arrow } from '../../../protocol/messages';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { arrowMarks } from '../../../drawing/widgets/arrows';
 import { disc, text, type Ink, type Mark, type TextStyle } from '../../../drawing/widgets/marks';
 import { dimmed } from '../../../drawing/widgets/dim';

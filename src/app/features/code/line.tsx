@@ -2,7 +2,7 @@
 import { Fragment, memo } from 'react';
 import type { CodeLine } from '../../../scenario/lab/story';
 import { classes } from '../../../ui/classes';
-import { cssPercent } from '../../../ui/format';
+import { cssPercent } from '../../../drawing/text/format';
 import { spokenLine, type PanelLine, type Remark } from './lines';
 import styles from './listing.module.css';
 import { DECIDED_TAG, measureRemark, piecesOf, rowsOf, type Row, type ValueLabel } from './rows';

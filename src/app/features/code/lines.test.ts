@@ -6,7 +6,7 @@ import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import type { FunctionCounts } from '../../../protocol/messages';
 import { lineText } from '../../../run/shared/listing';
 import type { ShownFunction } from '../../../scenario/lab/shown-code';
-import { formatCount } from '../../../ui/format';
+import { formatCount } from '../../../drawing/text/format';
 import { countedLines, inCallOrder, litLines, probeOfLine, spokenLine, type PanelLine } from './lines';
 import { measureRemark, piecesOf, rowsOf, valueLabel } from './rows';
 import { describeIdleCounts, describeLastCall, describeMiss } from './words';

@@ -2,7 +2,7 @@
 import type { CodeCall, CodeEvent, FunctionCounts } from '../../../protocol/messages';
 import { lineAt, litListing, plainListing, type ListedLine, type Values } from '../../../run/shared/listing';
 import type { Probe, ShownFunction } from '../../../scenario/lab/shown-code';
-import { formatCount } from '../../../ui/format';
+import { formatCount } from '../../../drawing/text/format';
 
 /** What stands at the right of a line. */
 export interface Remark {

@@ -5,7 +5,7 @@ import type { CodeCall } from '../../../protocol/messages';
 import type { ShownFunction } from '../../../scenario/lab/shown-code';
 import { IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 import { useSize } from '../../../ui/use-size';
 import colours from './colours.module.css';
 import { FunctionLines } from './function-lines';

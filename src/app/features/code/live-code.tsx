@@ -5,7 +5,7 @@ import type { CodeCall, CodeEvent } from '../../../protocol/messages';
 import type { ShownFunction } from '../../../scenario/lab/shown-code';
 import { functionsOf } from '../../../scenario/lab/variants';
 import { classes } from '../../../ui/classes';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { useMedia } from '../../../ui/use-media';
 import { lessonFor } from '../../state/lesson/store';
 import { currentVariant } from '../../state/lesson/variant';

@@ -1,6 +1,6 @@
 /** The sentences of the Code panel. */
 import type { CodeCounts, CodeEvent, Position } from '../../../protocol/messages';
-import { formatMoment, formatSpan } from '../../../ui/format';
+import { formatMoment, formatSpan } from '../../../drawing/text/format';
 
 const NOT_CALLED = 'No recent call. It may take a fault, or another setting.';
 const IDLE_AFTER_US = 2_000_000;

@@ -6,7 +6,7 @@ import { OWN_LAB } from '../../../scenario/system/types';
 import { requestFit } from '../../diagram/canvas/fit';
 import { compareCommands, compareEntries } from '../compare/compare-commands';
 import { armTool, disarmTool, useFaultTool } from '../../state/actions/fault-tool';
-import { formatSpeed } from '../../../ui/format';
+import { formatSpeed } from '../../../drawing/text/format';
 import { guideCommands } from '../guide/guide-commands';
 import { openCardCommand } from '../../diagram/detail/command';
 import { closeTool, currentTheme, setMoreCharts, toggleTheme, usePrefs } from '../../state/storage/prefs';

@@ -6,7 +6,7 @@ import { drawDetail } from '../../../drawing/widgets/card';
 import { drawWires } from '../../../drawing/widgets/wires';
 import type { Diagram } from '../../../drawing/layout/types';
 import { drawMarks, type Tokens } from '../../../drawing/widgets/paint';
-import type { Pen } from '../../../ui/pen';
+import type { Pen } from '../../../drawing/pens/pen';
 
 export interface PlacedDiagram {
   /** The positioned cards of the diagram. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fileName } from './names';
-import { escapeXml, splitOpacity, SvgPen } from './svg-pen';
+import { escapeXml, splitOpacity, SvgPen } from '../../../drawing/pens/svg-pen';
 import { paddedBoundsOf } from './topology';
 
 describe('names of files', () => {

@@ -2,7 +2,7 @@
 import type { Box } from '../../diagram/canvas/geometry';
 import { box } from '../../../drawing/widgets/marks';
 import { drawMarks } from '../../../drawing/widgets/paint';
-import type { Pen } from '../../../ui/pen';
+import type { Pen } from '../../../drawing/pens/pen';
 
 /** Converts screen coordinates to image coordinates. */
 type ToImageBox = (rect: DOMRect) => Box;

@@ -1,6 +1,6 @@
 /** The GIF and video encoders of an exported film. An encoder reads each frame from a canvas. */
 import { applyPalette, GIFEncoder } from 'gifenc';
-import { readTokens } from '../../../ui/colours';
+import { readTokens } from '../../../drawing/pens/colours';
 import { FILM_SIZE, FRAME_MS } from './frame-times';
 
 export interface Encoder {

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useSize } from '../../../ui/use-size';
 import { AllCharts } from '../../charts/live/chart-row';
 import { ViewLayout } from '../../views/view-layout';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import styles from './set.module.css';

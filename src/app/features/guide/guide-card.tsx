@@ -6,7 +6,7 @@ import type { NarrationPart } from '../../../protocol/messages';
 import { isOutage, stopUs } from '../../../scenario/formats/guides/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { followNarration, useHeldNarration } from '../narration/held-narration';
 import { StepButton, StepText } from '../narration/step-narration';
 import { lazyComponent } from '../../state/loading/lazy-component';

@@ -6,7 +6,7 @@ import type { Fact, Goal, Stop } from '../../../scenario/formats/guides/guide';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { inputLabel } from '../../../scenario/text/input-label';
 import { formatInput } from '../../../scenario/text/words';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { describeGoal } from './goals';
 
 type Input = Clip['input'];

@@ -13,7 +13,7 @@ import {
 } from '../../../scenario/formats/guides/guide-goal';
 import { Button } from '../../../ui/button';
 import { lessonFor } from '../../state/lesson/store';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { isKnobRelevant } from '../../state/run/knob-spec';
 import { knobValue, useLab } from '../../state/run/store';
 import { runJob } from './run-job';

@@ -4,7 +4,7 @@ import type { GuideAnswer } from '../../../scenario/formats/guides/guide';
 import { GUIDE_LIMITS } from '../../../scenario/formats/guides/guide-file';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { labelOf } from '../../state/run/naming';
 import { renameBookmark } from '../timeline/bookmark-actions';
 import styles from './dialogs.module.css';

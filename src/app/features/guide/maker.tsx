@@ -9,7 +9,7 @@ import type { Lab } from '../../../scenario/lab/types';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs } from '../../state/dialogs';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { openMoment } from '../share/open';

@@ -13,7 +13,7 @@ import { useLab, type LabState } from '../../state/run/store';
 import { durationOf, elapsedMsAt } from '../../state/lesson/pace';
 import { currentPace } from '../../state/lesson/paced';
 import styles from './lesson-button.module.css';
-import { fixTitle } from '../../state/lesson/narration';
+import { fixTitle } from '../../../drawing/text/lesson-narration';
 import { playLessonStep } from './player';
 import { currentLessonStep, useLesson, useLessonProgress } from '../../state/lesson/store';
 

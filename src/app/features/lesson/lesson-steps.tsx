@@ -1,7 +1,7 @@
 /** The stepper that shows the user's progress through a lesson. */
 import { Check, Rewind } from 'lucide-react';
 import styles from './lesson-steps.module.css';
-import { stepTitles } from '../../state/lesson/narration';
+import { stepTitles } from '../../../drawing/text/lesson-narration';
 import { playLessonStep } from './player';
 import { useLab } from '../../state/run/store';
 import { useLessonProgress } from '../../state/lesson/store';

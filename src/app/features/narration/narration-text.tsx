@@ -4,7 +4,7 @@ import { classes } from '../../../ui/classes';
 import { select, useLab } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
 import { GlossaryTerms } from './glossary-terms';
-import { withKeyNames } from './key-names';
+import { withKeyNames } from '../../../drawing/text/key-names';
 import { lostRequestsQuery, hoverHandlers } from '../../state/hovered-link';
 import styles from './narration-bar.module.css';
 

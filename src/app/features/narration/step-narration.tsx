@@ -1,7 +1,7 @@
 /** The narration and the buttons that are shown while the user single-steps through a run. */
 import { StepForward } from 'lucide-react';
 import { Button } from '../../../ui/button';
-import { formatSpan } from '../../../ui/format';
+import { formatSpan } from '../../../drawing/text/format';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { whyNothingToHeal } from '../../state/run/active-faults';
 import { controller } from '../../state/run/controller';

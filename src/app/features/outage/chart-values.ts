@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../../kernel/shared/time';
 import { linesOf, pointsOf } from '../../../drawing/charts/lab-chart';
 import { displayUnit } from '../../../drawing/charts/units';
-import { formatGlance } from '../../../ui/format';
+import { formatGlance } from '../../../drawing/text/format';
 import type { ActOutcome } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { NONE, useLab } from '../../state/run/store';

@@ -4,7 +4,7 @@ import { outageOf, type Outage } from '../../../labs/outages/index';
 import { A_MODEL, STOP_NAMES } from '../../../labs/outages/words';
 import { stopUs } from '../../../scenario/formats/guides/guide';
 import { classes } from '../../../ui/classes';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { useGuide, type AtStop } from '../../state/guide';
 import { useLab } from '../../state/run/store';
 import { HasChartColumn } from '../guide/chart-place';

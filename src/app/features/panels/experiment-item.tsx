@@ -3,7 +3,7 @@ import { Check, Play, X } from 'lucide-react';
 import type { Experiment } from '../../../scenario/lab/types';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { leaveExperiment, skipToVerdict, startExperiment } from '../../state/run/experiments';
 import { useLab } from '../../state/run/store';
 import styles from './experiment-item.module.css';

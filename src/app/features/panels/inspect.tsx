@@ -10,7 +10,7 @@ import { useMessage } from '../../diagram/canvas/letter/use-message';
 import type { ActionGroup } from '../../state/actions/action';
 import { linkActions, messageActions, nodeActions } from '../../state/actions/actions';
 import { useIsCauseOpen } from '../../state/cause';
-import { formatMoment, formatNumber, formatSpan, formatWithUnit } from '../../../ui/format';
+import { formatMoment, formatNumber, formatSpan, formatWithUnit } from '../../../drawing/text/format';
 import { knobSpec } from '../../state/run/knob-spec';
 import { NONE, select, useLab } from '../../state/run/store';
 import { WhyButton } from '../../views/why-button';

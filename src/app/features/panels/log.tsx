@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { TraceRow } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { useIsCauseOpen } from '../../state/cause';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';

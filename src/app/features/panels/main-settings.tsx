@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { ParamValue } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/shared/log';
 import { classes } from '../../../ui/classes';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { useIsCauseOpen } from '../../state/cause';
 import { lessonFor } from '../../state/lesson/store';
 import { currentVariant } from '../../state/lesson/variant';

@@ -6,7 +6,7 @@ import type { Position, RunSummary } from '../../../protocol/messages';
 import { fileStem } from '../../../scenario/formats/file-names';
 import { OWN_LAB } from '../../../scenario/system/types';
 import { IconButton } from '../../../ui/button';
-import { formatMoment, formatNumber } from '../../../ui/format';
+import { formatMoment, formatNumber } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';

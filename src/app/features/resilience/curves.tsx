@@ -18,7 +18,7 @@ import {
   describeWorkingInterval,
 } from '../../../report/shared/no-return/no-return-words';
 import { Button } from '../../../ui/button';
-import { cssPercent } from '../../../ui/format';
+import { cssPercent } from '../../../drawing/text/format';
 import styles from './breaking.module.css';
 
 interface Props {

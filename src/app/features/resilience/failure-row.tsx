@@ -6,7 +6,7 @@ import type { Failure, Report } from '../../../report/shared/findings';
 import { incidentCells, keepsGrowing } from '../../../report/shared/incidents/words';
 import { formatPercentRange } from '../../../report/shared/report-words';
 import { Chip } from '../../../ui/chip';
-import { cssPercent } from '../../../ui/format';
+import { cssPercent } from '../../../drawing/text/format';
 import { Figures } from './figures';
 import styles from './report.module.css';
 

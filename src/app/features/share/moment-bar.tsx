@@ -6,7 +6,7 @@ import { Play } from 'lucide-react';
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
 import { lazyComponent } from '../../state/loading/lazy-component';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { Banner } from './banner';
 import { openMoment } from './open';

@@ -2,7 +2,7 @@
 import { inputLabel } from '../../../scenario/text/input-label';
 import type { Moment } from '../../../scenario/formats/links/moment';
 import { counted } from '../../../scenario/text/wording';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import type { Draft } from '../../state/storage/drafts';
 
 /** The number of inputs that the description names. */

@@ -6,7 +6,7 @@ import {
   TALK_LIMITS,
   type TalkSlide,
 } from '../../../scenario/formats/talks/talk';
-import { formatSpan } from '../../../ui/format';
+import { formatSpan } from '../../../drawing/text/format';
 import { changeSlide } from './store';
 import type { KeptSlide, KeptTalk } from './stored';
 import styles from './talk-editor.module.css';

@@ -18,7 +18,7 @@ import { usePrefs } from '../../state/storage/prefs';
 import { COMPARISON_VIEWS } from '../../state/view-choice';
 import { goToCaption, setPlaying, usePlayer } from '../../state/why/player';
 import { useWhy } from '../../state/why/store';
-import { withKeyNames } from '../narration/key-names';
+import { withKeyNames } from '../../../drawing/text/key-names';
 import { captureMoment } from '../share/take';
 import { isRegularLab } from '../share/title';
 import { fitCaption } from './caption';

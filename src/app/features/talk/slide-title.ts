@@ -1,6 +1,6 @@
 /** Names a slide for the speaker. */
 import { isRunSlide, slideUs, type TalkSlide } from '../../../scenario/formats/talks/talk';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { fullLabTitle } from '../share/full-title';
 
 /** Its lab and time. */

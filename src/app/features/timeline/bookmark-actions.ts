@@ -1,6 +1,6 @@
 /** Adds, edits, deletes and seeks to bookmarks. A bookmark is a position in a run, with a note. */
 import type { Bookmark } from '../../../protocol/messages';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { changeLog } from '../../state/run/log-changes';
 import { notify, useLab, type Notice } from '../../state/run/store';

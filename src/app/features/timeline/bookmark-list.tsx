@@ -5,7 +5,7 @@ import type { Bookmark } from '../../../protocol/messages';
 import { Button, IconButton } from '../../../ui/button';
 import { openGuideMaker } from '../../state/dialogs';
 import { shortcutOf } from '../../state/actions/keys';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { NONE, useLab } from '../../state/run/store';
 import { addBookmark, deleteBookmark, goToBookmark, renameBookmark } from './bookmark-actions';
 import styles from './bookmarks.module.css';

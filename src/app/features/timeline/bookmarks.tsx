@@ -1,5 +1,5 @@
 /** The flags of bookmarks on the timeline. */
-import { cssPercent, formatMoment } from '../../../ui/format';
+import { cssPercent, formatMoment } from '../../../drawing/text/format';
 import { NONE, useLab } from '../../state/run/store';
 import { goToBookmark } from './bookmark-actions';
 import styles from './bookmarks.module.css';

@@ -6,7 +6,7 @@ import { useMemo } from 'react';
 import type { Branch, InputLog } from '../../../protocol/messages';
 import { clipsOf, sharedUntilUs } from '../../../run/shared/log';
 import { classes } from '../../../ui/classes';
-import { cssPercent, formatMoment } from '../../../ui/format';
+import { cssPercent, formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import styles from './branches.module.css';

@@ -7,7 +7,7 @@ import type { Branch, InputLog } from '../../../protocol/messages';
 import { sharedUntilUs } from '../../../run/shared/log';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { formatMoment, formatSince } from '../../../ui/format';
+import { formatMoment, formatSince } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { changeLog } from '../../state/run/log-changes';
 import { compareWith, stopComparing } from '../../state/run/overlay';

@@ -1,7 +1,7 @@
 /** Actions on a clip, for pointer, keyboard and menu. A clip is an input, such as a fault, shown on the timeline. */
 import { create } from 'zustand';
 import type { Clip } from '../../../protocol/messages';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { changeLog } from '../../state/run/log-changes';
 import { notify, useLab } from '../../state/run/store';

@@ -2,7 +2,7 @@
 import { memo, type KeyboardEvent } from 'react';
 import type { Clip } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
-import { cssPercent, formatMoment } from '../../../ui/format';
+import { cssPercent, formatMoment } from '../../../drawing/text/format';
 import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { CLIP_KEYS, onClipKey } from './clip-keys';
 import type { ClipLabel } from './clip-layout';

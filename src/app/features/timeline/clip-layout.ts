@@ -1,6 +1,6 @@
 /** Gives each clip of the timeline a row, and places its label so that nothing covers or crosses it. Pure. */
 import type { Clip } from '../../../protocol/messages';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import type { ClipGroup } from '../../../drawing/charts/bands';
 import { isMoment } from '../../../drawing/charts/slider-range';
 

@@ -3,7 +3,7 @@ import { useRef, useState, type PointerEvent } from 'react';
 import type { Mark } from '../../../protocol/messages';
 import { drawnName } from '../../../scenario/text/input-label';
 import { classes } from '../../../ui/classes';
-import { cssPercent, formatMoment } from '../../../ui/format';
+import { cssPercent, formatMoment } from '../../../drawing/text/format';
 import { useLab } from '../../state/run/store';
 import { useChartView } from '../../charts/live/view';
 import { formatRangeEnd } from '../../../drawing/charts/time-axis';

@@ -2,7 +2,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useRef, type ReactElement } from 'react';
 import { Button } from '../../../ui/button';
-import { formatSpeed } from '../../../ui/format';
+import { formatSpeed } from '../../../drawing/text/format';
 import type { MenuGroup } from '../../../ui/menu';
 import { speedOf } from '../../state/lesson/pace';
 import { currentPace, currentSpan } from '../../state/lesson/paced';

@@ -1,5 +1,5 @@
 /** The playback speeds, as simulated time per real time, and their labels. */
-import { formatSpeed } from '../../../ui/format';
+import { formatSpeed } from '../../../drawing/text/format';
 import type { LabState } from '../../state/run/store';
 
 /** The possible speeds, from 1/1000 to 1000. */

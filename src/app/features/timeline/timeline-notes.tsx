@@ -3,10 +3,10 @@
  * the cause of a failure in an exercise.
  */
 import type { CSSProperties } from 'react';
-import { cssPercent } from '../../../ui/format';
+import { cssPercent } from '../../../drawing/text/format';
 import { forecastRange } from '../../../drawing/charts/ranges';
 import { useTimelineFocus } from '../../charts/slider/timeline-range';
-import { runLabelsOf } from '../../state/lesson/narration';
+import { runLabelsOf } from '../../../drawing/text/lesson-narration';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';
 import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { useForecast } from '../../state/run/forecast';

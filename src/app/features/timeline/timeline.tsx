@@ -3,11 +3,11 @@
  * branches of the run.
  */
 import { useEffect, useRef } from 'react';
-import { cssPercent } from '../../../ui/format';
+import { cssPercent } from '../../../drawing/text/format';
 import { useSize } from '../../../ui/use-size';
 import { controller } from '../../state/run/controller';
 import { divergenceUs } from '../../state/run/divergence';
-import { faultLabelOfStep } from '../../state/lesson/narration';
+import { faultLabelOfStep } from '../../../drawing/text/lesson-narration';
 import { currentLessonStep, lessonFor } from '../../state/lesson/store';
 import { useLab, type LabState } from '../../state/run/store';
 import { WhyMarks } from '../why/why-marks';

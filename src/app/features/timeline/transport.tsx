@@ -2,7 +2,7 @@
 import { Pause, Play, RotateCcw } from 'lucide-react';
 import { useEffect, useRef, type ReactElement } from 'react';
 import { Button, IconButton } from '../../../ui/button';
-import { formatMoment, formatSince } from '../../../ui/format';
+import { formatMoment, formatSince } from '../../../drawing/text/format';
 import { Tip } from '../../../ui/tip';
 import { shortcutOf } from '../../state/actions/keys';
 import { watchBaseline } from '../../state/run/baseline';

@@ -6,7 +6,7 @@ import type { SignalsView } from '../../charts/live/signal-figures';
 import { linesOf } from '../../../drawing/charts/lab-chart';
 import { displayUnit, unitOfFigure } from '../../../drawing/charts/units';
 import { decimalSign } from '../../../ui/decimal-sign';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 
 /** Labels for the kinds of events that the run can stop at. */
 export const EVENT_LABELS: Readonly<Record<AwaitedEvent, string>> = {

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import type { CausalChain, WhyStep } from '../../../protocol/messages';
 import { IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { formatMoment, formatSpan } from '../../../ui/format';
+import { formatMoment, formatSpan } from '../../../drawing/text/format';
 import { EntryMark } from '../panels/entry-mark';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';

@@ -1,5 +1,5 @@
 /** Marks the steps of the highlighted causal chain on the timeline. */
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import styles from './why.module.css';
 import { useWhy } from '../../state/why/store';
 

@@ -2,7 +2,7 @@
  * Computes the positions of cards, ports and links in the builder. Cards are arranged in lanes, which are columns, or
  * rows on a phone. The layout is computed with x along the request path and y across it, and is transposed for a phone.
  */
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { cardOf, type DrawnCard } from '../../../scenario/cards/cards';
 import { noteOf } from '../../../builder/edits';
 import { specOf, type Kinds } from '../../../builder/kinds';

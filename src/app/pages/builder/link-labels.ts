@@ -4,8 +4,8 @@ import { callFacts } from '../../../builder/link-settings';
 import type { DrawnLink } from '../../../builder/links';
 import { routeWords } from '../../../builder/routes';
 import type { Scenario } from '../../../scenario/system/types';
-import { formatPercent } from '../../../ui/format';
-import { widthOf } from '../../../ui/text-width';
+import { formatPercent } from '../../../drawing/text/format';
+import { widthOf } from '../../../drawing/text/text-width';
 import type { Size } from '../../../ui/use-size';
 
 const [MOST_LINES, MOST_LETTERS] = [3, 14];

@@ -7,7 +7,7 @@ import { loadsOf } from '../../../builder/load';
 import { zonesOf } from '../../../builder/members';
 import { PALETTE } from '../../../scenario/cards/palette';
 import { counted } from '../../../scenario/text/wording';
-import { cssPercent, formatPercent } from '../../../ui/format';
+import { cssPercent, formatPercent } from '../../../drawing/text/format';
 import { select, useBuilder } from './context';
 import { NumberField } from './fields';
 import { kinds } from '../../state/kinds';

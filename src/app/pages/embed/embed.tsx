@@ -5,7 +5,7 @@ import { Button, IconButton } from '../../../ui/button';
 import { LiveCode } from '../../features/code/lazy-live-code';
 import { LessonButton } from '../../features/lesson/lesson-button';
 import { useLessonProgress } from '../../state/lesson/store';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { goToSlide, nextSlide, previousSlide } from '../../features/guide/player';
 import { isGuideLeading, runSlideOf, useGuide } from '../../state/guide';
 import { BreakButton } from '../../features/narration/break-button';

@@ -10,7 +10,7 @@ import { exercises, type Exercise } from '../../../exercises/shared/list';
 import type { Checking } from '../../../exercises/shared/types';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
-import { formatWithUnit } from '../../../ui/format';
+import { formatWithUnit } from '../../../drawing/text/format';
 import { NarrationBar } from '../../features/narration/narration-bar';
 import { NarrationText } from '../../features/narration/narration-text';
 import { useHistory } from '../../state/run/history';

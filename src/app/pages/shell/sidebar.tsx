@@ -8,7 +8,7 @@ import { ROUTES } from '../../../labs/routes';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { Tip } from '../../../ui/tip';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { openSavedRuns, openFailureSearch } from '../../state/dialogs';
 import { restartWithKnobs } from '../../state/run/baseline';
 import { doneLabs, useProgress } from '../../features/progress/store';

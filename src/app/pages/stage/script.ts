@@ -3,7 +3,7 @@ import { labEntries } from '../../../labs/index';
 import { lessonStepsOf, type LessonStep } from '../../../scenario/lab/lesson';
 import type { Stop } from '../../../scenario/formats/guides/guide';
 import { slideTitle } from '../../features/talk/slide-title';
-import { stepTitles } from '../../state/lesson/narration';
+import { stepTitles } from '../../../drawing/text/lesson-narration';
 import type { TalkSlide } from './slides';
 import { BEFORE_START, isOver, currentSlide, type Phase, type Talk } from './talk-store';
 

@@ -1,7 +1,7 @@
 /** Navigates the run on screen through the slides of a talk. */
 import { guideIds, loadGuide } from '../../../labs/guides';
 import type { Guide } from '../../../scenario/formats/guides/guide';
-import { lessonStepSentence } from '../../state/lesson/narration';
+import { lessonStepSentence } from '../../../drawing/text/lesson-narration';
 import { openLessonStep } from '../../features/lesson/player';
 import { currentLessonStep, useLesson } from '../../state/lesson/store';
 import { openGuidePath } from '../../features/guide/open';

@@ -12,7 +12,7 @@ import { Session } from '../../../run/session';
 import { countedOf, lessonStepsOf } from '../../../scenario/lab/lesson';
 import { builtIn } from '../../../scenario/model/parts';
 import { stepRequestOf } from './layout';
-import { numberAt } from './narration';
+import { numberAt } from '../../../drawing/text/lesson-narration';
 import { durationOf, elapsedMsAt, paceOf, sentenceOf, speedOf } from './pace';
 
 async function stage(id: string, index: number, seedOffset = 0, afterSec = 1.37) {

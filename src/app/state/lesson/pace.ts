@@ -5,7 +5,7 @@
 import type { KeyEvent, Narration, StagedLessonStep } from '../../../protocol/messages';
 import type { Lesson } from '../../../scenario/lab/lesson';
 import { readingMs } from '../reading-time';
-import { countSentence, lessonStepSentence } from './narration';
+import { countSentence, lessonStepSentence } from '../../../drawing/text/lesson-narration';
 
 /** A stretch of simulated time that plays at one speed, under one sentence. */
 export interface PaceSpan {

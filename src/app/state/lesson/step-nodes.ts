@@ -1,7 +1,7 @@
 /** Hooks that tell the diagram which nodes the current lesson step concerns. */
 import { lessonStepsOf } from '../../../scenario/lab/lesson';
 import { NONE, useLab } from '../run/store';
-import { faultLabelOfStep } from './narration';
+import { faultLabelOfStep } from '../../../drawing/text/lesson-narration';
 import { currentLessonStep, lessonFor } from './store';
 
 /** Ids of the nodes and groups that the lesson step on screen is about. */

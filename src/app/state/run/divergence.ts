@@ -1,6 +1,6 @@
 /** Describes where the current run and a comparison run first differ, and decides when to search for that again. */
 import type { Divergence, DifferingEvents } from '../../../protocol/messages';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { useLab, type LabState, type DivergenceSearch } from './store';
 
 /** The search is repeated only when the run has advanced by more than this. */

@@ -1,6 +1,6 @@
 /** The *Run until* command: fast-forwards until a condition holds, and reports the result in a notice. */
 import type { StopCondition } from '../../../protocol/messages';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from './controller';
 import { dismissNotice, notify } from './store';
 

@@ -4,7 +4,7 @@
  */
 import { create } from 'zustand';
 import type { Position, Replay, ReplayQuery, WhyQuery } from '../../../protocol/messages';
-import { numberAt } from '../lesson/narration';
+import { numberAt } from '../../../drawing/text/lesson-narration';
 import { isReportRunOnScreen } from '../resilience/on-screen';
 import { useReportRun } from '../resilience/report-run';
 import { controller } from '../run/controller';

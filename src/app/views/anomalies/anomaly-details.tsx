@@ -2,7 +2,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { AnomalyEvent, AnomalyView } from '../../../nodes/consistency/view';
 import { Button, IconButton } from '../../../ui/button';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import styles from './anomalies.module.css';
 import { describeAnomalyEvent } from './model';
 

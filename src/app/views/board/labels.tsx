@@ -1,12 +1,12 @@
 /** The text around the cells of a board: column headers, row labels and totals. */
 import { memo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import type { BoardRow } from '../../../nodes/serving/view';
 import { downLabel } from '../../state/down-labels';
 import { faultLabel, faultOf } from '../../state/fault-labels';
 import { useLab } from '../../state/run/store';
-import { epochColour } from '../../../ui/epochs';
+import { epochColour } from '../../../drawing/pens/epochs';
 import { useNodeButton } from '../ring/use-node-button';
 import styles from './board.module.css';
 import {

@@ -1,8 +1,8 @@
 /** Draws the marks of a board on a canvas. */
 import type { BoardLook, BoardRow, BoardTone } from '../../../nodes/serving/view';
-import type { Pen as PlainPen } from '../../../ui/pen';
+import type { Pen as PlainPen } from '../../../drawing/pens/pen';
 import type { Box } from '../../diagram/canvas/geometry';
-import { epochToken } from '../../../ui/epochs';
+import { epochToken } from '../../../drawing/pens/epochs';
 import {
   pillSize,
   adjacentRanges,

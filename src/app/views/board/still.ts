@@ -1,10 +1,10 @@
 /** Draws the board for a still image, as a list of marks (drawing primitives), reusing the canvas painter. Pure. */
 import type { Board, BoardRow, BoardTone } from '../../../nodes/serving/view';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { flattenMarks, box, text, type Ink, type Mark, type TextStyle } from '../../../drawing/widgets/marks';
 import { wrapText, fitText, paragraph } from '../../../drawing/widgets/text';
 import { bodyMarks, headMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../diagram/still/condition';
-import { MarksPen } from '../../diagram/still/marks-pen';
+import { MarksPen } from '../../../drawing/pens/marks-pen';
 import {
   sentenceMarks,
   partitionSides,
@@ -12,7 +12,7 @@ import {
   type RunSnapshot,
   type ViewStill,
 } from '../../diagram/still/part';
-import { epochInk } from '../../../ui/epochs';
+import { epochInk } from '../../../drawing/pens/epochs';
 import { valueArrowMarks } from './value-arrows';
 import { layOutBoard, reorderTable, buildBoardTable, type BoardLayout, type BoardTable } from './layout';
 import { paintBoard } from './paint';

@@ -1,5 +1,5 @@
 /** Computes the arrows from the responses in a row of the board to the value of the row below. Pure. */
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { arrowMarks } from '../../../drawing/widgets/arrows';
 import { line, type Mark } from '../../../drawing/widgets/marks';
 import { pillSize, TWO_LINES_PX, type BoardLayout, type BoardTable } from './layout';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MemberPicture, Membership } from '../../../nodes/serving/view';
 import type { NodeSnapshot, NodeDescription } from '../../../protocol/messages';
-import { epochToken } from '../../../ui/epochs';
+import { epochToken } from '../../../drawing/pens/epochs';
 import { largestGroup, memberOf, describeLeaders, describeVotes } from './members';
 import { nodeSnapshot as glanceOf } from './testing/node-snapshot';
 

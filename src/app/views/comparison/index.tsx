@@ -11,7 +11,7 @@ import { comparisonRows, type RunMeasurements } from './differences';
 import { knobDifferences } from './knob-differences';
 import { isOfThisRun, useManySeeds } from './many-seeds';
 import { openTwin, pin } from './open';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { goToDivergence, shareInputs, swapWithBaseline, unpinBaseline } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
 import { divergenceUs, describeDivergence } from '../../state/run/divergence';

@@ -1,7 +1,7 @@
 /** The knobs whose values differ between the run on screen and the pinned one. */
 import type { ParamValue } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/shared/log';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 import { knobSpec } from '../../state/run/knob-spec';
 import { isKnobChange } from '../../state/run/baseline';
 import { knobValue, type LabState } from '../../state/run/store';

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { Button } from '../../../ui/button';
 import { stopManySeeds, runManySeeds, useManySeeds } from './many-seeds';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { useLab } from '../../state/run/store';
 import styles from './comparison.module.css';
 

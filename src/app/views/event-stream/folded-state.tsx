@@ -1,7 +1,7 @@
 /** The detailed panel of the event stream view: the state that results from replaying the events. */
 import type { StreamPicture } from '../../../nodes/events/view';
 import { Button } from '../../../ui/button';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { NodeName } from '../rows/node-name';
 import styles from './event-stream.module.css';

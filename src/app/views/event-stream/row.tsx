@@ -2,7 +2,7 @@
 import { memo, type CSSProperties } from 'react';
 import type { EventView } from '../../../nodes/events/view';
 import { counted } from '../../../scenario/text/wording';
-import { epochColour } from '../../../ui/epochs';
+import { epochColour } from '../../../drawing/pens/epochs';
 import styles from './event-stream.module.css';
 import { rowId, topOf } from './window';
 import { describeEvent, formatSchema, formatEventTime } from './text';

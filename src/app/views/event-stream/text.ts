@@ -1,7 +1,7 @@
 /** Formats the events, states and readers of the event stream view as text. Pure. */
 import type { EventStream, FoldedState, EventView } from '../../../nodes/events/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 
 /** A reader of the stream, and the last version that it has read. */
 export interface Reader {

@@ -1,6 +1,6 @@
 /** Shows one HTTP request and its response. */
 import type { ExchangeView } from '../../../nodes/serving/view';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { findBearerToken } from './draft';
 import styles from './exchange.module.css';
 import { toneOf } from './tone';

@@ -5,7 +5,7 @@
 import { useRef } from 'react';
 import type { FollowPlane, FollowPlanePicture } from '../../../nodes/social/view';
 import { useSize, type Size } from '../../../ui/use-size';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 import { useViewData } from '../cluster/use-view-data';
 import { Empty, KeyList, Loading } from '../frame';
 import { viewTitle } from '../titles';

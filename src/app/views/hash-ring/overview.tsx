@@ -1,7 +1,7 @@
 /** The compact form of the hash ring view, shown when a lab opens. */
 import type { RingPicture } from '../../../nodes/placement/view';
 import { Button } from '../../../ui/button';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { Drawing } from '../../diagram/detail/drawing';
 import { useUnreachableNodes } from '../cluster/use-unreachable-nodes';

@@ -2,7 +2,7 @@
 import type { RingPicture } from '../../../nodes/placement/view';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useLab } from '../../state/run/store';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 import styles from './hash-ring.module.css';
 import type { NodeStyles } from './ring';
 

@@ -1,6 +1,6 @@
 /** Draws the hash ring for a still image, with the nodes of interest highlighted. Pure. */
 import type { HashRing, RingPicture } from '../../../nodes/placement/view';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 import {
   disc,
   flattenMarks,
@@ -12,7 +12,7 @@ import {
   type Mark,
 } from '../../../drawing/widgets/marks';
 import { wrapText } from '../../../drawing/widgets/text';
-import { arcSegments } from '../../diagram/still/marks-pen';
+import { arcSegments } from '../../../drawing/pens/marks-pen';
 import {
   legendMarks,
   sentenceMarks,

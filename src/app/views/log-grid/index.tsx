@@ -12,7 +12,7 @@ import { useSize, type Size } from '../../../ui/use-size';
 import { cellWidthFor, columnsFor, isFold, type Column } from '../../../drawing/widgets/log/columns';
 import { Logs, type LogRow } from './rows';
 import { NONE, useLab } from '../../state/run/store';
-import { epochColour } from '../../../ui/epochs';
+import { epochColour } from '../../../drawing/pens/epochs';
 import { groupOf } from '../cluster/members';
 import { FATE_TONES } from '../cluster/use-user-entries';
 import { useViewData } from '../cluster/use-view-data';

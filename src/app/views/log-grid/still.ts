@@ -1,6 +1,6 @@
 /** Draws the logs for a still image, with numbered indices and the votes below them. Pure. */
 import type { Clash, Election, ReplicatedLog, EntryView } from '../../../nodes/serving/view';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
 import { cellOf } from '../../../drawing/widgets/log/cell';
 import { cellWidthFor, columnsFor, isFold, type Column } from '../../../drawing/widgets/log/columns';
@@ -16,7 +16,7 @@ import {
   type RunSnapshot,
   type ViewStill,
 } from '../../diagram/still/part';
-import { epochInk } from '../../../ui/epochs';
+import { epochInk } from '../../../drawing/pens/epochs';
 import { epochLabelOf } from '../ring/still';
 import { alignWithLeader } from './conflicts';
 import { leaderOf, logsOf, describeLog, toLogView, STATE_LABELS, type NodeLog } from './logs';

@@ -3,7 +3,7 @@ import { Check, X } from 'lucide-react';
 import type { ElectionPicture, VoterView } from '../../../nodes/serving/view';
 import { VoteRow } from '../../diagram/votes/index';
 import { useLab } from '../../state/run/store';
-import { epochColour } from '../../../ui/epochs';
+import { epochColour } from '../../../drawing/pens/epochs';
 import {
   voteLines,
   describeVoteResponses,

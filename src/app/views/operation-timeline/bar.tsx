@@ -1,5 +1,5 @@
 /** The bar of one operation on the operation timeline. */
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import type { OperationView } from '../../../protocol/messages';
 import type { TimeWindow } from '../role-timeline/window';
 import { fractionOfWindow } from './window-fraction';

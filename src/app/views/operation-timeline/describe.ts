@@ -1,6 +1,6 @@
 /** Describes operations as text, and finds the one to which an arrow key moves. Pure. */
 import type { OperationView } from '../../../protocol/messages';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 
 /** The short text of an operation, for a bar: `w 12`, `r 12`, `del`. */
 export function shortLabel({ kind, values, outcome }: OperationView): string {

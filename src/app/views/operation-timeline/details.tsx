@@ -1,7 +1,7 @@
 /** The panel below the operation timeline. */
 import type { OperationView } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
-import { formatMoment, formatSpan } from '../../../ui/format';
+import { formatMoment, formatSpan } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { WhyButton } from '../why-button';
 import styles from './operation-timeline.module.css';

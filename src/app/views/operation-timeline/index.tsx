@@ -5,7 +5,7 @@ import { Minus, Plus } from 'lucide-react';
 import { useId, useMemo, useState } from 'react';
 import type { HistoryView, OperationView } from '../../../protocol/messages';
 import { Button, IconButton } from '../../../ui/button';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';

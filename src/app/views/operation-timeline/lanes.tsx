@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import type { OperationView } from '../../../protocol/messages';
 import { useSize } from '../../../ui/use-size';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useLab } from '../../state/run/store';

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { QueryLog, QueryRounds } from '../../../nodes/graphql/view';
 import { Button } from '../../../ui/button';
-import { formatSpan } from '../../../ui/format';
+import { formatSpan } from '../../../drawing/text/format';
 import { useViewData } from '../cluster/use-view-data';
 import { Empty, Loading } from '../frame';
 import { totalQueries, formatQueryCount } from './bars';

@@ -2,7 +2,7 @@
 import type { KeyColumns, Race, RaceRow, RacePicture } from '../../../nodes/caching/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 import { counted } from '../../../scenario/text/wording';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 
 /** A race in a node of the current run. */
 export interface LiveRace {

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { RaceRow, RacePicture } from '../../../nodes/caching/view';
 import { Button } from '../../../ui/button';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 import { ColumnChoice } from './column-choice';
 import { useKeyRace, type FinishedRace } from './key-race';
 import { HitRatioChart } from './lines';

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { ChartData } from '../../../protocol/messages';
 import type { ChartSpec } from '../../../scenario/lab/chart-spec';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
 import { KeyList } from '../frame';

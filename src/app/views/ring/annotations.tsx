@@ -8,7 +8,7 @@ import { around, group, ORIGIN } from '../../../drawing/widgets/marks';
 import { itemMarks, itemWidth } from '../../../drawing/widgets/icons';
 import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
-import { epochColour } from '../../../ui/epochs';
+import { epochColour } from '../../../drawing/pens/epochs';
 import { useLogConflicts, type NodeLogConflict } from '../cluster/use-log-conflicts';
 import { useViewData } from '../cluster/use-view-data';
 import { useClusterLabels } from '../cluster/use-cluster-labels';

@@ -14,7 +14,7 @@ import { currentLessonStep, isHealthy } from '../../state/lesson/store';
 import { presentNodes } from '../../state/run/nodes';
 import { activeClips } from '../../state/run/active-faults';
 import { NONE, select, useLab } from '../../state/run/store';
-import { epochColour, epochToken } from '../../../ui/epochs';
+import { epochColour, epochToken } from '../../../drawing/pens/epochs';
 import { groupOf, largestGroup, memberOf, describeLeaders, type Member } from '../cluster/members';
 import { useLogConflicts } from '../cluster/use-log-conflicts';
 import { useViewData } from '../cluster/use-view-data';

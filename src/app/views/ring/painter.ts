@@ -4,7 +4,7 @@ import { drawFlash, flashPoint, drawLinks, drawMessages, type DrawOptions } from
 import { fitCanvas } from '../../../ui/fit-canvas';
 import { type Point } from '../../diagram/canvas/geometry';
 import { labelOf, linkStateOf } from '../../diagram/canvas/link-state';
-import { readPalette, type Palette } from '../../../ui/colours';
+import { readPalette, type Palette } from '../../../drawing/pens/colours';
 import type { Bundle, Cable, Scene } from '../../diagram/canvas/scene';
 import { addFlashes, FLASH_MS, type LiveFlash } from '../../diagram/canvas/flashes';
 import { displayedFlashAge } from '../../diagram/canvas/reduced-motion';

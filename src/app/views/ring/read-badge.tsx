@@ -2,7 +2,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Membership } from '../../../nodes/serving/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { useLab } from '../../state/run/store';
 import styles from './ring.module.css';
 import type { RingViewLayout } from './view-layout';

@@ -2,9 +2,9 @@
 import { Crown } from 'lucide-react';
 import { memo, type CSSProperties } from 'react';
 import type { Point } from '../../diagram/canvas/geometry';
-import { formatSpan } from '../../../ui/format';
+import { formatSpan } from '../../../drawing/text/format';
 import { useLab } from '../../state/run/store';
-import { epochColour } from '../../../ui/epochs';
+import { epochColour } from '../../../drawing/pens/epochs';
 import { describeVotes, type Member } from '../cluster/members';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { downLabel } from '../../state/down-labels';

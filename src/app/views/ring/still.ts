@@ -8,7 +8,7 @@ import { fitText } from '../../../drawing/widgets/text';
 import { bodyMarks } from '../../diagram/still/condition';
 import { partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../diagram/still/part';
 import { faultLabel } from '../../state/fault-labels';
-import { epochInk } from '../../../ui/epochs';
+import { epochInk } from '../../../drawing/pens/epochs';
 import { chord, layoutRing } from './layout';
 import { describeClients } from './words';
 

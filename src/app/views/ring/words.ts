@@ -1,6 +1,6 @@
 /** Short status texts for the servers and clients of a ring. Pure. */
 import type { SummaryView } from '../../../protocol/messages';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 import {
   errorRateLabel,
   inFlightWhileStuck,

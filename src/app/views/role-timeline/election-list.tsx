@@ -1,5 +1,5 @@
 /** The list of elections below the role timeline. */
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { describeElection, type Election } from './elections';
 import styles from './role-timeline.module.css';

@@ -1,9 +1,9 @@
 /** One lane of the role timeline: the name of a state machine, and a bar for each role that it has held. */
 import type { CSSProperties } from 'react';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useLab } from '../../state/run/store';
-import { epochColour } from '../../../ui/epochs';
+import { epochColour } from '../../../drawing/pens/epochs';
 import { epochOf, familyOf, roleStyleOf, describeSpan, type RoleFamily } from '../../../drawing/charts/roles';
 import styles from './role-timeline.module.css';
 import { laneName, type Lane, type Span } from '../../../drawing/charts/role-spans';

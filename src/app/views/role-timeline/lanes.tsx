@@ -1,7 +1,7 @@
 /** The chart of the role timeline: a lane for each state machine, the time axis, the playhead, and zoom and pan. */
 import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent, type RefObject } from 'react';
 import { useSize } from '../../../ui/use-size';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { electionPath, describeElection, type Election } from './elections';

@@ -1,7 +1,7 @@
 /** One row of the saga grid. It is memoised by content, because each snapshot creates new row objects. */
 import { memo } from 'react';
 import type { StepView } from '../../../nodes/saga/view';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import type { Followed } from '../rows/use-followed';
 import { ElapsedTime } from '../rows/elapsed-time';
 import { CellMark } from './cell-mark';

@@ -1,6 +1,6 @@
 /** Draws the schedule view for a static image, reusing the cells of the `log` widget. Pure. */
 import type { Fate, Schedule, ScheduleRow } from '../../../nodes/scheduling/view';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
 import { cellOf, type Entry } from '../../../drawing/widgets/log/cell';
 import { text, type Mark } from '../../../drawing/widgets/marks';

@@ -1,5 +1,5 @@
 /** The table of shards below the key strip. */
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useLab } from '../../state/run/store';
 import { HOT_LOAD_RATIO, type ShardRow } from './model';

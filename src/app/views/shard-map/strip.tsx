@@ -1,5 +1,5 @@
 /** The key space as a horizontal strip, coloured by the shard that owns each range. */
-import { cssPercent, formatNumber, formatPercent } from '../../../ui/format';
+import { cssPercent, formatNumber, formatPercent } from '../../../drawing/text/format';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import type { RecentRequest, KeyRange } from './model';
 import styles from './shard-map.module.css';

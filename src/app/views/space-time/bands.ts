@@ -1,6 +1,6 @@
 /** Draws faults as shaded bands in the sequence diagram: over one lifeline, between two, or across all. */
 import type { Clip } from '../../../protocol/messages';
-import type { Pen } from '../../../ui/pen';
+import type { Pen } from '../../../drawing/pens/pen';
 import { GUTTER_PX, HEADER_PX, visibleRange, timeToY, type Viewport } from './geometry';
 import type { SpaceTimeScene } from './scene';
 

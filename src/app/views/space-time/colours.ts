@@ -1,5 +1,5 @@
 /** Reads the theme's colours and fonts for the sequence diagram from CSS variables. */
-import { readPalette, type Palette } from '../../../ui/colours';
+import { readPalette, type Palette } from '../../../drawing/pens/colours';
 
 export interface SpaceTimePalette extends Palette {
   /** The colour of the horizontal grid lines. */

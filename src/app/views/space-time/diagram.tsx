@@ -1,7 +1,7 @@
 /** The canvas of the sequence diagram, with its keyboard navigation, tooltip and status messages. */
 import { useEffect, useRef, type KeyboardEvent, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { formatMoment, formatSpan } from '../../../ui/format';
+import { formatMoment, formatSpan } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';

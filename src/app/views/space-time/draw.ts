@@ -2,8 +2,8 @@
  * Draws the sequence diagram, for the screen and for export. A *flight* is one message, from send to delivery or loss.
  */
 import { FATE, type SpaceTimeData } from '../../../protocol/space-time';
-import type { Pen } from '../../../ui/pen';
-import { formatMoment } from '../../../ui/format';
+import type { Pen } from '../../../drawing/pens/pen';
+import { formatMoment } from '../../../drawing/text/format';
 import { flightKey } from '../../state/why/highlights';
 import { drawBands } from './bands';
 import { drawFlight, flightColour, segmentOf } from './flights';

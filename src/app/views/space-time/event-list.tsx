@@ -1,7 +1,7 @@
 /** The text alternative to the sequence diagram. */
 import { useMemo } from 'react';
 import { classes } from '../../../ui/classes';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { NONE, useLab } from '../../state/run/store';
 import { visibleRange } from './geometry';
 import { eventsIn } from './rows';

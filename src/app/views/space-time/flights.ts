@@ -1,8 +1,8 @@
 /** Draws messages (*flights*) in the sequence diagram as slanted arrows, in the styles of the node diagram. */
 import { MESSAGE_STYLE } from '../../../protocol/messages';
 import { FATE, type SpaceTimeData } from '../../../protocol/space-time';
-import type { Palette } from '../../../ui/colours';
-import type { Pen } from '../../../ui/pen';
+import type { Palette } from '../../../drawing/pens/colours';
+import type { Pen } from '../../../drawing/pens/pen';
 import { clipLine, timeToY, type Viewport } from './geometry';
 import { flightAt } from './rows';
 

@@ -1,7 +1,7 @@
 /** Draws the events that happen on a single node (*points*) in the sequence diagram, and their labels. */
 import { POINT_KIND, type SpaceTimeData } from '../../../protocol/space-time';
 import type { Tone } from '../../../protocol/messages';
-import type { Pen } from '../../../ui/pen';
+import type { Pen } from '../../../drawing/pens/pen';
 import { GUTTER_PX, HEADER_PX, visibleRange, timeToY, type Viewport } from './geometry';
 import type { SpaceTimeScene } from './scene';
 import { indexMessageTimes, flightsIn, localRuns, pointAt, pointsIn, toneAt } from './rows';

@@ -2,7 +2,7 @@
 import { Minus, Plus } from 'lucide-react';
 import { useMemo } from 'react';
 import { Button, IconButton } from '../../../ui/button';
-import { formatSpan } from '../../../ui/format';
+import { formatSpan } from '../../../drawing/text/format';
 import { PopoverButton } from '../../state/loading/popover-button';
 import { unusedNodes } from '../../state/lesson/unused';
 import { NONE, useLab } from '../../state/run/store';

@@ -1,7 +1,7 @@
 /** Renders a laid-out state machine as SVG, and highlights its current state and its trail. */
 import type { MachineView, StateChart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
-import { formatCount } from '../../../ui/format';
+import { formatCount } from '../../../drawing/text/format';
 import styles from './chart.module.css';
 import { itemAt } from './compact/item-at';
 import { COUNT_PX, PILL_HEIGHT_PX } from './fit';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
 import { allMachines } from '../../../patterns/machine/testing/all-machines';
 import type { StateChart } from '../../../protocol/messages';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { edgeKey } from './arrows';
 import { filterChart } from './filter-chart';
 import { excerptsOf, fitStrip, fitView, STRIP_HEIGHT_PX, VIEW_WIDTH_PX } from './fit';

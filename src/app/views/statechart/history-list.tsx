@@ -2,7 +2,7 @@
 import { memo } from 'react';
 import type { StateChart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { WhyButton } from '../why-button';
 import { rowsAround, type RecordedTransition } from './history';

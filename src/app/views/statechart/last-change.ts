@@ -1,7 +1,7 @@
 /** Finds the edges that a machine's last event highlights, and describes that event and edges in words. Pure. */
 import type { ChartEdge, MachineView, StateChange, StateChart } from '../../../protocol/messages';
 import { spell } from '../../../scenario/text/wording';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { edgeKey } from './arrows';
 import { triggerText } from './labels';
 

@@ -1,6 +1,6 @@
 /** The trail of a machine: the transitions that led to its current state. It shows states too short to be seen live. */
 import type { MachineView, StateChange, StateChart } from '../../../protocol/messages';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import type { RecordedTransition } from './history';
 
 const MAX_TRANSITIONS = 4;

@@ -1,6 +1,6 @@
 /** Cached text measurement for the layout of a state machine. */
 import { useEffect, useState } from 'react';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import type { Measure } from './labels';
 
 /** The font weight of highlighted labels, which are the widest. */

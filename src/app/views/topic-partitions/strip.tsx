@@ -1,5 +1,5 @@
 /** One row of the topic partitions view. */
-import { cssPercent, formatNumber } from '../../../ui/format';
+import { cssPercent, formatNumber } from '../../../drawing/text/format';
 import { selectSpot } from '../../diagram/canvas/anchor';
 import { NodeName } from '../rows/node-name';
 import {

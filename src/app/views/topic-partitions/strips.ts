@@ -4,7 +4,7 @@
 import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/view';
 import type { NodeSnapshot } from '../../../protocol/messages';
 import { counted } from '../../../scenario/text/wording';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../../drawing/text/format';
 
 /** A follower replica and its log end offset. */
 export interface Follower {

@@ -5,7 +5,7 @@
 import { Lock } from 'lucide-react';
 import { useMemo, useRef, useState, type CSSProperties } from 'react';
 import type { Transactions as Shown } from '../../../nodes/commit/view';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { useSize } from '../../../ui/use-size';
 import { Drawing } from '../../diagram/detail/drawing';
 import { describeArrow } from '../../../drawing/widgets/arrows';

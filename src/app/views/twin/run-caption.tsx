@@ -2,7 +2,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import type { Side } from '../../diagram/canvas/side';
 import { usePinnedRun } from '../../state/run/pinned-run';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../../drawing/text/format';
 import { useLab } from '../../state/run/store';
 import styles from './run-caption.module.css';
 import { knobDifferences } from '../comparison/knob-differences';

@@ -1,6 +1,6 @@
 /** The text alternative to the waterfall. */
 import type { Journey } from '../../../protocol/messages';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import styles from './waterfall.module.css';
 import { drawnHops, describeHop } from './describe';

@@ -3,7 +3,7 @@
  * Pure.
  */
 import type { Hop, HopEnd, Journey } from '../../../protocol/messages';
-import { formatSpan } from '../../../ui/format';
+import { formatSpan } from '../../../drawing/text/format';
 
 /** The type of a hop that stands for a span of a trace. */
 export const SPAN_HOP_TYPE = 'span';

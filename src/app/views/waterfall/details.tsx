@@ -1,7 +1,7 @@
 /** The panel with the details of the selected call in the waterfall. */
 import type { Hop, Journey } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
-import { formatMoment } from '../../../ui/format';
+import { formatMoment } from '../../../drawing/text/format';
 import { controller } from '../../state/run/controller';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { select } from '../../state/run/store';

@@ -7,7 +7,7 @@ import type { WidgetRenderer, WidgetData } from '../renderers';
 import { box, group, line, text, type Mark } from '../marks';
 import { cross, diamond, tick } from '../icons';
 import { fitText } from '../text';
-import { formatSpan } from '../../../ui/format';
+import { formatSpan } from '../../text/format';
 import { drawLanes, describeLanes, type Lanes } from './lanes';
 import { drawParts, describeParts, type Parts } from './parts';
 import { drawRace, describeRace, type Race } from './race';

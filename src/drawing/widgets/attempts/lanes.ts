@@ -1,13 +1,13 @@
 /** The `lanes` form of the attempts widget: a row per server, with its heartbeats or health checks and its lease. */
 import type { Point } from '../../../app/diagram/canvas/geometry';
 import type { Size } from '../../../ui/use-size';
-import { formatSpan } from '../../../ui/format';
+import { formatSpan } from '../../text/format';
 import { rowSpacingInWidgets } from '../../layout/shared-rows';
 import type { WidgetData } from '../renderers';
 import { around, box, group, line, outline, text, type PathSegment, type Mark, type Paint } from '../marks';
 import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
 import { cross, tick } from '../icons';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText } from '../text';
 
 export type Lanes = Extract<WidgetData<'attempts'>, { form: 'lanes' }>;

@@ -4,11 +4,11 @@
  */
 import { US_PER_S } from '../../../kernel/shared/time';
 import type { Size } from '../../../ui/use-size';
-import { formatNumber, formatSpan } from '../../../ui/format';
+import { formatNumber, formatSpan } from '../../text/format';
 import type { WidgetData } from '../renderers';
 import { box, group, line, text, type Ink, type Mark, type TextStyle } from '../marks';
 import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { wrapText, fitText, paragraph, labelledValueMarks, labelledValueText } from '../text';
 
 export type Parts = Extract<WidgetData<'attempts'>, { form: 'parts' }>;

@@ -1,12 +1,12 @@
 /** The `shares` form of the attempts widget: traffic enters at the left and splits into a stream per callee. */
 import type { Size } from '../../../ui/use-size';
-import { formatPercent } from '../../../ui/format';
+import { formatPercent } from '../../text/format';
 import type { Point } from '../../../app/diagram/canvas/geometry';
 import { rowSpacingInWidgets } from '../../layout/shared-rows';
 import type { WidgetData } from '../renderers';
 import { around, box, group, line, ORIGIN, text, type Ink, type PathSegment, type Mark } from '../marks';
 import { noteMarks } from '../note';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText, STRESS_INK } from '../text';
 import { chooserMark, ringInk, SYMBOL_RADIUS } from './chooser';
 import { criteriaMarks, criterionWords, TRACK_HEIGHT, weightMarks, type Track } from './criteria';

@@ -1,5 +1,5 @@
 /** The `waits` form of the attempts widget: for each retry, the waits of some requests on a common scale. */
-import { formatSpan } from '../../../ui/format';
+import { formatSpan } from '../../text/format';
 import type { Size } from '../../../ui/use-size';
 import { box, group, type Mark } from '../marks';
 import type { WidgetData } from '../renderers';

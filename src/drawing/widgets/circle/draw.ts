@@ -14,7 +14,7 @@ import {
   type Paint,
   type TextStyle,
 } from '../marks';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText, paragraph } from '../text';
 
 type Circle = WidgetData<'circle'>;

@@ -3,7 +3,7 @@
 import type { Box, Point } from '../../../app/diagram/canvas/geometry';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { around, arrowheadPath, box, disc, line, text, type Ink, type Mark } from '../marks';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText, paragraph } from '../text';
 import { dotPositions, countPerDot } from './places';
 

@@ -1,6 +1,6 @@
 /** The table form of the gates widget: the rows that an input was run against, with the matches highlighted. */
 import type { Size } from '../../../ui/use-size';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import type { WidgetData } from '../renderers';
 import { box, group, type Mark, type TextStyle } from '../marks';
 import { fitText } from '../text';

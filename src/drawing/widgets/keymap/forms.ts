@@ -1,5 +1,5 @@
 /** Draws the four forms of the `keymap` widget. */
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import type { Size } from '../../../ui/use-size';
 import { clockwiseArrow, onCircle, ringInk } from '../attempts/chooser';
 import {

@@ -2,10 +2,10 @@
  * Draws the `lease` widget: bars over time. The remaining time of a lease is bright, and the time in which a node
  * wrongly believes that it still holds the lease is red.
  */
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../text/format';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { around, box, group, line, text, type Ink, type Mark, type TextStyle } from '../marks';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText } from '../text';
 
 type Lease = WidgetData<'lease'>;

@@ -1,5 +1,5 @@
 /** Draws the `limits` widget: for each client a name, a reading, and the state of its rate limiter. */
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import type { Size } from '../../../ui/use-size';
 import { group, type Mark, type TextStyle } from '../marks';
 import { noteMarks } from '../note';

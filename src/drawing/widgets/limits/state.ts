@@ -1,5 +1,5 @@
 /** Draws what one rate limiter stores. Time runs from left to right. */
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../text/format';
 import type { Size } from '../../../ui/use-size';
 import type { Box } from '../../../app/diagram/canvas/geometry';
 import { around, box, disc, line, type Ink, type Mark, type Paint } from '../marks';

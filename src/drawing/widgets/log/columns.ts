@@ -1,5 +1,5 @@
 /** Chooses the columns that the logs of a group share, and their width. Pure. */
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 
 /** The log positions from `from` to `to`. A column of several positions is a fold: its entries are collapsed. */
 export interface Column {

@@ -1,10 +1,10 @@
 /** Draws logs as horizontal rows. The logs of a group share their columns, so that their differences line up. */
 import type { LabelledValue } from '../../../protocol/messages';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../text/format';
 import type { DrawContext, WidgetData } from '../renderers';
 import { group, line, text, type Ink, type PathSegment, type Mark, type TextStyle } from '../marks';
 import { cross } from '../icons';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText, paragraph, STRESS_INK } from '../text';
 import { cellOf, disabledPlaceholder, RING_OFFSET, type Entry, type Rows } from './cell';
 import { columnsFor, isFold, MAX_COLUMNS, type Column } from './columns';

@@ -5,7 +5,7 @@ import type { Box } from '../../../app/diagram/canvas/geometry';
 import type { Size } from '../../../ui/use-size';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { around, box, group, line, text, type Mark, type TextStyle } from '../marks';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText, paragraph } from '../text';
 import { dimmed } from '../dim';
 import { drawItem, inkOf, type Item } from './items';

@@ -13,7 +13,7 @@ import {
   type TextStyle,
 } from '../marks';
 import { tick } from '../icons';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText, paragraph } from '../text';
 
 export type Item = WidgetData<'screen'>['items'][number];

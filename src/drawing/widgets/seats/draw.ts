@@ -1,12 +1,12 @@
 /** Draws the `seats` widget: a worker pool at the right, each worker with its request, and the queue at the left. */
 import type { LabelledValue } from '../../../protocol/messages';
-import { formatNumber, formatSince } from '../../../ui/format';
+import { formatNumber, formatSince } from '../../text/format';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import type { Point } from '../../../app/diagram/canvas/geometry';
 import type { Mark, Text, TextStyle } from '../marks';
 import { isNearlyFull } from '../fullness';
 import { noteMarks } from '../note';
-import { NO_BREAK, widthOf } from '../../../ui/text-width';
+import { NO_BREAK, widthOf } from '../../text/text-width';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth } from '../text';
 import { BOUNCE, bounceMarks } from './bounce';
 import { gridOf, EXHAUSTED_UTILISATION } from './grid';

@@ -1,7 +1,7 @@
 /** Lays out the workers of a pool (`seats`) in a grid. A bulkhead is drawn as a wall around some of them. */
 import type { Box } from '../../../app/diagram/canvas/geometry';
 import type { Size } from '../../../ui/use-size';
-import { formatSince } from '../../../ui/format';
+import { formatSince } from '../../text/format';
 import type { DrawContext, WidgetData } from '../renderers';
 import { around, box, group, ORIGIN, type Mark, type TextStyle } from '../marks';
 import { inkOf, itemMarks } from '../icons';

@@ -4,12 +4,12 @@
  */
 import type { LabelledValue } from '../../../protocol/messages';
 import type { Box, Point } from '../../../app/diagram/canvas/geometry';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../text/format';
 import { isNearlyFull } from '../fullness';
 import type { WidgetData } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, text, type PathSegment, type Mark } from '../marks';
 import { inkOf, itemMarks, itemWidth } from '../icons';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { labelledValueMarks, labelledValueWidth } from '../text';
 
 type Queue = WidgetData<'seats'>['queue'];

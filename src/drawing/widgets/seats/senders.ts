@@ -3,7 +3,7 @@
  * the run plays they show a colour and an initial, which a legend explains.
  */
 import type { Item } from '../../../protocol/messages';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import type { Point } from '../../../app/diagram/canvas/geometry';
 import { itemMarks } from '../icons';
 import { group, text, type Mark } from '../marks';

@@ -1,6 +1,6 @@
 /** Draws the `slots` widget: named entries in fixed positions, such as the keys of a cache. */
 import type { Box } from '../../../app/diagram/canvas/geometry';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../text/format';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { group, type Mark } from '../marks';
 import { fitText, STRESS_INK } from '../text';

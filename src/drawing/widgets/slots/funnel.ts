@@ -1,5 +1,5 @@
 /** Draws one tier's section of a funnel of request rates. All tiers share a scale, so their cards form one shape. */
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../text/format';
 import type { WidgetData, DrawContext } from '../renderers';
 import { box, outline, type Mark, type TextStyle } from '../marks';
 import { fitText } from '../text';

@@ -1,7 +1,7 @@
 /** Lays out slots as a grid, a vertical chain, or columns. */
 import type { Box } from '../../../app/diagram/canvas/geometry';
 import type { Size } from '../../../ui/use-size';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../text/format';
 import { arrowMarks } from '../arrows';
 import { around, box, group, type Mark } from '../marks';
 import { fitText } from '../text';

@@ -1,10 +1,10 @@
 /** Draws lists of items for the `slots` widget, stacked vertically, each under its heading. */
 import type { Box } from '../../../app/diagram/canvas/geometry';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../text/format';
 import type { WidgetData } from '../renderers';
 import { group, line, type Mark, type TextStyle } from '../marks';
 import { itemMarks, itemWidth } from '../icons';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText, STRESS_INK } from '../text';
 
 type List = NonNullable<WidgetData<'slots'>['lists']>[number];

@@ -6,7 +6,7 @@ import type { Size } from '../../../ui/use-size';
 import type { WidgetData } from '../renderers';
 import { group, line, text, type Mark, type TextStyle } from '../marks';
 import { itemMarks, itemWidth } from '../icons';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText, STRESS_INK } from '../text';
 import { slotMarks, type Slot } from './slot';
 import { RULE_HEIGHT, victimRuleMarks } from './victim-rule';

@@ -5,7 +5,7 @@ import type { WidgetData } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, text } from '../marks';
 import type { Ink, PathSegment, Mark, Paint, TextStyle } from '../marks';
 import { inkOf } from '../icons';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { wrapText } from '../text';
 
 export type Slot = WidgetData<'slots'>['slots'][number];

@@ -2,7 +2,7 @@
 import type { Box, Point } from '../../../app/diagram/canvas/geometry';
 import type { Size } from '../../../ui/use-size';
 import { ORIGIN, type Mark } from '../marks';
-import { USUAL_SIZE } from '../../../ui/text-width';
+import { USUAL_SIZE } from '../../text/text-width';
 import { boxOf } from '../text';
 
 /** The tolerance in pixels, for rounding and for the blank space above and below lower-case letters. */

@@ -12,7 +12,7 @@ import { detailsOf } from '../../../worker/details';
 import { describeRun } from '../../../worker/opened';
 import { cardSummary } from '../../../app/diagram/canvas/group-summary';
 import { sceneOf } from '../../../app/diagram/canvas/scene';
-import { SvgPen } from '../../../app/features/export/svg-pen';
+import { SvgPen } from '../../pens/svg-pen';
 import { openedNodes, diagramNodes, layOutDiagram } from '../../layout/lay-out-diagram';
 import { loadForPrograms } from '../../../app/state/programs/load';
 import { flawsOf } from '../../layout/testing/flaws';

@@ -4,7 +4,7 @@
  */
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { box, text, type Mark, type Paint, type TextStyle } from '../marks';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 
 type Values = WidgetData<'values'>;
 type Field = Values['fields'][number];

@@ -4,11 +4,11 @@
  */
 import type { Box, Point } from '../../../app/diagram/canvas/geometry';
 import type { Size } from '../../../ui/use-size';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../text/format';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { box, disc, group, line, ORIGIN, type PathSegment, type Mark } from '../marks';
 import { noteMarks } from '../note';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../text/text-width';
 import { fitText, paragraph, labelledValueMarks, labelledValueWidth, labelledValueText } from '../text';
 import { drawPile } from './pile';
 import { disabledVesselMarks, vesselOutline } from './outline';

@@ -1,6 +1,6 @@
 /** Draws a vessel that holds items. Items shrink as their number grows, and the limit sets the vessel's height. */
 import type { LabelledValue } from '../../../protocol/messages';
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../text/format';
 import type { Box } from '../../../app/diagram/canvas/geometry';
 import { isNearlyFull } from '../fullness';
 import type { WidgetData, DrawContext } from '../renderers';

@@ -1,5 +1,5 @@
 /** Draws what a circuit breaker counts: a streak of failures, the last calls, or buckets of time. */
-import { formatNumber } from '../../../ui/format';
+import { formatNumber } from '../../text/format';
 import type { Box, Point } from '../../../app/diagram/canvas/geometry';
 import { arrowMarks } from '../arrows';
 import { cross, tick } from '../icons';

@@ -5,7 +5,7 @@ import { initWasm, Resvg } from '@resvg/resvg-wasm';
 import { line, text, type PathSegment, type TextStyle } from '../../../drawing/widgets/marks';
 import { drawMarks, type Tokens } from '../../../drawing/widgets/paint';
 import type { Still } from '../../../app/features/export/still';
-import { widthOf } from '../../../ui/text-width';
+import { widthOf } from '../../../drawing/text/text-width';
 import { GroupPen, tokenOf } from './steps-svg';
 
 const FRAME = { x: 0, y: 0, width: 1200, height: 630 };

@@ -3,7 +3,7 @@ import type { Box } from '../../../app/diagram/canvas/geometry';
 import { compactMark } from '../../../app/diagram/still/part';
 import { flattenMarks } from '../../../drawing/widgets/marks';
 import { drawMarks } from '../../../drawing/widgets/paint';
-import { SvgPen } from '../../../app/features/export/svg-pen';
+import { SvgPen } from '../../../drawing/pens/svg-pen';
 import type { Picture } from '../../../figures/messages';
 import css from '../../../ui/theme/tokens.css?raw';
 

@@ -5,7 +5,7 @@ import { createPortal } from 'react-dom';
 import type { MessageDetails, Plain } from '../../../../protocol/messages';
 import { classes } from '../../../../ui/classes';
 import { messageActions } from '../../../state/actions/actions';
-import { formatSpan } from '../../../../ui/format';
+import { formatSpan } from '../../../../drawing/text/format';
 import { PlainText, PlainTree } from '../../inspect/plain-tree';
 import { select, useLab } from '../../../state/run/store';
 import { TOUCH_SCREEN } from '../../../state/sheet';

@@ -3,7 +3,7 @@ import type { VariantResult } from '../../../../protocol/messages';
 import { sampleRange } from '../../../../run/shared/sweep/statistics';
 import { formatRate, formatRatio } from '../../../../scenario/text/signal-format';
 import { labFigureOf } from '../../../../scenario/lab/variants';
-import { formatNumber } from '../../../../ui/format';
+import { formatNumber } from '../../../../drawing/text/format';
 import { latencyFormat } from '../../../../drawing/charts/latency-chart';
 import { hasRequests } from '../../../../drawing/charts/request';
 import type { OpenLab } from './user-run';

@@ -2,7 +2,7 @@
 import { clipsOf } from '../../../../run/shared/log';
 import { faultOf } from '../../../../scenario/lab/variants';
 import { counted } from '../../../../scenario/text/wording';
-import { formatSpan } from '../../../../ui/format';
+import { formatSpan } from '../../../../drawing/text/format';
 import { titledClips } from '../../../../drawing/charts/bands';
 import { sameKnobs } from '../../../state/lesson/store';
 import type { TablePlan } from './plan';

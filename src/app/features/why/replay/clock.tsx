@@ -2,7 +2,7 @@
 import { Pause, Play, StepBack, StepForward } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { IconButton } from '../../../../ui/button';
-import { formatMoment } from '../../../../ui/format';
+import { formatMoment } from '../../../../drawing/text/format';
 import { goToCaption, setPlaying, usePlayer } from '../../../state/why/player';
 
 export function Clock({ count, className }: { count: number; className: string | undefined }): ReactNode {

@@ -1,7 +1,7 @@
 /** The critical path of a request as one bar, and below it the sum of each kind of part. */
 import type { ReactNode } from 'react';
 import type { LatencyPart } from '../../../../protocol/messages';
-import { formatPercent, formatSpan } from '../../../../ui/format';
+import { formatPercent, formatSpan } from '../../../../drawing/text/format';
 import styles from './follow.module.css';
 import { sumByKind, titleOf } from './latency-sums';
 

@@ -7,7 +7,7 @@ import { useEffect } from 'react';
 import type { Replay } from '../../../../protocol/messages';
 import { Button } from '../../../../ui/button';
 import { classes } from '../../../../ui/classes';
-import { formatSince } from '../../../../ui/format';
+import { formatSince } from '../../../../drawing/text/format';
 import { listenToKeys } from './keys';
 import {
   replayAnother,

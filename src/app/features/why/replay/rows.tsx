@@ -2,9 +2,9 @@
 import { useRef } from 'react';
 import type { TimeBar, Replay } from '../../../../protocol/messages';
 import { classes } from '../../../../ui/classes';
-import { widthOf } from '../../../../ui/text-width';
+import { widthOf } from '../../../../drawing/text/text-width';
 import { useSize } from '../../../../ui/use-size';
-import { formatMoment, formatSince } from '../../../../ui/format';
+import { formatMoment, formatSince } from '../../../../drawing/text/format';
 import { goToCaption, usePlayer } from '../../../state/why/player';
 import styles from '../../../diagram/replay/replay.module.css';
 

@@ -3,7 +3,7 @@
  * at that time, and reveals no outcome early. In the lesson data, `cure` is the fix, `price` its trade-off, and
  * `trouble` the fault. A lesson without `impact` is about a protocol.
  */
-import type { StagedLessonStep, Narration, NarrationPart, LessonRunSeries } from '../../../protocol/messages';
+import type { StagedLessonStep, Narration, NarrationPart, LessonRunSeries } from '../../protocol/messages';
 import {
   lessonStepsOf,
   countedOf,
@@ -11,9 +11,9 @@ import {
   type LessonStep,
   type Lesson,
   type Figure,
-} from '../../../scenario/lab/lesson';
-import { counted } from '../../../scenario/text/wording';
-import { formatSince } from '../../../ui/format';
+} from '../../scenario/lab/lesson';
+import { counted } from '../../scenario/text/wording';
+import { formatSince } from './format';
 
 /** The labels of a step's two runs, worded to follow a number. */
 export function runLabelsOf(lesson: Lesson, lessonStep: LessonStep): { before: string; now: string } {

@@ -1,6 +1,6 @@
 /** Implements the canvas drawing interface (`Pen`) by writing SVG, so the same code draws the screen and the file. */
-import type { Pen } from '../../../ui/pen';
-import { widthOf } from '../../../ui/text-width';
+import type { Pen } from './pen';
+import { widthOf } from '../text/text-width';
 
 /** A number in the file, with at most two decimal places. */
 function num(value: number): string {

@@ -1,6 +1,6 @@
 /** A canvas-like `Pen` that records drawing calls as marks. Its colours are the names of theme tokens. */
-import type { Pen } from '../../../ui/pen';
-import { widthOf } from '../../../ui/text-width';
+import type { Pen } from './pen';
+import { widthOf } from '../text/text-width';
 import {
   box,
   text,
@@ -9,7 +9,7 @@ import {
   type Mark,
   type Paint,
   type TextStyle,
-} from '../../../drawing/widgets/marks';
+} from '../widgets/marks';
 
 /** Marks have no stroke opacity, so a line below this opacity is drawn in the border colour. */
 const FAINT_OPACITY = 0.6;
