@@ -1,6 +1,6 @@
 /** Checks every figure of an essay against its runs: what the prose relies on, and that it can be read. */
 import { describe, expect, it } from 'vitest';
-import type { Box } from '../app/diagram/canvas/geometry';
+import type { Box } from '../drawing/geometry';
 import { flattenMarks } from '../drawing/widgets/marks';
 import { boxOf } from '../drawing/widgets/text';
 import { loadFigures } from '../labs/figures';

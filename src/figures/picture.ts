@@ -1,5 +1,5 @@
 /** The picture of a run at its playhead, drawn without a browser. */
-import { drawStill, type RunSnapshot, type Still, type StillLayout } from '../app/features/export/still';
+import { drawStill, type RunSnapshot, type Still, type StillLayout } from '../drawing/stills/still';
 import { invariantStatuses } from '../kernel/invariant';
 import { providesView, snapshotNode, viewOfSummary } from '../run/cards/summaries';
 import { clipsOf } from '../run/shared/log';

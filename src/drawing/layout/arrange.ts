@@ -1,5 +1,5 @@
 /** The input and the result of one layout attempt, shared by the column and row layouts. */
-import type { Box } from '../../app/diagram/canvas/geometry';
+import type { Box } from '../geometry';
 import type { Groups } from './groups';
 import type { Lanes } from './lanes';
 import { LEVELS, type SizeClass } from './sizes';

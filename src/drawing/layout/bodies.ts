@@ -1,5 +1,5 @@
 /** Builds the content ("body") of a slot: a single card, or a group drawn as one unit. */
-import type { Box } from '../../app/diagram/canvas/geometry';
+import type { Box } from '../geometry';
 import { ringOf, type RingSpace } from './ring';
 import { LEVELS, cardSize, nameWidth, type SizeClass } from './sizes';
 import type { Card, Level, DiagramNode, LayoutSpace } from './types';

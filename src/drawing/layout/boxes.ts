@@ -1,5 +1,5 @@
 /** Helpers for rectangles, and for choosing among candidate positions. */
-import type { Box, Point } from '../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../geometry';
 
 export const inflateBox = ({ x, y, width, height }: Box, by: number): Box => ({
   x: x - by,

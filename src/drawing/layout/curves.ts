@@ -1,5 +1,5 @@
 /** Builds and transforms the Bézier curves that links are made of. */
-import { curvePoint, type Box, type Curve, type Point } from '../../app/diagram/canvas/geometry';
+import { curvePoint, type Box, type Curve, type Point } from '../geometry';
 
 /** Collision tests sample a curve about this often, in pixels, so that they do not miss the corner of a card. */
 const SAMPLE_STEP = 5;

@@ -1,6 +1,6 @@
 /** Reads the cards of the builder back from the positions of their nodes, so that a run keeps their arrangement. */
 import { GRID } from '../../scenario/system/drawn-grid';
-import type { Point } from '../../app/diagram/canvas/geometry';
+import type { Point } from '../geometry';
 import { dropPosition } from './drop';
 import type { Card, DiagramNode } from './types';
 

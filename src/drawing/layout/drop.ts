@@ -1,5 +1,5 @@
 /** Converts the position at which a card was dropped to scenario coordinates. Only their order affects the layout. */
-import type { Point } from '../../app/diagram/canvas/geometry';
+import type { Point } from '../geometry';
 import type { Card, DiagramNode } from './types';
 
 /** A card dropped nearer than this to the middle of a lane joins it. */

@@ -1,5 +1,5 @@
 /** A layout for a few fully connected nodes: rows of cards that face each other, with the links between the rows. */
-import type { Curve } from '../../app/diagram/canvas/geometry';
+import type { Curve } from '../geometry';
 import { quadraticCurve, isClear, middleOf, reverseCurves, straight } from './curves';
 import { pathBetweenMembers, type RingPlan } from './ring-lines';
 import type { Card, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';

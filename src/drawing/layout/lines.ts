@@ -2,7 +2,7 @@
  * Routes the lines between cards, and the paths that messages take on them. Everything is computed as if lanes were
  * columns; for a phone, boxes are transposed first and the curves are transposed back.
  */
-import type { Box, Curve, Point } from '../../app/diagram/canvas/geometry';
+import type { Box, Curve, Point } from '../geometry';
 import type { Arrangement } from './arrange';
 import {
   sideArc,

@@ -9,7 +9,7 @@
  * drag, and only its order counts. Frames are drawn first, then lines, then cards.
  */
 import type { Lab } from '../../scenario/lab/types';
-import { boxesOverlap } from '../../app/diagram/canvas/geometry';
+import { boxesOverlap } from '../geometry';
 import type { Arrangement, Fit } from './arrange';
 import { fitColumns } from './columns';
 import { placeFolded } from './fold';

@@ -1,5 +1,5 @@
 /** Routes lines within a ring of cards, and from the ring's edge to a member, avoiding the other cards. */
-import type { Box, Curve, Point } from '../../app/diagram/canvas/geometry';
+import type { Box, Curve, Point } from '../geometry';
 import {
   quadraticCurve,
   borderTowards,

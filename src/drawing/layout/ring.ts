@@ -1,5 +1,5 @@
 /** Lays out a fully connected group as a ring: cards on an ellipse, in the same circular order as in the scenario. */
-import type { Box, Point } from '../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../geometry';
 
 export interface RingSpace {
   /** The preferred size of the ring. Its cards may need more, except on a phone. */

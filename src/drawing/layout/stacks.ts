@@ -3,7 +3,7 @@
  * them all alike.
  */
 import type { Stack } from '../../scenario/lab/types';
-import type { Box, Curve } from '../../app/diagram/canvas/geometry';
+import type { Box, Curve } from '../geometry';
 import { straight, transposeCurve, transposeBox } from './curves';
 import type { Card, Diagram, DiagramLink, DiagramNode, LayoutSpace } from './types';
 

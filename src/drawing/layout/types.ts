@@ -1,5 +1,5 @@
 /** The input and output types of the diagram's layout. All lengths are CSS pixels at zoom 1. */
-import type { Box, Curve } from '../../app/diagram/canvas/geometry';
+import type { Box, Curve } from '../geometry';
 
 export interface DiagramNode {
   id: string;

@@ -2,7 +2,7 @@
 import { parseSides } from '../../kernel/shared/input';
 import { US_PER_S } from '../../kernel/shared/time';
 import type { Clip } from '../../protocol/messages';
-import { boxesOverlap, type Box } from '../../app/diagram/canvas/geometry';
+import { boxesOverlap, type Box } from '../geometry';
 import type { Diagram } from './types';
 import { inflateBox, unionOfBoxes } from './boxes';
 

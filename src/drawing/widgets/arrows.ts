@@ -4,7 +4,7 @@
  */
 import type { Arrow, RunDescription, DetailsView } from '../../protocol/messages';
 import { widthOf } from '../text/text-width';
-import type { Box, Point } from '../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../geometry';
 import type { Card } from '../layout/types';
 import { disc, group, line, outline, text, type Ink, type PathSegment, type Mark } from './marks';
 import { dimmed } from './dim';

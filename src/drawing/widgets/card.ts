@@ -1,8 +1,8 @@
 /** Draws the detail of an expanded card: its header, and its widgets side by side. Pure. */
 import { formatRate, throughputUnit } from '../../scenario/text/signal-format';
 import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from '../../protocol/messages';
-import { formatReading, statusOf } from '../../app/diagram/canvas/card-text';
-import type { Box } from '../../app/diagram/canvas/geometry';
+import { formatReading, statusOf } from '../diagram/card-text';
+import type { Box } from '../geometry';
 import type { Size } from '../../ui/use-size';
 import { FLAT_CARD } from '../layout/sizes';
 import { ALARM_INKS, dimmed } from './dim';

@@ -1,6 +1,6 @@
 /** The icons and pills that widgets and links share. Each has a distinct shape, so nothing depends on colour alone. */
 import type { Item } from '../../protocol/messages';
-import type { Point } from '../../app/diagram/canvas/geometry';
+import type { Point } from '../geometry';
 import {
   around,
   box,

@@ -2,7 +2,7 @@
  * The drawing primitives (*marks*) that widgets produce. A drawing is plain data, so the page, exported videos and
  * tests all get the same one. Lengths are CSS pixels.
  */
-import type { Box, Point } from '../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../geometry';
 import type { Ink } from '../pens/colours';
 
 export type { Ink };

@@ -1,6 +1,6 @@
 /** Draws a widget's explanatory note, and the banner that names a defence. */
 import type { Stress } from '../../protocol/messages';
-import type { Point } from '../../app/diagram/canvas/geometry';
+import type { Point } from '../geometry';
 import { box, type Mark, type Text, type TextStyle } from './marks';
 import { fitText, paragraph, STRESS_INK } from './text';
 

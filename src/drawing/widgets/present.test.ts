@@ -12,7 +12,7 @@ import type { DetailsView } from '../../protocol/messages';
 import { viewOfSummary } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import type { Lab, OpenedCard } from '../../scenario/lab/types';
-import { cardSummary } from '../../app/diagram/canvas/group-summary';
+import { cardSummary } from '../diagram/group-summary';
 import { drawDetail } from './card';
 import { flattenMarks } from './marks';
 import { detailsAt, detailsRequestOf } from './testing/look';

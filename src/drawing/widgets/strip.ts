@@ -1,6 +1,6 @@
 /** Draws the strip at the bottom of an expanded card, which shows a defence as on, as off, or with its cost. Pure. */
 import type { CardDetail } from '../../protocol/messages';
-import type { Box } from '../../app/diagram/canvas/geometry';
+import type { Box } from '../geometry';
 import { box, type Ink, type Mark, type Paint } from './marks';
 import { fitText } from './text';
 

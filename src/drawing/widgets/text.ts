@@ -1,6 +1,6 @@
 /** Measures and lays out text without a browser. Text that does not fit is omitted entirely, never truncated. */
 import type { LabelledValue, Stress } from '../../protocol/messages';
-import type { Box, Point } from '../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../geometry';
 import { afterNumber, formatNumber } from '../text/format';
 import { USUAL_SIZE, widthOf } from '../text/text-width';
 import { text, type Ink, type Text, type TextStyle } from './marks';

@@ -3,15 +3,8 @@
  * the sender. Pure.
  */
 import type { RunDescription, DetailsView } from '../../protocol/messages';
-import {
-  headingOnTrack,
-  pointOnTrack,
-  boxesOverlap,
-  type Box,
-  type Point,
-  type Track,
-} from '../../app/diagram/canvas/geometry';
-import { TRACK_OFFSET, type Scene } from '../../app/diagram/canvas/scene';
+import { headingOnTrack, pointOnTrack, boxesOverlap, type Box, type Point, type Track } from '../geometry';
+import { TRACK_OFFSET, type Scene } from '../diagram/scene';
 import type { Size } from '../../ui/use-size';
 import type { Diagram } from '../layout/types';
 import { drawArrows, hasArrows } from './arrows';

@@ -1,5 +1,5 @@
 /** Draws a flow: zones, links, the dots on them, the nodes, and above all these the labels of messages. */
-import type { Box } from '../../app/diagram/canvas/geometry';
+import type { Box } from '../../drawing/geometry';
 import { box, line, ORIGIN, text, type Mark, type Paint } from '../../drawing/widgets/marks';
 import { boxOf } from '../../drawing/widgets/text';
 import { isCut } from '../../kernel/network';

@@ -1,5 +1,5 @@
 /** The shape and colour of each kind of message. Colour is never the only difference. */
-import type { Box } from '../../app/diagram/canvas/geometry';
+import type { Box } from '../../drawing/geometry';
 import { arcSegments } from '../../drawing/pens/marks-pen';
 import { around, box, line, outline, text, type Ink, type Mark } from '../../drawing/widgets/marks';
 import type { Look } from '../../scenario/lab/story-figure';

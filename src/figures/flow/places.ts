@@ -1,5 +1,5 @@
 /** Where the nodes of a flow stand, and how they are drawn. */
-import type { Box } from '../../app/diagram/canvas/geometry';
+import type { Box } from '../../drawing/geometry';
 import { around, box, flattenMarks, text, type Mark, type Paint } from '../../drawing/widgets/marks';
 import { dimmed } from '../../drawing/widgets/dim';
 import type { Input } from '../../kernel/shared/input';

@@ -15,7 +15,7 @@ import { describeChart } from '../../drawing/charts/readout';
 import { rowOf, stepAxesOf, type Row, type RowInput } from '../../drawing/charts/row';
 import { subjectOf, type Subject } from '../../drawing/charts/subject';
 import { chartSvg } from '../../drawing/charts/svg';
-import type { Box, Point } from '../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../../drawing/geometry';
 import { box } from '../../drawing/widgets/marks';
 import { markerLabelsOf } from '../../drawing/charts/outage-marks';
 import { viewOfSummary } from '../../run/cards/summaries';

@@ -1,7 +1,7 @@
 /** The picture of a step: the overview of its run above its charts. */
 import type { Row } from '../../drawing/charts/row';
 import { box, flattenMarks } from '../../drawing/widgets/marks';
-import type { Still } from '../../app/features/export/still';
+import type { Still } from '../../drawing/stills/still';
 import { fitted } from '../fit';
 import type { Picture, Width } from '../messages';
 import { ROOMS } from '../picture';

@@ -1,6 +1,6 @@
 /** Plays the figure of a step, up to the moment of its still and in the layout of that still. */
 import type { FixedAxes } from '../../drawing/charts/axes';
-import type { StillLayout } from '../../app/features/export/still';
+import type { StillLayout } from '../../drawing/stills/still';
 import { linkTo } from '../link';
 import type { Picture, Width } from '../messages';
 import { drawRun } from '../picture';

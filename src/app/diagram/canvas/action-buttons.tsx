@@ -5,7 +5,7 @@ import { Tip } from '../../../ui/tip';
 import { classes } from '../../../ui/classes';
 import { inputHandler } from '../../state/actions/action';
 import { serverRequestActions } from '../../state/actions/requests';
-import { CRASH_HELP, KILL_HELP } from '../../state/down-labels';
+import { CRASH_HELP, KILL_HELP } from '../../../drawing/diagram/down-labels';
 import { hasIsolateFault } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';

@@ -2,7 +2,7 @@
 import { groupOfNode } from '../../state/run/nodes';
 import { select, useLab, type Selection } from '../../state/run/store';
 import { around } from '../../../drawing/widgets/marks';
-import type { Box, Point } from './geometry';
+import type { Box, Point } from '../../../drawing/geometry';
 import { centreOf } from './place-card';
 import { boxOf, elementOf, NODE_SELECTOR } from './use-floating';
 

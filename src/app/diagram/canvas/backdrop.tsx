@@ -5,7 +5,7 @@ import { classes } from '../../../ui/classes';
 import type { Diagram } from '../../../drawing/layout/types';
 import { select, useLab } from '../../state/run/store';
 import styles from './canvas.module.css';
-import type { Box } from './geometry';
+import type { Box } from '../../../drawing/geometry';
 
 const styleOfBox = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
 

@@ -7,7 +7,7 @@ import { create } from 'zustand';
 import { useHoveredLink } from '../../state/hovered-link';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { highlightsOf, type ChainHighlights } from '../../state/why/highlights';
+import { highlightsOf, type ChainHighlights } from '../../../drawing/diagram/highlights';
 
 export const useBlamed = create<{ blamed: ChainHighlights | null }>(() => ({ blamed: null }));
 

@@ -2,7 +2,7 @@
 import type { ClientSignals as Signals } from '../../../protocol/messages';
 import { formatRate, throughputUnit } from '../../../scenario/text/signal-format';
 import styles from './client-signals.module.css';
-import { errorRateLabel } from './client-labels';
+import { errorRateLabel } from '../../../drawing/diagram/client-labels';
 
 /** Throughput and error rate, the same values as in the chart. */
 export function ClientSignals({ signals }: { signals: Signals }) {

@@ -2,7 +2,7 @@
 import { lazyComponent } from '../../state/loading/lazy-component';
 import type { Diagram } from '../../../drawing/layout/types';
 import { useLab } from '../../state/run/store';
-import type { Box } from './geometry';
+import type { Box } from '../../../drawing/geometry';
 import { PartitionLines } from './partition';
 
 const SketchLayer = lazyComponent(

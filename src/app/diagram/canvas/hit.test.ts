@@ -2,9 +2,9 @@ import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { LINK_FRAME_STRIDE, type MessageDetailLevel } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import type { Box } from './geometry';
+import type { Box } from '../../../drawing/geometry';
 import { nearestMessage, menuPosition, selectionAt } from './hit';
-import { makeScene } from './scene';
+import { makeScene } from '../../../drawing/diagram/scene';
 import { linkCurve } from './testing/link-curve';
 
 const run: { frames: { latest: unknown } } = controller;

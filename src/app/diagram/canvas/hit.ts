@@ -3,9 +3,9 @@ import type { MouseEvent } from 'react';
 import { LINK_FRAME_STRIDE, MESSAGE_STRIDE } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { useLab, type Selection } from '../../state/run/store';
-import { messageProgress } from './draw';
-import { pointOnTrack, type Point } from './geometry';
-import type { Scene } from './scene';
+import { messageProgress } from '../../../drawing/diagram/draw';
+import { pointOnTrack, type Point } from '../../../drawing/geometry';
+import type { Scene } from '../../../drawing/diagram/scene';
 
 /**
  * The node or link that a DOM element belongs to.

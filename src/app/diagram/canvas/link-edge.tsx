@@ -6,7 +6,7 @@ import { guideFocusOf, useGuide } from '../../state/guide';
 import { isLinkBetween, usePreviewedTarget } from './previewed-target';
 import { useBlamed } from './blamed';
 import styles from './canvas.module.css';
-import { curvePath, type Curve } from './geometry';
+import { curvePath, type Curve } from '../../../drawing/geometry';
 
 export type LinkEdge = Edge<{ curves: readonly Curve[]; links: readonly number[] }, 'link'>;
 

@@ -8,8 +8,8 @@ import { runSystem } from '../../../labs/testing/own-system';
 import { builtIn as kinds } from '../../../scenario/model/parts';
 import { packLinks } from '../../../worker/frame';
 import { measureLinks, sentCounters } from './link-rates';
-import { labelOf, linkStateOf } from './link-state';
-import { makeScene } from './scene';
+import { labelOf, linkStateOf } from '../../../drawing/diagram/link-state';
+import { makeScene } from '../../../drawing/diagram/scene';
 import { linkCurve } from './testing/link-curve';
 
 const SECONDS = 20;

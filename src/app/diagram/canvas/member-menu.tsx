@@ -1,7 +1,7 @@
 /** The name of the selected node in its action bar. For a member of a group, it opens a menu of all members. */
 import { ChevronDown } from 'lucide-react';
 import type { MenuGroup } from '../../../ui/menu';
-import { faultOf } from '../../state/fault-labels';
+import { faultOf } from '../../../drawing/diagram/fault-labels';
 import { MenuButton } from '../../state/loading/menus';
 import { groupOfNode, presentMembers } from '../../state/run/nodes';
 import { useLab } from '../../state/run/store';

@@ -15,16 +15,16 @@ import {
   drawMessages,
   type FlashView,
   type DrawOptions,
-} from './draw';
+} from '../../../drawing/diagram/draw';
 import { fitCanvas } from '../../../ui/fit-canvas';
 import { addFlashes, FLASH_MS, type LiveFlash } from './flashes';
-import { type Box } from './geometry';
+import { type Box } from '../../../drawing/geometry';
 import { displayedFlashAge } from './reduced-motion';
 import styles from './canvas.module.css';
 import { measureLinks, sentCounters, type LinkRates } from './link-rates';
 import { readPalette } from '../../../drawing/pens/colours';
 import { useReplacedLinks } from './replaced';
-import type { Scene } from './scene';
+import type { Scene } from '../../../drawing/diagram/scene';
 import { framesOf, useDownIds, useSide } from './side';
 import { hideTopology, showTopology } from './shown-topology';
 

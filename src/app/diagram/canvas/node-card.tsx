@@ -30,9 +30,9 @@ import {
   statusOf,
   tooltipOf,
   type CardSpace,
-} from './card-text';
+} from '../../../drawing/diagram/card-text';
 import { ClientSignals } from './client-signals';
-import { signalLabels } from './client-labels';
+import { signalLabels } from '../../../drawing/diagram/client-labels';
 import styles from './node-card.module.css';
 import { NodeDetail } from './parts';
 import { useCardSummary, useSide, useSummaries } from './side';

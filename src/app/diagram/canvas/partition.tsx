@@ -5,8 +5,8 @@ import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
 import { usePreviewedTarget } from './previewed-target';
 import styles from './canvas.module.css';
-import { boxesOverlap, type Box } from './geometry';
-import { partitionLineOf } from './partition-line';
+import { boxesOverlap, type Box } from '../../../drawing/geometry';
+import { partitionLineOf } from '../../../drawing/diagram/partition-line';
 
 const LABEL: Box = { x: -66, y: -13, width: 132, height: 26 };
 /** Along the line. On a ring, the label takes the first that covers no node. */

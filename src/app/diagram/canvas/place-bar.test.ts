@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { boxesOverlap, type Box } from './geometry';
+import { boxesOverlap, type Box } from '../../../drawing/geometry';
 import { BAR_GAP, placeBar, type BarSurroundings } from './place-bar';
 
 const BAR = { width: 400, height: 36 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { boxesOverlap, type Box, type Point } from './geometry';
+import { boxesOverlap, type Box, type Point } from '../../../drawing/geometry';
 import { centreOf, placeCard } from './place-card';
 
 const CARD = { width: 172, height: 102 };

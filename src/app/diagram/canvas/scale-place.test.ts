@@ -10,7 +10,7 @@ import { containsBox } from '../../../drawing/layout/boxes';
 import { diagramNodes, layOutDiagram } from '../../../drawing/layout/lay-out-diagram';
 import { SPACES } from '../../../drawing/layout/testing/spaces';
 import type { Diagram } from '../../../drawing/layout/types';
-import { boxesOverlap } from './geometry';
+import { boxesOverlap } from '../../../drawing/geometry';
 import { placeScaleButtons } from './scale-place';
 import { scalableGroupOf } from './use-scale-places';
 

@@ -2,7 +2,7 @@
 import { widthOf } from '../../../drawing/text/text-width';
 import { cheapest, inflateBox, unionOfBoxes } from '../../../drawing/layout/boxes';
 import type { Diagram } from '../../../drawing/layout/types';
-import { boxesOverlap, type Box } from './geometry';
+import { boxesOverlap, type Box } from '../../../drawing/geometry';
 import { clamp, coveredArea } from './place-card';
 import { boxesAlong } from './tag-place';
 

@@ -1,9 +1,9 @@
 /** A registry of the topology diagram that is on screen, for image export. */
 import type { Pen } from '../../../drawing/pens/pen';
 import type { Diagram } from '../../../drawing/layout/types';
-import type { Box } from './geometry';
+import type { Box } from '../../../drawing/geometry';
 import type { Palette } from '../../../drawing/pens/colours';
-import type { Scene } from './scene';
+import type { Scene } from '../../../drawing/diagram/scene';
 
 /** The boxes of the cards, the colours, and the functions that draw the rest of the topology. */
 export interface TopologyView {

@@ -6,7 +6,7 @@ import { usePinnedRun } from '../../state/run/pinned-run';
 import { controller } from '../../state/run/controller';
 import type { FrameBus } from '../../state/run/frame-bus';
 import { useLab } from '../../state/run/store';
-import { cardSummary } from './group-summary';
+import { cardSummary } from '../../../drawing/diagram/group-summary';
 
 /** `current` is the current run. */
 export type Side = 'own' | 'pinned';

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { OWN_LAB } from '../../../scenario/system/types';
 import { fieldsOf, loadFields, saveFields, type StorageFormat } from '../../state/storage/storage';
-import type { Point } from './geometry';
+import type { Point } from '../../../drawing/geometry';
 
 const KEY_PREFIX = 'faultline.layout.';
 /** Early releases wrote the same fields without a version. */

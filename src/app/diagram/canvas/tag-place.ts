@@ -1,7 +1,7 @@
 /** Positions the tag that names a lesson step's fault: on an edge of its card, clear of links and other cards. */
 import { widthOf } from '../../../drawing/text/text-width';
 import type { Diagram } from '../../../drawing/layout/types';
-import { curvePoint, boxesOverlap, type Box, type Curve } from './geometry';
+import { curvePoint, boxesOverlap, type Box, type Curve } from '../../../drawing/geometry';
 
 const HEIGHT = 17;
 const PADDING = 9;

@@ -1,7 +1,7 @@
 /** Keeps the action bar beside the selection, as the page is laid out now. */
 import { useLayoutEffect, type RefObject } from 'react';
 import { findAnchor, type Anchor, type NodeOrLink } from './anchor';
-import type { Box } from './geometry';
+import type { Box } from '../../../drawing/geometry';
 import { placeBar, type BarSurroundings } from './place-bar';
 import { boxOf, NODE_SELECTOR, POLL_MS, stageScale } from './use-floating';
 

@@ -15,7 +15,7 @@ import type { Diagram, DiagramNode, LayoutSpace } from '../../../drawing/layout/
 import { useLab, type Selection } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
 import type { FittedArea } from './fit';
-import type { Box, Point } from './geometry';
+import type { Box, Point } from '../../../drawing/geometry';
 import { loadPositions, savePositions } from './stored-positions';
 import { useAbsentIds } from './side';
 

@@ -1,6 +1,6 @@
 /** Positions a floating card over the page, avoiding DOM elements as they are currently laid out. */
 import { useLayoutEffect, useState, type RefObject } from 'react';
-import type { Box, Point } from './geometry';
+import type { Box, Point } from '../../../drawing/geometry';
 import { centreOf, placeCard, type PlacedCard } from './place-card';
 
 /** The position is polled, because pan, zoom, scrolling and layout changes give no common notification. */

@@ -1,6 +1,6 @@
 /** Long-press detection for touch screens. */
 import { useMemo, useRef, type PointerEvent } from 'react';
-import type { Point } from './geometry';
+import type { Point } from '../../../drawing/geometry';
 
 const HOLD_MS = 500;
 const MAX_MOVE_PX = 8;

@@ -1,7 +1,7 @@
 /** Hit testing on marks, to find the request, the node or the link that the user clicked. */
-import type { Box, Point } from '../canvas/geometry';
+import type { Box, Point } from '../../../drawing/geometry';
 import { centreOf } from '../canvas/place-card';
-import type { Cable } from '../canvas/scene';
+import type { Cable } from '../../../drawing/diagram/scene';
 import { containsPoint, inflateBox } from '../../../drawing/layout/boxes';
 import type { Card } from '../../../drawing/layout/types';
 import { flattenMarks, type Mark, type Shape, type Text } from '../../../drawing/widgets/marks';

@@ -1,6 +1,6 @@
 /** Mounts the layer that draws on the links of expanded cards. */
 import type { OpenedCard } from '../../../scenario/lab/types';
-import type { Scene } from '../canvas/scene';
+import type { Scene } from '../../../drawing/diagram/scene';
 import { openedNodes } from '../../../drawing/layout/lay-out-diagram';
 import type { Diagram } from '../../../drawing/layout/types';
 import { NONE, useLab } from '../../state/run/store';

@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { presentNodes } from '../../state/run/nodes';
 import { useLab } from '../../state/run/store';
 import { keyOf, selectSpot, type NodeOrLink } from '../canvas/anchor';
-import type { Cable } from '../canvas/scene';
+import type { Cable } from '../../../drawing/diagram/scene';
 import { useSide } from '../canvas/side';
 import type { Card } from '../../../drawing/layout/types';
 import type { Mark } from '../../../drawing/widgets/marks';

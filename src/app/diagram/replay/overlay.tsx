@@ -2,7 +2,7 @@
 import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Leg, Replay } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
-import { pointOnTrack, type Box, type Point } from '../canvas/geometry';
+import { pointOnTrack, type Box, type Point } from '../../../drawing/geometry';
 import type { DiagramOverlayProps } from '../canvas/letter/props';
 import { centreOf, nearestPointIn } from '../canvas/place-card';
 import { useSize } from '../../../ui/use-size';

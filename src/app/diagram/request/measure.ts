@@ -1,5 +1,5 @@
 /** Reads from the page where the clients are drawn, and what is around them. */
-import { boxesOverlap, type Box } from '../canvas/geometry';
+import { boxesOverlap, type Box } from '../../../drawing/geometry';
 import { centreOf } from '../canvas/place-card';
 import { boxOf, NODE_SELECTOR } from '../canvas/use-floating';
 import { cardMarks } from '../detail/card-marks';

@@ -1,5 +1,5 @@
 /** Finds room for the button of a client's card. Pure. */
-import { boxesOverlap, type Box } from '../canvas/geometry';
+import { boxesOverlap, type Box } from '../../../drawing/geometry';
 import { centreOf, clamp, coveredArea } from '../canvas/place-card';
 import { gapBetween } from '../canvas/scale-place';
 import { inflateBox } from '../../../drawing/layout/boxes';

@@ -1,6 +1,6 @@
 /** Keeps the buttons at the clients' cards, in whichever view they are drawn. */
 import { useEffect, useState, type RefObject } from 'react';
-import type { Box, Point } from '../canvas/geometry';
+import type { Box, Point } from '../../../drawing/geometry';
 import { boxOf, POLL_MS } from '../canvas/use-floating';
 import { inflateBox } from '../../../drawing/layout/boxes';
 import { findClientAnchors, neighboursOf, obstaclesIn, type ClientAnchor } from './measure';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ACTIONS } from '../../../kernel/shared/input';
 import type { Sketch } from '../../../nodes/own-code/view';
-import { boxesOverlap } from '../canvas/geometry';
+import { boxesOverlap } from '../../../drawing/geometry';
 import { boxOf } from '../../../drawing/widgets/text';
 import { placeCrowd } from '../../../drawing/layout/crowd';
 import { placeFacing } from '../../../drawing/layout/facing';

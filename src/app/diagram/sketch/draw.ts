@@ -3,7 +3,7 @@
  * Pure.
  */
 import type { Arrow, Sketch } from '../../../nodes/own-code/view';
-import { boxesOverlap, type Box, type Point } from '../canvas/geometry';
+import { boxesOverlap, type Box, type Point } from '../../../drawing/geometry';
 import {
   around,
   box,

@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Sketch, CodeVerdict } from '../../../nodes/own-code/view';
 import styles from '../canvas/canvas.module.css';
-import type { Box } from '../canvas/geometry';
+import type { Box } from '../../../drawing/geometry';
 import { useOverlay } from '../canvas/overlay';
 import { Drawing } from '../detail/drawing';
 import type { Diagram } from '../../../drawing/layout/types';

@@ -2,7 +2,7 @@
  * Routes the arrows and places the labels of a failure sketch: around the cards, and with each label on its own arrow
  * only. It scores candidates and takes the cheapest. Pure.
  */
-import { curvePoint, boxesOverlap, type Box, type Curve, type Point } from '../canvas/geometry';
+import { curvePoint, boxesOverlap, type Box, type Curve, type Point } from '../../../drawing/geometry';
 import type { Size } from '../../../ui/use-size';
 import { around } from '../../../drawing/widgets/marks';
 import { quadraticCurve, middleOf, straight } from '../../../drawing/layout/curves';

@@ -2,7 +2,7 @@
  * Simplifies the layout under a failure sketch: no links, only names on collapsed cards, and a grid as a ring. Pure.
  */
 import type { Sketch } from '../../../nodes/own-code/view';
-import type { Point } from '../canvas/geometry';
+import type { Point } from '../../../drawing/geometry';
 import { around } from '../../../drawing/widgets/marks';
 import { middleOf } from '../../../drawing/layout/curves';
 import type { Card, Diagram } from '../../../drawing/layout/types';

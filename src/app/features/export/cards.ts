@@ -1,7 +1,7 @@
 /** Draws the widgets of the diagram's expanded cards, and the marks on their links, into an exported image. */
 import type { RunDescription, SummaryView, DetailsView } from '../../../protocol/messages';
-import { cardSummary } from '../../diagram/canvas/group-summary';
-import type { Scene } from '../../diagram/canvas/scene';
+import { cardSummary } from '../../../drawing/diagram/group-summary';
+import type { Scene } from '../../../drawing/diagram/scene';
 import { drawDetail } from '../../../drawing/widgets/card';
 import { drawWires } from '../../../drawing/widgets/wires';
 import type { Diagram } from '../../../drawing/layout/types';

@@ -1,5 +1,5 @@
 /** The bounding box of an exported image of the topology. */
-import type { Box } from '../../diagram/canvas/geometry';
+import type { Box } from '../../../drawing/geometry';
 
 /** The space around the cards. */
 const PADDING = 40;

@@ -1,5 +1,5 @@
 /** Copies a card's DOM, as the browser has laid it out, into an exported image, so that its text matches the screen. */
-import type { Box } from '../../diagram/canvas/geometry';
+import type { Box } from '../../../drawing/geometry';
 import { box } from '../../../drawing/widgets/marks';
 import { drawMarks } from '../../../drawing/widgets/paint';
 import type { Pen } from '../../../drawing/pens/pen';

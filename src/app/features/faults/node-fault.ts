@@ -2,7 +2,7 @@
 import type { Action } from '../../state/actions/action';
 import { nodeActions } from '../../state/actions/actions';
 import { disarmTool, type NodeFault } from '../../state/actions/fault-tool';
-import { faultOf } from '../../state/fault-labels';
+import { faultOf } from '../../../drawing/diagram/fault-labels';
 import { notify, type LabState } from '../../state/run/store';
 
 export const NODE_FAULTS: readonly { fault: NodeFault; verb: string; object?: string; help: string }[] = [

@@ -2,7 +2,7 @@
  * Finds the nodes that the open views draw. A view takes part in the fault tools by marking its elements: a node's
  * button has `data-selects`, a node inside a card has `data-member`, and any other shape lists its ids in `data-draws`.
  */
-import type { Box, Point } from '../../diagram/canvas/geometry';
+import type { Box, Point } from '../../../drawing/geometry';
 import { toLocalPoint } from '../../diagram/canvas/hit';
 import { presentNodes } from '../../state/run/nodes';
 import { useLab } from '../../state/run/store';

@@ -1,8 +1,8 @@
 /** The gesture that partitions the network by a line across the views. */
 import { useState, type DOMAttributes, type PointerEvent } from 'react';
-import { sideOfLine, type Point } from '../../diagram/canvas/geometry';
+import { sideOfLine, type Point } from '../../../drawing/geometry';
 import { toLocalPoint } from '../../diagram/canvas/hit';
-import { middleOf } from '../../diagram/canvas/partition-line';
+import { middleOf } from '../../../drawing/diagram/partition-line';
 import { partition } from '../../state/actions/actions';
 import { disarmTool } from '../../state/actions/fault-tool';
 import { notify, useLab } from '../../state/run/store';

@@ -5,7 +5,7 @@ import { valueText } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { Chip } from '../../../ui/chip';
 import { GlyphMark } from '../../../ui/glyph';
-import { formatHeadline } from '../../diagram/canvas/card-text';
+import { formatHeadline } from '../../../drawing/diagram/card-text';
 import { useMessage } from '../../diagram/canvas/letter/use-message';
 import type { ActionGroup } from '../../state/actions/action';
 import { linkActions, messageActions, nodeActions } from '../../state/actions/actions';

@@ -9,7 +9,7 @@ import { arranged, lanesOf, placed, type Spot } from '../../../builder/lanes';
 import { drawnLinks, type DrawnLink } from '../../../builder/links';
 import type { Edit } from '../../../builder/settle';
 import type { Scenario } from '../../../scenario/system/types';
-import type { Point } from '../../diagram/canvas/geometry';
+import type { Point } from '../../../drawing/geometry';
 import {
   withCardButton,
   tryEdit,

@@ -2,7 +2,7 @@
 import type { PointerEvent as PressEvent } from 'react';
 import { create } from 'zustand';
 import type { Part } from '../../../scenario/cards/palette';
-import type { Point } from '../../diagram/canvas/geometry';
+import type { Point } from '../../../drawing/geometry';
 import { useMountedCanvas, type BuilderApi } from './context';
 
 /** A pointer that moves fewer pixels than this has tapped, not dragged. */

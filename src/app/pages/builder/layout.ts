@@ -11,7 +11,7 @@ import { drawnLinks, portsOf, type DrawnLink, type DrawnPort } from '../../../bu
 import { zonesOf } from '../../../builder/members';
 import { COUNT, type Scenario } from '../../../scenario/system/types';
 import { counted } from '../../../scenario/text/wording';
-import type { Box, Point } from '../../diagram/canvas/geometry';
+import type { Box, Point } from '../../../drawing/geometry';
 import { nameWidth } from '../../../drawing/layout/sizes';
 import { headlineOf } from './headline';
 import { labelSize, labelsOf, linesOf } from './link-labels';

@@ -1,5 +1,5 @@
 /** Turns the planned routes of the builder's links into paths, and tells how wide each gap must be for them. */
-import type { Point } from '../../diagram/canvas/geometry';
+import type { Point } from '../../../drawing/geometry';
 import type { GapEnd, Hop } from './routing';
 
 /** A start, and then lines of one point and Bézier curves of three. */

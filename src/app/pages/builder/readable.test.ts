@@ -15,7 +15,7 @@ import { cardOf, cardsOf, type DrawnCard } from '../../../scenario/cards/cards';
 import { ownLab } from '../../../scenario/lab/own-lab';
 import { builtIn as kinds } from '../../../scenario/model/parts';
 import type { Scenario } from '../../../scenario/system/types';
-import { boxesOverlap, type Box, type Point } from '../../diagram/canvas/geometry';
+import { boxesOverlap, type Box, type Point } from '../../../drawing/geometry';
 import { drawnPositionsAfterDrop } from '../../../drawing/layout/drawn';
 import { diagramNodes, layOutDiagram } from '../../../drawing/layout/lay-out-diagram';
 import { flawsOf } from '../../../drawing/layout/testing/flaws';

@@ -4,7 +4,7 @@
  * at right angles. Its label stands on its last stretch, past all tracks.
  */
 import type { Size } from '../../../ui/use-size';
-import type { Box, Point } from '../../diagram/canvas/geometry';
+import type { Box, Point } from '../../../drawing/geometry';
 import { spread } from '../../../drawing/layout/spread';
 
 /** A link from a port to an inlet. */

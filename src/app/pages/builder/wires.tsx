@@ -1,6 +1,6 @@
 /** Draws the links on the builder's canvas, their buttons, and the preview during a drag. */
 import { keyOf, type DrawnLink } from '../../../builder/links';
-import type { Point } from '../../diagram/canvas/geometry';
+import type { Point } from '../../../drawing/geometry';
 import styles from './canvas.module.css';
 import { resetInteraction, useBuilder, useInteraction } from './context';
 import { usePointer } from './dragging';

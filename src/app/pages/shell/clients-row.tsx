@@ -1,6 +1,6 @@
 /** One row with the total throughput and errors of all clients in the diagram. */
 import { formatRate, throughputUnit } from '../../../scenario/text/signal-format';
-import { errorRateLabel, combineSignals, windowLabel } from '../../diagram/canvas/client-labels';
+import { errorRateLabel, combineSignals, windowLabel } from '../../../drawing/diagram/client-labels';
 import { NONE, useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
 import styles from './phone.module.css';

@@ -4,7 +4,7 @@
 import { SEND_REQUEST } from '../../../kernel/shared/sent-request';
 import { labEntries } from '../../../labs/index';
 import type { ActionRequest, NodeDetails, SummaryView } from '../../../protocol/messages';
-import { CRASH_HELP, KILL_HELP } from '../down-labels';
+import { CRASH_HELP, KILL_HELP } from '../../../drawing/diagram/down-labels';
 import { actTogether } from '../run/act-together';
 import { controller } from '../run/controller';
 import { labelOf } from '../run/naming';

@@ -2,7 +2,7 @@
 import type { RequestChoices, SentRequest } from '../../../kernel/shared/sent-request';
 import { activeClips } from '../run/active-faults';
 import { controller } from '../run/controller';
-import { unreachableNodes } from '../run/reachability';
+import { unreachableNodes } from '../../../drawing/diagram/reachability';
 import { notify, useLab, type LabState } from '../run/store';
 import { sendRequest } from '../why/send-request';
 import { bringClientTo } from './reach-server';

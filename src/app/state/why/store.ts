@@ -7,7 +7,7 @@ import { usePrefs } from '../storage/prefs';
 import { controller } from '../run/controller';
 import { notify, useLab } from '../run/store';
 import { hideTool, showPanel, useSheet, WIDE_SCREEN, type SheetId } from '../sheet';
-import { highlightsOf, type ChainHighlights } from './highlights';
+import { highlightsOf, type ChainHighlights } from '../../../drawing/diagram/highlights';
 
 interface WhyState {
   chain: CausalChain | null;

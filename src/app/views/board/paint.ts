@@ -1,7 +1,7 @@
 /** Draws the marks of a board on a canvas. */
 import type { BoardLook, BoardRow, BoardTone } from '../../../nodes/serving/view';
 import type { Pen as PlainPen } from '../../../drawing/pens/pen';
-import type { Box } from '../../diagram/canvas/geometry';
+import type { Box } from '../../../drawing/geometry';
 import { epochToken } from '../../../drawing/pens/epochs';
 import {
   pillSize,

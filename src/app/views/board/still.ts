@@ -3,7 +3,7 @@ import type { Board, BoardRow, BoardTone } from '../../../nodes/serving/view';
 import { widthOf } from '../../../drawing/text/text-width';
 import { flattenMarks, box, text, type Ink, type Mark, type TextStyle } from '../../../drawing/widgets/marks';
 import { wrapText, fitText, paragraph } from '../../../drawing/widgets/text';
-import { bodyMarks, headMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../diagram/still/condition';
+import { bodyMarks, headMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../../drawing/stills/condition';
 import { MarksPen } from '../../../drawing/pens/marks-pen';
 import {
   sentenceMarks,
@@ -11,7 +11,7 @@ import {
   polyline,
   type RunSnapshot,
   type ViewStill,
-} from '../../diagram/still/part';
+} from '../../../drawing/stills/part';
 import { epochInk } from '../../../drawing/pens/epochs';
 import { valueArrowMarks } from './value-arrows';
 import { layOutBoard, reorderTable, buildBoardTable, type BoardLayout, type BoardTable } from './layout';

@@ -2,7 +2,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
-import { unreachableNodes } from '../../state/run/reachability';
+import { unreachableNodes } from '../../../drawing/diagram/reachability';
 
 /** Ids of the nodes that `from` cannot reach at the playhead. See `unreachableNodes`. */
 export function useUnreachableNodes(from: string | null): readonly string[] {

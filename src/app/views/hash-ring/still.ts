@@ -19,9 +19,9 @@ import {
   polyline,
   type LegendEntry,
   type ViewStill,
-} from '../../diagram/still/part';
+} from '../../../drawing/stills/part';
 import { activeClips } from '../../state/run/active-faults';
-import { unreachableNodes } from '../../state/run/reachability';
+import { unreachableNodes } from '../../../drawing/diagram/reachability';
 import { FORMULA_SIZE, formulaMarks } from './formula';
 import {
   angleOf,

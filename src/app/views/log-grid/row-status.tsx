@@ -1,6 +1,6 @@
 /** The status text at the end of a row in the log grid. */
 import type { ElectionPicture } from '../../../nodes/serving/view';
-import { downLabel } from '../../state/down-labels';
+import { downLabel } from '../../../drawing/diagram/down-labels';
 import { useLab } from '../../state/run/store';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
 import styles from './log-grid.module.css';

@@ -2,7 +2,7 @@
 import type { ElectionPicture } from '../../../nodes/serving/view';
 import { disc, text, type Mark } from '../../../drawing/widgets/marks';
 import { fitText } from '../../../drawing/widgets/text';
-import { sentenceMarks, polyline, type StillPart } from '../../diagram/still/part';
+import { sentenceMarks, polyline, type StillPart } from '../../../drawing/stills/part';
 import { epochInk } from '../../../drawing/pens/epochs';
 import type { NodeLogConflict } from '../cluster/use-log-conflicts';
 import { splitVoteCounts } from './vote-lines';

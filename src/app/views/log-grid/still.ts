@@ -1,12 +1,12 @@
 /** Draws the logs for a still image, with numbered indices and the votes below them. Pure. */
 import type { Clash, Election, ReplicatedLog, EntryView } from '../../../nodes/serving/view';
 import { widthOf } from '../../../drawing/text/text-width';
-import type { Box } from '../../diagram/canvas/geometry';
+import type { Box } from '../../../drawing/geometry';
 import { cellOf } from '../../../drawing/widgets/log/cell';
 import { cellWidthFor, columnsFor, isFold, type Column } from '../../../drawing/widgets/log/columns';
 import { flattenMarks, box, text, type Ink, type Mark } from '../../../drawing/widgets/marks';
 import { inflateBox } from '../../../drawing/layout/boxes';
-import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../diagram/still/condition';
+import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../../drawing/stills/condition';
 import {
   legendMarks,
   sentenceMarks,
@@ -15,7 +15,7 @@ import {
   type LegendEntry,
   type RunSnapshot,
   type ViewStill,
-} from '../../diagram/still/part';
+} from '../../../drawing/stills/part';
 import { epochInk } from '../../../drawing/pens/epochs';
 import { epochLabelOf } from '../ring/still';
 import { alignWithLeader } from './conflicts';

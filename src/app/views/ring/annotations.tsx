@@ -1,7 +1,7 @@
 /** The annotations over the ring: vote responses, reordered messages, replication arrows, and the note on timers. */
 import { Check, X } from 'lucide-react';
 import type { ReplicatedLog } from '../../../nodes/serving/view';
-import { boxesOverlap, type Box, type Point } from '../../diagram/canvas/geometry';
+import { boxesOverlap, type Box, type Point } from '../../../drawing/geometry';
 import { Drawing } from '../../diagram/detail/drawing';
 import { arrowMarks } from '../../../drawing/widgets/arrows';
 import { around, group, ORIGIN } from '../../../drawing/widgets/marks';

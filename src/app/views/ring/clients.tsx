@@ -2,9 +2,9 @@
 import { memo, type CSSProperties, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { GlyphMark } from '../../../ui/glyph';
-import type { Box } from '../../diagram/canvas/geometry';
+import type { Box } from '../../../drawing/geometry';
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
-import { faultLabel } from '../../state/fault-labels';
+import { faultLabel } from '../../../drawing/diagram/fault-labels';
 import { useLab } from '../../state/run/store';
 import { useLogConflicts } from '../cluster/use-log-conflicts';
 import styles from './ring.module.css';

@@ -1,11 +1,17 @@
 /** Draws the moving parts of a ring with every frame and without React state: links, messages, losses and timers. */
 import { DIAL_STRIDE, MESSAGE_STRIDE, type Frame } from '../../../protocol/messages';
-import { drawFlash, flashPoint, drawLinks, drawMessages, type DrawOptions } from '../../diagram/canvas/draw';
+import {
+  drawFlash,
+  flashPoint,
+  drawLinks,
+  drawMessages,
+  type DrawOptions,
+} from '../../../drawing/diagram/draw';
 import { fitCanvas } from '../../../ui/fit-canvas';
-import { type Point } from '../../diagram/canvas/geometry';
-import { labelOf, linkStateOf } from '../../diagram/canvas/link-state';
+import { type Point } from '../../../drawing/geometry';
+import { labelOf, linkStateOf } from '../../../drawing/diagram/link-state';
 import { readPalette, type Palette } from '../../../drawing/pens/colours';
-import type { Bundle, Cable, Scene } from '../../diagram/canvas/scene';
+import type { Bundle, Cable, Scene } from '../../../drawing/diagram/scene';
 import { addFlashes, FLASH_MS, type LiveFlash } from '../../diagram/canvas/flashes';
 import { displayedFlashAge } from '../../diagram/canvas/reduced-motion';
 import { useLab } from '../../state/run/store';

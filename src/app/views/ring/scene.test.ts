@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pointOnTrack } from '../../diagram/canvas/geometry';
+import { pointOnTrack } from '../../../drawing/geometry';
 import { linkAt, ringScene, styleLinksByRole } from './scene';
 
 const centres = new Map([

@@ -1,6 +1,6 @@
 /** Builds the scene of links for a ring, in the canvas's format, and decides which links to emphasise or hide. Pure. */
-import { curvePoint, type Curve, type Point } from '../../diagram/canvas/geometry';
-import { makeScene, type Cable, type Scene } from '../../diagram/canvas/scene';
+import { curvePoint, type Curve, type Point } from '../../../drawing/geometry';
+import { makeScene, type Cable, type Scene } from '../../../drawing/diagram/scene';
 import { chord, LINK_GAP } from './layout';
 
 /** How far the link of a client may bend to pass other servers, the straightest first. */

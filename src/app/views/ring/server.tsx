@@ -1,14 +1,14 @@
 /** One server on the ring. */
 import { Crown } from 'lucide-react';
 import { memo, type CSSProperties } from 'react';
-import type { Point } from '../../diagram/canvas/geometry';
+import type { Point } from '../../../drawing/geometry';
 import { formatSpan } from '../../../drawing/text/format';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../drawing/pens/epochs';
 import { describeVotes, type Member } from '../cluster/members';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
-import { downLabel } from '../../state/down-labels';
-import { faultLabel } from '../../state/fault-labels';
+import { downLabel } from '../../../drawing/diagram/down-labels';
+import { faultLabel } from '../../../drawing/diagram/fault-labels';
 import { voteDots } from './layout';
 import { useNodeButton } from './use-node-button';
 import styles from './ring.module.css';

@@ -1,13 +1,13 @@
 /** Draws the ring for a still image: each server with its role and term, and the state of each link. Pure. */
 import type { Clash, Membership } from '../../../nodes/serving/view';
 import type { NodeSnapshot, SummaryView } from '../../../protocol/messages';
-import type { Point } from '../../diagram/canvas/geometry';
+import type { Point } from '../../../drawing/geometry';
 import { around, disc, text, type Mark } from '../../../drawing/widgets/marks';
 import { cross } from '../../../drawing/widgets/icons';
 import { fitText } from '../../../drawing/widgets/text';
-import { bodyMarks } from '../../diagram/still/condition';
-import { partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../diagram/still/part';
-import { faultLabel } from '../../state/fault-labels';
+import { bodyMarks } from '../../../drawing/stills/condition';
+import { partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../../drawing/stills/part';
+import { faultLabel } from '../../../drawing/diagram/fault-labels';
 import { epochInk } from '../../../drawing/pens/epochs';
 import { chord, layoutRing } from './layout';
 import { describeClients } from './words';

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { activeClips } from '../../state/run/active-faults';
 import { useLab } from '../../state/run/store';
-import { unreachableNodes } from '../../state/run/reachability';
+import { unreachableNodes } from '../../../drawing/diagram/reachability';
 import type { ReachableServers } from './scene';
 
 /** The servers that each client can reach while a partition separates the clients; otherwise null. */

@@ -1,5 +1,5 @@
 /** Lays out the whole ring view: the servers, their clients and the note on timers. Pure. */
-import type { Box, Point } from '../../diagram/canvas/geometry';
+import type { Box, Point } from '../../../drawing/geometry';
 import { layoutRing, LINK_GAP } from './layout';
 import type { ReachableServers } from './scene';
 

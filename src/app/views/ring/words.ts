@@ -6,7 +6,7 @@ import {
   inFlightWhileStuck,
   combineSignals,
   throughputLabel,
-} from '../../diagram/canvas/client-labels';
+} from '../../../drawing/diagram/client-labels';
 
 /** The label of the meter in a client's summary that counts its outstanding requests. */
 const IN_FLIGHT_METER = 'in flight';

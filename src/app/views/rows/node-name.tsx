@@ -2,7 +2,7 @@
 import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useIsHighlighted } from '../../state/hovered-link';
 import { select, useLab } from '../../state/run/store';
-import { faultLabel, faultOf } from '../../state/fault-labels';
+import { faultLabel, faultOf } from '../../../drawing/diagram/fault-labels';
 import styles from './rows.module.css';
 
 /** Shows the node's current fault, as its card does. A click selects the node, and a right click opens its actions. */

@@ -4,7 +4,7 @@
 import { FATE, type SpaceTimeData } from '../../../protocol/space-time';
 import type { Pen } from '../../../drawing/pens/pen';
 import { formatMoment } from '../../../drawing/text/format';
-import { flightKey } from '../../state/why/highlights';
+import { flightKey } from '../../../drawing/diagram/highlights';
 import { drawBands } from './bands';
 import { drawFlight, flightColour, segmentOf } from './flights';
 import { GUTTER_PX, HEADER_PX, visibleRange, formatTick, ticksOf, timeToY, type Viewport } from './geometry';

@@ -1,7 +1,7 @@
 /** The input of the functions that draw the sequence diagram. */
 import type { Clip } from '../../../protocol/messages';
 import type { SpaceTimeData } from '../../../protocol/space-time';
-import type { ChainHighlights } from '../../state/why/highlights';
+import type { ChainHighlights } from '../../../drawing/diagram/highlights';
 import type { SpaceTimePalette } from './colours';
 import type { Filter, DowntimeSpan, StateSpan, LifelineEvent } from './rows';
 

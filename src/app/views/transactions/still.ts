@@ -5,8 +5,8 @@ import type { Transactions } from '../../../nodes/commit/view';
 import { cellOf, type Entry } from '../../../drawing/widgets/log/cell';
 import { flattenMarks, around, box, ORIGIN, type Mark } from '../../../drawing/widgets/marks';
 import { wrapText, fitText } from '../../../drawing/widgets/text';
-import { bodyMarks, headMarks } from '../../diagram/still/condition';
-import { legendMarks, type LegendEntry, type ViewStill } from '../../diagram/still/part';
+import { bodyMarks, headMarks } from '../../../drawing/stills/condition';
+import { legendMarks, type LegendEntry, type ViewStill } from '../../../drawing/stills/part';
 import {
   boardOf,
   outcomeOf,

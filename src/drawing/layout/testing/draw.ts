@@ -1,5 +1,5 @@
 /** Draws many layouts on one SVG sheet, for visual review. */
-import { curvePath } from '../../../app/diagram/canvas/geometry';
+import { curvePath } from '../../geometry';
 import type { Card, Diagram, DiagramNode, LayoutSpace } from '../types';
 
 export interface SheetEntry {

@@ -1,5 +1,5 @@
 /** Checks a layout for defects, such as overlapping cards or lines through cards, and describes each. */
-import { curvePoint, type Box, type Curve } from '../../../app/diagram/canvas/geometry';
+import { curvePoint, type Box, type Curve } from '../../geometry';
 import { nameWidth } from '../sizes';
 import type { Card, Diagram, LayoutSpace } from '../types';
 

@@ -1,5 +1,5 @@
 /** Draws what stands where the streams of the `shares` form part: the symbol of a rule, or a hash ring. */
-import type { Point } from '../../../app/diagram/canvas/geometry';
+import type { Point } from '../../geometry';
 import {
   around,
   box,

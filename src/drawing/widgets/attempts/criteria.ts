@@ -1,5 +1,5 @@
 /** Draws on the streams of the `shares` form what the choice of each callee depends on. */
-import type { Box, Point } from '../../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../../geometry';
 import { box, disc, line, text, type Ink, type Mark, type PathSegment, type TextStyle } from '../marks';
 import type { WidgetData } from '../renderers';
 import { fitText } from '../text';

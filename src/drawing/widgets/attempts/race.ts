@@ -1,5 +1,5 @@
 /** The `race` form of the attempts widget: a value over time, between the lanes of two competing writers. */
-import type { Box } from '../../../app/diagram/canvas/geometry';
+import type { Box } from '../../geometry';
 import type { Size } from '../../../ui/use-size';
 import type { WidgetData } from '../renderers';
 import { box, line, outline, text, type Ink, type PathSegment, type Mark, type Paint } from '../marks';

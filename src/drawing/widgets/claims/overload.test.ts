@@ -5,7 +5,7 @@ import { openLab } from '../../../labs/testing/open-lab';
 import { runFor } from '../../../labs/testing/runs';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { runViewOf } from '../../../run/metrics/view';
-import { cardSummary } from '../../../app/diagram/canvas/group-summary';
+import { cardSummary } from '../../diagram/group-summary';
 import { drawDetail } from '../card';
 import { flattenMarks } from '../marks';
 import { detailsAt, detailsRequestOf } from '../testing/look';

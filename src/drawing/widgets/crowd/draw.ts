@@ -1,6 +1,6 @@
 /** Draws the `crowd` widget: exact counts above a field of dots. A label says how many things one dot stands for. */
 
-import type { Box, Point } from '../../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../../geometry';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { around, arrowheadPath, box, disc, line, text, type Ink, type Mark } from '../marks';
 import { widthOf } from '../../text/text-width';

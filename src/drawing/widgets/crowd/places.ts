@@ -1,5 +1,5 @@
 /** Computes the positions of a crowd's dots, in the order in which they fill. They do not depend on the counts. */
-import type { Box, Point } from '../../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../../geometry';
 import type { WidgetData } from '../renderers';
 
 const MAX_DOTS = 1_000;

@@ -1,5 +1,5 @@
 /** The styles of log entries. Each state has its own border or icon. */
-import type { Box } from '../../../app/diagram/canvas/geometry';
+import type { Box } from '../../geometry';
 import type { WidgetData } from '../renderers';
 import { box, type Ink, type Mark, type Paint } from '../marks';
 

@@ -1,5 +1,5 @@
 /** Draws the replicas that a node reaches, with a loop around as many as it needs. */
-import type { Box } from '../../../app/diagram/canvas/geometry';
+import type { Box } from '../../geometry';
 import { cross, tick } from '../icons';
 import { box, disc, text, type Mark } from '../marks';
 import { fitText } from '../text';

@@ -1,5 +1,5 @@
 /** Draws the items of the `screen` widget. Each is drawn from 0, 0 and returned with its height. */
-import type { Point } from '../../../app/diagram/canvas/geometry';
+import type { Point } from '../../geometry';
 import type { WidgetData } from '../renderers';
 import {
   box,

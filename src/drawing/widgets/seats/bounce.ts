@@ -1,6 +1,6 @@
 /** Draws a request that bounces off the wall of a bulkhead, and the number rejected in the last second. */
 import { formatNumber } from '../../text/format';
-import type { Point } from '../../../app/diagram/canvas/geometry';
+import type { Point } from '../../geometry';
 import type { WidgetData } from '../renderers';
 import { group, line, outline, text, type PathSegment, type Mark } from '../marks';
 import { itemMarks } from '../icons';

@@ -2,7 +2,7 @@
 import type { LabelledValue } from '../../../protocol/messages';
 import { formatNumber, formatSince } from '../../text/format';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
-import type { Point } from '../../../app/diagram/canvas/geometry';
+import type { Point } from '../../geometry';
 import type { Mark, Text, TextStyle } from '../marks';
 import { isNearlyFull } from '../fullness';
 import { noteMarks } from '../note';

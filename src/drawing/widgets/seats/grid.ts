@@ -1,5 +1,5 @@
 /** Lays out the workers of a pool (`seats`) in a grid. A bulkhead is drawn as a wall around some of them. */
-import type { Box } from '../../../app/diagram/canvas/geometry';
+import type { Box } from '../../geometry';
 import type { Size } from '../../../ui/use-size';
 import { formatSince } from '../../text/format';
 import type { DrawContext, WidgetData } from '../renderers';

@@ -3,7 +3,7 @@
  * a queue that is too long is replaced by a count.
  */
 import type { LabelledValue } from '../../../protocol/messages';
-import type { Box, Point } from '../../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../../geometry';
 import { formatNumber } from '../../text/format';
 import { isNearlyFull } from '../fullness';
 import type { WidgetData } from '../renderers';

@@ -4,7 +4,7 @@
  */
 import type { Item } from '../../../protocol/messages';
 import { widthOf } from '../../text/text-width';
-import type { Point } from '../../../app/diagram/canvas/geometry';
+import type { Point } from '../../geometry';
 import { itemMarks } from '../icons';
 import { group, text, type Mark } from '../marks';
 import type { WidgetData } from '../renderers';

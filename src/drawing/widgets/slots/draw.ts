@@ -1,5 +1,5 @@
 /** Draws the `slots` widget: named entries in fixed positions, such as the keys of a cache. */
-import type { Box } from '../../../app/diagram/canvas/geometry';
+import type { Box } from '../../geometry';
 import { formatNumber } from '../../text/format';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { group, type Mark } from '../marks';

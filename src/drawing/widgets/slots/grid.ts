@@ -1,5 +1,5 @@
 /** Lays out slots as a grid, a vertical chain, or columns. */
-import type { Box } from '../../../app/diagram/canvas/geometry';
+import type { Box } from '../../geometry';
 import type { Size } from '../../../ui/use-size';
 import { formatNumber } from '../../text/format';
 import { arrowMarks } from '../arrows';

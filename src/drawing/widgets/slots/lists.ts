@@ -1,5 +1,5 @@
 /** Draws lists of items for the `slots` widget, stacked vertically, each under its heading. */
-import type { Box } from '../../../app/diagram/canvas/geometry';
+import type { Box } from '../../geometry';
 import { formatNumber } from '../../text/format';
 import type { WidgetData } from '../renderers';
 import { group, line, type Mark, type TextStyle } from '../marks';

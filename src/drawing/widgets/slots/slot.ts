@@ -1,5 +1,5 @@
 /** Draws one slot of the `slots` widget. A shorter slot shows fewer lines of text. */
-import type { Point } from '../../../app/diagram/canvas/geometry';
+import type { Point } from '../../geometry';
 import type { Size } from '../../../ui/use-size';
 import type { WidgetData } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, text } from '../marks';

@@ -1,7 +1,7 @@
 /** Test helpers that find captions which change too often to be read. */
 import { throughputUnit } from '../../../scenario/text/signal-format';
-import { formatHeadline, statusOf } from '../../../app/diagram/canvas/card-text';
-import { errorRateLabel } from '../../../app/diagram/canvas/client-labels';
+import { formatHeadline, statusOf } from '../../diagram/card-text';
+import { errorRateLabel } from '../../diagram/client-labels';
 import { flattenMarks, type Mark } from '../marks';
 import { SNAPSHOTS_PER_SEC, type Snapshot } from './playback';
 

@@ -1,5 +1,5 @@
 /** Draws how a bounded buffer keeps to its limit: above its opening, or below its floor where the oldest item leaves. */
-import type { Box, Point } from '../../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../../geometry';
 import { cross, diamond, itemMarks } from '../icons';
 import { around, box, disc, group, line, outline, type Ink, type Mark, type PathSegment } from '../marks';
 import type { WidgetData } from '../renderers';

@@ -1,5 +1,5 @@
 /** Draws the outline of a vessel, and the dashed placeholder of one whose defence is off. */
-import type { Box } from '../../../app/diagram/canvas/geometry';
+import type { Box } from '../../geometry';
 import { line, type PathSegment, type Mark, type Paint } from '../marks';
 import { wrapText, paragraph } from '../text';
 

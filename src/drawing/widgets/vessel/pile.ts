@@ -1,7 +1,7 @@
 /** Draws a vessel that holds items. Items shrink as their number grows, and the limit sets the vessel's height. */
 import type { LabelledValue } from '../../../protocol/messages';
 import { formatNumber } from '../../text/format';
-import type { Box } from '../../../app/diagram/canvas/geometry';
+import type { Box } from '../../geometry';
 import { isNearlyFull } from '../fullness';
 import type { WidgetData, DrawContext } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, type Mark } from '../marks';

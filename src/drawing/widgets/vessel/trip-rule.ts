@@ -1,6 +1,6 @@
 /** Draws what a circuit breaker counts: a streak of failures, the last calls, or buckets of time. */
 import { formatNumber } from '../../text/format';
-import type { Box, Point } from '../../../app/diagram/canvas/geometry';
+import type { Box, Point } from '../../geometry';
 import { arrowMarks } from '../arrows';
 import { cross, tick } from '../icons';
 import { around, box, disc, line, text, type Mark } from '../marks';

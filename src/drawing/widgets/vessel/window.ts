@@ -1,5 +1,5 @@
 /** Draws a circuit breaker: a switch in the path of the calls, and below it what its trip rule counts. */
-import type { Point } from '../../../app/diagram/canvas/geometry';
+import type { Point } from '../../geometry';
 import type { Size } from '../../../ui/use-size';
 import { arrowMarks } from '../arrows';
 import type { WidgetData } from '../renderers';

@@ -1,5 +1,5 @@
 /** Draws the steps of one lab or outage, the figures of its essay, and its preview. */
-import type { Still } from '../../../app/features/export/still';
+import type { Still } from '../../../drawing/stills/still';
 import { controlOf, EssayPlayer } from '../../../figures/essay-player';
 import type { Picture } from '../../../figures/messages';
 import { drawRun } from '../../../figures/picture';

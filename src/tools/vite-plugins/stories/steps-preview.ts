@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
 import { line, text, type PathSegment, type TextStyle } from '../../../drawing/widgets/marks';
 import { drawMarks, type Tokens } from '../../../drawing/widgets/paint';
-import type { Still } from '../../../app/features/export/still';
+import type { Still } from '../../../drawing/stills/still';
 import { widthOf } from '../../../drawing/text/text-width';
 import { GroupPen, tokenOf } from './steps-svg';
 

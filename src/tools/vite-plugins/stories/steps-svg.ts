@@ -1,6 +1,6 @@
 /** SVG files of drawings: a pen that knows groups, and colours that follow the reader's theme. */
-import type { Box } from '../../../app/diagram/canvas/geometry';
-import { compactMark } from '../../../app/diagram/still/part';
+import type { Box } from '../../../drawing/geometry';
+import { compactMark } from '../../../drawing/stills/part';
 import { flattenMarks } from '../../../drawing/widgets/marks';
 import { drawMarks } from '../../../drawing/widgets/paint';
 import { SvgPen } from '../../../drawing/pens/svg-pen';

@@ -11,7 +11,7 @@ import { select, useLab } from '../../../state/run/store';
 import { TOUCH_SCREEN } from '../../../state/sheet';
 import { useMedia } from '../../../../ui/use-media';
 import { ButtonBar } from '../action-buttons';
-import type { Point } from '../geometry';
+import type { Point } from '../../../../drawing/geometry';
 import { isSameMessage, useSelectedMessage, type MessageRef } from './select-message';
 import styles from './letter.module.css';
 import { centreOf } from '../place-card';

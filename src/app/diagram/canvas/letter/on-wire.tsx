@@ -2,7 +2,7 @@
 import { useMemo, useRef } from 'react';
 import type { MessageLabel } from '../../../../protocol/messages';
 import { useSize } from '../../../../ui/use-size';
-import { pointOnTrack, type Box, type Point } from '../geometry';
+import { pointOnTrack, type Box, type Point } from '../../../../drawing/geometry';
 import { selectMessage } from './select-message';
 import styles from './letter.module.css';
 import { centreOf, placeCard } from '../place-card';

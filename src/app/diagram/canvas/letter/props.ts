@@ -1,6 +1,6 @@
 /** The props shared by overlays that place cards on the diagram: the next message, and replay captions. */
-import type { Box } from '../geometry';
-import type { Scene } from '../scene';
+import type { Box } from '../../../../drawing/geometry';
+import type { Scene } from '../../../../drawing/diagram/scene';
 
 export interface DiagramOverlayProps {
   scene: Pick<Scene, 'tracks'>;

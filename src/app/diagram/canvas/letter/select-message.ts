@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import { MESSAGE_STRIDE } from '../../../../protocol/messages';
 import { controller } from '../../../state/run/controller';
 import { notify, select, useLab } from '../../../state/run/store';
-import type { Point } from '../geometry';
+import type { Point } from '../../../../drawing/geometry';
 
 /** Identifies a message by the index of its link and its sequence number on that link. */
 export interface MessageRef {

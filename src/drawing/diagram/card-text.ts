@@ -2,13 +2,13 @@
  * The text on a node card, and whether it fits. Text that does not fit is omitted rather than truncated; the tooltip
  * has it. Pure.
  */
-import type { SummaryView, Tone } from '../../../protocol/messages';
-import { formatRate, formatRatio } from '../../../scenario/text/signal-format';
-import { afterNumber, formatGlance, formatNumber } from '../../../drawing/text/format';
-import { widthOf } from '../../../drawing/text/text-width';
-import { nameWidth } from '../../../drawing/layout/sizes';
-import type { Card } from '../../../drawing/layout/types';
-import { faultLabel, faultOf } from '../../state/fault-labels';
+import type { SummaryView, Tone } from '../../protocol/messages';
+import { formatRate, formatRatio } from '../../scenario/text/signal-format';
+import { afterNumber, formatGlance, formatNumber } from '../text/format';
+import { widthOf } from '../text/text-width';
+import { nameWidth } from '../layout/sizes';
+import type { Card } from '../layout/types';
+import { faultLabel, faultOf } from './fault-labels';
 import { inFlightWhileStuck, windowLabel } from './client-labels';
 
 export type CardSpace = Pick<Card, 'id' | 'level' | 'width'>;

@@ -3,10 +3,10 @@
  * scrolls, so each card is as tall as its content needs. Lines that skip a card run in lanes beside the column: arrows
  * at the left, links at the right.
  */
-import type { Curve, Point } from '../canvas/geometry';
-import type { Mark } from '../../../drawing/widgets/marks';
-import { cheapest } from '../../../drawing/layout/boxes';
-import type { Card, Diagram } from '../../../drawing/layout/types';
+import type { Curve, Point } from '../geometry';
+import type { Mark } from '../widgets/marks';
+import { cheapest } from '../layout/boxes';
+import type { Card, Diagram } from '../layout/types';
 import { drawingCost, type StillPart } from './part';
 import { drawCard, drawTopology, type DiagramSnapshot } from './topology';
 import { layOutVerticalArrows, type ColumnArrow } from './vertical-arrows';

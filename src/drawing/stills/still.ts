@@ -2,24 +2,24 @@
  * Renders a lab's overview at one moment of a run as a still image: a list of drawing primitives (marks). Pure: it
  * needs no browser.
  */
-import type { DetailsView } from '../../../protocol/messages';
-import type { Lab, OpenedCard } from '../../../scenario/lab/types';
-import { loadRenderers } from '../../../drawing/widgets/renderers';
-import { flattenMarks, type Mark } from '../../../drawing/widgets/marks';
-import type { Box } from '../../diagram/canvas/geometry';
-import { cheapest } from '../../../drawing/layout/boxes';
-import { openedNodes, diagramNodes, layOutDiagram } from '../../../drawing/layout/lay-out-diagram';
-import type { Diagram, LayoutSpace } from '../../../drawing/layout/types';
-import { drawColumn, layOutColumn, type ColumnLayout } from '../../diagram/still/column';
-import { boundsOf, drawingCost, compactMark, type StillPart, type ViewStill } from '../../diagram/still/part';
-import { drawTopology, type DiagramSnapshot } from '../../diagram/still/topology';
-import { boardStill } from '../../views/board/still';
-import { hashRingStill } from '../../views/hash-ring/still';
-import { logsStill } from '../../views/log-grid/still';
-import { ringStill } from '../../views/ring/still';
-import { scheduleStill } from '../../views/schedule/still';
-import { transactionsStill } from '../../views/transactions/still';
-import type { Size } from '../../../ui/use-size';
+import type { DetailsView } from '../../protocol/messages';
+import type { Lab, OpenedCard } from '../../scenario/lab/types';
+import { loadRenderers } from '../widgets/renderers';
+import { flattenMarks, type Mark } from '../widgets/marks';
+import type { Box } from '../geometry';
+import { cheapest } from '../layout/boxes';
+import { openedNodes, diagramNodes, layOutDiagram } from '../layout/lay-out-diagram';
+import type { Diagram, LayoutSpace } from '../layout/types';
+import { drawColumn, layOutColumn, type ColumnLayout } from './column';
+import { boundsOf, drawingCost, compactMark, type StillPart, type ViewStill } from './part';
+import { drawTopology, type DiagramSnapshot } from './topology';
+import { boardStill } from '../../app/views/board/still';
+import { hashRingStill } from '../../app/views/hash-ring/still';
+import { logsStill } from '../../app/views/log-grid/still';
+import { ringStill } from '../../app/views/ring/still';
+import { scheduleStill } from '../../app/views/schedule/still';
+import { transactionsStill } from '../../app/views/transactions/still';
+import type { Size } from '../../ui/use-size';
 
 export interface RunSnapshot extends Omit<DiagramSnapshot, 'details'> {
   /** The lab, with `opening` set to the initial diagram of the lesson step. */

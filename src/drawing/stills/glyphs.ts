@@ -1,6 +1,6 @@
 /** The icons of node kinds as marks. They mirror those of `ui/glyph.tsx`, which only React can draw. */
-import type { Glyph } from '../../../protocol/messages';
-import type { Point } from '../canvas/geometry';
+import type { Glyph } from '../../protocol/messages';
+import type { Point } from '../geometry';
 import {
   flattenMarks,
   box,
@@ -11,7 +11,7 @@ import {
   type Ink,
   type Mark,
   type Paint,
-} from '../../../drawing/widgets/marks';
+} from '../widgets/marks';
 import { polyline } from './part';
 
 export const GLYPH_SIZE = 16;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SummaryView } from '../../../protocol/messages';
+import type { SummaryView } from '../../protocol/messages';
 import { cardSummary, leastHealthy } from './group-summary';
 
 const summary = (id: string, value: number, unit: string, more: Partial<SummaryView> = {}): SummaryView => ({

@@ -1,10 +1,10 @@
 /** Draws the links, the messages in flight and the short animations (flashes) of one frame on a 2D canvas. */
-import { MESSAGE_STYLE, MESSAGE_STRIDE, type Flash, type Traffic } from '../../../protocol/messages';
-import type { Pen } from '../../../drawing/pens/pen';
-import { formatNumber } from '../../../drawing/text/format';
-import { curvePoint, headingOnTrack, pointOnTrack, type Curve, type Point, type Track } from './geometry';
-import { flightKey, type ChainHighlights } from '../../state/why/highlights';
-import type { Palette } from '../../../drawing/pens/colours';
+import { MESSAGE_STYLE, MESSAGE_STRIDE, type Flash, type Traffic } from '../../protocol/messages';
+import type { Pen } from '../pens/pen';
+import { formatNumber } from '../text/format';
+import { curvePoint, headingOnTrack, pointOnTrack, type Curve, type Point, type Track } from '../geometry';
+import { flightKey, type ChainHighlights } from './highlights';
+import type { Palette } from '../pens/colours';
 import { drawLabels, type Label } from './link-labels';
 import { isControlOnly, labelOf, linkStateOf, type LinkState } from './link-state';
 import { middleCurveOf, type Cable, type Scene } from './scene';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { CausalChain, WhyStep } from '../../../protocol/messages';
+import type { CausalChain, WhyStep } from '../../protocol/messages';
 import { flightKey, highlightsOf } from './highlights';
 
 function step(change: Partial<WhyStep>): WhyStep {

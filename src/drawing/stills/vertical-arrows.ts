@@ -1,12 +1,12 @@
 /** Draws the vertical arrows between two cards of the phone layout, side by side, each labelled at its right. Pure. */
-import type { Arrow } from '../../../protocol/messages';
-import { widthOf } from '../../../drawing/text/text-width';
-import { arrowMarks } from '../../../drawing/widgets/arrows';
-import { disc, text, type Ink, type Mark, type TextStyle } from '../../../drawing/widgets/marks';
-import { dimmed } from '../../../drawing/widgets/dim';
-import { inkOf } from '../../../drawing/widgets/icons';
-import { wrapText } from '../../../drawing/widgets/text';
-import type { Card } from '../../../drawing/layout/types';
+import type { Arrow } from '../../protocol/messages';
+import { widthOf } from '../text/text-width';
+import { arrowMarks } from '../widgets/arrows';
+import { disc, text, type Ink, type Mark, type TextStyle } from '../widgets/marks';
+import { dimmed } from '../widgets/dim';
+import { inkOf } from '../widgets/icons';
+import { wrapText } from '../widgets/text';
+import type { Card } from '../layout/types';
 import { polyline } from './part';
 
 /** `from` and `to` are ids of cards. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { loadLab } from '../../../labs/index';
-import { sessionOf } from '../../../labs/testing/runs';
-import { viewOfSummary } from '../../../run/cards/summaries';
+import { loadLab } from '../../labs/index';
+import { sessionOf } from '../../labs/testing/runs';
+import { viewOfSummary } from '../../run/cards/summaries';
 import { combineSignals, signalLabels } from './client-labels';
 
 /** The long label of the clients' card in a lab, at each of some times. */

@@ -1,5 +1,5 @@
 /** Computes the line that separates the two sides of a network partition in the diagram. Pure. */
-import type { Box, Point } from './geometry';
+import type { Box, Point } from '../geometry';
 
 export function middleOf(box: Box): Point {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };

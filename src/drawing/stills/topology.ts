@@ -2,30 +2,30 @@
  * Draws a static diagram of a run without a browser: the node cards and everything on and between them, as the page
  * shows them when a lesson step pauses. Pure.
  */
-import type { SummaryView, DetailsView, Traffic } from '../../../protocol/messages';
-import { paletteOf } from '../../../drawing/pens/colours';
-import { widthOf } from '../../../drawing/text/text-width';
-import { faultLabelOf, activeClips } from '../../state/run/active-faults';
-import { statusOf } from '../canvas/card-text';
-import { drawLinks, drawMessages } from '../canvas/draw';
-import { boxesOverlap, type Box } from '../canvas/geometry';
-import { cardSummary } from '../canvas/group-summary';
-import { partitionLineOf } from '../canvas/partition-line';
-import { sceneOf, type Scene } from '../canvas/scene';
-import { drawArrows, replacedLinks } from '../../../drawing/widgets/arrows';
-import { drawPhone, headY, describeDetail } from '../../../drawing/widgets/card';
-import { widgetsOf } from '../../../drawing/widgets/renderers';
-import { flattenMarks, box, ORIGIN, text, type Mark } from '../../../drawing/widgets/marks';
-import { diamond } from '../../../drawing/widgets/icons';
-import { boxOf, fitText } from '../../../drawing/widgets/text';
-import { drawWires } from '../../../drawing/widgets/wires';
-import type { Card, Diagram } from '../../../drawing/layout/types';
-import { inflateBox } from '../../../drawing/layout/boxes';
-import { nodesCutOffBy, wallsAround } from '../../../drawing/layout/walls';
+import type { SummaryView, DetailsView, Traffic } from '../../protocol/messages';
+import { paletteOf } from '../pens/colours';
+import { widthOf } from '../text/text-width';
+import { faultLabelOf, activeClips } from '../../app/state/run/active-faults';
+import { statusOf } from '../diagram/card-text';
+import { drawLinks, drawMessages } from '../diagram/draw';
+import { boxesOverlap, type Box } from '../geometry';
+import { cardSummary } from '../diagram/group-summary';
+import { partitionLineOf } from '../diagram/partition-line';
+import { sceneOf, type Scene } from '../diagram/scene';
+import { drawArrows, replacedLinks } from '../widgets/arrows';
+import { drawPhone, headY, describeDetail } from '../widgets/card';
+import { widgetsOf } from '../widgets/renderers';
+import { flattenMarks, box, ORIGIN, text, type Mark } from '../widgets/marks';
+import { diamond } from '../widgets/icons';
+import { boxOf, fitText } from '../widgets/text';
+import { drawWires } from '../widgets/wires';
+import type { Card, Diagram } from '../layout/types';
+import { inflateBox } from '../layout/boxes';
+import { nodesCutOffBy, wallsAround } from '../layout/walls';
 import { drawCollapsed, cardMetricsOf } from './collapsed-card';
 import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from './condition';
 import { glyphMarks } from './glyphs';
-import { MarksPen } from '../../../drawing/pens/marks-pen';
+import { MarksPen } from '../pens/marks-pen';
 import { drawExpanded } from './expanded-card';
 import { boundsOf, legendMarks, polyline, type StillPart, type RunSnapshot } from './part';
 

@@ -1,6 +1,6 @@
 /** The summary on the card of a collapsed group: its members' metrics aggregated, and their worst status. */
-import type { SummaryView } from '../../../protocol/messages';
-import { faultLabel, faultOf } from '../../state/fault-labels';
+import type { SummaryView } from '../../protocol/messages';
+import { faultLabel, faultOf } from './fault-labels';
 import { combineSignals } from './client-labels';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);

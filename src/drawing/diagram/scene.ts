@@ -1,7 +1,7 @@
 /** Turns a layout into what the message layer draws: a cable for each linked pair of nodes, a track for each link. */
-import type { RunDescription } from '../../../protocol/messages';
-import type { Diagram } from '../../../drawing/layout/types';
-import { trackOf, type Box, type Curve, type Track } from './geometry';
+import type { RunDescription } from '../../protocol/messages';
+import type { Diagram } from '../layout/types';
+import { trackOf, type Box, type Curve, type Track } from '../geometry';
 
 /** A drawn link with both of its directions. */
 export interface Cable {

@@ -1,6 +1,6 @@
 /** The traffic and faults of a drawn line, and its label. A line to a group represents the links of all its members. */
-import { LINK_FRAME_STRIDE, type Traffic } from '../../../protocol/messages';
-import { formatGlance, formatNumber, formatSpan } from '../../../drawing/text/format';
+import { LINK_FRAME_STRIDE, type Traffic } from '../../protocol/messages';
+import { formatGlance, formatNumber, formatSpan } from '../text/format';
 import type { Bundle } from './scene';
 
 export interface LinkState {

@@ -1,13 +1,13 @@
 /** Aggregates and formats client metrics (throughput, error rate, requests in flight) for cards. Pure. */
-import type { ClientSignals, SummaryView } from '../../../protocol/messages';
-import { errorRateOf } from '../../../scenario/lab/signals';
+import type { ClientSignals, SummaryView } from '../../protocol/messages';
+import { errorRateOf } from '../../scenario/lab/signals';
 import {
   formatRate,
   formatRatio,
   STUCK_MS,
   throughputUnit,
   formatFallbacks,
-} from '../../../scenario/text/signal-format';
+} from '../../scenario/text/signal-format';
 
 /** A younger request is in flight too briefly to change the label of an idle client. */
 const PENDING_MS = 500;

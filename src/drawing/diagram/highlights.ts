@@ -1,5 +1,5 @@
 /** The elements that a chain of causes highlights in the views. Pure. */
-import type { RunDescription, CausalChain } from '../../../protocol/messages';
+import type { RunDescription, CausalChain } from '../../protocol/messages';
 
 export interface ChainHighlights {
   events: ReadonlySet<number>;

@@ -1,9 +1,9 @@
 /** Draws a node's health for a static image: the background and border of its card, and its status text. */
-import type { SummaryView, Tone } from '../../../protocol/messages';
-import { stuckRequestCount, statusOf } from '../canvas/card-text';
-import type { Box, Point } from '../canvas/geometry';
-import { box, type Ink, type Mark, type Paint, type TextStyle } from '../../../drawing/widgets/marks';
-import { fitText } from '../../../drawing/widgets/text';
+import type { SummaryView, Tone } from '../../protocol/messages';
+import { stuckRequestCount, statusOf } from '../diagram/card-text';
+import type { Box, Point } from '../geometry';
+import { box, type Ink, type Mark, type Paint, type TextStyle } from '../widgets/marks';
+import { fitText } from '../widgets/text';
 import { polyline } from './part';
 
 const HATCH = { pitch: 12, paint: { stroke: 'line', thick: 2 } } as const;

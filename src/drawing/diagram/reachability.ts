@@ -1,5 +1,5 @@
 /** Computes which nodes are unreachable because of crashes, pauses and network faults. Pure. */
-import type { Clip, SummaryView } from '../../../protocol/messages';
+import type { Clip, SummaryView } from '../../protocol/messages';
 
 type Fault = Pick<Clip['input'], 'action' | 'target'>;
 type NodeStatus = Pick<SummaryView, 'id' | 'life' | 'paused' | 'isolated'>;

@@ -2,10 +2,10 @@
  * Draws an expanded card for a static image. A narrow header omits its metric or its setting, so these are added in
  * small lines below it. Pure.
  */
-import { widthOf } from '../../../drawing/text/text-width';
-import { drawDetail, headY, type CardInput } from '../../../drawing/widgets/card';
-import { flattenMarks, text, type Mark, type TextStyle } from '../../../drawing/widgets/marks';
-import { wrapText, labelledValueText, STRESS_INK } from '../../../drawing/widgets/text';
+import { widthOf } from '../text/text-width';
+import { drawDetail, headY, type CardInput } from '../widgets/card';
+import { flattenMarks, text, type Mark, type TextStyle } from '../widgets/marks';
+import { wrapText, labelledValueText, STRESS_INK } from '../widgets/text';
 import { boundsOf, drawingCost } from './part';
 
 const PAD = 14;

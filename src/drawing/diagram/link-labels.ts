@@ -1,7 +1,7 @@
 /** Places and draws link labels (rates and faults) above all lines, avoiding cards and each other. */
-import type { Pen } from '../../../drawing/pens/pen';
-import { boxesOverlap, type Box, type Point } from './geometry';
-import type { Palette } from '../../../drawing/pens/colours';
+import type { Pen } from '../pens/pen';
+import { boxesOverlap, type Box, type Point } from '../geometry';
+import type { Palette } from '../pens/colours';
 
 export interface Label {
   text: string;

@@ -8,10 +8,10 @@ import type {
   NodeView,
   SummaryView,
   Traffic,
-} from '../../../protocol/messages';
-import { widthOf } from '../../../drawing/text/text-width';
-import { activeClips } from '../../state/run/active-faults';
-import type { Box, Point } from '../canvas/geometry';
+} from '../../protocol/messages';
+import { widthOf } from '../text/text-width';
+import { activeClips } from '../../app/state/run/active-faults';
+import type { Box, Point } from '../geometry';
 import {
   flattenMarks,
   line,
@@ -22,8 +22,8 @@ import {
   type PathSegment,
   type Mark,
   type Paint,
-} from '../../../drawing/widgets/marks';
-import { boxOf, wrapText } from '../../../drawing/widgets/text';
+} from '../widgets/marks';
+import { boxOf, wrapText } from '../widgets/text';
 
 /** A snapshot of a run, from which a still is drawn. */
 export interface RunSnapshot {

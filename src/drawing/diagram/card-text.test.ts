@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { SummaryView } from '../../../protocol/messages';
-import { afterNumber } from '../../../drawing/text/format';
+import type { SummaryView } from '../../protocol/messages';
+import { afterNumber } from '../text/format';
 import {
   fitsStatus,
   stuckRequestCount,

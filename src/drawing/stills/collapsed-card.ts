@@ -1,15 +1,15 @@
 /** Draws a collapsed node card for a static image, with the same text as on the page. Pure. */
-import type { Glyph, SummaryView } from '../../../protocol/messages';
-import { errorRateOf } from '../../../scenario/lab/signals';
-import { formatRate, formatRatio, throughputUnit } from '../../../scenario/text/signal-format';
-import { afterNumber } from '../../../drawing/text/format';
-import { widthOf } from '../../../drawing/text/text-width';
-import { formatReading } from '../canvas/card-text';
-import { errorRateLabel, signalLabels, throughputLabel } from '../canvas/client-labels';
-import type { Point } from '../canvas/geometry';
-import { text, type Ink, type Mark, type Text, type TextStyle } from '../../../drawing/widgets/marks';
-import { wrapText, fitText } from '../../../drawing/widgets/text';
-import type { Card } from '../../../drawing/layout/types';
+import type { Glyph, SummaryView } from '../../protocol/messages';
+import { errorRateOf } from '../../scenario/lab/signals';
+import { formatRate, formatRatio, throughputUnit } from '../../scenario/text/signal-format';
+import { afterNumber } from '../text/format';
+import { widthOf } from '../text/text-width';
+import { formatReading } from '../diagram/card-text';
+import { errorRateLabel, signalLabels, throughputLabel } from '../diagram/client-labels';
+import type { Point } from '../geometry';
+import { text, type Ink, type Mark, type Text, type TextStyle } from '../widgets/marks';
+import { wrapText, fitText } from '../widgets/text';
+import type { Card } from '../layout/types';
 import { statusLabels } from './condition';
 import { GLYPH_SIZE, glyphMarks } from './glyphs';
 

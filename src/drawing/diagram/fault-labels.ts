@@ -1,6 +1,6 @@
 /** The words for the fault that a node has now. */
 import type { SummaryView } from '../../protocol/messages';
-import { formatNumber } from '../../drawing/text/format';
+import { formatNumber } from '../text/format';
 import { downLabel } from './down-labels';
 
 /** The most severe fault of a node in one word; empty when it has none. */
