@@ -11,7 +11,7 @@ import { runViewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
 import { lessonStepsOf } from '../../scenario/lab/lesson';
 import { builtIn, loadDetails } from '../../scenario/model/parts';
-import { boardOf, outcomeOf, lockQueueAt } from './transactions/board';
+import { boardOf, outcomeOf, lockQueueAt } from '../../drawing/views/transactions/board';
 
 const PRESSES = [10.39, 11.72, 12.7, 14.05, 16.31].map((atSec, i) => ({ seed: 5 + i, atSec }));
 

@@ -6,10 +6,10 @@ import { snapshotNode } from '../../run/cards/summaries';
 import { runViewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
 import { pausedStep, stepStartsOf } from '../../drawing/widgets/testing/steps';
-import { valueArrowMarks } from './board/value-arrows';
-import { layOutBoard, reorderTable } from './board/layout';
-import { boardOf, outcomeOf } from './transactions/board';
-import { terminationOutcomeOf, roundsOf, chooseTransaction } from './transactions/trip';
+import { valueArrowMarks } from '../../drawing/views/board/value-arrows';
+import { layOutBoard, reorderTable } from '../../drawing/views/board/layout';
+import { boardOf, outcomeOf } from '../../drawing/views/transactions/board';
+import { terminationOutcomeOf, roundsOf, chooseTransaction } from '../../drawing/views/transactions/trip';
 
 const PRESSES = stepStartsOf(7);
 

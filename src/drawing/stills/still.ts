@@ -13,12 +13,12 @@ import type { Diagram, LayoutSpace } from '../layout/types';
 import { drawColumn, layOutColumn, type ColumnLayout } from './column';
 import { boundsOf, drawingCost, compactMark, type StillPart, type ViewStill } from './part';
 import { drawTopology, type DiagramSnapshot } from './topology';
-import { boardStill } from '../../app/views/board/still';
-import { hashRingStill } from '../../app/views/hash-ring/still';
-import { logsStill } from '../../app/views/log-grid/still';
-import { ringStill } from '../../app/views/ring/still';
-import { scheduleStill } from '../../app/views/schedule/still';
-import { transactionsStill } from '../../app/views/transactions/still';
+import { boardStill } from '../views/board/still';
+import { hashRingStill } from '../views/hash-ring/still';
+import { logsStill } from '../views/log-grid/still';
+import { ringStill } from '../views/ring/still';
+import { scheduleStill } from '../views/schedule/still';
+import { transactionsStill } from '../views/transactions/still';
 import type { Size } from '../../ui/use-size';
 
 export interface RunSnapshot extends Omit<DiagramSnapshot, 'details'> {

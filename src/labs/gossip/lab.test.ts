@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/shared/time';
-import { buildBoardTable } from '../../app/views/board/layout';
+import { buildBoardTable } from '../../drawing/views/board/layout';
 import type { Board, BoardRow } from '../../nodes/serving/view';
 import { snapshotNode } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';

@@ -32,7 +32,7 @@ describe('a change', () => {
   });
 
   it('of a view reaches the browser tests of its labs, and no test of a lab', () => {
-    const { unit, browser } = reachedBy(['src/app/views/ring/words.ts']);
+    const { unit, browser } = reachedBy(['src/drawing/views/ring/words.ts']);
     expect(browser).toContain('e2e/raft.spec.ts');
     expect(unit.filter((file) => file.startsWith('src/labs/'))).toEqual([]);
   });

@@ -30,8 +30,8 @@ import {
   withSteadyEdges,
   type BoardLayout,
   type BoardTable,
-} from './layout';
-import { paintBoard, paintMark } from './paint';
+} from '../../../drawing/views/board/layout';
+import { paintBoard, paintMark } from '../../../drawing/views/board/paint';
 import { ThemedCanvas } from './themed-canvas';
 import { withUserRows } from './user-rows';
 import { BoardLabels } from './labels';

@@ -18,7 +18,7 @@ import {
   TWO_LINES_PX,
   type BoardLayout,
   type BoardTable,
-} from './layout';
+} from '../../../drawing/views/board/layout';
 
 const SMALL = { size: 12 };
 

@@ -5,10 +5,10 @@ import type { BoardFrame } from '../../../nodes/serving/view';
 import type { SummaryView } from '../../../protocol/messages';
 import { Drawing } from '../../diagram/detail/drawing';
 import { NONE, useLab } from '../../state/run/store';
-import { describeClients } from '../ring/words';
+import { describeClients } from '../../../drawing/views/ring/words';
 import styles from './board.module.css';
-import { valueArrowMarks } from './value-arrows';
-import type { BoardLayout, BoardTable } from './layout';
+import { valueArrowMarks } from '../../../drawing/views/board/value-arrows';
+import type { BoardLayout, BoardTable } from '../../../drawing/views/board/layout';
 
 interface OverlayProps {
   table: BoardTable;

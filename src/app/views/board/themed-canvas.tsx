@@ -1,7 +1,7 @@
 /** The canvas element on which the board and its legend are drawn. */
 import { useEffect, useRef, useState, type ComponentProps } from 'react';
 import { fitCanvas } from '../../../ui/fit-canvas';
-import { createThemeResolver, type ThemeResolver } from './paint';
+import { createThemeResolver, type ThemeResolver } from '../../../drawing/views/board/paint';
 
 /** A canvas that is repainted when `paint` or the theme changes. */
 export function ThemedCanvas({

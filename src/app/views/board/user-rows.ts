@@ -1,7 +1,7 @@
 /** Marks the rows of the user's own requests on a board, and keeps the newest of them in view. */
 import type { BoardRow, UserEntryView } from '../../../nodes/serving/view';
 import { FATE_TONES } from '../cluster/use-user-entries';
-import type { BoardTable } from './layout';
+import type { BoardTable } from '../../../drawing/views/board/layout';
 
 const OVERWRITTEN: BoardRow['edge'] = { text: 'lost', detail: 'to another value', tone: 'bad' };
 

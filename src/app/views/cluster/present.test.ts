@@ -12,7 +12,7 @@ import { randomOf } from '../../../nodes/raft/raft-server/testing/schedules';
 import type { Election, ReplicatedLog } from '../../../nodes/serving/view';
 import { snapshotNode } from '../../../run/cards/summaries';
 import { valueText } from '../../../scenario/text/wording';
-import { isElecting, leaderOf, logsOf } from '../log-grid/logs';
+import { isElecting, leaderOf, logsOf } from '../../../drawing/views/log-grid/logs';
 
 async function forEachMoment(
   labId: string,

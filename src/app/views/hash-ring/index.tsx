@@ -12,7 +12,12 @@ import { Overview } from './overview';
 import styles from './hash-ring.module.css';
 import { Lookup } from './lookup';
 import { lookupSteps } from './lookup-steps';
-import { nodeStyleAt, describeModuloMovement, describeKeyMovement, describeKeySpread } from './model';
+import {
+  nodeStyleAt,
+  describeModuloMovement,
+  describeKeyMovement,
+  describeKeySpread,
+} from '../../../drawing/views/hash-ring/model';
 import { Ring, type NodeStyles } from './ring';
 import { Shares } from './shares';
 

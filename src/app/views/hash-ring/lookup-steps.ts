@@ -4,7 +4,7 @@
 import type { RingPicture } from '../../../nodes/placement/view';
 import { searchSteps } from '../../../patterns/consistent-hashing/search';
 import { counted } from '../../../scenario/text/wording';
-import { hashTitle, hex, ownerOf } from './model';
+import { hashTitle, hex, ownerOf } from '../../../drawing/views/hash-ring/model';
 
 export interface LookupStep {
   /** The sentence that explains the step. */

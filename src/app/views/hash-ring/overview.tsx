@@ -8,8 +8,14 @@ import { useUnreachableNodes } from '../cluster/use-unreachable-nodes';
 import { Aside } from '../frame';
 import { showBeside } from '../../state/open-views';
 import { useLab } from '../../state/run/store';
-import { FORMULA_SIZE, formulaMarks } from './formula';
-import { arcsOf, INNER_RADIUS, OUTER_RADIUS, keyCoordinates, coordinatesAt } from './geometry';
+import { FORMULA_SIZE, formulaMarks } from '../../../drawing/views/hash-ring/formula';
+import {
+  arcsOf,
+  INNER_RADIUS,
+  OUTER_RADIUS,
+  keyCoordinates,
+  coordinatesAt,
+} from '../../../drawing/views/hash-ring/geometry';
 import styles from './overview.module.css';
 import {
   movedFrom,
@@ -19,7 +25,7 @@ import {
   describeScheme,
   pickHighlight,
   type Highlight,
-} from './model';
+} from '../../../drawing/views/hash-ring/model';
 import { Arcs, type NodeStyles } from './ring';
 
 interface Props {

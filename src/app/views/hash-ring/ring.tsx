@@ -3,10 +3,17 @@ import { memo, useMemo } from 'react';
 import type { RingPicture } from '../../../nodes/placement/view';
 import { counted } from '../../../scenario/text/wording';
 import { selectSpot } from '../../diagram/canvas/anchor';
-import { arcPath, arcsOf, INNER_RADIUS, keyCoordinates, OUTER_RADIUS, coordinatesAt } from './geometry';
+import {
+  arcPath,
+  arcsOf,
+  INNER_RADIUS,
+  keyCoordinates,
+  OUTER_RADIUS,
+  coordinatesAt,
+} from '../../../drawing/views/hash-ring/geometry';
 import styles from './hash-ring.module.css';
 import type { LookupStep } from './lookup-steps';
-import { hashTitle, movedFrom, ownerOf, type NodeStyle } from './model';
+import { hashTitle, movedFrom, ownerOf, type NodeStyle } from '../../../drawing/views/hash-ring/model';
 
 /** The radius around a dot within which a click selects it. */
 const HIT_RADIUS = 6;

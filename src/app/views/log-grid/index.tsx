@@ -18,15 +18,15 @@ import { FATE_TONES } from '../cluster/use-user-entries';
 import { useViewData } from '../cluster/use-view-data';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { Empty } from '../frame';
-import { sortBySide, conflictSides, alignWithLeader } from './conflicts';
+import { sortBySide, conflictSides, alignWithLeader } from '../../../drawing/views/log-grid/conflicts';
 import { RowHeader } from './row-header';
 import { LogLegend } from './legend';
 import styles from './log-grid.module.css';
-import { isElecting, leaderOf, toLogView, type NodeLog } from './logs';
+import { isElecting, leaderOf, toLogView, type NodeLog } from '../../../drawing/views/log-grid/logs';
 import { measureGrid } from './measure';
 import { RowStatus } from './row-status';
 import { useLogs, type LogsView } from './use-logs';
-import { logVerdict, type LogVerdict } from './verdict';
+import { logVerdict, type LogVerdict } from '../../../drawing/views/log-grid/verdict';
 import { VoteCounts } from './votes';
 
 /**

@@ -3,7 +3,7 @@ import type { EntryView } from '../../../nodes/serving/view';
 import { useLab } from '../../state/run/store';
 import { Pin, Swatch } from './rows';
 import styles from './log-grid.module.css';
-import { STATE_LABELS } from './logs';
+import { STATE_LABELS } from '../../../drawing/views/log-grid/logs';
 
 interface LogLegendProps {
   entries: readonly EntryView[];

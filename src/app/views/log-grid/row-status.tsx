@@ -4,7 +4,7 @@ import { downLabel } from '../../../drawing/diagram/down-labels';
 import { useLab } from '../../state/run/store';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
 import styles from './log-grid.module.css';
-import type { NodeLog } from './logs';
+import type { NodeLog } from '../../../drawing/views/log-grid/logs';
 import type { GridSizes } from './measure';
 import { Vote } from './votes';
 

@@ -5,7 +5,12 @@ import { NONE, useLab } from '../../state/run/store';
 import { useLogConflicts, type NodeLogConflict } from '../cluster/use-log-conflicts';
 import { useUserEntries } from '../cluster/use-user-entries';
 import { useViewData } from '../cluster/use-view-data';
-import { logsOf, findReferencedEntry, type ReferencedEntry, type NodeLog } from './logs';
+import {
+  logsOf,
+  findReferencedEntry,
+  type ReferencedEntry,
+  type NodeLog,
+} from '../../../drawing/views/log-grid/logs';
 
 export interface LogsView {
   logs: NodeLog[];

@@ -11,8 +11,8 @@ import {
   splitVoteCounts,
   countedVotes,
   votesInFlight,
-} from './vote-lines';
-import type { QuorumCount } from './conflicts';
+} from '../../../drawing/views/log-grid/vote-lines';
+import type { QuorumCount } from '../../../drawing/views/log-grid/conflicts';
 import styles from './log-grid.module.css';
 import type { GridSizes } from './measure';
 

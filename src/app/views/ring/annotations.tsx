@@ -13,7 +13,7 @@ import { useLogConflicts, type NodeLogConflict } from '../cluster/use-log-confli
 import { useViewData } from '../cluster/use-view-data';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
 import type { PlacedVote } from './votes';
-import { chord } from './layout';
+import { chord } from '../../../drawing/views/ring/layout';
 import styles from './ring.module.css';
 import type { RingViewLayout } from './view-layout';
 import { useReachableServers } from './use-reachable-servers';

@@ -9,7 +9,7 @@ import { useLab } from '../../state/run/store';
 import { useLogConflicts } from '../cluster/use-log-conflicts';
 import styles from './ring.module.css';
 import { useNodeButton } from './use-node-button';
-import { describeClients } from './words';
+import { describeClients } from '../../../drawing/views/ring/words';
 
 interface ClientsProps {
   ids: readonly string[];

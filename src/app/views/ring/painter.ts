@@ -16,7 +16,7 @@ import { addFlashes, FLASH_MS, type LiveFlash } from '../../diagram/canvas/flash
 import { displayedFlashAge } from '../../diagram/canvas/reduced-motion';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
-import { timerFractionLeft } from './layout';
+import { timerFractionLeft } from '../../../drawing/views/ring/layout';
 
 /** What the painter needs to know about a node. `RingDrawing.spots` holds these by index in `Opened.nodes`. */
 export interface PaintedNode {

@@ -1,7 +1,7 @@
 /** Builds the scene of links for a ring, in the canvas's format, and decides which links to emphasise or hide. Pure. */
 import { curvePoint, type Curve, type Point } from '../../../drawing/geometry';
 import { makeScene, type Cable, type Scene } from '../../../drawing/diagram/scene';
-import { chord, LINK_GAP } from './layout';
+import { chord, LINK_GAP } from '../../../drawing/views/ring/layout';
 
 /** How far the link of a client may bend to pass other servers, the straightest first. */
 const BENDS = [0, 40, -40, 80, -80, 120, -120, 170, -170, 230, -230];

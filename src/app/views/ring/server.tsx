@@ -9,7 +9,7 @@ import { describeVotes, type Member } from '../cluster/members';
 import { useClusterLabels } from '../cluster/use-cluster-labels';
 import { downLabel } from '../../../drawing/diagram/down-labels';
 import { faultLabel } from '../../../drawing/diagram/fault-labels';
-import { voteDots } from './layout';
+import { voteDots } from '../../../drawing/views/ring/layout';
 import { useNodeButton } from './use-node-button';
 import styles from './ring.module.css';
 

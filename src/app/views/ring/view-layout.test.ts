@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../cluster/members';
 import { placeVotes } from './votes';
-import { LINK_GAP } from './layout';
+import { LINK_GAP } from '../../../drawing/views/ring/layout';
 import { layoutRingView, overlap, touchesCircle } from './view-layout';
 
 const named = (count: number): string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);

@@ -1,6 +1,6 @@
 /** Lays out the whole ring view: the servers, their clients and the note on timers. Pure. */
 import type { Box, Point } from '../../../drawing/geometry';
-import { layoutRing, LINK_GAP } from './layout';
+import { layoutRing, LINK_GAP } from '../../../drawing/views/ring/layout';
 import type { ReachableServers } from './scene';
 
 export interface RingViewLayout {

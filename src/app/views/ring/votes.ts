@@ -1,7 +1,7 @@
 /** Positions the vote responses that candidates have received, each on the link to its voter. Pure. */
 import type { Box } from '../../../drawing/geometry';
 import type { Member } from '../cluster/members';
-import { chord, LINK_GAP } from './layout';
+import { chord, LINK_GAP } from '../../../drawing/views/ring/layout';
 import { overlap, touchesCircle, type RingViewLayout } from './view-layout';
 
 export interface PlacedVote {

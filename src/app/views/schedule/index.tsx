@@ -8,7 +8,13 @@ import { nodeButtonProps } from '../../diagram/canvas/node-button';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';
 import styles from './schedule.module.css';
-import { bracketsOf, policyLabelOf, OUTCOME_LABELS, leaderSpans, describeDailyJobs } from './labels';
+import {
+  bracketsOf,
+  policyLabelOf,
+  OUTCOME_LABELS,
+  leaderSpans,
+  describeDailyJobs,
+} from '../../../drawing/views/schedule/labels';
 
 export function View() {
   const board = useInvariantView<Schedule>('schedule');

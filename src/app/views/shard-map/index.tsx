@@ -7,7 +7,7 @@ import { NONE, useLab } from '../../state/run/store';
 import { useUnreachableNodes } from '../cluster/use-unreachable-nodes';
 import { useViewProviders, useViewData } from '../cluster/use-view-data';
 import { Aside, Empty, Loading } from '../frame';
-import { nodeStyleAt } from '../hash-ring/model';
+import { nodeStyleAt } from '../../../drawing/views/hash-ring/model';
 import { useShownViews } from '../use-shown-views';
 import { MigrationProgress } from './migration-progress';
 import { recentRequestsOf, rowsOf, describeBusiest, describeMap, keyRangesOf } from './model';

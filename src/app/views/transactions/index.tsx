@@ -17,11 +17,18 @@ import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
 import { useFollowed, type Followed } from '../rows/use-followed';
 import { ElapsedTime } from '../rows/elapsed-time';
-import { boardOf, outcomeOf, lockQueueAt, type Board, type Claimant, type TransactionRow } from './board';
-import { arrowOf, drawLifelines } from './lifelines';
+import {
+  boardOf,
+  outcomeOf,
+  lockQueueAt,
+  type Board,
+  type Claimant,
+  type TransactionRow,
+} from '../../../drawing/views/transactions/board';
+import { arrowOf, drawLifelines } from '../../../drawing/views/transactions/lifelines';
 import { nextListing, type Listing } from './listing';
 import styles from './transactions.module.css';
-import { roundsOf, chooseTransaction } from './trip';
+import { roundsOf, chooseTransaction } from '../../../drawing/views/transactions/trip';
 
 /** Up to this speed, the messages of a trip can be watched one by one. */
 const MAX_WATCHABLE_SPEED = 0.25;

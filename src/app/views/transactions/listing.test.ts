@@ -3,7 +3,7 @@ import { openLab } from '../../../labs/testing/open-lab';
 import { sessionOf } from '../../../labs/testing/runs';
 import type { Transactions } from '../../../nodes/commit/view';
 import { snapshotNode } from '../../../run/cards/summaries';
-import { boardOf, outcomeOf, type Board } from './board';
+import { boardOf, outcomeOf, type Board } from '../../../drawing/views/transactions/board';
 import { nextListing, type Listing } from './listing';
 
 /** The listing four times a second, from second 10 to second 20. */

@@ -2,8 +2,8 @@
  * Chooses the trips that the view lists and draws while the run plays fast. Several trips end each second, so the choice
  * is renewed only now and then. A trip that has not ended is always shown as it is now. Pure.
  */
-import { outcomeOf, type Board, type TransactionRow } from './board';
-import { chooseTransaction } from './trip';
+import { outcomeOf, type Board, type TransactionRow } from '../../../drawing/views/transactions/board';
+import { chooseTransaction } from '../../../drawing/views/transactions/trip';
 
 export interface Listing {
   /** When it was chosen, in seconds at the present playback speed. */

@@ -6,7 +6,7 @@ import { lesson } from '../../../labs/sharding/lesson';
 import { runFor } from '../../../labs/testing/runs';
 import type { HashRing, RingPicture } from '../../../nodes/placement/view';
 import { snapshotNode } from '../../../run/cards/summaries';
-import { formulaMarks } from '../../../app/views/hash-ring/formula';
+import { formulaMarks } from '../../views/hash-ring/formula';
 import { partAt, type Keymap } from '../keymap/forms';
 import type { WidgetData } from '../renderers';
 import { detailsAt, detailsRequestOf } from '../testing/look';

@@ -1,7 +1,7 @@
 /** Derives key owners, node styles and the text of the hash ring view from a router's view data. Pure. */
 import type { RingPicture } from '../../../nodes/placement/view';
 import { counted } from '../../../scenario/text/wording';
-import { formatNumber, formatPercent } from '../../../drawing/text/format';
+import { formatNumber, formatPercent } from '../../text/format';
 
 /** The owner of a drawn key; empty when it has none. */
 export function ownerOf({ ids, owners }: RingPicture, key: number): string {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { OpenTransaction, Transactions } from '../../../nodes/commit/view';
-import { nodeSnapshot } from '../cluster/testing/node-snapshot';
+import { nodeSnapshot } from '../../../app/views/cluster/testing/node-snapshot';
 import { boardOf, outcomeOf } from './board';
 
 const nothing = { transactions: [], ended: [], log: [], locks: [] };

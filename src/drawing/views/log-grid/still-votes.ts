@@ -1,10 +1,10 @@
 /** Draws the votes below the logs in a still image: a circle for each voter, and a line at the quorum. Pure. */
 import type { ElectionPicture } from '../../../nodes/serving/view';
-import { disc, text, type Mark } from '../../../drawing/widgets/marks';
-import { fitText } from '../../../drawing/widgets/text';
-import { sentenceMarks, polyline, type StillPart } from '../../../drawing/stills/part';
-import { epochInk } from '../../../drawing/pens/epochs';
-import type { NodeLogConflict } from '../cluster/use-log-conflicts';
+import { disc, text, type Mark } from '../../widgets/marks';
+import { fitText } from '../../widgets/text';
+import { sentenceMarks, polyline, type StillPart } from '../../stills/part';
+import { epochInk } from '../../pens/epochs';
+import type { NodeLogConflict } from '../../../app/views/cluster/use-log-conflicts';
 import { splitVoteCounts } from './vote-lines';
 import { conflictSides, type QuorumCount } from './conflicts';
 import type { NodeLog } from './logs';

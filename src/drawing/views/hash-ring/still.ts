@@ -1,27 +1,12 @@
 /** Draws the hash ring for a still image, with the nodes of interest highlighted. Pure. */
 import type { HashRing, RingPicture } from '../../../nodes/placement/view';
-import { formatNumber } from '../../../drawing/text/format';
-import {
-  disc,
-  flattenMarks,
-  line,
-  ORIGIN,
-  outline,
-  text,
-  type Ink,
-  type Mark,
-} from '../../../drawing/widgets/marks';
-import { wrapText } from '../../../drawing/widgets/text';
-import { arcSegments } from '../../../drawing/pens/marks-pen';
-import {
-  legendMarks,
-  sentenceMarks,
-  polyline,
-  type LegendEntry,
-  type ViewStill,
-} from '../../../drawing/stills/part';
-import { activeClips } from '../../state/run/active-faults';
-import { unreachableNodes } from '../../../drawing/diagram/reachability';
+import { formatNumber } from '../../text/format';
+import { disc, flattenMarks, line, ORIGIN, outline, text, type Ink, type Mark } from '../../widgets/marks';
+import { wrapText } from '../../widgets/text';
+import { arcSegments } from '../../pens/marks-pen';
+import { legendMarks, sentenceMarks, polyline, type LegendEntry, type ViewStill } from '../../stills/part';
+import { activeClips } from '../../../app/state/run/active-faults';
+import { unreachableNodes } from '../../diagram/reachability';
 import { FORMULA_SIZE, formulaMarks } from './formula';
 import {
   angleOf,

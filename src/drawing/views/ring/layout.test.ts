@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { curvePoint, trackOf, type Point } from '../../../drawing/geometry';
+import { curvePoint, trackOf, type Point } from '../../geometry';
 import { chord, layoutRing, timerFractionLeft, voteDots } from './layout';
 
 const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);

@@ -1,7 +1,7 @@
 /** Draws how a scheme without a ring picks an owner, for the page and for still images. Pure. */
 import type { RingPicture } from '../../../nodes/placement/view';
-import { around, box, text, type Mark, type TextStyle } from '../../../drawing/widgets/marks';
-import { fitText } from '../../../drawing/widgets/text';
+import { around, box, text, type Mark, type TextStyle } from '../../widgets/marks';
+import { fitText } from '../../widgets/text';
 import { previousIds } from './model';
 
 export const FORMULA_SIZE = { width: 250, height: 180 };

@@ -1,12 +1,12 @@
 /** Draws the logs for a still image, with numbered indices and the votes below them. Pure. */
 import type { Clash, Election, ReplicatedLog, EntryView } from '../../../nodes/serving/view';
-import { widthOf } from '../../../drawing/text/text-width';
-import type { Box } from '../../../drawing/geometry';
-import { cellOf } from '../../../drawing/widgets/log/cell';
-import { cellWidthFor, columnsFor, isFold, type Column } from '../../../drawing/widgets/log/columns';
-import { flattenMarks, box, text, type Ink, type Mark } from '../../../drawing/widgets/marks';
-import { inflateBox } from '../../../drawing/layout/boxes';
-import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../../drawing/stills/condition';
+import { widthOf } from '../../text/text-width';
+import type { Box } from '../../geometry';
+import { cellOf } from '../../widgets/log/cell';
+import { cellWidthFor, columnsFor, isFold, type Column } from '../../widgets/log/columns';
+import { flattenMarks, box, text, type Ink, type Mark } from '../../widgets/marks';
+import { inflateBox } from '../../layout/boxes';
+import { bodyMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../stills/condition';
 import {
   legendMarks,
   sentenceMarks,
@@ -15,8 +15,8 @@ import {
   type LegendEntry,
   type RunSnapshot,
   type ViewStill,
-} from '../../../drawing/stills/part';
-import { epochInk } from '../../../drawing/pens/epochs';
+} from '../../stills/part';
+import { epochInk } from '../../pens/epochs';
 import { epochLabelOf } from '../ring/still';
 import { alignWithLeader } from './conflicts';
 import { leaderOf, logsOf, describeLog, toLogView, STATE_LABELS, type NodeLog } from './logs';

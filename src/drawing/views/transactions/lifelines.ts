@@ -5,10 +5,10 @@ import type { Hop } from '../../../nodes/commit/view';
 import type { Arrow } from '../../../protocol/messages';
 import { counted } from '../../../scenario/text/wording';
 import type { Size } from '../../../ui/use-size';
-import { arrowMarks } from '../../../drawing/widgets/arrows';
-import { box, group, line, type Ink, type Mark } from '../../../drawing/widgets/marks';
-import { cross, itemMarks, itemWidth } from '../../../drawing/widgets/icons';
-import { fitText, paragraph } from '../../../drawing/widgets/text';
+import { arrowMarks } from '../../widgets/arrows';
+import { box, group, line, type Ink, type Mark } from '../../widgets/marks';
+import { cross, itemMarks, itemWidth } from '../../widgets/icons';
+import { fitText, paragraph } from '../../widgets/text';
 import { isDecision, type Board, type TransactionRow } from './board';
 import { terminationOutcomeOf, roundsOf, type Round } from './trip';
 

@@ -2,11 +2,11 @@
  * Draws one transaction (a *trip* booking) for a static image: its messages, its state at each node, and locks. Pure.
  */
 import type { Transactions } from '../../../nodes/commit/view';
-import { cellOf, type Entry } from '../../../drawing/widgets/log/cell';
-import { flattenMarks, around, box, ORIGIN, type Mark } from '../../../drawing/widgets/marks';
-import { wrapText, fitText } from '../../../drawing/widgets/text';
-import { bodyMarks, headMarks } from '../../../drawing/stills/condition';
-import { legendMarks, type LegendEntry, type ViewStill } from '../../../drawing/stills/part';
+import { cellOf, type Entry } from '../../widgets/log/cell';
+import { flattenMarks, around, box, ORIGIN, type Mark } from '../../widgets/marks';
+import { wrapText, fitText } from '../../widgets/text';
+import { bodyMarks, headMarks } from '../../stills/condition';
+import { legendMarks, type LegendEntry, type ViewStill } from '../../stills/part';
 import {
   boardOf,
   outcomeOf,

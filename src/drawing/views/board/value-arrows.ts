@@ -1,7 +1,7 @@
 /** Computes the arrows from the responses in a row of the board to the value of the row below. Pure. */
-import { widthOf } from '../../../drawing/text/text-width';
-import { arrowMarks } from '../../../drawing/widgets/arrows';
-import { line, type Mark } from '../../../drawing/widgets/marks';
+import { widthOf } from '../../text/text-width';
+import { arrowMarks } from '../../widgets/arrows';
+import { line, type Mark } from '../../widgets/marks';
 import { pillSize, TWO_LINES_PX, type BoardLayout, type BoardTable } from './layout';
 
 const ARROW_STYLE = { stroke: 'acc', thick: 2 } as const;

@@ -2,7 +2,7 @@
  * The positions and sizes of the nodes on a ring. The first node is at the top, and the others follow clockwise.
  * Pure.
  */
-import type { Curve, Point } from '../../../drawing/geometry';
+import type { Curve, Point } from '../../geometry';
 
 export interface RingLayout {
   width: number;

@@ -1,12 +1,12 @@
 /** Short status texts for the servers and clients of a ring. Pure. */
 import type { SummaryView } from '../../../protocol/messages';
-import { formatNumber } from '../../../drawing/text/format';
+import { formatNumber } from '../../text/format';
 import {
   errorRateLabel,
   inFlightWhileStuck,
   combineSignals,
   throughputLabel,
-} from '../../../drawing/diagram/client-labels';
+} from '../../diagram/client-labels';
 
 /** The label of the meter in a client's summary that counts its outstanding requests. */
 const IN_FLIGHT_METER = 'in flight';

@@ -1,18 +1,12 @@
 /** Draws the board for a still image, as a list of marks (drawing primitives), reusing the canvas painter. Pure. */
 import type { Board, BoardRow, BoardTone } from '../../../nodes/serving/view';
-import { widthOf } from '../../../drawing/text/text-width';
-import { flattenMarks, box, text, type Ink, type Mark, type TextStyle } from '../../../drawing/widgets/marks';
-import { wrapText, fitText, paragraph } from '../../../drawing/widgets/text';
-import { bodyMarks, headMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../../drawing/stills/condition';
-import { MarksPen } from '../../../drawing/pens/marks-pen';
-import {
-  sentenceMarks,
-  partitionSides,
-  polyline,
-  type RunSnapshot,
-  type ViewStill,
-} from '../../../drawing/stills/part';
-import { epochInk } from '../../../drawing/pens/epochs';
+import { widthOf } from '../../text/text-width';
+import { flattenMarks, box, text, type Ink, type Mark, type TextStyle } from '../../widgets/marks';
+import { wrapText, fitText, paragraph } from '../../widgets/text';
+import { bodyMarks, headMarks, PARTITION_LABEL, PARTITION_PAINT } from '../../stills/condition';
+import { MarksPen } from '../../pens/marks-pen';
+import { sentenceMarks, partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../stills/part';
+import { epochInk } from '../../pens/epochs';
 import { valueArrowMarks } from './value-arrows';
 import { layOutBoard, reorderTable, buildBoardTable, type BoardLayout, type BoardTable } from './layout';
 import { paintBoard } from './paint';

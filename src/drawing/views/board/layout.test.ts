@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Board, BoardFrame } from '../../../nodes/serving/view';
-import { nodeSnapshot } from '../cluster/testing/node-snapshot';
+import { nodeSnapshot } from '../../../app/views/cluster/testing/node-snapshot';
 import {
   countMarksByColumn,
   fitRowsToHeight,

@@ -1,8 +1,8 @@
 /** Draws the marks of a board on a canvas. */
 import type { BoardLook, BoardRow, BoardTone } from '../../../nodes/serving/view';
-import type { Pen as PlainPen } from '../../../drawing/pens/pen';
-import type { Box } from '../../../drawing/geometry';
-import { epochToken } from '../../../drawing/pens/epochs';
+import type { Pen as PlainPen } from '../../pens/pen';
+import type { Box } from '../../geometry';
+import { epochToken } from '../../pens/epochs';
 import {
   pillSize,
   adjacentRanges,

@@ -1,14 +1,14 @@
 /** Draws the ring for a still image: each server with its role and term, and the state of each link. Pure. */
 import type { Clash, Membership } from '../../../nodes/serving/view';
 import type { NodeSnapshot, SummaryView } from '../../../protocol/messages';
-import type { Point } from '../../../drawing/geometry';
-import { around, disc, text, type Mark } from '../../../drawing/widgets/marks';
-import { cross } from '../../../drawing/widgets/icons';
-import { fitText } from '../../../drawing/widgets/text';
-import { bodyMarks } from '../../../drawing/stills/condition';
-import { partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../../drawing/stills/part';
-import { faultLabel } from '../../../drawing/diagram/fault-labels';
-import { epochInk } from '../../../drawing/pens/epochs';
+import type { Point } from '../../geometry';
+import { around, disc, text, type Mark } from '../../widgets/marks';
+import { cross } from '../../widgets/icons';
+import { fitText } from '../../widgets/text';
+import { bodyMarks } from '../../stills/condition';
+import { partitionSides, polyline, type RunSnapshot, type ViewStill } from '../../stills/part';
+import { faultLabel } from '../../diagram/fault-labels';
+import { epochInk } from '../../pens/epochs';
 import { chord, layoutRing } from './layout';
 import { describeClients } from './words';
 

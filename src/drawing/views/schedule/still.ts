@@ -1,11 +1,11 @@
 /** Draws the schedule view for a static image, reusing the cells of the `log` widget. Pure. */
 import type { Fate, Schedule, ScheduleRow } from '../../../nodes/scheduling/view';
-import { widthOf } from '../../../drawing/text/text-width';
-import type { Box } from '../../../drawing/geometry';
-import { cellOf, type Entry } from '../../../drawing/widgets/log/cell';
-import { text, type Mark } from '../../../drawing/widgets/marks';
-import { fitText } from '../../../drawing/widgets/text';
-import { polyline, sentenceMarks, type ViewStill } from '../../../drawing/stills/part';
+import { widthOf } from '../../text/text-width';
+import type { Box } from '../../geometry';
+import { cellOf, type Entry } from '../../widgets/log/cell';
+import { text, type Mark } from '../../widgets/marks';
+import { fitText } from '../../widgets/text';
+import { polyline, sentenceMarks, type ViewStill } from '../../stills/part';
 import { bracketsOf, policyLabelOf, OUTCOME_LABELS, leaderSpans } from './labels';
 
 const CELL_STYLES: Readonly<Record<Fate, Entry['state']>> = {

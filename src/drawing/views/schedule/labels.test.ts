@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { openLab } from '../../../labs/testing/open-lab';
 import type { Schedule } from '../../../nodes/scheduling/view';
 import { runViewOf } from '../../../run/metrics/view';
-import { pausedStep, stepStartsOf } from '../../../drawing/widgets/testing/steps';
+import { pausedStep, stepStartsOf } from '../../widgets/testing/steps';
 import { bracketsOf } from './labels';
 
 it.each([

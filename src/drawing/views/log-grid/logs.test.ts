@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { MessageLabel } from '../../../protocol/messages';
 import { voteLines, expandVoteLine, splitVoteCounts } from './vote-lines';
 import { leaderOf, findReferencedEntry, describeLog, toLogView, type NodeLog } from './logs';
-import { measureGrid } from './measure';
+import { measureGrid } from '../../../app/views/log-grid/measure';
 import { logVerdict } from './verdict';
 
 /** A log after a snapshot, with one entry for each of these terms. */
