@@ -25,7 +25,7 @@ const SLOW_UNIT_TAG = /@module-tag slow\b|\btags: .*'slow'/;
 const SLOW_BROWSER_TAG = / @slow['`]/;
 /** What all tests are run or built with. */
 const SETS_UP_ALL =
-  /^([^/]+\.(json|ts|js|html)|src\/tsconfig.*|src\/tools\/vite-plugins\/(?!.*\.test\.).*|src\/.*\/testing\/setup\.ts)$/;
+  /^([^/]+\.(json|ts|js|html)|src\/tools\/typescript\/.*|src\/tools\/vite-plugins\/(?!.*\.test\.).*|src\/.*\/testing\/setup\.ts)$/;
 /** Programs that tests or guests start, and that no import shows. */
 const STARTS = new Map([
   ['src/cli/testing/sim.ts', ['src/cli/main.ts', 'src/tools/scripts/build.mjs']],
