@@ -2,7 +2,7 @@
 import type { NodeView } from '../../kernel/contract';
 import type { ParamValue } from '../../kernel/shared/params';
 import type { Names } from '../../nodes/serving/details/contract';
-import type { Scenario } from '../system/types';
+import type { Scenario, ScenarioNode } from '../system/types';
 import type { Capacity } from './capacity';
 import type { ChartSpec, LabSignals } from './chart-spec';
 import type { Outcome } from './outcome';

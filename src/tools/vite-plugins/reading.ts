@@ -39,7 +39,7 @@ async function labIn(file: string, isBuild: boolean): Promise<Lab> {
 function codeNamedIn(lab: Lab, watch: (file: string) => void): Promise<CodeFile[]> {
   return Promise.all(
     lab.code.map(async ({ title, file }) => {
-      const path = join(HERE, '..', file);
+      const path = join(HERE, '../..', file);
       watch(path);
       return { title, file, lines: await coloured((await readFile(path, 'utf8')).trimEnd()) };
     }),
