@@ -10,7 +10,7 @@ import {
   type Box,
   type Point,
 } from './geometry';
-import { linkCurve } from '../app/diagram/canvas/testing/link-curve';
+import { linkCurve } from './testing/link-curve';
 
 const card = (x: number, y: number): Box => ({ x, y, width: 176, height: 124 });
 const LEFT = card(0, 0);

@@ -5,11 +5,13 @@ export interface Point {
   y: number;
 }
 
-/** An axis-aligned rectangle. `x` and `y` are its top left corner. */
-export interface Box extends Point {
+export interface Size {
   width: number;
   height: number;
 }
+
+/** An axis-aligned rectangle. `x` and `y` are its top left corner. */
+export interface Box extends Point, Size {}
 
 /** A cubic Bézier curve. */
 export interface Curve {

@@ -1,9 +1,5 @@
 import { useEffect, useState, type RefObject } from 'react';
-
-export interface Size {
-  width: number;
-  height: number;
-}
+import type { Size } from '../drawing/geometry';
 
 const listeners = new WeakMap<Element, (size: Size) => void>();
 

@@ -3,7 +3,7 @@ import { Fragment, useCallback, useRef, useState, type ComponentProps, type Reac
 import type { Opening } from '../../scenario/lab/types';
 import { classes } from '../../ui/classes';
 import { Separator } from '../../ui/panels';
-import type { Size } from '../../ui/use-size';
+import type { Size } from '../../drawing/geometry';
 import { Canvas } from '../diagram/canvas/canvas';
 import { FULL_DIAGRAM_HEIGHT } from '../state/embed-height';
 import { ErrorGuard } from '../state/loading/guard';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { LINK_FRAME_STRIDE } from '../../protocol/messages';
 import { labelOf, linkStateOf } from './link-state';
 import { makeScene } from './scene';
-import { linkCurve } from '../../app/diagram/canvas/testing/link-curve';
+import { linkCurve } from '../testing/link-curve';
 
 const box = (x: number) => ({ x, y: 0, width: 100, height: 100 });
 const members = ['w1', 'w2', 'w3'];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { pointOnTrack, type Box } from '../geometry';
 import { makeScene } from './scene';
-import { linkCurve } from '../../app/diagram/canvas/testing/link-curve';
+import { linkCurve } from '../testing/link-curve';
 
 const links = [
   { from: 'a', to: 'b' },

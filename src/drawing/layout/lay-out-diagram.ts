@@ -4,12 +4,10 @@
  */
 import type { RunDescription } from '../../protocol/messages';
 import type { Lab, OpenedCard, Opening } from '../../scenario/lab/types';
-import { alsoForPrograms } from '../../app/state/programs/load';
 import { withDrawnRows } from './drawn';
 import { placeDiagram, placeDrawn } from './place';
 import type { Diagram, DiagramNode, LayoutSpace } from './types';
-
-const forPrograms = alsoForPrograms(() => import('./for-programs'));
+import { programLayouts } from './program-layouts';
 
 export interface LayoutOptions {
   /** Ids of the nodes and groups to show; null for all. */
@@ -97,9 +95,9 @@ export function layOutDiagram(
   opening: Opening | null,
   expandedGroups: readonly string[] = [],
 ): Diagram {
-  const facing = opening?.rows && forPrograms.placeFacing?.(opening.rows, nodes, links, room);
+  const facing = opening?.rows && programLayouts.placeFacing?.(opening.rows, nodes, links, room);
   const specialLayout =
-    facing ?? (opening?.crowd && forPrograms.placeCrowd?.(opening.crowd, nodes, links, room));
+    facing ?? (opening?.crowd && programLayouts.placeCrowd?.(opening.crowd, nodes, links, room));
   if (specialLayout) return specialLayout;
   const { cards = [], columns: counts } = opening ?? {};
   const unassigned = [...cards];

@@ -10,7 +10,7 @@ import type {
   Traffic,
 } from '../../protocol/messages';
 import { widthOf } from '../text/text-width';
-import { activeClips } from '../../app/state/run/active-faults';
+import { activeClips } from '../diagram/active-clips';
 import type { Box, Point } from '../geometry';
 import {
   flattenMarks,

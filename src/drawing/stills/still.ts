@@ -6,7 +6,7 @@ import type { DetailsView } from '../../protocol/messages';
 import type { Lab, OpenedCard } from '../../scenario/lab/types';
 import { loadRenderers } from '../widgets/renderers';
 import { flattenMarks, type Mark } from '../widgets/marks';
-import type { Box } from '../geometry';
+import type { Box, Size } from '../geometry';
 import { cheapest } from '../layout/boxes';
 import { openedNodes, diagramNodes, layOutDiagram } from '../layout/lay-out-diagram';
 import type { Diagram, LayoutSpace } from '../layout/types';
@@ -19,7 +19,6 @@ import { logsStill } from '../views/log-grid/still';
 import { ringStill } from '../views/ring/still';
 import { scheduleStill } from '../views/schedule/still';
 import { transactionsStill } from '../views/transactions/still';
-import type { Size } from '../../ui/use-size';
 
 export interface RunSnapshot extends Omit<DiagramSnapshot, 'details'> {
   /** The lab, with `opening` set to the initial diagram of the lesson step. */

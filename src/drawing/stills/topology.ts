@@ -5,7 +5,7 @@
 import type { SummaryView, DetailsView, Traffic } from '../../protocol/messages';
 import { paletteOf } from '../pens/colours';
 import { widthOf } from '../text/text-width';
-import { faultLabelOf, activeClips } from '../../app/state/run/active-faults';
+import { faultLabelOf, activeClips } from '../diagram/active-clips';
 import { statusOf } from '../diagram/card-text';
 import { drawLinks, drawMessages } from '../diagram/draw';
 import { boxesOverlap, type Box } from '../geometry';

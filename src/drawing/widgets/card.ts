@@ -2,8 +2,7 @@
 import { formatRate, throughputUnit } from '../../scenario/text/signal-format';
 import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from '../../protocol/messages';
 import { formatReading, statusOf } from '../diagram/card-text';
-import type { Box } from '../geometry';
-import type { Size } from '../../ui/use-size';
+import type { Box, Size } from '../geometry';
 import { FLAT_CARD } from '../layout/sizes';
 import { ALARM_INKS, dimmed } from './dim';
 import { rendererOf, widgetsOf } from './renderers';

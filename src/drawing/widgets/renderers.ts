@@ -2,7 +2,7 @@
  * The registry of widget renderers. Each is discovered by its folder, and loaded when a card first shows its widget.
  */
 import type { Widget, SummaryView, DetailsView } from '../../protocol/messages';
-import type { Size } from '../../ui/use-size';
+import type { Size } from '../geometry';
 import type { Mark } from './marks';
 
 /** The size and context in which a widget is drawn. Its coordinates start at 0, 0. */

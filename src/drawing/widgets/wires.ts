@@ -3,9 +3,16 @@
  * the sender. Pure.
  */
 import type { RunDescription, DetailsView } from '../../protocol/messages';
-import { headingOnTrack, pointOnTrack, boxesOverlap, type Box, type Point, type Track } from '../geometry';
+import {
+  headingOnTrack,
+  pointOnTrack,
+  boxesOverlap,
+  type Box,
+  type Point,
+  type Track,
+  type Size,
+} from '../geometry';
 import { TRACK_OFFSET, type Scene } from '../diagram/scene';
-import type { Size } from '../../ui/use-size';
 import type { Diagram } from '../layout/types';
 import { drawArrows, hasArrows } from './arrows';
 import { around, group, outline, type PathSegment, type Mark } from './marks';

@@ -1,6 +1,6 @@
 /** The pan and zoom at which a diagram fits its canvas, and requests to return to them. */
 import { create } from 'zustand';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../../drawing/geometry';
 
 /** No layout is wider. In an area that exceeds this size both ways, the diagram is scaled up. */
 const FULL_SIZE: Size = { width: 1216, height: 430 };

@@ -5,7 +5,7 @@ import { useLab } from '../../state/run/store';
 import type { Box } from '../../../drawing/geometry';
 import { nearestMessage, menuPosition, selectionAt } from './hit';
 import { makeScene } from '../../../drawing/diagram/scene';
-import { linkCurve } from './testing/link-curve';
+import { linkCurve } from '../../../drawing/testing/link-curve';
 
 const run: { frames: { latest: unknown } } = controller;
 

@@ -10,7 +10,7 @@ import { packLinks } from '../../../worker/frame';
 import { measureLinks, sentCounters } from './link-rates';
 import { labelOf, linkStateOf } from '../../../drawing/diagram/link-state';
 import { makeScene } from '../../../drawing/diagram/scene';
-import { linkCurve } from './testing/link-curve';
+import { linkCurve } from '../../../drawing/testing/link-curve';
 
 const SECONDS = 20;
 /** Nearly every read asks for a new key, so caches miss. */

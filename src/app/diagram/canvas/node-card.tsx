@@ -15,7 +15,7 @@ import { OpenedDetail } from '../detail/parts';
 import { useIsHighlighted } from '../../state/hovered-link';
 import type { Level, Diagram } from '../../../drawing/layout/types';
 import { presentMembers } from '../../state/run/nodes';
-import { faultLabelOf } from '../../state/run/active-faults';
+import { faultLabelOf } from '../../../drawing/diagram/active-clips';
 import { NONE, useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 import { usePreviewedTarget } from './previewed-target';

@@ -1,7 +1,7 @@
 /** Network partitions on the canvas: the user sees both sides, and heals the partition with a click. */
 import { useStore } from '@xyflow/react';
 import { controller } from '../../state/run/controller';
-import { activeClips } from '../../state/run/active-faults';
+import { activeClips } from '../../../drawing/diagram/active-clips';
 import { useLab } from '../../state/run/store';
 import { usePreviewedTarget } from './previewed-target';
 import styles from './canvas.module.css';

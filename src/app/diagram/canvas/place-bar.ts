@@ -1,7 +1,6 @@
 /** Positions the action bar against the box of what is selected, where it covers least. Pure. */
-import type { Size } from '../../../ui/use-size';
+import type { Size, Box, Point } from '../../../drawing/geometry';
 import { around } from '../../../drawing/widgets/marks';
-import type { Box, Point } from '../../../drawing/geometry';
 import { centreOf, clamp, coveredArea, nearestPointIn } from './place-card';
 
 export interface BarSurroundings {

@@ -1,6 +1,5 @@
 /** Positions a floating card near a link, by a grid search for the position that covers least. Pure. */
-import type { Size } from '../../../ui/use-size';
-import type { Box, Point } from '../../../drawing/geometry';
+import type { Size, Box, Point } from '../../../drawing/geometry';
 
 export interface Surroundings {
   room: Size;

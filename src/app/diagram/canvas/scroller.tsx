@@ -1,7 +1,7 @@
 /** Gives a diagram scroll bars when even its most compact layout is larger than the space for it. */
 import type { ReactNode, RefObject } from 'react';
 import styles from './canvas.module.css';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../../drawing/geometry';
 
 interface ScrollerProps {
   /** The element whose size the layout gets. It is outside the scroll bars, so that they cannot change the layout. */

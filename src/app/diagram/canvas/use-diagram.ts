@@ -2,7 +2,7 @@
 import { useCallback, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Opening } from '../../../scenario/lab/types';
-import type { Size } from '../../../ui/use-size';
+import type { Size, Box, Point } from '../../../drawing/geometry';
 import { drawnPositionsAfterDrop } from '../../../drawing/layout/drawn';
 import { dropPosition } from '../../../drawing/layout/drop';
 import {
@@ -15,7 +15,6 @@ import type { Diagram, DiagramNode, LayoutSpace } from '../../../drawing/layout/
 import { useLab, type Selection } from '../../state/run/store';
 import { WIDE_SCREEN } from '../../state/sheet';
 import type { FittedArea } from './fit';
-import type { Box, Point } from '../../../drawing/geometry';
 import { loadPositions, savePositions } from './stored-positions';
 import { useAbsentIds } from './side';
 

@@ -9,7 +9,7 @@ import { useReplacedLinks } from '../canvas/replaced';
 import type { Diagram } from '../../../drawing/layout/types';
 import { replacedLinks, describeArrow } from '../../../drawing/widgets/arrows';
 import type { Scene } from '../../../drawing/diagram/scene';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../../drawing/geometry';
 import { drawDetail, drawPhone, headY, describeDetail } from '../../../drawing/widgets/card';
 import type { Mark } from '../../../drawing/widgets/marks';
 import { drawWires } from '../../../drawing/widgets/wires';

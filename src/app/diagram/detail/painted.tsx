@@ -3,7 +3,7 @@ import { useStore } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { readTokens } from '../../../drawing/pens/colours';
 import { pixelRatioOf } from '../../../ui/fit-canvas';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../../drawing/geometry';
 import type { Mark } from '../../../drawing/widgets/marks';
 import { drawMarks, type Tokens } from '../../../drawing/widgets/paint';
 import { glideMs } from './glide';

@@ -1,8 +1,7 @@
 /** Positions the captions of a *Why?* replay on the diagram. Pure. */
 import type { Caption } from '../../../protocol/messages';
-import { boxesOverlap, type Box, type Point } from '../../../drawing/geometry';
+import { boxesOverlap, type Box, type Point, type Size } from '../../../drawing/geometry';
 import { centreOf, placeCard } from '../canvas/place-card';
-import type { Size } from '../../../ui/use-size';
 
 export const CAPTION_PX = 264;
 

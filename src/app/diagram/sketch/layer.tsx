@@ -10,7 +10,7 @@ import { Drawing } from '../detail/drawing';
 import type { Diagram } from '../../../drawing/layout/types';
 import { controller } from '../../state/run/controller';
 import { useHistory } from '../../state/run/history';
-import { activeClips } from '../../state/run/active-faults';
+import { activeClips } from '../../../drawing/diagram/active-clips';
 import { useLab } from '../../state/run/store';
 import { useExercise } from '../../state/exercise';
 import { drawSketch, describeSketch, sketchUpTo } from './draw';

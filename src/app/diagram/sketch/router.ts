@@ -2,8 +2,14 @@
  * Routes the arrows and places the labels of a failure sketch: around the cards, and with each label on its own arrow
  * only. It scores candidates and takes the cheapest. Pure.
  */
-import { curvePoint, boxesOverlap, type Box, type Curve, type Point } from '../../../drawing/geometry';
-import type { Size } from '../../../ui/use-size';
+import {
+  curvePoint,
+  boxesOverlap,
+  type Box,
+  type Curve,
+  type Point,
+  type Size,
+} from '../../../drawing/geometry';
 import { around } from '../../../drawing/widgets/marks';
 import { quadraticCurve, middleOf, straight } from '../../../drawing/layout/curves';
 import { cheapest, containsBox, inflateBox, containsPoint } from '../../../drawing/layout/boxes';

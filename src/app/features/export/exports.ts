@@ -11,7 +11,7 @@ import { shownTopology } from '../../diagram/canvas/shown-topology';
 import { formatMoment, formatNumber } from '../../../drawing/text/format';
 import { useDetails } from '../../diagram/detail/feed';
 import { controller } from '../../state/run/controller';
-import { faultLabelOf } from '../../state/run/active-faults';
+import { faultLabelOf } from '../../../drawing/diagram/active-clips';
 import { playsFast } from '../../state/run/plays-fast';
 import { notify, useLab } from '../../state/run/store';
 import { drawSpaceTime } from '../../views/space-time/draw';

@@ -16,7 +16,8 @@ import {
 import { THINK_TIME_PARAMS } from '../../state/run/naming';
 import { actTogether } from '../../state/run/act-together';
 import { controller } from '../../state/run/controller';
-import { activeClips, isTrafficOff } from '../../state/run/active-faults';
+import { activeClips } from '../../../drawing/diagram/active-clips';
+import { isTrafficOff } from '../../state/run/active-faults';
 import { knobValue, splitTarget, useLab, type LabState } from '../../state/run/store';
 import { switchSetting } from '../variants/switch-setting';
 import { variantSetting } from '../variants/variant-setting';

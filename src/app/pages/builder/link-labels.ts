@@ -6,7 +6,7 @@ import { routeWords } from '../../../builder/routes';
 import type { Scenario } from '../../../scenario/system/types';
 import { formatPercent } from '../../../drawing/text/format';
 import { widthOf } from '../../../drawing/text/text-width';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../../drawing/geometry';
 
 const [MOST_LINES, MOST_LETTERS] = [3, 14];
 /** As in the style of `.handle`. */

@@ -3,8 +3,7 @@
  * link has a height of its own at both sides, and a vertical track of its own between them, so links only ever cross
  * at right angles. Its label stands on its last stretch, past all tracks.
  */
-import type { Size } from '../../../ui/use-size';
-import type { Box, Point } from '../../../drawing/geometry';
+import type { Size, Box, Point } from '../../../drawing/geometry';
 import { spread } from '../../../drawing/layout/spread';
 
 /** A link from a port to an inlet. */

@@ -1,7 +1,7 @@
 /** Views that were not designed to fit a slide. They are scaled down until every card is in sight. */
 import { useCallback, useState, type ReactElement } from 'react';
 import { classes } from '../../../ui/classes';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../../drawing/geometry';
 import { ViewLayout, type DiagramContent } from '../../views/view-layout';
 import styles from './scaled-diagram.module.css';
 

@@ -1,6 +1,6 @@
 /** Fills in a request from the user's last choice, and sends it. Loaded on demand. */
 import type { RequestChoices, SentRequest } from '../../../kernel/shared/sent-request';
-import { activeClips } from '../run/active-faults';
+import { activeClips } from '../../../drawing/diagram/active-clips';
 import { controller } from '../run/controller';
 import { unreachableNodes } from '../../../drawing/diagram/reachability';
 import { notify, useLab, type LabState } from '../run/store';

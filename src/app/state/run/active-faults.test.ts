@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { SummaryView } from '../../../protocol/messages';
 import { clipsOf } from '../../../run/shared/log';
 import { parseInput } from '../../../scenario/text/read-input';
-import { faultLabelOf, whyNothingToHeal, activeClips, activeFaults } from './active-faults';
+import { faultLabelOf, activeClips } from '../../../drawing/diagram/active-clips';
+import { whyNothingToHeal, activeFaults } from './active-faults';
 import { START_POSITION } from './store';
 
 /** The state of a run at 2 s after these inputs. */

@@ -1,8 +1,6 @@
-/**
- * Finds the injected faults that are active at the playhead. A `Clip` is an input with its interval on the timeline.
- */
+/** The injected faults that are active at the playhead, and the inputs that heal them. */
 import type { ActionRequest, Clip } from '../../../protocol/messages';
-import { faultTag } from '../../../scenario/text/input-label';
+import { activeClips, openClips, type Timeline } from '../../../drawing/diagram/active-clips';
 import { faultSettingResets } from './fault-settings';
 import type { LabState } from './store';
 
@@ -10,45 +8,20 @@ type HealState = Pick<LabState, 'clips' | 'position' | 'summaries' | 'spec' | 'o
 
 export const HEAL_ALL: ActionRequest = { action: 'heal', target: '', args: [] };
 
-/**
- * The inputs in force. In a paused run, a new input gets the next microsecond as its time. So a fault that it begins
- * counts as active, and one that it ends does not.
- */
-function openClips({ clips, position: { us } }: Pick<LabState, 'clips' | 'position'>): Clip[] {
-  return clips.filter(
-    ({ input, endsAtUs }) => input.atUs <= us + 1 && (endsAtUs === null || endsAtUs > us + 1),
-  );
-}
-
-/** The active inputs, without knob changes. */
-export function activeClips(state: Pick<LabState, 'clips' | 'position'>): Clip[] {
-  return openClips(state).filter(({ input }) => input.action !== 'set');
-}
-
 /** Whether the input `traffic off` is in force. */
-export function isTrafficOff({ clips, position: { us } }: Pick<LabState, 'clips' | 'position'>): boolean {
+export function isTrafficOff({ clips, position: { us } }: Timeline): boolean {
   return (
     clips.findLast(({ input }) => input.action === 'traffic' && input.atUs <= us + 1)?.input.target === 'off'
   );
 }
 
-/** A label for the latest active fault on a node; empty for none. */
-export function faultLabelOf(state: Pick<LabState, 'clips' | 'position'>, id: string): string {
-  const clips = activeClips(state).filter(({ input }) => input.target === id);
-  const last = clips.at(-1);
-  if (last?.input.action !== 'skew') return last ? faultTag(last.input) : '';
-  // Shifts of a clock add up.
-  const us = clips.reduce((sum, { input }) => sum + (input.action === 'skew' ? Number(input.args[0]) : 0), 0);
-  return faultTag({ action: 'skew', args: [us] });
-}
-
 /** Faults that can be healed. */
-export function activeFaults(state: Pick<LabState, 'clips' | 'position'>): Clip[] {
+export function activeFaults(state: Timeline): Clip[] {
   return activeClips(state).filter(({ input, lasts }) => lasts && input.action !== 'spike');
 }
 
 /** Whether *Isolate* was applied to this very node. Faults of its links or neighbours can cut it off too. */
-export function hasIsolateFault(state: Pick<LabState, 'clips' | 'position'>, id: string): boolean {
+export function hasIsolateFault(state: Timeline, id: string): boolean {
   return activeFaults(state).some(({ input }) => input.action === 'isolate' && input.target === id);
 }
 

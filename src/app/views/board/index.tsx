@@ -6,7 +6,7 @@ import { useRef, type MouseEvent } from 'react';
 import type { Board, BoardLook } from '../../../nodes/serving/view';
 import { useSize } from '../../../ui/use-size';
 import { selectSpot } from '../../diagram/canvas/anchor';
-import { activeClips } from '../../state/run/active-faults';
+import { activeClips } from '../../../drawing/diagram/active-clips';
 import { playsFast } from '../../state/run/plays-fast';
 import { NONE, select, useLab } from '../../state/run/store';
 import { useUserEntries } from '../cluster/use-user-entries';

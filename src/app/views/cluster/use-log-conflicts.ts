@@ -1,9 +1,8 @@
 /** A hook that polls the servers for conflicts between their logs. */
-import type { Clash, ClashPicture } from '../../../nodes/serving/view';
+import type { Clash } from '../../../nodes/serving/view';
 import { NONE } from '../../state/run/store';
 import { useViewData } from './use-view-data';
-
-export type NodeLogConflict = ClashPicture & { id: string };
+import type { NodeLogConflict } from '../../../drawing/views/log-grid/conflicts';
 
 /** The servers whose log has diverged from another server's. */
 export function useLogConflicts(): NodeLogConflict[] {

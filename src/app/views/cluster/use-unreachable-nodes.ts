@@ -1,6 +1,6 @@
 /** A hook for the nodes that are currently unreachable. */
 import { useShallow } from 'zustand/react/shallow';
-import { activeClips } from '../../state/run/active-faults';
+import { activeClips } from '../../../drawing/diagram/active-clips';
 import { useLab } from '../../state/run/store';
 import { unreachableNodes } from '../../../drawing/diagram/reachability';
 

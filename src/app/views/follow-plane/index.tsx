@@ -4,7 +4,8 @@
  */
 import { useRef } from 'react';
 import type { FollowPlane, FollowPlanePicture } from '../../../nodes/social/view';
-import { useSize, type Size } from '../../../ui/use-size';
+import type { Size } from '../../../drawing/geometry';
+import { useSize } from '../../../ui/use-size';
 import { formatNumber } from '../../../drawing/text/format';
 import { useViewData } from '../cluster/use-view-data';
 import { Empty, KeyList, Loading } from '../frame';

@@ -8,7 +8,8 @@ import {
   type WheelEvent,
 } from 'react';
 import type { Election, ElectionPicture } from '../../../nodes/serving/view';
-import { useSize, type Size } from '../../../ui/use-size';
+import type { Size } from '../../../drawing/geometry';
+import { useSize } from '../../../ui/use-size';
 import { cellWidthFor, columnsFor, isFold, type Column } from '../../../drawing/widgets/log/columns';
 import { Logs, type LogRow } from './rows';
 import { NONE, useLab } from '../../state/run/store';

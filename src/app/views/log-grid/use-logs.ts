@@ -2,7 +2,8 @@
 import type { ReplicatedLog, UserEntryView } from '../../../nodes/serving/view';
 import { MAX_NEIGHBOURS, MAX_COLUMNS, type LogWindow } from '../../../drawing/widgets/log/columns';
 import { NONE, useLab } from '../../state/run/store';
-import { useLogConflicts, type NodeLogConflict } from '../cluster/use-log-conflicts';
+import type { NodeLogConflict } from '../../../drawing/views/log-grid/conflicts';
+import { useLogConflicts } from '../cluster/use-log-conflicts';
 import { useUserEntries } from '../cluster/use-user-entries';
 import { useViewData } from '../cluster/use-view-data';
 import {

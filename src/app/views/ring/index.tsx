@@ -12,7 +12,7 @@ import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { useSize } from '../../../ui/use-size';
 import { currentLessonStep, isHealthy } from '../../state/lesson/store';
 import { presentNodes } from '../../state/run/nodes';
-import { activeClips } from '../../state/run/active-faults';
+import { activeClips } from '../../../drawing/diagram/active-clips';
 import { NONE, select, useLab } from '../../state/run/store';
 import { epochColour, epochToken } from '../../../drawing/pens/epochs';
 import { groupOf, largestGroup, memberOf, describeLeaders, type Member } from '../cluster/members';

@@ -1,6 +1,6 @@
 /** A hook for which side of a partition each client is on. */
 import { useMemo } from 'react';
-import { activeClips } from '../../state/run/active-faults';
+import { activeClips } from '../../../drawing/diagram/active-clips';
 import { useLab } from '../../state/run/store';
 import { unreachableNodes } from '../../../drawing/diagram/reachability';
 import type { ReachableServers } from './scene';

@@ -5,7 +5,7 @@ import { disc, flattenMarks, line, ORIGIN, outline, text, type Ink, type Mark } 
 import { wrapText } from '../../widgets/text';
 import { arcSegments } from '../../pens/marks-pen';
 import { legendMarks, sentenceMarks, polyline, type LegendEntry, type ViewStill } from '../../stills/part';
-import { activeClips } from '../../../app/state/run/active-faults';
+import { activeClips } from '../../diagram/active-clips';
 import { unreachableNodes } from '../../diagram/reachability';
 import { FORMULA_SIZE, formulaMarks } from './formula';
 import {

@@ -1,9 +1,10 @@
 /**
  * Prepares diverged logs for the grid: two leaders with conflicting commits, or a follower that skipped entries. Pure.
  */
-import type { EntryView, VoteCount } from '../../../nodes/serving/view';
-import type { NodeLogConflict } from '../../../app/views/cluster/use-log-conflicts';
+import type { ClashPicture, EntryView, VoteCount } from '../../../nodes/serving/view';
 import { entriesDiffer, entryOf, type NodeLog } from './logs';
+
+export type NodeLogConflict = ClashPicture & { id: string };
 
 /** A leader's or candidate's progress towards a quorum: the servers that stored its entry, or that voted for it. */
 export type QuorumCount = VoteCount & { epoch: number };

@@ -4,9 +4,8 @@ import { disc, text, type Mark } from '../../widgets/marks';
 import { fitText } from '../../widgets/text';
 import { sentenceMarks, polyline, type StillPart } from '../../stills/part';
 import { epochInk } from '../../pens/epochs';
-import type { NodeLogConflict } from '../../../app/views/cluster/use-log-conflicts';
+import { type NodeLogConflict, conflictSides, type QuorumCount } from './conflicts';
 import { splitVoteCounts } from './vote-lines';
-import { conflictSides, type QuorumCount } from './conflicts';
 import type { NodeLog } from './logs';
 
 const ROW = 36;

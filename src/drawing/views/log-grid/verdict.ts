@@ -1,7 +1,7 @@
 /** Summarises a cluster's logs in one sentence: a safety violation, a lost quorum or a successful failover. Pure. */
 import { counted } from '../../../scenario/text/wording';
 import type { ElectionPicture } from '../../../nodes/serving/view';
-import type { NodeLogConflict } from '../../../app/views/cluster/use-log-conflicts';
+import type { NodeLogConflict } from './conflicts';
 import { entryOf, leaderOf, findConflictingLog, type NodeLog } from './logs';
 
 /** How the status of a crashed server begins if it was the leader, as in `led term 3`. */

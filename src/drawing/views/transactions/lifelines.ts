@@ -4,7 +4,7 @@
 import type { Hop } from '../../../nodes/commit/view';
 import type { Arrow } from '../../../protocol/messages';
 import { counted } from '../../../scenario/text/wording';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import { arrowMarks } from '../../widgets/arrows';
 import { box, group, line, type Ink, type Mark } from '../../widgets/marks';
 import { cross, itemMarks, itemWidth } from '../../widgets/icons';

@@ -2,7 +2,7 @@
  * Draws the `attempts` widget: a row for each request, with its attempts over time. The present is at the right, so
  * retries form a staircase.
  */
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import type { WidgetRenderer, WidgetData } from '../renderers';
 import { box, group, line, text, type Mark } from '../marks';
 import { cross, diamond, tick } from '../icons';

@@ -1,6 +1,5 @@
 /** The `lanes` form of the attempts widget: a row per server, with its heartbeats or health checks and its lease. */
-import type { Point } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Point, Size } from '../../geometry';
 import { formatSpan } from '../../text/format';
 import { rowSpacingInWidgets } from '../../layout/shared-rows';
 import type { WidgetData } from '../renderers';

@@ -3,7 +3,7 @@
  * so the sub-request that determines the latency ends furthest right.
  */
 import { US_PER_S } from '../../../kernel/shared/time';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import { formatNumber, formatSpan } from '../../text/format';
 import type { WidgetData } from '../renderers';
 import { box, group, line, text, type Ink, type Mark, type TextStyle } from '../marks';

@@ -1,6 +1,5 @@
 /** The `race` form of the attempts widget: a value over time, between the lanes of two competing writers. */
-import type { Box } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Box, Size } from '../../geometry';
 import type { WidgetData } from '../renderers';
 import { box, line, outline, text, type Ink, type PathSegment, type Mark, type Paint } from '../marks';
 import { cross } from '../icons';

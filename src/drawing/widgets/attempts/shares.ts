@@ -1,7 +1,6 @@
 /** The `shares` form of the attempts widget: traffic enters at the left and splits into a stream per callee. */
-import type { Size } from '../../../ui/use-size';
+import type { Size, Point } from '../../geometry';
 import { formatPercent } from '../../text/format';
-import type { Point } from '../../geometry';
 import { rowSpacingInWidgets } from '../../layout/shared-rows';
 import type { WidgetData } from '../renderers';
 import { around, box, group, line, ORIGIN, text, type Ink, type PathSegment, type Mark } from '../marks';

@@ -1,6 +1,6 @@
 /** The `waits` form of the attempts widget: for each retry, the waits of some requests on a common scale. */
 import { formatSpan } from '../../text/format';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import { box, group, type Mark } from '../marks';
 import type { WidgetData } from '../renderers';
 import { fitText } from '../text';

@@ -1,6 +1,5 @@
 /** Draws the `circle` widget: the members of a group as discs, arrows between them, and a legend of the colours. */
-import type { Box, Point } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Box, Point, Size } from '../../geometry';
 import type { WidgetRenderer, WidgetData } from '../renderers';
 import {
   disc,

@@ -2,8 +2,7 @@
  * Draws the `coins` widget, which shows whether a transfer is atomic: one payment as coins between two accounts
  * (`purses`), its steps below, and all coins lost so far at the bottom.
  */
-import type { Box, Point } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Box, Point, Size } from '../../geometry';
 import type { WidgetRenderer, WidgetData } from '../renderers';
 import { arrowheadPath, box, group, line, ORIGIN, text, type Ink, type Mark, type TextStyle } from '../marks';
 import { cross, itemMarks, itemWidth } from '../icons';

@@ -2,7 +2,7 @@
  * Draws the `gates` widget: a post for each check, in order, and a lane for each sender that ends at the check that
  * rejects it.
  */
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import type { WidgetRenderer, WidgetData } from '../renderers';
 import {
   around,

@@ -1,5 +1,5 @@
 /** The table form of the gates widget: the rows that an input was run against, with the matches highlighted. */
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import { widthOf } from '../../text/text-width';
 import type { WidgetData } from '../renderers';
 import { box, group, type Mark, type TextStyle } from '../marks';

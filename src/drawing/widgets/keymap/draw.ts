@@ -1,5 +1,5 @@
 /** Draws the `keymap` widget: the rule, its picture with a sample of keys, and what became of them. */
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import { group, type Mark } from '../marks';
 import type { WidgetRenderer } from '../renderers';
 import { fitText, STRESS_INK } from '../text';

@@ -1,6 +1,6 @@
 /** Draws the four forms of the `keymap` widget. */
 import { widthOf } from '../../text/text-width';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import { clockwiseArrow, onCircle, ringInk } from '../attempts/chooser';
 import {
   around,

@@ -1,6 +1,6 @@
 /** Draws the `limits` widget: for each client a name, a reading, and the state of its rate limiter. */
 import { widthOf } from '../../text/text-width';
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import { group, type Mark, type TextStyle } from '../marks';
 import { noteMarks } from '../note';
 import type { WidgetData, WidgetRenderer } from '../renderers';

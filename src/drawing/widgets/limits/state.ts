@@ -1,7 +1,6 @@
 /** Draws what one rate limiter stores. Time runs from left to right. */
 import { formatNumber } from '../../text/format';
-import type { Size } from '../../../ui/use-size';
-import type { Box } from '../../geometry';
+import type { Size, Box } from '../../geometry';
 import { around, box, disc, line, type Ink, type Mark, type Paint } from '../marks';
 import type { WidgetData } from '../renderers';
 import { fitText } from '../text';

@@ -1,6 +1,5 @@
 /** Draws a log as a vertical list, oldest first. Followed entries stay visible, and the rest may be collapsed. */
-import type { Box } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Box, Size } from '../../geometry';
 import { CARD_EDGES } from '../../layout/shared-rows';
 import { disc, group, text, type Mark, type TextStyle } from '../marks';
 import { formatNumber } from '../../text/format';

@@ -1,7 +1,6 @@
 /** Draws a few log entries inside the outlines of the sets that they belong to, as in a Venn diagram. */
-import type { Size } from '../../../ui/use-size';
+import type { Size, Box, Point } from '../../geometry';
 import { widthOf } from '../../text/text-width';
-import type { Box, Point } from '../../geometry';
 import { box, line, type Ink, type Mark, type Paint } from '../marks';
 import { fitText, STRESS_INK } from '../text';
 import { cellOf, type Entry, type Rows } from './cell';

@@ -1,6 +1,5 @@
 /** Draws the `records` widget: rows of cells, with arrows between cells and frames around rows. */
-import type { Size } from '../../../ui/use-size';
-import type { Box } from '../../geometry';
+import type { Size, Box } from '../../geometry';
 import { arrowMarks } from '../arrows';
 import { box, type Mark, type Paint, type TextStyle } from '../marks';
 import type { WidgetData, WidgetRenderer } from '../renderers';

@@ -1,8 +1,7 @@
 /** Draws the `screen` widget: one user's phone, with a few items and a verdict. In a small space it is a strip. */
 import type { ClientSignals, SummaryView } from '../../../protocol/messages';
 import { signalLabels } from '../../diagram/client-labels';
-import type { Box } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Box, Size } from '../../geometry';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { around, box, group, line, text, type Mark, type TextStyle } from '../marks';
 import { widthOf } from '../../text/text-width';

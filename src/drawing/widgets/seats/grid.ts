@@ -1,6 +1,5 @@
 /** Lays out the workers of a pool (`seats`) in a grid. A bulkhead is drawn as a wall around some of them. */
-import type { Box } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Box, Size } from '../../geometry';
 import { formatSince } from '../../text/format';
 import type { DrawContext, WidgetData } from '../renderers';
 import { around, box, group, ORIGIN, type Mark, type TextStyle } from '../marks';

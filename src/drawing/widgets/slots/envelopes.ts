@@ -2,7 +2,7 @@
  * Draws messages as a row of envelopes. The first slot, above them, names who reads their headers; the second, below
  * them, is a rule.
  */
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import type { WidgetData } from '../renderers';
 import { around, box, group, line, ORIGIN, type Mark } from '../marks';
 import { fitText } from '../text';

@@ -1,6 +1,5 @@
 /** Lays out slots as a grid, a vertical chain, or columns. */
-import type { Box } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Box, Size } from '../../geometry';
 import { formatNumber } from '../../text/format';
 import { arrowMarks } from '../arrows';
 import { around, box, group, type Mark } from '../marks';

@@ -2,7 +2,7 @@
  * Draws a cache as a shelf: its entries with the next to be evicted at the right, the evicted entries below, and the
  * latest reads at the bottom.
  */
-import type { Size } from '../../../ui/use-size';
+import type { Size } from '../../geometry';
 import type { WidgetData } from '../renderers';
 import { group, line, text, type Mark, type TextStyle } from '../marks';
 import { itemMarks, itemWidth } from '../icons';

@@ -1,6 +1,5 @@
 /** Draws one slot of the `slots` widget. A shorter slot shows fewer lines of text. */
-import type { Point } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Point, Size } from '../../geometry';
 import type { WidgetData } from '../renderers';
 import { around, box, disc, group, line, ORIGIN, text } from '../marks';
 import type { Ink, PathSegment, Mark, Paint, TextStyle } from '../marks';

@@ -1,6 +1,5 @@
 /** Test helper that lists a drawing's flaws: overlaps, marks out of bounds, tiny or invalid text, duplicate keys. */
-import type { Box, Point } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Box, Point, Size } from '../../geometry';
 import { ORIGIN, type Mark } from '../marks';
 import { USUAL_SIZE } from '../../text/text-width';
 import { boxOf } from '../text';

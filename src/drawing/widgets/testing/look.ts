@@ -14,7 +14,7 @@ import { cardSummary } from '../../diagram/group-summary';
 import { sceneOf } from '../../diagram/scene';
 import { SvgPen } from '../../pens/svg-pen';
 import { openedNodes, diagramNodes, layOutDiagram } from '../../layout/lay-out-diagram';
-import { loadForPrograms } from '../../../app/state/programs/load';
+import { loadProgramLayouts } from '../../layout/program-layouts';
 import { flawsOf } from '../../layout/testing/flaws';
 import type { LayoutSpace } from '../../layout/types';
 import { containsPoint } from '../../layout/boxes';
@@ -24,7 +24,7 @@ import { loadRenderers } from '../renderers';
 import { drawWires } from '../wires';
 import { flawsOfMarks } from './flaws';
 
-await loadForPrograms();
+await loadProgramLayouts();
 
 const css = readFileSync(join(import.meta.dirname, '../../../ui/theme/tokens.css'), 'utf8');
 const tokens = (name: string): string => new RegExp(`--${name}: (.*);`).exec(css)?.[1] ?? '';

@@ -2,8 +2,7 @@
  * Draws the `vessel` widget: a container that fills from the bottom, with free capacity as dots. This file draws token
  * buckets; `pile.ts` draws stored items, and `window.ts` circuit breakers.
  */
-import type { Box, Point } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Box, Point, Size } from '../../geometry';
 import { formatNumber } from '../../text/format';
 import type { WidgetRenderer, WidgetData, DrawContext } from '../renderers';
 import { box, disc, group, line, ORIGIN, type PathSegment, type Mark } from '../marks';

@@ -1,6 +1,5 @@
 /** Draws a circuit breaker: a switch in the path of the calls, and below it what its trip rule counts. */
-import type { Point } from '../../geometry';
-import type { Size } from '../../../ui/use-size';
+import type { Point, Size } from '../../geometry';
 import { arrowMarks } from '../arrows';
 import type { WidgetData } from '../renderers';
 import { box, disc, line, text, type Ink, type Mark } from '../marks';

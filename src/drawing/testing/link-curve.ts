@@ -1,5 +1,5 @@
 /** Curves between two boxes, as links have them, for tests of what moves along them. */
-import type { Box, Curve, Point } from '../../../../drawing/geometry';
+import type { Box, Curve, Point } from '../geometry';
 
 type Side = 'left' | 'right' | 'top' | 'bottom';
 
