@@ -6,9 +6,9 @@ import { clipsOf } from '../run/shared/log';
 import type { Session } from '../run/session';
 import type { StepGrid } from '../scenario/lab/signals';
 import type { Lab } from '../scenario/lab/types';
-import { packLinks, packMessages } from '../worker/frame';
-import { detailsOf } from '../worker/details';
-import { describeRun } from '../worker/opened';
+import { packLinks, packMessages } from '../frames/frame';
+import { detailsOf } from '../frames/details';
+import { describeRun } from '../frames/opened';
 
 export const ROOMS = {
   wide: { width: 880, height: 420, isPhone: false },

@@ -6,7 +6,7 @@ import { runnerOf } from '../exercises/runs/runner';
 import { INVARIANTS, scenarioOf } from '../exercises/shared/scenario';
 import { builtIn, loadParts } from '../scenario/model/parts';
 import type { JobFactory } from './jobs';
-import { awaitCode } from './loading';
+import { awaitCode } from '../frames/loading';
 
 export const check: JobFactory<'check'> = async (plan, { post }) => {
   const exercise = exerciseOf(plan.exercise);

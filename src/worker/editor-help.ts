@@ -4,7 +4,7 @@ import { loadLanguages } from '../nodes/languages';
 import type { Program } from '../scenario/system/types';
 import type { HostOptions } from './host-options';
 import type { JobFactory } from './jobs';
-import { awaitCode } from './loading';
+import { awaitCode } from '../frames/loading';
 
 async function load(language: Program['language'], { post }: HostOptions): Promise<void> {
   await awaitCode(Promise.resolve(loadLanguages([language])), (loading) => {

@@ -5,7 +5,7 @@ import { LINK_FRAME_STRIDE, MESSAGE_STYLE, MESSAGE_STRIDE, type Flash } from '..
 import type { Session } from '../run/session';
 import { balancing, chain, openSession } from '../run/testing/sessions';
 import type { Scenario } from '../scenario/system/types';
-import { collectFlashes, packLinks, packMessages } from './frame';
+import { collectFlashes, packLinks, packMessages } from '../frames/frame';
 import { chainSpec, rigWithRun } from './testing/rig';
 
 const SECOND_US = 1_000_000;

@@ -13,7 +13,7 @@ import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../prot
 import { builtIn } from '../scenario/model/parts';
 import { ALL_CLIENTS, type ChartContext } from '../scenario/lab/signals';
 import { AdaptivePace } from './adaptive';
-import { collectFlashes, packDials, packLinks, packMessages } from './frame';
+import { collectFlashes, packDials, packLinks, packMessages } from '../frames/frame';
 import { SLICE_MS } from './slices';
 import { SnapshotWriter } from './snapshots';
 

@@ -6,7 +6,7 @@ import type { JobRequest, JobKind, RequestMessage, SystemToLoad } from '../proto
 import { invariantsOf } from '../scenario/lab/outcome';
 import { loadParts, together } from '../scenario/model/parts';
 import type { JobFactory } from './jobs';
-import { awaitCode } from './loading';
+import { awaitCode } from '../frames/loading';
 
 /** A module that is loaded when it is first needed. */
 class LazyModule<T> {
@@ -35,7 +35,7 @@ class LazyModule<T> {
 
 export const MODULES = {
   inspecting: new LazyModule(() => import('../run/cards/inspecting')),
-  details: new LazyModule(() => import('./details')),
+  details: new LazyModule(() => import('../frames/details')),
   traceQueries: new LazyModule(() => import('./trace-queries')),
   code: new LazyModule(() => import('./code')),
   operations: new LazyModule(() => import('./operations')),

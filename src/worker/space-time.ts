@@ -23,7 +23,7 @@ import { entryInRing, replayTimeRange } from '../run/history/past';
 import type { Session } from '../run/session';
 import { rowOf } from '../run/trace/rows';
 import { messagePhrase } from '../run/describe-trace';
-import { messageStyleOf } from './frame';
+import { messageStyleOf } from '../frames/frame';
 
 /** Messages that cross the whole window are found if they were sent or ended within this time before or after it. */
 const MARGIN_US = 2 * US_PER_S;

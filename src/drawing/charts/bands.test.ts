@@ -10,7 +10,7 @@ import { buildModel } from '../../scenario/model/build';
 import type { Naming } from '../../scenario/text/input-label';
 import { builtIn } from '../../scenario/model/parts';
 import { parseInput } from '../../scenario/text/read-input';
-import { describeRun } from '../../worker/opened';
+import { describeRun } from '../../frames/opened';
 import { bandsFor, titledClips } from './bands';
 import type { Chart } from './chart';
 import { Labels, overlap } from './labels';

@@ -7,7 +7,7 @@ import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/shared/narration-parts';
 import type { KnobValues } from '../../scenario/model/build';
 import { loadAllParts } from '../../scenario/model/parts';
-import { describeRun } from '../../worker/opened';
+import { describeRun } from '../../frames/opened';
 import type { Frame } from './chart';
 import { rolesChart } from './roles-chart';
 

@@ -25,7 +25,7 @@ import {
   variantFigure,
   variantOf,
 } from '../../scenario/lab/variants';
-import { describeRun } from '../../worker/opened';
+import { describeRun } from '../../frames/opened';
 import { lessonLayout } from '../../app/state/lesson/layout';
 import type { Mark } from './marks';
 import { diagramCheckerOf, roomsOf, saveStill, stillAt } from './testing/look';

@@ -11,7 +11,7 @@ import type { Job, Station } from '../../nodes/serving/station';
 import { MESSAGE_STYLE } from '../../protocol/messages';
 import type { Session } from '../../run/session';
 import type { Colour, FlowPart, Look, Place } from '../../scenario/lab/story-figure';
-import { messageStyleOf } from '../../worker/frame';
+import { messageStyleOf } from '../../frames/frame';
 import { nodesNamed, viewOf } from '../readings';
 import type { FigureRun } from '../run';
 

@@ -23,7 +23,7 @@ import { clipsOf } from '../../run/shared/log';
 import { createStepRunner } from '../../run/lesson/stage';
 import { chartRowData } from '../../run/metrics/row';
 import type { StepGrid } from '../../scenario/lab/signals';
-import { describeRun } from '../../worker/opened';
+import { describeRun } from '../../frames/opened';
 import type { StepRun } from './runs';
 
 const FONT_SIZE = 12;

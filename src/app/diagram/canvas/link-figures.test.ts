@@ -6,7 +6,7 @@ import { draw, tuned } from '../../../builder/testing/draw';
 import { OFFERED } from '../../../builder/testing/random';
 import { runSystem } from '../../../labs/testing/own-system';
 import { builtIn as kinds } from '../../../scenario/model/parts';
-import { packLinks } from '../../../worker/frame';
+import { packLinks } from '../../../frames/frame';
 import { measureLinks, sentCounters } from './link-rates';
 import { labelOf, linkStateOf } from '../../../drawing/diagram/link-state';
 import { makeScene } from '../../../drawing/diagram/scene';

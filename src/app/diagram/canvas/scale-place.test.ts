@@ -3,7 +3,7 @@ import { labEntries, loadLab } from '../../../labs/index';
 import { loadLesson } from '../../../labs/lessons';
 import { sessionOf } from '../../../labs/testing/runs';
 import { everyNth } from '../../../labs/testing/sample';
-import { describeRun } from '../../../worker/opened';
+import { describeRun } from '../../../frames/opened';
 import { scalableGroups } from '../../state/actions/scaling';
 import { useLab } from '../../state/run/store';
 import { containsBox } from '../../../drawing/layout/boxes';

@@ -4,7 +4,7 @@ import { loadLab } from '../../../labs/index';
 import { testedLabs } from '../../../labs/testing/open-lab';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn, loadAllParts } from '../../../scenario/model/parts';
-import { describeRun } from '../../../worker/opened';
+import { describeRun } from '../../../frames/opened';
 import { diagramNodes } from '../../../drawing/layout/lay-out-diagram';
 import { assignHiddenNodes, withCounterparts } from './partition-sides';
 

@@ -9,7 +9,7 @@ import { clipsOf, createLog } from '../../../run/shared/log';
 import { buildModel } from '../../../scenario/model/build';
 import { builtIn } from '../../../scenario/model/parts';
 import { switchOf } from '../../../scenario/lab/variants';
-import { describeRun } from '../../../worker/opened';
+import { describeRun } from '../../../frames/opened';
 import { enterLesson, lessonFor } from '../../state/lesson/store';
 import { knobSpec } from '../../state/run/knob-spec';
 import { EMPTY_RUN, useLab, type LabState } from '../../state/run/store';

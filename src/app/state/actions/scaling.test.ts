@@ -9,7 +9,7 @@ import { everyNth } from '../../../labs/testing/sample';
 import { viewOfSummary } from '../../../run/cards/summaries';
 import { measure } from '../../../run/metrics/measure';
 import type { Lab } from '../../../scenario/lab/types';
-import { describeRun } from '../../../worker/opened';
+import { describeRun } from '../../../frames/opened';
 import { useLab, type LabState } from '../run/store';
 import { addAction, removeAction, scalableGroups, scalingCommands } from './scaling';
 

@@ -9,7 +9,7 @@ import { chartRowData } from '../../../run/metrics/row';
 import { Session } from '../../../run/session';
 import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/lab/types';
-import { describeRun } from '../../../worker/opened';
+import { describeRun } from '../../../frames/opened';
 import { titledClips } from '../bands';
 import type { FixedAxes } from '../axes';
 import type { Chart } from '../chart';

@@ -6,7 +6,7 @@ import { sessionOf } from '../../../labs/testing/runs';
 import { STRATEGIES, type Strategy } from '../../../patterns/balancing/index';
 import { sumOfGauges } from '../../../run/lesson/figure';
 import type { KnobValues } from '../../../scenario/model/build';
-import { describeRun } from '../../../worker/opened';
+import { describeRun } from '../../../frames/opened';
 import { diagramNodes, layOutDiagram } from '../../layout/lay-out-diagram';
 import { SPACES } from '../../layout/testing/spaces';
 import type { Shares } from '../attempts/shares';

@@ -12,7 +12,7 @@ import { lessonStepsOf, ownPress, type Lesson } from '../../../scenario/lab/less
 import { builtIn } from '../../../scenario/model/parts';
 import type { Lab } from '../../../scenario/lab/types';
 import { diagramOf, switchOf } from '../../../scenario/lab/variants';
-import { describeRun } from '../../../worker/opened';
+import { describeRun } from '../../../frames/opened';
 import { lessonLayout, stepRequestOf } from '../../../app/state/lesson/layout';
 import { paceOf, type PaceSpan } from '../../../app/state/lesson/pace';
 import { cardSummary } from '../../diagram/group-summary';

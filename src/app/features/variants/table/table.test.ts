@@ -13,7 +13,7 @@ import type { KnobValues } from '../../../../scenario/model/build';
 import { ownPress } from '../../../../scenario/lab/lesson';
 import { builtIn } from '../../../../scenario/model/parts';
 import { comparedFaultOf, knobsOfVariant, labFigureOf, variantOf } from '../../../../scenario/lab/variants';
-import { describeRun } from '../../../../worker/opened';
+import { describeRun } from '../../../../frames/opened';
 import { enterLesson } from '../../../state/lesson/store';
 import { START_POSITION, useLab } from '../../../state/run/store';
 import { columnsOf, isBest } from './columns';
