@@ -13,6 +13,7 @@ import { labsToRead } from './src/tools/vite-plugins/reading.ts';
 import { twins } from './src/tools/vite-plugins/shown/twins.ts';
 import { site } from './src/tools/vite-plugins/site.ts';
 import { stories } from './src/tools/vite-plugins/stories/plugin.ts';
+import { recordWorkerFile } from './src/tools/vite-plugins/stories/script.ts';
 import { storiesLater } from './src/tools/vite-plugins/stories/steps-later.ts';
 import { exportsAreValues, listsStayFresh, testFiles } from './src/tools/vite-plugins/unit-tests.ts';
 import { variantNames } from './src/tools/vite-plugins/variant-names.ts';
@@ -60,7 +61,7 @@ export default defineConfig(({ mode, isSsrBuild = false }) => ({
   ],
   worker: {
     format: 'es',
-    plugins: () => [twins(), ofWorker()],
+    plugins: () => [twins(), ofWorker(), recordWorkerFile()],
     rolldownOptions: { output: { codeSplitting: WORKER_CHUNKS } },
   },
   // The package has no dependencies.

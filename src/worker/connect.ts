@@ -2,7 +2,6 @@
 /** Starts the host in a Web Worker, and connects it to `postMessage`. */
 import { beforePrograms } from '../nodes/languages';
 import type { ToWorker } from '../protocol/messages';
-import { serveFigures } from './figures';
 import { Host } from './host';
 import type { HostOptions } from './host-options';
 import { warmUp } from './warm-up';
@@ -31,6 +30,15 @@ const host = new Host(options);
 beforePrograms(async () => {
   (await import('./programs')).hostPrograms(options);
 });
+
+/** The figures of a story page run here, with this worker's copy of the kinds. */
+async function serveFigures(port: MessagePort): Promise<void> {
+  try {
+    (await import('../figures/host')).serve(port);
+  } catch (error) {
+    port.postMessage({ problem: String(error) });
+  }
+}
 
 /** The first request opens a run. The JIT warms up while the code for it is being loaded. */
 let warm = false;
