@@ -18,7 +18,6 @@ const GLOB_FILES = [
   'labs/released.ts',
   'labs/keywords.ts',
   'library/at-hand.ts',
-  'worker/figures.ts',
   'drawing/widgets/renderers.ts',
   'app/pages/own-system/starts.tsx',
   'app/views/views.ts',
@@ -26,20 +25,17 @@ const GLOB_FILES = [
   'app/features/code/sources.ts',
 ];
 
-function mayImport({ path, layer }: Source, { target, typesOnly }: Import): boolean {
-  const to = target.split('/')[0];
-  if (to === layer) return true;
-  const rules = Object.entries(LAYERS).flatMap(([folder, own]) => (path.startsWith(`${folder}/`) ? own : []));
-  return rules.some((rule) => {
-    const allowed = rule.replace(/^types:/, '');
-    return (typesOnly || allowed === rule) && (allowed === to || isNamedBy(target, allowed));
-  });
+const byName = new Map(sources.map((source) => [source.path.replace(/\.\w+$/, ''), source]));
+const sourceOf = (target: string): Source | undefined => byName.get(target) ?? byName.get(`${target}/index`);
+
+function mayImport({ layer }: Source, { target, typesOnly }: Import): boolean {
+  const { values, types } = LAYERS[layer];
+  return [layer, '../docs', ...values, ...(typesOnly ? types : [])].some((folder) => isIn(target, folder));
 }
 
-/** Tells whether a path matches a rule, in which a star stands for any folder. */
-function isNamedBy(path: string, rule: string): boolean {
-  const [folders, wanted] = [path.split('/'), rule.split('/')];
-  return folders.length === wanted.length && wanted.every((name, i) => name === '*' || name === folders[i]);
+function isIn(path: string, folder: string): boolean {
+  const names = path.split('/').slice(0, -1);
+  return folder.split('/').every((name, i) => name === '*' || name === names[i]);
 }
 
 /**
@@ -47,7 +43,6 @@ function isNamedBy(path: string, rule: string): boolean {
  * file can be read or tested without the other.
  */
 function circles(): string[] {
-  const byName = new Map(sources.map((source) => [source.path.replace(/\.\w+$/, ''), source]));
   const seen = new Set<Source>();
   const follow = (source: Source | undefined, way: readonly string[]): string[] => {
     if (!source) return [];
@@ -57,7 +52,7 @@ function circles(): string[] {
     seen.add(source);
     return importsOf(source)
       .filter(({ loads }) => loads)
-      .flatMap(({ target }) => follow(byName.get(target) ?? byName.get(`${target}/index`), further));
+      .flatMap(({ target }) => follow(sourceOf(target), further));
   };
   return sources.flatMap((source) => follow(source, []));
 }
@@ -76,6 +71,40 @@ describe('layers', () => {
           .map((one) => `${source.path} imports ${one.target}${one.typesOnly ? ' (types)' : ''}`),
       );
     expect(wrong).toEqual([]);
+  });
+
+  it('the page loads neither the simulator nor the kinds, also not through other files', () => {
+    const loaded = new Set(
+      sources.filter(({ isTest, layer }) => !isTest && ['app', 'drawing'].includes(layer)),
+    );
+    for (const source of loaded)
+      for (const { target, loads } of importsOf(source)) if (loads) loaded.add(sourceOf(target) ?? source);
+    const paths = [...loaded].map(({ path }) => path);
+    expect(paths).toContain('kernel/shared/time.ts');
+    expect(
+      paths.filter((path) =>
+        /^(kernel\/simulation|nodes\/index|scenario\/model\/build)\.|^\w+\/runs\//.test(path),
+      ),
+    ).toEqual([]);
+  });
+
+  it('page, drawing and labs read only the view of a module, and widgets only that of all modules', () => {
+    const wrong = sources
+      .filter(({ isTest, layer }) => !isTest && ['app', 'drawing', 'labs'].includes(layer))
+      .flatMap((source) => {
+        const open = isIn(source.path, 'drawing/widgets') ? /\/serving\/view$/ : /\/view$|\/shared\//;
+        return importsOf(source)
+          .filter(({ target }) => isIn(target, 'nodes') && !open.test(target))
+          .map(({ target }) => `${source.path} imports ${target}`);
+      });
+    expect(wrong).toEqual([]);
+  });
+
+  it('drawing uses no package, so neither React nor a store', () => {
+    const wrong = sources.filter(
+      ({ isTest, layer, text }) => !isTest && layer === 'drawing' && / from '[^.].*';$/m.test(text),
+    );
+    expect(wrong.map(({ path }) => path)).toEqual([]);
   });
 
   it('a layer of the page imports only from those below, also types and what it loads later', () => {

@@ -3,14 +3,15 @@ import { expect, it } from 'vitest';
 import { importsOf, sources } from './testing/sources';
 
 const ONLY_FOR_OWN_CODE = [
-  /^(exercises|nodes\/own-code|app\/(pages\/exercise|state\/programs|diagram\/(sketch|widgets\/values)))\//,
-  /^app\/(diagram\/layout\/(crowd|facing|for-programs)|state\/exercise|features\/share\/linked-code)$/,
+  /^(exercises|nodes\/own-code|app\/(pages\/exercise|state\/programs|diagram\/sketch))\//,
+  /^drawing\/(widgets\/values\/|layout\/(crowd|facing|for-programs)$)/,
+  /^app\/(state\/exercise|features\/share\/linked-code)$/,
   /^run\/(failure-helpers|history\/failure|stepping\/(losses|trail|trail-step)|trace\/case-story)$/,
   /^worker\/(checks|editor-help|heartbeats|programs)$/,
 ];
 /** The names on the map, the format of a program in a scenario, and the way to the rest. */
 const FOR_ALL = ['exercises/shared/titles', 'nodes/own-code/guest/program', 'app/state/programs/load'];
-const IN_NODE = ['bench', 'cli', 'library'];
+const IN_NODE = ['tools', 'cli', 'library'];
 
 const isOwn = (name: string): boolean =>
   !FOR_ALL.includes(name) && ONLY_FOR_OWN_CODE.some((one) => one.test(name));

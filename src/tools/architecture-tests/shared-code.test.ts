@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { importsOf, sources } from './testing/sources';
+import { sources } from './testing/sources';
 
 /** Names of kinds that are also words for glyphs, roles and modes. They name a kind only beside the word `kind`. */
 const COMMON_WORDS =
@@ -8,17 +8,6 @@ const COMMON_WORDS =
   );
 
 describe('shared code knows no single system', () => {
-  it('run imports no module but the base of all', () => {
-    const wrong = sources
-      .filter(({ isTest, layer }) => !isTest && layer === 'run')
-      .flatMap((source) =>
-        importsOf(source)
-          .filter(({ target }) => /^nodes\/(?!serving\/).+\//.test(target))
-          .map(({ target }) => `${source.path} imports ${target}`),
-      );
-    expect(wrong).toEqual([]);
-  });
-
   it('run, worker and page name no kind: they ask what a node gives', () => {
     const kinds = sources.flatMap(({ path }) => /^nodes\/[^/]+\/([^/]+)\/index\.ts$/.exec(path)?.[1] ?? []);
     const plain = kinds.filter((kind) => !COMMON_WORDS.includes(kind));
@@ -30,7 +19,8 @@ describe('shared code knows no single system', () => {
       // The gallery names labs, and a lab may have the name of a kind.
       .filter(
         ({ isTest, path }) =>
-          !isTest && /^(run|worker|app)\/(?!pages\/gallery\/|features\/thumbnails\/)/.test(path),
+          !isTest &&
+          /^(run|worker|frames|drawing|app)\/(?!pages\/gallery\/|features\/thumbnails\/)/.test(path),
       )
       .flatMap(({ path, text }) => (text.match(naming) ?? []).map((found) => `${path}: ${found}`));
     expect(wrong).toEqual([]);
