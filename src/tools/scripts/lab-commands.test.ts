@@ -112,7 +112,10 @@ it('in a copy of the project, a new lab is complete', { tags: 'slow', timeout: 1
   for (const name of readdirSync(packages).filter((one) => !one.startsWith('.')))
     symlinkSync(join(packages, name), join(linked, name), 'junction');
   const run = (script: string) =>
-    spawnSync(process.execPath, [`src/tools/${script}.mjs`, 'my-draft'], { cwd: copy, encoding: 'utf8' });
+    spawnSync(process.execPath, [`src/tools/scripts/${script}.mjs`, 'my-draft'], {
+      cwd: copy,
+      encoding: 'utf8',
+    });
   const folder = join(copy, 'src/labs/my-draft');
 
   const broken = join(copy, 'src/labs/testing/template/lab.ts');

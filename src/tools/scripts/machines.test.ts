@@ -59,7 +59,7 @@ function node(words: string[], env: Record<string, string> = {}, uid?: number) {
 }
 
 const SIM = ['src/tools/sim.mjs', 'list'];
-const PREPARE = ['-e', "import('../src/tools/scripts/prepare.mjs').then(({ prepare }) => prepare())"];
+const PREPARE = ['-e', "import('./src/tools/scripts/prepare.mjs').then(({ prepare }) => prepare())"];
 
 function expectSentence({ status, err }: ReturnType<typeof node>, sentence: RegExp): void {
   expect(err).toMatch(sentence);
@@ -71,6 +71,7 @@ beforeEach(() => {
   chmodSync(home, 0o755);
   root = join(home, 'Meine Büro é', 'fault line');
   cpSync(import.meta.dirname, join(root, 'src/tools/scripts'), { recursive: true });
+  cpSync(join(import.meta.dirname, '../sim.mjs'), join(root, 'src/tools/sim.mjs'));
 });
 afterEach(() => {
   chmodSync(root, 0o755);
@@ -150,7 +151,7 @@ onLinux('building and running', () => {
     expect(node(SIM, { NODE_ENV: 'production' }).out).toBe('list undefined');
   });
 
-  it.each(['start', 'sim'])('a failed build is one sentence: %s', (command) => {
+  it.each(['scripts/start', 'sim'])('a failed build is one sentence: %s', (command) => {
     put('node_modules/vite/bin/vite.js', "require('gone');");
     expectSentence(node([`src/tools/${command}.mjs`]), /^The build failed \(Cannot find module 'gone'\): /);
   });
@@ -213,7 +214,7 @@ onLinux('the browser of the tests', () => {
   /** What a test command is told, and the browser that the settings of Playwright then get. */
   function found(env: Record<string, string> = {}, uid = 1000): unknown {
     const script = `process.getuid = () => ${uid};
-      import('../src/tools/scripts/browser.mjs').then((b) => console.log(JSON.stringify(b.ensureBrowser() ?? [b.installedBrowser()])))`;
+      import('./src/tools/scripts/browser.mjs').then((b) => console.log(JSON.stringify(b.ensureBrowser() ?? [b.installedBrowser()])))`;
     return JSON.parse(node(['-e', script], { PATH: join(root, 'bin'), ...env }).out);
   }
 
