@@ -4,7 +4,7 @@
  */
 import { create } from 'zustand';
 import { OUTAGE_LAB } from '../../scenario/system/types';
-import { isInTalk, runSlideOf, useGuide, type GuideState } from './guide';
+import { isInTalk, runSlideOf, skipCause, useGuide, type GuideState } from './guide';
 import { notify, useLab } from './run/store';
 import { useShare } from './share';
 
@@ -26,7 +26,7 @@ function labWithOpenCause(state: GuideState): string | null {
 function followGuide(state: GuideState): void {
   if (!state.guide) return;
   const openIn = labWithOpenCause(state);
-  if (openIn !== useCause.getState().openIn) useCause.setState({ openIn });
+  if (openIn !== useCause.getState().openIn) withholdCauseIn(openIn);
 }
 
 followGuide(useGuide.getState());
@@ -53,6 +53,10 @@ export function waitsForCause(what: string): boolean {
 }
 
 export function tellCause(): void {
-  useCause.setState({ openIn: null });
-  if (useGuide.getState().guide) useGuide.setState({ hasSkippedCause: true });
+  withholdCauseIn(null);
+  if (useGuide.getState().guide) skipCause();
+}
+
+export function withholdCauseIn(openIn: string | null): void {
+  useCause.setState({ openIn });
 }

@@ -11,3 +11,11 @@ export function addFiles(added: readonly File[]): void {
     );
   useClass.setState(({ files }) => ({ files: [...files.filter((file) => !isAddedAgain(file)), ...added] }));
 }
+
+export function setPastedResults(text: string): void {
+  useClass.setState({ text });
+}
+
+export function clearResults(): void {
+  useClass.setState({ text: '', files: [] });
+}

@@ -44,14 +44,18 @@ export const useDialogs = create<Dialogs>(() => ({
   slideId: '',
 }));
 
+function pauseFor(open: Dialogs['open'], resume = useLab.getState().life === 'running'): void {
+  controller.pause();
+  useDialogs.setState({ open, resume });
+}
+
 export function openPalette(): void {
   useDialogs.setState({ open: 'palette', resume: false, typed: '' });
 }
 
 /** Opens the list of keys. The run pauses, so that the user has time to read. */
 export function openHelp(): void {
-  controller.pause();
-  useDialogs.setState({ open: 'help', resume: false });
+  pauseFor('help', false);
 }
 
 export function openGlossary(): void {
@@ -60,9 +64,7 @@ export function openGlossary(): void {
 
 /** Opens the dialog for the sides of a partition. The run pauses, and continues afterwards if it ran before. */
 export function openPartitionDialog(): void {
-  const resume = useLab.getState().life === 'running';
-  controller.pause();
-  useDialogs.setState({ open: 'sides', resume });
+  pauseFor('sides');
 }
 
 /** Opens *Find a failure*. The run pauses. It continues afterwards if it ran before and nothing was found. */
@@ -74,58 +76,60 @@ export function openFailureSearch(outcome: string | null = null): void {
 
 /** Opens the list of saved runs. The run pauses, and resumes afterwards if it was playing and no other was opened. */
 export function openSavedRuns(): void {
-  const resume = useLab.getState().life === 'running';
-  controller.pause();
-  useDialogs.setState({ open: 'kept', resume });
+  pauseFor('kept');
 }
 
 /** Opens the resilience report, or the search for actions that would have saved the run. The run pauses meanwhile. */
 export function openResilienceDialog(open: 'report' | 'rescue'): void {
-  const resume = useLab.getState().life === 'running';
-  controller.pause();
-  useDialogs.setState({ open, resume });
+  pauseFor(open);
 }
 
 /** Opens the video export. The run pauses, so that its end stays where it is. */
 export function openVideoExport(): void {
-  controller.pause();
-  useDialogs.setState({ open: 'film', resume: false });
-}
-
-/**
- * Opens the dialog for sharing a moment.
- * @param resume whether the run continues when the dialog is closed
- */
-export function openShareDialog(resume: boolean): void {
-  useDialogs.setState({ open: 'share', resume });
+  pauseFor('film', false);
 }
 
 /** Opens the dialog that makes a guide. The run pauses. */
 export function openGuideMaker(): void {
-  controller.pause();
-  useDialogs.setState({ open: 'guide', resume: false });
+  pauseFor('guide', false);
 }
 
 /** Opens the slides of the user's talk. The run pauses, so that its moment can replace a slide. */
 export function openSlideList(): void {
-  const resume = useLab.getState().life === 'running';
-  controller.pause();
-  useDialogs.setState({ open: 'talk', resume });
+  pauseFor('talk');
 }
 
 /** Opens *Compare all*. The run pauses, and resumes afterwards if it was playing and no other was opened. */
 export function openVariantTable(): void {
-  const resume = useLab.getState().life === 'running';
-  controller.pause();
-  useDialogs.setState({ open: 'variants', resume });
+  pauseFor('variants');
 }
 
 export function openChallengeMaker(): void {
-  controller.pause();
-  useDialogs.setState({ open: 'challenge', resume: false });
+  pauseFor('challenge', false);
 }
 
 export function closeDialogs(): void {
   if (useDialogs.getState().resume) controller.play();
+  closeDialogsWithoutResuming();
+}
+
+export function closeDialogsWithoutResuming(): void {
   useDialogs.setState({ open: null, resume: false });
+}
+
+/** Opens a dialog without pausing the run. @param resume by default as for the dialog that it replaces */
+export function showDialog(open: Dialogs['open'], resume = useDialogs.getState().resume): void {
+  useDialogs.setState({ open, resume });
+}
+
+export function cancelResume(): void {
+  useDialogs.setState({ resume: false });
+}
+
+export function showAddedSlide(slideId: string, resume: boolean): void {
+  useDialogs.setState({ open: 'slide', resume, slideId });
+}
+
+export function storeTypeAhead(typed: string): void {
+  useDialogs.setState({ typed });
 }

@@ -136,3 +136,31 @@ export interface AtStop {
   index: number;
   stop: Stop;
 }
+
+export function skipCause(): void {
+  useGuide.setState({ hasSkippedCause: true });
+}
+
+export function showGuideResult(): void {
+  useGuide.setState({ showsResult: true });
+}
+
+export function showTalkSlide(
+  guide: Guide,
+  index: number,
+  content: Pick<GuideState, 'run'> | Pick<GuideState, 'card'>,
+): void {
+  useGuide.setState({ ...NO_GUIDE, guide, index, ...content });
+}
+
+export function showTalkCard(card: GuideState['card'], phase = useGuide.getState().phase): void {
+  useGuide.setState({ card, phase });
+}
+
+export function showSlideInLab(openedSlide: RunSlide, run: object | null): void {
+  useGuide.setState({ ...NO_GUIDE, openedSlide, run });
+}
+
+export function returnToGuide(saved: GuideState, run: object | null): void {
+  useGuide.setState({ ...saved, ...(saved.openedSlide && run && { run }) });
+}

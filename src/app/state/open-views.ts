@@ -1,6 +1,6 @@
 /** The open views of each lab. They are chosen by the user, or come from a shared or saved run. */
 import { create } from 'zustand';
-import { usePrefs } from './storage/prefs';
+import { rememberViews, usePrefs } from './storage/prefs';
 import { NONE, useLab } from './run/store';
 import { showCanvas } from './sheet';
 import { COMPARISON_VIEWS, TOPOLOGY } from './view-choice';
@@ -32,11 +32,15 @@ export function setOpenViews(labId: string, open: readonly string[]): void {
 export function chooseViews(labId: string, open: readonly string[]): void {
   setOpenViews(labId, open);
   if (open.some((id) => COMPARISON_VIEWS.includes(id))) return;
-  usePrefs.setState(({ views }) => ({ views: { ...views, [labId]: open } }));
+  rememberViews(labId, open);
 }
 
 /** Opens a view beside the topology. If there is space for only one, it replaces the topology. */
 export function showBeside(id: string): void {
   chooseViews(useLab.getState().labId, matchMedia(FITS_TWO_VIEWS).matches ? [TOPOLOGY, id] : [id]);
   showCanvas();
+}
+
+export function limitCanvasTo(cards: readonly string[] | null): void {
+  useShownCards.setState({ cards });
 }

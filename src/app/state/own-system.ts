@@ -140,3 +140,14 @@ export function deleteSystem(): () => void {
     openSavedSystem(saveSystem(system));
   };
 }
+
+export function discardRunAndEdit(): void {
+  useOwnSystem.setState({ isEditing: true, left: null });
+}
+
+export function reopenSystem(): void {
+  useOwnSystem.setState(({ opened, from }) => ({
+    opened: opened + 1,
+    from: { ...from, onOpen: undefined, brought: undefined },
+  }));
+}

@@ -57,3 +57,31 @@ export const useShare = create<ShareState>(() => ({
   whole: null,
   replayingUs: null,
 }));
+
+export function dismissBanners(): void {
+  useShare.setState({ arrival: null, offer: null });
+}
+
+export function dismissBannerUnlessWarning(): void {
+  useShare.setState(({ arrival }) => ({ arrival: arrival?.warning ? arrival : null }));
+}
+
+export function enterHomeLab(home: OriginalLab): void {
+  useShare.setState({ home, arrival: null, offer: null });
+}
+
+export function finishArrival(awaitsGuide = false): void {
+  useShare.setState({ hasArrived: true, awaitsGuide });
+}
+
+export function resetArrival(): void {
+  useShare.setState({ hasArrived: false });
+}
+
+export function setParentSystem(whole: ShareState['whole']): void {
+  useShare.setState({ whole });
+}
+
+export function forgetRunOrigin(): void {
+  useShare.setState({ arrival: null, whole: null });
+}

@@ -57,3 +57,11 @@ export function resumeStage(entry = stageEntry()): void {
   useOnStage.setState({ isOn: true, wantsCode: entry.wantsCode === true });
   saveStageEntry(entry);
 }
+
+export function showCodeOnStage(wantsCode: boolean): void {
+  useOnStage.setState({ wantsCode });
+}
+
+export function blankStage(isBlank: boolean): void {
+  useOnStage.setState({ isBlank });
+}

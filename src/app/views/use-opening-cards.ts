@@ -6,7 +6,7 @@ import { usedCards } from '../state/lesson/unused';
 import { useGuide } from '../state/guide';
 import { activeFaults } from '../state/run/active-faults';
 import { useLab } from '../state/run/store';
-import { useShownCards } from '../state/open-views';
+import { limitCanvasTo } from '../state/open-views';
 
 /**
  * The ids of the nodes and groups that the default layout limits the diagram to; null for all. If the layout has no
@@ -30,7 +30,7 @@ export function useOpeningCards(opening: Opening | null): readonly string[] | nu
   });
   const shown = needsHiddenNode ? null : cards;
   useEffect(() => {
-    useShownCards.setState({ cards: shown });
+    limitCanvasTo(shown);
   }, [shown]);
   return shown;
 }

@@ -57,3 +57,7 @@ export function spreadsOf(chart: string, stepUs: number): readonly SpreadBand[] 
   const isForThisRun = of !== null && of === opened && log !== null && inputs === currentBranch(log).inputs;
   return (isForThisRun && steps.get(stepUs)?.[chart]) || NONE;
 }
+
+export function showSpreads(spreads: Spreads): void {
+  useSpreads.setState(spreads);
+}

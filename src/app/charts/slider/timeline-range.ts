@@ -1,23 +1,19 @@
 /** Computes the time range that the timeline covers, and how many branches it draws. */
 import { create } from 'zustand';
 import { useForecast } from '../../state/run/forecast';
-import { useLab, type LabState } from '../../state/run/store';
+import { rerunSelectors, useLab, type LabState } from '../../state/run/store';
 import { forecastRange } from '../../../drawing/charts/ranges';
 import { rangeOf } from '../../../drawing/charts/slider-range';
 
 const MIN_FOCUS_US = 1_000_000;
 
-/** For an exercise: the part of the run that the timeline should cover, and an optional flagged time in it. */
-export const useTimelineFocus = create<{
-  focus: { untilUs: number; flag?: { atUs: number; text: string } } | null;
-}>(() => ({ focus: null }));
+type Focus = { untilUs: number; flag?: { atUs: number; text: string } } | null;
 
-// `timelineRange` is a selector of the lab store but also reads these stores. A paused run sends no frames, so notify
-// the lab store's subscribers explicitly.
-for (const store of [useTimelineFocus, useForecast])
-  store.subscribe(() => {
-    useLab.setState({});
-  });
+/** For an exercise: the part of the run that the timeline should cover, and an optional flagged time in it. */
+export const useTimelineFocus = create<{ focus: Focus }>(() => ({ focus: null }));
+
+// `timelineRange` is a selector of the lab store but also reads these stores.
+for (const store of [useTimelineFocus, useForecast]) store.subscribe(rerunSelectors);
 
 /** The range from 0 to after the longest branch, every clip of the current one, and a forecast. */
 export function timelineRange({ headUs, log, clips }: Pick<LabState, 'headUs' | 'log' | 'clips'>): number {
@@ -31,3 +27,7 @@ export function timelineRange({ headUs, log, clips }: Pick<LabState, 'headUs' | 
 
 /** The maximum number of branches drawn below the timeline. The branch list shows all of them. */
 export const MAX_BRANCHES_SHOWN = 3;
+
+export function focusTimeline(focus: Focus): void {
+  useTimelineFocus.setState({ focus });
+}

@@ -11,3 +11,7 @@ interface Overlay {
 }
 
 export const useOverlay = create<Overlay>(() => ({ instead: null, marks: [] }));
+
+export function overrideDiagram(instead: Overlay['instead'], marks: readonly Mark[] = []): void {
+  useOverlay.setState({ instead, marks });
+}

@@ -5,7 +5,7 @@ import type { Glyph, DetailsRequest, DetailsView } from '../../../protocol/messa
 import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
 import { cardSummary } from '../../../drawing/diagram/group-summary';
-import { useReplacedLinks } from '../canvas/replaced';
+import { replaceLinks } from '../canvas/replaced';
 import type { Diagram } from '../../../drawing/layout/types';
 import { replacedLinks, describeArrow } from '../../../drawing/widgets/arrows';
 import type { Scene } from '../../../drawing/diagram/scene';
@@ -130,9 +130,9 @@ export function Wires({ cards, scene, diagram }: WiresProps) {
   const tracedArrows = isFlow || hasNextMessage ? [] : arrows;
   const replaced = JSON.stringify(replacedLinks(tracedArrows, diagram.cards, nodes ?? [], links ?? []));
   useEffect(() => {
-    useReplacedLinks.setState({ links: new Map(JSON.parse(replaced) as [number, boolean][]) });
+    replaceLinks(JSON.parse(replaced) as [number, boolean][]);
     return () => {
-      useReplacedLinks.setState({ links: new Map() });
+      replaceLinks([]);
     };
   }, [replaced]);
   if (!links || isFlow) return null;

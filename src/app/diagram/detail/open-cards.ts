@@ -67,3 +67,7 @@ export function toggleCard(id: string): void {
     [keyOf(labId, opening)]: withCardToggled(openedCards(opening), node, opening?.opened ?? NONE),
   });
 }
+
+export function restoreExpandedCards(cards: Partial<Record<string, readonly OpenedCard[]>>): void {
+  useExpandedByUser.setState(cards, true);
+}

@@ -10,7 +10,7 @@ import { WIDE_SCREEN } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { useDetails } from '../detail/feed';
 import { CAPTION_PX, gapBetween, nodesNamedBy, placeCaptions } from './layout';
-import { usePlayer } from '../../state/why/player';
+import { showCaptionsOnDiagram, usePlayer } from '../../state/why/player';
 import styles from './replay.module.css';
 import { CaptionText } from './caption-text';
 
@@ -66,9 +66,9 @@ export function Overlay({
   }, [captions, result, heights, room, isWide, boxes, keepClear, legPaths]);
   const isOnDiagram = captionBoxes !== null;
   useEffect(() => {
-    usePlayer.setState({ isOnDiagram });
+    showCaptionsOnDiagram(isOnDiagram);
     return () => {
-      usePlayer.setState({ isOnDiagram: false });
+      showCaptionsOnDiagram(false);
     };
   }, [isOnDiagram]);
   const shownCaptions = captions.slice(0, index + 1);

@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { Sketch, CodeVerdict } from '../../../nodes/own-code/view';
 import styles from '../canvas/canvas.module.css';
 import type { Box } from '../../../drawing/geometry';
-import { useOverlay } from '../canvas/overlay';
+import { overrideDiagram } from '../canvas/overlay';
 import { Drawing } from '../detail/drawing';
 import type { Diagram } from '../../../drawing/layout/types';
 import { controller } from '../../state/run/controller';
@@ -52,9 +52,9 @@ export function SketchLayer({ placed }: { placed: Diagram }) {
     return { picture: displayed, ...drawSketch({ ...displayed, height }, sketch, faults) };
   }, [placed, sketch, causingFaults, activePartitions, height]);
   useLayoutEffect(() => {
-    useOverlay.setState({ instead: { of: placed, picture }, marks });
+    overrideDiagram({ of: placed, picture }, marks);
     return () => {
-      useOverlay.setState({ instead: null, marks: [] });
+      overrideDiagram(null);
     };
   }, [placed, picture, marks]);
   return (

@@ -9,7 +9,14 @@ import { armTool, disarmTool, useFaultTool } from '../../state/actions/fault-too
 import { formatSpeed } from '../../../drawing/text/format';
 import { guideCommands } from '../guide/guide-commands';
 import { openCardCommand } from '../../diagram/detail/command';
-import { closeTool, currentTheme, setMoreCharts, toggleTheme, usePrefs } from '../../state/storage/prefs';
+import {
+  allowSingleKeys,
+  closeTool,
+  currentTheme,
+  setMoreCharts,
+  toggleTheme,
+  usePrefs,
+} from '../../state/storage/prefs';
 import { restartWithKnobs } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
 import { spikeAction, spikedClients, useSpike } from '../../state/actions/spike';
@@ -359,7 +366,7 @@ function pageCommands(state: LabState): Command[] {
     make('help', 'Keyboard shortcuts', openHelp, { keywords: ['shortcuts', 'help', 'keyboard'] }),
     make('glossary', 'Glossary', openGlossary),
     make('single keys', singleKeys ? 'Turn single-key shortcuts off' : 'Turn single-key shortcuts on', () => {
-      usePrefs.setState({ singleKeys: !singleKeys });
+      allowSingleKeys(!singleKeys);
     }),
     make('file', 'Open scenario file or recording…', pickScenarioFile, {
       keywords: ['import', 'json', 'load', 'restore', 'saved work'],

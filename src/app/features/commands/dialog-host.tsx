@@ -2,7 +2,7 @@
 import { useEffect, type ComponentType, type ReactNode } from 'react';
 import { lazyComponent } from '../../state/loading/lazy-component';
 import { showCanvas } from '../../state/sheet';
-import { useDialogs } from '../../state/dialogs';
+import { closeDialogsWithoutResuming, useDialogs } from '../../state/dialogs';
 import { disarmTool, useFaultTool } from '../../state/actions/fault-tool';
 import { ArmedTool } from '../faults/parts';
 import { FileDrop } from './file-drop';
@@ -75,7 +75,7 @@ export function Dialogs({ drop = <FileDrop /> }) {
     return () => {
       stopListening();
       window.removeEventListener('keydown', preload);
-      useDialogs.setState({ open: null, resume: false });
+      closeDialogsWithoutResuming();
       disarmTool();
       showCanvas();
     };

@@ -3,7 +3,7 @@ import { useId } from 'react';
 import { Dialog } from '../../../ui/dialog';
 import { Kbd } from '../../../ui/kbd';
 import { Switch } from '../../../ui/switch';
-import { usePrefs } from '../../state/storage/prefs';
+import { allowSingleKeys, usePrefs } from '../../state/storage/prefs';
 import { closeDialogs } from '../../state/dialogs';
 import styles from './help.module.css';
 import { KEY_ROWS, formatKey, type KeyRow } from '../../state/actions/keys';
@@ -21,13 +21,7 @@ export function Help() {
           Single-key shortcuts
           <span className={styles.help}>Keys without a modifier run commands, except while you type.</span>
         </label>
-        <Switch
-          id={id}
-          checked={singleKeys}
-          onChange={(on) => {
-            usePrefs.setState({ singleKeys: on });
-          }}
-        />
+        <Switch id={id} checked={singleKeys} onChange={allowSingleKeys} />
       </div>
       <table className={styles.table} data-keys>
         <caption className="visually-hidden">Keys and what they do</caption>

@@ -8,7 +8,7 @@ import { Switch } from '../../../ui/switch';
 import { NONE, useLab } from '../../state/run/store';
 import { findFailure, stopSearch, useFailureSearch } from '../../state/run/find-failure';
 import { showCanvas } from '../../state/sheet';
-import { closeDialogs, useDialogs } from '../../state/dialogs';
+import { closeDialogs, closeDialogsWithoutResuming, useDialogs } from '../../state/dialogs';
 import styles from './trouble.module.css';
 
 const DEFAULT_RUNS = 2000;
@@ -36,7 +36,7 @@ export function FailureSearchDialog() {
   const start = async (firstSeed: number): Promise<void> => {
     if (!outcome || !(await findFailure({ outcome, from: firstSeed, runs, maxFaults, healed }))) return;
     // The run stays paused, so that the user can look at the result.
-    useDialogs.setState({ open: null, resume: false });
+    closeDialogsWithoutResuming();
     showCanvas();
   };
   return (

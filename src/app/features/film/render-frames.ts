@@ -16,7 +16,7 @@ import { drawingSpeed } from '../../state/lesson/paced';
 import { enterLesson, noteLessonStep } from '../../state/lesson/store';
 import { overrideTheme } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
-import { useLab } from '../../state/run/store';
+import { restoreLabView, useLab } from '../../state/run/store';
 import { setOpenViews } from '../../state/open-views';
 import { VIEWS } from '../../views/views';
 import { captureElement } from './capture-element';
@@ -78,7 +78,7 @@ export async function prepareFilm(filmSpec: FilmSpec, root: HTMLElement): Promis
   const scope = config ? chartScope(config) : {};
   await controller.request('chartContext', { context: { scope, step: subject.step?.grid ?? null } });
   await Promise.all([Plot.preload(), ...shown.open.map(async (id) => VIEWS[id]?.preload())]);
-  useLab.setState({ lab, selection, speed });
+  restoreLabView(lab, speed, selection);
   if (paced) {
     enterLesson(lab, paced.lesson, true);
     noteLessonStep(spec, paced.staged);

@@ -22,7 +22,7 @@ import { goToSlide, leaveGuide, nextSlide, previousSlide, restartGuide } from '.
 import { offersStep } from './steps';
 import { scoreOf, verdictOf } from './result';
 import { ResultDialog } from './result-dialog';
-import { awaitsPrediction, useGuide, type AtStop } from '../../state/guide';
+import { awaitsPrediction, showGuideResult, useGuide, type AtStop } from '../../state/guide';
 import { VerdictLine } from './verdict-line';
 
 const OutageCard = lazyComponent('The outage', async () => (await import('../outage/card')).OutageCard);
@@ -201,12 +201,7 @@ function Footer({ guide, index, stop: slide }: AtStop) {
               Explore on your own
             </Button>
             {hasResult && (
-              <Button
-                look={isGoalUnmet ? 'plain' : 'primary'}
-                onClick={() => {
-                  useGuide.setState({ showsResult: true });
-                }}
-              >
+              <Button look={isGoalUnmet ? 'plain' : 'primary'} onClick={showGuideResult}>
                 Your result
               </Button>
             )}

@@ -4,7 +4,7 @@ import { runStartOf, stopSetup, type Guide } from '../../../scenario/formats/gui
 import type { Lab } from '../../../scenario/lab/types';
 import { useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
-import { useLab } from '../../state/run/store';
+import { storeLog, useLab } from '../../state/run/store';
 
 /** The runs of a guide whose slides bring their own labs. */
 export interface SlideRuns {
@@ -64,7 +64,7 @@ export async function setInputs(inputs: Branch['inputs']): Promise<boolean> {
   if (JSON.stringify(currentBranch(log).inputs) !== JSON.stringify(inputs)) {
     const response = await controller.request('setLog', { log: changeBranch(log, { inputs }) });
     if (!response) return false;
-    useLab.setState({ log: response.log });
+    storeLog(response.log);
   }
   addedInputs = inputs;
   return true;

@@ -10,15 +10,15 @@ import { labelOf } from '../../state/run/naming';
 import { controller } from '../../state/run/controller';
 import { runIdentity } from '../../state/run/same-run';
 import { showStep } from '../../state/run/steps';
-import { notify, knobAliases, select, useLab, type LabState } from '../../state/run/store';
-import { useShare } from '../../state/share';
+import { knobAliases, notify, select, showLabOfSlide, useLab, type LabState } from '../../state/run/store';
+import { dismissBanners, useShare } from '../../state/share';
 import { setOpenViews } from '../../state/open-views';
 import { runJob } from './run-job';
 import { awaitsCause, evaluateResponse } from './on-call';
 import { classifyUserAction } from './guide-actions';
 import { guideInputs, moveRunTo, noteGuideInputs, setInputs, type SlideRuns } from './move-run';
 import { allowsStepping } from './steps';
-import { NO_GUIDE, NO_PROGRESS, useGuide, type Knobs } from '../../state/guide';
+import { NO_GUIDE, NO_PROGRESS, skipCause, useGuide, type Knobs } from '../../state/guide';
 import { watchVariant } from './watch-variant';
 
 /** The lab of each guide that was made for a scenario other than the current one. */
@@ -76,7 +76,7 @@ export function nextSlide(): Promise<void> {
     if (attempt?.isOver === false) return skipAttempt(guide, index);
     if (act?.outcome === null && useGuide.getState().phase === 'standing') return endResponse(guide, index);
     if (awaitsCause(useGuide.getState())) {
-      useGuide.setState({ hasSkippedCause: true });
+      skipCause();
       return;
     }
     if (!next) return;
@@ -249,8 +249,8 @@ async function pauseAtSlide(guide: Guide, wanted: number): Promise<void> {
   if (startGeneration !== generation || !spec) return;
   if (slide.step) await showStep('protocol', slide.step === true ? null : slide.step);
   if (startGeneration !== generation) return;
-  useLab.setState({ lab, selection: null, ...(!slide.step && { step: null }) });
-  useShare.setState({ arrival: null, offer: null });
+  showLabOfSlide(lab, Boolean(slide.step));
+  dismissBanners();
   setOpenViews(labId, slide.look?.views ?? []);
   useGuide.setState((state) => {
     const progress = state.guide === guide ? state : NO_GUIDE;

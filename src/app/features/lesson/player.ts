@@ -11,14 +11,15 @@ import { stepRequestOf } from '../../state/lesson/layout';
 import { controller } from '../../state/run/controller';
 import { recordUndoStep } from '../../state/run/history';
 import type { RunStart } from '../../state/run/run-position';
-import { select, useLab, type ResumePoint } from '../../state/run/store';
+import { select, storeLog, useLab, type ResumePoint } from '../../state/run/store';
 import {
   currentLessonStep,
-  lessonFor,
   isHealthy,
-  sameKnobs,
   isRunOf,
+  lessonFor,
   noteLessonStep,
+  offerLesson,
+  sameKnobs,
   useLesson,
 } from '../../state/lesson/store';
 import { followChartContext } from './chart-context';
@@ -116,7 +117,7 @@ async function injectStepInputs(
   const log = changeBranch(spec.log, { inputs: staged.now.inputs, headUs: startUsOf(staged) });
   const response = await controller.request('setLog', { log });
   if (!response) return;
-  useLab.setState({ log: response.log });
+  storeLog(response.log);
   recordUndoStep({ words: undoLabel, log: response.before });
   // A fault that waits for a condition still lands at the press.
   if (staged.now.atUs > startUsOf(staged)) await controller.request('runUntil', { us: staged.now.atUs });
@@ -153,7 +154,7 @@ export async function restoreLessonStep(stepNumber: number, pressUs?: number): P
   const state = useLab.getState();
   const [lesson, { spec, lab }] = [lessonFor(state), state];
   if (!lesson || !spec || !lab) return;
-  useLesson.setState({ isOffered: true });
+  offerLesson();
   const first = currentBranch(spec.log).inputs.at(0);
   const atUs = pressUs ?? (first && Math.max(0, first.atUs - 1));
   if (stepNumber === 0 || atUs === undefined) return;

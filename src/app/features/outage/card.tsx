@@ -5,7 +5,7 @@ import { navigate } from 'wouter/use-hash-location';
 import { outages } from '../../../labs/outages/index';
 import { OUTAGE_LAB } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
-import { useGuide, type AtStop, type GuideState } from '../../state/guide';
+import { showGuideResult, useGuide, type AtStop, type GuideState } from '../../state/guide';
 import { useLab } from '../../state/run/store';
 import { awaitsCause } from '../guide/on-call';
 import { PauseButton } from '../guide/pause-button';
@@ -102,13 +102,7 @@ function FinalButtons() {
   const next = outages.length > 1 ? outages[(index + 1) % outages.length] : undefined;
   return (
     <>
-      <Button
-        onClick={() => {
-          useGuide.setState({ showsResult: true });
-        }}
-      >
-        Your result
-      </Button>
+      <Button onClick={showGuideResult}>Your result</Button>
       {next && (
         <Button
           look="primary"

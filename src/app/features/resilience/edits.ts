@@ -5,12 +5,17 @@ import { gainOf } from '../../../report/shared/fixes/words';
 import { withSlo } from '../../../report/shared/typed-slo';
 import type { Slo } from '../../../scenario/system/slo';
 import type { Scenario } from '../../../scenario/system/types';
-import { useDialogs } from '../../state/dialogs';
-import { changeScenario, openSystem, useOwnSystem } from '../../state/own-system';
-import { fixesLeadingTo, useAppliedFixes, type Design } from '../../state/resilience/applied-fix';
+import { closeDialogsWithoutResuming, showDialog } from '../../state/dialogs';
+import { changeScenario, discardRunAndEdit, openSystem, useOwnSystem } from '../../state/own-system';
+import {
+  fixesLeadingTo,
+  recordFixes,
+  useAppliedFixes,
+  type Design,
+} from '../../state/resilience/applied-fix';
 import type { ReportSubject } from '../../state/resilience/report-run';
 import { afterRunCloses } from '../../state/run/after-run';
-import { notify, useLab } from '../../state/run/store';
+import { notify, replaceLab, useLab } from '../../state/run/store';
 import { recordExternalEdit } from '../../state/undo';
 import { saveLatencyLimit, savedLatencyLimit, saveSlo } from './latency-limit';
 import { isOwnSubject, reportedScenario } from './subject';
@@ -28,10 +33,10 @@ function changeUndoably(changed: Scenario): void {
 export function changeDesign({ nodes, links }: Design): void {
   changeUndoably({ ...useOwnSystem.getState().system.scenario, nodes, links });
   // The run on screen is of the system before the edit, so it cannot be resumed.
-  if (!useOwnSystem.getState().isEditing) useOwnSystem.setState({ isEditing: true, left: null });
+  if (!useOwnSystem.getState().isEditing) discardRunAndEdit();
   // A run that closes takes its dialogs with it.
   afterRunCloses(() => {
-    useDialogs.setState({ open: 'report', resume: false });
+    showDialog('report', false);
   });
 }
 
@@ -40,7 +45,7 @@ export function applyFix(subject: ReportSubject, fix: Fix): void {
   const { id, visit, lab, slo } = subject;
   const { says, cures: failureTitle, scenario } = fix;
   if (visit.back && visit.challenge) {
-    useDialogs.setState({ open: null, resume: false });
+    closeDialogsWithoutResuming();
     visit.challenge.take(withSlo(scenario, undefined));
     navigate(visit.back.path);
     afterRunCloses(() => notify(`Applied: ${says}. Undo takes it back.`, 'calm', undefined, NOTICE_TOPIC));
@@ -59,10 +64,7 @@ export function applyFix(subject: ReportSubject, fix: Fix): void {
     .replaceAll(' ', '\u00a0')
     .replaceAll('–', '\u2060–\u2060');
   const gain = `When ${failureTitle}: ${figures} ${unit}, as simulated before the fix was applied.`;
-  useAppliedFixes.setState({
-    id: after.id,
-    fixes: [...earlier, { says, gain, before: before.scenario, after: after.scenario }],
-  });
+  recordFixes(after.id, [...earlier, { says, gain, before: before.scenario, after: after.scenario }]);
 }
 
 /** Sets or removes the SLO. It changes no run, so a run on screen goes on, and its links and files carry the SLO. */
@@ -74,5 +76,5 @@ export function changeSlo(subject: ReportSubject, slo: Slo | undefined): void {
   const { system, isEditing } = useOwnSystem.getState();
   changeUndoably(withSlo(system.scenario, slo));
   const { lab } = useLab.getState();
-  if (lab && !isEditing) useLab.setState({ lab: { ...lab, scenario: withSlo(lab.scenario, slo) } });
+  if (lab && !isEditing) replaceLab({ ...lab, scenario: withSlo(lab.scenario, slo) });
 }

@@ -15,10 +15,9 @@ import { kinds } from '../../state/kinds';
 import type { ReportSubject } from '../../state/resilience/report-run';
 import { useCopy } from '../share/use-copy';
 import styles from './breaking.module.css';
-import { useLastFixes } from './last-fixes';
-import { useLastGuesses } from './last-guesses';
 import { reportedScenario } from './subject';
 import { useFixesAppliedTo } from './use-applied';
+import { useLastReport } from './last-report';
 
 interface Props {
   subject: ReportSubject;
@@ -42,8 +41,10 @@ function replaySourceOf(subject: ReportSubject): ReplaySource {
 export function ExportReport({ subject, scenario, report }: Props) {
   const { copy, copied, manualCopy } = useCopy();
   const [saved, setSaved] = useState<string | null>(null);
-  const fixSearch = useLastFixes((last) => (last.report === report ? last.fixSearch : undefined));
-  const guesses = useLastGuesses((last) => (last.report === report ? last.guessed?.guesses : undefined));
+  const fixSearch = useLastReport(({ fixes }) => (fixes?.report === report ? fixes.fixSearch : undefined));
+  const guesses = useLastReport(({ guesses }) =>
+    guesses?.report === report ? guesses.guessed.guesses : undefined,
+  );
   const appliedFixes = useFixesAppliedTo(subject).map(({ says }) => says);
   const stem = fileStem(subject.lab?.id ?? OWN_LAB, subject.plan.scenario);
   const buildMarkdown = (): Promise<string> =>

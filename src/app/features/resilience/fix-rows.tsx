@@ -15,13 +15,13 @@ import { Button } from '../../../ui/button';
 import { kinds } from '../../state/kinds';
 import { Figures } from './figures';
 import styles from './breaking.module.css';
-import { useLastFixes } from './last-fixes';
 import { applyFix } from './edits';
 import { withJobCache } from './job-cache';
 import { watchFix } from './watch-fix';
 import type { ReportSubject } from '../../state/resilience/report-run';
 import { resultSoFar, useAnalysis, type Analysis } from './use-analysis';
 import { Progress } from './analysis-status';
+import { useLastReport } from './last-report';
 
 interface Props {
   subject: ReportSubject;
@@ -64,13 +64,13 @@ function Fixes({ subject, plan, report, onIdle }: SearchProps) {
     }),
     [plan, report, limits],
   );
-  const cached = useLastFixes((last) =>
-    last.report === report && last.fixSearch?.untried.length === 0 ? last.fixSearch : undefined,
+  const cached = useLastReport(({ fixes }) =>
+    fixes?.report === report && fixes.fixSearch.untried.length === 0 ? fixes.fixSearch : undefined,
   );
   const { status, toggle } = useAnalysis(analysis, cached);
   const fixSearch = resultSoFar(status);
   useEffect(() => {
-    if (fixSearch) useLastFixes.setState({ report, fixSearch });
+    if (fixSearch) useLastReport.setState({ fixes: { report, fixSearch } });
   }, [report, fixSearch]);
   useEffect(() => {
     if (status.is !== 'working') onIdle(true);

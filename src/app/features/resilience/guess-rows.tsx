@@ -21,16 +21,16 @@ import { Button } from '../../../ui/button';
 import { kinds } from '../../state/kinds';
 import styles from './breaking.module.css';
 import { withJobCache } from './job-cache';
-import { useLastGuesses } from './last-guesses';
 import { useAnalysis, type Analysis } from './use-analysis';
 import { Progress } from './analysis-status';
 import { ShowAllButton } from './show-all-button';
+import { useLastReport } from './last-report';
 
 const SECTION_ID = 'report-guesses';
 
 /** A caveat below the report's headline, so that nobody mistakes it for a measurement. */
 export function GuessesCaveat({ report }: { report: Report }) {
-  const result = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
+  const result = useLastReport(({ guesses }) => (guesses?.report === report ? guesses.guessed : undefined));
   if (result && !result.guesses) return null;
   return (
     <p className={styles.detail}>
@@ -58,7 +58,7 @@ interface Props {
 
 /** @param isWaiting the search for fixes still runs, and must not be slowed down */
 export function GuessRows({ plan, report, isWaiting }: Props & { isWaiting: boolean }) {
-  const result = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
+  const result = useLastReport(({ guesses }) => (guesses?.report === report ? guesses.guessed : undefined));
   if (result && !result.guesses) return null;
   return (
     <section id={SECTION_ID} tabIndex={-1} aria-label={GUESSES_HEADING} className={styles.guesses}>
@@ -89,11 +89,11 @@ function Sensitivity({ plan, report }: Props) {
       }),
     };
   }, [plan, report]);
-  const cached = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
+  const cached = useLastReport(({ guesses }) => (guesses?.report === report ? guesses.guessed : undefined));
   const { status, toggle } = useAnalysis(analysis, cached);
   const result = status.is === 'done' ? status.result : null;
   useEffect(() => {
-    if (result) useLastGuesses.setState({ report, guessed: result });
+    if (result) useLastReport.setState({ guesses: { report, guessed: result } });
   }, [report, result]);
   return (
     <>

@@ -8,7 +8,7 @@ import { applyMitigation } from '../../../report/shared/no-return/mitigations';
 import { currentBranch, freshInputId, withFork } from '../../../run/shared/log';
 import { controller } from '../../state/run/controller';
 import { recordUndoStep } from '../../state/run/history';
-import { useLab } from '../../state/run/store';
+import { storeLog, useLab } from '../../state/run/store';
 import { isReportRunOnScreen, setRunCaption } from '../../state/resilience/on-screen';
 import { useReportRun } from '../../state/resilience/report-run';
 import type { Analysis } from './use-analysis';
@@ -70,7 +70,7 @@ export async function playMitigation(
   const log = withFork({ ...currentLog, current: parent.id }, title, inputs, Math.min(fromUs, parent.headUs));
   const response = await controller.requestSeek('setLog', { log }, false);
   if (!response) return;
-  useLab.setState({ log: response.log });
+  storeLog(response.log);
   recordUndoStep({ words: title, log: response.before });
   await controller.seek(fromUs);
   lastPlayed = { ...query, cachedResult: analysis };

@@ -10,7 +10,7 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { Banner } from '../share/banner';
 import { isReportRunOnScreen } from '../../state/resilience/on-screen';
-import { useReportRun } from '../../state/resilience/report-run';
+import { showReportRun, useReportRun } from '../../state/resilience/report-run';
 
 export function ReportRunBanner() {
   const opened = useReportRun((state) => state.opened);
@@ -45,7 +45,7 @@ export function ReportRunBanner() {
       </Button>
       <DismissButton
         onClick={() => {
-          useReportRun.setState({ opened: null });
+          showReportRun(null);
         }}
       />
     </Banner>

@@ -1,15 +1,18 @@
 /** The dialog of *Break it for me*: the resilience report for the system on screen. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { create } from 'zustand';
 import { listCaveats } from '../../../report/shared/failure-rows';
 import type { Report, Sample } from '../../../report/shared/findings';
 import { makeReport } from '../../../report/shared/report';
 import { describeReportMethod, describeSample, NO_REPORT } from '../../../report/shared/report-words';
 import type { ResiliencePlan } from '../../../report/shared/jobs';
-import type { Scenario } from '../../../scenario/system/types';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
-import { closeDialogs, openResilienceDialog, useDialogs } from '../../state/dialogs';
+import {
+  closeDialogs,
+  closeDialogsWithoutResuming,
+  openResilienceDialog,
+  useDialogs,
+} from '../../state/dialogs';
 import { useOwnSystem } from '../../state/own-system';
 import type { ReportSubject } from '../../state/resilience/report-run';
 import { notify, useLab } from '../../state/run/store';
@@ -28,15 +31,7 @@ import { ReportRows } from './report-rows';
 import { SloBar } from './slo-form';
 import { openSample, currentReportSubject, reportedScenario } from './subject';
 import { resultSoFar, useAnalysis, type Analysis, type AnalysisStatus } from './use-analysis';
-
-/** A report, and the system that it tested, with the values of the knobs applied. */
-interface Findings {
-  report: Report;
-  scenario: Scenario;
-}
-
-/** Caches the last findings with their serialized plan, to show them again while the system is unchanged. */
-const useLastReport = create<{ plan?: string; findings?: Findings }>(() => ({}));
+import { useLastReport, type Findings } from './last-report';
 
 function reportAnalysis(plan: ResiliencePlan, limitMs: number | undefined): Analysis<Findings> {
   return {
@@ -124,7 +119,7 @@ function ReportBody({ subject, restart }: { subject: ReportSubject; restart: () 
   };
   const hasGuesses = plan.scenario.nodes.some(({ guessed }) => guessed?.length);
   const openRun = (title: string, run: Sample): void => {
-    useDialogs.setState({ open: null, resume: false });
+    closeDialogsWithoutResuming();
     if (report) void openSample(subject, run, `${title}: ${describeReplay(report, run)}`);
   };
   return (

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { describeFuturesMethod, describeNoReturn } from '../../../report/shared/no-return/no-return-words';
 import { Dialog } from '../../../ui/dialog';
-import { closeDialogs, useDialogs } from '../../state/dialogs';
+import { closeDialogs, closeDialogsWithoutResuming } from '../../state/dialogs';
 import styles from './breaking.module.css';
 import { Curves } from './curves';
 import { playMitigation, currentNoReturnQuery, type NoReturnQuery } from './no-return';
@@ -35,7 +35,7 @@ function NoReturnBody({ question: query }: { question: NoReturnQuery }) {
           <Curves
             analysis={analysis}
             onPlay={(mitigation, point) => {
-              useDialogs.setState({ open: null, resume: false });
+              closeDialogsWithoutResuming();
               void playMitigation(query, analysis, mitigation, point);
             }}
           />

@@ -4,7 +4,7 @@ import type { Fix } from '../../../report/shared/fixes/types';
 import { parseSampleInputs } from '../../../report/shared/replay';
 import { formatPercentRange } from '../../../report/shared/report-words';
 import { createLog } from '../../../run/shared/log';
-import { useDialogs } from '../../state/dialogs';
+import { closeDialogsWithoutResuming } from '../../state/dialogs';
 import { openSystem, runSystem } from '../../state/own-system';
 import { setRunCaption } from '../../state/resilience/on-screen';
 import type { ReportSubject } from '../../state/resilience/report-run';
@@ -32,7 +32,7 @@ export function watchFix(subject: ReportSubject, { failures }: Report, fix: Fix)
     setRunCaption('report', text, { subject, apply, ghost: { spec, fromUs: run.fromUs, toUs: run.toUs } });
   };
   const from = { ...visit, ...sampleStart({ ...run, wrongAtUs: unfixedRun.wrongAtUs }), scenario, onOpen };
-  useDialogs.setState({ open: null, resume: false });
+  closeDialogsWithoutResuming();
   if (!lab) runSystem(from);
   else openSystem(plan.scenario, { from: { ...from, back: { title: 'Back to the lab', path: lab.path } } });
 }

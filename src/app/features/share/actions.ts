@@ -6,7 +6,7 @@ import { PACKED_CHARS } from '../../../scenario/formats/pack';
 import { shortenScenario } from '../../../scenario/formats/scenarios/shorten';
 import { OWN_LAB, type Scenario } from '../../../scenario/system/types';
 import type { Command } from '../../state/actions/action';
-import { closeDialogs, openSavedRuns, openShareDialog } from '../../state/dialogs';
+import { closeDialogs, openSavedRuns, showDialog } from '../../state/dialogs';
 import { recordingName, recordingText } from '../../../scenario/formats/links/write-moment';
 import { saveBlob } from '../../../ui/save-file';
 import { controller } from '../../state/run/controller';
@@ -23,7 +23,7 @@ export async function shareMoment(): Promise<void> {
   const shared = await withLinkCopied(linkToMoment());
   if (!shared) return;
   useShare.setState({ shared });
-  openShareDialog(resume);
+  showDialog('share', resume);
 }
 
 async function linkToMoment(): Promise<Omit<SharedMoment, 'copied'> | null> {

@@ -4,17 +4,17 @@ import type { Lesson } from '../../../scenario/lab/lesson';
 import { checkMoment } from '../../../scenario/formats/links/moment';
 import { labRevision } from '../../../scenario/formats/revision';
 import { OWN_LAB } from '../../../scenario/system/types';
-import { useCause } from '../../state/cause';
+import { withholdCauseIn } from '../../state/cause';
 import { openSavedRuns } from '../../state/dialogs';
 import { useGuide } from '../../state/guide';
-import { enterLesson, useLesson } from '../../state/lesson/store';
+import { enterLesson, restoreSeenSteps, useLesson } from '../../state/lesson/store';
 import { openBaseline, unpinBaseline } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
 import { restoreContext } from '../../state/run/experiments';
 import { compareWith } from '../../state/run/overlay';
 import { startOfMoment } from '../../state/run/start';
 import { notify, setAdaptiveSpeed } from '../../state/run/store';
-import { useShare } from '../../state/share';
+import { setParentSystem, useShare } from '../../state/share';
 import { entryRunId, readEntryText } from '../../state/storage/entry-runs';
 import { withGuides } from '../guide/with-guides';
 import { enterLab, handleUrlChange, reopenMoment, type LabToOpen } from './open';
@@ -77,7 +77,7 @@ export async function returnToLab(
   const loaded = labId === OWN_LAB && { scenario: null, revision: labRevision(toOpen.lab) };
   const brought =
     run && !run.hasGuide ? { moment: { ...run.moment, ...loaded }, name: RUN_NAME } : toOpen.brought;
-  useShare.setState({ whole: null });
+  setParentSystem(null);
   await enterLab(labId, toOpen.lab, isMounted, lesson, { ...toOpen, brought });
   if (run?.hasGuide && isMounted()) await reopenMoment(run.moment, RUN_NAME);
   if (isLost && isMounted()) reportLoss();
@@ -116,8 +116,8 @@ async function restoreSurroundings(run: EntryRun): Promise<void> {
   const point = controller.resumePoint();
   if (!home || !point) return;
   setAdaptiveSpeed(run.adaptive);
-  useLesson.setState({ seen: run.seenSteps });
-  useCause.setState({ openIn: run.isCauseOpen ? home.id : null });
+  restoreSeenSteps(run.seenSteps);
+  withholdCauseIn(run.isCauseOpen ? home.id : null);
   const experiment = run.experiment && point.lab.experiments.find(({ id }) => id === run.experiment?.id);
   if (experiment && run.aside) {
     const { lab, spec, at } = await startOfMoment(run.aside, home);

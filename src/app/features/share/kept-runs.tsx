@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { Button, IconButton } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { StorageNote } from '../backup/storage-note';
-import { closeDialogs, useDialogs } from '../../state/dialogs';
+import { closeDialogs, closeDialogsWithoutResuming } from '../../state/dialogs';
 import { useLoaded } from '../panels/use-loaded';
 import { useLab } from '../../state/run/store';
 import { showCanvas } from '../../state/sheet';
@@ -113,7 +113,7 @@ function OpenOrDownloadButton({ run, time }: { run: ListedDraft; time: string })
   }
   const open = async (): Promise<void> => {
     // An opened run is paused, so the waiting run must not continue.
-    useDialogs.setState({ open: null, resume: false });
+    closeDialogsWithoutResuming();
     showCanvas();
     await openRun(draft.value);
   };

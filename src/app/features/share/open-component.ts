@@ -7,7 +7,7 @@ import { loadOrNotify } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
 import { knobValue, useLab } from '../../state/run/store';
 import { openMoment } from './open';
-import { useShare } from '../../state/share';
+import { setParentSystem } from '../../state/share';
 import { momentAt } from './take';
 import { labTitle } from './title';
 
@@ -26,7 +26,7 @@ export async function openPart(component: LabPart): Promise<void> {
     return value === undefined ? [] : [[componentKnob, value] as const];
   });
   const title = labTitle(moment.lab, moment.scenario);
-  useShare.setState({ whole: { title, part: component.of, moment } });
+  setParentSystem({ title, part: component.of, moment });
   const { seed, pace } = lab.scenario;
   await openMoment(
     {

@@ -10,7 +10,7 @@ import { labRevision } from '../../../scenario/formats/revision';
 import type { Lab } from '../../../scenario/lab/types';
 import { CODE_LAB, OUTAGE_LAB, OWN_LAB } from '../../../scenario/system/types';
 import { savedVariantProblem } from '../../../scenario/lab/variant-id';
-import { useSelectedMessage } from '../../diagram/canvas/letter/select-message';
+import { restoreSelectedMessage } from '../../diagram/canvas/letter/select-message';
 import { restoreLessonStep } from '../lesson/player';
 import { enterLesson, useLesson } from '../../state/lesson/store';
 import { variantIdInUrl } from '../variants/address';
@@ -23,7 +23,7 @@ import { restoreContext } from '../../state/run/experiments';
 import { endNavigation } from '../../state/run/history';
 import type { ErrorLocator, RunStart } from '../../state/run/run-position';
 import { showStep } from '../../state/run/steps';
-import { notify, select, useLab } from '../../state/run/store';
+import { notify, restoreLabView, select, useLab } from '../../state/run/store';
 import { loadWithRetry } from '../../state/run/load-with-retry';
 import { restoreLinkZoom } from '../../charts/live/link-zoom';
 import { setOpenViews } from '../../state/open-views';
@@ -31,9 +31,9 @@ import { followRequest, replayRequest } from '../../state/why/ask-why';
 import { displayModeOf, pathOf } from '../../state/address';
 import { encodedMomentIn, momentLink } from './link';
 import { startOfMoment, type MomentStart } from '../../state/run/start';
-import { useShare } from '../../state/share';
+import { setParentSystem, useShare } from '../../state/share';
 import { showPanel } from '../../state/sheet';
-import { useOnStage } from '../../state/stage';
+import { showCodeOnStage } from '../../state/stage';
 import { isKnownLab, labTitle } from './title';
 import { describeMoment } from './words';
 
@@ -107,7 +107,7 @@ export async function enterLab(
   const offersLesson = variant !== null || (!moment && isPlainLabUrl());
   enterLesson(lab, lesson, offersLesson);
   const parentSystem = incoming && useShare.getState().whole;
-  useShare.setState({ whole: parentSystem?.moment.lab === id ? null : parentSystem });
+  setParentSystem(parentSystem?.moment.lab === id ? null : (parentSystem ?? null));
   if (previous) {
     const { spec, position } = previous.place;
     const start = { spec, at: position, name: 'Your run' };
@@ -159,7 +159,7 @@ export function urlNamesGuide(lab: string): boolean {
 function showCode(): void {
   // An embed has no panels, and must not change those of the visitor's own page.
   if (!displayModeOf(location.hash).includes('embed')) showPanel('code');
-  useOnStage.setState({ wantsCode: true });
+  showCodeOnStage(true);
 }
 
 /** Opens the guide, the experiment or the Code panel that the URL names, if any. */
@@ -282,7 +282,7 @@ async function restoreViewState(
   { lab, known: isKnownRevision }: MomentStart,
   name: string,
 ): Promise<void> {
-  useLab.setState({ lab, speed: moment.speed });
+  restoreLabView(lab, moment.speed);
   restoreSelection(moment.selection);
   setOpenViews(moment.lab, moment.views);
   restoreLinkZoom(moment);
@@ -311,7 +311,7 @@ async function restoreViewState(
 /** Selects what a moment or a slide names. A message opens its card, as after a click. */
 export function restoreSelection(saved: Moment['selection']): void {
   const selection = validSelection(saved);
-  if (selection?.kind === 'message') useSelectedMessage.setState({ message: selection, at: null });
+  if (selection?.kind === 'message') restoreSelectedMessage(selection);
   select(selection);
 }
 

@@ -3,7 +3,13 @@ import { FileDown, FolderOpen } from 'lucide-react';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
-import { openChallengeMaker, openGuideMaker, useDialogs } from '../../state/dialogs';
+import {
+  cancelResume,
+  openChallengeMaker,
+  openGuideMaker,
+  showDialog,
+  useDialogs,
+} from '../../state/dialogs';
 import { useTalks } from '../../state/talks';
 import { addToTalk } from '../talk/actions';
 import { pickScenarioFile } from '../commands/pick-file';
@@ -79,7 +85,7 @@ function TalkOffer() {
   const count = useTalks((talks) => talks.count);
   const openList = (): void => {
     useShare.setState({ shared: null });
-    useDialogs.setState({ open: 'talk' });
+    showDialog('talk');
   };
   return (
     count > 0 && (
@@ -97,7 +103,7 @@ function ForTalk() {
   const add = (): void => {
     // The run stays paused at this moment until the next dialog closes.
     const { resume } = useDialogs.getState();
-    useDialogs.setState({ resume: false });
+    cancelResume();
     closeShare();
     addToTalk(resume);
   };

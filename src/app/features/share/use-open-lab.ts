@@ -17,7 +17,7 @@ import { hasDrafts, startAutosave } from './keep';
 import { encodedMomentIn, momentLink } from './link';
 import { enterLab, handleUrlChange, urlNamesGuide, type LabToOpen } from './open';
 import { openPart } from './open-component';
-import { useShare } from '../../state/share';
+import { finishArrival, resetArrival, useShare } from '../../state/share';
 import { momentAt } from './take';
 import { isRegularLab } from './title';
 
@@ -59,7 +59,7 @@ export function useOpenLab(
           stopFollowing = followHistory(labId, openedId);
           void offerSavedRun(labId, hasRestoredWork);
         } else window.addEventListener('hashchange', onHashChange);
-        useShare.setState({ hasArrived: true, awaitsGuide: false });
+        finishArrival();
         entry.onOpen?.();
       })
       .catch((error: unknown) => {
@@ -72,7 +72,7 @@ export function useOpenLab(
       stopAutosave();
       stopFollowing();
       window.removeEventListener('hashchange', onHashChange);
-      useShare.setState({ hasArrived: false });
+      resetArrival();
       controller.leave();
     };
   }, [labId, autosaves, loadOwn]);

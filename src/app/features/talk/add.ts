@@ -3,7 +3,7 @@ import { labEntries } from '../../../labs/index';
 import type { Checked } from '../../../patterns/reading/checked';
 import type { RunSlide } from '../../../scenario/formats/talks/talk';
 import { useCause } from '../../state/cause';
-import { useDialogs } from '../../state/dialogs';
+import { showAddedSlide, useDialogs } from '../../state/dialogs';
 import { invitationOf } from '../../state/lesson/invitation';
 import { lessonStepNarration } from '../../state/lesson/paced';
 import { notify, useLab } from '../../state/run/store';
@@ -43,6 +43,6 @@ export async function addSlideHere(resume: boolean): Promise<void> {
     isAdding = false;
   });
   const added = slide.ok ? appendSlide(slide.value) : slide;
-  if (added.ok) useDialogs.setState({ open: 'slide', resume, slideId: added.value });
+  if (added.ok) showAddedSlide(added.value, resume);
   else notify(`The slide was not added. ${added.problem}`, 'bad');
 }

@@ -5,7 +5,7 @@ import { isRunSlide } from '../../../scenario/formats/talks/talk';
 import { counted } from '../../../scenario/text/wording';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
-import { closeDialogs, useDialogs } from '../../state/dialogs';
+import { closeDialogs, showDialog, useDialogs } from '../../state/dialogs';
 import { Problems } from './problems';
 import { faultsOf } from './slide-facts';
 import { slideHeading } from './slide-title';
@@ -54,7 +54,7 @@ export function AddedSlideDialog() {
           </Button>
           <Button
             onClick={() => {
-              useDialogs.setState({ open: 'talk' });
+              showDialog('talk');
             }}
           >
             All slides and the link

@@ -6,9 +6,9 @@ import { ENGINE_REVISION, labRevision } from '../../../scenario/formats/revision
 import { isRunSlide, slideInputs, slideUs, type RunSlide } from '../../../scenario/formats/talks/talk';
 import { MOST_EVENTS } from '../../../scenario/formats/links/write-moment';
 import { showOpenedCards } from '../../diagram/detail/open-cards';
-import { useCause } from '../../state/cause';
-import { useDialogs } from '../../state/dialogs';
-import { NO_GUIDE, useGuide } from '../../state/guide';
+import { withholdCauseIn } from '../../state/cause';
+import { closeDialogsWithoutResuming } from '../../state/dialogs';
+import { showSlideInLab } from '../../state/guide';
 import { loadAndRun } from '../../state/loading/on-demand';
 import { runIdentity } from '../../state/run/same-run';
 import { notify, useLab } from '../../state/run/store';
@@ -48,8 +48,8 @@ export async function momentOfSlide(slide: RunSlide): Promise<Moment | null> {
 /** Shows what a slide has beside its moment. The guide's player ends that look when another run opens. */
 function showLook(slide: RunSlide): void {
   const { spec } = useLab.getState();
-  useGuide.setState({ ...NO_GUIDE, openedSlide: slide, run: spec && runIdentity(spec) });
-  useCause.setState({ openIn: slide.withholdsCause ? slide.lab : null });
+  showSlideInLab(slide, spec && runIdentity(spec));
+  withholdCauseIn(slide.withholdsCause ? slide.lab : null);
   showOpenedCards(slide.lab, slide.opened);
   if (slide.panel) showPanel(slide.panel);
 }
@@ -66,7 +66,7 @@ async function load(slide: RunSlide): Promise<{ moment: Moment | null; fitted: R
 
 export function openSlide(slide: RunSlide, number: number): void {
   // The opened moment is paused, so the run that waits behind the dialog must not continue.
-  useDialogs.setState({ open: null, resume: false });
+  closeDialogsWithoutResuming();
   void loadAndRun(
     'The lab of this slide',
     () => load(slide),

@@ -8,7 +8,7 @@ import {
 import { useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { restoreContext } from '../../state/run/experiments';
-import { useHistory } from '../../state/run/history';
+import { restoreHistory, useHistory } from '../../state/run/history';
 import { notify, useLab, type ResumePoint } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { enterStage, useOnStage } from '../../state/stage';
@@ -56,7 +56,7 @@ async function presentDraft(guide: OwnGuide, place: ResumePoint): Promise<void> 
     leaveGuide();
     void controller.open({ spec: place.spec, at: place.position, playing: false }).then(async (isOpen) => {
       if (!isOpen) return;
-      useHistory.setState(undoSteps);
+      restoreHistory(undoSteps);
       await restoreContext(place);
     });
   });

@@ -2,18 +2,18 @@
 import { navigate } from 'wouter/use-hash-location';
 import type { Talk } from '../../../scenario/formats/talks/talk';
 import { OWN_LAB } from '../../../scenario/system/types';
-import { useExpandedByUser } from '../../diagram/detail/open-cards';
+import { restoreExpandedCards, useExpandedByUser } from '../../diagram/detail/open-cards';
 import { isTalkAddress, pathOf } from '../../state/address';
-import { isGuideLeading, useGuide } from '../../state/guide';
-import { useLesson } from '../../state/lesson/store';
-import { useOpenViews } from '../../state/open-views';
-import { useOwnSystem } from '../../state/own-system';
+import { isGuideLeading, returnToGuide, useGuide } from '../../state/guide';
+import { restoreLesson, useLesson } from '../../state/lesson/store';
+import { setOpenViews, useOpenViews } from '../../state/open-views';
+import { reopenSystem } from '../../state/own-system';
 import { controller } from '../../state/run/controller';
-import { beginNavigation, useHistory } from '../../state/run/history';
+import { beginNavigation, restoreHistory, useHistory } from '../../state/run/history';
 import { runIdentity } from '../../state/run/same-run';
 import { showStep } from '../../state/run/steps';
 import { select, useLab, type ResumePoint } from '../../state/run/store';
-import { enterFullScreen, useOnStage } from '../../state/stage';
+import { enterFullScreen, showStage } from '../../state/stage';
 import { fieldsOf } from '../../state/storage/storage';
 import { goToSlide } from '../guide/player';
 import { resumeAutosave } from '../guide/walks';
@@ -41,14 +41,14 @@ function noteOrigin(): void {
   ];
   const [undoSteps, { selection, step }] = [useHistory.getState(), useLab.getState()];
   const restore = (): void => {
-    useLesson.setState(lesson);
-    useOpenViews.setState(views);
-    useExpandedByUser.setState(cards, true);
-    useHistory.setState(undoSteps);
+    restoreLesson(lesson);
+    setOpenViews(views.labId, views.open);
+    restoreExpandedCards(cards);
+    restoreHistory(undoSteps);
     select(selection);
     // The run is opened anew, and so has a new identity.
     const { spec } = useLab.getState();
-    useGuide.setState({ ...guided, ...(guided.openedSlide && spec && { run: runIdentity(spec) }) });
+    returnToGuide(guided, spec && runIdentity(spec));
     if (guided.guide) resumeAutosave(guided.guide);
     if (isGuideLeading(guided)) void goToSlide(guided.index);
     else if (step) void showStep(step.size, step.follows);
@@ -73,11 +73,7 @@ export function restoreOrigin(): void {
   origin = null;
   if (left?.path !== pathOf(location.hash)) return;
   // The system counts as just opened, since it need not be a saved one.
-  if (left.place.labId === OWN_LAB)
-    useOwnSystem.setState(({ opened, from }) => ({
-      opened: opened + 1,
-      from: { ...from, onOpen: undefined, brought: undefined },
-    }));
+  if (left.place.labId === OWN_LAB) reopenSystem();
   beginNavigation({ place: left.place, arrived: left.restore });
 }
 
@@ -92,7 +88,7 @@ export function presentOriginLab(): void {
   const { restore } = origin;
   origin.restore = () => {
     restore();
-    useOnStage.setState({ isOn: true });
+    showStage();
     enterFullScreen();
   };
   history.back();

@@ -3,12 +3,12 @@ import { nameFor } from '../../../scenario/formats/file-names';
 import { LIMITS } from '../../../scenario/formats/scenarios/schema';
 import { writeTalk } from '../../../scenario/formats/talks/talk';
 import { saveBlob } from '../../../ui/save-file';
-import { useDialogs } from '../../state/dialogs';
+import { closeDialogsWithoutResuming } from '../../state/dialogs';
 import { presentTalk } from './present';
 import { plainTalk, titleOf, type KeptTalk } from './stored';
 
 export function presentFrom(talk: KeptTalk, index: number): void {
-  useDialogs.setState({ open: null, resume: false });
+  closeDialogsWithoutResuming();
   void presentTalk(plainTalk(talk), index);
 }
 

@@ -11,16 +11,16 @@ import { savedVariantProblem } from '../../../scenario/lab/variant-id';
 import { restoreLinkZoom } from '../../charts/live/link-zoom';
 import { forgetCustomPositions } from '../../diagram/canvas/stored-positions';
 import { showOpenedCards } from '../../diagram/detail/open-cards';
-import { NO_GUIDE, useGuide, type GuideState } from '../../state/guide';
+import { showTalkCard, showTalkSlide, useGuide, type GuideState } from '../../state/guide';
 import { enterLesson, noteLessonStep } from '../../state/lesson/store';
 import { setOpenViews } from '../../state/open-views';
 import { controller } from '../../state/run/controller';
-import { useHistory } from '../../state/run/history';
+import { clearHistory } from '../../state/run/history';
 import { runIdentity } from '../../state/run/same-run';
 import { showStep } from '../../state/run/steps';
 import { dismissNotice, notify, select, useLab } from '../../state/run/store';
-import { useShare } from '../../state/share';
-import { useOnStage } from '../../state/stage';
+import { enterHomeLab } from '../../state/share';
+import { showCodeOnStage } from '../../state/stage';
 import { coverScreen, dropCover, uncoverScreen, untilDrawn } from '../../state/still-screen';
 import { noteGuideInputs, type SlideRuns } from '../guide/move-run';
 import { restoreSelection } from '../share/open';
@@ -51,7 +51,7 @@ export class TalkRuns implements SlideRuns {
     this.unsubscribes = [
       useLab.subscribe(({ failure }, before) => {
         if (failure !== null && failure !== before.failure)
-          useGuide.setState({ phase: 'standing', card: { title: CANNOT_RUN, subtitle: failure } });
+          showTalkCard({ title: CANNOT_RUN, subtitle: failure }, 'standing');
       }),
       // A run that goes on without the later inputs of its lesson step is not that step any more.
       useGuide.subscribe(({ phase }, before) => {
@@ -163,15 +163,8 @@ export class TalkRuns implements SlideRuns {
       onOpen: () => {
         this.enter(index, slide, lab, ready, run.value);
         const speed = slide.pace ?? lab.lab.scenario.pace;
-        return {
-          labId: slide.lab,
-          lab: lab.lab,
-          speed,
-          hasChosenSpeed: slide.pace !== undefined,
-          failure: null,
-          selection: null,
-          selectionClick: null,
-        };
+        const hasChosenSpeed = slide.pace !== undefined;
+        return { labId: slide.lab, lab: lab.lab, speed, hasChosenSpeed, failure: null };
       },
     });
     if (!isOpen) return useLab.getState().failure ?? 'Its run could not be opened.';
@@ -190,16 +183,16 @@ export class TalkRuns implements SlideRuns {
 
   /** Sets all that belongs to a slide outside the store of its run. */
   private enter(index: number, slide: RunSlide, lab: SlideLab, { start }: ReadySlide, run: SlideRun): void {
-    useShare.setState({ home: lab.home, arrival: null, offer: null });
-    useHistory.setState({ past: [], future: [] });
+    enterHomeLab(lab.home);
+    clearHistory();
     forgetCustomPositions();
     enterLesson(lab.home.lab, lab.lesson, slide.lesson !== undefined);
     this.noteLesson(start.spec, slide, run.staged);
     setOpenViews(slide.lab, slide.look?.views ?? []);
     showOpenedCards(slide.lab, slide.opened);
-    useOnStage.setState({ wantsCode: slide.panel === 'code' });
+    showCodeOnStage(slide.panel === 'code');
     noteGuideInputs(slideInputs(slide));
-    useGuide.setState({ ...NO_GUIDE, guide: this.talk.guide, index, run: runIdentity(start.spec) });
+    showTalkSlide(this.talk.guide, index, { run: runIdentity(start.spec) });
   }
 
   /** The run of a slide has only the inputs of its lesson step up to its moment. */
@@ -216,7 +209,7 @@ export class TalkRuns implements SlideRuns {
 
   private showCard(index: number, card: GuideState['card']): void {
     if (this.isClosed) return;
-    useGuide.setState({ ...NO_GUIDE, guide: this.talk.guide, index, card });
+    showTalkSlide(this.talk.guide, index, { card });
     select(null);
   }
 }

@@ -10,7 +10,7 @@ import { recordAsOneStep } from '../../state/run/history';
 import { undo } from '../../state/run/log-changes';
 import { defaultStartOf, type RunStart } from '../../state/run/run-position';
 import { notify, setAdaptiveSpeed, useLab } from '../../state/run/store';
-import { useShare } from '../../state/share';
+import { forgetRunOrigin, useShare } from '../../state/share';
 import { usePrefs } from '../../state/storage/prefs';
 import { withGuides } from '../guide/with-guides';
 import { capturePage } from './page-snapshot';
@@ -66,8 +66,8 @@ export async function openDefaultRun(start?: RunStart): Promise<boolean> {
     onOpen: () => {
       enterLesson(lab, lesson, true);
       setOpenViews(home.id, usePrefs.getState().views[home.id] ?? []);
-      useShare.setState({ arrival: null, whole: null });
-      return { lab, speed: lab.scenario.pace, hasChosenSpeed: false, selection: null, selectionClick: null };
+      forgetRunOrigin();
+      return { lab, speed: lab.scenario.pace, hasChosenSpeed: false };
     },
   });
 }

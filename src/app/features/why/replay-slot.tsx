@@ -1,7 +1,7 @@
 /** The slot for the panel of a *Why?* replay, which replays one request with captions. The panel is loaded lazily. */
 import { useEffect } from 'react';
 import { lazyComponent } from '../../state/loading/lazy-component';
-import { useWhy } from '../../state/why/store';
+import { allowReplay, useWhy } from '../../state/why/store';
 
 const Panel = lazyComponent('The replay', async () => (await import('./replay/panel')).Panel, {
   waiting: null,
@@ -11,9 +11,9 @@ const Panel = lazyComponent('The replay', async () => (await import('./replay/pa
 export function ReplaySlot() {
   const replay = useWhy((state) => state.replay);
   useEffect(() => {
-    useWhy.setState({ canReplay: true });
+    allowReplay(true);
     return () => {
-      useWhy.setState({ canReplay: false });
+      allowReplay(false);
     };
   }, []);
   return replay && <Panel replay={replay} />;

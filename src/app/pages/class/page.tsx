@@ -17,7 +17,7 @@ import { Notices } from '../shell/notices';
 import { ThemeButton } from '../shell/theme-button';
 import styles from './class.module.css';
 import { useGrading } from './use-grading';
-import { useClass } from '../../state/class';
+import { clearResults, setPastedResults, useClass } from '../../state/class';
 import { Table } from './table';
 
 export function ClassPage() {
@@ -168,7 +168,7 @@ function ResultsInput() {
         placeholder="Paste all results here, as they came: mails, a chat, a form."
         value={text}
         onChange={({ target }) => {
-          useClass.setState({ text: target.value });
+          setPastedResults(target.value);
         }}
       />
       <div className={styles.row}>
@@ -191,12 +191,7 @@ function ResultsInput() {
             : (files[0]?.name ?? 'Or drop them here. Nothing leaves this browser.')}
         </p>
         {(text !== '' || files.length > 0) && (
-          <Button
-            look="ghost"
-            onClick={() => {
-              useClass.setState({ text: '', files: [] });
-            }}
-          >
+          <Button look="ghost" onClick={clearResults}>
             <X size={14} aria-hidden="true" /> Clear
           </Button>
         )}

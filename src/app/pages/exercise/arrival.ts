@@ -13,9 +13,9 @@ import { controller } from '../../state/run/controller';
 import { notify, useLab } from '../../state/run/store';
 import { displayModeOf, pathOf } from '../../state/address';
 import { linkedCode } from '../../features/share/linked-code';
-import { useShare } from '../../state/share';
+import { dismissBannerUnlessWarning, resetArrival } from '../../state/share';
 import { WIDE_SCREEN } from '../../state/sheet';
-import { useTimelineFocus } from '../../charts/slider/timeline-range';
+import { focusTimeline } from '../../charts/slider/timeline-range';
 import { loadCode, starterFor } from './drafts';
 import { syncDraft } from './editing';
 import { stopCheck } from './run-check';
@@ -52,7 +52,7 @@ async function openFromUrl(exercise: Exercise): Promise<void> {
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
   await openRun({ program, trial: { seed, inputs }, failure: null }, log ? 'linked' : 'paused');
   // The editor pane and the verdict already describe the link, so its banner is kept only for a warning.
-  useShare.setState(({ arrival }) => ({ arrival: arrival?.warning ? arrival : null }));
+  dismissBannerUnlessWarning();
   if (decoded?.ok === false) notify(decoded.problem, 'bad');
 }
 
@@ -80,13 +80,11 @@ function fitTimeline(): () => void {
   const unsubscribe = useExercise.subscribe(({ watched }, before) => {
     if (watched === before.watched) return;
     const { atUs = watched ? endUsOf(watched.program) : UNTIL_US, cause } = watched?.failure ?? {};
-    useTimelineFocus.setState({
-      focus: { untilUs: atUs, flag: cause && { atUs: cause.atUs, text: 'that moment' } },
-    });
+    focusTimeline({ untilUs: atUs, flag: cause && { atUs: cause.atUs, text: 'that moment' } });
   });
   return () => {
     unsubscribe();
-    useTimelineFocus.setState({ focus: null });
+    focusTimeline(null);
   };
 }
 
@@ -104,7 +102,7 @@ export function enterExercise(exercise: Exercise): () => void {
     stopCheck();
     leaveRun();
     for (const unsubscribe of unsubscribes) unsubscribe();
-    useShare.setState({ hasArrived: false });
+    resetArrival();
     useExercise.setState({ exercise: null, check: null, watched: null });
   };
 }

@@ -6,7 +6,7 @@ import type { Checking, CheckOptions, Failure } from '../../../exercises/shared/
 import { forgetHung, noteHung } from '../../state/programs/hung';
 import { exerciseProgressId, markCompleted } from '../../features/progress/store';
 import { controller } from '../../state/run/controller';
-import { select, useLab } from '../../state/run/store';
+import { select, storeStep } from '../../state/run/store';
 import { checkInWorkers } from './checking';
 import { isSameCode, saveFailure, loadFailures } from './drafts';
 import { editProgram } from './editing';
@@ -36,7 +36,7 @@ export async function runCheck(extraSeeds?: Pick<CheckOptions, 'firstSeed' | 'se
   void controller.leaveReplay?.();
   controller.pause();
   select(null);
-  useLab.setState({ step: null });
+  storeStep(null);
   const { signal } = (checkAborter = new AbortController());
   const failures = new Map<number, Failure>();
   useExercise.setState({

@@ -6,13 +6,13 @@ import { createLog } from '../../../run/shared/log';
 import { CODE_LAB } from '../../../scenario/system/types';
 import { useDialogs } from '../../state/dialogs';
 import { controller } from '../../state/run/controller';
-import { useHistory } from '../../state/run/history';
+import { clearHistory, useHistory } from '../../state/run/history';
 import { defaultStartOf } from '../../state/run/run-position';
 import { showStep } from '../../state/run/steps';
-import { select, useLab, type LabState } from '../../state/run/store';
-import { useFailureSearch } from '../../state/run/find-failure';
+import { select, storeStep, useLab, type LabState } from '../../state/run/store';
+import { dismissSearchResult } from '../../state/run/find-failure';
 import { enterLab } from '../../features/share/open';
-import { useShare } from '../../state/share';
+import { finishArrival, useShare } from '../../state/share';
 import { askWhy } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
 import { useExercise, type Finding, type WatchedRun } from '../../state/exercise';
@@ -24,8 +24,8 @@ let runGeneration = 0;
 export function leaveRun(): void {
   runGeneration++;
   controller.leave();
-  useHistory.setState({ past: [], future: [] });
-  useFailureSearch.setState({ says: null });
+  clearHistory();
+  dismissSearchResult();
 }
 
 /** Opens a run: paused at its failure or its start, playing from its start, at its end, or at the time in the URL. */
@@ -49,7 +49,7 @@ export async function openRun(
   const start = startMode === 'linked' ? undefined : { spec, at, playing: startMode === 'playing' };
   await enterLab(CODE_LAB + exercise.id, lab, isCurrent, null, { start });
   if (!isCurrent()) return;
-  useShare.setState({ hasArrived: true });
+  finishArrival(useShare.getState().awaitsGuide);
   if (startMode === 'playing')
     controller.callAt(endUsOf(program), () => {
       if (!isChangedByHand()) controller.pause();
@@ -113,7 +113,7 @@ export async function goToFailure(): Promise<void> {
   select(null);
   if (watched && isChangedByHand()) await openRun(watched);
   else if (watched?.failure) await controller.seek(watched.failure.atUs, watched.failure.events);
-  useLab.setState({ step: null });
+  storeStep(null);
 }
 
 export async function goToCause({ atUs, events }: NonNullable<Finding['cause']>): Promise<void> {

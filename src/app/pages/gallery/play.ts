@@ -1,7 +1,7 @@
 /** Starts and stops the simulation behind the front page's lab preview. */
 import { loadLab } from '../../../labs/index';
 import { controller } from '../../state/run/controller';
-import { useHistory } from '../../state/run/history';
+import { restoreHistory, useHistory } from '../../state/run/history';
 import { select, useLab } from '../../state/run/store';
 import { loadWithRetry } from '../../state/run/load-with-retry';
 
@@ -30,6 +30,6 @@ export function startPreview(labId: string): () => void {
     ended = true;
     unsubscribe();
     controller.leave();
-    useHistory.setState(history);
+    restoreHistory(history);
   };
 }

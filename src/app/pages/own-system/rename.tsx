@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { LIMITS } from '../../../scenario/formats/scenarios/schema';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
-import { useLab } from '../../state/run/store';
+import { replaceLab, useLab } from '../../state/run/store';
 import styles from './own.module.css';
 import { changeScenario, useOwnSystem } from '../../state/own-system';
 
@@ -11,7 +11,7 @@ function rename(title: string): void {
   const { system, isEditing } = useOwnSystem.getState();
   changeScenario({ ...system.scenario, title });
   const { lab } = useLab.getState();
-  if (lab && !isEditing) useLab.setState({ lab: { ...lab, scenario: { ...lab.scenario, title } } });
+  if (lab && !isEditing) replaceLab({ ...lab, scenario: { ...lab.scenario, title } });
 }
 
 export function Rename({ onClose }: { onClose: () => void }) {

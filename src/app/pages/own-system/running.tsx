@@ -5,12 +5,12 @@ import { labForOwnSystem } from '../../../run/shared/saved-moment';
 import type { Lab } from '../../../scenario/lab/types';
 import { OWN_LAB } from '../../../scenario/system/types';
 import { forgetCustomPositions, useCustomPositions } from '../../diagram/canvas/stored-positions';
-import { useSweep } from '../../views/sweep/sweeps';
-import { useHistory } from '../../state/run/history';
+import { forgetSweep } from '../../views/sweep/sweeps';
+import { clearHistory } from '../../state/run/history';
 import { loadWithRetry } from '../../state/run/load-with-retry';
 import { defaultStartOf } from '../../state/run/run-position';
-import { useLab } from '../../state/run/store';
-import { useFailureSearch } from '../../state/run/find-failure';
+import { forgetLabId } from '../../state/run/store';
+import { dismissSearchResult } from '../../state/run/find-failure';
 import { LabPage } from '../running';
 import { displayModeOf } from '../../state/address';
 import type { LabToOpen } from '../../features/share/open';
@@ -61,10 +61,10 @@ function syncCardPositions(): () => void {
  */
 function forgetRun(): void {
   forgetCustomPositions();
-  useHistory.setState({ past: [], future: [] });
-  useFailureSearch.setState({ says: null });
-  useSweep.setState({ sweep: null });
-  useLab.setState({ labId: '' });
+  clearHistory();
+  dismissSearchResult();
+  forgetSweep();
+  forgetLabId();
 }
 
 export function RunningSystem() {

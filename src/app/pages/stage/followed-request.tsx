@@ -4,16 +4,16 @@ import { LatencyBar } from '../../features/why/replay/latency-bar';
 import { runSlideOf, useGuide } from '../../state/guide';
 import { useLab } from '../../state/run/store';
 import { useWorkerQuery } from '../../state/run/use-worker-query';
-import { useWhy } from '../../state/why/store';
+import { highlightRequest } from '../../state/why/store';
 
 export function FollowedRequest(): ReactNode {
   const request = useGuide((state) => (state.phase === 'astray' ? undefined : runSlideOf(state)?.followed));
   const isStanding = useGuide(({ phase }) => phase === 'standing');
   useEffect(() => {
     if (request === undefined) return undefined;
-    useWhy.setState({ request });
+    highlightRequest(request);
     return () => {
-      useWhy.setState({ request: null });
+      highlightRequest(null);
     };
   }, [request]);
   return request !== undefined && isStanding && <CriticalPath key={request} request={request} />;

@@ -4,7 +4,7 @@ import { controller } from '../../state/run/controller';
 import { takeStep } from '../../state/run/steps';
 import { select, useLab } from '../../state/run/store';
 import { closeChain } from '../../state/why/store';
-import { toggleCode, useOnStage } from '../../state/stage';
+import { blankStage, toggleCode, useOnStage } from '../../state/stage';
 import { handleStartKey, isStartKey, leaveByEscape } from './start-button';
 import { rewindTalk, restartSlide, advanceTalk, enqueueMove } from './talk';
 
@@ -13,7 +13,7 @@ let wasPlaying = false;
 
 function toggleBlank(): Promise<void> {
   const isBlank = !useOnStage.getState().isBlank;
-  useOnStage.setState({ isBlank });
+  blankStage(isBlank);
   // Queued, because a transition that is still in progress may start the run.
   return enqueueMove(() => {
     if (isBlank) {

@@ -9,12 +9,12 @@ import { KEPT_TALK_PATH } from '../../features/talk/present';
 import { LAB_NOT_LOADED, loadSlideLabs, type LoadedTalk } from '../../features/talk/slide-labs';
 import { currentTalk } from '../../features/talk/store';
 import { TalkRuns } from '../../features/talk/talk-runs';
-import { useCause } from '../../state/cause';
-import { useGuide } from '../../state/guide';
+import { useCause, withholdCauseIn } from '../../state/cause';
+import { showTalkCard } from '../../state/guide';
 import { loadForPrograms } from '../../state/programs/load';
 import { controller } from '../../state/run/controller';
-import { useHistory } from '../../state/run/history';
-import { useShare } from '../../state/share';
+import { clearHistory } from '../../state/run/history';
+import { finishArrival, resetArrival } from '../../state/share';
 import { preloadLab, preloadStage } from '../stage/preload';
 
 const refuse = (problem: string): Checked<never> => ({ ok: false, problem });
@@ -81,7 +81,7 @@ export function playTalk(talk: Talk, index: number): () => void {
   const cause = useCause.getState();
   const isOpen = (): boolean => !isEnded;
   const say = (subtitle: string): void => {
-    useGuide.setState({ card: { title: talk.title || 'A talk', subtitle } });
+    showTalkCard({ title: talk.title || 'A talk', subtitle });
   };
   const start = async (): Promise<void> => {
     say(LOADING);
@@ -97,7 +97,7 @@ export function playTalk(talk: Talk, index: number): () => void {
     }
     runs = new TalkRuns(loaded);
     await startTalk(loaded.guide, runs, index);
-    if (isOpen()) useShare.setState({ hasArrived: true, awaitsGuide: false });
+    if (isOpen()) finishArrival();
   };
   void start();
   return () => {
@@ -105,10 +105,10 @@ export function playTalk(talk: Talk, index: number): () => void {
     window.removeEventListener('online', reload);
     runs?.close();
     leaveGuide();
-    useCause.setState(cause);
-    useShare.setState({ hasArrived: false });
+    withholdCauseIn(cause.openIn);
+    resetArrival();
     // Undo in the next lab does not lead into a slide.
-    if (runs) useHistory.setState({ past: [], future: [] });
+    if (runs) clearHistory();
     controller.leave();
   };
 }

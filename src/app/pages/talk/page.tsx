@@ -11,7 +11,7 @@ import { displayModeOf, isTalkAddress } from '../../state/address';
 import { useGuide } from '../../state/guide';
 import { updateEntry } from '../../state/history-entry';
 import { ErrorGuard } from '../../state/loading/guard';
-import { enterFullScreen, leaveStage, useOnStage } from '../../state/stage';
+import { enterFullScreen, leaveStage, showStage, useOnStage } from '../../state/stage';
 import { Embed } from '../embed/embed';
 import { Drop } from '../gallery/drop';
 import { LiveRegion } from '../shell/live-region';
@@ -77,7 +77,7 @@ function Shown({ talk }: { talk: Talk }) {
   const [from, setFrom] = useState<number | null>(() => talkEntry().slide);
   useEffect(() => {
     if (from === null) return;
-    useOnStage.setState({ isOn: true });
+    showStage();
     const unsubscribes = [
       useOnStage.subscribe(({ isOn }, before) => {
         if (isOn || !before.isOn || !isTalkAddress(location.hash)) return;

@@ -8,7 +8,7 @@ import { currentBranch } from '../../../run/shared/log';
 import type { Lesson } from '../../../scenario/lab/lesson';
 import type { Lab } from '../../../scenario/lab/types';
 import { runIdentity } from '../run/same-run';
-import { knobValue, useLab, type LabState } from '../run/store';
+import { knobValue, rerunSelectors, useLab, type LabState } from '../run/store';
 
 interface LessonState {
   /** The lab as it ships, and its lesson. */
@@ -41,10 +41,8 @@ const NO_LESSON: LessonState = {
 
 export const useLesson = create<LessonState>(() => NO_LESSON);
 
-// Selectors of `useLab` read the lesson too. A paused run sends no frame that would make them run again.
-useLesson.subscribe(() => {
-  useLab.setState({});
-});
+// Selectors of `useLab` read the lesson too.
+useLesson.subscribe(rerunSelectors);
 
 export function enterLesson(lab: Lab, lesson: Lesson | null, isPlainUrl: boolean): void {
   useLesson.setState({ ...NO_LESSON, lab, lesson, isOffered: isPlainUrl && lesson !== null });
@@ -141,4 +139,16 @@ export function useLessonProgress() {
   // While a step is opening, the run matches no step for a moment.
   const isOnLesson = isOffered && (staged !== null || baseline || isBusy);
   return { lesson, staged, isHealthy: baseline, next, seen, isBusy, isOffered, isOnLesson };
+}
+
+export function offerLesson(chosenAfter = useLesson.getState().chosenAfter): void {
+  useLesson.setState({ isOffered: true, chosenAfter });
+}
+
+export function restoreSeenSteps(seen: readonly number[]): void {
+  useLesson.setState({ seen });
+}
+
+export function restoreLesson(saved: LessonState): void {
+  useLesson.setState(saved);
 }

@@ -17,9 +17,9 @@ import { inputsOf, replaysFor } from '../run/apply-settings';
 import { replayWithSettings } from '../run/baseline';
 import { controller } from '../run/controller';
 import { recordUndoStep } from '../run/history';
-import { markSameRun } from '../run/same-run';
 import { knobValue, useLab, type LabState } from '../run/store';
-import { initialKnobValue, lessonFor, lessonStepNumber, useLesson } from './store';
+import { initialKnobValue, lessonFor, lessonStepNumber, offerLesson, useLesson } from './store';
+import { nameVariant } from '../run/store-actions';
 
 /**
  * For variants that no setting tells apart, as with all traffic at 0: the user's choice, the one with which the run was
@@ -92,11 +92,11 @@ export async function chooseVariant(variant: Variant): Promise<void> {
   const words = `choose “${variant.title}”`;
   if (needsId(variant)) {
     recordUndoStep({ words, log: place.spec.log, place });
-    useLab.setState({ spec: markSameRun({ ...place.spec, variant: variant.id }, place.spec) });
+    nameVariant(place.spec, variant.id);
   } else if (needsReplay(state, variant))
     await replayWithSettings(variant.title, changesFor(state, variant), words);
   else await actTogether(words, inputsFor(state, variant));
-  useLesson.setState({ isOffered: true, chosenAfter: lastInputId(useLab.getState()) });
+  offerLesson(lastInputId(useLab.getState()));
 }
 
 function lastInputId({ log }: LabState): string {

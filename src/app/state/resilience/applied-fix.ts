@@ -20,3 +20,7 @@ export const useAppliedFixes = create<{ id?: string; fixes: readonly AppliedFix[
 export function fixesLeadingTo(fixes: readonly AppliedFix[], { nodes }: Design): readonly AppliedFix[] {
   return fixes.slice(0, fixes.findIndex(({ after }) => after.nodes === nodes) + 1);
 }
+
+export function recordFixes(id: string, fixes: readonly AppliedFix[]): void {
+  useAppliedFixes.setState({ id, fixes });
+}

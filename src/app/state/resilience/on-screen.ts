@@ -3,7 +3,7 @@ import { currentBranch } from '../../../run/shared/log';
 import { formatInput } from '../../../scenario/text/words';
 import { runIdentity } from '../run/same-run';
 import { useLab, type LabState } from '../run/store';
-import { useReportRun, type WatchedFix } from './report-run';
+import { showReportRun, useReportRun, type WatchedFix } from './report-run';
 
 function inputsOf({ log }: LabState): string {
   return log
@@ -16,10 +16,7 @@ function inputsOf({ log }: LabState): string {
 
 export function setRunCaption(from: 'report' | 'rescue', text: string, fix?: WatchedFix): void {
   const state = useLab.getState();
-  if (state.spec)
-    useReportRun.setState({
-      opened: { from, text, run: runIdentity(state.spec), inputs: inputsOf(state), fix },
-    });
+  if (state.spec) showReportRun({ from, text, run: runIdentity(state.spec), inputs: inputsOf(state), fix });
 }
 
 export function isReportRunOnScreen(state: LabState): boolean {

@@ -40,3 +40,7 @@ interface ReportRun {
 }
 
 export const useReportRun = create<{ opened: ReportRun | null }>(() => ({ opened: null }));
+
+export function showReportRun(opened: ReportRun | null): void {
+  useReportRun.setState({ opened });
+}

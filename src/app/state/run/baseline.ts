@@ -8,6 +8,7 @@ import { controller } from './controller';
 import { shouldCompareAgain } from './divergence';
 import { markSameRun } from './same-run';
 import { notify, knobAliases, knobValue, useLab, type Baseline } from './store';
+import { storeBaseline } from './store-actions';
 
 /** The two runs differ in the knobs with which they start, so they can differ from time 0 on. */
 const START_US = 0;
@@ -33,7 +34,7 @@ export async function openBaseline(spec: RunSpec, shared: boolean): Promise<bool
   unpinBaseline();
   const run = await controller.openHidden(spec);
   if (run === null) return false;
-  useLab.setState({ baseline: { run, title: 'baseline', spec, shared, divergence: null, searchedUs: 0 } });
+  storeBaseline({ run, title: 'baseline', spec, shared, divergence: null, searchedUs: 0 });
   controller.pinnedRun.attach(run);
   controller.refresh();
   void findDivergence();
@@ -41,14 +42,14 @@ export async function openBaseline(spec: RunSpec, shared: boolean): Promise<bool
 }
 
 export function unpinBaseline(): void {
-  useLab.setState({ baseline: null });
+  storeBaseline(null);
 }
 
 /** Chooses whether inputs to the current run apply to the pinned run too. */
 export async function shareInputs(shared: boolean): Promise<void> {
   const { baseline } = useLab.getState();
   if (!baseline) return;
-  useLab.setState({ baseline: { ...baseline, shared } });
+  storeBaseline({ ...baseline, shared });
   if (shared) await copyInputsToBaseline();
 }
 
@@ -62,7 +63,7 @@ async function copyInputsToBaseline(): Promise<void> {
     ...baseline.spec,
     log: createLog([...baselineKnobInputs, ...shared].sort((a, b) => a.atUs - b.atUs)),
   };
-  useLab.setState({ baseline: { ...baseline, spec } });
+  storeBaseline({ ...baseline, spec });
   await controller.tryRequest('setLog', { log: spec.log }, baseline.run);
   controller.refresh();
 }
@@ -130,7 +131,7 @@ async function findDivergence(): Promise<void> {
   if (!baseline) return;
   const updateBaseline = (found: Partial<Baseline>): void => {
     const current = useLab.getState().baseline;
-    if (current?.run === baseline.run) useLab.setState({ baseline: { ...current, ...found } });
+    if (current?.run === baseline.run) storeBaseline({ ...current, ...found });
   };
   updateBaseline({ searchedUs: headUs });
   if (spec && log && isSameRun({ ...spec, log }, baseline.spec)) {

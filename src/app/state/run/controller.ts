@@ -17,20 +17,25 @@ import { FrameBus } from './frame-bus';
 import { recordUndoStep, recordLeavingLab } from './history';
 import { labelOf } from './naming';
 import { PlaybackMachine } from './playback';
-import {
-  type RunStart,
-  selectionForNewRun,
-  resumePointOf,
-  defaultStartOf,
-  storePosition,
-} from './run-position';
+import { type RunStart, resumePointOf, defaultStartOf } from './run-position';
 import { reportMissingCode, reportRejection } from './rejection';
-import { clearRun, EMPTY_RUN, currentKnobs, notify, useLab, type ResumePoint } from './store';
+import { currentKnobs, notify, storeLog, useLab, type ResumePoint } from './store';
 import { RestartLimit } from './restart-limit';
 import { Snapshots } from './snapshots';
 import { clampSpeed, TickPlan } from './tick-plan';
 import { Ticker } from './ticker';
 import { reportLoading, loadWithRetry } from './load-with-retry';
+import {
+  chooseLab,
+  clearRun,
+  countWorkerRestart,
+  leavePreviousRun,
+  showFailure,
+  showOpenedRun,
+  storePlayback,
+  storePosition,
+  storeSpeed,
+} from './store-actions';
 
 export class RunController {
   readonly frames = new FrameBus();
@@ -43,9 +48,7 @@ export class RunController {
   private leaveCount = 0;
   private run: RunId = 0;
   private generation = 0;
-  private readonly playback = new PlaybackMachine((life) => {
-    useLab.setState(life === 'paused' ? { life } : { life, step: null });
-  });
+  private readonly playback = new PlaybackMachine(storePlayback);
   private readonly ticker: Ticker = new Ticker(this);
   private restartLimit = new RestartLimit();
   private seekTo: { us: number; events?: number } | null = null;
@@ -81,12 +84,12 @@ export class RunController {
    */
   async openLab(labId: string, lab: Lab, start: RunStart | null = null, knobs = {}): Promise<boolean> {
     this.leave();
-    useLab.setState({ labId, lab, speed: lab.scenario.pace, hasChosenSpeed: false });
+    chooseLab(labId, lab);
     if (start) {
       const { runs, leaveCount } = this;
       const opened = await this.open({ playing: false, ...start });
       if (opened || this.runs > runs + 1 || this.leaveCount > leaveCount) return opened;
-      useLab.setState({ failure: null });
+      showFailure(null);
     }
     await this.open(defaultStartOf(lab, knobs));
     return false;
@@ -145,10 +148,7 @@ export class RunController {
       this.tickPlan.alarm = null;
       this.frames.clear();
       this.snapshots.clear();
-      // Until the first frame, the requested position counts, because a new worker may need it.
-      const position = at ?? EMPTY_RUN.position;
-      const ofPage = { ...selectionForNewRun(opened.nodes), ...onOpen?.() };
-      useLab.setState({ ...EMPTY_RUN, spec, opened, position, ...ofPage, log: spec.log });
+      showOpenedRun(spec, opened, at, onOpen?.());
       if (before > 0) this.closeRun(before);
       this.playback.send({ type: 'opened', playing });
       this.ticker.start();
@@ -169,9 +169,7 @@ export class RunController {
   async openUndoable(words: string, start: RunStart, point = this.resumePoint()): Promise<boolean> {
     if (!(await this.open(start))) return false;
     if (point?.trial?.beside) this.closeRun(point.trial.beside.run);
-    // Older undo actions would no longer be correct in this run.
-    const notices = useLab.getState().notices.filter(({ action }) => !action);
-    useLab.setState({ trial: null, aside: null, notices });
+    leavePreviousRun();
     if (point) recordUndoStep({ words, log: point.spec.log, place: point });
     return true;
   }
@@ -197,7 +195,7 @@ export class RunController {
 
   private fail(failure: string): void {
     this.playback.send({ type: 'fail' });
-    useLab.setState({ failure });
+    showFailure(failure);
   }
 
   /** Replaces a worker that has failed or hangs. The new worker continues the run at its position. */
@@ -212,7 +210,7 @@ export class RunController {
     this.run = 0;
     void this.open({ spec: point.spec, at: point.position, playing: this.playing }).then((opened) => {
       if (!opened) return;
-      useLab.setState(({ workers }) => ({ workers: workers + 1 }));
+      countWorkerRestart();
       notify(`The simulation had to be restarted (${problem}) and is back where it was.`, 'warn');
     });
   }
@@ -244,7 +242,7 @@ export class RunController {
 
   /** @param hasChosenSpeed even the lab's own speed then replaces the pace of a lesson step */
   setSpeed(speed: number, hasChosenSpeed = false): void {
-    useLab.setState({ speed: clampSpeed(speed), hasChosenSpeed });
+    storeSpeed(clampSpeed(speed), hasChosenSpeed);
   }
 
   /** Advances the run by real time. With 0 the run only sends its current state. */
@@ -329,7 +327,7 @@ export class RunController {
 
   /** Stores the log with a new input, and records an undo step. */
   noteInput(words: string, { log, before, forked }: ResponseOf<'act'>): void {
-    useLab.setState({ log });
+    storeLog(log);
     recordUndoStep({ words, log: before });
     if (!forked) return;
     notify('You changed the past. The previous future is kept as a branch.', 'calm', {

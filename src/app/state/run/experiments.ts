@@ -6,7 +6,8 @@ import { experimentSetup } from '../../../scenario/lab/experiment';
 import type { Experiment, Lab } from '../../../scenario/lab/types';
 import { useShare } from '../share';
 import { controller } from './controller';
-import { notify, useLab, type LabState, type ResumePoint, type ExperimentState } from './store';
+import { notify, replaceLab, useLab, type ExperimentState, type LabState, type ResumePoint } from './store';
+import { advanceExperiment, enterExperiment, returnToLab } from './store-actions';
 
 const US_PER_S = 1_000_000;
 
@@ -32,7 +33,7 @@ export async function startExperiment(experiment: Experiment): Promise<void> {
   const previousRun = trial ? aside : controller.resumePoint();
   const undoLabel = `start “${experiment.title}”`;
   if (!(await controller.openUndoable(undoLabel, { spec: specFor(lab, experiment, false) }))) return;
-  useLab.setState({ lab });
+  replaceLab(lab);
   controller.setSpeed(experiment.pace ?? lab.scenario.pace);
   await attachExperiment(lab, { experiment, verdict: null }, previousRun);
 }
@@ -54,14 +55,14 @@ async function attachExperiment(
   { experiment, verdict }: Omit<ExperimentState, 'beside'>,
   aside: ResumePoint | null,
 ): Promise<void> {
-  useLab.setState({ aside, trial: { experiment, verdict, beside: null } });
+  enterExperiment({ experiment, verdict, beside: null }, aside);
   if (!verdict) awaitVerdict(experiment);
   if (experiment.beside) await startComparisonRun(lab, experiment, experiment.beside);
 }
 
 /** Restores everything around a run that is on screen again, such as its experiment. */
 export async function restoreContext({ lab, speed, trial, aside }: ResumePoint): Promise<void> {
-  useLab.setState({ lab, trial: null, aside: null });
+  returnToLab(lab);
   controller.setSpeed(speed, useLab.getState().hasChosenSpeed);
   if (trial) await attachExperiment(lab, trial, aside);
 }
@@ -73,11 +74,7 @@ async function startComparisonRun(
 ): Promise<void> {
   const run = await controller.openHidden(specFor(lab, experiment, true));
   if (run === null) return;
-  useLab.setState((state) =>
-    state.trial?.experiment === experiment
-      ? { trial: { ...state.trial, beside: { run, title: beside.title } } }
-      : {},
-  );
+  advanceExperiment(experiment, { beside: { run, title: beside.title } });
   await controller.tryRequest('runUntil', { us: experiment.untilSec * US_PER_S }, run);
 }
 
@@ -95,7 +92,7 @@ export function watchExperiment(): () => void {
     // Only the worker has been replaced, and the run continues.
     if (lab && trial && workers !== before.workers) void attachExperiment(lab, trial, aside);
     else if (trial?.verdict && isPastChanged(state, before, trial.experiment)) {
-      useLab.setState({ trial: { ...trial, verdict: null } });
+      advanceExperiment(trial.experiment, { verdict: null });
       awaitVerdict(trial.experiment);
     }
   });
@@ -127,9 +124,7 @@ async function judge(experiment: Experiment): Promise<void> {
   const judged = await controller.request('judge', { lab: labId, experiment: experiment.id, beside });
   if (!judged) return;
   const verdict = isChanged(experiment) ? { ...judged, says: `${judged.says} ${CHANGED_WARNING}` } : judged;
-  useLab.setState((state) =>
-    state.trial?.experiment === experiment ? { trial: { ...state.trial, verdict } } : {},
-  );
+  advanceExperiment(experiment, { verdict });
   const sentence = verdict.says.charAt(0).toUpperCase() + verdict.says.slice(1);
   notify(
     `${experiment.title}: ${verdict.held ? 'held' : 'did not hold'}. ${sentence}`,

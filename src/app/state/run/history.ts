@@ -55,7 +55,7 @@ export function recordUndoStep(step: UndoStep, mergeKey = ''): void {
 export async function recordAsOneStep(step: UndoStep, change: () => Promise<boolean>): Promise<void> {
   const before = useHistory.getState();
   if (!(await change())) return;
-  useHistory.setState(before);
+  restoreHistory(before);
   recordUndoStep(step, step.words);
 }
 
@@ -113,4 +113,12 @@ export function noteRedone(undoStep: UndoStep): void {
     future: future.slice(0, -1),
     joins: null,
   }));
+}
+
+export function clearHistory(): void {
+  useHistory.setState({ past: [], future: [] });
+}
+
+export function restoreHistory(saved: History): void {
+  useHistory.setState(saved);
 }

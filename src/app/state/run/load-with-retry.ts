@@ -2,6 +2,7 @@
 import { loadAgain } from '../loading/reload';
 import { SLOW_LOAD_MESSAGE, RequestProblem } from './client';
 import { useLab } from './store';
+import { showLoadStatus } from './store-actions';
 
 const SLOW_AFTER_MS = 8_000;
 const slowLoadError = {
@@ -14,10 +15,11 @@ let slowLoadTimer: ReturnType<typeof setTimeout> | undefined;
 /** Records whether the simulator is loading. If that takes long, a message replaces the empty diagram meanwhile. */
 export function reportLoading(loading: boolean): void {
   clearTimeout(slowLoadTimer);
-  useLab.setState(({ missing }) => ({ loading, missing: missing === slowLoadError ? null : missing }));
+  const { missing } = useLab.getState();
+  showLoadStatus(missing === slowLoadError ? null : missing, loading);
   if (!loading) return;
   slowLoadTimer = setTimeout(() => {
-    if (useLab.getState().opened === null) useLab.setState({ missing: slowLoadError, loading: false });
+    if (useLab.getState().opened === null) showLoadStatus(slowLoadError, false);
   }, SLOW_AFTER_MS);
 }
 
@@ -39,10 +41,10 @@ export async function loadWithRetry<T>(
       if (!isMissing(error)) throw error;
       await new Promise<void>((settle) => {
         const again = (): void => {
-          useLab.setState({ missing: null });
+          showLoadStatus(null);
           settle();
         };
-        useLab.setState({ missing: { what, error, again } });
+        showLoadStatus({ what, error, again });
       });
     }
   }

@@ -11,7 +11,8 @@ import {
   useHistory,
   type UndoStep,
 } from './history';
-import { STORAGE_TOPIC, notify, useLab, type Notice } from './store';
+import { notify, storeLog, type Notice } from './store';
+import { dismissMinorNotices } from './store-actions';
 
 /** Edits that do not change the run itself. */
 const LABEL_EDITS: ReadonlySet<LogEdit['kind']> = new Set<LogEdit['kind']>(['rename', 'bookmark', 'unmark']);
@@ -27,7 +28,7 @@ export async function changeLog(undoLabel: string, edit: LogEdit, mergeKey = '')
     ? await controller.request('editLog', { edit })
     : await controller.requestSeek('editLog', { edit });
   if (!response) return false;
-  useLab.setState({ log: response.log });
+  storeLog(response.log);
   recordUndoStep({ words: undoLabel, log: response.before }, mergeKey);
   return true;
 }
@@ -71,9 +72,7 @@ async function redoNow(): Promise<void> {
 
 /** Replaces older notices: an undo action that they offer would no longer be correct. */
 function replaceNotices(text: string, action?: Notice['action']): void {
-  useLab.setState(({ notices }) => ({
-    notices: notices.filter(({ tone, about }) => tone === 'bad' || about === STORAGE_TOPIC),
-  }));
+  dismissMinorNotices();
   notify(text, 'calm', action);
 }
 
@@ -87,7 +86,7 @@ async function applyStep(
   if (!place) {
     const response = await controller.requestSeek('setLog', { log });
     if (!response) return;
-    useLab.setState({ log: response.log });
+    storeLog(response.log);
     onApplied({ words, log: response.before });
     return;
   }

@@ -4,6 +4,7 @@ import { sharedUntilUs } from '../../../run/shared/log';
 import { controller } from './controller';
 import { shouldCompareAgain } from './divergence';
 import { useLab, type LabState, type Overlay } from './store';
+import { storeOverlay } from './store-actions';
 
 /** Shows a branch in the charts, and searches for its first difference from the current branch. */
 export async function compareWith(branch: string): Promise<void> {
@@ -14,21 +15,21 @@ export async function compareWith(branch: string): Promise<void> {
   const run = await controller.openHidden({ ...spec, log: { ...log, current: branch } });
   if (run === null) return;
   const overlay: Overlay = { branch, title: other.title, run, divergence: null, searchedUs: 0 };
-  useLab.setState({ overlay });
+  storeOverlay(overlay);
   void controller.tryRequest('runUntil', { us: other.headUs }, run);
   await findDivergence(overlay);
 }
 
 export function stopComparing(): void {
-  useLab.setState({ overlay: null });
+  storeOverlay(null);
 }
 
 async function findDivergence(before: Overlay): Promise<void> {
   const overlay = { ...before, searchedUs: useLab.getState().headUs };
-  useLab.setState({ overlay });
+  storeOverlay(overlay);
   const divergence: Divergence | null = await controller.tryRequest('diverge', { branch: overlay.branch });
   if (divergence && useLab.getState().overlay?.run === overlay.run) {
-    useLab.setState({ overlay: { ...overlay, divergence } });
+    storeOverlay({ ...overlay, divergence });
   }
 }
 

@@ -3,6 +3,7 @@ import { RELOAD_ACTION } from '../loading/on-demand';
 import { isMissingCode, RequestProblem, WorkerGone } from './client';
 import type { ErrorLocator } from './run-position';
 import { notify, useLab } from './store';
+import { showFailure } from './store-actions';
 
 /**
  * Shows why a request was rejected. The failure of a whole worker is reported elsewhere, through `onBroken`.
@@ -14,7 +15,7 @@ export function reportRejection(error: unknown, prefix = '', locateError?: Error
   if (error.fatal || (error instanceof WorkerGone && !error.missing)) return;
   // If a lab cannot be opened at all, the page has nothing else to show.
   const isPageEmpty = prefix === '' && useLab.getState().spec === null;
-  if (isPageEmpty) useLab.setState({ failure: error.message });
+  if (isPageEmpty) showFailure(error.message);
   else {
     const reason = locateError?.(error.message, error.path) ?? error.message;
     notify(

@@ -4,7 +4,7 @@
  */
 import type { Frame } from '../../../protocol/messages';
 import { frameLoad } from './frame-load';
-import { storeHistory, storeNumbers } from './run-position';
+import { storeHistory, storeNumbers } from './store-actions';
 
 /** Requests data of the run on screen. The function that it resolves to shows that data. */
 export type SnapshotReader = () => Promise<() => void>;

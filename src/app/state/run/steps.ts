@@ -4,7 +4,7 @@ import { followsRequest, sentAtUsOf } from '../../../run/shared/narrated-step';
 import { waitsForCause } from '../cause';
 import { controller } from './controller';
 import { labelOf } from './naming';
-import { notify, select, useLab, type LabState, type CurrentStep } from './store';
+import { notify, select, storeStep, useLab, type CurrentStep, type LabState } from './store';
 
 /** `step` is a step of the protocol where the run has one, and else one event. */
 export type StepUnit = 'step' | 'event' | 'meaningful';
@@ -65,7 +65,7 @@ export async function stepAlongRequest(sentAtUs: number): Promise<boolean> {
   await showStep('protocol', followsRequest(sentAtUs));
   const isFollowed = useLab.getState().step?.request?.sentAtUs === sentAtUs;
   if (isFollowed) select(null);
-  else useLab.setState({ step: null });
+  else storeStep(null);
   return isFollowed;
 }
 
@@ -94,7 +94,7 @@ export function actOnMessage(act: ActionRequest): Promise<void> {
     });
     if (response?.hasInput) controller.noteInput(labelOf(act), response);
     if (response?.narration) setCurrentStep(response.narration, response.position, null);
-    useLab.setState({ selection: null });
+    select(null);
   });
 }
 
@@ -129,8 +129,7 @@ async function describeStep(size: StepSize, follows: string | null): Promise<voi
 }
 
 function setCurrentStep(narration: NarratedStep, at: Position, before: CurrentStep | null): void {
-  if (useLab.getState().life === 'paused')
-    useLab.setState({ step: { ...narration, at, before: truncateSteps(before) } });
+  if (useLab.getState().life === 'paused') storeStep({ ...narration, at, before: truncateSteps(before) });
 }
 
 function truncateSteps(step: CurrentStep | null, remaining = MAX_RETRACED_STEPS): CurrentStep | null {

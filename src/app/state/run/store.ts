@@ -311,20 +311,6 @@ export interface DivergenceSearch {
   searchedUs: number;
 }
 
-/** Removes the run and all that belongs to it. Notices about the browser's storage stay, since they still hold. */
-export function clearRun(): void {
-  const notices = useLab.getState().notices.filter(({ about }) => about === STORAGE_TOPIC);
-  useLab.setState({
-    ...EMPTY_RUN,
-    spec: null,
-    trial: null,
-    aside: null,
-    notices,
-    failure: null,
-    missing: null,
-  });
-}
-
 /** The current values of the other knobs of the same node. */
 export function siblingValues(state: LabState, target: string): Record<string, ParamValue> {
   const [name] = splitTarget(target);
@@ -332,4 +318,37 @@ export function siblingValues(state: LabState, target: string): Record<string, P
     {},
     { get: (_, param) => (typeof param === 'string' ? knobValue(state, `${name}.${param}`) : undefined) },
   );
+}
+
+export function storeLog(log: InputLog): void {
+  useLab.setState({ log });
+}
+
+export function storeStep(step: CurrentStep | null): void {
+  useLab.setState({ step });
+}
+
+export function replaceLab(lab: Lab): void {
+  useLab.setState({ lab });
+}
+
+export function restoreLabView(lab: Lab, speed: number, selection = useLab.getState().selection): void {
+  useLab.setState({ lab, speed, selection });
+}
+
+export function showLabOfSlide(lab: Lab, keepsStep = false): void {
+  useLab.setState({ lab, selection: null, ...(!keepsStep && { step: null }) });
+}
+
+export function restoreAfterReset({ adaptive, selection, step }: LabState): void {
+  useLab.setState({ adaptive, selection, step, baseline: null });
+}
+
+export function forgetLabId(): void {
+  useLab.setState({ labId: '' });
+}
+
+/** For selectors that also read another store: a paused run sends no frame that would make them run again. */
+export function rerunSelectors(): void {
+  useLab.setState({});
 }

@@ -105,3 +105,11 @@ export function togglePinned(id: ToolId): void {
 export function setMoreCharts(moreCharts: boolean): void {
   usePrefs.setState({ moreCharts });
 }
+
+export function allowSingleKeys(singleKeys: boolean): void {
+  usePrefs.setState({ singleKeys });
+}
+
+export function rememberViews(labId: string, open: readonly string[]): void {
+  usePrefs.setState(({ views }) => ({ views: { ...views, [labId]: open } }));
+}

@@ -5,8 +5,17 @@
 import type { FollowQuery, Position, Replay } from '../../../protocol/messages';
 import { controller } from '../run/controller';
 import { notify, select, useLab, type LabState } from '../run/store';
-import { beginReplay, endReplay, goToCaption, pauseForReplay, setPlaying, usePlayer } from './player';
-import { useWhy } from './store';
+import {
+  beginReplay,
+  cancelReturnToOrigin,
+  endReplay,
+  goToCaption,
+  pauseForReplay,
+  placePlayhead,
+  setPlaying,
+  usePlayer,
+} from './player';
+import { storeReplay, useWhy } from './store';
 
 /** A request that is named by its number, as in a link, is shown paused at the playhead. */
 export async function startFollowing(query: FollowQuery): Promise<void> {
@@ -37,8 +46,8 @@ function loadReplay(of: FollowQuery): Promise<Replay | null> {
 /** Shows the last caption up to a position, without moving the run. */
 function showAt(replay: Replay, { us, events }: Position): void {
   const index = replay.captions.findLastIndex(({ event = 0 }) => event <= events);
-  usePlayer.setState({ index: Math.max(0, index), atUs: us, fromUs: us });
-  useWhy.setState({ replay, request: replay.request?.number ?? null });
+  placePlayhead(Math.max(0, index), us);
+  storeReplay(replay);
 }
 
 async function followAfterAction(): Promise<void> {
@@ -57,7 +66,7 @@ async function followAfterAction(): Promise<void> {
     controller.play();
     return;
   }
-  usePlayer.setState(({ origin }) => ({ origin: origin && { ...origin, returns: false } }));
+  cancelReturnToOrigin();
   showAt({ ...replay, question: before.question }, position);
   select(null);
   if (usePlayer.getState().index < replay.captions.length - 1) setPlaying(true);

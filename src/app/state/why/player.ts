@@ -8,10 +8,10 @@ import { numberAt } from '../../../drawing/text/lesson-narration';
 import { isReportRunOnScreen } from '../resilience/on-screen';
 import { useReportRun } from '../resilience/report-run';
 import { controller } from '../run/controller';
-import { notify, select, useLab, type LabState, type Selection } from '../run/store';
+import { notify, select, storeStep, useLab, type LabState, type Selection } from '../run/store';
 import { currentLessonStep, useLesson } from '../lesson/store';
 import { lessonStepsOf, countedOf } from '../../../scenario/lab/lesson';
-import { closeChain, showChain, useWhy } from './store';
+import { closeChain, showChain, storeReplay, useWhy } from './store';
 import { holdMs, moveMs, nextStop, timeAt } from './pace';
 
 /** The state of the page before the replay, which is restored afterwards. */
@@ -89,7 +89,7 @@ export function beginReplay(origin: ReplayOrigin, watch: (state: LabState, befor
   stopWatching();
   usePlayer.setState({ origin });
   select(null);
-  useLab.setState({ step: null });
+  storeStep(null);
   const subscriptions = [
     useLab.subscribe(watch),
     useWhy.subscribe(({ canReplay }) => {
@@ -130,7 +130,7 @@ function impactAt(us: number): ReplayQuery['impact'] {
 
 function showReplay(replay: Replay): void {
   if (replay.request) replayedRequests.push(replay.request.number);
-  useWhy.setState({ replay, request: replay.request?.number ?? null });
+  storeReplay(replay);
   goToCaption(0);
   setPlaying(true);
 }
@@ -166,7 +166,7 @@ export function goToCaption(index: number): void {
 function arriveAt(index: number): void {
   const { atUs = 0, event } = useWhy.getState().replay?.captions[index] ?? {};
   captionAgeMs = 0;
-  usePlayer.setState({ index, atUs, fromUs: atUs });
+  placePlayhead(index, atUs);
   void controller.request('seek', { us: atUs, events: event });
 }
 
@@ -209,7 +209,7 @@ export function endReplay(): ReplayOrigin | null {
   stopWatching();
   controller.leaveReplay = null;
   usePlayer.setState({ origin: null });
-  useWhy.setState({ replay: null, request: null });
+  storeReplay(null);
   return origin;
 }
 
@@ -239,4 +239,16 @@ function watchRun(state: LabState, before: LabState): void {
     const origin = endReplay();
     if (origin) void controller.seek(origin.position.us);
   }
+}
+
+export function placePlayhead(index: number, atUs: number): void {
+  usePlayer.setState({ index, atUs, fromUs: atUs });
+}
+
+export function cancelReturnToOrigin(): void {
+  usePlayer.setState(({ origin }) => ({ origin: origin && { ...origin, returns: false } }));
+}
+
+export function showCaptionsOnDiagram(isOnDiagram: boolean): void {
+  usePlayer.setState({ isOnDiagram });
 }

@@ -77,3 +77,15 @@ useLab.subscribe((state, before) => {
   const hasActed = state.log !== before.log && useWhy.getState().resumesOnClose;
   if (isOtherRun || hasResumed || hasActed) closeChain();
 });
+
+export function storeReplay(replay: Replay | null): void {
+  useWhy.setState({ replay, request: replay?.request?.number ?? null });
+}
+
+export function allowReplay(canReplay: boolean): void {
+  useWhy.setState({ canReplay });
+}
+
+export function highlightRequest(request: number | null): void {
+  useWhy.setState({ request });
+}

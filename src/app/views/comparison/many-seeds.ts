@@ -6,7 +6,7 @@ import { sampleStatistics, type SampleStatistics } from '../../../run/shared/swe
 import { rangeRequestFor, windowLengthsFor } from '../../../drawing/charts/ranges';
 import type { SpreadBand } from '../../../drawing/charts/lab-chart';
 import { availableSignals } from '../../charts/live/signal-figures';
-import { useChartView, useSpreads } from '../../charts/live/view';
+import { showSpreads, useChartView } from '../../charts/live/view';
 import { runSweeps, cancelSweeps, valuesOf, type SweepJob } from '../../state/run/sweeps';
 import { NONE, useLab, type LabState } from '../../state/run/store';
 import { sweepPlanFor } from './plan';
@@ -70,7 +70,7 @@ export async function runManySeeds(seeds: number): Promise<void> {
     ...(baseline ? [job(runs.there, baseline.spec, NONE)] : []),
   ]);
   const inputs = currentBranch(log).inputs;
-  if (isComplete) useSpreads.setState({ of: opened, inputs, steps: await runs.here.bands(steps) });
+  if (isComplete) showSpreads({ of: opened, inputs, steps: await runs.here.bands(steps) });
   useManySeeds.setState({
     progress: null,
     manySeeds: isComplete

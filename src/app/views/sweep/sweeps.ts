@@ -224,3 +224,7 @@ export function sweepRows({ plan, figures, results }: Sweep): string[][] {
   });
   return [head, ...rows];
 }
+
+export function forgetSweep(): void {
+  useSweep.setState({ sweep: null });
+}

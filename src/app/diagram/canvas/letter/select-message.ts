@@ -51,3 +51,7 @@ export function selectNextMessage(): void {
 export function isSameMessage(a: MessageRef, b: MessageRef | null | undefined): boolean {
   return a.link === b?.link && a.number === b.number;
 }
+
+export function restoreSelectedMessage(message: MessageRef): void {
+  useSelectedMessage.setState({ message, at: null });
+}
